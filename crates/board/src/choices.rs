@@ -2,7 +2,7 @@
 
 use super::choice::{Chooser, option};
 use super::{Board, Choice, ChoiceOption, PartId, PartKind};
-use partitura_engine::apps::application::{FailurePolicy, Guarantee, Operation};
+use partitura_engine::apps::application::{FailurePolicy, Guarantee, StreamOperation};
 use partitura_engine::setup::{Limits, Setting};
 use partitura_format::{grouped, time_exact};
 use partitura_lesson::challenge::Challenge;
@@ -180,9 +180,10 @@ impl Chooser<'_> {
         let broken = [("is retried like any other", "on"), ("goes to the DLQ at once", "off")];
         let is_endless = application.policy == FailurePolicy::Stop;
         choices.extend(
-            (is_endless || application.sends_on()).then(|| self.list("A poison pill", Setting::RETRY_POISON, &broken)),
+            (is_endless || application.forwards_records())
+                .then(|| self.list("A poison pill", Setting::RETRY_POISON, &broken)),
         );
-        choices.extend((!is_endless && application.sends_on()).then(|| waits.clone()));
+        choices.extend((!is_endless && application.forwards_records()).then(|| waits.clone()));
         choices.extend(self.isolation());
         let (is_slow, poll) = (
             application.processing_us >= 100_000,
@@ -226,7 +227,7 @@ impl Chooser<'_> {
             self.list("What it does", Setting::STREAM_OPERATION, &operations),
             self.number("Instances", Setting::CONSUMERS, Limits::MAX_CONSUMERS.into()),
         ];
-        let (counts, is_count) = (stream.has_counts(), stream.operation == Operation::Count);
+        let (counts, is_count) = (stream.has_counts(), stream.operation == StreamOperation::Count);
         if is_count && stream.window_us > 0 {
             let emits = [
                 ("whenever it changes", "updates"),

@@ -21,7 +21,7 @@ pub use connection::{Connection, Direction, Offer};
 pub use edit::{ChosenValues, Edit, plan_with_design};
 pub use partitura_engine::setup::PartKind;
 
-use partitura_engine::apps::application::Operation;
+use partitura_engine::apps::application::StreamOperation;
 use partitura_engine::setup::{GroupSetup, Setup};
 use partitura_lesson::challenge::Challenge;
 use partitura_run::{Plan, Run};
@@ -106,7 +106,7 @@ impl Board {
             }
         }
         for (index, group) in setup.groups.iter().enumerate().filter(|(_, group)| !is_spare(group)) {
-            let is_step = group.application.stream.operation != Operation::None;
+            let is_step = group.application.stream.operation != StreamOperation::None;
             let kind = if is_step {
                 PartKind::StreamStep
             } else {

@@ -77,7 +77,7 @@ impl Chooser<'_> {
         } else {
             ""
         };
-        (application.sends_on() && application.policy != FailurePolicy::Stop)
+        (application.forwards_records() && application.policy != FailurePolicy::Stop)
             .then(|| format!("A record is given up after {all}.{others}"))
     }
 }

@@ -133,7 +133,7 @@ impl Board {
                 }
             }
         }
-        sort_by_key(&mut plan.settings, |(scoped, _)| scoped.order());
+        sort_by_key(&mut plan.settings, |(scoped, _)| scoped.sort_key());
         let setup = plan.configured()?;
         plan.settings.retain(|(scoped, _)| scoped.check_effect(&setup).is_ok());
         plan.actions = carried(&plan.actions, [&topics, &groups], [old, &setup], changes);

@@ -1,10 +1,10 @@
 //! Runs all invariants after every step.
 
 use crate::history::History;
-use crate::history::snapshot::Change;
-use crate::violation::{Broken, Violation};
+use crate::history::snapshot::ChangedReplica;
+use crate::violation::{InvariantError, Violation};
 use crate::{CheckCount, Coverage, Waiver, invariant};
-use partitura_engine::apps::application::Role;
+use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::{BrokerId, EventId, NodeId, NodeSet, Offset, PartitionId};
 use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::server::broker::{Broker, Replica};
@@ -18,12 +18,12 @@ pub(super) trait Invariant {
     ///
     /// # Errors
     /// A description of the violation.
-    fn check(&mut self, moment: &Moment) -> Result<(), Broken>;
+    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError>;
 }
 
 /// A plain function can serve as an invariant that needs no state.
-impl<F: FnMut(&Moment) -> Result<(), Broken>> Invariant for F {
-    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+impl<F: FnMut(&CheckContext) -> Result<(), InvariantError>> Invariant for F {
+    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         self(moment)
     }
 }
@@ -31,7 +31,7 @@ impl<F: FnMut(&Moment) -> Result<(), Broken>> Invariant for F {
 /// A condition that must hold for one group's work on one topic.
 pub(super) trait GroupInvariant {
     /// Like [`Invariant::check`], but for the topic and group of `focus`.
-    fn check(&mut self, moment: &Moment, focus: Focus) -> Result<(), Broken>;
+    fn check(&mut self, moment: &CheckContext, focus: Focus) -> Result<(), InvariantError>;
 }
 
 /// Runs one instance of a `GroupInvariant`, with its own state, for each topic and group whose settings guarantee the
@@ -50,14 +50,14 @@ impl<T: GroupInvariant + Default> EachGroup<T> {
 }
 
 impl<T: GroupInvariant> Invariant for EachGroup<T> {
-    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         let mut rules = self.0.iter_mut();
         rules.try_for_each(|((topic, group), rule)| rule.check(moment, moment.world.on(*topic, *group)))
     }
 }
 
 /// The world after a step, with everything that invariants may read.
-pub(super) struct Moment<'a> {
+pub(super) struct CheckContext<'a> {
     pub(super) world: &'a World,
     /// The committed records, and what Kafka allows to be lost.
     pub(super) history: &'a History,
@@ -69,7 +69,7 @@ pub(super) struct Moment<'a> {
     pub(super) checks: &'a RefCell<CheckCount>,
 }
 
-impl Moment<'_> {
+impl CheckContext<'_> {
     /// Counts a check as applied or as waived. Returns whether the check must be made, which is when `waiver` is
     /// `None`.
     pub(super) fn applies(&self, waiver: Option<Waiver>) -> bool {
@@ -116,7 +116,7 @@ impl Moment<'_> {
         let reads_side_topic = || {
             self.world
                 .consumer_app(node.number())
-                .is_some_and(|app| app.role() != Role::Main)
+                .is_some_and(|app| app.role() != ConsumerRole::Main)
         };
         let group = group.map(|group| &self.world.setup().groups[group]);
         group.is_some_and(|group| group.reads_committed() || group.application.has_transactions() && reads_side_topic())
@@ -128,7 +128,7 @@ impl Moment<'_> {
     }
 
     /// The replicas that the step has changed.
-    pub(super) fn changes(&self) -> impl Iterator<Item = &Change> {
+    pub(super) fn changes(&self) -> impl Iterator<Item = &ChangedReplica> {
         self.history.changes().iter()
     }
 
@@ -178,7 +178,7 @@ impl Checker {
         self.recovery.take();
     }
 
-    /// Like [`Moment::applies`], but for the recovery check called `name`.
+    /// Like [`CheckContext::applies`], but for the recovery check called `name`.
     pub(super) fn applies(&self, name: &'static str, waiver: Option<Waiver>) -> bool {
         self.recovery.borrow_mut().entry(name).or_default().count(waiver)
     }
@@ -200,18 +200,18 @@ impl Checker {
         if !world.step() {
             return Ok(false);
         }
-        self.look(world).map(|()| true)
+        self.check_changes(world).map(|()| true)
     }
 
     /// Checks all changes since the last call.
     ///
     /// # Errors
     /// The first violated invariant.
-    pub(super) fn look(&mut self, world: &World) -> Result<(), Box<Violation>> {
+    pub(super) fn check_changes(&mut self, world: &World) -> Result<(), Box<Violation>> {
         let touched = world.touched();
         self.history.update(world, touched, self.seen);
         for (name, invariant, checks) in &mut self.invariants {
-            let moment = Moment {
+            let moment = CheckContext {
                 world,
                 history: &self.history,
                 seen: self.seen,

@@ -18,10 +18,10 @@ pub(crate) mod tests;
 mod violation;
 mod waiver;
 
-use checker::{Checker, GroupInvariant, Invariant, Moment};
+use checker::{CheckContext, Checker, GroupInvariant, Invariant};
 pub use coverage::{CheckCount, Coverage};
 use history::PartitionHistory;
 pub use storm::Storm;
-use violation::Broken;
+use violation::InvariantError;
 pub use violation::Violation;
 pub use waiver::Waiver;

@@ -1,6 +1,6 @@
 //! Worlds with deliberate errors, to test that the invariants notice them.
 
-use crate::{Checker, GroupInvariant, Invariant, Moment};
+use crate::{CheckContext, Checker, GroupInvariant, Invariant};
 use partitura_engine::apps::workload::Rate;
 use partitura_engine::base::{BrokerId, EventId, KeyId, NodeId, NodeSet, Offset, PartitionId};
 use partitura_engine::log::{Batch, LogEntry, Marker, Record};
@@ -189,7 +189,7 @@ impl Patient {
 
     /// The violation that an invariant finds when it sees all events at once.
     pub(super) fn finding(&self, invariant: &mut dyn Invariant) -> Option<String> {
-        let moment = Moment {
+        let moment = CheckContext {
             world: &self.world,
             history: self.checker.history(),
             seen: 0,
@@ -201,7 +201,7 @@ impl Patient {
 
     /// The violation that an invariant about the group finds when it sees all events at once.
     pub(super) fn finding_of_group(&self, rule: &mut dyn GroupInvariant) -> Option<String> {
-        self.finding(&mut |moment: &Moment| rule.check(moment, moment.world.first()))
+        self.finding(&mut |moment: &CheckContext| rule.check(moment, moment.world.first()))
     }
 
     /// Records an event that has not happened.
@@ -213,7 +213,7 @@ impl Patient {
     pub(crate) fn diagnosis(&mut self) -> Option<&'static str> {
         self.world.corrupt_touched(NodeSet::ALL);
         self.checker
-            .look(&self.world)
+            .check_changes(&self.world)
             .err()
             .map(|violation| violation.invariant)
     }

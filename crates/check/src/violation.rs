@@ -7,14 +7,14 @@ use std::fmt;
 
 /// The error that an invariant returns: a message, and the event that shows the violation.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Broken {
+pub(super) struct InvariantError {
     /// A human-readable description of the violation.
     pub(super) message: String,
     /// The event that shows the violation. `None` means the last event of the step.
     pub(super) event: Option<EventId>,
 }
 
-impl Broken {
+impl InvariantError {
     /// Creates a violation that points to no particular event.
     pub(super) fn new(message: String) -> Self {
         Self { message, event: None }
@@ -48,7 +48,7 @@ pub struct Violation {
 
 impl Violation {
     /// Builds the full report from an invariant's error, with the time, seed and causal chain from the world.
-    pub(super) fn from_broken(invariant: &'static str, broken: Broken, world: &World) -> Self {
+    pub(super) fn from_broken(invariant: &'static str, broken: InvariantError, world: &World) -> Self {
         let trace = world.trace();
         let chain = trace.chain(broken.event.unwrap_or(trace.count()));
         let names = world.names();
@@ -64,7 +64,7 @@ impl Violation {
 }
 
 /// The maximum number of lines of a causal chain that are printed.
-const SHOWN: usize = 24;
+const MAX_CHAIN_LINES: usize = 24;
 
 impl fmt::Display for Violation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -82,11 +82,11 @@ impl fmt::Display for Violation {
             "{invariant} is broken, seed {seed}, at {seconds}.{micros:06}: {message}"
         )?;
         // Long chains are mostly polling. The first and last lines say most.
-        let cut = lines.len() > SHOWN;
+        let cut = lines.len() > MAX_CHAIN_LINES;
         for (index, line) in lines.iter().enumerate() {
-            if cut && (SHOWN / 2..lines.len() - SHOWN / 2).contains(&index) {
-                if index == SHOWN / 2 {
-                    write!(f, "\n  … {} more …", lines.len() - SHOWN)?;
+            if cut && (MAX_CHAIN_LINES / 2..lines.len() - MAX_CHAIN_LINES / 2).contains(&index) {
+                if index == MAX_CHAIN_LINES / 2 {
+                    write!(f, "\n  … {} more …", lines.len() - MAX_CHAIN_LINES)?;
                 }
                 continue;
             }

@@ -1,7 +1,7 @@
 //! A design runs with exactly the permissions of its export, and fails without each of them.
 
 use partitura_advisor::real_kafka::design_files;
-use partitura_engine::apps::application::{Poison, PoisonWhat, RetryDelays, Role};
+use partitura_engine::apps::application::{ConsumerRole, Poison, PoisonTarget, RetryDelays};
 use partitura_engine::apps::workload::Rate;
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::server::coordinator::is_internal_topic;
@@ -48,7 +48,7 @@ fn exercise(design: &Setup) -> Setup {
         if application.has_dead_letters() || !application.stream.dead_letter_topic.is_empty() {
             // One of two offsets in a row may be the marker of a transaction.
             let poison = [2, 3].map(|offset| Poison {
-                what: PoisonWhat::Offset { partition: 0, offset },
+                what: PoisonTarget::Offset { partition: 0, offset },
                 crash: false,
             });
             faults.push((0, Command::Poison(poison.into())));
@@ -95,7 +95,7 @@ fn harm(exercise: &Setup, permissions: &[&Acl]) -> Option<String> {
                 return Some(format!("{} has not processed {name}", consumer.group()));
             }
         }
-        if app.role() == Role::DeadLetter && !app.dead_letters().is_empty() {
+        if app.role() == ConsumerRole::DeadLetter && !app.dead_letters().is_empty() {
             return Some(format!("{} has not sent its letters back", consumer.group()));
         }
     }

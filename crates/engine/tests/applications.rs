@@ -1,12 +1,12 @@
 //! Applications that fail: the effects of each failure policy and each commit strategy.
 
 use partitura_engine::apps::application::{
-    ApplicationConfig, CommitStrategy, FailurePolicy, Poison, PoisonWhat, RetryDelays,
+    ApplicationConfig, CommitStrategy, FailurePolicy, Poison, PoisonTarget, RetryDelays,
 };
 use partitura_engine::apps::workload::Rate;
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::{Command, World};
-use partitura_engine::trace::{Fact, JourneyWhat};
+use partitura_engine::trace::{Fact, JourneyStepKind};
 
 const SECOND: u64 = 1_000_000;
 
@@ -35,7 +35,7 @@ fn setup(change: impl FnOnce(&mut ApplicationConfig)) -> Setup {
 
 fn poison(key: &str, crash: bool) -> Vec<Poison> {
     vec![Poison {
-        what: PoisonWhat::Key(key.to_owned()),
+        what: PoisonTarget::Key(key.to_owned()),
         crash,
     }]
 }
@@ -112,7 +112,7 @@ fn killed(change: impl FnOnce(&mut ApplicationConfig)) -> Setup {
     setup.groups[0].consumer.session_timeout_us = 6 * SECOND;
     setup.groups[0].application.processing_us = 300_000;
     setup.groups[0].downstream.poison = vec![Poison {
-        what: PoisonWhat::Offset {
+        what: PoisonTarget::Offset {
             partition: 0,
             offset: 10,
         },
@@ -274,13 +274,13 @@ fn the_journey_of_a_dead_letter_is_complete() {
     let told: Vec<&str> = journey
         .iter()
         .map(|step| match step.what {
-            JourneyWhat::Failed { .. } => "failed",
-            JourneyWhat::SentOn { .. } => "sent on",
-            JourneyWhat::Stored => "stored",
-            JourneyWhat::RetryWriteFailed(_) => "copy failed",
-            JourneyWhat::DeadLetter => "dead letter",
-            JourneyWhat::Processed => "processed",
-            JourneyWhat::Crashed | JourneyWhat::Skipped => "lost",
+            JourneyStepKind::Failed { .. } => "failed",
+            JourneyStepKind::SentOn { .. } => "sent on",
+            JourneyStepKind::Stored => "stored",
+            JourneyStepKind::RetryWriteFailed(_) => "copy failed",
+            JourneyStepKind::DeadLetter => "dead letter",
+            JourneyStepKind::Processed => "processed",
+            JourneyStepKind::Crashed | JourneyStepKind::Skipped => "lost",
         })
         .collect();
     let hop = ["failed", "sent on", "stored"];

@@ -2,7 +2,7 @@
 
 use partitura_engine::apps::workload::{KeyDistribution, Rate};
 use partitura_engine::base::{BrokerId, NodeId};
-use partitura_engine::observe::{Drains, Measure, NeverWhy};
+use partitura_engine::observe::{DrainTime, Measure, NoDrainReason};
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{Event, Fact};
@@ -181,14 +181,19 @@ fn a_consumer_slower_than_its_partition_is_hot_and_its_lag_never_drains() {
         "360 a second at 5 ms: {hottest:?}"
     );
     let drain = world.first().drain();
-    assert_eq!(drain[0].when, Drains::Never(NeverWhy::NotFaster), "{:?}", drain[0]);
-    assert_eq!(drain[1].when, Drains::Empty, "{:?}", drain[1]);
+    assert_eq!(
+        drain[0].when,
+        DrainTime::Never(NoDrainReason::NotFaster),
+        "{:?}",
+        drain[0]
+    );
+    assert_eq!(drain[1].when, DrainTime::Empty, "{:?}", drain[1]);
 
     // No new records arrive. The consumer drains the lag at 200 records per second.
     world.command(&Command::Rate(0));
     world.run_until(27_000_000);
     let drain = world.first().drain()[0];
-    let Drains::In(us) = drain.when else {
+    let DrainTime::In(us) = drain.when else {
         panic!("{drain:?}")
     };
     world.run_until(27_000_000 + us - us / 10);
@@ -199,7 +204,7 @@ fn a_consumer_slower_than_its_partition_is_hot_and_its_lag_never_drains() {
     world.command(&Command::Rate(400));
     world.command(&Command::Consumers(0));
     world.run_until(world.now() + 10_000_000);
-    assert_eq!(world.first().drain()[0].when, Drains::Never(NeverWhy::NoOwner));
+    assert_eq!(world.first().drain()[0].when, DrainTime::Never(NoDrainReason::NoOwner));
 }
 
 #[test]

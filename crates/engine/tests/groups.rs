@@ -6,7 +6,7 @@ use partitura_engine::client::consumer::Protocol;
 use partitura_engine::observe::{GroupView, Measure};
 use partitura_engine::setup::{Setting, Setup, check_command, parse_action, write_action};
 use partitura_engine::sim::World;
-use partitura_engine::trace::{Fact, MemberDoes};
+use partitura_engine::trace::{Fact, MemberActivity};
 
 /// Two consumers on four partitions. One record is sent every ten milliseconds.
 fn setup(seed: u64) -> Setup {
@@ -147,8 +147,8 @@ fn a_stalled_consumer_stays_a_member_until_max_poll_interval_is_over() {
     let history = world.first().history().unwrap();
     assert!(
         history
-            .past_spells()
-            .any(|spell| spell.consumer == 1 && spell.does == MemberDoes::Stalled)
+            .past_activities()
+            .any(|spell| spell.consumer == 1 && spell.activity == MemberActivity::Stalled)
     );
 }
 

@@ -1,6 +1,6 @@
 //! The outcome of a run. Each metric has a run in which it is above zero, and all metrics must add up.
 
-use partitura_engine::apps::application::{CommitStrategy, FailurePolicy, Poison, PoisonWhat, RetryDelays};
+use partitura_engine::apps::application::{CommitStrategy, FailurePolicy, Poison, PoisonTarget, RetryDelays};
 use partitura_engine::base::{ErrorCode, Micros, NodeId};
 use partitura_engine::setup::{Setting, Setup, parse_action, write_action};
 use partitura_engine::sim::World;
@@ -267,7 +267,7 @@ fn every_acknowledged_record_has_one_outcome() {
     let mut failing = setup(&[]);
     failing.groups[0].application.delays = RetryDelays::Listed(vec![200_000]);
     failing.groups[0].downstream.poison = vec![Poison {
-        what: PoisonWhat::Key("a".to_owned()),
+        what: PoisonTarget::Key("a".to_owned()),
         crash: false,
     }];
     failing.groups[0].application.policy = FailurePolicy::RetryTopics;

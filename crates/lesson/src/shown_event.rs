@@ -5,7 +5,7 @@ use crate::file::faults::{Faults, Told};
 use crate::file::reader::Value;
 use crate::target::{Known, Target};
 use partitura_engine::base::NodeId;
-use partitura_engine::setup::{meaning, meant, nearest, parse_action_for};
+use partitura_engine::setup::{nearest, parse_action_for, suggest_action, suggestion_suffix};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{CommandFact, Event, EventKind, Fact};
 use std::fmt;
@@ -108,10 +108,10 @@ impl What {
         let Some(kind) = EventKind::all().iter().find(|kind| kind.name == name) else {
             return match parse_action_for(text, &known.setup().broker_ids, known.setup().brokers) {
                 Ok(command) => Ok(Self::Action(text.to_owned(), command.split().1.fact())),
-                Err(_) if nearest(name, names()).is_some() || meant(name).is_none() => Err(format!(
+                Err(_) if nearest(name, names()).is_some() || suggest_action(name).is_none() => Err(format!(
                     "nothing that happens is called \"{}\"{}",
                     partitura_engine::setup::decimal::shorten(name),
-                    meaning(nearest(name, names()))
+                    suggestion_suffix(nearest(name, names()))
                 )),
                 Err(message) => Err(message),
             };

@@ -295,7 +295,7 @@ fn a_new_topic_or_group_gets_no_setting_that_is_not_inherited() {
     setup.topics[0].producer.transactional_id = "first".into();
     setup.groups[0].application.output_topic = "results".to_owned();
     let stream = &mut setup.groups[0].application.stream;
-    stream.operation = partitura_engine::apps::application::Operation::Join;
+    stream.operation = partitura_engine::apps::application::StreamOperation::Join;
     stream.table = "payments".to_owned();
     setup.topics[0].workload.late_percent = 5;
     setup.topics[0].producer.credentials = partitura_engine::wire::Credentials::ReadOnly;

@@ -98,7 +98,7 @@ impl Plan {
         let is_preset = is_set_by_preset(&self.settings, scoped);
         if value != scoped.read(usual) || is_preset || scoped.is_scripted(&self.scenario.setup) {
             self.settings.push((scoped.clone(), value));
-            sort_by_key(&mut self.settings, |(changed, _)| changed.order());
+            sort_by_key(&mut self.settings, |(changed, _)| changed.sort_key());
         }
         if scoped.setting == Setting::GROUP_PROTOCOL {
             self.leave_other_protocol(scoped);

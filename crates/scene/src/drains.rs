@@ -1,28 +1,28 @@
 //! Formats the time until a consumer lag is drained, as texts of several lengths.
 
-use partitura_engine::observe::{Drain, Drains, NeverWhy};
+use partitura_engine::observe::{Drain, DrainTime, NoDrainReason};
 use partitura_format::{grouped, time_up};
 
 /// Formats the time to catch up for a narrow space: `3 s`, `4 min`, `↑`. `None` if there is no lag.
-pub fn short(when: Drains) -> Option<String> {
+pub fn short(when: DrainTime) -> Option<String> {
     drain_text(when, "", 0)
 }
 
 /// Formats the time to catch up for use beside a lag: `in 3 s`, `grows`. `None` if there is no lag.
-pub fn brief(when: Drains) -> Option<String> {
+pub fn brief(when: DrainTime) -> Option<String> {
     drain_text(when, "in ", 1)
 }
 
 /// Formats the time to catch up as a line of its own: `done in 3 s`, `falling behind`. `None` if there is no lag.
-pub fn line(when: Drains) -> Option<String> {
+pub fn line(when: DrainTime) -> Option<String> {
     drain_text(when, "done in ", 2)
 }
 
-fn drain_text(when: Drains, before: &str, length: usize) -> Option<String> {
+fn drain_text(when: DrainTime, before: &str, length: usize) -> Option<String> {
     match when {
-        Drains::Empty => None,
-        Drains::In(us) => Some(format!("{before}{}", time_up(us))),
-        Drains::Never(why) => Some(never(why)[length].to_owned()),
+        DrainTime::Empty => None,
+        DrainTime::In(us) => Some(format!("{before}{}", time_up(us))),
+        DrainTime::Never(why) => Some(never(why)[length].to_owned()),
     }
 }
 
@@ -30,19 +30,19 @@ fn drain_text(when: Drains, before: &str, length: usize) -> Option<String> {
 pub fn said(drain: &Drain) -> String {
     let lag = grouped(drain.lag);
     match drain.when {
-        Drains::Empty => format!("lag {lag}"),
-        Drains::In(us) => format!("lag {lag}, catches up in {}", time_up(us)),
-        Drains::Never(why) => format!("lag {lag}, never catches up: {}", reason(why)),
+        DrainTime::Empty => format!("lag {lag}"),
+        DrainTime::In(us) => format!("lag {lag}, catches up in {}", time_up(us)),
+        DrainTime::Never(why) => format!("lag {lag}, never catches up: {}", reason(why)),
     }
 }
 
 /// A symbol, a short word, a longer one and the reason for a lag that never drains.
-fn never(why: NeverWhy) -> [&'static str; 4] {
+fn never(why: NoDrainReason) -> [&'static str; 4] {
     match why {
-        NeverWhy::NoLeader => ["!", "stuck", "no leader", "it has no leader, so it cannot be read"],
-        NeverWhy::NoOwner => ["!", "stuck", "no owner", "no consumer of the group owns it"],
-        NeverWhy::Stalled => ["!", "stuck", "stuck", "its consumer has processed nothing of it lately"],
-        NeverWhy::NotFaster => [
+        NoDrainReason::NoLeader => ["!", "stuck", "no leader", "it has no leader, so it cannot be read"],
+        NoDrainReason::NoOwner => ["!", "stuck", "no owner", "no consumer of the group owns it"],
+        NoDrainReason::Stalled => ["!", "stuck", "stuck", "its consumer has processed nothing of it lately"],
+        NoDrainReason::NotFaster => [
             "↑",
             "grows",
             "falling behind",
@@ -52,15 +52,15 @@ fn never(why: NeverWhy) -> [&'static str; 4] {
 }
 
 /// Returns why a lag never drains, as the clause that follows `never catches up:`.
-pub fn reason(why: NeverWhy) -> &'static str {
+pub fn reason(why: NoDrainReason) -> &'static str {
     never(why)[3]
 }
 
 /// Returns the longest of several drain times, which is when a consumer or the group has caught up.
-pub fn last(drains: impl Iterator<Item = Drains>) -> Drains {
-    drains.fold(Drains::Empty, |last, when| match (last, when) {
-        (Drains::Never(_), _) | (_, Drains::Empty) => last,
-        (Drains::In(a), Drains::In(b)) if a >= b => last,
+pub fn last(drains: impl Iterator<Item = DrainTime>) -> DrainTime {
+    drains.fold(DrainTime::Empty, |last, when| match (last, when) {
+        (DrainTime::Never(_), _) | (_, DrainTime::Empty) => last,
+        (DrainTime::In(a), DrainTime::In(b)) if a >= b => last,
         _ => when,
     })
 }
@@ -69,14 +69,17 @@ pub fn last(drains: impl Iterator<Item = Drains>) -> Drains {
 mod tests {
     use super::*;
 
-    const NEVER: Drains = Drains::Never(NeverWhy::NotFaster);
+    const NEVER: DrainTime = DrainTime::Never(NoDrainReason::NotFaster);
 
     #[test]
     fn the_slowest_drain_decides_and_never_is_the_slowest() {
-        let last = |all: &[Drains]| last(all.iter().copied());
-        assert_eq!(last(&[]), Drains::Empty);
-        assert_eq!(last(&[Drains::In(3), Drains::Empty, Drains::In(9)]), Drains::In(9));
-        assert_eq!(last(&[Drains::In(3), NEVER, Drains::In(9)]), NEVER);
+        let last = |all: &[DrainTime]| last(all.iter().copied());
+        assert_eq!(last(&[]), DrainTime::Empty);
+        assert_eq!(
+            last(&[DrainTime::In(3), DrainTime::Empty, DrainTime::In(9)]),
+            DrainTime::In(9)
+        );
+        assert_eq!(last(&[DrainTime::In(3), NEVER, DrainTime::In(9)]), NEVER);
     }
 
     #[test]
@@ -94,6 +97,6 @@ mod tests {
             said(&drain),
             "lag 1\u{202f}412, never catches up: its consumer is no faster than the producers"
         );
-        assert_eq!((short(Drains::Empty), line(Drains::Empty)), (None, None));
+        assert_eq!((short(DrainTime::Empty), line(DrainTime::Empty)), (None, None));
     }
 }

@@ -19,7 +19,7 @@ pub(crate) fn needed(world: &World) -> Vec<Acl> {
 /// Returns the ACLs that a consumer needs, excluding those of its application; empty if it is gone or has no user. Any
 /// member of a classic group can become its leader, and must then describe the topics of all members.
 pub(crate) fn of_consumer(number: u8, world: &World) -> Vec<Acl> {
-    let is_there = |number: u8| world.is_there(NodeId::Consumer(number));
+    let is_there = |number: u8| world.is_alive(NodeId::Consumer(number));
     let consumer = world.consumer(number).filter(|_| is_there(number));
     let Some((config, login)) = consumer.and_then(|own| Some((own.config(), own.config().login.as_ref()?))) else {
         return Vec::new();

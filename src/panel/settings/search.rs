@@ -68,7 +68,7 @@ pub(super) fn results(query: &str, found: &[&'static Setting], row: &dyn Fn(&'st
             if found.is_empty() {
                 <p class="empty">
                     { format!("No setting has “{}” in its name or its description. ", query.trim()) }
-                    { match Setting::meant(query.trim()) {
+                    { match Setting::suggest(query.trim()) {
                         Some(meant) => format!("Did you mean {}?", meant.name),
                         None => "Try a shorter word, such as retry or commit.".to_owned(),
                     } }

@@ -1,7 +1,7 @@
 //! Describes what the application code of a consumer group must do itself, because Kafka has no setting for it.
 
 use super::values::Values;
-use partitura_engine::apps::application::{CommitStrategy, FailurePolicy, Guarantee, Role};
+use partitura_engine::apps::application::{CommitStrategy, ConsumerRole, FailurePolicy, Guarantee};
 use partitura_engine::setup::{GroupSetup, Setting, Setup};
 use partitura_format::joined;
 
@@ -135,7 +135,7 @@ fn failures(setup: &Setup, group: usize, values: &Values) -> Vec<String> {
         ""
     };
     for tier in 1..=application.tiers() {
-        let (role, wait) = (Role::Retry(tier), wait(tier.into()).unwrap_or_default());
+        let (role, wait) = (ConsumerRole::Retry(tier), wait(tier.into()).unwrap_or_default());
         duties.push(format!(
             "Read {} as the group {}, with auto.offset.reset=earliest{isolation}. Process each record {wait} after it \
              has failed.",
@@ -148,7 +148,7 @@ fn failures(setup: &Setup, group: usize, values: &Values) -> Vec<String> {
     if application.has_dead_letters() {
         duties.push(format!(
             "After the last attempt, send the record to {}.",
-            setup.topic_for(group, Role::DeadLetter)
+            setup.topic_for(group, ConsumerRole::DeadLetter)
         ));
         let redrive = values
             .changed(Setting::REDRIVE_TO)

@@ -84,7 +84,7 @@ pub(super) fn of_group(setup: &Setup, group: usize) -> Vec<DesignFile> {
         Setting::DEAD_LETTER_MAX_MESSAGE_BYTES,
     ]);
     values.list_the_rest(&mut lines);
-    let has_producer = application.sends_on() || application.has_output() && !is_streams;
+    let has_producer = application.forwards_records() || application.has_output() && !is_streams;
     let is_transactional = application.has_transactions() && !is_streams;
     let producer = has_producer.then(|| producer::of_group(setup, group, is_transactional));
     [lines.into_file(format!("{stem}-{name}"))]

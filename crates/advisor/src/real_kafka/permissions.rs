@@ -2,7 +2,7 @@
 
 use super::DesignFile;
 use super::lines::Lines;
-use partitura_engine::apps::application::Operation;
+use partitura_engine::apps::application::StreamOperation;
 use partitura_engine::base::System;
 use partitura_engine::setup::Setup;
 use partitura_engine::wire::{Acl, AclOperation, ResourceType};
@@ -38,7 +38,7 @@ pub(super) fn script(setup: &Setup) -> DesignFile {
 fn of_kafka_streams(lines: &mut Lines, setup: &Setup, group: usize) {
     let (own, user) = (&setup.groups[group], setup.user_of_group(group));
     let stream = &own.application.stream;
-    let has_topics = stream.is_stateful() || stream.operation == Operation::Repartition;
+    let has_topics = stream.is_stateful() || stream.operation == StreamOperation::Repartition;
     if own.consumers > 0 && stream.is_kafka_streams() && has_topics {
         lines.paragraph(&format!(
             "A real Kafka Streams creates topics of its own for {}. The simulation has none.",

@@ -13,7 +13,7 @@ pub(crate) mod transactions;
 
 use crate::Waiver;
 use crate::script::{Script, levels_of};
-use numbering::Numbering;
+use numbering::SequenceTracker;
 use offsets::GroupOffsets;
 pub(crate) use partition::PartitionHistory;
 use partitura_engine::base::{BrokerId, EventId, GroupId, LeaderEpoch, NodeId, NodeSet, Offset, PartitionId};
@@ -23,24 +23,24 @@ use partitura_engine::setup::Setup;
 use partitura_engine::sim::World;
 use partitura_engine::trace::{Election, Event, Fact};
 use partitura_engine::wire::{Api, Feature, MetadataImage};
-use promise::Promise;
-use snapshot::{Change, Snapshot};
+use promise::DurabilityGuarantee;
+use snapshot::{ChangedReplica, ReplicaSnapshot};
 use std::collections::{BTreeMap, BTreeSet};
-use transactions::{Part, Transactions};
+use transactions::{TransactionPart, Transactions};
 
 /// The history of all partitions.
 #[derive(Debug, Clone)]
 pub(super) struct History {
     script: Script,
     partitions: BTreeMap<PartitionId, PartitionHistory>,
-    replicas: BTreeMap<(BrokerId, PartitionId), Snapshot>,
+    replicas: BTreeMap<(BrokerId, PartitionId), ReplicaSnapshot>,
     /// Replicas whose log was lost, until they are complete again.
     emptied: BTreeSet<(BrokerId, PartitionId)>,
     /// The groups that have restored state from a stale leader, which lacked committed records.
     short_restores: BTreeSet<GroupId>,
-    changes: Vec<Change>,
+    changes: Vec<ChangedReplica>,
     transactions: Transactions,
-    numbering: Numbering,
+    numbering: SequenceTracker,
     offsets: GroupOffsets,
     image_version: (u8, Offset),
     image_changed: bool,
@@ -60,7 +60,7 @@ impl History {
             short_restores: BTreeSet::new(),
             changes: Vec::new(),
             transactions: Transactions::new(&levels_of(Feature::Transaction, setup)),
-            numbering: Numbering::default(),
+            numbering: SequenceTracker::default(),
             offsets: GroupOffsets::default(),
             image_version: (0, 0),
             image_changed: false,
@@ -81,7 +81,7 @@ impl History {
     }
 
     /// The replicas that the last step has changed.
-    pub(super) fn changes(&self) -> &[Change] {
+    pub(super) fn changes(&self) -> &[ChangedReplica] {
         &self.changes
     }
 
@@ -91,7 +91,7 @@ impl History {
     }
 
     /// The state of idempotent producers' sequence numbers, read from the committed records.
-    pub(super) fn numbering(&self) -> &Numbering {
+    pub(super) fn numbering(&self) -> &SequenceTracker {
         &self.numbering
     }
 
@@ -147,7 +147,7 @@ impl History {
 
     /// Returns the waiver, if any, under which a transaction may not get, in the partition of `part`, the marker that
     /// its coordinator has decided on.
-    pub(super) fn marker_waiver(&self, part: &Part) -> Option<Waiver> {
+    pub(super) fn marker_waiver(&self, part: &TransactionPart) -> Option<Waiver> {
         self.loss(part.partition)
             .or(self.transactions.coordinator_loss(part.producer_id))
             .or_else(|| self.is_deleted(part.partition).then_some(Waiver::DeletedTopic))
@@ -381,17 +381,17 @@ impl History {
     }
 
     fn note_changes(&mut self, world: &World, touched: NodeSet) {
-        let lives = |node: NodeId| touched.contains(node) && world.is_there(node);
+        let lives = |node: NodeId| touched.contains(node) && world.is_alive(node);
         for broker in world.brokers().filter(|b| lives(b.id().into())) {
             for (partition, replica) in broker.replicas() {
-                let now = Snapshot::from_replica(replica);
+                let now = ReplicaSnapshot::from_replica(replica);
                 let key = (broker.id(), partition);
                 let before = self.replicas.get(&key).copied();
                 // A leader that was paused can propose an ISR change and drop it in one step, which leaves its snapshot
                 // unchanged.
                 if before != Some(now) || self.has_resumed && now.leads {
                     self.replicas.insert(key, now);
-                    self.changes.push(Change {
+                    self.changes.push(ChangedReplica {
                         broker: broker.id(),
                         partition,
                         before,
@@ -402,7 +402,7 @@ impl History {
         }
     }
 
-    fn note_change(&mut self, world: &World, change: &Change, seen: EventId) {
+    fn note_change(&mut self, world: &World, change: &ChangedReplica, seen: EventId) {
         let (id, now) = (change.partition, change.now);
         let Some(broker) = world.broker_of(change.broker) else {
             return;
@@ -414,7 +414,11 @@ impl History {
             let topic = images.into_iter().find_map(|image| image.topics.get(&id.topic));
             let name = topic.map(|topic| topic.name.clone()).unwrap_or_default();
             let script = self.script.topic(&name).clone();
-            PartitionHistory::new(name, script, Promise::new(self.eligible_leaders, self.min_isr))
+            PartitionHistory::new(
+                name,
+                script,
+                DurabilityGuarantee::new(self.eligible_leaders, self.min_isr),
+            )
         });
         partition.note_start(replica, world.now());
         if now.leads {
@@ -451,7 +455,7 @@ impl History {
                 .then(|| successor(world, id, now.epoch))
                 .flatten()
         {
-            partition.note_kept(replica, known_to, leader, world.now());
+            partition.note_divergence(replica, known_to, leader, world.now());
         }
         if let Some(before) = change.before.filter(|before| before.end != now.end) {
             partition.note_replicated(replica, before.high_watermark, world.now());

@@ -33,8 +33,8 @@ use std::collections::{BTreeMap, BTreeSet};
 ///
 /// A rejection is excused only if one of these cases applies to the broker that rejected the batch.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Numbering {
-    producers: BTreeMap<(PartitionId, NodeId), Known>,
+pub(crate) struct SequenceTracker {
+    producers: BTreeMap<(PartitionId, NodeId), ProducerHistory>,
     /// The log end offset of each replica when it last loaded a producer snapshot.
     loaded_at: BTreeMap<(BrokerId, PartitionId), Offset>,
     /// The offset at which each replica last discarded its log and started an empty one.
@@ -49,7 +49,7 @@ pub(crate) struct Numbering {
 }
 
 #[derive(Debug, Clone, Default)]
-struct Known {
+struct ProducerHistory {
     numbers: Option<(ProducerId, ProducerEpoch)>,
     /// The base offset of the producer's last committed batch.
     last_offset: Offset,
@@ -79,7 +79,7 @@ pub(crate) enum Follows {
     Unchecked,
 }
 
-impl Numbering {
+impl SequenceTracker {
     /// Whether Kafka may have stored the producer's batches out of order in this partition.
     pub(crate) fn may_be_unordered(&self, partition: PartitionId, producer: NodeId) -> bool {
         self.unordered.contains(&(partition, producer))

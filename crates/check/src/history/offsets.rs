@@ -1,7 +1,7 @@
 //! The committed offsets of all groups, read from the committed records of `__consumer_offsets`. It does not ask a
 //! coordinator.
 
-use super::transactions::Part;
+use super::transactions::TransactionPart;
 use partitura_engine::base::{GroupId, Offset, OffsetAndMetadata, PartitionId};
 use partitura_engine::log::{CoordinatorRecord, LogEntry};
 use std::collections::BTreeMap;
@@ -19,7 +19,7 @@ pub(crate) struct GroupOffsets {
 impl GroupOffsets {
     /// Applies a committed batch. If the batch is a marker, `ended` is the part of the transaction that it ends.
     /// Offsets in a transaction take effect when it commits, unless a later record has replaced them.
-    pub(super) fn note(&mut self, entry: &LogEntry, ended: Option<&Part>) {
+    pub(super) fn note(&mut self, entry: &LogEntry, ended: Option<&TransactionPart>) {
         if entry.batch.transaction().is_none() {
             self.apply(entry);
         } else if let Some(part) = ended.filter(|_| entry.batch.marker().is_some_and(|marker| marker.commit)) {

@@ -1,6 +1,6 @@
 //! The history of one partition: its committed records, and what Kafka allows to be lost or removed.
 
-use super::promise::Promise;
+use super::promise::DurabilityGuarantee;
 use super::removal::Removal;
 use crate::Waiver;
 use crate::script::TopicScript;
@@ -39,12 +39,12 @@ pub(crate) struct PartitionHistory {
     /// The latest withdrawn ISR expansion: the leader, its partition epoch, and the replicas that it proposed and then
     /// dropped.
     pub(super) withdrawn: Option<(BrokerId, u32, BrokerSet)>,
-    pub(super) promise: Promise,
+    pub(super) promise: DurabilityGuarantee,
     pub(super) removal: Removal,
 }
 
 impl PartitionHistory {
-    pub(super) fn new(topic: Arc<str>, script: TopicScript, promise: Promise) -> Self {
+    pub(super) fn new(topic: Arc<str>, script: TopicScript, promise: DurabilityGuarantee) -> Self {
         Self {
             topic,
             script,
@@ -122,7 +122,7 @@ impl PartitionHistory {
     }
 
     /// The durability guarantee, which says whether the next leader must have all committed records.
-    pub(crate) fn promise(&self) -> &Promise {
+    pub(crate) fn promise(&self) -> &DurabilityGuarantee {
         &self.promise
     }
 
@@ -176,7 +176,7 @@ impl PartitionHistory {
         let mut theirs = replica.log.entries_from(0).peekable();
         let agrees = |ours: &&LogEntry| {
             while theirs.next_if(|entry| entry.end_offset() <= ours.base_offset).is_some() {}
-            self.stands_for(theirs.peek().copied(), ours, replica)
+            self.has_or_removed(theirs.peek().copied(), ours, replica)
         };
         self.committed.iter().take_while(agrees).count()
     }
@@ -188,13 +188,13 @@ impl PartitionHistory {
 
     /// Whether the replica has the batch, or had it before retention or compaction.
     pub(crate) fn has(&self, replica: &Replica, entry: &LogEntry) -> bool {
-        self.stands_for(replica.log.entries_from(entry.base_offset).next(), entry, replica)
+        self.has_or_removed(replica.log.entries_from(entry.base_offset).next(), entry, replica)
     }
 
     /// Whether the replica has `entry`, or may have removed it by retention or compaction. `next` is the replica's
     /// first batch that ends after the start of `entry`. The invariant `compaction-keeps-latest` checks the gaps in a
     /// compacted log.
-    fn stands_for(&self, next: Option<&LogEntry>, entry: &LogEntry, replica: &Replica) -> bool {
+    fn has_or_removed(&self, next: Option<&LogEntry>, entry: &LogEntry, replica: &Replica) -> bool {
         let is_reached = entry.end_offset() <= replica.log.end();
         match next.filter(|next| next.base_offset < entry.end_offset()) {
             _ if is_reached && entry.end_offset() <= self.deleted_before => true,
@@ -331,7 +331,7 @@ impl PartitionHistory {
     /// epochs cannot reveal. A replica that fetches a compacted log begins each epoch at the first batch that is left.
     /// As leader, it then reports too high an end offset for the previous epoch
     /// (`findings/copy-of-a-compacted-log-moves-an-epoch.sh`).
-    pub(super) fn note_kept(&mut self, follower: &Replica, from: Offset, leader: &Replica, now: Micros) {
+    pub(super) fn note_divergence(&mut self, follower: &Replica, from: Offset, leader: &Replica, now: Micros) {
         let is_kept = |theirs: &LogEntry| {
             let ends = leader.log.end_offset_for(theirs.leader_epoch);
             self.committed_at(theirs.base_offset).is_some_and(|ours| {

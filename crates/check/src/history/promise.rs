@@ -19,7 +19,7 @@ use partitura_engine::base::{BrokerId, BrokerSet, Offset};
 /// disagree until then on whether the high watermark may advance. So the guarantee is suspended after a change until
 /// all replicas are caught up. It is also suspended in the two races of `races.rs`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Promise {
+pub(crate) struct DurabilityGuarantee {
     eligible_leaders: bool,
     /// The smallest effective `min.insync.replicas` since all replicas were last caught up.
     min_isr: u8,
@@ -35,7 +35,7 @@ pub(crate) struct Promise {
     void: Option<Waiver>,
 }
 
-impl Promise {
+impl DurabilityGuarantee {
     pub(super) fn new(eligible_leaders: bool, min_isr: u8) -> Self {
         Self {
             eligible_leaders,
@@ -60,7 +60,7 @@ impl Promise {
         self.void
     }
 
-    /// Whether [`Promise::renew`] would change nothing.
+    /// Whether [`DurabilityGuarantee::renew`] would change nothing.
     pub(super) fn is_as_new(&self, min_isr: u8) -> bool {
         self.disk_lost.is_none() && self.suspended.is_none() && self.killed.is_empty() && self.min_isr == min_isr
     }

@@ -2,7 +2,7 @@
 //! reaches the leader late. `findings/high-watermark-passes-a-replica-in-sync.sh` shows both on the classes of Kafka
 //! 4.4.0.
 
-use super::snapshot::Change;
+use super::snapshot::ChangedReplica;
 use partitura_engine::base::{BrokerSet, LeaderEpoch, NodeId};
 use partitura_engine::trace::{Event, Fact};
 
@@ -11,7 +11,7 @@ use partitura_engine::trace::{Event, Fact};
 /// The response to a proposal can bring a partition state before the metadata does. `Partition.makeLeader` accepts that
 /// state a second time, and `updateAssignmentAndIsr` then overwrites the next proposal, which the controller may
 /// already have accepted. `events` are those of the step.
-pub(super) fn withdrawn<'a>(change: &Change, events: impl Iterator<Item = &'a Event>) -> BrokerSet {
+pub(super) fn withdrawn<'a>(change: &ChangedReplica, events: impl Iterator<Item = &'a Event>) -> BrokerSet {
     let before = change.before.filter(|before| before.leads);
     let pending = before.map_or_else(BrokerSet::default, |before| without(before.maximal, before.isr));
     let (mut pending, mut dropped) = (pending, BrokerSet::default());
@@ -33,7 +33,7 @@ pub(super) fn withdrawn<'a>(change: &Change, events: impl Iterator<Item = &'a Ev
 ///
 /// `Partition.makeLeader` does not treat it as a new leader, so `Replica.resetReplicaState` keeps the log end offsets
 /// of its followers. They may have truncated their logs since.
-pub(super) fn missed_a_leader(change: &Change, latest: LeaderEpoch) -> bool {
+pub(super) fn missed_a_leader(change: &ChangedReplica, latest: LeaderEpoch) -> bool {
     let led_in = change.before.filter(|before| before.leads).map(|before| before.epoch);
     led_in.is_some_and(|epoch| epoch < latest && epoch < change.now.epoch)
 }

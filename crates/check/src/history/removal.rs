@@ -1,7 +1,7 @@
 //! Decides what retention, compaction and `delete-records` may remove from a partition. It uses the committed records,
 //! the topic's settings and the storm's actions, and never a log's own start offset or cleaner progress.
 
-use super::transactions::Part;
+use super::transactions::TransactionPart;
 use partitura_engine::base::{GroupId, KeyId, MemberId, Micros, Offset, PartitionId};
 use partitura_engine::log::{ConsumerGroupRecord, CoordinatorRecord, LogConfig, LogEntry, Record, Timestamp};
 use std::collections::{BTreeMap, BTreeSet};
@@ -26,7 +26,7 @@ enum Key {
     Text(KeyId),
     Offset(GroupId, PartitionId),
     /// The key of a whole group, transactional id or member. A record with this key also replaces the records of all
-    /// its `Part` keys.
+    /// its `TransactionPart` keys.
     Whole(GroupId, Option<MemberId>),
     /// The key of one kind of record of a consumer group, or of one of its members.
     Part(GroupId, Option<MemberId>, &'static str),
@@ -62,7 +62,7 @@ impl Key {
 impl Removal {
     /// Records a batch that was committed at `now`. If the batch is a marker, `ended` is the part of the transaction
     /// that it ends.
-    pub(super) fn note(&mut self, entry: &LogEntry, ended: Option<&Part>, now: Micros) {
+    pub(super) fn note(&mut self, entry: &LogEntry, ended: Option<&TransactionPart>, now: Micros) {
         let batch = &entry.batch;
         if batch.is_control() || batch.records().iter().any(Record::is_tombstone) {
             self.committed_us.insert(entry.base_offset, now);

@@ -6,7 +6,7 @@
 
 use super::History;
 use crate::Waiver;
-use partitura_engine::apps::consumer_app::Store;
+use partitura_engine::apps::consumer_app::StateStore;
 use partitura_engine::base::{BrokerId, PartitionId};
 use partitura_engine::sim::World;
 
@@ -31,7 +31,7 @@ impl History {
         let config = app.consumer().config();
         let source = app.config().changelog.as_ref().or(config.topics.first());
         let is_short = self.topic(source.map_or("", |topic| topic)).any(|(id, history)| {
-            let is_awaited = |store: &Store| store.partition.index == id.index && !store.is_restored;
+            let is_awaited = |store: &StateStore| store.partition.index == id.index && !store.is_restored;
             let own = self.replicas.get(&(broker, id)).filter(|_| !has_learned(id));
             own.is_some_and(|own| own.leads && own.epoch < history.epoch && own.end < history.committed_end())
                 && app.stores().iter().any(is_awaited)

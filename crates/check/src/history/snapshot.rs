@@ -5,7 +5,7 @@ use partitura_engine::server::broker::Replica;
 
 /// The state of a replica at one moment, to see what a step has changed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Snapshot {
+pub(crate) struct ReplicaSnapshot {
     /// Whether the replica leads.
     pub(crate) leads: bool,
     /// The leader epoch that the replica knows.
@@ -27,7 +27,7 @@ pub(crate) struct Snapshot {
     pub(crate) maximal: BrokerSet,
 }
 
-impl Snapshot {
+impl ReplicaSnapshot {
     pub(crate) fn from_replica(replica: &Replica) -> Self {
         Self {
             leads: replica.is_leader(),
@@ -46,17 +46,17 @@ impl Snapshot {
 
 /// A replica that a step has changed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Change {
+pub(crate) struct ChangedReplica {
     /// The broker that hosts the replica.
     pub(crate) broker: BrokerId,
     pub(crate) partition: PartitionId,
     /// The state before the step; `None` when the replica is new or its process was restarted.
-    pub(crate) before: Option<Snapshot>,
+    pub(crate) before: Option<ReplicaSnapshot>,
     /// The state after the step.
-    pub(crate) now: Snapshot,
+    pub(crate) now: ReplicaSnapshot,
 }
 
-impl Change {
+impl ChangedReplica {
     /// Whether the replica leads in an epoch in which it did not lead before.
     pub(crate) fn became_leader(&self) -> bool {
         self.now.leads

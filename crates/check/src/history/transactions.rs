@@ -10,14 +10,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The batches that one transaction has written to one partition.
 #[derive(Debug, Clone)]
-pub(crate) struct Part {
+pub(crate) struct TransactionPart {
     pub(crate) partition: PartitionId,
     pub(crate) producer_id: ProducerId,
     /// The part's batches; at least one.
     pub(crate) batches: Vec<LogEntry>,
 }
 
-impl Part {
+impl TransactionPart {
     pub(crate) fn first_offset(&self) -> Offset {
         self.batches[0].base_offset
     }
@@ -40,7 +40,7 @@ pub(crate) struct Transactions {
     /// Whether some transactions may have their own epoch, because `transaction.version` is 2 for at least a part of
     /// the run.
     may_bump_epochs: bool,
-    open: BTreeMap<(PartitionId, ProducerId), Part>,
+    open: BTreeMap<(PartitionId, ProducerId), TransactionPart>,
     /// The markers that the coordinators have decided on: partition, producer id, epoch, and whether it commits. Before
     /// `transaction.version` 2, many transactions have one epoch.
     decided: BTreeSet<(PartitionId, ProducerId, ProducerEpoch, bool)>,
@@ -56,7 +56,7 @@ pub(crate) struct Transactions {
     /// The clients whose request or marker may have ended up in a later transaction.
     late: BTreeSet<NodeId>,
     /// The transactions that got their marker in the last step, with one entry for each partition.
-    pub(crate) ended: Vec<(Part, Marker)>,
+    pub(crate) ended: Vec<(TransactionPart, Marker)>,
     /// The states that coordinators stored in the last step.
     pub(crate) states: Vec<TransactionMetadata>,
 }
@@ -97,7 +97,7 @@ impl Transactions {
     }
 
     /// Applies a committed batch. If the batch is a marker, returns the part of the transaction that it ends.
-    pub(super) fn note(&mut self, partition: PartitionId, entry: &LogEntry) -> Option<&Part> {
+    pub(super) fn note(&mut self, partition: PartitionId, entry: &LogEntry) -> Option<&TransactionPart> {
         for record in entry.batch.coordinator_records() {
             if let CoordinatorRecord::Transaction {
                 metadata: Some(state), ..
@@ -108,7 +108,7 @@ impl Transactions {
         }
         let producer_id = entry.batch.transaction()?;
         let Some(marker) = entry.batch.marker() else {
-            let new = || Part {
+            let new = || TransactionPart {
                 partition,
                 producer_id,
                 batches: Vec::new(),
@@ -140,7 +140,7 @@ impl Transactions {
 
     /// Returns the transactions that have no marker yet, with one entry for each partition. In a partition that has
     /// lost records, they stay open for ever.
-    pub(crate) fn open(&self) -> impl Iterator<Item = &Part> {
+    pub(crate) fn open(&self) -> impl Iterator<Item = &TransactionPart> {
         self.open.values()
     }
 

@@ -1,11 +1,11 @@
 //! Aborted records do not reach the application.
 
-use crate::{Broken, Moment};
+use crate::{CheckContext, InvariantError};
 use partitura_engine::trace::Fact;
 
 /// **No aborted record reaches a `read_committed` consumer** (KIP-98), and a consumer drops no other record. Holds as
 /// long as the partition has lost no committed record, and no replica has missed a marker.
-pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
+pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
     for event in moment.events() {
         let (partition, offsets, is_dropped) = match event.fact {
             Fact::RecordProcessed { partition, offset, .. } => (partition, offset..offset + 1, false),
@@ -31,7 +31,7 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
                 (true, false) if !moment.may_have_removed(partition, offset) => "dropped the valid record",
                 _ => continue,
             };
-            return Err(Broken::at(
+            return Err(InvariantError::at(
                 event.id,
                 format!("{} has {what} {}@{offset}", event.node, moment.name_of(partition)),
             ));

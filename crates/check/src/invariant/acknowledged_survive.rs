@@ -1,6 +1,6 @@
 //! No acknowledged record is lost.
 
-use crate::{Broken, Invariant, Moment, Waiver};
+use crate::{CheckContext, Invariant, InvariantError, Waiver};
 use partitura_engine::base::{NodeId, Offset, PartitionId};
 use partitura_engine::trace::{Event, Fact};
 use partitura_engine::wire::Acks;
@@ -23,7 +23,7 @@ struct Acknowledged {
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         for event in moment.events() {
             self.note(event, moment)?;
         }
@@ -41,7 +41,7 @@ impl Invariant for Rule {
             for batch in acknowledged.into_iter().flatten() {
                 let entry = history.committed_at(batch.base_offset);
                 if !entry.is_some_and(|entry| history.has(replica, entry)) {
-                    return Err(Broken::new(format!(
+                    return Err(InvariantError::new(format!(
                         "{} leads {} in epoch {} without {}@{}, {} records, which was acknowledged",
                         change.broker,
                         moment.name_of(change.partition),
@@ -59,7 +59,7 @@ impl Invariant for Rule {
 
 impl Rule {
     /// Checks that an acknowledged batch is committed.
-    fn note(&mut self, event: &Event, moment: &Moment) -> Result<(), Broken> {
+    fn note(&mut self, event: &Event, moment: &CheckContext) -> Result<(), InvariantError> {
         let Fact::BatchAcknowledged {
             partition,
             base_offset,
@@ -96,7 +96,7 @@ impl Rule {
         if is_committed {
             return Ok(());
         }
-        Err(Broken::at(
+        Err(InvariantError::at(
             event.id,
             format!(
                 "{} was told that {}@{base_offset} is stored, which is not committed: that ends at {}",

@@ -1,6 +1,6 @@
 //! Group coordinators hold only legal assignments.
 
-use crate::{Broken, Moment, Waiver};
+use crate::{CheckContext, InvariantError, Waiver};
 use partitura_engine::base::{NodeId, PartitionId};
 use partitura_engine::server::coordinator::Group;
 use partitura_engine::trace::Fact;
@@ -10,7 +10,7 @@ use partitura_engine::trace::Fact;
 /// state. Holds under all settings, with one exception after `__consumer_offsets` has lost records: the cleaner removes
 /// a member's record because a newer one exists, and a truncation then removes the newer one. A coordinator that loads
 /// this log has a member with partitions but without a subscription.
-pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
+pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
     if !moment
         .events()
         .any(|event| matches!(event.fact, Fact::GroupState { .. } | Fact::MemberReconciles { .. }))
@@ -23,7 +23,7 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
     groups.into_iter().try_for_each(|group| look(group, moment))
 }
 
-fn look(group: &Group, moment: &Moment) -> Result<(), Broken> {
+fn look(group: &Group, moment: &CheckContext) -> Result<(), InvariantError> {
     let image = moment.world.authoritative_image();
     let mut seen: Vec<PartitionId> = Vec::new();
     for (node, _, assigned) in group.members() {
@@ -52,10 +52,14 @@ fn look(group: &Group, moment: &Moment) -> Result<(), Broken> {
             let is_subscribed = || moment.world.subscribes(node, partition.topic) || !moment.applies(lost_member());
             if !exists || !is_subscribed() {
                 let message = format!("{node} has {} in {}, which is not to be had", name(), group.id());
-                return Err(Broken::new(message));
+                return Err(InvariantError::new(message));
             }
             if seen.contains(partition) {
-                return Err(Broken::new(format!("{} is assigned twice in {}", name(), group.id())));
+                return Err(InvariantError::new(format!(
+                    "{} is assigned twice in {}",
+                    name(),
+                    group.id()
+                )));
             }
             seen.push(*partition);
         }

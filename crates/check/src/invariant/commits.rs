@@ -1,6 +1,6 @@
 //! Tracks changes of the committed offsets of all groups, for the invariants on commits.
 
-use crate::Moment;
+use crate::CheckContext;
 use partitura_engine::base::{BrokerId, EventId, GroupId, LeaderEpoch, NodeId, Offset, PartitionId};
 use partitura_engine::server::broker::Broker;
 use partitura_engine::server::coordinator::Group;
@@ -23,7 +23,7 @@ pub(super) struct Commit {
     pub(super) was_reset: bool,
     pub(super) event: EventId,
     /// The event of the `OffsetCommit` request, if it is known.
-    pub(super) asked: Option<EventId>,
+    pub(super) request: Option<EventId>,
     /// Whether the offset goes back because this request was sent before that of the previous commit, to another broker
     /// ([`overtaken`]).
     pub(super) overtaken: bool,
@@ -43,7 +43,7 @@ pub(super) struct Commits {
 
 impl Commits {
     /// The commits of this step. Of several commits for the same partition the last one counts.
-    pub(super) fn of_step(&mut self, moment: &Moment) -> Vec<Commit> {
+    pub(super) fn of_step(&mut self, moment: &CheckContext) -> Vec<Commit> {
         let mut commits = Vec::new();
         for event in moment.events() {
             match (event.fact, event.node) {
@@ -82,7 +82,7 @@ impl Commits {
                 (Fact::CoordinatorLoaded { .. }, NodeId::Broker(number)) => {
                     for (broker, group) in coordinated(moment, number) {
                         if !self.is_late(moment, broker, group.id()) {
-                            commits.extend(self.found(moment, group, event.id));
+                            commits.extend(self.loaded_rewinds(moment, group, event.id));
                         }
                     }
                 }
@@ -95,7 +95,7 @@ impl Commits {
     /// Stores a committed offset. Returns `None` if it is unchanged.
     fn take(
         &mut self,
-        moment: &Moment,
+        moment: &CheckContext,
         group: &GroupId,
         (partition, offset): (PartitionId, Offset),
         event: EventId,
@@ -105,7 +105,7 @@ impl Commits {
         let requests = || requests_of(moment.world, event).into_iter();
         let of_group = |asked: &CommitRequest| moment.world.group_of(asked.by) == Some(group);
         (before != Some(offset)).then(|| Commit {
-            asked: requests().filter(of_group).map(|asked| asked.event).max(),
+            request: requests().filter(of_group).map(|asked| asked.event).max(),
             group: group.clone(),
             partition,
             offset,
@@ -119,7 +119,7 @@ impl Commits {
     /// Returns the offsets that a new coordinator has loaded and that are lower than the known ones. Its predecessor
     /// had written these commits, but not reported them. Higher offsets may still be lost, so they only count once they
     /// are reported.
-    fn found(&mut self, moment: &Moment, group: &Group, event: EventId) -> Vec<Commit> {
+    fn loaded_rewinds(&mut self, moment: &CheckContext, group: &Group, event: EventId) -> Vec<Commit> {
         let is_back = |&(partition, offset): &(PartitionId, Offset)| {
             let known = self.known.get(&(group.id().clone(), partition));
             known.is_some_and(|(known, _)| offset < *known)
@@ -133,7 +133,7 @@ impl Commits {
 
     /// Whether the broker is a stale coordinator that was paused, and only now reports commits that were replicated
     /// before it was replaced. Its successor has loaded them and may have committed more since.
-    fn is_late(&mut self, moment: &Moment, broker: &Broker, group: &GroupId) -> bool {
+    fn is_late(&mut self, moment: &CheckContext, broker: &Broker, group: &GroupId) -> bool {
         let Some(replica) = offsets_partition_of(moment, group).and_then(|partition| broker.replica(partition)) else {
             return false;
         };
@@ -203,7 +203,7 @@ fn requests_of(world: &World, commit: EventId) -> Vec<CommitRequest> {
                     let cause = trace.get(event.cause);
                     let held = cause.filter(|cause| matches!(cause.fact, Fact::RequestHeld { .. }));
                     let request = held.map_or(cause, |held| trace.get(held.cause));
-                    let asked = request.and_then(asked).filter(|_| base_offset < to);
+                    let asked = request.and_then(as_commit_request).filter(|_| base_offset < to);
                     let says =
                         |sent: &Sent| sent.more > 0 || (sent.partition, sent.offset) == (Some(partition), offset);
                     requests.extend(asked.filter(|(_, sent)| says(sent)).map(|(asked, _)| asked));
@@ -214,13 +214,13 @@ fn requests_of(world: &World, commit: EventId) -> Vec<CommitRequest> {
     }
     if requests.is_empty() {
         let chain = std::iter::successors(Some(told), |event| trace.get(event.cause));
-        requests.extend(chain.take(STEPS).find_map(asked).map(|(asked, _)| asked));
+        requests.extend(chain.take(STEPS).find_map(as_commit_request).map(|(asked, _)| asked));
     }
     requests
 }
 
 /// The event as a sent `OffsetCommit`, if it is one.
-fn asked(event: &Event) -> Option<(CommitRequest, Sent)> {
+fn as_commit_request(event: &Event) -> Option<(CommitRequest, Sent)> {
     match event.fact {
         Fact::Sent(sent) if sent.api == Api::OffsetCommit && !sent.response => {
             let (event, by, of) = (event.id, event.node, sent.to);
@@ -231,7 +231,7 @@ fn asked(event: &Event) -> Option<(CommitRequest, Sent)> {
 }
 
 /// The group's partition of `__consumer_offsets`.
-fn offsets_partition_of(moment: &Moment, group: &GroupId) -> Option<PartitionId> {
+fn offsets_partition_of(moment: &CheckContext, group: &GroupId) -> Option<PartitionId> {
     let (topic, state) = moment
         .world
         .authoritative_image()
@@ -241,7 +241,7 @@ fn offsets_partition_of(moment: &Moment, group: &GroupId) -> Option<PartitionId>
 }
 
 /// The groups that a broker coordinates.
-fn coordinated<'a>(moment: &'a Moment, broker: u8) -> impl Iterator<Item = (&'a Broker, &'a Group)> {
+fn coordinated<'a>(moment: &'a CheckContext, broker: u8) -> impl Iterator<Item = (&'a Broker, &'a Group)> {
     let broker = moment.world.broker_of(BrokerId(broker));
     broker
         .into_iter()

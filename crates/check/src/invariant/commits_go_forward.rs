@@ -1,7 +1,7 @@
 //! Committed offsets do not go back.
 
 use super::commits::{Commit, Commits};
-use crate::{Broken, Invariant, Moment};
+use crate::{CheckContext, Invariant, InvariantError};
 use partitura_engine::apps::application::CommitStrategy;
 use partitura_engine::base::{EventId, GroupId, NodeId, Offset, PartitionId};
 use partitura_engine::trace::{Event, Fact};
@@ -41,7 +41,7 @@ pub(super) struct Rule {
 
 impl Rule {
     /// Records changes of an application's position.
-    fn note(&mut self, event: &Event, moment: &Moment) {
+    fn note(&mut self, event: &Event, moment: &CheckContext) {
         let Some(group) = moment.world.group_of(event.node) else {
             return;
         };
@@ -115,7 +115,7 @@ impl Rule {
         }
         // A commit that was requested before the last `seek()` does not use up the step back that the seek allows.
         let set_at = self.set_to.get(&key).map(|(_, event)| *event);
-        let is_older = commit.asked.zip(set_at).is_some_and(|(asked, set)| asked < set);
+        let is_older = commit.request.zip(set_at).is_some_and(|(asked, set)| asked < set);
         let was_cut = goes_back && self.truncated.contains(&key);
         if was_cut && !is_older {
             self.truncated.remove(&key);
@@ -137,7 +137,7 @@ impl Rule {
 
 /// Returns how far a consumer has processed each of its partitions. Empty unless the application commits before
 /// processing, so that its commits may be ahead.
-fn processed(group: &GroupId, node: NodeId, moment: &Moment) -> Vec<(PartitionId, Offset)> {
+fn processed(group: &GroupId, node: NodeId, moment: &CheckContext) -> Vec<(PartitionId, Offset)> {
     let mut members = moment.world.consumer_apps_of(group);
     let member = members.find(|(number, _)| node == NodeId::Consumer(*number));
     let app = member.map(|(_, app)| app);
@@ -151,7 +151,7 @@ fn processed(group: &GroupId, node: NodeId, moment: &Moment) -> Vec<(PartitionId
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         for event in moment.events() {
             self.note(event, moment);
         }
@@ -170,7 +170,7 @@ impl Invariant for Rule {
                     commit.offset,
                     commit.before.unwrap_or(0)
                 );
-                return Err(Broken::at(commit.event, message));
+                return Err(InvariantError::at(commit.event, message));
             }
         }
         Ok(())

@@ -1,11 +1,11 @@
 //! Consumers read only committed records.
 
-use crate::{Broken, Moment};
+use crate::{CheckContext, InvariantError};
 use partitura_engine::trace::Fact;
 
 /// **Processed records are committed and stay**: each was below the high watermark of a leader, and all later leaders
 /// have the same record there. Holds as long as no committed record is lost (`history/promise.rs`).
-pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
+pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
     for event in moment.events() {
         let Fact::RecordProcessed {
             partition,
@@ -26,7 +26,7 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
         let committed = history.record_at(offset);
         if committed.is_none_or(|record| (record.subject, record.sequence) != (subject, sequence)) {
             let partition = moment.name_of(partition);
-            return Err(Broken::at(
+            return Err(InvariantError::at(
                 event.id,
                 format!(
                     "{} has processed {partition}@{offset}, which is not committed: that ends at {}",

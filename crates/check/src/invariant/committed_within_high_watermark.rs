@@ -1,6 +1,6 @@
 //! Committed offsets are within the log.
 
-use crate::{Broken, Invariant, Moment, PartitionHistory, Waiver};
+use crate::{CheckContext, Invariant, InvariantError, PartitionHistory, Waiver};
 use partitura_engine::base::{Offset, PartitionId};
 use partitura_engine::trace::Fact;
 use std::collections::BTreeMap;
@@ -16,7 +16,7 @@ pub(super) struct Rule {
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         for event in moment.events() {
             if let Fact::PositionSet {
                 partition,
@@ -42,7 +42,7 @@ impl Invariant for Rule {
                 let name = moment.name_of(partition);
                 let message =
                     format!("offset {offset} of {name} is committed for a group, and its log only up to {end}");
-                return Err(Broken::at(event.id, message));
+                return Err(InvariantError::at(event.id, message));
             }
         }
         Ok(())

@@ -1,7 +1,7 @@
 //! The last value of each key survives compaction.
 
 use crate::history::partition::{is_same, stored_at};
-use crate::{Broken, Moment, PartitionHistory};
+use crate::{CheckContext, InvariantError, PartitionHistory};
 use partitura_engine::base::{Micros, Offset};
 use partitura_engine::log::LogEntry;
 use partitura_engine::server::broker::Replica;
@@ -10,7 +10,7 @@ use partitura_engine::server::broker::Replica;
 /// or if it is aborted. A tombstone stays for `delete.retention.ms`, and so does a marker, which also stays as long as
 /// a batch of its transaction does (KIP-534). Holds as long as the replicas have the same committed records and
 /// markers.
-pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
+pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
     for change in moment.changes() {
         let (id, now) = (change.partition, change.now);
         let Some((history, replica)) = moment.history.partition(id).zip(moment.replica(change.broker, id)) else {
@@ -30,7 +30,7 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
             {
                 let (broker, name) = (change.broker, moment.name_of(id));
                 let message = format!("{broker} lacks {name}@{offset}, which compaction may not remove");
-                return Err(Broken::new(message));
+                return Err(InvariantError::new(message));
             }
         }
     }

@@ -1,6 +1,6 @@
 //! Consumers notice truncated logs.
 
-use crate::{Broken, Invariant, Moment, PartitionHistory, Waiver};
+use crate::{CheckContext, Invariant, InvariantError, PartitionHistory, Waiver};
 use partitura_engine::base::{KeyId, LeaderEpoch, NodeId, Offset, PartitionId};
 use partitura_engine::client::consumer::{Consumer, TruncationDetection};
 use partitura_engine::trace::{Event, Fact};
@@ -62,7 +62,7 @@ struct Processed {
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         for event in moment.events() {
             match event.fact {
                 Fact::PositionSet {
@@ -152,9 +152,9 @@ fn compare(
     event: &Event,
     id: PartitionId,
     now: Processed,
-    moment: &Moment,
+    moment: &CheckContext,
     is_replaced: impl Fn(&PartitionHistory) -> bool,
-) -> Result<(), Broken> {
+) -> Result<(), InvariantError> {
     let Some(history) = moment.history.partition(id) else {
         return Ok(());
     };
@@ -173,25 +173,25 @@ fn compare(
             "{} reads on at {partition}@{}, and what it has read before that is not there any more",
             event.node, now.offset
         );
-        return Err(Broken::at(event.id, message));
+        return Err(InvariantError::at(event.id, message));
     }
     Ok(())
 }
 
-fn consumer_of<'a>(node: NodeId, moment: &'a Moment) -> Option<&'a Consumer> {
+fn consumer_of<'a>(node: NodeId, moment: &'a CheckContext) -> Option<&'a Consumer> {
     let NodeId::Consumer(number) = node else { return None };
     let group = moment.world.group_of(node)?;
     let (_, consumer) = moment.world.consumers_of(group).find(|(of, _)| *of == number)?;
     Some(consumer)
 }
 
-fn detection(node: NodeId, moment: &Moment) -> Option<TruncationDetection> {
+fn detection(node: NodeId, moment: &CheckContext) -> Option<TruncationDetection> {
     Some(consumer_of(node, moment)?.config().truncation_detection)
 }
 
 /// Returns the leader epoch that `__consumer_offsets` has for the offset that a consumer starts from. `None` if there
 /// is none, or the consumer need not validate it.
-fn committed_epoch(node: NodeId, partition: PartitionId, offset: Offset, moment: &Moment) -> Option<LeaderEpoch> {
+fn committed_epoch(node: NodeId, partition: PartitionId, offset: Offset, moment: &CheckContext) -> Option<LeaderEpoch> {
     let group = moment.world.group_of(node)?;
     let committed = moment.history.offsets().of(group, partition)?;
     let is_promised = detection(node, moment) == Some(TruncationDetection::Always)
@@ -202,7 +202,7 @@ fn committed_epoch(node: NodeId, partition: PartitionId, offset: Offset, moment:
 }
 
 /// Leader epoch of the last fetched record.
-fn epoch_of(node: NodeId, partition: PartitionId, moment: &Moment) -> Option<LeaderEpoch> {
+fn epoch_of(node: NodeId, partition: PartitionId, moment: &CheckContext) -> Option<LeaderEpoch> {
     let owned = consumer_of(node, moment)?
         .owned()
         .find(|owned| owned.partition == partition)?;

@@ -1,7 +1,7 @@
 //! A consumer gets a fatal error only for a reason that follows from its settings.
 
 use crate::script::levels_of;
-use crate::{Broken, Moment, Waiver};
+use crate::{CheckContext, InvariantError, Waiver};
 use partitura_engine::base::{ErrorCode, NodeId};
 use partitura_engine::client::consumer::Consumer;
 use partitura_engine::trace::{Fact, FatalError};
@@ -11,7 +11,7 @@ use partitura_engine::wire::Feature;
 /// so an unexplained fatal error would disable them. Holds unless a second process may have the consumer's
 /// `group.instance.id` (KIP-345), `auto.offset.reset` is `none`, its user may lack a permission, `group.version` is
 /// switched off, or its group was deleted or lost.
-pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
+pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
     let is_about_an_end = |fact| matches!(fact, Fact::CoordinatorRefused { .. } | Fact::ConsumerClosed);
     if !moment.events().any(|event| is_about_an_end(event.fact)) {
         return Ok(());
@@ -39,12 +39,15 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
             FatalError::Refused(ErrorCode::UnsupportedVersion) => {
                 by_settings(levels_of(Feature::Group, moment.world.setup()).contains(&0))
             }
-            FatalError::Refused(error) => by_settings(error.is_refusal() && config.login.is_some()),
+            FatalError::Refused(error) => by_settings(error.is_auth_error() && config.login.is_some()),
             FatalError::NoOffset(_) => by_settings(config.auto_offset_reset.is_none()),
             _ => continue,
         };
         if moment.applies(waiver) {
-            return Err(Broken::new(format!("{} has ended: {:?}", errors.node, errors.error)));
+            return Err(InvariantError::new(format!(
+                "{} has ended: {:?}",
+                errors.node, errors.error
+            )));
         }
     }
     Ok(())

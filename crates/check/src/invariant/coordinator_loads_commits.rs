@@ -1,16 +1,16 @@
 //! Committed offsets survive a move of their coordinator.
 
 use crate::history::offsets::offsets_in;
-use crate::history::snapshot::Change;
-use crate::{Broken, Moment};
+use crate::history::snapshot::ChangedReplica;
+use crate::{CheckContext, InvariantError};
 use partitura_engine::server::coordinator::{OFFSETS_TOPIC, partition_of};
 
 /// **A new coordinator has the committed offsets of its groups**, with their leader epochs (`CoordinatorLoaderImpl`,
 /// `OffsetMetadataManager.replay`). It reads its whole log, so it may also have an offset that is not committed yet.
 /// Holds as long as its partition of `__consumer_offsets` has lost no committed record.
-pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
+pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
     // A leader that only gets a new epoch loads nothing (`CoordinatorRuntime.scheduleLoadOperation`).
-    let loads = |change: &&Change| change.now.leads && change.before.is_none_or(|before| !before.leads);
+    let loads = |change: &&ChangedReplica| change.now.leads && change.before.is_none_or(|before| !before.leads);
     for change in moment.changes().filter(loads) {
         let log = change.partition;
         let history = moment.history.partition(log);
@@ -36,7 +36,7 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
                 .group(group)
                 .and_then(|own| own.offset_and_metadata(partition));
             if loaded != committed && !later.contains(&(group, partition, loaded.clone())) {
-                return Err(Broken::new(format!(
+                return Err(InvariantError::new(format!(
                     "{} has loaded the offset {loaded:?} of {group} for {}, and {committed:?} is committed",
                     change.broker,
                     moment.name_of(partition)

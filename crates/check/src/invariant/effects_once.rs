@@ -1,6 +1,6 @@
 //! A sink that deduplicates applies each record once.
 
-use crate::{Broken, GroupInvariant, Moment};
+use crate::{CheckContext, GroupInvariant, InvariantError};
 use partitura_engine::apps::application::SinkMetrics;
 use partitura_engine::base::KeyId;
 use partitura_engine::sim::Focus;
@@ -15,7 +15,7 @@ pub(super) struct Rule {
 }
 
 impl GroupInvariant for Rule {
-    fn check(&mut self, moment: &Moment, focus: Focus) -> Result<(), Broken> {
+    fn check(&mut self, moment: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
         let mut last = None;
         for event in moment.events() {
             if let Fact::RecordProcessed { subject, sequence, .. } = event.fact
@@ -32,7 +32,7 @@ impl GroupInvariant for Rule {
         if repeated > 0 || applied != records {
             let message =
                 format!("{records} records were processed, but the sink has {applied} effects and {repeated} repeated");
-            return Err(Broken::at(event, message));
+            return Err(InvariantError::at(event, message));
         }
         Ok(())
     }

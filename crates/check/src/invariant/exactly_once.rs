@@ -2,9 +2,9 @@
 //! records.
 
 use crate::history::History;
-use crate::history::transactions::Part;
-use crate::{Moment, PartitionHistory, Waiver};
-use partitura_engine::apps::application::Operation;
+use crate::history::transactions::TransactionPart;
+use crate::{CheckContext, PartitionHistory, Waiver};
+use partitura_engine::apps::application::StreamOperation;
 use partitura_engine::base::{KeyId, PartitionId};
 use partitura_engine::log::LogEntry;
 use partitura_engine::sim::Focus;
@@ -44,7 +44,7 @@ pub(crate) fn results_of<'a>(entry: &'a LogEntry, output: usize, focus: Focus<'a
 
 /// Returns the group's results among the batches that a transaction wrote to one partition, each with the index of its
 /// output topic.
-pub(super) fn results_in(part: &Part, moment: &Moment, focus: Focus) -> Vec<(usize, RecordId)> {
+pub(super) fn results_in(part: &TransactionPart, moment: &CheckContext, focus: Focus) -> Vec<(usize, RecordId)> {
     let (setup, topic) = (focus.setup(), moment.history.partition(part.partition));
     let mut outputs = setup.outputs_of(focus.group);
     let Some(output) = outputs.find(|output| topic.is_some_and(|topic| topic.topic() == setup.topics[*output].name))
@@ -61,7 +61,8 @@ pub(super) fn results_in(part: &Part, moment: &Moment, focus: Focus) -> Vec<(usi
 /// The group's retry and dead-letter topics count in the same way.
 pub(crate) fn waiver(input: PartitionId, history: &History, focus: Focus) -> Option<Waiver> {
     let (setup, group) = (focus.setup(), focus.group());
-    let keeps_index = group.application.stream.operation == Operation::None && !group.application.sends_on();
+    let keeps_index =
+        group.application.stream.operation == StreamOperation::None && !group.application.forwards_records();
     let of_output = |output: usize| {
         let partitions = || history.topic(&setup.topics[output].name);
         let is_hashed = !keeps_index || setup.source_name(focus.group, focus.topic, output).is_some();

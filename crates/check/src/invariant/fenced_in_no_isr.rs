@@ -1,11 +1,11 @@
 //! Fenced brokers are in no ISR.
 
-use crate::{Broken, Moment};
+use crate::{CheckContext, InvariantError};
 
 /// **A fenced broker neither leads nor is in an ISR**, according to the controller. Exception:
 /// without eligible leader replicas an ISR never becomes empty, so its last member stays even if
 /// it is fenced (`ReplicationControlManager.handleBrokerFenced`).
-pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
+pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
     if !moment.history.image_changed() {
         return Ok(());
     }
@@ -20,7 +20,9 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
         if let Some(broker) = leads.or(in_isr) {
             let what = if leads.is_some() { "leads" } else { "is in the ISR of" };
             let partition = moment.name_of(*id);
-            return Err(Broken::new(format!("{broker} is fenced, and {what} {partition}")));
+            return Err(InvariantError::new(format!(
+                "{broker} is fenced, and {what} {partition}"
+            )));
         }
     }
     Ok(())

@@ -1,12 +1,12 @@
 //! A local segment is deleted only after it was copied to the remote store.
 
 use crate::history::partition::is_same;
-use crate::{Broken, Moment};
+use crate::{CheckContext, InvariantError};
 use partitura_engine::log::LogEntry;
 
 /// **No local segment is deleted before it is in the remote store**: when a replica deletes local batches that are
 /// still part of the log, the remote store has each of them (KIP-405). Always holds.
-pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
+pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
     for change in moment.changes() {
         let Some(before) = change
             .before
@@ -35,7 +35,7 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
         moment.count();
         let mut freed = replica.log.entries_between(from, change.now.local_start);
         if let Some(entry) = freed.find(|entry| !is_copied(entry)) {
-            return Err(Broken::new(format!(
+            return Err(InvariantError::new(format!(
                 "{} has freed {}@{}, and the remote store has no copy of it",
                 change.broker,
                 moment.name_of(change.partition),

@@ -1,15 +1,15 @@
 //! A leader's high watermark never goes back.
 
-use crate::{Broken, Moment};
+use crate::{CheckContext, InvariantError};
 
 /// **A leader's high watermark never goes back** within its epoch and process. Holds under all settings
 /// (`Partition.maybeIncrementLeaderHW`, `UnifiedLog.maybeIncrementHighWatermark`). A follower's may go back.
-pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
+pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
     for change in moment.changes() {
         let Some(before) = change.before else { continue };
         let same_leader = before.leads && change.now.leads && before.epoch == change.now.epoch;
         if same_leader && moment.applies(None) && change.now.high_watermark < before.high_watermark {
-            return Err(Broken::new(format!(
+            return Err(InvariantError::new(format!(
                 "the high watermark of {} at its leader {} has gone back from {} to {}",
                 moment.name_of(change.partition),
                 change.broker,

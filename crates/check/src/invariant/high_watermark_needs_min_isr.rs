@@ -1,6 +1,6 @@
 //! The high watermark does not advance while the ISR is smaller than `min.insync.replicas`.
 
-use crate::{Broken, Invariant, Moment};
+use crate::{CheckContext, Invariant, InvariantError};
 use partitura_engine::base::NodeId;
 use partitura_engine::setup::Setup;
 use partitura_engine::trace::{Event, Fact};
@@ -23,7 +23,7 @@ impl Rule {
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         // A resumed process handles many inputs in one step, so its state when the high watermark advanced is unknown.
         if moment.events().any(|event| event.fact == Fact::ProcessResumed) {
             return Ok(());
@@ -35,7 +35,7 @@ impl Invariant for Rule {
                 && before.epoch == change.now.epoch
                 && change.now.high_watermark > before.high_watermark;
             // Logs get a changed `min.insync.replicas` only after the rest of the metadata is applied
-            // (`Broker::configure_logs`).
+            // (`Broker::refresh_min_isr`).
             let applies = |event: &Event| {
                 event.node == NodeId::from(change.broker) && matches!(event.fact, Fact::MetadataApplied { .. })
             };
@@ -61,7 +61,7 @@ impl Invariant for Rule {
             let effective = usize::from(wanted).min(state.replicas.len());
             moment.count();
             if (change.now.isr.len() as usize) < effective {
-                return Err(Broken::new(format!(
+                return Err(InvariantError::new(format!(
                     "the high watermark of {} moved to {} at {} with in-sync replicas {}, and {effective} are needed",
                     moment.name_of(change.partition),
                     change.now.high_watermark,

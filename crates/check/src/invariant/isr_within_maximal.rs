@@ -1,6 +1,6 @@
 //! The leader waits for every replica that the controller may elect.
 
-use crate::{Broken, Moment, Waiver};
+use crate::{CheckContext, InvariantError, Waiver};
 use partitura_engine::base::{BrokerSet, PartitionId};
 use partitura_engine::wire::PartitionState;
 
@@ -9,7 +9,7 @@ use partitura_engine::wire::PartitionState;
 /// only after its commit (KIP-497, `PendingPartitionChange.maximalIsr`). Holds under all settings for the leader
 /// of the controller's epoch, except for one gap in Kafka: metadata that repeats a known state makes the leader
 /// drop its open proposal (`history/races.rs`).
-pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
+pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
     let image = moment.world.authoritative_image();
     if moment.history.image_changed() {
         return image
@@ -23,7 +23,7 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
         .try_for_each(|(id, state)| compare(id, state, moment))
 }
 
-fn compare(id: PartitionId, state: &PartitionState, moment: &Moment) -> Result<(), Broken> {
+fn compare(id: PartitionId, state: &PartitionState, moment: &CheckContext) -> Result<(), InvariantError> {
     let Some(leader) = state.leader else { return Ok(()) };
     let Some(replica) = moment.replica(leader, id) else {
         return Ok(());
@@ -45,7 +45,7 @@ fn compare(id: PartitionId, state: &PartitionState, moment: &Moment) -> Result<(
     if !moment.applies(is_withdrawn.then_some(Waiver::WithdrawnProposal)) || beyond.is_empty() {
         return Ok(());
     }
-    Err(Broken::new(format!(
+    Err(InvariantError::new(format!(
         "the controller has {beyond} in the ISR of {}, and its leader {leader} counts on {maximal} only",
         moment.name_of(id),
     )))

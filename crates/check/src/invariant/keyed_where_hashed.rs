@@ -1,6 +1,6 @@
 //! A key always maps to its partition.
 
-use crate::{Broken, Invariant, Moment, Waiver};
+use crate::{CheckContext, Invariant, InvariantError, Waiver};
 use partitura_engine::base::{KeyId, NodeId};
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
 use partitura_engine::trace::{CommandFact, Fact};
@@ -24,7 +24,7 @@ fn partition_for_key(ignores_keys: bool, class: &PartitionerClass, key: &str, pa
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         let world = moment.world;
         for event in moment.events() {
             let (partition, key, number) = match (event.fact, event.node) {
@@ -69,7 +69,7 @@ impl Invariant for Rule {
                     "{} has put the key {text} into {partition}, where {class} does not",
                     event.node
                 );
-                return Err(Broken::at(event.id, message));
+                return Err(InvariantError::at(event.id, message));
             }
         }
         Ok(())

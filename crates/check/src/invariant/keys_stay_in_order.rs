@@ -1,6 +1,6 @@
 //! Retries keep the order of each key.
 
-use crate::{Broken, GroupInvariant, Moment, Waiver};
+use crate::{CheckContext, GroupInvariant, InvariantError, Waiver};
 use partitura_engine::base::{GroupId, Intervals, KeyId, NodeId, Offset, PartitionId};
 use partitura_engine::setup::Limits;
 use partitura_engine::sim::Focus;
@@ -28,7 +28,7 @@ pub(super) struct Rule {
 impl Rule {
     /// Excludes a partition whose records are read again. A retry topic may have fewer partitions than the original
     /// topic, so one of its partitions can hold records of several.
-    fn disturb(&mut self, partition: PartitionId, moment: &Moment) {
+    fn disturb(&mut self, partition: PartitionId, moment: &CheckContext) {
         let topics = &moment.world.authoritative_image().topics;
         let count = topics.get(&partition.topic).map_or(0, |topic| topic.partitions).max(1);
         for index in (partition.index..Limits::MAX_PARTITIONS).step_by(count.into()) {
@@ -38,7 +38,7 @@ impl Rule {
 }
 
 /// Key, original partition and original offset of a record; `None` for a redriven one.
-fn origin(moment: &Moment, partition: PartitionId, offset: Offset) -> Option<(KeyId, u16, Offset)> {
+fn origin(moment: &CheckContext, partition: PartitionId, offset: Offset) -> Option<(KeyId, u16, Offset)> {
     let entry = moment.history.partition(partition)?.committed_at(offset)?;
     let (index, record) = entry.record_at(offset)?;
     let key = record.key?;
@@ -52,7 +52,7 @@ fn origin(moment: &Moment, partition: PartitionId, offset: Offset) -> Option<(Ke
 }
 
 impl GroupInvariant for Rule {
-    fn check(&mut self, moment: &Moment, focus: Focus) -> Result<(), Broken> {
+    fn check(&mut self, moment: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
         for event in moment.events().filter(|event| focus.is_of_group(event)) {
             if self.is_over {
                 break;
@@ -88,7 +88,7 @@ impl GroupInvariant for Rule {
                             "the record of {text} at offset {first} of partition {index} is processed after the one \
                              at {last}"
                         );
-                        return Err(Broken::at(event.id, message));
+                        return Err(InvariantError::at(event.id, message));
                     }
                     *last = first.max(*last);
                 }

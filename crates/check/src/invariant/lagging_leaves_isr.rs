@@ -1,6 +1,6 @@
 //! Lagging replicas leave the ISR.
 
-use crate::{Broken, Invariant, Moment};
+use crate::{CheckContext, Invariant, InvariantError};
 use partitura_engine::base::{BrokerId, Micros, PartitionId};
 use partitura_engine::setup::Setup;
 use partitura_engine::trace::Fact;
@@ -28,7 +28,7 @@ impl Rule {
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         let now = moment.world.now();
         for event in moment.events() {
             if matches!(event.fact, Fact::ProcessResumed | Fact::BrokerStarted) {
@@ -52,7 +52,7 @@ impl Invariant for Rule {
                     self.behind.insert((me, id), (lagging, now));
                 } else if now - since > self.lag_time_max_us / 2 + 1_000 {
                     let partition = moment.name_of(id);
-                    return Err(Broken::new(format!(
+                    return Err(InvariantError::new(format!(
                         "{lagging} is behind in {partition} for more than {} ms, and {me} has it in its ISR",
                         (self.lag_time_max_us + now - since) / 1000,
                     )));

@@ -1,13 +1,13 @@
 //! Leaders, and replicas that may be elected, have all committed records.
 
-use crate::{Broken, Moment};
+use crate::{CheckContext, InvariantError};
 use partitura_engine::base::{BrokerId, PartitionId};
 use partitura_engine::wire::PartitionState;
 
 /// **A leader has everything that was committed, and so has every replica in the ISR or the ELR**, because each may
 /// lead next. Holds as long as nothing committed may be lost (`history/promise.rs`). A replica that has lost its
 /// disk is ignored until it is complete again, unless it leads.
-pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
+pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
     for change in moment.changes().filter(|change| change.became_leader()) {
         leader_has_all(change.broker, change.partition, moment)?;
     }
@@ -28,7 +28,7 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
         .try_for_each(|(id, state)| candidates_have_all(id, state, moment))
 }
 
-fn leader_has_all(leader: BrokerId, id: PartitionId, moment: &Moment) -> Result<(), Broken> {
+fn leader_has_all(leader: BrokerId, id: PartitionId, moment: &CheckContext) -> Result<(), InvariantError> {
     let (Some(history), Some(replica)) = (moment.history.partition(id), moment.replica(leader, id)) else {
         return Ok(());
     };
@@ -37,7 +37,7 @@ fn leader_has_all(leader: BrokerId, id: PartitionId, moment: &Moment) -> Result<
     }
     let agreed = history.agreed_with(replica);
     match history.committed().get(agreed) {
-        Some(missing) => Err(Broken::new(format!(
+        Some(missing) => Err(InvariantError::new(format!(
             "{leader} leads {} in epoch {} without {}..{}, which was committed in epoch {}",
             moment.name_of(id),
             replica.leader_epoch,
@@ -49,7 +49,7 @@ fn leader_has_all(leader: BrokerId, id: PartitionId, moment: &Moment) -> Result<
     }
 }
 
-fn candidates_have_all(id: PartitionId, state: &PartitionState, moment: &Moment) -> Result<(), Broken> {
+fn candidates_have_all(id: PartitionId, state: &PartitionState, moment: &CheckContext) -> Result<(), InvariantError> {
     let Some(history) = moment.history.partition(id) else {
         return Ok(());
     };
@@ -61,7 +61,7 @@ fn candidates_have_all(id: PartitionId, state: &PartitionState, moment: &Moment)
             continue;
         };
         if !history.is_complete(replica) && !moment.history.is_emptied(*broker, id) {
-            return Err(Broken::new(format!(
+            return Err(InvariantError::new(format!(
                 "{broker} may lead {}, and does not have all up to {}, which is committed: its log ends at {}",
                 moment.name_of(id),
                 history.committed_end(),

@@ -1,7 +1,7 @@
 //! Logs match up to the high watermark.
 
 use crate::history::partition::is_same;
-use crate::{Broken, Invariant, Moment, PartitionHistory};
+use crate::{CheckContext, Invariant, InvariantError, PartitionHistory};
 use partitura_engine::base::{BrokerId, Offset, PartitionId};
 use partitura_engine::log::LogEntry;
 use partitura_engine::server::broker::Replica;
@@ -19,7 +19,7 @@ pub(super) struct Rule {
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         for change in moment.changes() {
             let (broker, id) = (change.broker, change.partition);
             let Some(history) = moment.history.partition(id) else {
@@ -45,7 +45,7 @@ impl Invariant for Rule {
                 None => *matched = Some(replica.high_watermark.min(replica.log.end())),
                 Some(_) if matched.is_none() => {}
                 Some(offset) => {
-                    return Err(Broken::new(format!(
+                    return Err(InvariantError::new(format!(
                         "{broker} has something else at {}@{offset}, below its high watermark {}, than what is \
                          committed",
                         moment.name_of(id),

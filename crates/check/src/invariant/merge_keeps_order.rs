@@ -1,6 +1,6 @@
 //! The merge step releases records in order.
 
-use crate::{Broken, GroupInvariant, Moment};
+use crate::{CheckContext, GroupInvariant, InvariantError};
 use partitura_engine::base::{Intervals, KeyId};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::Fact;
@@ -16,7 +16,7 @@ pub(super) struct Rule {
 }
 
 impl GroupInvariant for Rule {
-    fn check(&mut self, moment: &Moment, focus: Focus) -> Result<(), Broken> {
+    fn check(&mut self, moment: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
         let reads = focus.reads();
         let before = self.processed;
         for event in moment.events() {
@@ -38,7 +38,7 @@ impl GroupInvariant for Rule {
                     "{} records came to the merge step, and it knows of {accounted}",
                     self.processed
                 );
-                return Err(Broken::new(message));
+                return Err(InvariantError::new(message));
             }
         }
         for event in moment.events() {
@@ -60,7 +60,7 @@ impl GroupInvariant for Rule {
                     "the merge step has let go all about {name} up to number {done}: {came} of them came, and \
                      {given_up} were given up"
                 );
-                return Err(Broken::at(event.id, message));
+                return Err(InvariantError::at(event.id, message));
             }
         }
         Ok(())

@@ -1,6 +1,6 @@
 //! The controllers' logs match.
 
-use crate::{Broken, Invariant, Moment};
+use crate::{CheckContext, Invariant, InvariantError};
 use partitura_engine::base::{EventId, NodeId, QuorumEpoch};
 use partitura_engine::server::controller::Controller;
 use partitura_engine::wire::{MetadataEntry, QuorumRole};
@@ -25,7 +25,7 @@ fn identity(entry: &MetadataEntry) -> (QuorumEpoch, EventId) {
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         let touched = |c: &&Controller| moment.touched.contains(NodeId::Controller(c.number()));
         for controller in moment.world.controllers().filter(touched) {
             moment.count();
@@ -36,7 +36,7 @@ impl Invariant for Rule {
 }
 
 impl Rule {
-    fn compare(&mut self, controller: &Controller) -> Result<(), Broken> {
+    fn compare(&mut self, controller: &Controller) -> Result<(), InvariantError> {
         let (log, number) = (controller.metadata_log(), controller.number());
         let (seen, led) = self.matched.get(&number).copied().unwrap_or_default();
         let below = usize::try_from(controller.high_watermark())
@@ -51,7 +51,7 @@ impl Rule {
                 }
                 Some(committed) if *committed == identity(entry) => {}
                 Some(committed) => {
-                    return Err(Broken::new(format!(
+                    return Err(InvariantError::new(format!(
                         "ctrl{number} has committed record {index} of epoch {}, where one of epoch {} was committed",
                         entry.epoch, committed.0
                     )));
@@ -72,7 +72,7 @@ impl Rule {
                 .get(agreed)
                 .is_some_and(|epoch| *epoch < controller.epoch())
             {
-                return Err(Broken::new(format!(
+                return Err(InvariantError::new(format!(
                     "ctrl{number} leads the quorum in epoch {} without record {agreed}, which was committed in epoch \
                      {}",
                     controller.epoch(),

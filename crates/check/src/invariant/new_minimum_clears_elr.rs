@@ -1,6 +1,6 @@
 //! A change of `min.insync.replicas` clears the eligible leader replicas (ELR).
 
-use crate::{Broken, Invariant, Moment};
+use crate::{CheckContext, Invariant, InvariantError};
 use partitura_engine::base::{NodeId, QuorumEpoch, TopicId};
 use partitura_engine::server::controller::Controller;
 use partitura_engine::trace::Fact;
@@ -15,7 +15,7 @@ pub(super) struct Rule {
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         let has_acted =
             |own: &&Controller| own.is_active() && moment.touched.contains(NodeId::Controller(own.number()));
         for controller in moment.world.controllers().filter(has_acted) {
@@ -31,7 +31,7 @@ impl Invariant for Rule {
                 moment.count();
                 if let Some((partition, state)) = image.partitions_of(*id).find(|(_, state)| !state.elr.is_empty()) {
                     let (name, broker) = (moment.name_of(partition), state.elr[0]);
-                    return Err(Broken::new(format!(
+                    return Err(InvariantError::new(format!(
                         "{broker} stays eligible for {name} under a new minimum"
                     )));
                 }

@@ -1,7 +1,7 @@
 //! Records of an idempotent producer are stored once.
 
 use super::sequences::Sequences;
-use crate::{Broken, Invariant, Moment};
+use crate::{CheckContext, Invariant, InvariantError};
 use partitura_engine::base::Intervals;
 
 /// **No record of an idempotent producer is committed twice** (KIP-98, `ProducerStateManager`). Holds with
@@ -11,7 +11,7 @@ use partitura_engine::base::Intervals;
 pub(super) struct Rule(Sequences<Intervals>);
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         self.0.check(moment, |stored, partition, entry| {
             let (first, records) = (entry.batch.ordinal, entry.batch.len());
             if stored.add(first..first.saturating_add(records)) == u64::from(records) {

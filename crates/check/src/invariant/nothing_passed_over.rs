@@ -1,7 +1,7 @@
 //! Groups skip no record.
 
 use super::commits::{Commit, Commits};
-use crate::{Broken, Invariant, Moment, PartitionHistory, Waiver};
+use crate::{CheckContext, Invariant, InvariantError, PartitionHistory, Waiver};
 use partitura_engine::apps::application::CommitStrategy;
 use partitura_engine::base::{GroupId, Intervals, KeyId, NodeId, Offset, PartitionId};
 use partitura_engine::sim::Focus;
@@ -39,7 +39,13 @@ impl Rule {
 
     /// Marks a record as handled, after a consumer has processed it or stored it in another topic. In a transaction,
     /// this is deferred until the commit.
-    fn finish(&mut self, (node, group): (NodeId, &GroupId), partition: PartitionId, offset: Offset, moment: &Moment) {
+    fn finish(
+        &mut self,
+        (node, group): (NodeId, &GroupId),
+        partition: PartitionId,
+        offset: Offset,
+        moment: &CheckContext,
+    ) {
         let app = moment.world.consumer_app(node.number());
         if app.is_some_and(|app| app.config().application.has_transactions()) {
             let work = self.in_transaction.entry(node.number()).or_default();
@@ -50,7 +56,7 @@ impl Rule {
     }
 
     /// Marks the records of the consumer's open transaction as handled if it commits, and discards them otherwise.
-    fn end_transaction(&mut self, consumer: u8, commits: bool, moment: &Moment) {
+    fn end_transaction(&mut self, consumer: u8, commits: bool, moment: &CheckContext) {
         let work = self.in_transaction.remove(&consumer).unwrap_or_default();
         if let Some(group) = moment.world.group_of(NodeId::Consumer(consumer)).filter(|_| commits) {
             for (partition, offset) in work {
@@ -69,7 +75,7 @@ impl Rule {
         (u64::from(reached) < offset).then_some(reached.into())
     }
 
-    fn look(&self, commit: &Commit, moment: &Moment) -> Result<(), Broken> {
+    fn look(&self, commit: &Commit, moment: &CheckContext) -> Result<(), InvariantError> {
         let (partition, offset) = (commit.partition, commit.offset);
         let Some(gap) = self.gap(&commit.group, partition, offset) else {
             return Ok(());
@@ -79,12 +85,12 @@ impl Rule {
             "{} has committed {offset} of {name}, and is not done with offset {gap}",
             commit.group
         );
-        Err(Broken::at(commit.event, message))
+        Err(InvariantError::at(commit.event, message))
     }
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         for event in moment.events() {
             match (event.fact, event.node) {
                 (Fact::TransactionEnding { commit }, NodeId::Relay(number)) => {
@@ -162,7 +168,7 @@ impl Invariant for Rule {
 }
 
 /// Returns the highest offset to which a consumer may legitimately set its position without a committed offset.
-fn may_skip_to(group: &str, partition: PartitionId, moment: &Moment) -> Offset {
+fn may_skip_to(group: &str, partition: PartitionId, moment: &CheckContext) -> Offset {
     let mut members = moment.world.consumers_of(group);
     let starts_late = members.any(|(_, own)| own.config().auto_offset_reset == Some(OffsetSpec::Latest));
     let history = moment.history.partition(partition);
@@ -172,7 +178,7 @@ fn may_skip_to(group: &str, partition: PartitionId, moment: &Moment) -> Offset {
     history.map_or(0, PartitionHistory::deleted_before)
 }
 
-fn commits_after_processing(group: &str, moment: &Moment) -> bool {
+fn commits_after_processing(group: &str, moment: &CheckContext) -> bool {
     let world = moment.world;
     let member = world.consumers_of(group).next();
     let group = member.and_then(|(number, _)| world.application_of(NodeId::Consumer(number)));

@@ -1,6 +1,6 @@
 //! Every record that is read has exactly one outcome.
 
-use crate::{Broken, Invariant, Moment};
+use crate::{CheckContext, Invariant, InvariantError};
 use partitura_engine::apps::application::Destination;
 use partitura_engine::base::{EventId, Intervals, KeyId, NodeId, Offset, PartitionId};
 use partitura_engine::trace::Fact;
@@ -184,7 +184,7 @@ impl Rule {
 
     /// Whether the record is at the reported position. Returns `true` if committed records may be lost, because the
     /// history cannot tell then.
-    fn is_stored(moment: &Moment, (partition, offset): (PartitionId, Offset), record: (KeyId, u32)) -> bool {
+    fn is_stored(moment: &CheckContext, (partition, offset): (PartitionId, Offset), record: (KeyId, u32)) -> bool {
         let Some(history) = moment.history.partition(partition) else {
             return true;
         };
@@ -195,7 +195,7 @@ impl Rule {
         found.is_some_and(|found| (found.subject, found.sequence) == record)
     }
 
-    fn stored(moment: &Moment, event: EventId, fact: Fact) -> Result<(), Broken> {
+    fn stored(moment: &CheckContext, event: EventId, fact: Fact) -> Result<(), InvariantError> {
         let Fact::RecordStoredOn {
             partition,
             offset,
@@ -212,12 +212,12 @@ impl Rule {
         let name = moment.name_of(partition);
         let subject = moment.world.dictionary().key_text(subject);
         let message = format!("{subject} {sequence} is said to be stored in {name} at {offset}, and is not there");
-        Err(Broken::at(event, message))
+        Err(InvariantError::at(event, message))
     }
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         for event in moment.events() {
             let NodeId::Consumer(_) = event.node else { continue };
             if matches!(event.fact, Fact::RecordProcessed { .. } | Fact::RecordSkipped { .. }) {
@@ -242,7 +242,7 @@ impl Invariant for Rule {
             };
             noted.map_err(|(partition, message)| {
                 let name = moment.name_of(partition);
-                Broken::at(event.id, format!("{message} of {name}"))
+                InvariantError::at(event.id, format!("{message} of {name}"))
             })?;
             Self::stored(moment, event.id, event.fact)?;
         }

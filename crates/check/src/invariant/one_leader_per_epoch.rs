@@ -1,6 +1,6 @@
 //! A partition has one leader per epoch.
 
-use crate::{Broken, Invariant, Moment};
+use crate::{CheckContext, Invariant, InvariantError};
 use partitura_engine::base::{BrokerId, LeaderEpoch, PartitionId};
 use std::collections::BTreeMap;
 
@@ -13,14 +13,14 @@ pub(super) struct Rule {
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         for change in moment.changes().filter(|change| change.became_leader()) {
             let (id, epoch, broker) = (change.partition, change.now.epoch, change.broker);
             let first = *self.leaders.entry((id, epoch)).or_insert(broker);
             moment.count();
             if first != broker {
                 let partition = moment.name_of(id);
-                return Err(Broken::new(format!(
+                return Err(InvariantError::new(format!(
                     "{broker} leads {partition} in epoch {epoch}, in which {first} has led"
                 )));
             }

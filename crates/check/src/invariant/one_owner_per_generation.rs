@@ -1,6 +1,6 @@
 //! A partition has one owner per generation.
 
-use crate::{Broken, Invariant, Moment};
+use crate::{CheckContext, Invariant, InvariantError};
 use partitura_engine::base::{GroupId, NodeId, PartitionId};
 use partitura_engine::client::consumer::Consumer;
 use partitura_engine::server::coordinator::{OFFSETS_TOPIC, partition_of};
@@ -31,7 +31,7 @@ pub(super) struct Rule {
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         for event in moment.events() {
             match event.fact {
                 Fact::CoordinatorLoaded { partition, groups: 1.. } => _ = self.moved.insert(partition),
@@ -70,7 +70,7 @@ impl Invariant for Rule {
 }
 
 impl Rule {
-    fn has_moved(&self, group: &str, moment: &Moment) -> bool {
+    fn has_moved(&self, group: &str, moment: &CheckContext) -> bool {
         let log = partition_of(group, OFFSETS_TOPIC, moment.world.authoritative_image());
         log.is_some_and(|log| self.moved.contains(&log))
     }
@@ -80,7 +80,7 @@ impl Rule {
         self.members.retain(|(of, _)| of != group);
     }
 
-    fn note(&mut self, event: &Event, given: (PartitionId, u32), moment: &Moment) -> Result<(), Broken> {
+    fn note(&mut self, event: &Event, given: (PartitionId, u32), moment: &CheckContext) -> Result<(), InvariantError> {
         let (partition, generation) = given;
         let Some(group) = moment.world.group_of(event.node) else {
             return Ok(());
@@ -98,13 +98,13 @@ impl Rule {
             "{name} belongs to {other} and to {} in generation {generation} of {group}",
             event.node
         );
-        Err(Broken::at(event.id, message))
+        Err(InvariantError::at(event.id, message))
     }
 
     /// Another member of this generation that still owns the partition.
     fn still_owns(
         &self,
-        moment: &Moment,
+        moment: &CheckContext,
         group: &GroupId,
         (partition, generation): (PartitionId, u32),
         but: NodeId,
@@ -117,7 +117,7 @@ impl Rule {
                 && consumer.owned().any(|owned| owned.partition == partition)
                 && !consumer.is_giving_up(partition)
         };
-        let is_member = |node: NodeId| self.members.contains(&(group.clone(), node)) && moment.world.is_there(node);
+        let is_member = |node: NodeId| self.members.contains(&(group.clone(), node)) && moment.world.is_alive(node);
         let others = moment.world.consumers_of(group);
         let mut others = others.map(|(number, consumer)| (NodeId::Consumer(number), consumer));
         let other = others.find(|(node, consumer)| *node != but && owns(consumer) && is_member(*node));

@@ -1,6 +1,6 @@
 //! No record is written or read without the permission.
 
-use crate::{Broken, Invariant, Moment};
+use crate::{CheckContext, Invariant, InvariantError};
 use partitura_engine::base::{BrokerId, ErrorCode, EventId, Micros, NodeId, PartitionId};
 use partitura_engine::sim::World;
 use partitura_engine::trace::{Event, Fact};
@@ -17,16 +17,16 @@ pub(super) struct Rule {
     applied: BTreeMap<BrokerId, AclHistory>,
     /// The send times of the fetch requests that have no response yet, for each client and broker. A lost request makes
     /// later ones seem older.
-    asked: BTreeMap<(NodeId, BrokerId), VecDeque<Micros>>,
+    pending_fetches: BTreeMap<(NodeId, BrokerId), VecDeque<Micros>>,
     /// The responses with records, each with its broker and the time of its request.
-    answers: BTreeMap<EventId, (BrokerId, Micros)>,
+    responses: BTreeMap<EventId, (BrokerId, Micros)>,
 }
 
 /// The lists of ACLs that a broker has had, each with the time until which it applied.
 type AclHistory = Vec<(Arc<[Acl]>, Micros)>;
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         if !moment.world.setup().broker.is_secured {
             return Ok(());
         }
@@ -52,7 +52,7 @@ impl Invariant for Rule {
                 if !lists.any(|(acls, _)| allows(acls, &user, operation, topic, moment.world)) {
                     let (broker, client, operation) = (access.broker, access.client, operation.name());
                     let message = format!("{broker} has served {client}, but {user} may not {operation} {topic}");
-                    return Err(Broken::at(event.id, message));
+                    return Err(InvariantError::at(event.id, message));
                 }
             }
         }
@@ -71,7 +71,7 @@ struct Access {
 }
 
 impl Rule {
-    fn access_in(&mut self, event: &Event, moment: &Moment) -> Option<Access> {
+    fn access_in(&mut self, event: &Event, moment: &CheckContext) -> Option<Access> {
         let read = |(broker, since_us), client, partition| Access {
             broker,
             client,
@@ -103,21 +103,21 @@ impl Rule {
                 (NodeId::Broker(broker), client) => {
                     let answer = (
                         BrokerId(broker),
-                        self.asked.get_mut(&(client, BrokerId(broker)))?.pop_front()?,
+                        self.pending_fetches.get_mut(&(client, BrokerId(broker)))?.pop_front()?,
                     );
                     let partition = sent.partition.filter(|_| sent.records > 0)?;
-                    self.answers.insert(event.id, answer);
+                    self.responses.insert(event.id, answer);
                     (sent.error == ErrorCode::None).then(|| read(answer, client, partition))
                 }
                 (client, broker) => {
-                    let asked = self.asked.entry((client, BrokerId(broker.number())));
+                    let asked = self.pending_fetches.entry((client, BrokerId(broker.number())));
                     asked.or_default().push_back(event.at);
                     None
                 }
             },
             // The event of a response names only its first partition.
             Fact::RecordsFetched { partition, .. } => {
-                Some(read(*self.answers.get(&event.cause)?, event.node, partition))
+                Some(read(*self.responses.get(&event.cause)?, event.node, partition))
             }
             _ => None,
         }

@@ -1,6 +1,6 @@
 //! The partial counts of a subject add up to its number of processed records.
 
-use crate::{Broken, GroupInvariant, Moment};
+use crate::{CheckContext, GroupInvariant, InvariantError};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::Fact;
 
@@ -11,7 +11,7 @@ use partitura_engine::trace::Fact;
 pub(super) struct Rule;
 
 impl GroupInvariant for Rule {
-    fn check(&mut self, moment: &Moment, focus: Focus) -> Result<(), Broken> {
+    fn check(&mut self, moment: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
         for event in moment.events() {
             let Fact::RecordProcessed { subject, .. } = event.fact else {
                 continue;
@@ -22,7 +22,7 @@ impl GroupInvariant for Rule {
             if total != processed {
                 let name = moment.world.dictionary().key_text(subject);
                 let message = format!("{processed} records about {name} are processed, and the counts make {total}");
-                return Err(Broken::at(event.id, message));
+                return Err(InvariantError::at(event.id, message));
             }
         }
         Ok(())

@@ -1,7 +1,7 @@
 //! Records of an idempotent producer stay in order.
 
 use super::sequences::Sequences;
-use crate::{Broken, Invariant, Moment};
+use crate::{CheckContext, Invariant, InvariantError};
 
 /// **The records of an idempotent producer are committed in the order in which they were sent**, except for failed
 /// ones. Sequence numbers ensure that with up to five requests in flight (KIP-98, KAFKA-5494). Holds with
@@ -11,7 +11,7 @@ use crate::{Broken, Invariant, Moment};
 pub(super) struct Rule(Sequences<u32>);
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         self.0.check(moment, |next, partition, entry| {
             let first = entry.batch.ordinal;
             if first < *next {

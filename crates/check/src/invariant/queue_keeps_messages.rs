@@ -1,6 +1,6 @@
 //! The work queue loses no message.
 
-use crate::{Broken, Invariant, Moment};
+use crate::{CheckContext, Invariant, InvariantError};
 use partitura_engine::base::KeyId;
 use partitura_engine::trace::{Fact, WorkFact, WorkStep};
 use std::collections::BTreeSet;
@@ -35,7 +35,7 @@ impl Rule {
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         let mut last = None;
         for event in moment.events() {
             let Fact::Work(fact) = event.fact else { continue };
@@ -43,7 +43,7 @@ impl Invariant for Rule {
             last = Some(event.id);
             self.note(fact).map_err(|what| {
                 let subject = moment.world.dictionary().key_text(fact.subject);
-                Broken::at(event.id, format!("message {subject} {} {what}", fact.sequence))
+                InvariantError::at(event.id, format!("message {subject} {} {what}", fact.sequence))
             })?;
         }
         let Some(queue) = last.and_then(|_| moment.world.work_queue()) else {
@@ -51,7 +51,7 @@ impl Invariant for Rule {
         };
         let (waits, delivered) = (self.waits.len() as u64, self.delivered.len() as u64);
         if (queue.ready, queue.in_flight) != (waits, delivered) {
-            return Err(Broken::new(format!(
+            return Err(InvariantError::new(format!(
                 "{waits} messages should wait and {delivered} be with workers, but {} wait and {} are with workers",
                 queue.ready, queue.in_flight
             )));

@@ -1,6 +1,6 @@
 //! Quorum epochs never go back, and each has at most one leader.
 
-use crate::{Broken, Invariant, Moment};
+use crate::{CheckContext, Invariant, InvariantError};
 use partitura_engine::base::{NodeId, QuorumEpoch};
 use partitura_engine::server::controller::Controller;
 use partitura_engine::wire::QuorumRole;
@@ -17,7 +17,7 @@ pub(super) struct Rule {
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         let touched = |own: &&Controller| moment.touched.contains(NodeId::Controller(own.number()));
         for controller in moment.world.controllers().filter(touched) {
             moment.count();
@@ -28,19 +28,19 @@ impl Invariant for Rule {
 }
 
 impl Rule {
-    fn note(&mut self, number: u8, epoch: QuorumEpoch, role: QuorumRole) -> Result<(), Broken> {
+    fn note(&mut self, number: u8, epoch: QuorumEpoch, role: QuorumRole) -> Result<(), InvariantError> {
         if let Some(before) = self.epochs.insert(number, epoch).filter(|before| *before > epoch) {
-            return Err(Broken::new(format!(
+            return Err(InvariantError::new(format!(
                 "ctrl{number} goes back from epoch {before} to {epoch}"
             )));
         }
         if role == QuorumRole::Follower && self.leaders.get(&epoch) == Some(&number) {
-            return Err(Broken::new(format!(
+            return Err(InvariantError::new(format!(
                 "ctrl{number} follows in epoch {epoch}, which it has led"
             )));
         }
         match (role == QuorumRole::Leader).then(|| *self.leaders.entry(epoch).or_insert(number)) {
-            Some(other) if other != number => Err(Broken::new(format!(
+            Some(other) if other != number => Err(InvariantError::new(format!(
                 "ctrl{other} and ctrl{number} lead the quorum in epoch {epoch}"
             ))),
             _ => Ok(()),

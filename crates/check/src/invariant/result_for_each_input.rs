@@ -1,9 +1,9 @@
 //! An application with exactly-once loses no result.
 
 use super::exactly_once::{RecordId, is_input, results_in, waiver};
-use crate::history::transactions::Part;
-use crate::{Broken, GroupInvariant, Moment, Waiver};
-use partitura_engine::apps::application::{FailurePolicy, Role};
+use crate::history::transactions::TransactionPart;
+use crate::{CheckContext, GroupInvariant, InvariantError, Waiver};
+use partitura_engine::apps::application::{ConsumerRole, FailurePolicy};
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::base::{Offset, PartitionId};
 use partitura_engine::log::LogEntry;
@@ -43,15 +43,15 @@ enum Written {
 
 /// Returns the index of a partition's topic in the group's retry chain, with the role that reads it: 0 for the topic of
 /// `focus`, then its retry topics, then its dead-letter topic. `None` for any other topic.
-fn stage(partition: PartitionId, moment: &Moment, focus: Focus) -> Option<(usize, Role)> {
+fn stage(partition: PartitionId, moment: &CheckContext, focus: Focus) -> Option<(usize, ConsumerRole)> {
     let topic = moment.history.partition(partition)?.topic();
-    let roles = [Role::Main].into_iter().chain(focus.group().side_roles());
+    let roles = [ConsumerRole::Main].into_iter().chain(focus.group().side_roles());
     roles.enumerate().find(|(_, role)| focus.topic_for(*role) == topic)
 }
 
 /// Returns the group's results, retry records and dead letters among the batches that a transaction wrote to one
 /// partition.
-fn written_in(part: &Part, moment: &Moment, focus: Focus) -> Vec<(Written, RecordId)> {
+fn written_in(part: &TransactionPart, moment: &CheckContext, focus: Focus) -> Vec<(Written, RecordId)> {
     if let Some((stage @ 1.., _)) = stage(part.partition, moment, focus) {
         let records = part.batches.iter().flat_map(|entry| entry.batch.records());
         return records
@@ -72,7 +72,7 @@ fn is_finished(stage: usize, focus: Focus, has: impl Fn(Written) -> bool) -> boo
 }
 
 impl Rule {
-    fn note_events(&mut self, moment: &Moment, focus: Focus) {
+    fn note_events(&mut self, moment: &CheckContext, focus: Focus) {
         let group = focus.group();
         let skips = group.application.policy != FailurePolicy::Stop && !group.application.has_dead_letters();
         for event in moment.events() {
@@ -98,7 +98,7 @@ impl Rule {
         }
     }
 
-    fn note_commit(&mut self, partition: PartitionId, offset: Offset, moment: &Moment, focus: Focus) {
+    fn note_commit(&mut self, partition: PartitionId, offset: Offset, moment: &CheckContext, focus: Focus) {
         let next = self.next.entry(partition).or_default();
         let from = std::mem::replace(next, offset.max(*next));
         let Some(history) = moment.history.partition(partition) else {
@@ -114,7 +114,7 @@ impl Rule {
 }
 
 impl GroupInvariant for Rule {
-    fn check(&mut self, moment: &Moment, focus: Focus) -> Result<(), Broken> {
+    fn check(&mut self, moment: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
         self.note_events(moment, focus);
         let (transactions, commits) = (moment.history.transactions(), &moment.history.offsets().committed);
         if transactions.ended.is_empty() && commits.is_empty() {
@@ -126,7 +126,7 @@ impl GroupInvariant for Rule {
         let name = focus.group().name();
         for (group, partition, offset) in commits {
             // A dead letter is redriven without a transaction.
-            let role = stage(*partition, moment, focus).filter(|(_, role)| *role != Role::DeadLetter);
+            let role = stage(*partition, moment, focus).filter(|(_, role)| *role != ConsumerRole::DeadLetter);
             if role.is_some_and(|(_, role)| **group == *focus.group().name_for(role)) {
                 self.note_commit(*partition, *offset, moment, focus);
             }
@@ -148,7 +148,7 @@ impl GroupInvariant for Rule {
             if moment.applies(waiver.or(is_removed.then_some(Waiver::Removed))) && !has_result {
                 let partition = moment.name_of(partition);
                 let message = format!("{name} has committed {partition}@{offset}, and no result for it");
-                return Err(Broken::new(message));
+                return Err(InvariantError::new(message));
             }
         }
         Ok(())

@@ -1,8 +1,8 @@
 //! An application with exactly-once commits each result once.
 
 use super::exactly_once::{RecordId, is_input, results_in, waiver};
-use crate::{Broken, GroupInvariant, Moment, Waiver};
-use partitura_engine::apps::application::{Destination, Role};
+use crate::{CheckContext, GroupInvariant, InvariantError, Waiver};
+use partitura_engine::apps::application::{ConsumerRole, Destination};
 use partitura_engine::base::{Offset, PartitionId};
 use partitura_engine::log::LogEntry;
 use partitura_engine::sim::Focus;
@@ -33,7 +33,7 @@ pub(super) struct Rule {
 }
 
 impl Rule {
-    fn note_events(&mut self, moment: &Moment, focus: Focus) {
+    fn note_events(&mut self, moment: &CheckContext, focus: Focus) {
         for event in moment.events() {
             match event.fact {
                 Fact::PositionDeleted { partition, offset, .. }
@@ -55,7 +55,7 @@ impl Rule {
                     sequence,
                     to: Destination::Main,
                     ..
-                } if focus.group().application.redrives_to() != Role::Main && focus.concerns(event) => {
+                } if focus.group().application.redrives_to() != ConsumerRole::Main && focus.concerns(event) => {
                     let is_first = self.redriven.insert((partition, offset));
                     *self.redriven_again.entry((subject, sequence)).or_default() += usize::from(!is_first);
                 }
@@ -64,7 +64,7 @@ impl Rule {
         }
     }
 
-    fn read_input(&mut self, moment: &Moment, focus: Focus) {
+    fn read_input(&mut self, moment: &CheckContext, focus: Focus) {
         for (id, history) in moment.history.topic(&focus.topic().name) {
             let from = self.read.insert(id, history.committed_end()).unwrap_or(0);
             let batches = history.committed_between(from, Offset::MAX);
@@ -78,9 +78,9 @@ impl Rule {
     fn count_result(
         &mut self,
         (output, record): (usize, RecordId),
-        moment: &Moment,
+        moment: &CheckContext,
         focus: Focus,
-    ) -> Result<(), Broken> {
+    ) -> Result<(), InvariantError> {
         let occurrences = self.inputs.get(&record).map_or(&[][..], Vec::as_slice);
         let is_read = |(id, offset): &&(PartitionId, Offset)| {
             let history = moment.history.partition(*id);
@@ -100,7 +100,7 @@ impl Rule {
         let results = self.results.entry((output, record)).or_default();
         *results += 1;
         if moment.applies(waiver) && *results > inputs {
-            return Err(Broken::new(format!(
+            return Err(InvariantError::new(format!(
                 "{} has committed {results} results of {}#{}, which it can read {inputs} times",
                 focus.group().name(),
                 moment.world.dictionary().key_text(record.0),
@@ -112,7 +112,7 @@ impl Rule {
 }
 
 impl GroupInvariant for Rule {
-    fn check(&mut self, moment: &Moment, focus: Focus) -> Result<(), Broken> {
+    fn check(&mut self, moment: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
         self.note_events(moment, focus);
         let ended = moment.history.transactions().ended.iter();
         for (part, _) in ended.filter(|(_, marker)| marker.commit) {

@@ -1,11 +1,11 @@
 //! Records stay until their retention ends.
 
-use crate::{Broken, Moment, Waiver};
+use crate::{CheckContext, InvariantError, Waiver};
 
 /// **A replica's log start offset passes only committed records that may be deleted**: they are older than
 /// `retention.ms` by their timestamps, at least `retention.bytes` of later records remain, or an administrator has
 /// deleted them (KIP-107) or their topic. Holds as long as the replicas have the same committed records and markers.
-pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
+pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
     for change in moment.changes() {
         let Some(history) = moment.history.partition(change.partition) else {
             continue;
@@ -13,7 +13,7 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
         let name = || moment.name_of(change.partition);
         if let Some(offset) = history.unseen().filter(|_| history.loss().is_none()) {
             let message = format!("{}@{offset} was removed before it was committed", name());
-            return Err(Broken::new(message));
+            return Err(InvariantError::new(message));
         }
         let has_moved = change.now.start > change.before.map_or(0, |before| before.start);
         let kept = history.deleted_before();
@@ -23,7 +23,7 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
             .is_deleted(change.partition)
             .then_some(Waiver::DeletedTopic);
         if has_moved && moment.applies(history.transaction_waiver().or(deleted)) && change.now.start > kept {
-            return Err(Broken::new(format!(
+            return Err(InvariantError::new(format!(
                 "{} starts at {} at {}, and no setting or action allows it to delete offset {kept}",
                 name(),
                 change.now.start,

@@ -1,6 +1,6 @@
 //! Same key, same order: from `send()` to the application.
 
-use crate::{Broken, GroupInvariant, Moment, Waiver};
+use crate::{CheckContext, GroupInvariant, InvariantError, Waiver};
 use partitura_engine::apps::application::{CommitStrategy, WorkerOrder};
 use partitura_engine::base::{EventId, KeyId, NodeId, Offset, PartitionId};
 use partitura_engine::sim::Focus;
@@ -25,7 +25,7 @@ pub(super) struct Rule {
 }
 
 impl GroupInvariant for Rule {
-    fn check(&mut self, moment: &Moment, focus: Focus) -> Result<(), Broken> {
+    fn check(&mut self, moment: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
         for event in moment.events() {
             let (partition, offset, record) = match event.fact {
                 Fact::RecordSent {
@@ -93,7 +93,7 @@ impl GroupInvariant for Rule {
                      later",
                     last.1
                 );
-                return Err(Broken::at(event.id, message));
+                return Err(InvariantError::at(event.id, message));
             }
             *last = (sent, offset).max(*last);
         }
@@ -101,7 +101,7 @@ impl GroupInvariant for Rule {
     }
 }
 
-fn waiver(moment: &Moment, focus: Focus, partition: PartitionId, producer: NodeId) -> Option<Waiver> {
+fn waiver(moment: &CheckContext, focus: Focus, partition: PartitionId, producer: NodeId) -> Option<Waiver> {
     let (group, history) = (focus.group(), moment.history);
     let is_promised = moment.producer(producer).is_idempotent()
         && !group.consumer.commits_unfinished()

@@ -1,7 +1,7 @@
 //! Code shared by the two invariants of idempotent producers, `no-duplicates` and `producer-order`.
 
 use crate::history::numbering::Follows;
-use crate::{Broken, Moment, Waiver};
+use crate::{CheckContext, InvariantError, Waiver};
 use partitura_engine::base::{NodeId, PartitionId};
 use partitura_engine::log::LogEntry;
 use std::collections::BTreeMap;
@@ -16,9 +16,9 @@ impl<T: Default> Sequences<T> {
     /// ([`crate::history::numbering::Numbering`]).
     pub(super) fn check(
         &mut self,
-        moment: &Moment,
+        moment: &CheckContext,
         check: impl Fn(&mut T, PartitionId, &LogEntry) -> Result<(), String>,
-    ) -> Result<(), Broken> {
+    ) -> Result<(), InvariantError> {
         for (id, entry, follows) in &moment.history.numbering().committed {
             let producer = entry.batch.producer;
             let remembered = self.0.entry((*id, producer)).or_default();
@@ -27,7 +27,7 @@ impl<T: Default> Sequences<T> {
                 .or(moment.history.loss(*id))
                 .or((*follows != Follows::Directly).then_some(Waiver::ForgottenBatch));
             if moment.applies(waiver) {
-                check(remembered, *id, entry).map_err(Broken::new)?;
+                check(remembered, *id, entry).map_err(InvariantError::new)?;
             } else {
                 *remembered = T::default();
             }

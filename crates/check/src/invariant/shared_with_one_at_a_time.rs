@@ -1,6 +1,6 @@
 //! A share group delivers a record to one member at a time.
 
-use crate::{Broken, Invariant, Moment};
+use crate::{CheckContext, Invariant, InvariantError};
 use partitura_engine::base::{Intervals, NodeId, Offset, PartitionId};
 use partitura_engine::setup::Setup;
 use partitura_engine::trace::{Event, Fact, ShareFact, ShareStep};
@@ -37,7 +37,7 @@ impl Rule {
         }
     }
 
-    fn note(&mut self, event: &Event, fact: ShareFact, moment: &Moment) -> Result<(), String> {
+    fn note(&mut self, event: &Event, fact: ShareFact, moment: &CheckContext) -> Result<(), String> {
         let NodeId::ShareConsumer(number) = fact.member else {
             return Ok(()); // The record was acquired under an earlier leader.
         };
@@ -88,7 +88,7 @@ impl Rule {
 }
 
 /// Whether the broker leads according to the controller, and not only by its own metadata.
-fn leads(moment: &Moment, node: NodeId, partition: PartitionId) -> bool {
+fn leads(moment: &CheckContext, node: NodeId, partition: PartitionId) -> bool {
     let Some(state) = moment.world.authoritative_image().partitions.get(&partition) else {
         return false;
     };
@@ -98,12 +98,12 @@ fn leads(moment: &Moment, node: NodeId, partition: PartitionId) -> bool {
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         for event in moment.events() {
             match event.fact {
                 Fact::Share(fact) => self.note(event, fact, moment).map_err(|message| {
                     let name = moment.name_of(fact.partition);
-                    Broken::at(event.id, format!("{name}: {message}"))
+                    InvariantError::at(event.id, format!("{name}: {message}"))
                 })?,
                 // A new leader starts with a new state.
                 Fact::BecameLeader { partition, .. } | Fact::BecameFollower { partition, .. } => {

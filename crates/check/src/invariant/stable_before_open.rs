@@ -1,12 +1,12 @@
 //! The last stable offset waits for open transactions.
 
-use crate::{Broken, Moment, Waiver};
+use crate::{CheckContext, InvariantError, Waiver};
 use partitura_engine::trace::Fact;
 
 /// **The last stable offset never passes an open transaction** (KIP-98), and so no `read_committed` consumer does.
 /// Holds as long as the partition has lost no committed record and no replica has missed a marker, and until retention
 /// deletes the transaction's first record.
-pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
+pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
     for part in moment.history.transactions().open() {
         let (id, first) = (part.partition, part.first_offset());
         let applies = || {
@@ -29,7 +29,7 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
                 .replica(change.broker, id)
                 .map_or(0, |leader| leader.log.last_stable(leader.high_watermark));
             if applies() && stable > first {
-                return Err(Broken::new(format!(
+                return Err(InvariantError::new(format!(
                     "{}, and {} says that {stable} is stable",
                     open(),
                     change.broker
@@ -43,7 +43,7 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
                 && applies()
                 && offset >= first
             {
-                return Err(Broken::at(
+                return Err(InvariantError::at(
                     event.id,
                     format!("{}, and {} has processed {offset}", open(), event.node),
                 ));

@@ -1,10 +1,10 @@
 //! Brokers do not read from throttled clients.
 
-use crate::{Broken, Moment};
+use crate::{CheckContext, InvariantError};
 
 /// **A broker does not read from the connection of a throttled client**: the connection stays muted until the throttle
 /// time is over, or is closed (KIP-219, `ClientQuotaManager.throttle`, `ThrottledChannel`).
-pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
+pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
     for broker in moment.touched_brokers() {
         moment.count();
         if let Some((client, until)) = broker.throttled_but_read(moment.world.now()) {
@@ -12,7 +12,7 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
                 "{} reads from {client}, which it holds back until {until} µs",
                 broker.id()
             );
-            return Err(Broken::new(message));
+            return Err(InvariantError::new(message));
         }
     }
     Ok(())

@@ -1,7 +1,7 @@
 //! A transaction ends in the same way in all its partitions.
 
-use crate::history::transactions::Part;
-use crate::{Broken, Moment};
+use crate::history::transactions::TransactionPart;
+use crate::{CheckContext, InvariantError};
 use partitura_engine::log::TransactionState::{CompleteAbort, CompleteCommit};
 
 /// **A committed transaction is visible in all its partitions in the end** (KIP-98): each marker says what the
@@ -11,13 +11,13 @@ use partitura_engine::log::TransactionState::{CompleteAbort, CompleteCommit};
 /// Holds as long as neither the partition nor the coordinator's log has lost a committed record, and the topic exists.
 /// With `transaction.version` 1 many transactions have one epoch, and a repeated marker can end the next one (KIP-890).
 /// So a marker need only be one that the coordinator has decided on in its epoch.
-pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
+pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
     let transactions = moment.history.transactions();
-    let waiver = |part: &Part| moment.history.marker_waiver(part);
+    let waiver = |part: &TransactionPart| moment.history.marker_waiver(part);
     for (part, marker) in &transactions.ended {
         if moment.applies(waiver(part)) && !transactions.is_decided(part.partition, *marker) {
             let name = moment.name_of(part.partition);
-            return Err(Broken::new(format!(
+            return Err(InvariantError::new(format!(
                 "{name} has {marker:?}, which no coordinator has decided"
             )));
         }
@@ -33,7 +33,7 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
         if moment.applies(open.map_or(transactions.coordinator_loss(state.producer_id), waiver))
             && let Some(part) = open
         {
-            return Err(Broken::new(format!(
+            return Err(InvariantError::new(format!(
                 "the transaction of pid {} is {}, and its records from {}@{} on have no marker",
                 state.producer_id,
                 state.state.name(),

@@ -1,12 +1,12 @@
 //! An unclean election happens only if a setting or an administrator allows it.
 
-use crate::{Broken, Moment};
+use crate::{CheckContext, InvariantError};
 use partitura_engine::trace::{Election, Event, Fact};
 
 /// **The controller elects a replica that may lack committed records only if it is allowed to**: by
 /// `unclean.leader.election.enable`, or for one election by an administrator (KIP-460). Holds under all settings. An
 /// unclean election that is not reported as unclean breaks `leader-completeness`.
-pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
+pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
     for event in moment.events() {
         let Fact::LeaderElected { partition, how, .. } = event.fact else {
             continue;
@@ -29,14 +29,14 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
         if !(is_enabled || script.asks_unclean && is_commanded(event, moment)) {
             let name = moment.name_of(partition);
             let message = format!("{name} had an unclean election, which no setting and no administrator has allowed");
-            return Err(Broken::at(event.id, message));
+            return Err(InvariantError::at(event.id, message));
         }
     }
     Ok(())
 }
 
 /// Whether an administrator's request caused this controller event, within the same step.
-fn is_commanded(event: &Event, moment: &Moment) -> bool {
+fn is_commanded(event: &Event, moment: &CheckContext) -> bool {
     let trace = moment.world.trace();
     let mut causes = std::iter::successors(Some(event), |event| trace.get(event.cause));
     let outside = causes.find(|cause| cause.id <= moment.seen || cause.node != event.node);

@@ -1,9 +1,9 @@
 //! Applications in a storm: their commit strategy, failure policy, share of failing records, and the group protocol.
 //! Drawn from a random stream of its own, so that the rest of the storm does not change.
 
-use super::aim::StormTarget;
-use super::draw::Draw;
-use partitura_engine::apps::application::{CommitStrategy, FailurePolicy, Poison, PoisonWhat, RetryDelays};
+use super::draw::StormRng;
+use super::target::StormTarget;
+use partitura_engine::apps::application::{CommitStrategy, FailurePolicy, Poison, PoisonTarget, RetryDelays};
 use partitura_engine::base::{Micros, NodeId, ServerAssignor};
 use partitura_engine::client::consumer::Protocol;
 use partitura_engine::setup::{GroupSetup, OF_CLASSIC_GROUPS, Setting, Setup};
@@ -18,11 +18,11 @@ const SHARE_PERCENT: u32 = 50;
 const SMALL_BATCH: u32 = 2_000;
 
 /// The most consumers that a storm adds later.
-const LATER: u8 = 16;
+const MAX_ADDED_CONSUMERS: u8 = 16;
 
 /// The generator of random settings and faults for a storm's applications.
 pub(super) struct Applications {
-    draw: Draw,
+    draw: StormRng,
     /// Whether some records cannot be processed.
     fails: bool,
     /// Whether applications seek, and offsets are reset.
@@ -35,7 +35,7 @@ impl Applications {
     /// Gives the applications in `setup` random settings, derived from `seed`. Returns `None` if this storm leaves them
     /// unchanged.
     pub(super) fn draw(seed: u64, setup: &mut Setup) -> Option<Self> {
-        let mut draw = Draw::named(seed, "storm applications");
+        let mut draw = StormRng::named(seed, "storm applications");
         if !draw.percent(SHARE_PERCENT) {
             return None;
         }
@@ -85,7 +85,7 @@ impl Applications {
             CommitStrategy::EachRecord,
             CommitStrategy::BeforeProcessing,
         ]);
-        // Committing each record over a slow network takes longer than [`super::Storm::PATIENCE_US`].
+        // Committing each record over a slow network takes longer than [`super::Storm::RECOVERY_TIMEOUT_US`].
         if is_slow && application.commit == CommitStrategy::EachRecord {
             application.commit = CommitStrategy::EachPoll;
         }
@@ -177,12 +177,12 @@ impl Applications {
 
     fn poison(&mut self) -> Vec<Poison> {
         let mut rules = vec![Poison {
-            what: PoisonWhat::Key(format!("key-{}", self.draw.small(1, 8))),
+            what: PoisonTarget::Key(format!("key-{}", self.draw.small(1, 8))),
             crash: self.draw.percent(15),
         }];
         if self.draw.percent(40) {
             rules.push(Poison {
-                what: PoisonWhat::Offset {
+                what: PoisonTarget::Offset {
                     partition: self.draw.below(3) as u16,
                     offset: self.draw.between(0, 200),
                 },
@@ -291,7 +291,7 @@ pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> Vec<Command
     if kills {
         // Restart the consumers that a poison record has crashed, or that have stopped after a denied request.
         let sharers = setup.share_consumer_count();
-        let killed = (1..=consumers(setup) + LATER).map(NodeId::Consumer);
+        let killed = (1..=consumers(setup) + MAX_ADDED_CONSUMERS).map(NodeId::Consumer);
         let killed = killed.chain((1..=sharers).map(NodeId::ShareConsumer));
         let killed = killed.chain((1..=setup.work_queue.workers).map(NodeId::Worker));
         relief.extend(killed.map(|node| Command::Process {

@@ -3,7 +3,7 @@
 //! change.
 
 use super::Storm;
-use super::draw::Draw;
+use super::draw::StormRng;
 use super::systems::set_for_run;
 use super::topics::set;
 use partitura_engine::base::{EventId, Micros};
@@ -17,7 +17,7 @@ const CLIENT_ID: &str = "shared";
 /// Randomly adds follower fetching, a client id quota, a shared transactional id and late leader resignation to the
 /// storm. Their actions come before `calm_us`.
 pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
-    let mut draw = Draw::named(setup.seed, "storm clients");
+    let mut draw = StormRng::named(setup.seed, "storm clients");
     let mut actions = Vec::new();
     if draw.percent(30) {
         actions.push(followers(setup, &mut draw));
@@ -43,14 +43,14 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
 
 /// Makes leaders resign late, which loses records with `acks=1`. Also gives clients the quirks of non-Java libraries,
 /// but keeps the short timeouts of a storm.
-fn busy_brokers_and_other_libraries(setup: &mut Setup, draw: &mut Draw) {
+fn busy_brokers_and_other_libraries(setup: &mut Setup, draw: &mut StormRng) {
     set_for_run(setup, "broker.resign.delay.ms", &draw.between(20, 300));
     set_for_run(setup, "metadata.after.timeout", &draw.percent(50));
     set_for_run(setup, "truncation.detection", &draw.one_of(&["true", "while-running"]));
 }
 
 /// Makes the consumers fetch from followers. Returns an action that changes the `client.rack` of one group later.
-fn followers(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
+fn followers(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
     if setup.racks.is_empty() {
         let rack = |broker: u8| char::from(b'a' + broker % 3).to_string();
         setup.racks = (0..setup.brokers).map(rack).collect();
@@ -65,7 +65,7 @@ fn followers(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
 
 /// Gives some topics and groups the same `client.id`, and returns the actions that set its quotas. These are as low as
 /// the default quotas of a storm.
-fn quota(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
+fn quota(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
     let topics = setup.topics.iter().map(|topic| (topic.name.clone(), "client.id"));
     let groups = setup
         .groups

@@ -48,27 +48,27 @@ pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
             return undeleted(topic, checker);
         }
         let view = topic.view();
-        let catches_up = |focus: &Focus| checker.applies("groups-catch-up", standstill(*focus, checker));
+        let catches_up = |focus: &Focus| checker.applies("groups-catch-up", catch_up_waiver(*focus, checker));
         unsent(&view)
             .or_else(|| {
                 topic.groups().filter(catches_up).find_map(|focus| {
-                    let reads_count = reads_count(focus, checker);
-                    unread(focus, &view, reads_count)
+                    let by_position = judges_by_position(focus, checker);
+                    unread(focus, &view, by_position)
                         // The last offset of a transaction is its marker.
-                        .or_else(|| unretried(focus, reads_count || focus.group().application.has_transactions()))
+                        .or_else(|| unretried(focus, by_position || focus.group().application.has_transactions()))
                         .filter(|_| !is_incomplete(focus, checker))
                         .or_else(|| unmerged(focus))
                 })
             })
             .or_else(|| unshared(topic))
-            .or_else(|| unkept(topic, checker))
+            .or_else(|| lost_acknowledged(topic, checker))
             .or_else(|| topic.groups().find_map(|focus| unbalanced(focus, checker)))
             .or_else(|| unbalanced_share_group(topic, checker))
     };
     replicated
         .or_else(|| world.topics().find_map(unfinished))
         .or_else(|| unworked(world))
-        .or_else(|| unended(world, checker))
+        .or_else(|| open_transaction(world, checker))
         .or_else(|| unsettled(world, checker))
 }
 
@@ -96,7 +96,7 @@ fn undeleted(topic: Focus, checker: &Checker) -> Option<String> {
 }
 
 /// Returns the waiver, if any, under which a group may never catch up with a topic.
-pub(super) fn standstill(focus: Focus, checker: &Checker) -> Option<Waiver> {
+pub(super) fn catch_up_waiver(focus: Focus, checker: &Checker) -> Option<Waiver> {
     // If the registry's topic loses records, their schemas are lost, too.
     let waits_for_schema = focus.own_apps().any(|(_, app)| app.waits_for_schema());
     // The application still holds a key as being in retry, although that record is lost, or its consumer ended before
@@ -181,7 +181,7 @@ fn hanging_transaction(focus: Focus, checker: &Checker) -> Option<Waiver> {
 }
 
 /// Describes a transaction that is still open, or returns `None` if all have ended.
-fn unended(world: &World, checker: &Checker) -> Option<String> {
+fn open_transaction(world: &World, checker: &Checker) -> Option<String> {
     let is_open = |state: &TransactionMetadata| state.state == TransactionState::Ongoing || state.decision().is_some();
     if let Some((id, state)) = world.transactions().find(|(_, state)| is_open(state)) {
         return Some(format!("the transaction of {id} is {}", state.state.name()));
@@ -289,9 +289,9 @@ fn unsent(view: &ClusterView) -> Option<String> {
 }
 
 /// Describes the first thing that a group lacks: a stable state with all its consumers, one owner for each partition,
-/// or zero lag. `None` if it has them all. With `reads_count`, a partition that was processed to its end counts as
+/// or zero lag. `None` if it has them all. With `by_position`, a partition that was processed to its end counts as
 /// caught up.
-fn unread(world: Focus, view: &ClusterView, reads_count: bool) -> Option<String> {
+fn unread(world: Focus, view: &ClusterView, by_position: bool) -> Option<String> {
     let group = view.groups.iter().find(|group| group.id == world.group().name())?;
     // A consumer whose `poll()` threw has left its group for good.
     let runs = |c: &&ConsumerView| *c.group == *group.id && c.process != ProcessState::Stopped;
@@ -327,7 +327,7 @@ fn unread(world: Focus, view: &ClusterView, reads_count: bool) -> Option<String>
         let mut owned = members.iter().flat_map(|c| &c.owned);
         owned.any(|owned| owned.partition == partition.partition && Some(owned.processed) >= partition.end)
     };
-    let is_behind = |partition: &&GroupPartitionView| partition.lag > 0 && !(reads_count && is_read(partition));
+    let is_behind = |partition: &&GroupPartitionView| partition.lag > 0 && !(by_position && is_read(partition));
     let behind = group.partitions.iter().find(is_behind)?;
     Some(format!(
         "{} is {} records behind in {}-{}",
@@ -342,7 +342,7 @@ fn unread(world: Focus, view: &ClusterView, reads_count: bool) -> Option<String>
 /// records a consumer does not commit again. So the committed offset may stay behind when commits were lost, rejected,
 /// timed out or overwritten by an older one, when a consumer was reset to the end of an empty partition, and when the
 /// last offsets have no records.
-fn reads_count(world: Focus, checker: &Checker) -> bool {
+fn judges_by_position(world: Focus, checker: &Checker) -> bool {
     let is_output = world.setup().writers_of(world.topic).next().is_some();
     let has_gaps =
         is_output || world.topic().log != LogConfig::default() || !world.topic().producer.transactional_id.is_empty();
@@ -452,7 +452,7 @@ fn unmerged(world: Focus) -> Option<String> {
 }
 
 /// Describes the problem if a partition has lost acknowledged records and no waiver allows that.
-fn unkept(focus: Focus, checker: &Checker) -> Option<String> {
+fn lost_acknowledged(focus: Focus, checker: &Checker) -> Option<String> {
     let (history, topic) = (checker.history(), focus.topic_id()?);
     let mut producers = focus.setup().producers_of(focus.topic).map(NodeId::Producer);
     let of_producers = (focus.topic().producer.acks != Acks::All)

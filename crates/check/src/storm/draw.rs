@@ -1,12 +1,12 @@
 //! Generates a random storm from its seed.
 
-use super::aim::StormTarget;
 use super::applications::Applications;
 use super::groups::Groups;
 use super::keys::Keys;
 use super::sharing::Sharing;
+use super::target::StormTarget;
 use super::{
-    Storm, aim, clients, faults, groups, logs, machines, pipelines, removals, retries, systems, timestamps, topics,
+    Storm, clients, faults, groups, logs, machines, pipelines, removals, retries, systems, target, timestamps, topics,
 };
 use partitura_engine::apps::workload::{KeyRule, Rate};
 use partitura_engine::assignor::Strategy;
@@ -62,9 +62,9 @@ impl Theme {
     }
 }
 
-pub(super) struct Draw(Random);
+pub(super) struct StormRng(Random);
 
-impl Draw {
+impl StormRng {
     /// Creates an independent random stream from the seed and a name.
     pub(super) fn named(seed: u64, name: &str) -> Self {
         Self(Random::named(seed, name))
@@ -100,13 +100,13 @@ impl Draw {
 }
 
 pub(super) fn storm(seed: u64) -> Storm {
-    let mut draw = Draw::named(seed, "storm");
+    let mut draw = StormRng::named(seed, "storm");
     let theme = if draw.percent(25) {
         Theme::Mixed
     } else {
         draw.one_of(&Theme::ALL)
     };
-    let mut setup = Setup::new(seed, aim::TOPIC);
+    let mut setup = Setup::new(seed, target::TOPIC);
     cluster(&mut setup, theme, &mut draw);
     timing(&mut setup, &mut draw);
     producers(&mut setup, theme, &mut draw);
@@ -143,7 +143,7 @@ pub(super) fn storm(seed: u64) -> Storm {
     pipelines::fit_transactions(&mut setup);
     super::quirks::add(&mut setup);
     groups::fit_brokers(&mut setup);
-    let patience_us = Storm::PATIENCE_US + systems::extra_patience_us(&setup);
+    let patience_us = Storm::RECOVERY_TIMEOUT_US + systems::extra_patience_us(&setup);
     removals::add(&mut setup, calm_us, &mut faults);
     super::upgrades::add(&mut setup, calm_us, &mut faults);
     super::tiers::add(&mut setup, calm_us, &mut faults);
@@ -161,7 +161,7 @@ pub(super) fn storm(seed: u64) -> Storm {
 /// Returns the setup with only the settings that a scenario file can hold, so that every storm can be opened in the
 /// app.
 fn expressible(setup: &Setup) -> Setup {
-    let mut written = Setup::new(setup.seed, aim::TOPIC);
+    let mut written = Setup::new(setup.seed, target::TOPIC);
     for setting in Setting::all() {
         let applied = setting.apply(&setting.read(setup), &mut written);
         debug_assert!(
@@ -172,7 +172,7 @@ fn expressible(setup: &Setup) -> Setup {
     written
 }
 
-fn cluster(setup: &mut Setup, theme: Theme, draw: &mut Draw) {
+fn cluster(setup: &mut Setup, theme: Theme, draw: &mut StormRng) {
     setup.brokers = match theme {
         Theme::Mixed => draw.small(1, 5),
         _ => draw.one_of(&[2, 3, 3, 3, 4, 5]),
@@ -215,7 +215,7 @@ fn cluster(setup: &mut Setup, theme: Theme, draw: &mut Draw) {
 }
 
 /// Shortens all timeouts, so that a minute is enough to recover, and varies them.
-fn timing(setup: &mut Setup, draw: &mut Draw) {
+fn timing(setup: &mut Setup, draw: &mut StormRng) {
     let broker = &mut setup.broker;
     broker.heartbeat_interval_us = draw.millis(200, 700);
     broker.session_timeout_us = broker.heartbeat_interval_us * draw.between(3, 5);
@@ -247,7 +247,7 @@ fn timing(setup: &mut Setup, draw: &mut Draw) {
     }
 }
 
-fn producers(setup: &mut Setup, theme: Theme, draw: &mut Draw) {
+fn producers(setup: &mut Setup, theme: Theme, draw: &mut StormRng) {
     setup.stormy_topic_mut().producers = draw.small(1, 3);
     setup.stormy_topic_mut().producers_start_us = draw.millis(1_000, 2_500);
     let producer = &mut setup.stormy_topic_mut().producer;
@@ -270,7 +270,7 @@ fn producers(setup: &mut Setup, theme: Theme, draw: &mut Draw) {
     producer.max_block_us = draw.millis(500, 10_000);
 }
 
-fn consumers(setup: &mut Setup, draw: &mut Draw) {
+fn consumers(setup: &mut Setup, draw: &mut StormRng) {
     setup.stormy_group_mut().consumers = draw.small(0, 3);
     setup.stormy_group_mut().consumers_start_us = draw.millis(500, 3_000);
     let groups = &mut setup.broker.groups;
@@ -295,7 +295,7 @@ fn consumers(setup: &mut Setup, draw: &mut Draw) {
 /// Picks random assignment strategies and static membership for the main group. Uses a random stream of its own, so
 /// that the rest of the storm does not change.
 fn membership(setup: &mut Setup) {
-    let mut draw = Draw::named(setup.seed, "storm membership");
+    let mut draw = StormRng::named(setup.seed, "storm membership");
     setup.stormy_group_mut().consumer.strategies = match draw.below(5) {
         0 => vec![Strategy::CooperativeSticky],
         1 => vec![Strategy::CooperativeSticky, Strategy::Sticky],
@@ -307,7 +307,7 @@ fn membership(setup: &mut Setup) {
     }
 }
 
-fn workload(setup: &mut Setup, draw: &mut Draw) {
+fn workload(setup: &mut Setup, draw: &mut StormRng) {
     setup.stormy_topic_mut().workload.keys = (1..=8).map(|number| format!("key-{number}")).collect();
     setup.stormy_topic_mut().workload.key = if draw.percent(80) {
         KeyRule::Subject
@@ -340,7 +340,7 @@ mod tests {
     /// Tests and findings name storms by their seeds. If another version of `rand` fails here, those are other storms.
     #[test]
     fn a_seed_keeps_its_storm() {
-        let (mut draw, mut known) = (Draw::named(7, "storm"), Random::named(7, "storm"));
+        let (mut draw, mut known) = (StormRng::named(7, "storm"), Random::named(7, "storm"));
         for bound in 0..1_000 {
             assert_eq!(draw.below(bound), known.below(bound));
             let most = u64::from(bound) * 100_000;

@@ -1,7 +1,7 @@
 //! The faults of a storm.
 
-use super::aim::StormTarget;
-use super::draw::{Draw, Theme};
+use super::draw::{StormRng, Theme};
+use super::target::StormTarget;
 use partitura_engine::base::{BrokerId, Micros, NodeId, NodeSet};
 use partitura_engine::setup::{Limits, Setup};
 use partitura_engine::sim::Command;
@@ -27,7 +27,7 @@ enum Kind {
     Consumers,
     Rate,
     /// A rolling restart or pause: each broker goes down about when the one before comes back.
-    LocalCall,
+    RollingRestart,
 }
 
 /// The relative frequency of each kind, by theme.
@@ -38,16 +38,16 @@ fn weights(theme: Theme) -> &'static [(Kind, u32)] {
         Theme::Mixed => &[
             (Crash, 4), (Stop, 2), (Pause, 3), (LoseDisk, 1), (SlowDisk, 1), (Cut, 3), (CutOneWay, 2),
             (Impair, 2), (CutClients, 2), (Controller, 2), (ControllerCut, 1), (Elect, 1), (AddPartitions, 1),
-            (Reassign, 1), (Configure, 1), (Consumers, 1), (Rate, 1), (LocalCall, 1),
+            (Reassign, 1), (Configure, 1), (Consumers, 1), (Rate, 1), (RollingRestart, 1),
         ],
         Theme::Leaders => &[
-            (Crash, 4), (Pause, 2), (Cut, 4), (CutOneWay, 2), (Stop, 1), (Elect, 1), (LocalCall, 6), (Impair, 1),
+            (Crash, 4), (Pause, 2), (Cut, 4), (CutOneWay, 2), (Stop, 1), (Elect, 1), (RollingRestart, 6), (Impair, 1),
         ],
-        Theme::Disks => &[(LoseDisk, 4), (Crash, 2), (Cut, 2), (Pause, 2), (LocalCall, 2)],
+        Theme::Disks => &[(LoseDisk, 4), (Crash, 2), (Cut, 2), (Pause, 2), (RollingRestart, 2)],
         Theme::Followers => &[
             (SlowDisk, 3), (Cut, 4), (CutOneWay, 3), (Impair, 4), (Pause, 2), (Crash, 2), (Rate, 1),
         ],
-        Theme::Controllers => &[(Controller, 5), (ControllerCut, 5), (Crash, 2), (Cut, 1), (Impair, 1), (LocalCall, 1)],
+        Theme::Controllers => &[(Controller, 5), (ControllerCut, 5), (Crash, 2), (Cut, 1), (Impair, 1), (RollingRestart, 1)],
         Theme::Administrators => &[
             (Elect, 3), (AddPartitions, 1), (Reassign, 5), (Configure, 2), (Crash, 2), (Stop, 2), (Cut, 2),
             (Consumers, 2),
@@ -61,12 +61,12 @@ fn weights(theme: Theme) -> &'static [(Kind, u32)] {
 
 struct Faults<'a> {
     setup: &'a Setup,
-    draw: &'a mut Draw,
+    draw: &'a mut StormRng,
     list: Vec<(Micros, Command)>,
     partitions: u16,
 }
 
-pub(super) fn draw(setup: &Setup, theme: Theme, calm_us: Micros, draw: &mut Draw) -> Vec<(Micros, Command)> {
+pub(super) fn draw(setup: &Setup, theme: Theme, calm_us: Micros, draw: &mut StormRng) -> Vec<(Micros, Command)> {
     let weights = weights(theme);
     let sum: u32 = weights.iter().map(|(_, weight)| weight).sum();
     let pace = draw.one_of(&[400, 1_000, 2_500]);
@@ -111,7 +111,7 @@ impl Faults<'_> {
     }
 
     /// Returns a random duration for a fault. Short faults end before a broker is fenced, long ones do not.
-    fn while_us(&mut self) -> Micros {
+    fn duration_us(&mut self) -> Micros {
         match self.draw.below(4) {
             0 => self.draw.millis(20, 300),
             1 | 2 => self.draw.millis(300, 2_500),
@@ -174,14 +174,14 @@ impl Faults<'_> {
                 let both_ways = self.draw.percent(60);
                 self.cut(at, one, other, both_ways);
             }
-            Kind::LocalCall => self.local_call(at),
+            Kind::RollingRestart => self.rolling_restart(at),
             _ => self.administrator(at, kind),
         }
     }
 
     fn down(&mut self, at: Micros, node: NodeId, down: ProcessFault, up: ProcessFault) {
         self.process(at, node, down);
-        let up_at = at + self.while_us();
+        let up_at = at + self.duration_us();
         self.process(up_at, node, up);
     }
 
@@ -197,7 +197,7 @@ impl Faults<'_> {
 
     fn cut(&mut self, at: Micros, from: NodeSet, to: NodeSet, both_ways: bool) {
         self.push(at, Command::Cut { from, to, both_ways });
-        let healed = at + self.while_us();
+        let healed = at + self.duration_us();
         self.push(healed, Command::Heal);
     }
 
@@ -215,7 +215,7 @@ impl Faults<'_> {
                 loss_permille,
             },
         );
-        let healed = at + self.while_us();
+        let healed = at + self.duration_us();
         self.push(healed, Command::Heal);
     }
 
@@ -223,7 +223,7 @@ impl Faults<'_> {
         let broker = BrokerId(self.draw.small(1, self.setup.brokers));
         let bytes_per_s = Some(self.draw.one_of(&[200, 2_000, 20_000]));
         self.push(at, Command::SlowDisk { broker, bytes_per_s });
-        let fast = at + self.while_us();
+        let fast = at + self.duration_us();
         self.push(
             fast,
             Command::SlowDisk {
@@ -235,7 +235,7 @@ impl Faults<'_> {
 
     /// Restarts the brokers in turn, each when the one before comes back. That leads to short
     /// epochs and diverging logs.
-    fn local_call(&mut self, at: Micros) {
+    fn rolling_restart(&mut self, at: Micros) {
         let mut when = at;
         let first = self.draw.small(1, self.setup.brokers);
         let rounds = self.draw.small(2, 4);
@@ -247,7 +247,7 @@ impl Faults<'_> {
         for round in 0..rounds {
             let node = NodeId::Broker((first - 1 + round) % self.setup.brokers + 1);
             self.process(when, node, down);
-            let gone = self.while_us();
+            let gone = self.duration_us();
             self.process(when + gone, node, up);
             let overlap = self.draw.millis(0, 300);
             when += (gone + self.draw.millis(0, 300)).saturating_sub(overlap);

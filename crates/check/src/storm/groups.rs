@@ -1,8 +1,8 @@
 //! Consumer groups in a storm: more groups, and consumers that crash, stop, pause and hang. Drawn from a random stream
 //! of its own, so that the rest of the storm does not change.
 
-use super::aim::StormTarget;
-use super::draw::Draw;
+use super::draw::StormRng;
+use super::target::StormTarget;
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::Command;
@@ -13,14 +13,14 @@ const SHARE_PERCENT: u32 = 40;
 
 /// The generator of additional groups and consumer faults for a storm.
 pub(super) struct Groups {
-    draw: Draw,
+    draw: StormRng,
 }
 
 impl Groups {
     /// Adds random groups and consumers to `setup`, derived from `seed`. Returns `None` if this storm leaves the groups
     /// unchanged.
     pub(super) fn draw(seed: u64, setup: &mut Setup) -> Option<Self> {
-        let mut draw = Draw::named(seed, "storm groups");
+        let mut draw = StormRng::named(seed, "storm groups");
         if !draw.percent(SHARE_PERCENT) {
             return None;
         }

@@ -1,9 +1,9 @@
 //! Keys, partitioners, capacities and quotas in a storm. Drawn from a random stream of its own, so that the rest of the
 //! storm does not change.
 
-use super::aim::StormTarget;
-use super::draw::Draw;
-use partitura_engine::apps::workload::{Dealing, KeyDistribution, KeyRule, SendLimit, SourceKind, ZipfExponent};
+use super::draw::StormRng;
+use super::target::StormTarget;
+use partitura_engine::apps::workload::{KeyDistribution, KeyRule, SendLimit, SourceKind, SubjectRouting, ZipfExponent};
 use partitura_engine::base::Micros;
 use partitura_engine::client::producer::partitioner_class::{NamedPartitioner, PartitionerClass};
 use partitura_engine::setup::{Setup, TopicSetup};
@@ -31,7 +31,7 @@ const OTHER_CLIENTS_PERCENT: u32 = 30;
 
 /// The generator of random keys, partitioners, capacities and quotas for a storm.
 pub(super) struct Keys {
-    draw: Draw,
+    draw: StormRng,
     /// Whether client quotas change during the run.
     quotas: bool,
     /// Whether the send limits of the source change during the run.
@@ -42,7 +42,7 @@ impl Keys {
     /// Gives `setup` random keys, partitioners, capacities and quotas, derived from `seed`. Returns `None` if this
     /// storm leaves them unchanged.
     pub(super) fn draw(seed: u64, setup: &mut Setup) -> Option<Self> {
-        let mut draw = Draw::named(seed, "storm-keys");
+        let mut draw = StormRng::named(seed, "storm-keys");
         if !draw.percent(PERCENT) {
             return None;
         }
@@ -65,9 +65,9 @@ impl Keys {
     }
 
     /// Picks a low broker capacity and low quotas, which the load exceeds at times. The capacity stays in force after
-    /// the faults end, so it must be enough to clear the backlog within [`super::Storm::PATIENCE_US`]. Quotas are
-    /// lifted when the faults end, but a running throttle time stays. So the lowest quota is one that the highest rate
-    /// uses up in a minute.
+    /// the faults end, so it must be enough to clear the backlog within [`super::Storm::RECOVERY_TIMEOUT_US`]. Quotas
+    /// are lifted when the faults end, but a running throttle time stays. So the lowest quota is one that the highest
+    /// rate uses up in a minute.
     fn capacity(&mut self, setup: &mut Setup) {
         let draw = &mut self.draw;
         if draw.percent(30) {
@@ -94,7 +94,7 @@ impl Keys {
         let TopicSetup { workload, producer, .. } = setup.stormy_topic_mut();
         workload.key = rule;
         if draw.percent(40) {
-            workload.subjects = Dealing::All;
+            workload.subjects = SubjectRouting::All;
         }
         if draw.percent(40) {
             workload.source = SourceKind::Queues;
@@ -186,7 +186,7 @@ impl Keys {
 /// Lets the producers use the partitioners of other clients. Drawn from a random stream of its own, so that the other
 /// storms do not change.
 fn other_clients(seed: u64, setup: &mut Setup) {
-    let mut draw = Draw::named(seed, "storm-clients");
+    let mut draw = StormRng::named(seed, "storm-clients");
     if draw.percent(OTHER_CLIENTS_PERCENT) {
         let all: Vec<NamedPartitioner> = NamedPartitioner::all().collect();
         let classes = (0..draw.small(1, 3)).map(|_| PartitionerClass::Named(draw.one_of(&all)));

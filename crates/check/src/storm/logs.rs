@@ -1,10 +1,10 @@
 //! Transactions, retention and compaction in a storm. Drawn from a random stream of its own, so that the rest of the
 //! storm does not change.
 
-use super::aim;
-use super::aim::StormTarget;
 use super::applications::consumers;
-use super::draw::Draw;
+use super::draw::StormRng;
+use super::target;
+use super::target::StormTarget;
 use super::topics::set;
 use partitura_engine::base::{EventId, Micros};
 use partitura_engine::setup::{Setup, parse_action};
@@ -21,7 +21,7 @@ const PROCESSOR: &str = "bookkeeping";
 
 /// Adds two topics with their clients to some storms, and their faults before `calm_us`.
 pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
-    let mut draw = Draw::named(setup.seed, "storm logs");
+    let mut draw = StormRng::named(setup.seed, "storm logs");
     if !draw.percent(PERCENT) {
         return;
     }
@@ -40,10 +40,10 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     transactions(INPUT, setup, &mut draw);
     add_groups(setup, &mut draw);
     if draw.percent(25) {
-        log(aim::TOPIC, "delete", setup, &mut draw);
+        log(target::TOPIC, "delete", setup, &mut draw);
     }
     if draw.percent(25) && setup.stormy_topic().producer.is_idempotent() {
-        transactions(aim::TOPIC, setup, &mut draw);
+        transactions(target::TOPIC, setup, &mut draw);
     }
     for _ in 0..draw.small(1, 6) {
         let at = draw.between(3_000_000, calm_us - 3_000_000);
@@ -56,7 +56,7 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     faults.sort_by_key(|(at, _)| *at);
 }
 
-pub(super) fn brokers(setup: &mut Setup, draw: &mut Draw) {
+pub(super) fn brokers(setup: &mut Setup, draw: &mut StormRng) {
     let broker = &mut setup.broker;
     broker.log_initial_task_delay_us = draw.millis(500, 3_000);
     broker.log_retention_check_interval_us = draw.millis(500, 3_000);
@@ -70,7 +70,7 @@ pub(super) fn brokers(setup: &mut Setup, draw: &mut Draw) {
     transactions.min_insync_replicas = broker.min_insync_replicas;
 }
 
-pub(super) fn add_topic(topic: &str, setup: &mut Setup, draw: &mut Draw) {
+pub(super) fn add_topic(topic: &str, setup: &mut Setup, draw: &mut StormRng) {
     setup.topics.add(topic);
     let replication_factor = setup.stormy_topic().replication_factor;
     set(setup, topic, "partitions", &draw.small(1, 3));
@@ -91,7 +91,7 @@ pub(super) fn add_topic(topic: &str, setup: &mut Setup, draw: &mut Draw) {
     );
 }
 
-pub(super) fn log(topic: &str, policy: &str, setup: &mut Setup, draw: &mut Draw) {
+pub(super) fn log(topic: &str, policy: &str, setup: &mut Setup, draw: &mut StormRng) {
     set(setup, topic, "cleanup.policy", &policy);
     set(setup, topic, "internal.segment.bytes", &draw.one_of(&[0, 20_000]));
     set(setup, topic, "segment.ms", &draw.between(300, 4_000));
@@ -106,7 +106,7 @@ pub(super) fn log(topic: &str, policy: &str, setup: &mut Setup, draw: &mut Draw)
     );
 }
 
-pub(super) fn transactions(topic: &str, setup: &mut Setup, draw: &mut Draw) {
+pub(super) fn transactions(topic: &str, setup: &mut Setup, draw: &mut StormRng) {
     set(setup, topic, "transactional.id", &topic);
     set(setup, topic, "transaction.timeout.ms", &draw.between(1_000, 6_000));
     set(setup, topic, "transaction.interval.ms", &draw.one_of(&[50, 300, 900]));
@@ -114,7 +114,7 @@ pub(super) fn transactions(topic: &str, setup: &mut Setup, draw: &mut Draw) {
 }
 
 /// Adds two groups: the application that processes `INPUT`, and a reader of its results.
-fn add_groups(setup: &mut Setup, draw: &mut Draw) {
+fn add_groups(setup: &mut Setup, draw: &mut StormRng) {
     for (group, topic) in [(PROCESSOR, INPUT), ("statements", OUTPUT)] {
         setup.groups.add(group, draw.small(1, 2));
         set(setup, group, "group.topics", &topic);
@@ -142,7 +142,7 @@ fn add_groups(setup: &mut Setup, draw: &mut Draw) {
         "restart.transactional.id",
         &draw.one_of(&["same", "same", "new"]),
     );
-    let mut draw = Draw::named(setup.seed, "storm repartitions");
+    let mut draw = StormRng::named(setup.seed, "storm repartitions");
     if guarantee != "outbox" && draw.percent(30) {
         let operation = draw.one_of(&["repartition", "repartition", "map"]);
         set(setup, PROCESSOR, "stream.operation", &operation);
@@ -151,7 +151,7 @@ fn add_groups(setup: &mut Setup, draw: &mut Draw) {
 }
 
 /// Returns a random fault as two actions, separated by a space: the first starts the fault, and the second ends it.
-fn draw_fault((processor, consumer): (u8, u8), setup: &Setup, draw: &mut Draw) -> String {
+fn draw_fault((processor, consumer): (u8, u8), setup: &Setup, draw: &mut StormRng) -> String {
     let broker = draw.small(1, setup.brokers);
     match draw.below(7) {
         0 => format!("crash:c{consumer} start:c{consumer}"),

@@ -1,9 +1,9 @@
 //! Power cuts, and brokers that are added and removed. Each is drawn from a random stream of its own, so that the rest
 //! of the storm does not change.
 
-use super::aim;
-use super::draw::Draw;
+use super::draw::StormRng;
 use super::systems::set_for_run;
+use super::target;
 use super::topics::set;
 use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::setup::{Setup, parse_action};
@@ -17,12 +17,12 @@ const NEW_BROKER_PERCENT: u32 = 15;
 /// Randomly adds power cuts and a new broker to the storm, with their actions before `calm_us`.
 pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
     let mut actions = Vec::new();
-    let mut draw = Draw::named(setup.seed, "storm power");
+    let mut draw = StormRng::named(setup.seed, "storm power");
     if draw.percent(POWER_PERCENT) {
         flushes(setup, &mut draw);
         actions.extend(power_cuts(setup, calm_us, &mut draw));
     }
-    let mut draw = Draw::named(setup.seed, "storm new broker");
+    let mut draw = StormRng::named(setup.seed, "storm new broker");
     if draw.percent(NEW_BROKER_PERCENT) {
         actions.extend(new_broker(setup, calm_us, &mut draw));
     }
@@ -41,13 +41,13 @@ pub(super) fn brokers(setup: &Setup, faults: &[(Micros, Command)]) -> impl Itera
 }
 
 /// Picks random flush settings, so that records reach the disks within the duration of a storm.
-fn flushes(setup: &mut Setup, draw: &mut Draw) {
+fn flushes(setup: &mut Setup, draw: &mut StormRng) {
     set_for_run(setup, "vm.dirty_expire_centisecs", &draw.one_of(&[10, 100, 500, 3_000]));
     set_for_run(setup, "vm.dirty_writeback_centisecs", &draw.between(10, 200));
     set_for_run(setup, "disk.flush.ms", &draw.one_of(&["0", "0.2", "1"]));
     match draw.below(10) {
         0..4 => set_for_run(setup, "log.flush.interval.messages", &1),
-        4 | 5 => set(setup, aim::TOPIC, "flush.messages", &draw.one_of(&[1, 1, 20])),
+        4 | 5 => set(setup, target::TOPIC, "flush.messages", &draw.one_of(&[1, 1, 20])),
         6 => {
             set_for_run(setup, "log.flush.scheduler.interval.ms", &draw.between(100, 2_000));
             set_for_run(setup, "log.initial.task.delay.ms", &draw.between(100, 2_000));
@@ -57,7 +57,7 @@ fn flushes(setup: &mut Setup, draw: &mut Draw) {
 }
 
 /// Returns timed actions for random power cuts of a machine, a rack or all brokers, and for the restarts after them.
-fn power_cuts(setup: &Setup, calm_us: Micros, draw: &mut Draw) -> Vec<(Micros, String)> {
+fn power_cuts(setup: &Setup, calm_us: Micros, draw: &mut StormRng) -> Vec<(Micros, String)> {
     let mut actions = Vec::new();
     for _ in 0..draw.small(1, 3) {
         let at = draw.between(3_000_000, calm_us - 1_000_000);
@@ -82,7 +82,7 @@ fn power_cuts(setup: &Setup, calm_us: Micros, draw: &mut Draw) -> Vec<(Micros, S
 
 /// Returns timed actions that add a broker, which then gets its share of a topic or replaces another broker. The new
 /// broker may crash meanwhile.
-fn new_broker(setup: &Setup, calm_us: Micros, draw: &mut Draw) -> Vec<(Micros, String)> {
+fn new_broker(setup: &Setup, calm_us: Micros, draw: &mut StormRng) -> Vec<(Micros, String)> {
     let (new, added_us) = (setup.brokers + 1, draw.between(2_000_000, calm_us / 2));
     let leaving = draw.percent(60).then(|| draw.small(1, setup.brokers));
     let staying = (1..=new).filter(|broker| Some(*broker) != leaving);

@@ -1,7 +1,7 @@
 //! Batch processing, keys salted by time, and common mistakes with retries in a storm. Drawn from a random stream of
 //! its own, so that the rest of the storm does not change.
 
-use super::draw::Draw;
+use super::draw::StormRng;
 use super::topics::set;
 use partitura_engine::apps::application::FailurePolicy;
 use partitura_engine::apps::workload::KeyRule;
@@ -9,7 +9,7 @@ use partitura_engine::setup::{Setup, validate};
 
 /// Randomly gives groups batch processing and common retry mistakes, and gives topics with salted keys a salt by time.
 pub(super) fn add(setup: &mut Setup) {
-    let mut draw = Draw::named(setup.seed, "storm mistakes");
+    let mut draw = StormRng::named(setup.seed, "storm mistakes");
     for index in 0..setup.groups.len() {
         let (group, application) = (
             setup.groups[index].name().to_owned(),
@@ -20,7 +20,7 @@ pub(super) fn add(setup: &mut Setup) {
             ("processing.batch.size", draw.one_of(&["2", "5", "100"]), true, 12),
             ("processing.call.ms", "0.2", true, 8),
             ("failure.scope", "poll", may_fail_poll, 20),
-            ("retry.commit", "before-ack", application.sends_on(), 12),
+            ("retry.commit", "before-ack", application.forwards_records(), 12),
             ("retry.auto.offset.reset", "latest", application.tiers() > 0, 15),
             ("retry.wait", "sleep", application.tiers() > 0, 15),
         ];

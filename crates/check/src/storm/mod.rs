@@ -2,7 +2,6 @@
 //! faults, and checks the safety invariants. A calm period without faults follows, in which the cluster must recover:
 //! that is the liveness check.
 
-mod aim;
 mod applications;
 mod balance;
 mod clients;
@@ -11,7 +10,6 @@ mod draw;
 mod faults;
 mod groups;
 mod keys;
-mod left_over;
 mod logs;
 mod machines;
 mod mistakes;
@@ -28,9 +26,11 @@ mod settled;
 mod sharing;
 mod shrink;
 mod systems;
+mod target;
 mod tiers;
 mod timestamps;
 mod topics;
+mod unowned_partitions;
 mod upgrades;
 
 pub use draw::Theme;
@@ -61,12 +61,12 @@ pub struct Storm {
 
 impl Storm {
     /// The time that a cluster gets to recover after the faults end.
-    pub const PATIENCE_US: Micros = 60_000_000;
+    pub const RECOVERY_TIMEOUT_US: Micros = 60_000_000;
 
     /// The delays after the end of the faults at which all processes are started once more.
     const STARTED_AGAIN_US: [Micros; 3] = [3_000_000, 8_000_000, 15_000_000];
 
-    const HELPED_AFTER_US: Micros = 20_000_000;
+    const FORCED_ELECTION_AFTER_US: Micros = 20_000_000;
 
     /// The delays after the end of the faults at which dead letters are redriven.
     const REDRIVEN_AFTER_US: [Micros; 3] = [12_000_000, 25_000_000, Self::LAST_REDRIVEN_AFTER_US];
@@ -118,10 +118,12 @@ impl Storm {
             let configures = |(_, command): (Micros, &Command)| matches!(command, Command::MinInsyncReplicas(_));
             if setup.commands_for(topic).any(configures) {
                 let elect = setup.addressed(Command::ElectLeaders { unclean: true }, topic);
-                setup.commands.push((self.calm_us + Self::HELPED_AFTER_US, elect));
+                setup
+                    .commands
+                    .push((self.calm_us + Self::FORCED_ELECTION_AFTER_US, elect));
             }
         }
-        let election = upgrades::election(&setup).map(|elect| (self.calm_us + Self::HELPED_AFTER_US, elect));
+        let election = upgrades::election(&setup).map(|elect| (self.calm_us + Self::FORCED_ELECTION_AFTER_US, elect));
         setup.commands.extend(election);
         setup.commands.sort_by_key(|(at, _)| *at);
         setup

@@ -1,7 +1,7 @@
 //! Secures the cluster of a storm, and revokes and restores ACLs and passwords. Uses its own random stream, so that the
 //! rest of the storm does not change.
 
-use super::draw::Draw;
+use super::draw::StormRng;
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::client::producer::Producer;
 use partitura_engine::setup::{Setup, parse_action};
@@ -14,7 +14,7 @@ const PERCENT: u32 = 25;
 
 /// Secures some storms, and adds their faults before `calm_us`.
 pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
-    let mut draw = Draw::named(setup.seed, "storm rights");
+    let mut draw = StormRng::named(setup.seed, "storm rights");
     if !draw.percent(PERCENT) {
         return;
     }
@@ -37,7 +37,7 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
 
 /// Draws an action that revokes `permission`, alone or with others: it deletes the ACL, adds a deny ACL, or changes or
 /// deletes the user's password.
-fn fault(permission: &Acl, draw: &mut Draw) -> Command {
+fn fault(permission: &Acl, draw: &mut StormRng) -> Command {
     let mut deny = Acl {
         is_deny: true,
         ..permission.clone()

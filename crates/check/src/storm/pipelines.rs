@@ -2,7 +2,7 @@
 //! as the two stages of a salted count. Uses its own random stream, so that the rest of the storm does not change.
 
 use super::applications::consumers;
-use super::draw::Draw;
+use super::draw::StormRng;
 use super::logs;
 use super::topics::set;
 use partitura_engine::base::Micros;
@@ -27,7 +27,7 @@ const MERGER: &str = "merger";
 
 /// Adds up to four topics with their applications to some storms, and their faults before `calm_us`.
 pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
-    let mut draw = Draw::named(setup.seed, "storm pipeline");
+    let mut draw = StormRng::named(setup.seed, "storm pipeline");
     // One more topic with two producers may be drawn later.
     let has_capacity =
         setup.topics.len() + 5 <= Limits::MAX_TOPICS && setup.producer_count() + 8 <= Limits::MAX_ALL_PRODUCERS;
@@ -56,7 +56,7 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
 }
 
 /// Draws a fault of a consumer. Returns its action and the action that ends it, separated by a space.
-fn draw_fault(consumer: u8, setup: &Setup, draw: &mut Draw) -> String {
+fn draw_fault(consumer: u8, setup: &Setup, draw: &mut StormRng) -> String {
     match draw.below(5) {
         0 => format!("crash:c{consumer} start:c{consumer}"),
         1 => format!("pause:c{consumer} resume:c{consumer}"),
@@ -95,7 +95,7 @@ pub(super) fn fit_transactions(setup: &mut Setup) {
 }
 
 /// Adds a topic that keeps all its records. Without producers, only applications write it.
-fn add_topic(topic: &str, has_producers: bool, setup: &mut Setup, draw: &mut Draw) {
+fn add_topic(topic: &str, has_producers: bool, setup: &mut Setup, draw: &mut StormRng) {
     logs::add_topic(topic, setup, draw);
     set(setup, topic, "transactional.id", &"");
     set(setup, topic, "transaction.timeout.ms", &draw.between(2_000, 6_000));
@@ -109,7 +109,7 @@ fn add_topic(topic: &str, has_producers: bool, setup: &mut Setup, draw: &mut Dra
 }
 
 /// Adds a group that reads `inputs` from their start, and writes `outputs`.
-fn add_group(group: &str, (inputs, outputs): (&str, &str), setup: &mut Setup, draw: &mut Draw) {
+fn add_group(group: &str, (inputs, outputs): (&str, &str), setup: &mut Setup, draw: &mut StormRng) {
     setup.groups.add(group, draw.small(1, 2));
     set(setup, group, "group.topics", &inputs);
     set(setup, group, "output.topic", &outputs);
@@ -133,7 +133,7 @@ fn add_group(group: &str, (inputs, outputs): (&str, &str), setup: &mut Setup, dr
 
 /// Adds an application with one or two output topics, and with either retries or a second input topic. Other clients
 /// may write to its first output, too. Returns the faults that the application can have.
-fn writers(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
+fn writers(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
     add_topic(CARTS, true, setup, draw);
     add_topic(WISHES, true, setup, draw);
     add_topic(QUOTES, draw.percent(30), setup, draw);
@@ -183,7 +183,7 @@ fn writers(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
 
 /// Adds one or two applications that count records with salted or compound keys, and one that merges their partial
 /// counts. Returns the faults that they can have.
-fn salted_count(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
+fn salted_count(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
     add_topic(VIEWS, true, setup, draw);
     add_topic(COUNTS, false, setup, draw);
     add_topic(TOTALS, false, setup, draw);
@@ -215,7 +215,7 @@ fn salted_count(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
 
 /// Adds one stage of a salted count, usually with Kafka Streams. The stage then commits often, so that no lag is left
 /// when the storm is over.
-fn add_step(group: &str, operation: &str, topics: (&str, &str), setup: &mut Setup, draw: &mut Draw) {
+fn add_step(group: &str, operation: &str, topics: (&str, &str), setup: &mut Setup, draw: &mut StormRng) {
     add_group(group, topics, setup, draw);
     set(setup, group, "stream.operation", &operation);
     set(setup, group, "restore.ms", &draw.one_of(&[0, 5]));

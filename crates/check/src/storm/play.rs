@@ -1,7 +1,7 @@
 //! Plays a storm and checks all invariants.
 
-use super::{Storm, Theme, applications, clients, converge, left_over, logs};
-use crate::{Broken, Checker, Coverage, Violation};
+use super::{Storm, Theme, applications, clients, converge, logs, unowned_partitions};
+use crate::{Checker, Coverage, InvariantError, Violation};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::World;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -65,7 +65,7 @@ pub fn play(storm: &Storm) -> StormOutcome {
         Err(panic) => {
             let said = panic.downcast_ref::<String>().cloned();
             let said = said.or_else(|| panic.downcast_ref::<&str>().map(|text| (*text).to_owned()));
-            let broken = Broken::new(said.unwrap_or_else(|| "something panicked".to_owned()));
+            let broken = InvariantError::new(said.unwrap_or_else(|| "something panicked".to_owned()));
             Some(Box::new(Violation::from_broken("no-panic", broken, &world)))
         }
     };
@@ -79,7 +79,7 @@ pub fn play(storm: &Storm) -> StormOutcome {
 fn play_out(storm: &Storm, world: &mut World, checker: &mut Checker) -> Result<(), Box<Violation>> {
     let mut inputs = 0u64;
     let mut look_at = storm.calm_us + LOOK_EVERY_US;
-    let mut help_at = Some(storm.calm_us + Storm::HELPED_AFTER_US);
+    let mut help_at = Some(storm.calm_us + Storm::FORCED_ELECTION_AFTER_US);
     // The work done so far, and the time when it last changed.
     let mut work = (0, storm.calm_us);
     let mut redrives = 0;
@@ -123,14 +123,14 @@ fn play_out(storm: &Storm, world: &mut World, checker: &mut Checker) -> Result<(
         }
         if let Some(now) = help_at.filter(|help_at| world.next_event_at().is_some_and(|at| at > *help_at)) {
             help_at = None;
-            for (at, command) in left_over::help(storm, world, now) {
+            for (at, command) in unowned_partitions::rebalance_commands(storm, world, now) {
                 world.schedule(at, command);
             }
         }
         checker.step(world)?;
         inputs += 1;
         if inputs > MAX_INPUTS {
-            let broken = Broken::new(format!("{MAX_INPUTS} inputs, and no end"));
+            let broken = InvariantError::new(format!("{MAX_INPUTS} inputs, and no end"));
             return Err(Box::new(Violation::from_broken("time-goes-on", broken, world)));
         }
     }
@@ -138,7 +138,7 @@ fn play_out(storm: &Storm, world: &mut World, checker: &mut Checker) -> Result<(
         None => Ok(()),
         Some(what) => Err(Box::new(Violation::from_broken(
             "all-is-well-again",
-            Broken::new(what),
+            InvariantError::new(what),
             world,
         ))),
     }

@@ -1,7 +1,7 @@
 //! Adds client quirks to a storm: the behaviour of non-Java libraries, workers, producers that await each response, and
 //! variants of retry topics. Uses its own random stream, so that the rest of the storm does not change.
 
-use super::draw::Draw;
+use super::draw::StormRng;
 use partitura_engine::apps::workload::SourceKind;
 use partitura_engine::setup::{ScopedSetting, Setup, validate};
 
@@ -10,7 +10,7 @@ const SHARE_PERCENT: u32 = 35;
 
 /// Adds a random mix of client quirks to some storms, without changing their timeouts.
 pub(super) fn add(setup: &mut Setup) {
-    let mut draw = Draw::named(setup.seed, "storm habits");
+    let mut draw = StormRng::named(setup.seed, "storm habits");
     if !draw.percent(SHARE_PERCENT) {
         return;
     }

@@ -1,9 +1,9 @@
 //! Tombstones, deleted records, deleted topics and full disks in a storm. Drawn from a random stream of its own, so
 //! that the rest of the storm does not change.
 
-use super::draw::Draw;
+use super::draw::StormRng;
 use super::topics::set;
-use super::{aim, logs};
+use super::{logs, target};
 use partitura_engine::apps::workload::ListedEvent;
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{Setup, parse_action};
@@ -19,8 +19,8 @@ const GROUP: &str = "directory";
 /// Adds full disks, tombstones and deletions before `calm_us` to some storms, with a topic and a group for the
 /// deletions.
 pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
-    let mut draw = Draw::named(setup.seed, "storm removals");
-    let moment = |draw: &mut Draw| draw.between(3_000_000, calm_us - 3_000_000);
+    let mut draw = StormRng::named(setup.seed, "storm removals");
+    let moment = |draw: &mut StormRng| draw.between(3_000_000, calm_us - 3_000_000);
     if draw.percent(FULL_DISK_PERCENT) {
         for _ in 0..draw.small(1, 3) {
             let (at, broker) = (moment(&mut draw), draw.small(1, setup.brokers));
@@ -51,7 +51,7 @@ fn action(text: &str) -> Command {
     parse_action(text).expect("invariant storm-has-valid-actions")
 }
 
-fn add_topic_and_group(setup: &mut Setup, draw: &mut Draw) {
+fn add_topic_and_group(setup: &mut Setup, draw: &mut StormRng) {
     if setup.broker.log_cleaner_backoff_us == Setup::default().broker.log_cleaner_backoff_us {
         logs::brokers(setup, draw);
     }
@@ -64,7 +64,7 @@ fn add_topic_and_group(setup: &mut Setup, draw: &mut Draw) {
     }
     setup.groups.add(GROUP, draw.small(1, 2));
     let topics = if draw.percent(30) {
-        format!("{TOPIC},{}", aim::TOPIC)
+        format!("{TOPIC},{}", target::TOPIC)
     } else {
         TOPIC.to_owned()
     };
@@ -78,8 +78,8 @@ fn add_topic_and_group(setup: &mut Setup, draw: &mut Draw) {
 
 /// Adds a tombstone to the scripted records of a random topic. If the setup lacks that topic, uses the last one, which
 /// this module added.
-fn add_tombstone(setup: &mut Setup, at_us: Micros, draw: &mut Draw) {
-    let name = draw.one_of(&[TOPIC, TOPIC, aim::TOPIC, logs::INPUT]);
+fn add_tombstone(setup: &mut Setup, at_us: Micros, draw: &mut StormRng) {
+    let name = draw.one_of(&[TOPIC, TOPIC, target::TOPIC, logs::INPUT]);
     let topic = setup.find_topic(name).unwrap_or(setup.topics.len() - 1);
     let listed = &mut setup.topics[topic].workload.listed;
     listed.push(ListedEvent {
@@ -92,8 +92,8 @@ fn add_tombstone(setup: &mut Setup, at_us: Micros, draw: &mut Draw) {
 }
 
 /// Draws a call of `delete-records`, or a change of the retention or the cleanup policy.
-fn removal(setup: &Setup, draw: &mut Draw) -> Command {
-    let topic = draw.one_of(&[TOPIC, TOPIC, aim::TOPIC, logs::INPUT]);
+fn removal(setup: &Setup, draw: &mut StormRng) -> Command {
+    let topic = draw.one_of(&[TOPIC, TOPIC, target::TOPIC, logs::INPUT]);
     let topic = setup.find_topic(topic).map_or(TOPIC, |_| topic);
     action(&match draw.below(5) {
         // The partition may not exist, and the offset may be beyond the high watermark.

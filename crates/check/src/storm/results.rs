@@ -1,11 +1,11 @@
 //! Checks the contents of the applications' output topics after a storm.
 
-use super::converge::standstill;
+use super::converge::catch_up_waiver;
 use super::settled::has_consumer;
 use crate::history::History;
 use crate::invariant::exactly_once::{RecordId, is_input, results_of, waiver};
 use crate::{Checker, Waiver};
-use partitura_engine::apps::application::{FailurePolicy, Operation};
+use partitura_engine::apps::application::{FailurePolicy, StreamOperation};
 use partitura_engine::apps::consumer_app::Windows;
 use partitura_engine::base::{KeyId, NodeId, Offset};
 use partitura_engine::log::{LogEntry, Timestamp};
@@ -38,7 +38,7 @@ pub(super) fn unwritten(focus: Focus, checker: &Checker) -> Option<String> {
     let has_skipped_retries = application.retries_start_at_latest && focus.effects().skipped_by_reset > 0;
     let why = why
         .or(has_skipped_retries.then_some(Waiver::Settings))
-        .or_else(|| standstill(focus, checker))
+        .or_else(|| catch_up_waiver(focus, checker))
         .or_else(|| removal(focus, history));
     if !checker.applies("results-are-complete", why) {
         return None;
@@ -76,7 +76,7 @@ fn is_at_work(focus: Focus) -> bool {
     let runs = |role| {
         let group = focus.group().name_for(role);
         let mut apps = focus.world().consumer_apps_of(&group);
-        apps.any(|(number, _)| focus.is_there(NodeId::Consumer(number)))
+        apps.any(|(number, _)| focus.is_alive(NodeId::Consumer(number)))
     };
     has_consumer(Some(focus)) && focus.group().side_roles().into_iter().all(runs)
 }
@@ -104,7 +104,7 @@ pub(super) fn wrong_total(merge: Focus, checker: &Checker) -> Option<String> {
     let (application, history, setup) = (&merge.group().application, checker.history(), merge.setup());
     let count_at = |group| merge.world().on(setup.topics_of(group)[0], group);
     let counts = || setup.writers_of(merge.topic).map(count_at);
-    let is_merge = application.stream.operation == Operation::Merge;
+    let is_merge = application.stream.operation == StreamOperation::Merge;
     if !is_merge || !counts().chain([merge]).all(|step| has_consumer(Some(step))) {
         return None;
     }
@@ -115,7 +115,7 @@ pub(super) fn wrong_total(merge: Focus, checker: &Checker) -> Option<String> {
             .find_map(|(_, own)| own.transaction_waiver())
             .or_else(|| history.commit_waiver(step.group().name(), step.world()))
             .or_else(|| history.restore_waiver(step.group().name()))
-            .or_else(|| standstill(step, checker))
+            .or_else(|| catch_up_waiver(step, checker))
             .or_else(|| removal(step, history))
     };
     let is_promised = merge.group().reads_committed() && counts().all(|own| own.group().application.has_transactions());
@@ -127,26 +127,26 @@ pub(super) fn wrong_total(merge: Focus, checker: &Checker) -> Option<String> {
         return None;
     }
     let (name, windows) = (merge.group().name(), Windows::new(&setup.stream_of(merge.group)));
-    let mut right = Totals::new();
-    counts().for_each(|count| add_records(count, windows, history, &mut right));
+    let mut expected = Totals::new();
+    counts().for_each(|count| add_records(count, windows, history, &mut expected));
     let running = merge
         .own_apps()
-        .filter(|(number, _)| merge.is_there(NodeId::Consumer(*number)));
+        .filter(|(number, _)| merge.is_alive(NodeId::Consumer(*number)));
     let stores = running.flat_map(|(_, app)| app.stores());
     let own: Totals = stores.flat_map(|store| store.counts.clone()).collect();
     if let Some(key) = own
         .keys()
-        .chain(right.keys())
-        .find(|key| own.get(key) != right.get(key))
+        .chain(expected.keys())
+        .find(|key| own.get(key) != expected.get(key))
     {
         let subject = merge.world().dictionary().key_text(key.1);
-        let [own, right] = [&own, &right].map(|totals| totals.get(key).copied().unwrap_or(0));
+        let [own, expected] = [&own, &expected].map(|totals| totals.get(key).copied().unwrap_or(0));
         return Some(format!(
-            "{name} has other totals than its counts have records: {own} and {right} for {subject}"
+            "{name} has other totals than its counts have records: {own} and {expected} for {subject}"
         ));
     }
     let mut outputs = application.output_topics().filter(|_| application.has_transactions());
-    let wrong = outputs.find(|topic| last_totals(topic, windows, history) != right)?;
+    let wrong = outputs.find(|topic| last_totals(topic, windows, history) != expected)?;
     Some(format!(
         "the last totals that {name} has committed to {wrong} are wrong"
     ))

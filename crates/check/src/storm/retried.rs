@@ -1,7 +1,7 @@
 //! Checks that retry topics, share groups and the work queue are drained after a storm.
 
 use super::retries::TOO_SMALL;
-use partitura_engine::apps::application::Role;
+use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::base::{NodeId, Offset, PartitionId, TopicId};
 use partitura_engine::sim::{Focus, World};
@@ -28,11 +28,11 @@ fn refuses_redrives(focus: Focus) -> bool {
 /// Describes the records that the group of a retry topic or of a DLQ has not finished, or returns `None` if there are
 /// none. Ignores consumers that are gone: a consumer whose `poll()` threw does not come back.
 fn unread_beside(world: &World, group: &str, reads_count: bool, letters_stay: bool) -> Option<String> {
-    let beside = |(_, app): &(u8, &ConsumerApp)| app.role() != Role::Main;
+    let beside = |(_, app): &(u8, &ConsumerApp)| app.role() != ConsumerRole::Main;
     let all: Vec<(u8, &ConsumerApp)> = world.consumer_apps_of(group).filter(beside).collect();
     let there: Vec<&(u8, &ConsumerApp)> = all
         .iter()
-        .filter(|(number, _)| world.is_there(NodeId::Consumer(*number)))
+        .filter(|(number, _)| world.is_alive(NodeId::Consumer(*number)))
         .collect();
     let (_, first) = there.first()?;
     let (topic, partitions) = partitions_of(world, first.consumer().config().topics.first()?)?;
@@ -47,7 +47,7 @@ fn unread_beside(world: &World, group: &str, reads_count: bool, letters_stay: bo
             return Some(format!("not one consumer of {group} has partition {index}"));
         };
         let committed = world.group_named(group).and_then(|(_, group)| group.committed(id));
-        let counts = first.role() != Role::DeadLetter && !reads_count;
+        let counts = first.role() != ConsumerRole::DeadLetter && !reads_count;
         if owned.processed < end || counts && committed.unwrap_or(0) < end {
             return Some(format!(
                 "{group} has processed up to {} of {end} in partition {index}, and committed {committed:?}",

@@ -1,9 +1,9 @@
 //! Adds retries that seek back to a storm, and size limits that reject retry records and dead letters. Uses its own
 //! random stream, so that the rest of the storm does not change.
 
-use super::draw::Draw;
+use super::draw::StormRng;
 use super::topics::set;
-use partitura_engine::apps::application::{FailurePolicy, Operation};
+use partitura_engine::apps::application::{FailurePolicy, StreamOperation};
 use partitura_engine::setup::Setup;
 
 /// A size limit in bytes that every retry record and dead letter exceeds, because its headers alone are larger.
@@ -11,7 +11,7 @@ pub(super) const TOO_SMALL: u32 = 200;
 
 /// Changes how some of the groups handle their failures.
 pub(super) fn add(setup: &mut Setup) {
-    let mut draw = Draw::named(setup.seed, "storm retries");
+    let mut draw = StormRng::named(setup.seed, "storm retries");
     for group in 0..setup.groups.len() {
         let name = setup.groups[group].name().to_owned();
         // A record with an unreadable schema still fails after the faults have ended. Seeking back for each one would
@@ -37,15 +37,16 @@ pub(super) fn add(setup: &mut Setup) {
             }
         }
         let application = &setup.groups[group].application;
-        if application.sends_on() && !application.has_output() && draw.percent(6) {
+        if application.forwards_records() && !application.has_output() && draw.percent(6) {
             set(setup, &name, "retry.producer", &format!("max.request.size:{TOO_SMALL}"));
         }
     }
     for group in setup.groups.iter_mut() {
         let application = &mut group.application;
-        let is_plain = !application.has_output() && application.stream.operation == Operation::None;
+        let is_plain = !application.has_output() && application.stream.operation == StreamOperation::None;
         let may_get_letters = application.policy == FailurePolicy::Stop && is_plain && group.consumer.topics.len() < 2;
         let has_poison = !group.downstream.poison.is_empty();
-        application.retries_poison = !((application.sends_on() || may_get_letters && has_poison) && draw.percent(25));
+        application.retries_poison =
+            !((application.forwards_records() || may_get_letters && has_poison) && draw.percent(25));
     }
 }

@@ -2,7 +2,7 @@
 
 use super::results::{unwritten, wrong_total};
 use crate::{Checker, Waiver};
-use partitura_engine::apps::application::{Guarantee, Operation};
+use partitura_engine::apps::application::{Guarantee, StreamOperation};
 use partitura_engine::apps::systems::{CONNECT_OFFSETS_TOPIC, Database, OtherConsumer, ServiceWrites};
 use partitura_engine::base::{NodeId, System};
 use partitura_engine::log::{Log, LogEntry, Record};
@@ -100,7 +100,7 @@ fn refuses_old_records(target: &World) -> bool {
 /// and can overwrite a count with an older one. Returns a description of the violation.
 fn miscounted(focus: Focus, checker: &Checker) -> Option<String> {
     let application = &focus.group().application;
-    if application.stream.operation != Operation::Count || !has_consumer(Some(focus)) {
+    if application.stream.operation != StreamOperation::Count || !has_consumer(Some(focus)) {
         return None;
     }
     let counted: u64 = focus.counts(None).sum();

@@ -1,8 +1,8 @@
 //! Share groups and a work queue in a storm. Drawn from a random stream of its own, so that the rest of the
 //! storm does not change.
 
-use super::aim::StormTarget;
-use super::draw::Draw;
+use super::draw::StormRng;
+use super::target::StormTarget;
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::server::share::{AcknowledgementMode, ShareGroupSetup};
 use partitura_engine::setup::Setup;
@@ -15,14 +15,14 @@ const SHARE_PERCENT: u32 = 30;
 
 /// The share groups and the work queue of a storm.
 pub(super) struct Sharing {
-    draw: Draw,
+    draw: StormRng,
 }
 
 impl Sharing {
     /// Draws share groups, a work queue or both for the storm with that seed, and adds them to `setup`. Returns `None`
     /// if the storm gets neither.
     pub(super) fn draw(seed: u64, setup: &mut Setup) -> Option<Self> {
-        let mut draw = Draw::named(seed, "storm sharing");
+        let mut draw = StormRng::named(seed, "storm sharing");
         if !draw.percent(SHARE_PERCENT) {
             return None;
         }
@@ -63,7 +63,7 @@ impl Sharing {
     }
 }
 
-fn share_groups(setup: &mut Setup, draw: &mut Draw) {
+fn share_groups(setup: &mut Setup, draw: &mut StormRng) {
     for name in ["workers", "helpers"] {
         if name == "workers" || draw.percent(30) {
             setup.stormy_topic_mut().share_groups.push(ShareGroupSetup {

@@ -2,7 +2,7 @@
 
 use super::{Storm, play};
 use partitura_engine::apps::application::ApplicationConfig;
-use partitura_engine::apps::workload::{Dealing, KeyDistribution, KeyRule, SourceKind};
+use partitura_engine::apps::workload::{KeyDistribution, KeyRule, SourceKind, SubjectRouting};
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::client::consumer::ConsumerConfig;
 use partitura_engine::client::producer::ProducerConfig;
@@ -12,14 +12,14 @@ use partitura_engine::sim::Command;
 use partitura_engine::trace::ProcessFault;
 
 /// Returns the smallest storm found in at most `tries` runs that breaks the same invariant as `storm`, or `None` if
-/// `storm` breaks none. Calls `told` with each smaller storm.
-pub fn shrink(storm: &Storm, tries: u32, mut told: impl FnMut(&Storm)) -> Option<Storm> {
+/// `storm` breaks none. Calls `on_smaller` with each smaller storm.
+pub fn shrink(storm: &Storm, tries: u32, mut on_smaller: impl FnMut(&Storm)) -> Option<Storm> {
     let violation = play(storm).violation?;
     let mut search = Search {
         invariant: violation.invariant,
         best: storm.clone(),
         tries,
-        told: &mut told,
+        on_smaller: &mut on_smaller,
     };
     search.end_at(violation.at);
     loop {
@@ -36,7 +36,7 @@ struct Search<'a> {
     invariant: &'static str,
     best: Storm,
     tries: u32,
-    told: &'a mut dyn FnMut(&Storm),
+    on_smaller: &'a mut dyn FnMut(&Storm),
 }
 
 impl Search<'_> {
@@ -51,7 +51,7 @@ impl Search<'_> {
         let Some(violation) = same else { return false };
         self.best = candidate;
         self.end_at(violation.at);
-        (self.told)(&self.best);
+        (self.on_smaller)(&self.best);
         true
     }
 
@@ -127,7 +127,7 @@ impl Search<'_> {
         self.topics(|topic| topic.workload.distribution = KeyDistribution::Uniform);
         self.topics(|topic| topic.workload.limits = Vec::new());
         self.topics(|topic| topic.workload.source = SourceKind::Waits);
-        self.topics(|topic| topic.workload.subjects = Dealing::Dealt);
+        self.topics(|topic| topic.workload.subjects = SubjectRouting::Dealt);
         self.groups(|group| group.order_repair = false);
         self.topics(|topic| {
             topic.producer.partitioners = producer.partitioners.clone();

@@ -2,7 +2,7 @@
 //! region, or an operator. Drawn from a random stream of its own, so that the rest of the storm does not change.
 
 use super::applications::consumers;
-use super::draw::Draw;
+use super::draw::StormRng;
 use super::logs::add_topic;
 use super::topics::set;
 use partitura_engine::base::{Micros, NodeId, System};
@@ -20,11 +20,11 @@ const CHANGELOG: &str = "tickets-changelog";
 
 /// A function that sets up one kind of external system and returns its possible faults. Each fault is an action,
 /// followed by a space and the action that ends it, if any.
-type Kind = fn(&mut Setup, &mut Draw) -> Vec<String>;
+type Kind = fn(&mut Setup, &mut StormRng) -> Vec<String>;
 
 /// Adds a system to some storms, and its faults before `calm_us`.
 pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
-    let mut draw = Draw::named(setup.seed, "storm systems");
+    let mut draw = StormRng::named(setup.seed, "storm systems");
     if !draw.percent(PERCENT) {
         return;
     }
@@ -71,7 +71,7 @@ pub(super) fn set_for_run(setup: &mut Setup, setting: &str, value: &impl ToStrin
 
 /// Adds the comma-separated `topics` and a group that reads them. Returns the possible faults of one of the group's
 /// consumers.
-fn topic_and_group(topics: &str, setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
+fn topic_and_group(topics: &str, setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
     let first = consumers(setup) + 1;
     for topic in topics.split(',') {
         add_topic(topic, setup, draw);
@@ -96,7 +96,7 @@ fn topic_and_group(topics: &str, setup: &mut Setup, draw: &mut Draw) -> Vec<Stri
     ]
 }
 
-fn service(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
+fn service(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
     let mut possible_faults = topic_and_group(TOPIC, setup, draw);
     set(setup, TOPIC, "rate", &0);
     set_for_run(setup, "service.topic", &TOPIC);
@@ -108,13 +108,13 @@ fn service(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
         set_for_run(setup, "schema.registry", &"on");
         possible_faults.extend(["optional-field", "required-field"].map(|new| format!("service.schema:{new}")));
     }
-    let mut workers = Draw::named(setup.seed, "storm connect workers");
+    let mut workers = StormRng::named(setup.seed, "storm connect workers");
     if writes == "outbox" && workers.percent(50) {
         set_for_run(setup, "connect.workers", &"several");
         set_for_run(setup, "scheduled.rebalance.max.delay.ms", &workers.between(0, 3_000));
         possible_faults.push("stop:connect start:connect".to_owned());
     }
-    if writes == "outbox" && Draw::named(setup.seed, "storm outbox rows").percent(50) {
+    if writes == "outbox" && StormRng::named(setup.seed, "storm outbox rows").percent(50) {
         set_for_run(setup, "outbox.rows", &"deleted");
     }
     possible_faults.push("crash-between start:service".to_owned());
@@ -132,8 +132,8 @@ fn service(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
     possible_faults
 }
 
-fn stream(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
-    let mut own = Draw::named(setup.seed, "storm stream operations");
+fn stream(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
+    let mut own = StormRng::named(setup.seed, "storm stream operations");
     if own.percent(20) {
         return join(setup, draw);
     }
@@ -141,7 +141,7 @@ fn stream(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
     let mut possible_faults = topic_and_group(TOPIC, setup, draw);
     set(setup, GROUP, "stream.operation", &"count");
     set(setup, GROUP, "restore.ms", &draw.one_of(&[0, 5]));
-    library(setup);
+    draw_kafka_streams(setup);
     if draw.percent(70) {
         super::logs::brokers(setup, draw);
         add_topic(CHANGELOG, setup, draw);
@@ -163,13 +163,13 @@ fn stream(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
 
 /// Adds a stream-table join, whose tasks wait for data in both input partitions and must still catch up. Returns its
 /// possible faults.
-fn join(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
+fn join(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
     let possible_faults = topic_and_group(&format!("{TOPIC},{TABLE}"), setup, draw);
     same_partitions(TABLE, setup);
     set(setup, TABLE, "rate", &draw.one_of(&[0, 2]));
     set(setup, GROUP, "stream.operation", &"join");
     set(setup, GROUP, "join.table", &TABLE);
-    if library(setup) {
+    if draw_kafka_streams(setup) {
         set(setup, GROUP, "max.task.idle.ms", &draw.one_of(&[-1, 0, 0, 500]));
     }
     possible_faults
@@ -177,8 +177,8 @@ fn join(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
 
 /// Decides whether the stream application uses Kafka Streams, as most do, and returns `true` if so. The application
 /// then commits often, so that no lag is left when the storm is over.
-fn library(setup: &mut Setup) -> bool {
-    let mut draw = Draw::named(setup.seed, "storm kafka streams");
+fn draw_kafka_streams(setup: &mut Setup) -> bool {
+    let mut draw = StormRng::named(setup.seed, "storm kafka streams");
     if draw.percent(25) {
         set(setup, GROUP, "kafka.streams", &false);
         return false;
@@ -205,7 +205,7 @@ fn same_partitions(topic: &str, setup: &mut Setup) {
 
 /// Adds RabbitMQ, SQS and Pulsar, which get the records of the storm's main topic and the faults of its consumers.
 /// Returns their own possible faults.
-fn other_brokers(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
+fn other_brokers(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
     set_for_run(setup, "rabbitmq.queue", &"on");
     set_for_run(setup, "rabbitmq.prefetch", &draw.one_of(&[0, 1, 10]));
     set_for_run(setup, "rabbitmq.priority.key", &draw.one_of(&["", "key-1"]));
@@ -228,7 +228,7 @@ fn other_brokers(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
     vec!["crash:pulsar".to_owned(), "heal".to_owned()]
 }
 
-fn regions(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
+fn regions(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
     let remote_topic = format!("west.{TOPIC}");
     let mut possible_faults = topic_and_group(&format!("{TOPIC},{remote_topic}"), setup, draw);
     same_partitions(&remote_topic, setup);
@@ -238,7 +238,7 @@ fn regions(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
     set_for_run(setup, "sync.group.offsets.enabled", &true);
     set_for_run(setup, "sync.group.offsets.interval.seconds", &draw.between(1, 3));
     set_for_run(setup, "offset.lag.max", &draw.one_of(&[0, 10, 100]));
-    let mut timers = Draw::named(setup.seed, "storm mirror timers");
+    let mut timers = StormRng::named(setup.seed, "storm mirror timers");
     for interval in [
         "emit.checkpoints",
         "refresh.groups",
@@ -256,7 +256,7 @@ fn regions(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
     possible_faults
 }
 
-fn operator(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
+fn operator(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
     set_for_run(setup, "alerts", &"on");
     set_for_run(
         setup,

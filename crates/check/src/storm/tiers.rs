@@ -1,7 +1,7 @@
 //! Adds tiered storage to a storm, with a remote store that fails or is slow. Uses its own random stream, so that the
 //! rest of the storm does not change.
 
-use super::draw::Draw;
+use super::draw::StormRng;
 use super::topics::set;
 use partitura_engine::base::Micros;
 use partitura_engine::log::{CleanupPolicy, StoreCall};
@@ -14,7 +14,7 @@ const PERCENT: u32 = 30;
 /// Enables tiered storage in some storms, for topics that are not compacted, and adds faults of the remote store before
 /// `calm_us`.
 pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
-    let mut draw = Draw::named(setup.seed, "storm tiers");
+    let mut draw = StormRng::named(setup.seed, "storm tiers");
     if !draw.percent(PERCENT) {
         return;
     }
@@ -49,7 +49,7 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     faults.sort_by_key(|(at, _)| *at);
 }
 
-fn tier(topic: usize, setup: &mut Setup, draw: &mut Draw) {
+fn tier(topic: usize, setup: &mut Setup, draw: &mut StormRng) {
     let (name, log) = (setup.topics[topic].name.clone(), &setup.topics[topic].log);
     let segment_ms = (log.segment_us / 1_000).min(draw.between(300, 4_000));
     let local_ms = draw

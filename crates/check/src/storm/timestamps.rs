@@ -1,7 +1,7 @@
 //! Right and wrong timestamps in a storm. Drawn from a random stream of its own, so that the rest of the storm does not
 //! change.
 
-use super::draw::Draw;
+use super::draw::StormRng;
 use super::topics::set;
 use partitura_engine::setup::Setup;
 
@@ -11,7 +11,7 @@ const PERCENT: u32 = 25;
 /// Gives the producers of some topics wrong clocks or late records. Some of these topics get `LogAppendTime` or a limit
 /// on the age of timestamps.
 pub(super) fn add(setup: &mut Setup) {
-    let mut draw = Draw::named(setup.seed, "storm timestamps");
+    let mut draw = StormRng::named(setup.seed, "storm timestamps");
     if !draw.percent(PERCENT) {
         return;
     }
@@ -42,7 +42,7 @@ pub(super) fn add(setup: &mut Setup) {
 
 /// Draws a value of `producer.clock` from the first `kinds` of five kinds. The last two kinds are far off, such as
 /// timestamps in seconds.
-fn clock(kinds: u64, draw: &mut Draw) -> String {
+fn clock(kinds: u64, draw: &mut StormRng) -> String {
     match draw.between(1, kinds) {
         1 => "right".to_owned(),
         2 => format!("ahead:{}", draw.between(1, 60_000)),

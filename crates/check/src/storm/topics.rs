@@ -1,9 +1,9 @@
 //! More topics in a storm, with settings, groups and faults of their own. Drawn from a random stream of its own, so
 //! that the rest of the storm does not change.
 
-use super::aim;
 use super::applications::consumers;
-use super::draw::Draw;
+use super::draw::StormRng;
+use super::target;
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{Scope, ScopedSetting, Setup, parse_action};
 use partitura_engine::sim::Command;
@@ -14,7 +14,7 @@ const TOPICS: [&str; 3] = ["payments", "clicks", "refunds"];
 
 /// Adds topics and their groups to some storms, and their faults before `calm_us`.
 pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
-    let mut draw = Draw::named(setup.seed, "storm topics");
+    let mut draw = StormRng::named(setup.seed, "storm topics");
     if !draw.percent(PERCENT) {
         return;
     }
@@ -50,9 +50,9 @@ fn move_to_the_end(setup: &mut Setup, faults: &mut [(Micros, Command)]) {
         }
     }
     for group in setup.groups.iter_mut().filter(|group| group.consumer.topics.is_empty()) {
-        group.consumer.topics = vec![aim::TOPIC.into()];
+        group.consumer.topics = vec![target::TOPIC.into()];
     }
-    aim::TOPIC.clone_into(&mut setup.work_queue.topic);
+    target::TOPIC.clone_into(&mut setup.work_queue.topic);
     setup.topics.rotate_left(1);
     setup.groups.rotate_left(1);
 }
@@ -64,7 +64,7 @@ pub(super) fn set(setup: &mut Setup, of: &str, setting: &str, value: &impl ToStr
     applied.expect("invariant storm-is-within-the-settings");
 }
 
-fn add_topic(topic: &str, setup: &mut Setup, draw: &mut Draw) {
+fn add_topic(topic: &str, setup: &mut Setup, draw: &mut StormRng) {
     setup.topics.add(topic);
     let replication_factor = draw.small(1, 4).min(setup.brokers).min(3);
     set(setup, topic, "partitions", &draw.small(1, 3));
@@ -86,7 +86,7 @@ fn add_topic(topic: &str, setup: &mut Setup, draw: &mut Draw) {
     }
 }
 
-fn add_group(group: &str, topic: &str, setup: &mut Setup, draw: &mut Draw) {
+fn add_group(group: &str, topic: &str, setup: &mut Setup, draw: &mut StormRng) {
     setup.groups.add(group, draw.small(1, 3));
     let other = draw.one_of(&setup.topics[..setup.topics.len() - 1]).name;
     let (topics, policy) = match draw.below(5) {
@@ -106,7 +106,7 @@ fn add_group(group: &str, topic: &str, setup: &mut Setup, draw: &mut Draw) {
 }
 
 /// Draws a fault. Returns its action, followed by a space and the action that ends it, if any.
-fn draw_fault((topic, group, consumer): (&str, &str, u8), setup: &Setup, draw: &mut Draw) -> String {
+fn draw_fault((topic, group, consumer): (&str, &str, u8), setup: &Setup, draw: &mut StormRng) -> String {
     match draw.below(9) {
         0 => format!("crash:c{consumer} start:c{consumer}"),
         1 => format!("pause:c{consumer} resume:c{consumer}"),

@@ -1,7 +1,7 @@
 //! Upgrades in a storm: old versions at the start, restarts with any version, finalizing at any time, and features that
 //! are switched off. Drawn from a random stream of its own, so that the rest of the storm does not change.
 
-use super::draw::Draw;
+use super::draw::StormRng;
 use super::machines;
 use super::systems::set_for_run;
 use crate::script::levels_of;
@@ -17,7 +17,7 @@ const PERCENT: u32 = 25;
 /// Gives some storms an initial Kafka version, and adds restarts, finalizations and feature downgrades before
 /// `calm_us`.
 pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
-    let mut draw = Draw::named(setup.seed, "storm upgrades");
+    let mut draw = StormRng::named(setup.seed, "storm upgrades");
     if !draw.percent(PERCENT) {
         return;
     }

@@ -57,7 +57,9 @@ impl EndedProcess {
                         names.partition(partition)
                     )
                 }
-                FatalError::Refused(error) if error.is_refusal() => format!("a broker has refused its user ({error})"),
+                FatalError::Refused(error) if error.is_auth_error() => {
+                    format!("a broker has refused its user ({error})")
+                }
                 FatalError::Refused(error) => format!("its group's coordinator has refused it ({})", error.name()),
                 FatalError::NotCopartitioned => "its topics have different numbers of partitions".to_owned(),
             },

@@ -3,11 +3,11 @@
 
 use super::fatal_errors::EndedProcess;
 use super::waits::Waits;
-use partitura_engine::apps::application::{Destination, NeverRead, Role};
+use partitura_engine::apps::application::{ConsumerRole, Destination, NeverRead};
 use partitura_engine::base::{BrokerIds, ErrorCode, Micros};
 use partitura_engine::observe::{Balance, GroupReads, Measure, Readings};
 use partitura_engine::setup::{Scope, Setting, write_action_for};
-use partitura_engine::sim::{Command, Focus, NotDone, Selection, World};
+use partitura_engine::sim::{Command, FailedCommand, Focus, Selection, World};
 use partitura_engine::trace::OutcomeCounts;
 use serde::Serialize;
 
@@ -107,8 +107,8 @@ impl BlockedByRetryWrite {
             partition: group.names().partition(write.partition),
             offset: write.offset,
             to: group.topic_for(match write.to {
-                Destination::Tier(tier) => Role::Retry(tier),
-                _ => Role::DeadLetter,
+                Destination::Tier(tier) => ConsumerRole::Retry(tier),
+                _ => ConsumerRole::DeadLetter,
             }),
             error: write.error.name(),
         });
@@ -242,7 +242,7 @@ impl Outcome {
                 .filter(|one| topic_of(&one.command, &world) == world.topic().name)
         };
         let refused =
-            |all: &mut dyn Iterator<Item = &NotDone>| all.filter_map(|one| Request::of(one, ids)).count() as u64;
+            |all: &mut dyn Iterator<Item = &FailedCommand>| all.filter_map(|one| Request::of(one, ids)).count() as u64;
         let unlisted = world.refused_requests() - refused(&mut world.not_done().iter());
         let thrown = world.trace().counters().thrown.iter().filter(|_| is_first);
         // A stream application has one set of counters for all its topics, so it is counted only under its first topic.
@@ -369,7 +369,7 @@ impl Unwritable {
 }
 
 impl Request {
-    fn of(not_done: &NotDone, ids: &BrokerIds) -> Option<Self> {
+    fn of(not_done: &FailedCommand, ids: &BrokerIds) -> Option<Self> {
         let error = not_done.error?;
         Some(Self {
             at_us: not_done.at_us,
@@ -382,7 +382,7 @@ impl Request {
 }
 
 impl Action {
-    fn of(not_done: &NotDone, ids: &BrokerIds) -> Option<Self> {
+    fn of(not_done: &FailedCommand, ids: &BrokerIds) -> Option<Self> {
         not_done.error.is_none().then(|| Self {
             at_us: not_done.at_us,
             action: write_action_for(&not_done.command, ids).unwrap_or_default(),

@@ -1,7 +1,7 @@
 //! Formats the verdict of `partitura serve` as text: acknowledged, lost and duplicated records, and the clients.
 
 use partitura_engine::sim::{ExternalClientReport, ExternalRecordReport};
-use partitura_engine::trace::{DeliveryOutcome, Repeat};
+use partitura_engine::trace::{DeliveryOutcome, DuplicateKind};
 use partitura_format::counted;
 use partitura_run::real_client;
 use partitura_serve::ServeVerdict;
@@ -13,12 +13,12 @@ const NAMED: usize = 5;
 pub(super) fn of(verdict: &ServeVerdict) -> String {
     let (report, metrics) = (&verdict.report, verdict.report.metrics);
     let mut lines = vec![line("acknowledged", metrics.acknowledged)];
-    let repeats = |how: Repeat| line(how.label(), format!("{} ({})", metrics.repeats(how), how.about()));
+    let repeats = |how: DuplicateKind| line(how.label(), format!("{} ({})", metrics.repeats(how), how.about()));
     lines.push(line(DeliveryOutcome::Lost.label(), metrics.outcomes.lost));
     lines.extend(named(&report.lost_records, metrics.outcomes.lost));
-    lines.push(repeats(Repeat::Retry));
+    lines.push(repeats(DuplicateKind::Retry));
     lines.extend(named(&report.records_stored_twice, metrics.outcomes.stored_twice));
-    lines.extend([Repeat::SameTimestamp, Repeat::NewTimestamp].map(repeats));
+    lines.extend([DuplicateKind::SameTimestamp, DuplicateKind::NewTimestamp].map(repeats));
     lines.push(line("never fetched", metrics.never_fetched));
     if metrics.sent_without_acks > 0 {
         let (sent, missing) = (metrics.sent_without_acks, metrics.missing_without_acks);

@@ -128,7 +128,7 @@ impl Reading {
         if let Some(node) = self
             .consumer
             .map(NodeId::Consumer)
-            .filter(|node| call.world().is_there(*node))
+            .filter(|node| call.world().is_alive(*node))
         {
             // The run rejects this once it has its maximum number of actions. The consumer then keeps running.
             _ = call.try_act(&Command::Process {
@@ -185,7 +185,7 @@ impl Job for Reading {
             // The consumer commits and leaves its group by itself.
             if self
                 .consumer
-                .is_some_and(|number| world.is_there(NodeId::Consumer(number)))
+                .is_some_and(|number| world.is_alive(NodeId::Consumer(number)))
                 && world.now() < timeout_us
             {
                 return Ok(());

@@ -109,7 +109,7 @@ fn version_mapping(call: &Call) -> Outcome {
 fn dependencies(call: &Call) -> Outcome {
     for (name, level) in named_levels(call, true)? {
         let known = Feature::named(&name).filter(|feature| KafkaVersion::V4_4.supported(*feature).contains(&level));
-        call.out(&match known.map(|feature| feature.needs(level)) {
+        call.out(&match known.map(|feature| feature.required_metadata_level(level)) {
             None => return Err(Stop::Ours(format!("Kafka 4.4 has no level {level} of {name}."))),
             Some(None) => format!("{name}={level} has no dependencies."),
             Some(Some(needed)) => {

@@ -188,7 +188,7 @@ fn busiest_consumer(world: &World, deliveries: &Deliveries, group: usize) -> Opt
     let focus = world.on(world.setup().topics_of(group)[0], group);
     let running = focus
         .own_apps()
-        .filter(|(number, _)| focus.is_there(NodeId::Consumer(*number)));
+        .filter(|(number, _)| focus.is_alive(NodeId::Consumer(*number)));
     let busiest = running.max_by_key(|(number, app)| {
         let processed = deliveries.processed.get(usize::from(*number)).copied();
         (app.consumer().owned().len() > 0, processed.unwrap_or(0))

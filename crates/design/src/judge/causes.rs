@@ -6,7 +6,7 @@ use super::hint::{Cause, Hint};
 use super::losses;
 use super::playing::Playing;
 use super::way::{Way, read, the_group, the_topic};
-use partitura_engine::apps::application::{Emit, FailurePolicy, Operation, Restore, WorkerOrder};
+use partitura_engine::apps::application::{Emit, FailurePolicy, Restore, StreamOperation, WorkerOrder};
 use partitura_engine::apps::systems::ServiceWrites;
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::observe::Measure;
@@ -58,7 +58,7 @@ fn of_updates(way: &Way) -> Option<Cause> {
 
 fn of_repeats(way: &Way) -> Cause {
     let setup = &way.design.setup;
-    let is_count = |step: &Focus| step.group().application.stream.operation == Operation::Count;
+    let is_count = |step: &Focus| step.group().application.stream.operation == StreamOperation::Count;
     let count = way.groups.iter().position(is_count);
     if let Some(step) = count.map(|count| way.groups[count]).filter(counts_again) {
         return Hint::ExactCount.because(format!(

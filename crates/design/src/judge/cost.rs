@@ -1,7 +1,7 @@
 //! Calculates the monthly cost of a design.
 
 use super::Design;
-use partitura_engine::apps::application::Role;
+use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::System;
 use partitura_format::{counted, grouped};
 
@@ -65,8 +65,8 @@ impl Design {
             // The DLQ's consumer is not charged for: it represents a person who looks at the dead letters.
             let working = roles
                 .into_iter()
-                .chain([Role::Main])
-                .filter(|role| *role != Role::DeadLetter);
+                .chain([ConsumerRole::Main])
+                .filter(|role| *role != ConsumerRole::DeadLetter);
             consumers += u64::from(group.consumers) * u64::from(group.application.workers - 1);
             consumers += working.map(|role| u64::from(group.consumers_for(role))).sum::<u64>();
         }

@@ -7,7 +7,7 @@ use super::playing::Playing;
 use super::retry_backoff::retry_waits;
 use super::way::{Way, has_broken_record, read, the_group, the_topic};
 use partitura_board::{PartId, PartKind};
-use partitura_engine::apps::application::{CommitStrategy, Emit, FailurePolicy, Operation, Restore};
+use partitura_engine::apps::application::{CommitStrategy, Emit, FailurePolicy, Restore, StreamOperation};
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::observe::Measure;
 use partitura_engine::sim::Focus;
@@ -32,10 +32,14 @@ fn of_shape(way: &Way, arrivals: &Arrivals) -> Option<Cause> {
     let (name, needs) = (&database.name, database.needs.description(&design.challenge));
     let (record, subject) = (&design.challenge.record, &design.challenge.subject);
     let operation = |group: &Focus| group.group().application.stream.operation;
-    let counts = || way.groups.iter().filter(|group| operation(group) == Operation::Count);
+    let counts = || {
+        way.groups
+            .iter()
+            .filter(|group| operation(group) == StreamOperation::Count)
+    };
     // A merge that writes the database itself writes what it reads.
     let merges =
-        |group: &Focus| operation(group) == Operation::Merge && Some(group.group) != design.writer_of(database);
+        |group: &Focus| operation(group) == StreamOperation::Merge && Some(group.group) != design.writer_of(database);
     let is_merged = way.groups.iter().any(merges);
     let is_salted = design.setup.topics[design.source()].workload.key.spreads();
     if design.writer_of(database).is_none() {

@@ -3,7 +3,7 @@
 use super::Design;
 use super::hint::{Cause, Hint};
 use super::way::{Way, the_group};
-use partitura_engine::apps::application::{CommitStrategy, Operation};
+use partitura_engine::apps::application::{CommitStrategy, StreamOperation};
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{BrokerId, KeyId, Micros};
 use partitura_engine::server::coordinator::is_internal_topic;
@@ -242,7 +242,7 @@ fn narrow_writer(design: &Design, topic: usize) -> Option<&str> {
     let setup = &design.setup;
     let is_narrow = |group: &usize| {
         let is_smaller = |input: &usize| setup.topics[*input].partitions < setup.topics[topic].partitions;
-        setup.groups[*group].application.stream.operation == Operation::None
+        setup.groups[*group].application.stream.operation == StreamOperation::None
             && setup.topics_of(*group).iter().all(is_smaller)
     };
     let writer = setup.writers_of(topic).find(is_narrow)?;

@@ -4,7 +4,7 @@
 use super::examination::fault_scenarios;
 use super::retry_backoff::retry_waits_text;
 use super::{Design, Examination};
-use partitura_engine::apps::application::{ApplicationConfig, CommitStrategy, Emit, FailurePolicy, Operation};
+use partitura_engine::apps::application::{ApplicationConfig, CommitStrategy, Emit, FailurePolicy, StreamOperation};
 use partitura_engine::apps::systems::ServiceWrites;
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::Micros;
@@ -271,8 +271,8 @@ impl Design {
                 .any(|topic| self.has_counts(topic));
             let thing = if gets_counts { "count" } else { &self.challenge.record };
             let name = match (group.downstream.name.as_str(), group.application.stream.operation) {
-                ("", Operation::Count) => "the counting stage".to_owned(),
-                ("", Operation::Merge) => "the merge stage".to_owned(),
+                ("", StreamOperation::Count) => "the counting stage".to_owned(),
+                ("", StreamOperation::Merge) => "the merge stage".to_owned(),
                 ("", _) => "the stream processor".to_owned(),
                 (database, _) => sink(database),
             };
@@ -311,7 +311,7 @@ fn together(pairs: impl Iterator<Item = (String, String)>) -> impl Iterator<Item
 fn stream_step(group: &GroupSetup) -> String {
     let stream = &group.application.stream;
     let work = match stream.operation {
-        Operation::Count if stream.window_us > 0 => {
+        StreamOperation::Count if stream.window_us > 0 => {
             let (size, grace) = (time_exact(stream.window_us), time_exact(stream.grace_us));
             let emits = match stream.emit {
                 Emit::Updates => "",
@@ -322,10 +322,10 @@ fn stream_step(group: &GroupSetup) -> String {
                  records{emits}"
             )
         }
-        Operation::Count => "aggregates by key".to_owned(),
-        Operation::Merge => "merges the partial counts".to_owned(),
-        Operation::Repartition => "repartitions the records by their original key".to_owned(),
-        Operation::None | Operation::Map | Operation::Join => "passes the records on".to_owned(),
+        StreamOperation::Count => "aggregates by key".to_owned(),
+        StreamOperation::Merge => "merges the partial counts".to_owned(),
+        StreamOperation::Repartition => "repartitions the records by their original key".to_owned(),
+        StreamOperation::None | StreamOperation::Map | StreamOperation::Join => "passes the records on".to_owned(),
     };
     let instances = counted(group.consumers.into(), "instance");
     format!("A stream processor with {instances} {work}.")

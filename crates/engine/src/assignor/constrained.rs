@@ -1,6 +1,6 @@
 //! The sticky rule for members with equal subscriptions (`AbstractStickyAssignor.ConstrainedAssignmentBuilder`).
 
-use super::numbered::{Claims, Numbered, Owners};
+use super::numbered::{Claims, NumberedGroup, Owners};
 use std::collections::VecDeque;
 use tiny_sort::stable::sort_by_key;
 
@@ -26,7 +26,7 @@ struct Quotas {
 
 /// Members keep their partitions up to their quota. The remaining partitions go in order to members below `min_quota`,
 /// in turn, and then to those that may have one more.
-pub(super) fn assign(group: &Numbered, claims: &Claims) -> Constrained {
+pub(super) fn assign(group: &NumberedGroup, claims: &Claims) -> Constrained {
     let (count, members) = (group.partitions(), group.members.len());
     let mut quotas = Quotas {
         min_quota: count / members,
@@ -72,7 +72,7 @@ pub(super) fn assign(group: &Numbered, claims: &Claims) -> Constrained {
 
 /// The valid claims of a member, sorted by partition index and then by topic. So a member keeps partitions with the
 /// same indexes in several topics.
-fn owned_by(group: &Numbered, claims: &Claims, member: usize) -> Vec<usize> {
+fn owned_by(group: &NumberedGroup, claims: &Claims, member: usize) -> Vec<usize> {
     let mut owned: Vec<usize> = (0..group.partitions())
         .filter(|&partition| claims.owners[partition] == Some(member))
         .collect();

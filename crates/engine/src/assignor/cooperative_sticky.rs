@@ -1,7 +1,7 @@
 //! The assignor `partition.assignment.strategy=cooperative-sticky` (KIP-429).
 
-use super::numbered::{Claims, Numbered, Owners};
-use super::{MemberSubscription, Shares, constrained, general};
+use super::numbered::{Claims, NumberedGroup, Owners};
+use super::{MemberAssignments, MemberSubscription, constrained, general};
 
 /// Like [`sticky`](super::sticky), but holds back partitions that another member still owns. The owner revokes them
 /// first, and a second rebalance assigns them (`CooperativeStickyAssignor`). So members never stop reading the
@@ -9,13 +9,13 @@ use super::{MemberSubscription, Shares, constrained, general};
 pub(crate) fn assign<Topic: Copy + Ord>(
     topics: &[(Topic, u32)],
     members: &[MemberSubscription<'_, Topic>],
-) -> Shares<Topic> {
-    let (group, names) = Numbered::new(topics, members);
+) -> MemberAssignments<Topic> {
+    let (group, names) = NumberedGroup::new(topics, members);
     if group.members.is_empty() {
         return Vec::new();
     }
     let claims = Claims::from_group(&group);
-    let (mut owners, transferred) = if group.alike {
+    let (mut owners, transferred) = if group.is_homogeneous {
         let answer = constrained::assign(&group, &claims);
         (answer.owners, answer.transferred)
     } else {
@@ -26,11 +26,11 @@ pub(crate) fn assign<Topic: Copy + Ord>(
     for (owner, _) in owners.iter_mut().zip(transferred).filter(|(_, moves)| *moves) {
         *owner = None;
     }
-    group.shares(&names, &owners)
+    group.to_assignments(&names, &owners)
 }
 
 /// Partitions that are new to their owner and claimed by another member (`computePartitionsTransferringOwnership`).
-fn transferred(group: &Numbered, owners: &Owners) -> Vec<bool> {
+fn transferred(group: &NumberedGroup, owners: &Owners) -> Vec<bool> {
     let claims = |member: usize, partition| group.members[member].owned.contains(&partition);
     let moves = |(partition, owner): (usize, &Option<usize>)| {
         owner.is_some_and(|owner| {

@@ -1,12 +1,12 @@
 //! The sticky rule for members with different subscriptions (`AbstractStickyAssignor.GeneralAssignmentBuilder`).
 
-use super::numbered::{Claims, Numbered, Owners, loads};
+use super::numbered::{Claims, NumberedGroup, Owners, loads};
 use tiny_sort::stable::sort_by_key;
 
 /// Keeps owned partitions that are still subscribed, gives the others to the least loaded subscribers, and
 /// then moves partitions from more to less loaded members while that helps. If the moves do not improve the
 /// balance, they are undone.
-pub(super) fn assign(group: &Numbered, claims: &Claims) -> Owners {
+pub(super) fn assign(group: &NumberedGroup, claims: &Claims) -> Owners {
     let mut state = State::new(group, claims);
     let was_empty = state.loads.iter().all(|load| *load == 0);
     let in_order = in_order(group);
@@ -42,14 +42,17 @@ pub(super) fn assign(group: &Numbered, claims: &Claims) -> Owners {
 }
 
 /// Returns all partitions, those of topics with the fewest subscribers first, then by topic and index.
-fn in_order(group: &Numbered) -> Vec<usize> {
+fn in_order(group: &NumberedGroup) -> Vec<usize> {
     let mut topics: Vec<usize> = group.topics().collect();
     sort_by_key(&mut topics, |&topic| group.subscribers(topic).count());
-    topics.into_iter().flat_map(|topic| group.of(topic)).collect()
+    topics
+        .into_iter()
+        .flat_map(|topic| group.partitions_of(topic))
+        .collect()
 }
 
 struct State<'a> {
-    group: &'a Numbered,
+    group: &'a NumberedGroup,
     owners: Owners,
     loads: Vec<usize>,
     /// For each partition, the generation and index of its previous owner: the most recent claimant that is behind the
@@ -64,7 +67,7 @@ struct State<'a> {
 }
 
 impl<'a> State<'a> {
-    fn new(group: &'a Numbered, claims: &Claims) -> Self {
+    fn new(group: &'a NumberedGroup, claims: &Claims) -> Self {
         let mut owners = claims.owners.clone();
         let mut revokes = false;
         for (partition, owner) in owners.iter_mut().enumerate() {
@@ -141,7 +144,7 @@ impl<'a> State<'a> {
         let from = self.movements[partition].map_or(owner, |(from, _)| from);
         let actual = self
             .group
-            .of(self.group.topic(partition))
+            .partitions_of(self.group.topic(partition))
             .find(|&other| self.movements[other] == Some((to, from)))
             .unwrap_or(partition);
         let Some(old) = self.owners[actual] else { return };
@@ -161,7 +164,7 @@ impl<'a> State<'a> {
         }
         let could_get = |member: usize| {
             let topics = self.group.members[member].topics.iter();
-            topics.flat_map(|&topic| self.group.of(topic))
+            topics.flat_map(|&topic| self.group.partitions_of(topic))
         };
         members().all(|member| {
             could_get(member)

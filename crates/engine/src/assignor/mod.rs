@@ -37,4 +37,4 @@ pub struct MemberSubscription<'a, Topic> {
 }
 
 /// The partitions of each member, in the order of the members.
-pub type Shares<Topic> = Vec<Vec<(Topic, u32)>>;
+pub type MemberAssignments<Topic> = Vec<Vec<(Topic, u32)>>;

@@ -1,7 +1,7 @@
 //! A group with numbers instead of names: members sorted by id, topics in order, and all
 //! partitions numbered consecutively.
 
-use super::{MemberSubscription, Shares};
+use super::{MemberAssignments, MemberSubscription};
 use std::cmp::Ordering;
 use tiny_sort::stable::{sort, sort_by, sort_by_key};
 
@@ -11,13 +11,13 @@ pub(super) type Owners = Vec<Option<usize>>;
 /// A consumer group whose members, topics and partitions are replaced by indexes, so that the assignors need not know
 /// the topic type.
 #[derive(Debug)]
-pub(super) struct Numbered {
+pub(super) struct NumberedGroup {
     /// The number of each topic's first partition, followed by the total number of partitions.
     first: Vec<usize>,
     /// The members, sorted by member id.
     pub(super) members: Vec<Claimant>,
     /// Whether all members have the same subscription.
-    pub(super) alike: bool,
+    pub(super) is_homogeneous: bool,
 }
 
 /// A member's subscription and owned partitions, with indexes instead of names.
@@ -32,7 +32,7 @@ pub(super) struct Claimant {
     pub(super) generation: Option<u32>,
 }
 
-impl Numbered {
+impl NumberedGroup {
     /// Replaces the names in a group by indexes, and also returns the topic for each index. Topics without a subscriber
     /// are left out.
     pub(super) fn new<Topic: Copy + Ord>(
@@ -74,13 +74,20 @@ impl Numbered {
                 generation: member.generation,
             }
         };
-        let alike = members.windows(2).all(|pair| {
+        let is_homogeneous = members.windows(2).all(|pair| {
             pair[0].topics.len() == pair[1].topics.len()
                 && pair[0].topics.iter().all(|topic| pair[1].topics.contains(topic))
         });
         let members = input_indexes.into_iter().map(claimant).collect();
         let names = wanted.iter().map(|(topic, _)| *topic).collect();
-        (Self { first, members, alike }, names)
+        (
+            Self {
+                first,
+                members,
+                is_homogeneous,
+            },
+            names,
+        )
     }
 
     pub(super) fn partitions(&self) -> usize {
@@ -92,7 +99,7 @@ impl Numbered {
     }
 
     /// A topic's partitions.
-    pub(super) fn of(&self, topic: usize) -> std::ops::Range<usize> {
+    pub(super) fn partitions_of(&self, topic: usize) -> std::ops::Range<usize> {
         self.first[topic]..self.first[topic + 1]
     }
 
@@ -119,12 +126,12 @@ impl Numbered {
         self.members[member]
             .topics
             .iter()
-            .map(|&topic| self.of(topic).len())
+            .map(|&topic| self.partitions_of(topic).len())
             .sum()
     }
 
     /// Converts `owners` into the assignor's result: the partitions of each member, in the order of the input.
-    pub(super) fn shares<Topic: Copy>(&self, names: &[Topic], owners: &Owners) -> Shares<Topic> {
+    pub(super) fn to_assignments<Topic: Copy>(&self, names: &[Topic], owners: &Owners) -> MemberAssignments<Topic> {
         let mut shares = vec![Vec::new(); self.members.len()];
         for (partition, owner) in owners.iter().enumerate() {
             if let Some(owner) = *owner {
@@ -174,7 +181,7 @@ pub(super) struct Claims {
 }
 
 impl Claims {
-    pub(super) fn from_group(group: &Numbered) -> Self {
+    pub(super) fn from_group(group: &NumberedGroup) -> Self {
         let count = group.partitions();
         let mut owners: Owners = vec![None; count];
         let mut disputed = vec![false; count];

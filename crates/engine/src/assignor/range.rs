@@ -1,7 +1,7 @@
 //! The assignor `partition.assignment.strategy=range`, Kafka's default. Also `group.remote.assignor=range`: since 4.0
 //! the server's is no longer sticky, and assigns like the client's (KIP-848, `assignor.RangeAssignor`).
 
-use super::{MemberSubscription, Shares, numbered};
+use super::{MemberAssignments, MemberSubscription, numbered};
 use tiny_sort::stable::sort_by;
 
 /// Assigns each topic separately: its subscribers get blocks of consecutive partitions of equal size, and the first
@@ -13,7 +13,10 @@ use tiny_sort::stable::sort_by;
 /// `topics` lists each topic once, with its number of partitions. The result follows the order of `members`; its
 /// topics follow `topics`, with ascending partitions. Subscriptions to other topics are ignored, as in Kafka
 /// without metadata for them.
-pub fn assign<Topic: Copy + Eq>(topics: &[(Topic, u32)], members: &[MemberSubscription<'_, Topic>]) -> Shares<Topic> {
+pub fn assign<Topic: Copy + Eq>(
+    topics: &[(Topic, u32)],
+    members: &[MemberSubscription<'_, Topic>],
+) -> MemberAssignments<Topic> {
     let mut in_order: Vec<usize> = (0..members.len()).collect();
     sort_by(&mut in_order, |&a, &b| numbered::static_first(&members[a], &members[b]));
 

@@ -1,6 +1,6 @@
 //! The assignor `partition.assignment.strategy=roundrobin`.
 
-use super::{MemberSubscription, Shares, numbered};
+use super::{MemberAssignments, MemberSubscription, numbered};
 use tiny_sort::stable::{sort_by, sort_by_key};
 
 /// Deals the partitions of all topics to the members in turn, static members first. Skips members that do not
@@ -9,7 +9,7 @@ use tiny_sort::stable::{sort_by, sort_by_key};
 pub(crate) fn assign<Topic: Copy + Ord>(
     topics: &[(Topic, u32)],
     members: &[MemberSubscription<'_, Topic>],
-) -> Shares<Topic> {
+) -> MemberAssignments<Topic> {
     let mut topics = topics.to_vec();
     sort_by_key(&mut topics, |(topic, _)| *topic);
     let mut in_order: Vec<usize> = (0..members.len()).collect();

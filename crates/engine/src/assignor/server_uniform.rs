@@ -1,28 +1,31 @@
 //! The assignor `group.remote.assignor=uniform`, the default of KIP-848.
 
-use super::numbered::{Numbered, Owners};
-use super::{MemberSubscription, Shares, server_uniform_mixed};
+use super::numbered::{NumberedGroup, Owners};
+use super::{MemberAssignments, MemberSubscription, server_uniform_mixed};
 use std::collections::VecDeque;
 
 /// Balances over all topics and keeps as much of the previous target as possible (`UniformAssignor`). `owned` is each
 /// member's previous target, not its current assignment.
-pub fn assign<Topic: Copy + Ord>(topics: &[(Topic, u32)], members: &[MemberSubscription<'_, Topic>]) -> Shares<Topic> {
-    let (group, names) = Numbered::new(topics, members);
+pub fn assign<Topic: Copy + Ord>(
+    topics: &[(Topic, u32)],
+    members: &[MemberSubscription<'_, Topic>],
+) -> MemberAssignments<Topic> {
+    let (group, names) = NumberedGroup::new(topics, members);
     if group.members.is_empty() {
         return Vec::new();
     }
-    let owners = if group.alike {
+    let owners = if group.is_homogeneous {
         homogeneous(&group)
     } else {
         server_uniform_mixed::assign(&group)
     };
-    group.shares(&names, &owners)
+    group.to_assignments(&names, &owners)
 }
 
 /// The rule for equal subscriptions (`UniformHomogeneousAssignmentBuilder`). If the division has a remainder, members
 /// that already have more keep one more; what is left of it goes to the last members. Each member keeps partitions up
 /// to its quota, and the free ones fill up the others in order.
-fn homogeneous(group: &Numbered) -> Owners {
+fn homogeneous(group: &NumberedGroup) -> Owners {
     let (count, members) = (group.partitions(), group.members.len());
     let (min_quota, extras) = (count / members, count % members);
     let has_more = |member: usize| group.members[member].owned.len() > min_quota;

@@ -1,6 +1,6 @@
 //! The uniform rule for members with different subscriptions (`UniformHeterogeneousAssignmentBuilder`).
 
-use super::numbered::{Numbered, Owners, loads};
+use super::numbered::{NumberedGroup, Owners, loads};
 use tiny_sort::stable::{sort_by, sort_by_key};
 
 /// The maximum number of balancing rounds over the topics (`MAX_ITERATION_COUNT`).
@@ -8,7 +8,7 @@ const MAX_ROUNDS: usize = 16;
 
 /// Members keep their partitions of subscribed topics. Free partitions go to the least loaded subscribers, topic by
 /// topic. Then partitions of each topic move from the most to the least loaded subscribers, until a round moves none.
-pub(super) fn assign(group: &Numbered) -> Owners {
+pub(super) fn assign(group: &NumberedGroup) -> Owners {
     let mut owners: Owners = vec![None; group.partitions()];
     for (member, claimant) in group.members.iter().enumerate() {
         for &partition in &claimant.owned {
@@ -21,7 +21,7 @@ pub(super) fn assign(group: &Numbered) -> Owners {
     let topics = in_order(group);
     for &topic in &topics {
         let mut balance = Balance::new(group.subscribers(topic).collect(), &loads);
-        for partition in group.of(topic) {
+        for partition in group.partitions_of(topic) {
             if owners[partition].is_none() {
                 let member = balance.next_least_loaded(&loads);
                 owners[partition] = Some(member);
@@ -34,9 +34,9 @@ pub(super) fn assign(group: &Numbered) -> Owners {
 }
 
 /// Topics with most partitions per subscriber first, then those with few subscribers, then by topic.
-fn in_order(group: &Numbered) -> Vec<usize> {
+fn in_order(group: &NumberedGroup) -> Vec<usize> {
     let mut topics: Vec<usize> = group.topics().collect();
-    let size = |topic| (group.of(topic).len(), group.subscribers(topic).count());
+    let size = |topic| (group.partitions_of(topic).len(), group.subscribers(topic).count());
     sort_by(&mut topics, |&a, &b| {
         let ((a_partitions, a_subscribers), (b_partitions, b_subscribers)) = (size(a), size(b));
         let burden = (b_partitions * a_subscribers).cmp(&(a_partitions * b_subscribers));
@@ -45,7 +45,7 @@ fn in_order(group: &Numbered) -> Vec<usize> {
     topics
 }
 
-fn even_out(group: &Numbered, topics: &[usize], owners: &mut Owners, loads: &mut [usize]) {
+fn even_out(group: &NumberedGroup, topics: &[usize], owners: &mut Owners, loads: &mut [usize]) {
     let topics: Vec<usize> = topics
         .iter()
         .copied()
@@ -65,14 +65,14 @@ fn even_out(group: &Numbered, topics: &[usize], owners: &mut Owners, loads: &mut
 }
 
 /// Moves the topic's partitions from its most to its least loaded subscribers. Returns whether any moved.
-fn even_out_topic(group: &Numbered, topic: usize, owners: &mut Owners, loads: &mut [usize]) -> bool {
+fn even_out_topic(group: &NumberedGroup, topic: usize, owners: &mut Owners, loads: &mut [usize]) -> bool {
     let mut balance = Balance::new(group.subscribers(topic).collect(), loads);
     if balance.imbalance(loads) <= 1 {
         return false;
     }
     // The members' partitions before any move. The last one is given up first.
     let mut given: Vec<Vec<usize>> = vec![Vec::new(); group.members.len()];
-    for partition in group.of(topic) {
+    for partition in group.partitions_of(topic) {
         if let Some(owner) = owners[partition] {
             given[owner].push(partition);
         }
@@ -110,13 +110,13 @@ fn next_giver(balance: &mut Balance, given: &mut [Vec<usize>], loads: &[usize]) 
 #[derive(Debug)]
 pub(super) struct Balance {
     /// The members, sorted by initial load and then by index.
-    row: Vec<usize>,
+    sorted_members: Vec<usize>,
     least_end: usize,
     /// Load of the least loaded members before this turn.
     min_load: i64,
     next_least: usize,
     most_start: usize,
-    /// The index in `row` from which on members have no partition to give up.
+    /// The index in `sorted_members` from which on members have no partition to give up.
     most_end: usize,
     /// Load of the most loaded members before this turn.
     max_load: i64,
@@ -130,7 +130,7 @@ impl Balance {
         let load = |member: Option<&usize>| member.map_or(0, |&member| loads[member] as i64);
         let (min_load, max_load, count) = (load(members.first()), load(members.last()), members.len());
         Self {
-            row: members,
+            sorted_members: members,
             least_end: 0,
             min_load: min_load - 1,
             next_least: 0,
@@ -143,7 +143,7 @@ impl Balance {
 
     /// Difference between the highest and the lowest load.
     pub(super) fn imbalance(&self, loads: &[usize]) -> usize {
-        match (self.row.first(), self.row.last()) {
+        match (self.sorted_members.first(), self.sorted_members.last()) {
             (Some(&least_loaded), Some(&most_loaded)) => loads[most_loaded] - loads[least_loaded],
             _ => 0,
         }
@@ -153,13 +153,15 @@ impl Balance {
     pub(super) fn next_least_loaded(&mut self, loads: &[usize]) -> usize {
         if self.next_least >= self.least_end {
             self.min_load += 1;
-            while self.least_end < self.row.len() && loads[self.row[self.least_end]] as i64 == self.min_load {
+            while self.least_end < self.sorted_members.len()
+                && loads[self.sorted_members[self.least_end]] as i64 == self.min_load
+            {
                 self.least_end += 1;
             }
             self.next_least = 0;
         }
         self.next_least += 1;
-        self.row[self.next_least - 1]
+        self.sorted_members[self.next_least - 1]
     }
 
     /// The member that gives up the next partition, which then counts as removed. `None` if none is left.
@@ -167,16 +169,16 @@ impl Balance {
         if self.next_most < self.most_start as i64 {
             if self.most_end <= self.most_start && self.most_start > 0 {
                 // No member with this load has anything to give, so continue with the next lower load.
-                self.max_load = loads[self.row[self.most_start - 1]] as i64;
+                self.max_load = loads[self.sorted_members[self.most_start - 1]] as i64;
             } else {
                 self.max_load -= 1;
             }
-            while self.most_start > 0 && loads[self.row[self.most_start - 1]] as i64 == self.max_load {
+            while self.most_start > 0 && loads[self.sorted_members[self.most_start - 1]] as i64 == self.max_load {
                 self.most_start -= 1;
             }
             self.next_most = self.most_end as i64 - 1;
         }
-        let member = *self.row.get(usize::try_from(self.next_most).ok()?)?;
+        let member = *self.sorted_members.get(usize::try_from(self.next_most).ok()?)?;
         self.next_most -= 1;
         Some(member)
     }
@@ -186,7 +188,7 @@ impl Balance {
         if let Some(end) = self.most_end.checked_sub(1)
             && let Ok(index) = usize::try_from(self.next_most + 1)
         {
-            self.row.swap(index, end);
+            self.sorted_members.swap(index, end);
             self.most_end = end;
         }
     }

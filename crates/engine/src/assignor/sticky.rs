@@ -1,7 +1,7 @@
 //! The assignor `partition.assignment.strategy=sticky`.
 
-use super::numbered::{Claims, Numbered};
-use super::{MemberSubscription, Shares, constrained, general};
+use super::numbered::{Claims, NumberedGroup};
+use super::{MemberAssignments, MemberSubscription, constrained, general};
 
 /// Balances first, then moves as few partitions as possible (`StickyAssignor`, `AbstractStickyAssignor`). The rebalance
 /// is still eager: all members revoke everything, and most partitions return to their owner.
@@ -11,18 +11,18 @@ use super::{MemberSubscription, Shares, constrained, general};
 pub(crate) fn assign<Topic: Copy + Ord>(
     topics: &[(Topic, u32)],
     members: &[MemberSubscription<'_, Topic>],
-) -> Shares<Topic> {
-    let (group, names) = Numbered::new(topics, members);
+) -> MemberAssignments<Topic> {
+    let (group, names) = NumberedGroup::new(topics, members);
     if group.members.is_empty() {
         return Vec::new();
     }
     let claims = Claims::from_group(&group);
-    let owners = if group.alike {
+    let owners = if group.is_homogeneous {
         constrained::assign(&group, &claims).owners
     } else {
         general::assign(&group, &claims)
     };
-    group.shares(&names, &owners)
+    group.to_assignments(&names, &owners)
 }
 
 #[cfg(test)]

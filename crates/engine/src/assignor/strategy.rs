@@ -1,6 +1,6 @@
 //! The setting `partition.assignment.strategy`.
 
-use super::{MemberSubscription, Shares, cooperative_sticky, range, roundrobin, sticky};
+use super::{MemberAssignments, MemberSubscription, cooperative_sticky, range, roundrobin, sticky};
 use partitura_format::table;
 
 table! {
@@ -36,7 +36,7 @@ impl Strategy {
         self,
         topics: &[(Topic, u32)],
         members: &[MemberSubscription<'_, Topic>],
-    ) -> Shares<Topic> {
+    ) -> MemberAssignments<Topic> {
         match self {
             Strategy::Range => range::assign(topics, members),
             Strategy::RoundRobin => roundrobin::assign(topics, members),

@@ -254,7 +254,7 @@ errors! {
 
 impl ErrorCode {
     /// Whether this is an authorization or authentication error.
-    pub fn is_refusal(self) -> bool {
+    pub fn is_auth_error(self) -> bool {
         matches!(
             self,
             Self::TopicAuthorizationFailed

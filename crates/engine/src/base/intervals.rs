@@ -6,7 +6,7 @@ use std::ops::Range;
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Intervals {
     /// The ranges, ascending. They neither overlap nor touch.
-    stretches: Vec<Range<u32>>,
+    ranges: Vec<Range<u32>>,
     count: u64,
 }
 
@@ -20,13 +20,13 @@ impl Intervals {
     /// Whether the set contains the number.
     #[must_use]
     pub fn contains(&self, number: u32) -> bool {
-        let after = self.stretches.partition_point(|stretch| stretch.end <= number);
-        self.stretches.get(after).is_some_and(|stretch| stretch.start <= number)
+        let after = self.ranges.partition_point(|stretch| stretch.end <= number);
+        self.ranges.get(after).is_some_and(|stretch| stretch.start <= number)
     }
 
     /// The ranges, ascending.
     pub fn iter(&self) -> impl Iterator<Item = Range<u32>> {
-        self.stretches.iter().cloned()
+        self.ranges.iter().cloned()
     }
 
     /// Adds a range. Returns how many of its numbers are new.
@@ -35,7 +35,7 @@ impl Intervals {
             return 0;
         }
         let before = self.count;
-        match self.stretches.last_mut() {
+        match self.ranges.last_mut() {
             Some(last) if last.end == added.start => {
                 last.end = added.end;
                 self.count += u64::from(added.end - added.start);
@@ -43,7 +43,7 @@ impl Intervals {
             Some(last) if last.end > added.start => self.merge(added),
             _ => {
                 self.count += u64::from(added.end - added.start);
-                self.stretches.push(added);
+                self.ranges.push(added);
             }
         }
         self.count - before
@@ -51,41 +51,41 @@ impl Intervals {
 
     /// Adds a range that may overlap others.
     fn merge(&mut self, mut added: Range<u32>) {
-        let from = self.stretches.partition_point(|stretch| stretch.end < added.start);
-        let to = self.stretches.partition_point(|stretch| stretch.start <= added.end);
-        let swallowed = &self.stretches[from..to];
+        let from = self.ranges.partition_point(|stretch| stretch.end < added.start);
+        let to = self.ranges.partition_point(|stretch| stretch.start <= added.end);
+        let swallowed = &self.ranges[from..to];
         let had: u64 = swallowed.iter().map(|s| u64::from(s.end - s.start)).sum();
         if let (Some(first), Some(last)) = (swallowed.first(), swallowed.last()) {
             added.start = added.start.min(first.start);
             added.end = added.end.max(last.end);
         }
         self.count += u64::from(added.end - added.start) - had;
-        self.stretches.splice(from..to, [added]);
+        self.ranges.splice(from..to, [added]);
     }
 
     /// Removes the numbers from `end` on.
     pub fn truncate(&mut self, end: u32) {
-        self.stretches = self.common(&(0..end)).collect();
+        self.ranges = self.common(&(0..end)).collect();
         self.count = self.iter().map(|stretch| u64::from(stretch.end - stretch.start)).sum();
     }
 
     /// The parts of `within` that are in this set, ascending.
     pub fn common<'a>(&'a self, within: &'a Range<u32>) -> impl Iterator<Item = Range<u32>> + 'a {
-        let from = self.stretches.partition_point(|stretch| stretch.end <= within.start);
-        let inside = self.stretches[from..].iter().take_while(|s| s.start < within.end);
+        let from = self.ranges.partition_point(|stretch| stretch.end <= within.start);
+        let inside = self.ranges[from..].iter().take_while(|s| s.start < within.end);
         inside.map(|s| s.start.max(within.start)..s.end.min(within.end))
     }
 
     /// The parts of this set that are not in `other`, ascending.
     pub fn without<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = Range<u32>> + 'a {
-        self.stretches.iter().flat_map(move |stretch| other.gaps(stretch))
+        self.ranges.iter().flat_map(move |stretch| other.gaps(stretch))
     }
 
     /// The parts of `within` that are not in this set.
     fn gaps<'a>(&'a self, within: &Range<u32>) -> impl Iterator<Item = Range<u32>> + 'a {
         let (mut at, end) = (within.start, within.end);
-        let from = self.stretches.partition_point(|stretch| stretch.end <= at);
-        let mut inside = self.stretches[from..].iter();
+        let from = self.ranges.partition_point(|stretch| stretch.end <= at);
+        let mut inside = self.ranges[from..].iter();
         let mut done = false;
         std::iter::from_fn(move || {
             while !done {

@@ -44,7 +44,7 @@ pub(crate) struct AdminClient {
 
 /// The operation that an admin call performs on a consumer group.
 #[derive(Debug, Clone)]
-pub(crate) enum Work {
+pub(crate) enum GroupOperation {
     /// Resets the group's offsets in these topics.
     Reset(Vec<Arc<str>>, ResetTo),
     Commit(Vec<(PartitionId, Offset)>),
@@ -58,7 +58,7 @@ pub(crate) enum Work {
 #[derive(Debug, Clone)]
 pub(crate) struct AdminTask {
     pub(crate) group: GroupId,
-    pub(crate) work: Work,
+    pub(crate) work: GroupOperation,
     pub(crate) command: Command,
     /// The trace event of the command that started the call.
     pub(crate) cause: EventId,
@@ -106,7 +106,7 @@ impl AdminClient {
     fn begin(&mut self, ctx: &mut Ctx) {
         let Some(call) = self.calls.front() else { return };
         ctx.set_cause(call.cause);
-        if let Work::Commit(offsets) = &call.work {
+        if let GroupOperation::Commit(offsets) = &call.work {
             offsets
                 .iter()
                 .for_each(|(partition, offset)| _ = self.offsets.insert(*partition, *offset));
@@ -217,17 +217,17 @@ impl AdminClient {
             return Ok(());
         };
         let body = match &call.work {
-            Work::Reset(topics, to) if !self.list_offsets(topics, *to, ctx)? => return Ok(()),
+            GroupOperation::Reset(topics, to) if !self.list_offsets(topics, *to, ctx)? => return Ok(()),
             // The tool limits a requested offset to the end of the log.
-            Work::Reset(_, ResetTo::Offset { offset, .. }) => self.commit(&call.group, *offset),
-            Work::Reset(..) | Work::Commit(_) => self.commit(&call.group, Offset::MAX),
-            Work::DeleteOffsets(partitions) => {
+            GroupOperation::Reset(_, ResetTo::Offset { offset, .. }) => self.commit(&call.group, *offset),
+            GroupOperation::Reset(..) | GroupOperation::Commit(_) => self.commit(&call.group, Offset::MAX),
+            GroupOperation::DeleteOffsets(partitions) => {
                 RequestBody::OffsetDelete(Box::new((call.group.clone(), partitions.clone())))
             }
-            Work::Delete => RequestBody::DeleteGroups(call.group.clone()),
-            Work::Find => return Err(ErrorCode::None),
+            GroupOperation::Delete => RequestBody::DeleteGroups(call.group.clone()),
+            GroupOperation::Find => return Err(ErrorCode::None),
         };
-        if !self.requests.is_waiting(body.api()) && self.requests.can_ask(coordinator, body.api(), now) {
+        if !self.requests.has_in_flight(body.api()) && self.requests.can_send_request(coordinator, body.api(), now) {
             self.requests.send(coordinator, self.round, body, ctx);
         }
         Ok(())
@@ -257,7 +257,7 @@ impl AdminClient {
             return Err(ErrorCode::UnknownTopicOrPartition);
         }
         for (leader, partitions) in missing.iter() {
-            if self.requests.can_ask(*leader, Api::ListOffsets, ctx.now()) {
+            if self.requests.can_send_request(*leader, Api::ListOffsets, ctx.now()) {
                 let isolation = crate::wire::IsolationLevel::ReadUncommitted;
                 let body = RequestBody::ListOffsets(ListOffsetsRequest::new(spec, isolation, partitions));
                 self.requests.send(*leader, self.round, body, ctx);
@@ -287,9 +287,11 @@ impl AdminClient {
         (self.round, self.coordinator, self.offsets) = (self.round + 1, CoordinatorLookup::default(), ShortMap::new());
         match (ctx.dictionary().find_key(&call.group), call.work, error) {
             // The coordinator records the deletion of a group.
-            (None, ..) | (_, Work::Delete, ErrorCode::None) | (_, Work::Find | Work::DeleteOffsets(_), _) => {}
+            (None, ..)
+            | (_, GroupOperation::Delete, ErrorCode::None)
+            | (_, GroupOperation::Find | GroupOperation::DeleteOffsets(_), _) => {}
             (Some(group), _, ErrorCode::None) => _ = ctx.record(Fact::OffsetsReset { group, partitions }),
-            (Some(group), Work::Delete, _) => _ = ctx.record(Fact::GroupDeletionRefused { group, error }),
+            (Some(group), GroupOperation::Delete, _) => _ = ctx.record(Fact::GroupDeletionRefused { group, error }),
             (Some(group), ..) => _ = ctx.record(Fact::OffsetResetRefused { group, error }),
         }
         if error != ErrorCode::None {

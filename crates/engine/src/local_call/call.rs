@@ -80,7 +80,7 @@ impl Exception {
 
 /// An exception with its cause.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Thrown {
+pub struct ThrownException {
     /// The class of the exception that was thrown.
     pub class: Exception,
     /// The underlying exception, if `class` wraps one.
@@ -89,7 +89,7 @@ pub struct Thrown {
     pub is_fatal: bool,
 }
 
-impl From<Exception> for Thrown {
+impl From<Exception> for ThrownException {
     fn from(class: Exception) -> Self {
         Self {
             class,
@@ -99,7 +99,7 @@ impl From<Exception> for Thrown {
     }
 }
 
-impl Thrown {
+impl ThrownException {
     /// Returns the call that an application makes after `call` has thrown this exception: a retry after a timeout, a
     /// new producer after a fatal error or a failed init or abort, and otherwise an abort.
     pub(crate) fn remedy(self, call: ProducerCall) -> ProducerCall {

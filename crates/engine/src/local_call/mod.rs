@@ -2,7 +2,7 @@
 
 mod call;
 
-pub use call::{Exception, ProducerCall, Thrown};
+pub use call::{Exception, ProducerCall, ThrownException};
 
 use crate::base::{KeyId, Offset, PartitionId};
 use crate::log::{Record, RetryHeaders, Timestamp};
@@ -73,10 +73,10 @@ pub enum LocalCall {
     Refused {
         /// The id of the `send()` that has thrown.
         ticket: u32,
-        thrown: Thrown,
+        thrown: ThrownException,
     },
     /// Asks the relay to make this producer call.
     Call(ProducerCall),
     /// A producer reports that a call has returned or thrown.
-    Returned(ProducerCall, Result<(), Thrown>),
+    Returned(ProducerCall, Result<(), ThrownException>),
 }

@@ -90,7 +90,7 @@ impl Log {
             end,
             now: now.cast_signed(),
             latest: self.latest_offsets(cleanable),
-            transactions: Transactions::from_log(self),
+            transactions: CleanedTransactionMetadata::from_log(self),
         };
         let (mut kept, mut segments) = (Vec::new(), Vec::new());
         let count = self.segment_of(end);
@@ -126,7 +126,7 @@ impl Log {
 
     /// The last offset of each key in the dirty part, without aborted records (`Cleaner.buildOffsetMap`).
     fn latest_offsets(&self, cleanable: &Cleanable) -> BTreeMap<Key, Offset> {
-        let (mut latest, mut transactions) = (BTreeMap::new(), Transactions::from_log(self));
+        let (mut latest, mut transactions) = (BTreeMap::new(), CleanedTransactionMetadata::from_log(self));
         for entry in self.entries_between(cleanable.first_dirty, cleanable.first_uncleanable) {
             if transactions.can_discard(entry) {
                 continue;
@@ -190,7 +190,7 @@ struct Pass<'a> {
     end: Offset,
     now: Timestamp,
     latest: BTreeMap<Key, Offset>,
-    transactions: Transactions<'a>,
+    transactions: CleanedTransactionMetadata<'a>,
 }
 
 impl Pass<'_> {
@@ -255,7 +255,7 @@ impl Pass<'_> {
 }
 
 /// Tracks the transactions during a pass of the cleaner (`CleanedTransactionMetadata`).
-struct Transactions<'a> {
+struct CleanedTransactionMetadata<'a> {
     aborted: &'a [AbortedTransaction],
     /// The producers that have had a batch since their last marker.
     with_batches: BTreeSet<ProducerId>,
@@ -263,7 +263,7 @@ struct Transactions<'a> {
     still_needed: Vec<AbortedTransaction>,
 }
 
-impl<'a> Transactions<'a> {
+impl<'a> CleanedTransactionMetadata<'a> {
     fn from_log(log: &'a Log) -> Self {
         Self {
             aborted: log.producers.aborted(),

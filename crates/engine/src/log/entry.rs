@@ -54,7 +54,7 @@ impl LogEntry {
     }
 
     /// The offsets that have records, as ranges without gaps.
-    pub fn stretches(&self) -> impl Iterator<Item = std::ops::Range<Offset>> {
+    pub fn offset_ranges(&self) -> impl Iterator<Item = std::ops::Range<Offset>> {
         let mut index = 0;
         std::iter::from_fn(move || {
             let (first, length) = (self.offset_at(index), self.stretch_from(index));

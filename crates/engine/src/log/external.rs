@@ -145,7 +145,7 @@ pub(crate) struct RecordIdentity {
 
 /// The circumstances in which a real client's batch arrived: the client, the time, and whether it used `acks=0`.
 #[derive(Clone, Copy)]
-pub(crate) struct Arrival {
+pub(crate) struct BatchArrival {
     pub(crate) client: NodeId,
     pub(crate) now: Micros,
     /// The start of the run, in ms since 1970.
@@ -158,7 +158,7 @@ impl ExternalBatch {
     /// sequence number.
     pub(crate) fn to_batch(
         &self,
-        arrival: Arrival,
+        arrival: BatchArrival,
         mut identify: impl FnMut(Option<&ExternalKey>) -> RecordIdentity,
     ) -> Rc<Batch> {
         let timestamps = self.timestamps(arrival);
@@ -230,7 +230,7 @@ impl ExternalBatch {
 
     /// Returns the timestamp of each record. A record without one gets the time of arrival, where Kafka would use the
     /// time of the segment file.
-    fn timestamps(&self, arrival: Arrival) -> Vec<Timestamp> {
+    fn timestamps(&self, arrival: BatchArrival) -> Vec<Timestamp> {
         let timestamp = |record: &ExternalRecord| match self.base_timestamp_ms.saturating_add(record.timestamp_delta_ms)
         {
             -1 => arrival.now.cast_signed(),

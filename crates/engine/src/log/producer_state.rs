@@ -74,13 +74,13 @@ pub struct ProducerState {
     pub open_from: Option<Offset>,
     /// The epoch of the coordinator that wrote the producer's last marker. `None` before the first marker.
     pub coordinator_epoch: Option<CoordinatorEpoch>,
-    kept: [KeptBatch; BATCHES_KEPT],
+    kept: [BatchMetadata; BATCHES_KEPT],
     len: u8,
 }
 
 /// The sequence numbers and offsets of a producer's recent batch, kept to detect duplicates (`BatchMetadata`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct KeptBatch {
+pub struct BatchMetadata {
     /// Sequence number of the first record.
     pub first_sequence: Sequence,
     /// Sequence number of the last record.
@@ -93,12 +93,12 @@ pub struct KeptBatch {
 
 impl ProducerState {
     /// The recent batches kept to detect duplicates, oldest first. Empty after a marker has begun a new epoch.
-    pub fn kept(&self) -> &[KeptBatch] {
+    pub fn kept(&self) -> &[BatchMetadata] {
         &self.kept[..usize::from(self.len)]
     }
 
     /// The producer's latest batch, or `None` if it has none in the current epoch.
-    pub fn last(&self) -> Option<KeptBatch> {
+    pub fn last(&self) -> Option<BatchMetadata> {
         self.kept().last().copied()
     }
 
@@ -108,12 +108,12 @@ impl ProducerState {
             last_timestamp_us: 0,
             open_from: None,
             coordinator_epoch: None,
-            kept: [KeptBatch::default(); BATCHES_KEPT],
+            kept: [BatchMetadata::default(); BATCHES_KEPT],
             len: 0,
         }
     }
 
-    fn keep(&mut self, batch: KeptBatch) {
+    fn keep(&mut self, batch: BatchMetadata) {
         if usize::from(self.len) == BATCHES_KEPT {
             self.kept.copy_within(1.., 0);
         } else {
@@ -144,7 +144,7 @@ impl ProducerStates {
         sequence: BatchSequence,
         records: u32,
         is_transactional: bool,
-    ) -> Result<Option<KeptBatch>, ErrorCode> {
+    ) -> Result<Option<BatchMetadata>, ErrorCode> {
         let known = self.producers.get(&sequence.producer_id);
         if let Some(duplicate) = self.duplicate(sequence, records) {
             return Ok(Some(duplicate));
@@ -168,7 +168,7 @@ impl ProducerStates {
     }
 
     /// Returns the stored original if the batch is a duplicate of one of its producer's recent batches.
-    pub fn duplicate(&self, sequence: BatchSequence, records: u32) -> Option<KeptBatch> {
+    pub fn duplicate(&self, sequence: BatchSequence, records: u32) -> Option<BatchMetadata> {
         let known = self
             .get(sequence.producer_id)
             .filter(|known| known.epoch == sequence.epoch)?;
@@ -321,7 +321,7 @@ impl ProducerStates {
         base_offset: Offset,
         timestamp_us: Micros,
     ) {
-        self.in_epoch(sequence, timestamp_us).keep(KeptBatch {
+        self.in_epoch(sequence, timestamp_us).keep(BatchMetadata {
             first_sequence: sequence.base,
             last_sequence: last_sequence(sequence.base, records),
             base_offset,

@@ -9,7 +9,7 @@ use crate::base::{Micros, Offset};
 use std::rc::Rc;
 
 /// The remote segments of one partition.
-type Stored<'a> = &'a [Rc<RemoteSegment>];
+type RemoteSegments<'a> = &'a [Rc<RemoteSegment>];
 
 impl Log {
     /// The local log start offset: the first offset on the disk. Offsets from [`Log::start`] up to this one are only in
@@ -21,7 +21,7 @@ impl Log {
 
     /// The offset up to which the remote store has this log's records now (`RemoteLogManager.findHighestRemoteOffset`).
     /// `None` if it has none.
-    pub(crate) fn copied_end(&self, stored: Stored) -> Option<Offset> {
+    pub(crate) fn copied_end(&self, stored: RemoteSegments) -> Option<Offset> {
         stored.iter().filter_map(|remote| self.shared_end(remote)).max()
     }
 
@@ -35,7 +35,7 @@ impl Log {
         self.tiered_end.checked_sub(1).filter(|_| self.config.is_tiered)
     }
 
-    pub(crate) fn note_copied(&mut self, stored: Stored) {
+    pub(crate) fn note_copied(&mut self, stored: RemoteSegments) {
         let end = self.tiered_end.max(self.copied_end(stored).unwrap_or(0));
         self.tiered_end = if self.config.is_tiered { end } else { 0 };
     }
@@ -83,7 +83,13 @@ impl Log {
 
     /// Deletes the local segments that exceed a `local.retention.*` limit and are in the remote store. Rolls the active
     /// segment if it is the next one due (`UnifiedLog.deletableSegments`). Returns the number of deleted segments.
-    pub(crate) fn free_copied(&mut self, breach: Breach, stored: Stored, high_watermark: Offset, now: Micros) -> usize {
+    pub(crate) fn free_copied(
+        &mut self,
+        breach: Breach,
+        stored: RemoteSegments,
+        high_watermark: Offset,
+        now: Micros,
+    ) -> usize {
         let due = self.deletable(breach, high_watermark, now.cast_signed());
         let copied_end = self.copied_end(stored).unwrap_or(0);
         let closed = self.segments[1..].iter().take(due);
@@ -126,7 +132,7 @@ impl Log {
 
     /// The offset from which the remote store and the disk together have every record
     /// (`RemoteLogManager.findLogStartOffset`).
-    pub(crate) fn first_available(&self, stored: Stored) -> Offset {
+    pub(crate) fn first_available(&self, stored: RemoteSegments) -> Offset {
         let mut first = self.local_start();
         for remote in stored.iter().rev() {
             if remote.segment.base < first && self.shared_end(remote).is_some_and(|end| end >= first) {
@@ -139,7 +145,7 @@ impl Log {
     /// Returns the end offset of the oldest remote segments that exceed `retention.ms` or `retention.bytes`, or `None`
     /// if none does. Records that are in both tiers count once towards the size
     /// (`RLMExpirationTask.cleanupExpiredRemoteLogSegments`).
-    pub(crate) fn expired_end(&self, stored: Stored, high_watermark: Offset, now: Timestamp) -> Option<Offset> {
+    pub(crate) fn expired_end(&self, stored: RemoteSegments, high_watermark: Offset, now: Timestamp) -> Option<Offset> {
         let config = &self.config;
         let has_expired = |remote: &&Rc<RemoteSegment>| {
             let is_old = |us| now > remote.segment.largest_timestamp().saturating_add_unsigned(us);
@@ -156,7 +162,7 @@ impl Log {
     /// Whether the leader of this log deletes a remote segment as obsolete: the segment is before the log start offset,
     /// or all its epochs are older than the log's first one
     /// (`RemoteLogRetentionHandler.deleteLogSegmentsDueToLeaderEpochCacheTruncation`).
-    pub(crate) fn disowns(&self, remote: &RemoteSegment) -> bool {
+    pub(crate) fn is_obsolete_remote_segment(&self, remote: &RemoteSegment) -> bool {
         let first_epoch = self.epochs().starts().first().map(|(epoch, _)| *epoch);
         remote.end <= self.start || remote.epoch_at(remote.end - 1) < first_epoch
     }
@@ -167,7 +173,7 @@ impl Log {
     pub(crate) fn restart_after(
         &mut self,
         last: &RemoteSegment,
-        stored: Stored,
+        stored: RemoteSegments,
         [mut start, local_start]: [Offset; 2],
         now: Micros,
     ) {

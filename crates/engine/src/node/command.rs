@@ -1,7 +1,7 @@
 //! The commands that the world passes to nodes.
 
 use crate::apps::application::CallName;
-use crate::apps::workload::{Interval, KeySampler, Keying};
+use crate::apps::workload::{Interval, KeyGenerator, KeySampler};
 use crate::base::{BrokerId, KeyId, Micros, NodeId, Offset, PartitionId, TopicId, ValueId};
 use crate::local_call::ProducerCall;
 use crate::server::share::ShareCall;
@@ -34,17 +34,17 @@ pub enum NodeCommand {
     /// Producer: change the subjects and the rate of the workload; `None` stops it.
     SetSource(Option<(Arc<KeySampler>, Interval)>),
     /// Producer: change the rule for keys.
-    SetKeying(Keying),
+    SetKeying(KeyGenerator),
     /// Producer: change the send limits, in records per second and subject.
     SetLimits(Arc<[(KeyId, u32)]>),
     /// Producer: also send each record to these other message brokers. With `true`, send only to them.
     SetDestinations(Arc<[NodeId]>, bool),
     /// Service: the process dies after the first write of its next request.
-    CrashBetween,
+    CrashBetweenWrites,
     /// Service: continue with its changed settings. Connect: start the task again.
     Wake,
     /// Other message broker: apply the fault to the consumer with this index.
-    Alike(u8, ConsumerFault),
+    ApplyConsumerFault(u8, ConsumerFault),
     /// Producer: send one record now.
     Send {
         /// The key; `None` for a record without one.
@@ -61,7 +61,7 @@ pub enum NodeCommand {
     /// Consumer: close and leave the group.
     Close,
     /// Share consumer that is driven by hand: make this API call.
-    Lead(ShareCall),
+    ShareConsumerCall(ShareCall),
     /// DLQ consumer: send the dead letter at this partition and offset back to the source topic; `None` sends all.
     Redrive(Option<(u16, Offset)>),
     /// Worker or Pulsar broker: kill the process.

@@ -196,7 +196,7 @@ impl<'w> Ctx<'w> {
 
     /// Crashes the broker or controller if its `version` does not support the feature `levels` of the metadata log.
     /// Returns whether it crashed.
-    pub(crate) fn ends_as_too_old(
+    pub(crate) fn crash_if_too_old(
         &mut self,
         version: crate::wire::KafkaVersion,
         levels: crate::wire::FeatureLevels,

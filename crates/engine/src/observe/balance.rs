@@ -3,7 +3,7 @@
 //! Offsets cannot do that, because a failed record leaves its topic. So the records are followed by their identity,
 //! through the retry topics, the DLQ and a redrive.
 
-use crate::apps::application::{Role, Sink};
+use crate::apps::application::{ConsumerRole, Sink};
 use crate::base::{NodeId, Offset, PartitionId, RecordSet};
 use crate::log::{Log, LogEntry, Record};
 use crate::sim::Focus;
@@ -61,7 +61,7 @@ impl<'w> Focus<'w> {
         let mut counted = RecordSet::default();
         let skips_aborted = self.group().reads_committed();
         let sinks = self.sinks();
-        for (id, log) in self.logs_for(Role::Main) {
+        for (id, log) in self.logs_for(ConsumerRole::Main) {
             for entry in log.entries_from(log.start()) {
                 for (offset, &Record { subject, sequence, .. }) in entry.records() {
                     if sinks.into_iter().flatten().any(|sink| sink.has(subject, sequence)) || offset < log.start() {
@@ -141,13 +141,13 @@ impl<'w> Focus<'w> {
     fn unread_in_retry_topics(self) -> RecordSet {
         let mut waiting = RecordSet::default();
         for tier in 1..=self.group().application.tiers() {
-            self.for_each_unread(Role::Retry(tier), |_, record| {
+            self.for_each_unread(ConsumerRole::Retry(tier), |_, record| {
                 waiting.insert(record.subject, record.sequence);
             });
         }
         let numbered = (1..=u8::MAX).map(NodeId::Consumer).zip(&self.nodes.consumers);
         let own = numbered.filter(|(node, _)| self.application_of(*node) == Some(self.group));
-        for record in own.flat_map(|(_, (app, _))| app.records_under_way()) {
+        for record in own.flat_map(|(_, (app, _))| app.records_in_flight()) {
             waiting.insert(record.subject, record.sequence);
         }
         waiting
@@ -157,7 +157,7 @@ impl<'w> Focus<'w> {
     fn unread_in_dlq(self) -> RecordSet {
         let mut letters = RecordSet::default();
         if self.group().application.has_dead_letters() {
-            self.for_each_unread(Role::DeadLetter, |is_redriven, record| {
+            self.for_each_unread(ConsumerRole::DeadLetter, |is_redriven, record| {
                 if !is_redriven {
                     letters.insert(record.subject, record.sequence);
                 }
@@ -169,7 +169,7 @@ impl<'w> Focus<'w> {
     /// Returns the records of the main topic that match `is_wanted` and that the group has yet to read.
     fn unread_in_topic(self, is_wanted: impl Fn(&Record) -> bool) -> RecordSet {
         let mut unread = RecordSet::default();
-        self.for_each_unread(Role::Main, |_, record| {
+        self.for_each_unread(ConsumerRole::Main, |_, record| {
             if is_wanted(record) {
                 unread.insert(record.subject, record.sequence);
             }
@@ -179,7 +179,7 @@ impl<'w> Focus<'w> {
 
     /// Visits the records that the consumers with this role would read after a crash. The `bool` passed to `visit` says
     /// whether they have already handled the record's offset.
-    fn for_each_unread(self, role: Role, mut visit: impl FnMut(bool, &Record)) {
+    fn for_each_unread(self, role: ConsumerRole, mut visit: impl FnMut(bool, &Record)) {
         let group = self.group().name_for(role);
         for (id, log) in self.logs_for(role) {
             let next = self.next_to_read(&group, id, log.start());
@@ -191,7 +191,7 @@ impl<'w> Focus<'w> {
             };
             for entry in log
                 .entries_from(from)
-                .filter(|entry| role == Role::Main || !log.is_aborted(entry))
+                .filter(|entry| role == ConsumerRole::Main || !log.is_aborted(entry))
             {
                 for (offset, record) in entry.records().filter(|(offset, _)| *offset >= from) {
                     visit(self.has_handled(id, offset), record);
@@ -201,7 +201,7 @@ impl<'w> Focus<'w> {
     }
 
     /// The authoritative log of each partition that the consumers with this role read.
-    pub(super) fn logs_for(self, role: Role) -> Vec<(PartitionId, &'w Log)> {
+    pub(super) fn logs_for(self, role: ConsumerRole) -> Vec<(PartitionId, &'w Log)> {
         let world = self.world();
         let log = |id| {
             Some((
@@ -210,7 +210,7 @@ impl<'w> Focus<'w> {
             ))
         };
         match role {
-            Role::Main => self.topic_partitions().filter_map(|(id, _)| log(id)).collect(),
+            ConsumerRole::Main => self.topic_partitions().filter_map(|(id, _)| log(id)).collect(),
             _ => self.partitions_for(role).filter_map(log).collect(),
         }
     }
@@ -229,7 +229,7 @@ impl<'w> Focus<'w> {
     /// The number of the topic's records that belong to aborted transactions, and are still in a log.
     pub(super) fn aborted_records(self) -> u64 {
         let mut records = 0;
-        for (_, log) in self.logs_for(Role::Main) {
+        for (_, log) in self.logs_for(ConsumerRole::Main) {
             let first_offsets = log.producers().aborted().iter().map(|aborted| aborted.first_offset);
             let Some(first) = first_offsets.min() else { continue };
             let entries = log.entries_from(first.max(log.start()));

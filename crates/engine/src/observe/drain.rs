@@ -17,24 +17,24 @@ pub struct Drain {
     /// Records per second of the partition that the group processed, averaged over the last seconds.
     pub out_per_s: u32,
     /// Time until the lag is zero.
-    pub when: Drains,
+    pub when: DrainTime,
 }
 
 /// Time until a lag is zero.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Drains {
+pub enum DrainTime {
     /// There is no real lag: at most one second of incoming records, plus processed records that wait for the next
     /// commit.
     Empty,
     /// The lag reaches zero after this time, at the current rates.
     In(Micros),
     /// The lag never reaches zero at the current rates.
-    Never(NeverWhy),
+    Never(NoDrainReason),
 }
 
 /// Why a lag never reaches zero.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum NeverWhy {
+pub enum NoDrainReason {
     /// The partition has no leader, so it cannot be read.
     NoLeader,
     /// No consumer of the group owns the partition.
@@ -87,15 +87,15 @@ impl Focus<'_> {
         (owned, lag): (bool, u64),
         left: u64,
         (in_per_s, out_per_s): (u32, u32),
-    ) -> Drains {
-        let lives = state.leader.is_some_and(|leader| self.is_there(leader.into()));
+    ) -> DrainTime {
+        let lives = state.leader.is_some_and(|leader| self.is_alive(leader.into()));
         let has_some = lag > 0 || in_per_s > 0;
         // Without a leader, the end of the log is unknown.
         if !lives && (has_some || self.writes().partitions.len() > usize::from(id.index)) {
-            return Drains::Never(NeverWhy::NoLeader);
+            return DrainTime::Never(NoDrainReason::NoLeader);
         }
         if !owned && has_some {
-            return Drains::Never(NeverWhy::NoOwner);
+            return DrainTime::Never(NoDrainReason::NoOwner);
         }
         at_rates(left, in_per_s, out_per_s)
     }
@@ -103,16 +103,16 @@ impl Focus<'_> {
 
 /// Estimates the time to process the `left` records plus those that arrive meanwhile. `left` excludes processed
 /// records: they only wait for the next commit, whatever the rates.
-fn at_rates(left: u64, in_per_s: u32, out_per_s: u32) -> Drains {
+fn at_rates(left: u64, in_per_s: u32, out_per_s: u32) -> DrainTime {
     if left <= u64::from(in_per_s) {
-        return Drains::Empty;
+        return DrainTime::Empty;
     }
     match (out_per_s, out_per_s.saturating_sub(in_per_s)) {
-        (0, _) => Drains::Never(NeverWhy::Stalled),
-        (_, 0) => Drains::Never(NeverWhy::NotFaster),
+        (0, _) => DrainTime::Never(NoDrainReason::Stalled),
+        (_, 0) => DrainTime::Never(NoDrainReason::NotFaster),
         (_, faster) => {
             let us = u128::from(left) * 1_000_000 / u128::from(faster);
-            Drains::In(Micros::try_from(us).unwrap_or(Micros::MAX))
+            DrainTime::In(Micros::try_from(us).unwrap_or(Micros::MAX))
         }
     }
 }
@@ -123,18 +123,22 @@ mod tests {
 
     #[test]
     fn a_lag_shrinks_at_the_difference_of_the_rates() {
-        assert_eq!(at_rates(1_000, 0, 100), Drains::In(10_000_000));
-        assert_eq!(at_rates(1_000, 60, 100), Drains::In(25_000_000));
-        assert_eq!(at_rates(1_000, 100, 100), Drains::Never(NeverWhy::NotFaster));
-        assert_eq!(at_rates(1_000, 100, 99), Drains::Never(NeverWhy::NotFaster));
-        assert_eq!(at_rates(1_000, 100, 0), Drains::Never(NeverWhy::Stalled));
+        assert_eq!(at_rates(1_000, 0, 100), DrainTime::In(10_000_000));
+        assert_eq!(at_rates(1_000, 60, 100), DrainTime::In(25_000_000));
+        assert_eq!(at_rates(1_000, 100, 100), DrainTime::Never(NoDrainReason::NotFaster));
+        assert_eq!(at_rates(1_000, 100, 99), DrainTime::Never(NoDrainReason::NotFaster));
+        assert_eq!(at_rates(1_000, 100, 0), DrainTime::Never(NoDrainReason::Stalled));
     }
 
     #[test]
     fn records_in_flight_are_not_lag() {
-        assert_eq!(at_rates(0, 0, 0), Drains::Empty);
-        assert_eq!(at_rates(100, 100, 100), Drains::Empty, "no more than comes in a second");
-        assert_eq!(at_rates(101, 100, 100), Drains::Never(NeverWhy::NotFaster));
-        assert_eq!(at_rates(1, 0, 0), Drains::Never(NeverWhy::Stalled));
+        assert_eq!(at_rates(0, 0, 0), DrainTime::Empty);
+        assert_eq!(
+            at_rates(100, 100, 100),
+            DrainTime::Empty,
+            "no more than comes in a second"
+        );
+        assert_eq!(at_rates(101, 100, 100), DrainTime::Never(NoDrainReason::NotFaster));
+        assert_eq!(at_rates(1, 0, 0), DrainTime::Never(NoDrainReason::Stalled));
     }
 }

@@ -4,7 +4,7 @@ use super::{Flight, FlightKind};
 use crate::base::{KeyId, Micros, NodeId, PartitionId, TopicId};
 use crate::log::Batch;
 use crate::sim::Focus;
-use crate::sim::queue::Due;
+use crate::sim::queue::QueuedEvent;
 use crate::wire::{Message, RequestBody, ResponseBody};
 
 impl Focus<'_> {
@@ -15,7 +15,7 @@ impl Focus<'_> {
         let real = self.own_real_members();
         for (arrives_us, due) in self.queue.iter() {
             // The systems around Kafka are not drawn, so skip their messages.
-            if let Due::Message(parcel) = due
+            if let QueuedEvent::Message(parcel) = due
                 && !matches!(
                     (parcel.from, parcel.to),
                     (NodeId::System(_), _) | (_, NodeId::System(_))

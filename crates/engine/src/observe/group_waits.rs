@@ -1,6 +1,6 @@
 //! How well a group keeps up: the longest latency, the time that partitions had no owner, and growing lag.
 
-use super::{Drain, Drains};
+use super::{Drain, DrainTime};
 use crate::base::Micros;
 use crate::sim::Focus;
 
@@ -38,7 +38,7 @@ impl Focus<'_> {
         let processed_us = (latency.count() > 0).then(|| latency.percentile_us(1_000));
         let oldest = ages.max().filter(|(age_us, _)| Some(*age_us) > processed_us);
         let unowned = view.group.partitions.iter().rev().max_by_key(|row| row.unowned_us);
-        let grows = |drain: &Drain| matches!(drain.when, Drains::Never(_)) && drain.in_per_s > drain.out_per_s;
+        let grows = |drain: &Drain| matches!(drain.when, DrainTime::Never(_)) && drain.in_per_s > drain.out_per_s;
         Some(GroupWaits {
             longest_us: oldest.map(|(age_us, _)| age_us).or(processed_us).unwrap_or(0),
             still_waits_in: oldest.map(|(_, partition)| partition),

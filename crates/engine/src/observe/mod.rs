@@ -25,7 +25,7 @@ mod view;
 
 pub use balance::Balance;
 pub use configs::{ConfigSources, DescribedConfig};
-pub use drain::{Drain, Drains, NeverWhy};
+pub use drain::{Drain, DrainTime, NoDrainReason};
 pub use group_reads::GroupReads;
 pub use group_waits::GroupWaits;
 pub use measure::{Better, Condition, Measure, MeasureScope, Readings, Unit};

@@ -3,7 +3,7 @@
 //! The offsets tell where to look, and the identity of a record decides. A record at a skipped offset is not missed if
 //! the group has received it from another offset, from a retry topic, or in the other region.
 
-use crate::apps::application::{NeverRead, Role, Sink};
+use crate::apps::application::{ConsumerRole, NeverRead, Sink};
 use crate::base::{NodeId, Offset, PartitionId, grown};
 use crate::client::consumer::OwnedPartition;
 use crate::log::Log;
@@ -67,12 +67,14 @@ impl<'w> Focus<'w> {
         for focus in [Some(self), west].into_iter().flatten() {
             for (id, _) in focus.topic_partitions() {
                 let sum = grown(&mut missed.partitions, id.index.into());
-                *sum = [*sum, search.partition(focus, Role::Main, id)].into_iter().sum();
+                *sum = [*sum, search.partition(focus, ConsumerRole::Main, id)]
+                    .into_iter()
+                    .sum();
             }
         }
         let roles = self.group().side_roles().into_iter();
         let of_retries = roles
-            .filter(|role| *role != Role::DeadLetter)
+            .filter(|role| *role != ConsumerRole::DeadLetter)
             .flat_map(|role| self.partitions_for(role).map(move |id| (role, id)).collect::<Vec<_>>());
         missed.in_retry_topics = of_retries.map(|(role, id)| search.partition(self, role, id)).sum();
         missed.records = search.counted;
@@ -93,7 +95,7 @@ impl<'w> Focus<'w> {
                 let start = self.authoritative_replica(id, state)?.1.start();
                 let next = (start > 0).then(|| self.next_to_read(name, id, start))?;
                 let fetched = self
-                    .placed_owner(name, id)
+                    .owner_with_position(name, id)
                     .map(|owned| owned.processed + owned.buffered);
                 let from = next.max(fetched.unwrap_or(0));
                 let gaps = handled.gaps(id, start).into_iter();
@@ -114,27 +116,27 @@ impl<'w> Focus<'w> {
             committed => committed.unwrap_or(reset_to),
         };
         // Records that the owner has fetched are not lost yet.
-        let owner = self.placed_owner(group, id);
+        let owner = self.owner_with_position(group, id);
         owner.map_or(resumes, |owned| owned.processed.min(resumes))
     }
 
     /// Returns the owner's state for the partition, if the owner has a position. If two consumers claim the partition,
     /// the one with the later generation wins.
-    fn placed_owner(self, group: &str, id: PartitionId) -> Option<OwnedPartition> {
+    fn owner_with_position(self, group: &str, id: PartitionId) -> Option<OwnedPartition> {
         let running = self
             .consumers_of(group)
-            .filter(|(number, _)| self.is_there(NodeId::Consumer(*number)));
+            .filter(|(number, _)| self.is_alive(NodeId::Consumer(*number)));
         let owners = running.filter_map(|(_, consumer)| {
             let mut owned = consumer.owned();
             Some((consumer.generation(), owned.find(|owned| owned.partition == id)?))
         });
         let latest = owners.max_by_key(|(generation, _)| *generation);
-        latest.map(|(_, owned)| owned).filter(|owned| owned.is_placed)
+        latest.map(|(_, owned)| owned).filter(|owned| owned.has_position)
     }
 }
 
 impl Search<'_> {
-    fn partition(&mut self, focus: Focus, role: Role, id: PartitionId) -> NeverRead {
+    fn partition(&mut self, focus: Focus, role: ConsumerRole, id: PartitionId) -> NeverRead {
         let handled = &focus.downstreams[focus.group].handled;
         let state = focus.image().partitions.get(&id);
         let log = state
@@ -144,7 +146,8 @@ impl Search<'_> {
         let reset_to = handled.reset_to(id);
         // In a remote topic, a translated offset skips everything that the group read in the other region, so gaps in
         // the offsets prove nothing.
-        let is_remote_topic = role == Role::Main && focus.setup.systems.regions.is_remote_topic(&focus.topic().name);
+        let is_remote_topic =
+            role == ConsumerRole::Main && focus.setup.systems.regions.is_remote_topic(&focus.topic().name);
         let by_offset = |offsets: Range<Offset>| NeverRead {
             records: if is_remote_topic { 0 } else { length(&offsets) },
             skipped_by_reset: if is_remote_topic {
@@ -177,15 +180,21 @@ impl Search<'_> {
     }
 
     /// Counts the records at these offsets that the group has never got.
-    fn read(&mut self, focus: Focus, (role, id): (Role, PartitionId), log: &Log, offsets: Range<Offset>) -> NeverRead {
+    fn read(
+        &mut self,
+        focus: Focus,
+        (role, id): (ConsumerRole, PartitionId),
+        log: &Log,
+        offsets: Range<Offset>,
+    ) -> NeverRead {
         self.budget = self.budget.saturating_sub(length(&offsets));
         let handled = &focus.downstreams[focus.group].handled;
-        let skips_aborted = focus.group().reads_committed() || role != Role::Main;
+        let skips_aborted = focus.group().reads_committed() || role != ConsumerRole::Main;
         let entries = log.entries_between(offsets.start, offsets.end);
         let mut never = NeverRead::default();
         for entry in entries.filter(|entry| !(skips_aborted && log.is_aborted(entry))) {
             // A redriven dead letter was forwarded from this topic before, but must still be read again.
-            let is_redriven = role == Role::Main && !entry.batch.headers().is_empty();
+            let is_redriven = role == ConsumerRole::Main && !entry.batch.headers().is_empty();
             let passed_on =
                 [handled.skipped(id.topic), handled.sent_on(id.topic)].map(|set| set.filter(|_| !is_redriven));
             for (offset, record) in entry.records().filter(|(offset, _)| offsets.contains(offset)) {

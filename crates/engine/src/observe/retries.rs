@@ -1,6 +1,6 @@
 //! Views of failed records: the retry topics, the dead letters, and the side effects of processing.
 
-use crate::apps::application::{Role, SinkMetrics};
+use crate::apps::application::{ConsumerRole, SinkMetrics};
 use crate::apps::consumer_app::{ConsumerApp, FailedRetryWrite};
 use crate::base::{KeyId, Micros, NodeId, Offset, PartitionId, TopicId};
 use crate::client::consumer::ConsumerState;
@@ -96,9 +96,9 @@ impl Focus<'_> {
         };
         for role in self.group().side_roles() {
             match role {
-                Role::Main => {}
-                Role::Retry(tier) => view.tiers.push(self.tier_view(tier)),
-                Role::DeadLetter => {
+                ConsumerRole::Main => {}
+                ConsumerRole::Retry(tier) => view.tiers.push(self.tier_view(tier)),
+                ConsumerRole::DeadLetter => {
                     view.dead = self
                         .waiting_for(role)
                         .map(|(id, from, end)| self.count_forwarded(id, from, end))
@@ -177,7 +177,7 @@ impl Focus<'_> {
     }
 
     /// The position of the partition's owner in the group of a role.
-    fn processed_by_owner(&self, role: Role, id: PartitionId) -> Option<Offset> {
+    fn processed_by_owner(&self, role: ConsumerRole, id: PartitionId) -> Option<Offset> {
         let name = self.group().name_for(role);
         let of_role = self
             .open_apps()
@@ -186,7 +186,7 @@ impl Focus<'_> {
         owned.find(|owned| owned.partition == id).map(|owned| owned.processed)
     }
 
-    pub(crate) fn partitions_for(&self, role: Role) -> impl Iterator<Item = PartitionId> {
+    pub(crate) fn partitions_for(&self, role: ConsumerRole) -> impl Iterator<Item = PartitionId> {
         let name = self.topic_for(role);
         let (topic, partitions) = self
             .image()
@@ -195,13 +195,13 @@ impl Focus<'_> {
         (0..partitions).map(move |index| topic.partition_at(index))
     }
 
-    fn group_for(&self, role: Role) -> Option<&Group> {
+    fn group_for(&self, role: ConsumerRole) -> Option<&Group> {
         self.group_named(&self.group().name_for(role)).map(|(_, group)| group)
     }
 
     /// Returns the first unfinished offset and the log end offset of each partition that the consumers with `role`
     /// read.
-    fn waiting_for(&self, role: Role) -> impl Iterator<Item = (PartitionId, Offset, Offset)> {
+    fn waiting_for(&self, role: ConsumerRole) -> impl Iterator<Item = (PartitionId, Offset, Offset)> {
         let group = self.group_for(role);
         self.partitions_for(role).map(move |id| {
             let committed = group.and_then(|group| group.committed(id)).unwrap_or(0);
@@ -224,7 +224,7 @@ impl Focus<'_> {
     }
 
     fn tier_view(&self, tier: u8) -> TierView {
-        let role = Role::Retry(tier);
+        let role = ConsumerRole::Retry(tier);
         let mut view = TierView {
             tier,
             topic: self.topic_for(role),

@@ -1,7 +1,7 @@
 //! Accounts for each record of a topic, as one share group has handled it.
 
 use super::Balance;
-use crate::apps::application::Role;
+use crate::apps::application::ConsumerRole;
 use crate::base::{GroupId, NodeId, Offset, PartitionId, RecordSet};
 use crate::log::Record;
 use crate::sim::Focus;
@@ -39,7 +39,7 @@ impl Focus<'_> {
         };
         let classifier = Classifier::new(self, group);
         let mut unprocessed = Vec::new();
-        for (id, log) in self.logs_for(Role::Main) {
+        for (id, log) in self.logs_for(ConsumerRole::Main) {
             for entry in log.entries_from(log.start()) {
                 for (offset, &Record { subject, sequence, .. }) in entry.records() {
                     let is_processed = counters.is_some_and(|counters| counters.has_processed(subject, sequence));

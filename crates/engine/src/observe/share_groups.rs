@@ -104,7 +104,7 @@ impl Focus<'_> {
             .brokers
             .iter()
             .map(|(broker, _)| broker)
-            .find(|broker| self.is_there(broker.id().into()) && broker.coordinates(name));
+            .find(|broker| self.is_alive(broker.id().into()) && broker.coordinates(name));
         let group = coordinator.and_then(|broker| broker.coordinator().share_group(name));
         let members = consumers.filter_map(|index| {
             let (consumer, _) = self.nodes.share_consumers.get(index)?;

@@ -26,7 +26,7 @@ pub struct DatabaseAgreement {
 
 impl DatabaseAgreement {
     /// The grace period after a row is written, during which its event counts as in flight and not as missing.
-    pub const ON_ITS_WAY_US: Micros = 5_000_000;
+    pub const GRACE_PERIOD_US: Micros = 5_000_000;
 }
 
 impl World {
@@ -46,8 +46,8 @@ impl World {
         }
         let both = rows.common(&events);
         let writers = [System::Service, System::Connect].map(NodeId::System);
-        let grace_us = if writers.into_iter().all(|node| self.is_there(node)) {
-            DatabaseAgreement::ON_ITS_WAY_US
+        let grace_us = if writers.into_iter().all(|node| self.is_alive(node)) {
+            DatabaseAgreement::GRACE_PERIOD_US
         } else {
             0
         };
@@ -136,7 +136,7 @@ impl<'w> Focus<'w> {
     pub fn counts(self, subject: Option<KeyId>) -> impl Iterator<Item = u64> {
         let running = self
             .own_apps()
-            .filter(move |(number, _)| self.is_there(NodeId::Consumer(*number)));
+            .filter(move |(number, _)| self.is_alive(NodeId::Consumer(*number)));
         let stores = running.flat_map(|(_, app)| app.stores());
         stores.map(move |store| store.total(subject)).filter(|count| *count > 0)
     }

@@ -9,7 +9,7 @@ use crate::wire::TransactionalId;
 impl World {
     /// Lists all transactional ids that the running coordinators know, with their metadata, like ListTransactions.
     pub fn transactions(&self) -> impl Iterator<Item = (&TransactionalId, &TransactionMetadata)> {
-        let running = self.brokers().filter(|broker| self.is_there(broker.id().into()));
+        let running = self.brokers().filter(|broker| self.is_alive(broker.id().into()));
         running.flat_map(|broker| {
             let leads = |id: &str| self.transaction_coordinator(id) == Some(broker.id());
             broker.coordinator().transactions().filter(move |(id, _)| leads(id))
@@ -33,7 +33,7 @@ impl World {
         let with_id = producers.chain(relays).filter_map(|(node, producer)| {
             let (producer, _) = producer?;
             let (own, _) = producer.transaction()?;
-            (**own == *id && self.is_there(node)).then(|| (producer.producer_epoch(), node))
+            (**own == *id && self.is_alive(node)).then(|| (producer.producer_epoch(), node))
         });
         with_id.max().map(|(_, node)| node)
     }

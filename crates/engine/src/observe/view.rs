@@ -163,7 +163,7 @@ pub struct ReplicaView {
     /// The high watermark that the broker knows.
     pub high_watermark: Offset,
     /// The offset at which the log diverges from the leader's. The replica will truncate to it.
-    pub parts_at: Offset,
+    pub diverges_at: Offset,
     /// The last records, the oldest first, at most [`ReplicaView::LAST`].
     pub last: Vec<RecordView>,
     /// The last truncation, if there was one.

@@ -1,7 +1,7 @@
 //! A consumer group of the setup, with its application.
 
 use super::{List, Setup};
-use crate::apps::application::{ApplicationConfig, DownstreamConfig, Role};
+use crate::apps::application::{ApplicationConfig, ConsumerRole, DownstreamConfig};
 use crate::base::{Micros, config};
 use crate::client::consumer::ConsumerConfig;
 
@@ -58,11 +58,11 @@ impl GroupSetup {
     }
 
     /// Returns the application's retry and dead-letter roles. Each has a topic and a consumer group of its own.
-    pub fn side_roles(&self) -> Vec<Role> {
+    pub fn side_roles(&self) -> Vec<ConsumerRole> {
         let application = &self.application;
-        let mut roles: Vec<Role> = (1..=application.tiers()).map(Role::Retry).collect();
+        let mut roles: Vec<ConsumerRole> = (1..=application.tiers()).map(ConsumerRole::Retry).collect();
         if application.has_dead_letters() {
-            roles.push(Role::DeadLetter);
+            roles.push(ConsumerRole::DeadLetter);
         }
         roles
     }
@@ -73,22 +73,22 @@ impl GroupSetup {
     }
 
     /// Whether other groups may also read this role's topic.
-    pub(crate) fn shares_topic_for(&self, role: Role) -> bool {
-        self.application.shares_retry_topics && matches!(role, Role::Retry(_))
+    pub(crate) fn shares_topic_for(&self, role: ConsumerRole) -> bool {
+        self.application.shares_retry_topics && matches!(role, ConsumerRole::Retry(_))
     }
 
     /// Number of consumers with that role at the start.
-    pub fn consumers_for(&self, role: Role) -> u8 {
+    pub fn consumers_for(&self, role: ConsumerRole) -> u8 {
         match role {
-            Role::Main => self.consumers,
-            Role::Retry(_) => self.application.retry_consumers,
-            Role::DeadLetter => 1,
+            ConsumerRole::Main => self.consumers,
+            ConsumerRole::Retry(_) => self.application.retry_consumers,
+            ConsumerRole::DeadLetter => 1,
         }
     }
 
     /// The `group.id` of the consumers with that role: `billing`, `billing-retry-1`, `billing-dlq`.
     #[must_use]
-    pub fn name_for(&self, role: Role) -> String {
+    pub fn name_for(&self, role: ConsumerRole) -> String {
         with_suffix(self.name(), role)
     }
 }
@@ -147,10 +147,10 @@ impl Setup {
     /// not read each other's failed records, so later groups on a topic add their name: `orders-billing-dlq`. With
     /// `retry.topics.shared` they do not.
     #[must_use]
-    pub fn topic_for(&self, group: usize, role: Role) -> String {
+    pub fn topic_for(&self, group: usize, role: ConsumerRole) -> String {
         let topic = self.topics_of(group)[0];
         let name = &self.topics[topic].name;
-        if role == Role::Main
+        if role == ConsumerRole::Main
             || self.groups[group].shares_topic_for(role)
             || self.groups_of(topic).next() == Some(group)
         {
@@ -160,10 +160,10 @@ impl Setup {
     }
 }
 
-fn with_suffix(name: &str, role: Role) -> String {
+fn with_suffix(name: &str, role: ConsumerRole) -> String {
     match role {
-        Role::Main => name.to_owned(),
-        Role::Retry(tier) => format!("{name}-retry-{tier}"),
-        Role::DeadLetter => format!("{name}-dlq"),
+        ConsumerRole::Main => name.to_owned(),
+        ConsumerRole::Retry(tier) => format!("{name}-retry-{tier}"),
+        ConsumerRole::DeadLetter => format!("{name}-dlq"),
     }
 }

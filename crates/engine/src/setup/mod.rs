@@ -23,7 +23,7 @@ mod validate;
 
 pub use crate::base::{Limits, Scope};
 pub use crate::trace::ActionForm;
-pub use action::{meant, parse_action, write_action};
+pub use action::{parse_action, suggest_action, write_action};
 pub use broker_names::{parse_action_for, write_action_for};
 pub use group::GroupSetup;
 pub(crate) use group::group_settings;
@@ -35,13 +35,13 @@ pub use setting::{
     Area, MAX_KEY_BYTES, MAX_KEYS, OF_CLASSIC_GROUPS, ScopedSetting, Setting, SettingKind, apply_all, check_key,
     settings_without_effect,
 };
-pub use suggest::{did_you_mean, meaning, nearest};
+pub use suggest::{did_you_mean, nearest, suggestion_suffix};
 pub(crate) use tool_fields::checked_fields;
 pub use tool_fields::{CONSUMER_PROPERTIES, PRODUCER_PROPERTIES};
 pub use topic::TopicSetup;
 pub(crate) use topic::topic_settings;
 pub use validate::{
-    SetupProblem, all_groups, check_command, check_group, check_nodes, find_named, groups_made, notes, problems,
+    SetupProblem, all_groups, check_command, check_group, check_group_count, check_nodes, find_named, notes, problems,
     validate,
 };
 
@@ -70,7 +70,7 @@ config! {
         /// for.
         #[setting(
             10, brokers, Cluster, number(1, Limits::MAX_BROKERS as u64),
-            then(|setup| setup.deal_racks(setup.rack_count()))
+            then(|setup| setup.assign_racks(setup.rack_count()))
         )]
         pub brokers: u8 = 3,
         /// The node.id of each broker, ascending, as in your own cluster. If the list is too short, the next
@@ -105,7 +105,7 @@ config! {
         /// so a lost rack does not take them all.
         #[setting(
             20, racks, Cluster, number(0, Limits::MAX_BROKERS as u64),
-            via(Setup::rack_count, Setup::deal_racks)
+            via(Setup::rack_count, Setup::assign_racks)
         )]
         pub racks: Vec<String> = Vec::new(),
         /// More topics, by name. Each has producers of its own, and starts with the settings that all topics share.
@@ -322,7 +322,7 @@ impl Setup {
     }
 
     /// Assigns the brokers round robin to this number of racks. With 0, brokers have no rack.
-    pub(crate) fn deal_racks(&mut self, racks: u64) {
+    pub(crate) fn assign_racks(&mut self, racks: u64) {
         let name = |broker: u8| char::from(b'a' + broker % racks as u8).to_string();
         self.racks = if racks == 0 {
             Vec::new()

@@ -1,7 +1,7 @@
 //! Who writes a topic, and what an application needs to know about the topics that it writes.
 
 use super::Setup;
-use crate::apps::application::{Emit, Operation, RepartitionTopic, Restore, StreamConfig};
+use crate::apps::application::{Emit, RepartitionTopic, Restore, StreamConfig, StreamOperation};
 use crate::apps::workload::Rate;
 use crate::log::{CleanupPolicy, LogConfig};
 use crate::trace::Command;
@@ -32,7 +32,7 @@ impl Setup {
     #[must_use]
     pub fn is_merged(&self, topic: usize) -> bool {
         let mut readers = self.groups_of(topic);
-        readers.any(|group| self.groups[group].application.stream.operation == Operation::Merge)
+        readers.any(|group| self.groups[group].application.stream.operation == StreamOperation::Merge)
     }
 
     /// Returns the name that distinguishes a group's results from the other records of the topic `output`: `billing`,
@@ -44,7 +44,7 @@ impl Setup {
     #[must_use]
     pub fn source_name(&self, group: usize, input: usize, output: usize) -> Option<String> {
         let (name, stream) = (self.groups[group].name(), &self.groups[group].application.stream);
-        let tables = usize::from(stream.operation == Operation::Join);
+        let tables = usize::from(stream.operation == StreamOperation::Join);
         if !stream.has_counts() && self.topics_of(group).len() > 1 + tables {
             return Some(format!("{}/{name}", self.topics[input].name));
         }
@@ -67,9 +67,9 @@ impl Setup {
     fn repartition(&self, topic: usize) -> Option<RepartitionTopic> {
         let stream = |group: usize| &self.groups[group].application.stream;
         let mut writers = self.writers_of(topic).filter(|group| stream(*group).is_kafka_streams());
-        let writer = writers.find(|group| stream(*group).operation == Operation::Repartition)?;
+        let writer = writers.find(|group| stream(*group).operation == StreamOperation::Repartition)?;
         let reader = self.groups_of(topic).find(|group| stream(*group).is_kafka_streams())?;
-        let is_join = stream(reader).operation == Operation::Join;
+        let is_join = stream(reader).operation == StreamOperation::Join;
         let inputs = self.topics_of(if is_join { reader } else { writer });
         let follows = || {
             inputs
@@ -90,7 +90,7 @@ impl Setup {
     pub fn internal_changelog(&self, group: usize) -> Option<String> {
         let own = &self.groups[group];
         let stream = &own.application.stream;
-        let has_one = stream.operation == Operation::Count && stream.restore == Restore::Internal;
+        let has_one = stream.operation == StreamOperation::Count && stream.restore == Restore::Internal;
         has_one.then(|| format!("{}-store-changelog", own.name()))
     }
 
@@ -110,7 +110,7 @@ impl Setup {
     pub fn changelog_of(&self, group: usize) -> Option<String> {
         let application = &self.groups[group].application;
         match (application.stream.operation, application.stream.restore) {
-            (Operation::Count, Restore::Changelog) => application.output_topics().next().map(str::to_owned),
+            (StreamOperation::Count, Restore::Changelog) => application.output_topics().next().map(str::to_owned),
             _ => self.internal_changelog(group),
         }
     }
@@ -121,7 +121,7 @@ impl Setup {
     #[must_use]
     pub fn stream_of(&self, group: usize) -> StreamConfig {
         let mut stream = self.groups[group].application.stream.clone();
-        if stream.operation == Operation::Merge {
+        if stream.operation == StreamOperation::Merge {
             let count = self.writers_of(self.topics_of(group)[0]).next();
             stream.window_us = count.map_or(0, |count| self.groups[count].application.stream.window_us);
             stream.emit = Emit::Updates;

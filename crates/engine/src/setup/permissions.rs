@@ -3,7 +3,7 @@
 //! MirrorMaker and Kafka's tools have no user. They belong to the operator, who is a super user.
 
 use super::Setup;
-use crate::apps::application::Role;
+use crate::apps::application::ConsumerRole;
 use crate::apps::systems::{CONNECT_OFFSETS_TOPIC, SCHEMAS_TOPIC};
 use crate::base::{ServiceWrites, System};
 use crate::client::producer::ProducerConfig;
@@ -110,7 +110,7 @@ impl Setup {
         let has_clients = |group: usize| match self.serves_clients {
             // The first ACL on a topic would lock the real clients out of it.
             true => self.groups[group].consumers > 0,
-            false => !self.is_spare_group(group) || self.groups[group].application.sends_on(),
+            false => !self.is_spare_group(group) || self.groups[group].application.forwards_records(),
         };
         without_purposes(self.needs(&|_| true, &has_clients, &|_| true))
     }
@@ -206,7 +206,7 @@ impl Setup {
         for role in own.side_roles() {
             let topic = self.topic_for(group, role);
             let (writes, reads) = match role {
-                Role::DeadLetter => ("writes dead letters", "needs these only to send dead letters back"),
+                ConsumerRole::DeadLetter => ("writes dead letters", "needs these only to send dead letters back"),
                 _ => ("tries records again", "tries records again"),
             };
             add(writes, Write, Topic, &topic);
@@ -214,7 +214,7 @@ impl Setup {
                 add(reads, Read, Topic, &topic);
                 add(reads, Read, Group, &own.name_for(role));
             }
-            if role == Role::DeadLetter {
+            if role == ConsumerRole::DeadLetter {
                 add(reads, Write, Topic, &self.topic_for(group, application.redrives_to()));
             }
         }

@@ -1,7 +1,7 @@
 //! The producer and the topics to which a group writes its retries and dead letters.
 
 use super::{Setting, Setup};
-use crate::apps::application::Role;
+use crate::apps::application::ConsumerRole;
 use crate::client::producer::ProducerConfig;
 use crate::log::MaxBytes;
 use crate::wire::Acks;
@@ -27,7 +27,7 @@ impl Setup {
     }
 
     /// `max.message.bytes` of the topic that a group's consumers with that role read.
-    pub(crate) fn max_message_bytes_for(&self, group: usize, role: Role) -> MaxBytes {
+    pub(crate) fn max_message_bytes_for(&self, group: usize, role: ConsumerRole) -> MaxBytes {
         let own = self.groups[group].application.copies.limit_for(role);
         let original = self.topics[self.topics_of(group)[0]].log.max_message_bytes;
         own.map_or(original, |bytes| MaxBytes(Some(bytes.into())))

@@ -3,12 +3,12 @@
 /// Returns `; did you mean partitions?` if one of `known` is similar to `wrong`, and an empty text otherwise.
 #[must_use]
 pub fn did_you_mean<'a>(wrong: &str, known: impl IntoIterator<Item = &'a str>) -> String {
-    meaning(nearest(wrong, known))
+    suggestion_suffix(nearest(wrong, known))
 }
 
 /// Returns a suffix for an error message, such as `; did you mean partitions?`. Empty if `name` is `None`.
 #[must_use]
-pub fn meaning(name: Option<&str>) -> String {
+pub fn suggestion_suffix(name: Option<&str>) -> String {
     name.map_or_else(String::new, |name| format!("; did you mean {name}?"))
 }
 

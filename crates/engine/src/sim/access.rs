@@ -10,7 +10,7 @@ use crate::wire::{
 use std::sync::Arc;
 
 /// How long a new client waits for its permissions to reach the brokers.
-const SPREAD_US: Micros = 250_000;
+const ACL_PROPAGATION_US: Micros = 250_000;
 
 /// The ACLs that the operator has granted to clients. Each is granted only once, so a revoked ACL stays revoked.
 #[derive(Debug, Clone, Default)]
@@ -48,7 +48,7 @@ impl World {
                 self.ask_controller_for_client(AdminRequest::AlterDynamicConfigs(password), cause);
             }
             self.operations.granted_acls.acls.push(acl.clone());
-            self.operations.granted_acls.ready_us = self.now + SPREAD_US;
+            self.operations.granted_acls.ready_us = self.now + ACL_PROPAGATION_US;
             let request = self.alter_acl(acl, true);
             self.ask_controller_for_client(request, cause);
         }
@@ -93,7 +93,7 @@ impl World {
             return self.had_no_effect(command, "the producers have valid credentials");
         }
         for number in wrong {
-            self.order(NodeId::Producer(number), NodeCommand::SetLogin(valid.clone()), cause);
+            self.send_command(NodeId::Producer(number), NodeCommand::SetLogin(valid.clone()), cause);
         }
         if !has_password {
             let password = vec![ConfigEntry::password(&user, Some(Login::PASSWORD))];

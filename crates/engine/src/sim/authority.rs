@@ -7,7 +7,7 @@ use crate::wire::MetadataImage;
 use std::sync::Arc;
 
 /// The epoch of a controller, and the high watermark of its metadata log.
-fn standing(controller: &Controller) -> (QuorumEpoch, Offset) {
+fn epoch_and_high_watermark(controller: &Controller) -> (QuorumEpoch, Offset) {
     (controller.epoch(), controller.high_watermark())
 }
 
@@ -42,7 +42,7 @@ impl World {
             let number = controller.number();
             let first_of_equals = u8::MAX - number;
             // Compare the high watermark before the epoch: a candidate is in a later epoch, but has no newer metadata.
-            let (epoch, knows) = standing(controller);
+            let (epoch, knows) = epoch_and_high_watermark(controller);
             (
                 active == Some(number),
                 self.processes.is_there(NodeId::Controller(number)),

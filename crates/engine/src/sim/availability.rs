@@ -26,7 +26,7 @@ pub(crate) struct Availability {
     /// The active controller and the metadata offset at the last update.
     seen: Option<(Option<u8>, Offset)>,
     /// [`Counters::leader_changes`](crate::trace::Counters::leader_changes) at the last update.
-    heard: u64,
+    leader_changes: u64,
 }
 
 #[derive(Debug, Clone, Copy, Default)]
@@ -155,8 +155,8 @@ impl World {
     #[inline]
     pub(crate) fn account_for_leaders(&mut self) {
         let heard = self.trace.counters().leader_changes;
-        if heard != self.availability.heard {
-            self.availability.heard = heard;
+        if heard != self.availability.leader_changes {
+            self.availability.leader_changes = heard;
             self.account_for_availability();
         }
     }

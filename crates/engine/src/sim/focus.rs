@@ -1,11 +1,11 @@
 //! A focus narrows a run to one topic and one group that reads it. Views and metrics are computed for a focus.
 
 use super::World;
-use crate::apps::application::Role;
+use crate::apps::application::ConsumerRole;
 use crate::base::{NodeId, PartitionId, System, TopicId};
 use crate::client::producer::partitioner_class::PartitionerClass;
 use crate::setup::{GroupSetup, Scope, Setup, TopicSetup};
-use crate::trace::{CommandFact, Event, Fact, GroupHistory, Reads, Writes};
+use crate::trace::{CommandFact, Event, Fact, GroupHistory, Reads, TopicWrites};
 use std::ops::Deref;
 
 /// Selects a topic and a group by name. The topic defaults to the first one that the group reads, and the group to the
@@ -142,9 +142,9 @@ impl<'w> Focus<'w> {
 
     /// The name of the topic that the group's consumers with that role read.
     #[must_use]
-    pub fn topic_for(self, role: Role) -> String {
+    pub fn topic_for(self, role: ConsumerRole) -> String {
         match role {
-            Role::Main => self.topic().name.clone(),
+            ConsumerRole::Main => self.topic().name.clone(),
             _ => self.setup.topic_for(self.group, role),
         }
     }
@@ -157,7 +157,7 @@ impl<'w> Focus<'w> {
 
     /// The statistics of the records that were written to the topic.
     #[must_use]
-    pub fn writes(self) -> &'w Writes {
+    pub fn writes(self) -> &'w TopicWrites {
         self.world.trace.statistics.writes(self.topic)
     }
 
@@ -281,7 +281,10 @@ impl<'w> Focus<'w> {
 
     /// The names of the topic's groups, then those of the groups that read their retry topics and dead-letter topics.
     pub(crate) fn group_names(self) -> Vec<String> {
-        let mut names: Vec<String> = self.groups().map(|focus| focus.group().name_for(Role::Main)).collect();
+        let mut names: Vec<String> = self
+            .groups()
+            .map(|focus| focus.group().name_for(ConsumerRole::Main))
+            .collect();
         for group in self.groups().map(Self::group) {
             names.extend(group.side_roles().into_iter().map(|role| group.name_for(role)));
         }

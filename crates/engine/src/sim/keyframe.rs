@@ -30,6 +30,6 @@ impl World {
     /// Restores the older events that a keyframe left out. `earlier` must be the same run, played at least to the
     /// oldest event of this world, and not beyond its newest.
     pub fn recall_events(&mut self, earlier: Self) {
-        self.trace.recall(earlier.trace);
+        self.trace.prepend_events(earlier.trace);
     }
 }

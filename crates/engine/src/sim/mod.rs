@@ -23,10 +23,10 @@ mod start;
 mod zones;
 
 pub use apps::monitor::{Alert, Metric};
-pub use apps::operator::Rolled;
-pub use apps::regions::Mirrored;
+pub use apps::operator::BrokerRestartState;
+pub use apps::regions::MirroringCounts;
 pub use apps::work_queue::{QueueView, QueuedView, WorkerView};
-pub use control::not_done::NotDone;
+pub use control::not_done::FailedCommand;
 pub use control::share_by_hand::ShareGroupDescription;
 pub use external::{
     ExternalClientReport, ExternalMetrics, ExternalRecordReport, ExternalReport, ExternalTopicReport,
@@ -51,14 +51,14 @@ use crate::wire::MetadataImage;
 use apps::operations::Operations;
 use apps::source::Source;
 use availability::Availability;
-use control::not_done::NotDoneSoFar;
+use control::not_done::FailedCommandLog;
 use external::Externals;
 use ledger::Audit;
 use network::link::Parcel;
-use network::{Network, Way};
+use network::{Network, SendOutcome};
 use nodes::{Node, Nodes};
 use processes::{Processes, Reachability};
-use queue::{Due, Queue};
+use queue::{Queue, QueuedEvent};
 use std::sync::Arc;
 
 /// A run: all nodes, the messages between them, and the trace.
@@ -79,7 +79,7 @@ pub struct World {
     pub(crate) remote_store: RemoteStore,
     /// The downstream service and sink of each group, by group index.
     pub(crate) downstreams: Vec<Downstream>,
-    not_done: NotDoneSoFar,
+    not_done: FailedCommandLog,
     outbox: Outbox,
     pub(crate) trace: Trace,
     /// The names of all topics that exist, by id.
@@ -106,7 +106,7 @@ pub struct World {
     disks: Vec<Option<u64>>,
     /// When each controller last received a heartbeat or registration from each broker. Indexed by controller, then by
     /// broker.
-    heard: Vec<Vec<Option<Micros>>>,
+    last_heartbeat_us: Vec<Vec<Option<Micros>>>,
     externals: Box<Externals>,
     operations: Box<Operations>,
 }
@@ -177,8 +177,8 @@ impl World {
         self.now = at;
         self.touched = NodeSet::default();
         match due {
-            Due::Message(parcel) => self.arrive(parcel),
-            Due::Timer {
+            QueuedEvent::Message(parcel) => self.arrive(parcel),
+            QueuedEvent::Timer {
                 node,
                 timer,
                 cause,
@@ -188,7 +188,7 @@ impl World {
                 Reachability::Waits => self.wait(node, Input::Timer(timer), cause),
                 Reachability::Void | Reachability::Refused(_) => {}
             },
-            Due::LocalCall {
+            QueuedEvent::LocalCall {
                 to,
                 local_call,
                 cause,
@@ -199,17 +199,17 @@ impl World {
                 Reachability::Void | Reachability::Refused(_) => {}
             },
             // A process killed or stopped before its start time never starts.
-            Due::Start { node, cause } => match self.processes.reach(node, 0, false) {
+            QueuedEvent::Start { node, cause } => match self.processes.reach(node, 0, false) {
                 Reachability::Handled => self.tell(node, Input::Start, cause),
                 Reachability::Waits => self.wait(node, Input::Start, cause),
                 Reachability::Void | Reachability::Refused(_) => {}
             },
-            Due::Command(_) if self.script_held_us.is_some() => {}
-            Due::Command(command) => self.execute(&command),
-            Due::Rate(topic) => self.follow_rate(topic),
-            Due::Task(task) => self.run_task(task),
-            Due::Restart { node, version, cause } => self.restart_with(node, version, cause),
-            Due::Admin(call) => self.administer(*call),
+            QueuedEvent::Command(_) if self.script_held_us.is_some() => {}
+            QueuedEvent::Command(command) => self.execute(&command),
+            QueuedEvent::Rate(topic) => self.follow_rate(topic),
+            QueuedEvent::Task(task) => self.run_task(task),
+            QueuedEvent::Restart { node, version, cause } => self.restart_with(node, version, cause),
+            QueuedEvent::Admin(call) => self.administer(*call),
         }
         true
     }
@@ -276,7 +276,8 @@ impl World {
 
     /// Schedules a command at `at`, or now if `at` has passed.
     pub fn schedule(&mut self, at: Micros, command: Command) {
-        self.queue.push(at.max(self.now), Due::Command(Box::new(command)));
+        self.queue
+            .push(at.max(self.now), QueuedEvent::Command(Box::new(command)));
     }
 
     /// Hands an input to a node, and carries out the effects that the node requests.
@@ -384,7 +385,7 @@ impl World {
                 self.queue.push_arrival(at, producer, schedule, cause);
                 continue;
             }
-            let due = Due::Timer {
+            let due = QueuedEvent::Timer {
                 node: from,
                 timer,
                 cause,
@@ -437,7 +438,7 @@ impl World {
             let local_call = Box::new(local_call);
             self.queue.push(
                 self.now,
-                Due::LocalCall {
+                QueuedEvent::LocalCall {
                     to,
                     local_call,
                     cause,
@@ -488,9 +489,9 @@ impl World {
 #[inline]
 fn post(network: &mut Network, queue: &mut Queue, parcel: Parcel, bytes: u32, hold: fn(&mut Network, Parcel)) {
     match network.send(parcel.sent, parcel.from, parcel.to, bytes, &parcel.message) {
-        Way::Arrives(at) => queue.push(at, Due::Message(parcel)),
-        Way::Cut => hold(network, parcel),
-        Way::Nowhere => {}
+        SendOutcome::Arrives(at) => queue.push(at, QueuedEvent::Message(parcel)),
+        SendOutcome::Cut => hold(network, parcel),
+        SendOutcome::Dropped => {}
     }
 }
 

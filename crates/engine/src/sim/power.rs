@@ -4,7 +4,7 @@
 //! machine without power does neither. Its peers notice nothing until their timeouts expire, or until it is back.
 
 use super::processes::Process;
-use super::queue::Due;
+use super::queue::QueuedEvent;
 use super::{Command, Node, ProcessState, World};
 use crate::base::{EventId, NodeId, NodeSet};
 use crate::trace::{Fact, ProcessFault};
@@ -13,11 +13,11 @@ use crate::wire::Message;
 impl World {
     /// Cuts the power of the machine of `node`. Its process may have ended before.
     pub(super) fn cut_power(&mut self, node: NodeId, cause: EventId) {
-        let machine = self.processes.whole(NodeSet::only(node));
+        let machine = self.processes.with_colocated(NodeSet::only(node));
         self.network.power_off(machine);
         // The machine's messages in flight are lost, too, so that none of them arrives after its restart.
         self.queue.take_out(|due| {
-            matches!(due, Due::Message(parcel)
+            matches!(due, QueuedEvent::Message(parcel)
                 if machine.contains(parcel.from) && !matches!(parcel.message, Message::Disconnect(_)))
         });
         let process = self.processes.of(node);
@@ -45,9 +45,9 @@ impl World {
     /// Restores the power of the machine of `node`, if it had none. Its peers then learn that their connections are
     /// gone.
     pub(super) fn restore_power(&mut self, node: NodeId) {
-        let machine = self.processes.whole(NodeSet::only(node));
+        let machine = self.processes.with_colocated(NodeSet::only(node));
         for (at, parcel) in self.network.power_on(machine, self.now) {
-            self.queue.push(at, Due::Message(parcel));
+            self.queue.push(at, QueuedEvent::Message(parcel));
         }
     }
 

@@ -49,7 +49,7 @@ pub(crate) struct Processes {
     /// Whether controller *n* shares a process with broker *n*.
     combined: bool,
     /// Whether no process has had a fault yet, so that checks can be skipped.
-    calm: bool,
+    is_fault_free: bool,
 }
 
 /// A process, and the nodes in it.
@@ -60,7 +60,7 @@ pub(crate) struct Process {
     /// The state before the process was paused.
     pub(super) before_pause: ProcessState,
     /// The event of a stop signal that arrived during a pause. The process stops when it resumes.
-    pub(super) stop_waits: Option<EventId>,
+    pub(super) pending_stop: Option<EventId>,
     /// The nodes in the process, the broker first.
     pub(super) residents: Vec<Resident>,
     /// Inputs that arrived during a pause. Bounded by the requests that peers have in flight: after a timeout, they
@@ -116,7 +116,7 @@ impl Process {
             state: ProcessState::Running,
             since_us: 0,
             before_pause: ProcessState::Running,
-            stop_waits: None,
+            pending_stop: None,
             residents: residents.into_iter().map(resident).collect(),
             waiting: VecDeque::new(),
         }
@@ -163,7 +163,7 @@ impl Processes {
             controllers: setup.controllers,
             consumers: 0,
             combined: setup.combined,
-            calm: true,
+            is_fault_free: true,
         }
     }
 
@@ -192,7 +192,7 @@ impl Processes {
 
     /// Ends the shortcut for runs without faults. Must be called before the state of any process first changes.
     pub(super) fn disturb(&mut self) {
-        self.calm = false;
+        self.is_fault_free = false;
     }
 
     /// The index of a node's process, and the node's index in it. `None` for producers, and for nodes that do not
@@ -240,7 +240,7 @@ impl Processes {
 
     /// The current incarnation of a node.
     pub(super) fn incarnation(&self, node: NodeId) -> Incarnation {
-        if self.calm {
+        if self.is_fault_free {
             return 0;
         }
         self.resident(node).map_or(0, |resident| resident.incarnation)
@@ -250,7 +250,7 @@ impl Processes {
     /// input `connects` and was sent while the node was dead, it reaches the node's next incarnation, or is refused if
     /// that has not begun. It never reaches a later one, because a death closes all connections.
     pub(super) fn reach(&self, node: NodeId, incarnation: Incarnation, connects: bool) -> Reachability {
-        if self.calm {
+        if self.is_fault_free {
             return Reachability::Handled;
         }
         let Some((process, index)) = self.indices_of(node) else {
@@ -274,7 +274,7 @@ impl Processes {
 
     /// Returns whether a node handles inputs now.
     pub(super) fn is_running(&self, node: NodeId) -> bool {
-        let Some((process, index)) = self.indices_of(node).filter(|_| !self.calm) else {
+        let Some((process, index)) = self.indices_of(node).filter(|_| !self.is_fault_free) else {
             return true;
         };
         let process = &self.all[process];
@@ -284,12 +284,12 @@ impl Processes {
 
     /// Returns whether a node's process is running or paused.
     pub(crate) fn is_there(&self, node: NodeId) -> bool {
-        self.calm || self.resident(node).is_none_or(Resident::is_there)
+        self.is_fault_free || self.resident(node).is_none_or(Resident::is_there)
     }
 
     /// Returns `set` plus all nodes that share a process with one of its nodes, because a network or power cut affects
     /// the whole machine.
-    pub(super) fn whole(&self, set: NodeSet) -> NodeSet {
+    pub(super) fn with_colocated(&self, set: NodeSet) -> NodeSet {
         let in_it = self
             .all
             .iter()
@@ -331,8 +331,11 @@ mod tests {
         assert_eq!((together.all.len(), together.indices_of(C1)), (3, Some((0, 1))));
         assert_eq!(together.indices_of(NodeId::Broker(2)), Some((1, 0)));
         assert_eq!([1, 2].map(|n| together.controller_of(BrokerId(n))), [Some(1), None]);
-        assert_eq!(together.whole(NodeSet::only(B1)), [B1, C1].into_iter().collect());
-        assert_eq!(apart.whole(NodeSet::only(B1)), NodeSet::only(B1));
+        assert_eq!(
+            together.with_colocated(NodeSet::only(B1)),
+            [B1, C1].into_iter().collect()
+        );
+        assert_eq!(apart.with_colocated(NodeSet::only(B1)), NodeSet::only(B1));
     }
 
     #[test]
@@ -345,7 +348,7 @@ mod tests {
             [c(1), c(2), c(3)].map(|c| processes.indices_of(c)),
             [Some((3, 0)), Some((4, 0)), None]
         );
-        assert_eq!(processes.whole(NodeSet::only(c(2))), NodeSet::only(c(2)));
+        assert_eq!(processes.with_colocated(NodeSet::only(c(2))), NodeSet::only(c(2)));
     }
 
     #[test]

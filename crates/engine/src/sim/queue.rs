@@ -12,7 +12,7 @@ use std::collections::BinaryHeap;
 
 /// An event in the queue.
 #[derive(Debug, Clone)]
-pub(crate) enum Due {
+pub(crate) enum QueuedEvent {
     /// A message arrives.
     Message(Parcel),
     /// A timer expires.
@@ -66,7 +66,7 @@ pub(crate) struct Queue {
     /// stale ones. Most events are such arrivals, and a short list is faster for them than the heap.
     arrivals: Vec<Arrival>,
     heap: BinaryHeap<Reverse<QueuePosition>>,
-    slots: Vec<Option<Due>>,
+    slots: Vec<Option<QueuedEvent>>,
     free: Vec<u32>,
     sequence: u64,
 }
@@ -100,7 +100,7 @@ impl QueuePosition {
 }
 
 impl Queue {
-    pub(super) fn push(&mut self, at: Micros, due: Due) {
+    pub(super) fn push(&mut self, at: Micros, due: QueuedEvent) {
         let slot = match self.free.pop() {
             Some(slot) => {
                 self.slots[slot as usize] = Some(due);
@@ -115,12 +115,12 @@ impl Queue {
         self.heap.push(Reverse(QueuePosition::new(at, self.sequence, slot)));
     }
 
-    pub(super) fn any(&self, is_it: fn(&Due) -> bool) -> bool {
+    pub(super) fn any(&self, is_it: fn(&QueuedEvent) -> bool) -> bool {
         self.slots.iter().flatten().any(is_it)
     }
 
     /// Removes the events for which `keep` returns false. Arrivals always stay.
-    pub(super) fn retain(&mut self, keep: fn(&Due) -> bool) {
+    pub(super) fn retain(&mut self, keep: fn(&QueuedEvent) -> bool) {
         for Reverse(position) in std::mem::take(&mut self.heap) {
             match self.slots[position.slot()].take_if(|due| !keep(due)) {
                 Some(_) => self.free.push(position.slot() as u32),
@@ -180,14 +180,14 @@ impl Queue {
     }
 
     /// Removes and returns the next event that is not an arrival.
-    pub(super) fn pop(&mut self) -> Option<(Micros, Due)> {
+    pub(super) fn pop(&mut self) -> Option<(Micros, QueuedEvent)> {
         let Reverse(position) = self.heap.pop()?;
         Some((position.at(), self.empty(position)))
     }
 
     /// Removes the `wanted` events, and returns them in queue order. Scans the whole queue, so use it only for rare
     /// operations.
-    pub(super) fn take_out(&mut self, wanted: impl Fn(&Due) -> bool) -> Vec<Due> {
+    pub(super) fn take_out(&mut self, wanted: impl Fn(&QueuedEvent) -> bool) -> Vec<QueuedEvent> {
         let slots = &self.slots;
         let mut taken = BinaryHeap::new();
         self.heap.retain(|entry| {
@@ -205,13 +205,13 @@ impl Queue {
     }
 
     /// All events except arrivals, with their times, in no particular order.
-    pub(crate) fn iter(&self) -> impl Iterator<Item = (Micros, &Due)> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (Micros, &QueuedEvent)> {
         self.heap
             .iter()
             .filter_map(|Reverse(position)| Some((position.at(), self.slots[position.slot()].as_ref()?)))
     }
 
-    fn empty(&mut self, position: QueuePosition) -> Due {
+    fn empty(&mut self, position: QueuePosition) -> QueuedEvent {
         self.free.push(position.slot() as u32);
         self.slots[position.slot()]
             .take()
@@ -226,7 +226,7 @@ mod tests {
     #[test]
     fn arrivals_and_other_events_come_in_order() {
         let mut queue = Queue::default();
-        let other = || Due::Start {
+        let other = || QueuedEvent::Start {
             node: NodeId::User,
             cause: 0,
         };
@@ -257,19 +257,19 @@ mod tests {
         for (at, node) in [(5, 1), (3, 2), (5, 3), (3, 4)] {
             queue.push(
                 at,
-                Due::Start {
+                QueuedEvent::Start {
                     node: NodeId::Broker(node),
                     cause: 0,
                 },
             );
         }
         let mut order = Vec::new();
-        while let Some((at, Due::Start { node, .. })) = queue.pop() {
+        while let Some((at, QueuedEvent::Start { node, .. })) = queue.pop() {
             order.push((at, node.to_string()));
             if order.len() == 1 {
                 queue.push(
                     3,
-                    Due::Start {
+                    QueuedEvent::Start {
                         node: NodeId::Broker(5),
                         cause: 0,
                     },
@@ -283,15 +283,15 @@ mod tests {
     #[test]
     fn taken_events_keep_their_order_and_the_rest_stays() {
         let mut queue = Queue::default();
-        let start = |n| Due::Start {
+        let start = |n| QueuedEvent::Start {
             node: NodeId::Broker(n),
             cause: 0,
         };
         for (at, n) in [(5, 1), (3, 2), (5, 3), (3, 4), (1, 5)] {
             queue.push(at, start(n));
         }
-        let number = |due: &Due| match due {
-            Due::Start {
+        let number = |due: &QueuedEvent| match due {
+            QueuedEvent::Start {
                 node: NodeId::Broker(n),
                 ..
             } => *n,

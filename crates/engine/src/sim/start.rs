@@ -4,13 +4,13 @@ use super::apps::operations::Operations;
 use super::apps::source::Source;
 use super::apps::work_queue::WorkNodes;
 use super::availability::Availability;
-use super::control::not_done::NotDoneSoFar;
+use super::control::not_done::FailedCommandLog;
 use super::ledger::Audit;
 use super::network::Network;
 use super::processes::Processes;
-use super::queue::{Due, Queue};
+use super::queue::{Queue, QueuedEvent};
 use super::{Nodes, World};
-use crate::apps::application::Role;
+use crate::apps::application::ConsumerRole;
 use crate::apps::producer_app::ProducerApp;
 use crate::base::{BrokerId, Dictionary, Micros, NodeId, NodeSet, Random};
 use crate::client::admin::AdminClient;
@@ -43,7 +43,7 @@ impl World {
         let setup = &with_a_group_for_each_topic(setup);
         // A key's index in the dictionary decides which producer sends it, so shared links to runs depend on this
         // order.
-        for role in [Role::Main].into_iter().chain(setup.groups[0].side_roles()) {
+        for role in [ConsumerRole::Main].into_iter().chain(setup.groups[0].side_roles()) {
             dictionary.key(&setup.groups[0].name_for(role));
         }
         let sources = setup.topics.iter().map(|topic| Source::new(topic, &mut dictionary));
@@ -57,7 +57,7 @@ impl World {
             share_states: share_states(setup),
             remote_store: RemoteStore::new(setup.broker.remote_read_us),
             downstreams: Vec::new(),
-            not_done: NotDoneSoFar::default(),
+            not_done: FailedCommandLog::default(),
             outbox: Outbox::default(),
             trace: Trace::new(setup.limits.trace_events),
             topic_names: Vec::new(),
@@ -72,7 +72,7 @@ impl World {
             availability: Availability::default(),
             last_image: None,
             disks: vec![None; setup.brokers.into()],
-            heard: vec![vec![None; setup.brokers.into()]; setup.controllers.into()],
+            last_heartbeat_us: vec![vec![None; setup.brokers.into()]; setup.controllers.into()],
             externals: Box::default(),
             operations: Box::new(Operations::at_start(setup)),
             dictionary: Arc::new(dictionary),
@@ -96,12 +96,12 @@ impl World {
             for topic in &topics {
                 self.tell(node, Input::Command(NodeCommand::CreateTopic(topic.clone().into())), 0);
             }
-            self.queue.push(0, Due::Start { node, cause: 0 });
+            self.queue.push(0, QueuedEvent::Start { node, cause: 0 });
         }
         for broker in 1..=setup.brokers {
             self.queue.push(
                 0,
-                Due::Start {
+                QueuedEvent::Start {
                     node: NodeId::Broker(broker),
                     cause: 0,
                 },
@@ -112,7 +112,7 @@ impl World {
         let share_consumers = (1..=setup.share_consumer_count()).map(NodeId::ShareConsumer);
         for node in share_consumers.chain((1..=setup.work_queue.workers).map(NodeId::Worker)) {
             let at = setup.groups[self.application_of(node).unwrap_or(0)].consumers_start_us;
-            self.queue.push(at, Due::Start { node, cause: 0 });
+            self.queue.push(at, QueuedEvent::Start { node, cause: 0 });
         }
         self.start_systems();
         if !setup.script_waits_for_write {

@@ -1,6 +1,6 @@
 //! Events, and the trace that keeps the latest of them.
 
-use super::latest::Latest;
+use super::latest::RingBuffer;
 use super::ledger::SentLine;
 use super::statistics::Statistics;
 use super::{Counters, Fact, Groups, digest::Digest};
@@ -26,7 +26,7 @@ pub struct Event {
 /// are kept, up to a limit, so that a long run does not fill the memory.
 #[derive(Debug, Clone)]
 pub struct Trace {
-    events: Latest<Event>,
+    events: RingBuffer<Event>,
     next: EventId,
     digest: Digest,
     counters: Counters,
@@ -35,14 +35,14 @@ pub struct Trace {
 }
 
 /// The retained events of a trace, while they are temporarily taken out of it.
-pub(crate) struct Events(Latest<Event>);
+pub(crate) struct Events(RingBuffer<Event>);
 
 impl Trace {
     /// An empty trace that keeps the last `limit` events.
     #[must_use]
     pub fn new(limit: usize) -> Self {
         Self {
-            events: Latest::new(limit),
+            events: RingBuffer::new(limit),
             next: 1,
             digest: Digest::default(),
             counters: Counters::default(),
@@ -179,7 +179,7 @@ impl Trace {
 
     /// Takes the events out, and leaves a copy of the last `keep`.
     pub(crate) fn take_events(&mut self, keep: usize) -> Events {
-        let mut last = Latest::new(self.events.limit());
+        let mut last = RingBuffer::new(self.events.limit());
         let newest = self.events.from(self.events.len().saturating_sub(keep));
         newest.for_each(|event| last.push(*event));
         Events(std::mem::replace(&mut self.events, last))
@@ -190,7 +190,7 @@ impl Trace {
     }
 
     /// Prepends the older events of `earlier`, a trace of the same run, to the retained events.
-    pub(crate) fn recall(&mut self, earlier: Self) {
+    pub(crate) fn prepend_events(&mut self, earlier: Self) {
         let older = earlier.before(self.first()).count();
         let mut all = earlier.events;
         all.truncate(older);

@@ -18,7 +18,7 @@ pub struct JourneyStep {
     pub partition: PartitionId,
     /// The offset of the record at this step.
     pub offset: Offset,
-    pub what: JourneyWhat,
+    pub what: JourneyStepKind,
     /// The trace event of the step.
     pub event: EventId,
 }
@@ -26,7 +26,7 @@ pub struct JourneyStep {
 /// The kind of one step in the history of a record whose processing has failed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs)] // Plain data.
-pub enum JourneyWhat {
+pub enum JourneyStepKind {
     /// A processing attempt failed.
     Failed {
         /// Attempt number, from 1.
@@ -97,7 +97,7 @@ impl Journeys {
             return;
         };
         if !self.of.contains_key(&id) {
-            if what == JourneyWhat::Processed {
+            if what == JourneyStepKind::Processed {
                 return;
             }
             if self.order.len() == Self::RECORDS
@@ -125,7 +125,7 @@ impl Journeys {
     }
 }
 
-fn step_of(fact: &Fact) -> Option<((KeyId, u32), PartitionId, Offset, JourneyWhat)> {
+fn step_of(fact: &Fact) -> Option<((KeyId, u32), PartitionId, Offset, JourneyStepKind)> {
     Some(match *fact {
         Fact::AttemptFailed {
             partition,
@@ -138,14 +138,14 @@ fn step_of(fact: &Fact) -> Option<((KeyId, u32), PartitionId, Offset, JourneyWha
             (subject, sequence),
             partition,
             offset,
-            JourneyWhat::Failed { attempt, why },
+            JourneyStepKind::Failed { attempt, why },
         ),
         Fact::ApplicationCrashed {
             partition,
             offset,
             subject,
             sequence,
-        } => ((subject, sequence), partition, offset, JourneyWhat::Crashed),
+        } => ((subject, sequence), partition, offset, JourneyStepKind::Crashed),
         Fact::RecordSentOn {
             partition,
             offset,
@@ -158,14 +158,14 @@ fn step_of(fact: &Fact) -> Option<((KeyId, u32), PartitionId, Offset, JourneyWha
             (subject, sequence),
             partition,
             offset,
-            JourneyWhat::SentOn { to, due_us, why },
+            JourneyStepKind::SentOn { to, due_us, why },
         ),
         Fact::RecordStoredOn {
             partition,
             offset,
             subject,
             sequence,
-        } => ((subject, sequence), partition, offset, JourneyWhat::Stored),
+        } => ((subject, sequence), partition, offset, JourneyStepKind::Stored),
         Fact::CopyFailed {
             partition,
             offset,
@@ -177,27 +177,27 @@ fn step_of(fact: &Fact) -> Option<((KeyId, u32), PartitionId, Offset, JourneyWha
             (subject, sequence),
             partition,
             offset,
-            JourneyWhat::RetryWriteFailed(error),
+            JourneyStepKind::RetryWriteFailed(error),
         ),
         Fact::DeadLetterTaken {
             partition,
             offset,
             subject,
             sequence,
-        } => ((subject, sequence), partition, offset, JourneyWhat::DeadLetter),
+        } => ((subject, sequence), partition, offset, JourneyStepKind::DeadLetter),
         Fact::RecordSkipped {
             partition,
             offset,
             subject,
             sequence,
-        } => ((subject, sequence), partition, offset, JourneyWhat::Skipped),
+        } => ((subject, sequence), partition, offset, JourneyStepKind::Skipped),
         Fact::RecordProcessed {
             partition,
             offset,
             subject,
             sequence,
             ..
-        } => ((subject, sequence), partition, offset, JourneyWhat::Processed),
+        } => ((subject, sequence), partition, offset, JourneyStepKind::Processed),
         _ => return None,
     })
 }
@@ -245,8 +245,11 @@ mod tests {
         }
         add(processed(3));
         assert!(journeys.of(subject, 1).is_empty() && journeys.of(subject, 2).is_empty());
-        let steps: Vec<JourneyWhat> = journeys.of(subject, 3).iter().map(|step| step.what).collect();
+        let steps: Vec<JourneyStepKind> = journeys.of(subject, 3).iter().map(|step| step.what).collect();
         let why = FailureWhy::Outage;
-        assert_eq!(steps, [JourneyWhat::Failed { attempt: 1, why }, JourneyWhat::Processed]);
+        assert_eq!(
+            steps,
+            [JourneyStepKind::Failed { attempt: 1, why }, JourneyStepKind::Processed]
+        );
     }
 }

@@ -5,14 +5,14 @@ use std::slice::Iter;
 
 /// Keeps the latest `limit` elements. When it is full, a new element replaces the oldest.
 #[derive(Debug, Clone)]
-pub(super) struct Latest<T> {
+pub(super) struct RingBuffer<T> {
     /// The stored elements. When the buffer is full, the oldest is at `oldest`, and the newest just before it.
     elements: Vec<T>,
     oldest: usize,
     limit: usize,
 }
 
-impl<T> Latest<T> {
+impl<T> RingBuffer<T> {
     /// An empty buffer for `limit` elements, at least one.
     pub(super) fn new(limit: usize) -> Self {
         Self {
@@ -87,7 +87,7 @@ mod tests {
     #[test]
     fn the_last_elements_are_kept_in_order() {
         for pushed in 0..12 {
-            let mut latest = Latest::new(5);
+            let mut latest = RingBuffer::new(5);
             (0..pushed).for_each(|n| latest.push(n));
             let expected: Vec<i32> = (pushed.max(5) - 5..pushed).collect();
             assert_eq!(latest.len(), expected.len());

@@ -1,7 +1,7 @@
 //! Attributes each event to the counters of its topic or group.
 
 use super::merge::Merge;
-use super::{Event, Fact, FatalError, FatalErrors, Reads, ShareFact, SlowestAck, Writes, fatal_errors};
+use super::{Event, Fact, FatalError, FatalErrors, Reads, ShareFact, SlowestAck, TopicWrites, fatal_errors};
 use crate::base::{KeyId, Limits, Micros, NodeId, PartitionId, TopicId, grown};
 use crate::log::{Batch, Record};
 use std::ops::Range;
@@ -11,7 +11,7 @@ use std::ops::Range;
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Statistics {
     /// The write counters, by topic index.
-    writes: Vec<Writes>,
+    writes: Vec<TopicWrites>,
     /// The id of each topic, by topic index; `None` until the topic is created.
     ids: Vec<Option<TopicId>>,
     /// The read counters of each pair of a group and a topic, sorted by group.
@@ -32,7 +32,7 @@ impl Statistics {
     pub(crate) fn add_topic(&mut self, producers: u8) {
         self.producers
             .extend(std::iter::repeat_n(self.writes.len(), producers.into()));
-        self.writes.push(Writes::default());
+        self.writes.push(TopicWrites::default());
         self.ids.push(None);
     }
 
@@ -81,7 +81,7 @@ impl Statistics {
 
     /// Resets the counters of a topic that was deleted and is created again.
     pub(crate) fn restart_topic(&mut self, topic: usize) {
-        self.writes[topic] = Writes::default();
+        self.writes[topic] = TopicWrites::default();
         for reads in self.readers(topic) {
             *reads = Reads {
                 of: reads.of,
@@ -106,7 +106,7 @@ impl Statistics {
         self.ids.iter().position(|known| *known == Some(id))
     }
 
-    pub(crate) fn writes(&self, topic: usize) -> &Writes {
+    pub(crate) fn writes(&self, topic: usize) -> &TopicWrites {
         &self.writes[topic]
     }
 
@@ -150,7 +150,7 @@ impl Statistics {
     }
 
     #[inline]
-    pub(super) fn writes_of(&mut self, producer: NodeId) -> Option<&mut Writes> {
+    pub(super) fn writes_of(&mut self, producer: NodeId) -> Option<&mut TopicWrites> {
         let topic = self.topic_of(producer)?;
         self.writes.get_mut(topic)
     }

@@ -46,12 +46,12 @@ pub struct WorkCounters {
     /// A histogram of deleted and dead-lettered messages by delivery count, starting at 1. The last bucket includes all
     /// higher counts.
     pub by_receives: [u64; Self::MAX_RECEIVES],
-    subjects: Vec<Worked>,
+    subjects: Vec<SubjectProgress>,
 }
 
 /// The processing progress of the records of one subject.
 #[derive(Debug, Clone, Default)]
-struct Worked {
+struct SubjectProgress {
     done: Intervals,
     highest: u32,
     out_of_order: u64,
@@ -89,7 +89,7 @@ impl WorkCounters {
     fn add_processed(&mut self, fact: &WorkFact) {
         let index = fact.subject.index();
         if index >= self.subjects.len() {
-            self.subjects.resize_with(index + 1, Worked::default);
+            self.subjects.resize_with(index + 1, SubjectProgress::default);
         }
         let about = &mut self.subjects[index];
         self.processed += 1;

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 /// The write counters of a topic and its producers.
 #[derive(Debug, Clone, Default)]
-pub struct Writes {
+pub struct TopicWrites {
     /// Records that `send()` has accepted into an accumulator.
     pub sent: u64,
     /// Records that were acknowledged to their producers, at the configured `acks` level.
@@ -60,7 +60,7 @@ pub struct PartitionWrites {
     pub acknowledged: u64,
     /// Records that consumers' applications have written to the partition.
     pub relayed: u64,
-    /// Number of records by subject, for the first [`Writes::COUNTED_SUBJECTS`] subjects.
+    /// Number of records by subject, for the first [`TopicWrites::COUNTED_SUBJECTS`] subjects.
     by_subject: Vec<u32>,
     recent: Recent,
     /// The number of records drained from the accumulator, and the bytes of their batches. Gives the average record
@@ -131,7 +131,7 @@ impl PartitionWrites {
     }
 }
 
-impl Writes {
+impl TopicWrites {
     /// Number of subjects that are counted per partition. Records of later subjects count only in the totals.
     pub(crate) const COUNTED_SUBJECTS: usize = 4096;
 

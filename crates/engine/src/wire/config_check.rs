@@ -1,6 +1,6 @@
 //! The checks of dynamic configs, for the controller and for the console's tools (`ControllerConfigurationValidator`).
 
-use super::{ConfigDefinition, ConfigEntry, rounded_outward};
+use super::{ConfigDefinition, ConfigEntry, parse_rounded_away_from_zero};
 use crate::base::ErrorCode;
 
 /// Validates a topic config, and returns its value normalised as Kafka shows it.
@@ -101,6 +101,6 @@ fn is_valid_quota(entry: &ConfigEntry, value: &str) -> bool {
     if entry.name.ends_with("_byte_rate") {
         entry.bytes_per_s().is_some()
     } else {
-        entry.name.starts_with("SCRAM") || rounded_outward(value).is_some_and(|number| number > 0)
+        entry.name.starts_with("SCRAM") || parse_rounded_away_from_zero(value).is_some_and(|number| number > 0)
     }
 }

@@ -203,7 +203,7 @@ impl ConfigDefinition {
             }
             "INT" => value.parse::<i32>().ok().map(i64::from),
             "LONG" => value.parse().ok(),
-            "DOUBLE" => rounded_outward(value),
+            "DOUBLE" => parse_rounded_away_from_zero(value),
             "BOOLEAN" => {
                 let value = value.to_ascii_lowercase();
                 return if matches!(&*value, "true" | "false") {
@@ -249,7 +249,7 @@ impl ConfigDefinition {
 fn without_exponent(text: &str) -> Option<String> {
     let (digits, exponent) = text.split_once(['e', 'E'])?;
     let exponent: i8 = exponent.parse().ok()?;
-    rounded_outward(digits).filter(|number| *number >= 0)?;
+    parse_rounded_away_from_zero(digits).filter(|number| *number >= 0)?;
     let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
     let zeros = "0".repeat(exponent.unsigned_abs().into());
     let mut plain = format!("{zeros}{whole}{fraction}{zeros}");
@@ -258,7 +258,7 @@ fn without_exponent(text: &str) -> Option<String> {
 }
 
 /// Parses a decimal number, and rounds it away from zero. Returns `None` if `text` is not a plain decimal.
-pub fn rounded_outward(text: &str) -> Option<i64> {
+pub fn parse_rounded_away_from_zero(text: &str) -> Option<i64> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
     let size: i64 = format!("0{}", whole.strip_prefix('-').unwrap_or(whole)).parse().ok()?;
     let is_number =

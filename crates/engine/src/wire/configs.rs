@@ -65,9 +65,9 @@ fn resource_of_user(user: &str) -> String {
 
 /// All dynamic configs of a cluster, sorted by resource and name. Most runs have none.
 #[derive(Debug, Clone, Default)]
-pub struct Configs(Vec<ConfigEntry>);
+pub struct DynamicConfigs(Vec<ConfigEntry>);
 
-impl Configs {
+impl DynamicConfigs {
     /// The maximum number of entries. The controller refuses any more.
     pub const MAX: usize = 2_000;
 
@@ -75,7 +75,7 @@ impl Configs {
         &self.0
     }
 
-    /// Whether adding the `entries` that set a value keeps the total within [`Configs::MAX`].
+    /// Whether adding the `entries` that set a value keeps the total within [`DynamicConfigs::MAX`].
     pub(crate) fn has_capacity_for(&self, entries: &[ConfigEntry]) -> bool {
         let added = entries.iter().filter(|entry| entry.value.is_some()).count();
         added == 0 || self.0.len() + added <= Self::MAX

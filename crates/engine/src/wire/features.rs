@@ -104,7 +104,7 @@ impl Feature {
 
     /// Returns the minimum level of `metadata.version` that `level` of this feature depends on, if any
     /// (`kafka-features feature-dependencies`).
-    pub fn needs(self, level: u8) -> Option<u8> {
+    pub fn required_metadata_level(self, level: u8) -> Option<u8> {
         (self == Self::EligibleLeaders && level > 0).then_some(metadata_version::IBP_4_0_IV1)
     }
 }

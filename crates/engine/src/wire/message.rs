@@ -10,7 +10,7 @@ use super::group::{
     FindCoordinatorResponse, HeartbeatRequest, JoinGroupRequest, JoinGroupResponse, LeaveGroupRequest,
     OffsetCommitRequest, OffsetCommitResponse, OffsetFetchResponse, SyncGroupRequest, SyncGroupResponse,
 };
-use super::offsets::{EpochAnswer, EpochQuery, ListOffsetsRequest, ListOffsetsResponse};
+use super::offsets::{EpochEndResult, EpochQuery, ListOffsetsRequest, ListOffsetsResponse};
 use super::produce_fetch::{FetchRequest, FetchResponse, ProduceRequest, ProduceResponse};
 use super::quorum::{
     FetchMetadataRequest, FetchMetadataResponse, QuorumEpochRequest, QuorumEpochResponse, VoteRequest, VoteResponse,
@@ -132,7 +132,7 @@ apis! {
     ApiVersions => (crate::base::Offset, FeatureLevels);
     /// A Metadata request that lets the broker create these topics if they are missing (`allowAutoTopicCreation`).
     TopicMetadata(Arc<[Arc<str>]>) => Arc<MetadataImage>;
-    OffsetForLeaderEpoch(Vec<EpochQuery>) => Vec<EpochAnswer>;
+    OffsetForLeaderEpoch(Vec<EpochQuery>) => Vec<EpochEndResult>;
     /// Deletes the records of one partition before an offset, or before its high watermark.
     DeleteRecords((PartitionId, Option<Offset>)) => Result<Offset, ErrorCode>;
     ListGroups => Vec<GroupDescription>;

@@ -1,6 +1,6 @@
 //! Cluster metadata: the records of the metadata log, and the image that nodes build from them (KIP-500).
 
-use super::{Acl, ConfigEntry, Configs, FeatureLevels, KafkaVersion, QuotaEntity, QuotaType};
+use super::{Acl, ConfigEntry, DynamicConfigs, FeatureLevels, KafkaVersion, QuotaEntity, QuotaType};
 use crate::base::{
     BrokerEpoch, BrokerId, EventId, GroupId, LeaderEpoch, Offset, PartitionId, ProducerId, QuorumEpoch, ShortMap,
     TopicId,
@@ -244,7 +244,7 @@ pub struct MetadataImage {
     /// Share groups with settings of their own.
     pub share_groups: ShortMap<GroupId, Arc<ShareConfig>>,
     /// The configs that were set with `kafka-configs`.
-    pub configs: Configs,
+    pub configs: DynamicConfigs,
     /// The ACLs, the oldest first.
     pub acls: Arc<[Acl]>,
     /// The topics with `TOPIC_AUTHORIZATION_FAILED`, and their ids if they exist. Set only in a Metadata response to a
@@ -376,7 +376,7 @@ impl MetadataImage {
     }
 
     /// Returns the id of a topic that the user may not see (`TOPIC_AUTHORIZATION_FAILED`), if the topic exists.
-    pub(crate) fn hidden(&self, topic: &str) -> Option<TopicId> {
+    pub(crate) fn unauthorized_topic_id(&self, topic: &str) -> Option<TopicId> {
         self.unauthorized.iter().find(|(name, _)| **name == *topic)?.1
     }
 

@@ -28,7 +28,7 @@ mod transaction;
 mod wire_size;
 mod work;
 
-pub(crate) use access::Need;
+pub(crate) use access::RequiredPermission;
 pub use access::{
     Acl, AclOperation, AdminApi, AuthenticationFailure, Authorizer, Credentials, Login, PatternType, Permissions,
     Proof, ResourceType, SuperUsers,
@@ -42,8 +42,8 @@ pub(crate) use cluster::{
 };
 pub(crate) use config_check::check_configs;
 pub use config_check::{check_topic_config, check_topic_configs_together, is_quota_of};
-pub use config_definition::{ConfigDefinition, as_double, rounded_outward};
-pub(crate) use configs::{ALL_BROKERS, ConfigEntry, Configs};
+pub use config_definition::{ConfigDefinition, as_double, parse_rounded_away_from_zero};
+pub(crate) use configs::{ALL_BROKERS, ConfigEntry, DynamicConfigs};
 pub use consumer_group::{ConsumerGroupHeartbeatRequest, JOIN_EPOCH};
 pub(crate) use consumer_group::{ConsumerGroupHeartbeatResponse, LEAVE_EPOCH, STATIC_LEAVE_EPOCH};
 pub(crate) use error_response::RefusedPartition;
@@ -80,7 +80,7 @@ pub(crate) use quorum::{
 };
 pub(crate) use quota_entity::QuotaEntity;
 pub use refusals::{
-    check_minimum_with_elr, check_new_partitions, check_thread_count, key_is_required, too_few_brokers,
+    check_min_isr_with_elr, check_new_partitions, check_thread_count, key_is_required, too_few_brokers,
 };
 pub(crate) use schema::Compatibility;
 pub use schema::{Schema, SchemaField};

@@ -85,4 +85,4 @@ pub struct EpochQuery {
 }
 
 /// The response to an [`EpochQuery`]. `Ok(None)` if the leader does not know where that epoch ends.
-pub(crate) type EpochAnswer = Result<Option<EpochEnd>, ErrorCode>;
+pub(crate) type EpochEndResult = Result<Option<EpochEnd>, ErrorCode>;

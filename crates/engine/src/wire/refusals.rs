@@ -86,7 +86,7 @@ impl AdminRefusal {
 ///
 /// # Errors
 /// Kafka's error and message.
-pub fn check_minimum_with_elr(broker: &str, is_removed: bool) -> Result<(), AdminRefusal> {
+pub fn check_min_isr_with_elr(broker: &str, is_removed: bool) -> Result<(), AdminRefusal> {
     let message = match (broker, is_removed) {
         ("", false) => return Ok(()),
         ("", true) => "Cluster-level min.insync.replicas cannot be removed while ELR is enabled.",
@@ -95,27 +95,27 @@ pub fn check_minimum_with_elr(broker: &str, is_removed: bool) -> Result<(), Admi
     Err(AdminRefusal::new(ErrorCode::InvalidConfig, message))
 }
 
-/// Checks a change of the broker config `name` from the value `now` to `wanted`. A thread pool can at most be doubled
-/// or halved in one change (`DynamicThreadPool.validateReconfiguration`).
+/// Checks a change of the broker config `name` from the value `current` to `wanted`. A thread pool can at most be
+/// doubled or halved in one change (`DynamicThreadPool.validateReconfiguration`).
 ///
 /// # Errors
 /// Kafka's error and message.
-pub fn check_thread_count(name: &str, wanted: &str, now: &str) -> Result<(), AdminRefusal> {
+pub fn check_thread_count(name: &str, wanted: &str, current: &str) -> Result<(), AdminRefusal> {
     const POOLS: [&str; 4] = [
         "num.io.threads",
         "num.replica.fetchers",
         "num.recovery.threads.per.data.dir",
         "background.threads",
     ];
-    let now: u64 = now.parse().unwrap_or(1);
+    let current: u64 = current.parse().unwrap_or(1);
     let rule = match wanted.trim().parse::<u64>().ok().filter(|_| POOLS.contains(&name)) {
-        Some(wanted) if wanted > now.saturating_mul(2) => "should not be greater than double",
-        Some(wanted @ 1..) if wanted < now / 2 => "should be at least half",
+        Some(wanted) if wanted > current.saturating_mul(2) => "should not be greater than double",
+        Some(wanted @ 1..) if wanted < current / 2 => "should be at least half",
         _ => return Ok(()),
     };
     let message = format!(
         "Invalid value org.apache.kafka.common.config.ConfigException: Dynamic thread count update validation failed \
-         for {name}={wanted}, value {rule} the current value {now} for configuration Invalid dynamic configuration"
+         for {name}={wanted}, value {rule} the current value {current} for configuration Invalid dynamic configuration"
     );
     Err(AdminRefusal::new(ErrorCode::InvalidRequest, message))
 }

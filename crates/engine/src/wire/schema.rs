@@ -91,7 +91,7 @@ impl Schema {
     }
 
     /// Whether a reader with this schema can read a record written with `writer`. A reader ignores unknown fields.
-    pub fn reads(self, writer: Self) -> bool {
+    pub fn can_read(self, writer: Self) -> bool {
         self.fields().iter().all(|field| field.is_resolved_by(writer))
     }
 
@@ -118,7 +118,7 @@ impl Compatibility {
     /// Whether the new schema may follow the latest one.
     pub fn allows(self, latest: Schema, new: Schema) -> bool {
         self.requirements(latest, new)
-            .all(|(reader, writer)| reader.reads(writer))
+            .all(|(reader, writer)| reader.can_read(writer))
     }
 }
 

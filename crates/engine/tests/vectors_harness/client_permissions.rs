@@ -173,7 +173,7 @@ impl Client {
         }
         if matches!(calls.last(), Some(ConsumerCall::Position)) {
             let has_position =
-                |world: &mut World, number| world.consumer(number).unwrap().owned().all(|own| own.is_placed);
+                |world: &mut World, number| world.consumer(number).unwrap().owned().all(|own| own.has_position);
             let result = self.result(has_position);
             // The consumer then fetches ahead, which is no part of the call.
             return result.or_else(|thrown| has_position(&mut self.world, self.number).then_some(()).ok_or(thrown));

@@ -2,7 +2,7 @@
 //! timing, and the processing times.
 
 use super::{Challenge, DatabaseNeed};
-use partitura_engine::apps::application::{Operation, Restore};
+use partitura_engine::apps::application::{Restore, StreamOperation};
 use partitura_engine::apps::workload::{Rate, Workload};
 use partitura_engine::setup::{Setting, Setup};
 
@@ -174,7 +174,7 @@ impl Challenge {
             // Kafka Streams cannot replay the input of a count. A replay would also hide the double counting after a
             // crash.
             let is_replayed = application.stream.restore == Restore::Replay;
-            if application.stream.operation == Operation::Count && application.has_output() && is_replayed {
+            if application.stream.operation == StreamOperation::Count && application.has_output() && is_replayed {
                 application.stream.restore = Restore::Internal;
             }
         }

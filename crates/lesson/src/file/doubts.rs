@@ -1,7 +1,7 @@
 //! Tracks the settings whose intended value is unknown because of a mistake in the file, so that follow-up errors about
 //! them are not reported.
 
-use partitura_engine::setup::{Setting, meant};
+use partitura_engine::setup::{Setting, suggest_action};
 
 /// The settings whose intended value is unknown because of an earlier mistake in the file.
 #[derive(Debug, Clone, Default)]
@@ -28,7 +28,7 @@ impl Doubts {
 
     /// Adds the settings that an unreadable action may change.
     pub(crate) fn add_action(&mut self, action: &str) {
-        if meant(action).is_none_or(|name| ["add-partitions", Setting::OWN_KEYS.name].contains(&name)) {
+        if suggest_action(action).is_none_or(|name| ["add-partitions", Setting::OWN_KEYS.name].contains(&name)) {
             self.add_script();
         }
     }

@@ -10,7 +10,7 @@ use crate::target::Known;
 use crate::text::Text;
 use crate::{IntendedSymptoms, Scenario, basis, challenge, variant, view};
 use partitura_engine::base::Micros;
-use partitura_engine::setup::{Scope, Setup, SetupProblem, groups_made};
+use partitura_engine::setup::{Scope, Setup, SetupProblem, check_group_count};
 use std::sync::Arc;
 
 /// The supported version of the file format.
@@ -73,7 +73,7 @@ fn read(mut root: Table, faults: &mut Faults) -> Result<Scenario, Told> {
     settings::tell_problems(&setup, &mut doubts, faults, locate);
     if let Some(script) = &script {
         setup.commands = script::read_actions(script, &setup, &mut doubts, faults);
-        if let Err(problem) = groups_made(&setup) {
+        if let Err(problem) = check_group_count(&setup) {
             faults.add(locate(&problem));
         }
     }

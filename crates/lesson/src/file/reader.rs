@@ -4,7 +4,7 @@
 use super::error::{FieldResult, FilePosition, ScenarioError, ScenarioErrors, error_at};
 use super::faults::{Faults, Told};
 use partitura_engine::base::Micros;
-use partitura_engine::setup::{decimal, meaning, nearest};
+use partitura_engine::setup::{decimal, nearest, suggestion_suffix};
 use partitura_format::grouped_ascii;
 use std::ops::{Range, RangeInclusive};
 use tiny_sort::stable::sort_by_key;
@@ -118,7 +118,7 @@ impl<'a> Table<'a> {
                 "{} has no field \"{}\"{}",
                 self.what,
                 decimal::shorten(name),
-                meaning(meant)
+                suggestion_suffix(meant)
             )));
             self.misnamed.extend(meant.map(|meant| (meant, told)));
         }

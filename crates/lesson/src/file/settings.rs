@@ -22,7 +22,7 @@ pub(crate) fn apply(values: &[Value], setup: &mut Setup, doubts: &mut Doubts, fa
         }
         let Ok(setting) = faults.take(named(value)) else {
             // The name is misspelled, so the value of the intended setting is unknown.
-            if let Some(meant) = Setting::meant(bare(value.name())) {
+            if let Some(meant) = Setting::suggest(bare(value.name())) {
                 doubts.add(meant.name);
             }
             continue;

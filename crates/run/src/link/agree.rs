@@ -36,7 +36,7 @@ pub(super) fn agreeing(
         )
     };
     let mut chosen: Vec<Chosen> = chosen.into_iter().filter(is_other).collect();
-    sort_by_key(&mut chosen, |chosen| chosen.setting.order());
+    sort_by_key(&mut chosen, |chosen| chosen.setting.sort_key());
     let all: Settings = chosen
         .iter()
         .map(|chosen| (chosen.setting.clone(), chosen.value.clone()))

@@ -37,7 +37,7 @@ impl Link {
             .chain(&right.settings)
             .map(|(setting, _)| setting)
             .collect();
-        sort_by_key(&mut changed, |setting| setting.order());
+        sort_by_key(&mut changed, |setting| setting.sort_key());
         changed.dedup();
         let settings = changed.into_iter().filter_map(|setting| {
             setting.index(&right_lists).ok()?;

@@ -1,7 +1,7 @@
 //! What the stream applications did with their last records, for the views *Windows* and *Join*.
 
 use super::traffic::RecordId;
-use partitura_engine::apps::application::Operation;
+use partitura_engine::apps::application::StreamOperation;
 use partitura_engine::base::{Micros, NodeId, Offset, PartitionId, grown};
 use partitura_engine::sim::World;
 use partitura_engine::trace::{Event, Fact};
@@ -111,7 +111,7 @@ impl StreamActivity {
     fn of(&mut self, node: NodeId, world: &World) -> Option<&mut LastRecords> {
         let group = world.application_of(node)?;
         let operation = world.setup().groups.get(group)?.application.stream.operation;
-        (operation != Operation::None).then(|| grown(&mut self.groups, group))
+        (operation != StreamOperation::None).then(|| grown(&mut self.groups, group))
     }
 }
 

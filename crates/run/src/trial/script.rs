@@ -65,7 +65,7 @@ impl Script {
         plan.seed = self.seed;
         let named = |(name, value): &(String, String)| Ok((ScopedSetting::named(name)?, value.clone()));
         let mut settings = self.settings.iter().map(named).collect::<Result<Vec<_>, String>>()?;
-        sort_by_key(&mut settings, |(setting, _)| setting.order());
+        sort_by_key(&mut settings, |(setting, _)| setting.sort_key());
         for (setting, value) in settings {
             plan.set(setting, &value)?;
         }

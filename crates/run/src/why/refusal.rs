@@ -61,7 +61,7 @@ impl PermissionStatus {
             _ => None,
         };
         // A client remembers a refusal, and fails later records without a new request.
-        let has_failed = matches!(first.fact, Fact::RecordsFailed { error, .. } if error.is_refusal());
+        let has_failed = matches!(first.fact, Fact::RecordsFailed { error, .. } if error.is_auth_error());
         if has_failed && chain.iter().find_map(refused).is_none() {
             let is_own = |event: &&Event| refused(event).is_some_and(|(client, _)| client == first.node);
             *chain = vec![first, *trace.before(first.id).rev().find(is_own)?];

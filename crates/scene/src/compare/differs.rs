@@ -57,7 +57,7 @@ pub fn differences(left: &Run, right: &Run) -> Vec<Difference> {
     {
         *scoped = left.scoped(scoped.setting);
     }
-    sort_by_key(&mut changed, ScopedSetting::order);
+    sort_by_key(&mut changed, ScopedSetting::sort_key);
     changed.dedup();
     let settings = changed.iter().map(|scoped| Difference {
         name: scoped.setting.name,

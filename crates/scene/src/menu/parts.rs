@@ -61,7 +61,7 @@ fn region_entries(region: Region, world: &World) -> Vec<Entry> {
     let Some(own) = world.region(region) else {
         return Vec::new();
     };
-    let is_up = (1..=own.setup().brokers).any(|number| own.is_there(NodeId::Broker(number)));
+    let is_up = (1..=own.setup().brokers).any(|number| own.is_alive(NodeId::Broker(number)));
     vec![
         act(Command::Region { region, is_up: !is_up }),
         act(Command::Failover(region)),

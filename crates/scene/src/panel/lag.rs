@@ -1,7 +1,7 @@
 //! The group's lag by partition: records in, records out, and the expected time until the lag is gone.
 
 use crate::drains;
-use partitura_engine::observe::{Drain, Drains, NeverWhy};
+use partitura_engine::observe::{Drain, DrainTime, NoDrainReason};
 use partitura_format::{grouped, time_up};
 
 /// A row of the lag table.
@@ -22,19 +22,19 @@ pub struct LagRow {
 }
 
 impl LagRow {
-    fn new(name: String, (lag, in_per_s, out_per_s): (u64, u64, u64), when: Drains) -> Self {
+    fn new(name: String, (lag, in_per_s, out_per_s): (u64, u64, u64), when: DrainTime) -> Self {
         Self {
             name,
             lag: grouped(lag),
             in_per_s: grouped(in_per_s),
             out_per_s: grouped(out_per_s),
             gone: match when {
-                Drains::Empty => "–".to_owned(),
-                Drains::In(us) => time_up(us),
-                Drains::Never(_) => "never".to_owned(),
+                DrainTime::Empty => "–".to_owned(),
+                DrainTime::In(us) => time_up(us),
+                DrainTime::Never(_) => "never".to_owned(),
             },
             reason: match when {
-                Drains::Never(why) => Some(drains::reason(why)),
+                DrainTime::Never(why) => Some(drains::reason(why)),
                 _ => None,
             },
         }
@@ -69,12 +69,12 @@ pub fn sum(all: &[Drain]) -> LagRow {
 
 /// A remedy for a lag that never shrinks, by its reason.
 #[must_use]
-pub fn cure(why: NeverWhy) -> &'static str {
+pub fn cure(why: NoDrainReason) -> &'static str {
     match why {
-        NeverWhy::NoLeader => "It needs a leader. Start its brokers.",
-        NeverWhy::NoOwner => "It needs a consumer. The group has none, or it is rebalancing.",
-        NeverWhy::Stalled => "Check its consumer. It may be down, paused, or unable to fetch.",
-        NeverWhy::NotFaster => {
+        NoDrainReason::NoLeader => "It needs a leader. Start its brokers.",
+        NoDrainReason::NoOwner => "It needs a consumer. The group has none, or it is rebalancing.",
+        NoDrainReason::Stalled => "Check its consumer. It may be down, paused, or unable to fetch.",
+        NoDrainReason::NotFaster => {
             "If its consumer is busy, do less work per record, spread the keys or send less. More consumers help only up \
              to one per partition, and not with one hot key. If it is idle, the brokers slow it down."
         }
@@ -86,7 +86,7 @@ pub fn cure(why: NeverWhy) -> &'static str {
 pub fn cures(all: &[Drain]) -> Vec<&'static str> {
     let mut said = Vec::new();
     for drain in all {
-        if let Drains::Never(why) = drain.when
+        if let DrainTime::Never(why) = drain.when
             && !said.contains(&cure(why))
         {
             said.push(cure(why));
@@ -99,7 +99,7 @@ pub fn cures(all: &[Drain]) -> Vec<&'static str> {
 mod tests {
     use super::*;
 
-    fn drain(partition: u16, lag: u64, when: Drains) -> Drain {
+    fn drain(partition: u16, lag: u64, when: DrainTime) -> Drain {
         Drain {
             partition,
             lag,
@@ -111,12 +111,12 @@ mod tests {
 
     #[test]
     fn the_group_catches_up_when_its_last_partition_does() {
-        let quick = drain(0, 10, Drains::In(2_000_000));
-        let slow = drain(1, 400, Drains::In(9_000_000));
+        let quick = drain(0, 10, DrainTime::In(2_000_000));
+        let slow = drain(1, 400, DrainTime::In(9_000_000));
         let total = sum(&[quick, slow]);
         assert_eq!((total.lag.as_str(), total.gone.as_str()), ("410", "9 s"));
         assert_eq!((total.in_per_s.as_str(), total.out_per_s.as_str()), ("180", "120"));
-        let stuck = drain(2, 5, Drains::Never(NeverWhy::NotFaster));
+        let stuck = drain(2, 5, DrainTime::Never(NoDrainReason::NotFaster));
         assert_eq!(sum(&[quick, stuck, slow]).gone, "never");
         assert_eq!(sum(&[]).gone, "–");
     }
@@ -124,18 +124,18 @@ mod tests {
     #[test]
     fn every_reason_has_a_text_and_each_remedy_is_listed_once() {
         let all: Vec<Drain> = [
-            NeverWhy::NoLeader,
-            NeverWhy::NoOwner,
-            NeverWhy::Stalled,
-            NeverWhy::NotFaster,
-            NeverWhy::NotFaster,
+            NoDrainReason::NoLeader,
+            NoDrainReason::NoOwner,
+            NoDrainReason::Stalled,
+            NoDrainReason::NotFaster,
+            NoDrainReason::NotFaster,
         ]
         .into_iter()
         .enumerate()
-        .map(|(p, why)| drain(p as u16, 5, Drains::Never(why)))
+        .map(|(p, why)| drain(p as u16, 5, DrainTime::Never(why)))
         .collect();
         assert!(rows(&all).iter().all(|row| row.gone == "never" && row.reason.is_some()));
         assert_eq!(cures(&all).len(), 4);
-        assert!(cures(&[drain(0, 0, Drains::Empty)]).is_empty());
+        assert!(cures(&[drain(0, 0, DrainTime::Empty)]).is_empty());
     }
 }

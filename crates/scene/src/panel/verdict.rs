@@ -5,7 +5,7 @@ use crate::real_clients::{LONG_NAME, client_name};
 use partitura_draw::KeyMark;
 use partitura_engine::base::EventId;
 use partitura_engine::sim::{ExternalMetrics, ExternalRecordReport, ExternalTopicReport, RealRecordLocation, World};
-use partitura_engine::trace::{DeliveryOutcome, Repeat};
+use partitura_engine::trace::{DeliveryOutcome, DuplicateKind};
 use partitura_run::real_client;
 
 /// The audit of real clients' records that `partitura serve` reports, at the time that the picture shows.
@@ -88,7 +88,7 @@ fn lines(metrics: ExternalMetrics, lost: Vec<VerdictRecord>, twice: Vec<VerdictR
         records,
         ..line(id, outcome.label(), outcome.about(), metrics.outcomes[outcome])
     };
-    let suspected = |id, how: Repeat| line(id, how.label(), how.about(), metrics.repeats(how));
+    let suspected = |id, how: DuplicateKind| line(id, how.label(), how.about(), metrics.repeats(how));
     let mut lines = vec![
         line(
             "acknowledged",
@@ -98,11 +98,11 @@ fn lines(metrics: ExternalMetrics, lost: Vec<VerdictRecord>, twice: Vec<VerdictR
         ),
         fault("lost", DeliveryOutcome::Lost, lost),
         VerdictLine {
-            about: Repeat::Retry.about(),
+            about: DuplicateKind::Retry.about(),
             ..fault("stored_again", DeliveryOutcome::StoredTwice, twice)
         },
-        suspected("equal_same_timestamp", Repeat::SameTimestamp),
-        suspected("equal_new_timestamp", Repeat::NewTimestamp),
+        suspected("equal_same_timestamp", DuplicateKind::SameTimestamp),
+        suspected("equal_new_timestamp", DuplicateKind::NewTimestamp),
         line(
             "never_fetched",
             "not fetched",

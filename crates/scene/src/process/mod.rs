@@ -91,7 +91,7 @@ impl ProcessStatus {
     /// The state of a node's process. One that has never started counts as stopped.
     pub fn of(node: NodeId, world: &World) -> Self {
         // The producers of a topic have no faults of their own.
-        let usual = if matches!(node, NodeId::Producer(_)) && world.is_there(node) {
+        let usual = if matches!(node, NodeId::Producer(_)) && world.is_alive(node) {
             Self::Running
         } else {
             Self::Stopped

@@ -155,7 +155,7 @@ impl Ports {
             let world = gateway.world();
             // A powered-off machine does not refuse connections, so its port stays open.
             let is_there =
-                world.is_there(broker.into()) || world.process_state(broker.into()) == ProcessState::PoweredOff;
+                world.is_alive(broker.into()) || world.process_state(broker.into()) == ProcessState::PoweredOff;
             let port = self.port(broker);
             self.ports[index] = match (std::mem::replace(&mut self.ports[index], Port::Closed), is_there) {
                 (Port::Open(task), true) => Port::Open(task),

@@ -10,7 +10,7 @@ use partitura_engine::setup::Setting;
 use partitura_engine::sim::World;
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::{
-    self, AdminApi, AdminRefusal, ConfigDefinition, Feature, check_minimum_with_elr, check_topic_configs_together,
+    self, AdminApi, AdminRefusal, ConfigDefinition, Feature, check_min_isr_with_elr, check_topic_configs_together,
 };
 use partitura_format::joined;
 
@@ -230,6 +230,6 @@ fn check_broker(call: &Call, id: &str, changes: &Fields) -> Outcome {
     let minimum = changes
         .iter()
         .find(|(name, _)| *name == Setting::MIN_INSYNC_REPLICAS.name && has_elr);
-    let checked = minimum.map_or(Ok(()), |(_, value)| check_minimum_with_elr(id, value.is_none()));
+    let checked = minimum.map_or(Ok(()), |(_, value)| check_min_isr_with_elr(id, value.is_none()));
     Ok(checked.map_err(|refusal| Thrown::from_refusal(refusal).in_future())?)
 }

@@ -7,7 +7,7 @@ use crate::hash_order::{bucket, sorted};
 use crate::thrown::{Outcome, Thrown};
 use partitura_engine::server::coordinator::partition_for::java_hash;
 use partitura_engine::trace::Fields;
-use partitura_engine::wire::{AdminApi, as_double, is_quota_of, rounded_outward};
+use partitura_engine::wire::{AdminApi, as_double, is_quota_of, parse_rounded_away_from_zero};
 use partitura_format::joined;
 use tiny_sort::stable::sort_by_key;
 
@@ -115,7 +115,7 @@ pub(super) fn kept_quota(name: &str, value: &str) -> Outcome<String> {
     let is_fraction = value
         .split_once('.')
         .is_some_and(|(_, rest)| !rest.trim_matches('0').is_empty());
-    match rounded_outward(value) {
+    match parse_rounded_away_from_zero(value) {
         None => illegal(&format!("Cannot parse quota configuration value for {name}: {value}")),
         Some(..=0) => refused("InvalidRequest", &format!("Quota {name} must be greater than 0")),
         Some(_) if name.ends_with("byte_rate") && is_fraction => {

@@ -132,7 +132,7 @@ impl ConsoleReader {
         };
         let fault = ProcessFault::Stop;
         // The run rejects this once it has its maximum number of actions. The consumer then keeps running.
-        if call.world().is_there(node) && call.try_act(&Command::Process { node, fault }).is_err() {
+        if call.world().is_alive(node) && call.try_act(&Command::Process { node, fault }).is_err() {
             self.consumer = None;
         }
     }
@@ -176,7 +176,7 @@ impl Job for ConsoleReader {
             }
         }
         let is_running = self.consumer.map_or(self.end.is_none(), |number| {
-            call.world().is_there(NodeId::Consumer(number))
+            call.world().is_alive(NodeId::Consumer(number))
         });
         if is_running {
             return Ok(());

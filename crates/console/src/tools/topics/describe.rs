@@ -47,7 +47,7 @@ pub(super) fn describe(call: &Call) -> Outcome {
         }
         for (index, state) in states.filter(|_| !only_overrides) {
             let leader = state.leader.filter(|leader| call.unfenced().contains(leader));
-            dead_leader = dead_leader.or(leader.filter(|leader| !call.world().is_there((*leader).into())));
+            dead_leader = dead_leader.or(leader.filter(|leader| !call.world().is_alive((*leader).into())));
             let passes = |filter: &&str| match *filter {
                 "under-replicated-partitions" => state.isr.len() < replication_factor(state),
                 "under-min-isr-partitions" => leader.is_none() || state.isr.len() < minimum,

@@ -106,7 +106,10 @@ pub(super) fn share_consumer(cluster: &mut Cluster, number: u8, kind: fn(u16) ->
         cluster.world.lead_share_consumer(number, ShareCall::Poll);
         cluster.wait(SECOND);
         cluster.world.lead_share_consumer(number, ShareCall::Return);
-        let hand = cluster.world.share_hand(number).expect("the consumer is led");
+        let hand = cluster
+            .world
+            .manual_share_consumer(number)
+            .expect("the consumer is led");
         for record in std::mem::take(&mut hand.returned) {
             let (partition, offset) = (record.partition, record.offset);
             cluster.world.lead_share_consumer(

@@ -1,6 +1,6 @@
 //! Settings of an application: when it commits, and how it handles records that it cannot process.
 
-use super::{Operation, Role};
+use super::{ConsumerRole, StreamOperation};
 use crate::base::{Micros, Offset, config};
 use crate::log::FailureWhy;
 use partitura_format::table;
@@ -262,18 +262,18 @@ impl ApplicationConfig {
     /// Returns the role of the consumers that receive redriven dead letters: those of the first retry topic, or of the
     /// main topic.
     #[must_use]
-    pub fn redrives_to(&self) -> Role {
+    pub fn redrives_to(&self) -> ConsumerRole {
         if self.redrives_to_retry_topic && self.tiers() > 0 {
-            Role::Retry(1)
+            ConsumerRole::Retry(1)
         } else {
-            Role::Main
+            ConsumerRole::Main
         }
     }
 
     /// Whether the simulation can revoke a partition while the application is processing records. An application with
     /// output topics or state must finish its poll first.
     pub(crate) fn survives_rebalance_in_work(&self) -> bool {
-        !self.has_output() && self.stream.operation == Operation::None
+        !self.has_output() && self.stream.operation == StreamOperation::None
     }
 
     /// Whether the application uses a dead-letter topic.
@@ -287,7 +287,7 @@ impl ApplicationConfig {
 
     /// Whether the application writes to retry topics or a dead-letter topic, which needs a producer in each consumer's
     /// process.
-    pub fn sends_on(&self) -> bool {
+    pub fn forwards_records(&self) -> bool {
         self.tiers() > 0 || self.has_dead_letters()
     }
 
@@ -394,7 +394,7 @@ impl RetryDelays {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Poison {
     /// The records that the rule selects.
-    pub what: PoisonWhat,
+    pub what: PoisonTarget,
     /// Whether a selected record kills the process instead of only failing.
     pub crash: bool,
 }
@@ -402,7 +402,7 @@ pub struct Poison {
 /// The records that a poison pill rule selects.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[allow(missing_docs)] // Plain data.
-pub enum PoisonWhat {
+pub enum PoisonTarget {
     /// All records about this subject, whether or not they have a key.
     Key(String),
     /// The one record at this partition and offset.

@@ -1,7 +1,7 @@
 //! The external systems of a consumer group: the service that its application calls, the sink that it writes to, and
 //! the store of keys in retry.
 
-use super::{Handled, KeysInRetry, Poison, Sink, SinkMetrics};
+use super::{HandledRecords, KeysInRetry, Poison, Sink, SinkMetrics};
 use crate::base::{KeyId, Offset, PartitionId, Random, config, grown};
 use crate::log::{FailureWhy, Record};
 
@@ -67,7 +67,7 @@ pub(crate) struct Downstream {
     /// Keys with records in retry topics.
     pub keys: KeysInRetry,
     /// The records that the application has handled, in all partitions that it reads.
-    pub handled: Handled,
+    pub handled: HandledRecords,
     /// The number of `commitSync()` calls that threw because authorization or authentication failed.
     pub denied_commits: u64,
     /// One sink for each topic of `group.topics`, because each topic has its own sequence numbers.
@@ -88,7 +88,7 @@ impl Downstream {
 
     /// Whether every attempt is certain to succeed now: there is no outage, random failure, poison pill or key in
     /// retry.
-    pub(crate) fn is_calm(&self) -> bool {
+    pub(crate) fn is_failure_free(&self) -> bool {
         !self.down
             && self.failure_percent == 0
             && self.poison_subjects.is_empty()

@@ -9,8 +9,8 @@ use std::ops::Range;
 /// The records that a group has handled in each partition: processed, skipped on purpose, or forwarded to another
 /// topic.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Handled {
-    partitions: ShortMap<PartitionId, Lane>,
+pub(crate) struct HandledRecords {
+    partitions: ShortMap<PartitionId, HandledPartition>,
     /// The records that were skipped on purpose, by source topic.
     skipped: ShortMap<TopicId, RecordSet>,
     /// The records that were forwarded to a retry topic or the DLQ, or were redriven, by source topic.
@@ -18,7 +18,7 @@ pub(crate) struct Handled {
 }
 
 #[derive(Debug, Clone, Default)]
-struct Lane {
+struct HandledPartition {
     /// The offset that the group's last `auto.offset.reset` moved it to.
     reset_to: Offset,
     done: Intervals,
@@ -45,7 +45,7 @@ impl Sum for NeverRead {
     }
 }
 
-impl Handled {
+impl HandledRecords {
     /// Records an `auto.offset.reset`.
     pub(crate) fn reset(&mut self, partition: PartitionId, to: Offset) {
         self.partitions.or_default(partition).reset_to = to;
@@ -148,7 +148,7 @@ mod tests {
     #[test]
     fn offsets_passed_without_handling_are_gaps() {
         let partition = TopicId(0).partition_at(1);
-        let mut handled = Handled::default();
+        let mut handled = HandledRecords::default();
         assert!(handled.gaps(partition, 0).is_empty(), "it has not begun");
         handled.done(partition, 3..6);
         handled.processed(partition, 0, 8..10);

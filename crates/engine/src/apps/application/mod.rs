@@ -20,18 +20,19 @@ mod stream;
 pub use crate::local_call::Destination;
 pub(crate) use config::application_settings;
 pub use config::{
-    ApplicationConfig, CallName, CommitStrategy, FailurePolicy, Guarantee, Poison, PoisonWhat, RetryDelays, WorkerOrder,
+    ApplicationConfig, CallName, CommitStrategy, FailurePolicy, Guarantee, Poison, PoisonTarget, RetryDelays,
+    WorkerOrder,
 };
 pub(crate) use downstream::{AttemptOutcome, Downstream, DownstreamConfig, downstream_settings};
-pub(crate) use handled::Handled;
+pub(crate) use handled::HandledRecords;
 pub use handled::NeverRead;
 pub(crate) use keys_in_retry::KeysInRetry;
 pub use migration::{MigratedMessage, Migration, MigrationOutcome, MigrationSide, MigrationStep};
 pub(crate) use outbox::OutboxTable;
 pub use retry_record_config::RetryRecordConfig;
 pub(crate) use retry_record_config::{ProducerOverrides, RetryRecordLimit, retry_record_settings};
-pub use role::Role;
+pub use role::ConsumerRole;
 pub(crate) use sink::Sink;
 pub use sink::SinkMetrics;
-pub use stream::{Emit, Operation, Restore, StreamConfig, StreamRefusal};
+pub use stream::{Emit, Restore, StreamConfig, StreamOperation, StreamRefusal};
 pub(crate) use stream::{RepartitionTopic, StreamMetrics, stream_settings};

@@ -1,6 +1,6 @@
 //! Settings for the records that an application writes to its retry topics and its dead-letter topic.
 
-use super::Role;
+use super::ConsumerRole;
 use crate::base::config;
 
 /// `max.message.bytes` of a retry topic or a dead-letter topic, in bytes. `None` means the limit of the original topic.
@@ -33,11 +33,11 @@ config! {
 impl RetryRecordConfig {
     /// Returns the `max.message.bytes` override of the topic that consumers in `role` read, or `None` if it has none.
     #[must_use]
-    pub fn limit_for(&self, role: Role) -> Option<u32> {
+    pub fn limit_for(&self, role: ConsumerRole) -> Option<u32> {
         match role {
-            Role::Main => None,
-            Role::Retry(_) => self.retry_limit.0,
-            Role::DeadLetter => self.dead_letter_limit.0,
+            ConsumerRole::Main => None,
+            ConsumerRole::Retry(_) => self.retry_limit.0,
+            ConsumerRole::DeadLetter => self.dead_letter_limit.0,
         }
     }
 }

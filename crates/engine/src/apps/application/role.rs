@@ -2,7 +2,7 @@
 
 /// The role of a consumer: whether it reads the main topic, a retry topic or the dead-letter topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
-pub enum Role {
+pub enum ConsumerRole {
     /// Reads the main topic.
     #[default]
     Main,

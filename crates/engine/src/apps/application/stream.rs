@@ -7,7 +7,7 @@ use partitura_format::table;
 
 table! {
     /// The stream processing operation that an application applies to its records.
-    pub enum Operation {
+    pub enum StreamOperation {
         /// The application does no stream processing.
         None = "none",
         /// The application writes each record to `output.topic`, with its subject as key.
@@ -59,7 +59,7 @@ config! {
         /// record to output.topic, with its key. merge: the second step of a count with salted or compound keys. It
         /// adds up the latest counts of ad-1#0, ad-1#1 and so on to the total of ad-1, in the windows of that count.
         #[setting(1750, stream.operation, Streams, Choice(&["none", "repartition", "count", "join", "map", "merge"]), inherited(false))]
-        pub operation: Operation = Operation::None,
+        pub operation: StreamOperation = StreamOperation::None,
         /// With stream.operation: whether the application is built with Kafka Streams. That has a cache, commits at
         /// intervals, drops records without a key, and joins by partition and timestamp. An application by hand commits
         /// after each poll, and joins with all rows that its consumer has.
@@ -121,19 +121,19 @@ impl StreamConfig {
     /// Whether the application is stateful: it counts, merges counts or joins.
     #[inline]
     pub fn is_stateful(&self) -> bool {
-        self.has_counts() || self.operation == Operation::Join
+        self.has_counts() || self.operation == StreamOperation::Join
     }
 
     /// Whether the application's state and results are counts. Such a result carries its count as its sequence number.
     #[inline]
     pub fn has_counts(&self) -> bool {
-        matches!(self.operation, Operation::Count | Operation::Merge)
+        matches!(self.operation, StreamOperation::Count | StreamOperation::Merge)
     }
 
     /// Whether the application follows the rules of Kafka Streams.
     #[inline]
     pub fn is_kafka_streams(&self) -> bool {
-        self.operation != Operation::None && self.uses_library
+        self.operation != StreamOperation::None && self.uses_library
     }
 
     /// `commit.interval.ms`, whose default depends on the guarantee (`StreamsConfig`).

@@ -4,7 +4,7 @@
 //! fault. Spring's batch listener does the same when it throws a plain exception.
 
 use super::ConsumerApp;
-use super::processing::InHand;
+use super::processing::CurrentRecord;
 use crate::apps::application::AttemptOutcome;
 use crate::log::FailureWhy;
 use crate::node::AppCtx;
@@ -20,27 +20,29 @@ impl ConsumerApp {
     }
 
     /// Returns the unprocessed records of the poll that are in the same partition as the next one.
-    pub(super) fn rest_of_partition(&self) -> impl Iterator<Item = InHand> {
+    pub(super) fn rest_of_partition(&self) -> impl Iterator<Item = CurrentRecord> {
         let slot = self.state.work.front().map(|run| run.slot);
         let runs = self.state.work.iter().take_while(move |run| Some(run.slot) == slot);
-        runs.flat_map(|run| (run.from..run.to).filter_map(|index| InHand::at(run, index)))
+        runs.flat_map(|run| (run.from..run.to).filter_map(|index| CurrentRecord::at(run, index)))
     }
 
-    fn batch(&self) -> impl Iterator<Item = InHand> {
+    fn batch(&self) -> impl Iterator<Item = CurrentRecord> {
         self.rest_of_partition()
             .take(self.config.application.batch_size as usize)
     }
 
     /// Tries to process the next batch. Returns whether the application continues immediately.
     pub(super) fn attempt_batch(&mut self, ctx: &mut AppCtx) -> bool {
-        let Some(first) = self.in_hand() else { return true };
-        let batch: Vec<InHand> = self.batch().collect();
-        for hand in &batch {
-            match ctx.attempt(&hand.record, hand.first_at()) {
+        let Some(first) = self.current_record() else {
+            return true;
+        };
+        let batch: Vec<CurrentRecord> = self.batch().collect();
+        for current in &batch {
+            match ctx.attempt(&current.record, current.original_position()) {
                 AttemptOutcome::Done => {}
                 AttemptOutcome::Failed(why) => return self.fail(first, why, ctx),
                 AttemptOutcome::Crash => {
-                    self.die_of(hand, ctx);
+                    self.die_of(current, ctx);
                     return false;
                 }
             }
@@ -57,15 +59,15 @@ impl ConsumerApp {
     /// Calls `handle` for the failed record, and then for each other record of its batch, which fails with it.
     pub(super) fn handle_failed_batch(
         &mut self,
-        (first, attempt, why): (&InHand, u32, FailureWhy),
-        handle: fn(&mut Self, &InHand, u32, FailureWhy, &mut AppCtx),
+        (first, attempt, why): (&CurrentRecord, u32, FailureWhy),
+        handle: fn(&mut Self, &CurrentRecord, u32, FailureWhy, &mut AppCtx),
         ctx: &mut AppCtx,
     ) {
-        let others: Vec<InHand> = self.batch().skip(1).collect();
+        let others: Vec<CurrentRecord> = self.batch().skip(1).collect();
         handle(self, first, attempt, why, ctx);
-        for hand in &others {
-            hand.record_failure(attempt, why, ctx);
-            handle(self, hand, attempt, why, ctx);
+        for current in &others {
+            current.record_failure(attempt, why, ctx);
+            handle(self, current, attempt, why, ctx);
         }
     }
 }

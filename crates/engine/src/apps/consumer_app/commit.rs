@@ -3,7 +3,7 @@
 
 use super::ConsumerApp;
 use super::poll::Phase;
-use crate::apps::application::{CommitStrategy, Role};
+use crate::apps::application::{CommitStrategy, ConsumerRole};
 use crate::base::{Offset, PartitionId};
 use crate::client::consumer::CommitResult;
 use crate::node::AppCtx;
@@ -101,7 +101,7 @@ impl ConsumerApp {
             }
             // Only with the cooperative protocol does an application work during a rebalance. Held dead letters must
             // stay uncommitted. The redriven ones are committed at the next redrive.
-            CommitResult::Rebalancing if self.config.role != Role::DeadLetter => {
+            CommitResult::Rebalancing if self.config.role != ConsumerRole::DeadLetter => {
                 self.consumer.defer_commit();
                 self.resume(ctx);
             }

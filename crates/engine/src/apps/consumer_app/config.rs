@@ -1,7 +1,7 @@
 //! The settings of one consumer's process.
 
-use super::{Output, Printing};
-use crate::apps::application::{ApplicationConfig, RepartitionTopic, Role};
+use super::{ConsoleConsumerOptions, OutputTopic};
+use crate::apps::application::{ApplicationConfig, ConsumerRole, RepartitionTopic};
 use std::sync::Arc;
 
 /// The settings of the application in one consumer's process. Kafka's consumer has
@@ -11,9 +11,9 @@ pub struct ConsumerAppConfig {
     /// The settings that all processes of the application share.
     pub application: ApplicationConfig,
     /// Whether this process reads the main topic, a retry topic or the dead-letter topic.
-    pub role: Role,
+    pub role: ConsumerRole,
     /// The topics that the application writes its results to, in the order of `output.topic`.
-    pub outputs: Vec<Output>,
+    pub outputs: Vec<OutputTopic>,
     /// The repartition topics that the application writes or reads.
     pub repartitions: Vec<RepartitionTopic>,
     /// The changelog topic that the application restores its counts from.
@@ -21,7 +21,7 @@ pub struct ConsumerAppConfig {
     /// Whether the deserializer uses a schema registry.
     pub has_registry: bool,
     /// The options of `kafka-console-consumer`, if this process is that tool.
-    pub printing: Option<Printing>,
+    pub printing: Option<ConsoleConsumerOptions>,
     /// The main topic, which the records in the retry topics originally come from.
     pub original_topic: Arc<str>,
     /// The size in bytes above which the producer, a retry topic or the dead-letter topic may reject a retry record or

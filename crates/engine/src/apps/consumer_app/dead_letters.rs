@@ -5,8 +5,8 @@
 
 use super::ConsumerApp;
 use super::poll::Phase;
-use super::processing::InHand;
-use crate::apps::application::Role;
+use super::processing::CurrentRecord;
+use crate::apps::application::ConsumerRole;
 use crate::base::{LeaderEpoch, Micros, Offset, PartitionId};
 use crate::local_call::Destination;
 use crate::log::RetryHeaders;
@@ -59,28 +59,28 @@ impl ConsumerApp {
     pub(super) fn take_dead_letters(&mut self, ctx: &mut AppCtx) {
         let letters = &mut self.state.letters.letters;
         letters.retain(|letter| self.consumer.slot(letter.partition).is_some());
-        while let Some(hand) = self.in_hand() {
+        while let Some(current) = self.current_record() {
             if self.state.letters.letters.len() >= DeadLetters::MAX {
-                return self.pause_here(&hand, ctx.now() + FULL_US, PauseWhy::Full, ctx);
+                return self.pause_here(&current, ctx.now() + FULL_US, PauseWhy::Full, ctx);
             }
             self.take_one();
             self.consumer
-                .store_offset(hand.slot, hand.offset + 1, hand.leader_epoch);
-            let Some(headers) = hand.headers else { continue };
-            if self.state.letters.index_of(hand.partition, hand.offset).is_some() {
+                .store_offset(current.slot, current.offset + 1, current.leader_epoch);
+            let Some(headers) = current.headers else { continue };
+            if self.state.letters.index_of(current.partition, current.offset).is_some() {
                 continue;
             }
             ctx.record(Fact::DeadLetterTaken {
-                partition: hand.partition,
-                offset: hand.offset,
-                subject: hand.record.subject,
-                sequence: hand.record.sequence,
+                partition: current.partition,
+                offset: current.offset,
+                subject: current.record.subject,
+                sequence: current.record.sequence,
             });
             self.state.letters.letters.push(HeldDeadLetter {
-                partition: hand.partition,
-                offset: hand.offset,
-                leader_epoch: hand.leader_epoch,
-                record: hand.record,
+                partition: current.partition,
+                offset: current.offset,
+                leader_epoch: current.leader_epoch,
+                record: current.record,
                 headers,
                 is_leaving: false,
             });
@@ -90,7 +90,7 @@ impl ConsumerApp {
     /// Sends dead letters back to their topic: the one at a partition and offset, or all. Their attempts restart at 0,
     /// and their headers count the redrives.
     pub(super) fn redrive(&mut self, only: Option<(u16, Offset)>, ctx: &mut AppCtx) {
-        if self.config.role != Role::DeadLetter {
+        if self.config.role != ConsumerRole::DeadLetter {
             return;
         }
         let wanted = |letter: &HeldDeadLetter| {
@@ -103,7 +103,7 @@ impl ConsumerApp {
                 continue;
             };
             self.state.letters.letters[index].is_leaving = true;
-            let hand = InHand {
+            let current = CurrentRecord {
                 slot,
                 partition: letter.partition,
                 offset: letter.offset,
@@ -118,7 +118,7 @@ impl ConsumerApp {
                 redrives: letter.headers.redrives + 1,
                 ..letter.headers
             };
-            self.hand_to_relay(&hand, Destination::Main, headers, ctx);
+            self.hand_to_relay(&current, Destination::Main, headers, ctx);
         }
     }
 

@@ -24,7 +24,7 @@ impl ConsumerApp {
         };
         let is_known = self.state.schema_topics.contains(&(topic, id));
         match self.state.schemas.iter().find(|(known, _)| is_known && *known == id) {
-            Some((_, writer)) if self.config.application.schema.reads(*writer) => Some(AttemptOutcome::Done),
+            Some((_, writer)) if self.config.application.schema.can_read(*writer) => Some(AttemptOutcome::Done),
             Some(_) => Some(AttemptOutcome::Failed(FailureWhy::Unreadable)),
             None => {
                 ctx.record_as_cause(Fact::SchemaRequested { id });

@@ -16,7 +16,7 @@ const EMIT_INTERVAL_US: Micros = 1_000_000;
 
 /// An updated count for one key and window.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Update {
+pub(super) struct CountUpdate {
     /// The start of the count's window; 0 without windows.
     pub(super) window: Timestamp,
     pub(super) key: KeyId,
@@ -27,13 +27,13 @@ pub(super) struct Update {
 
 /// The counts of one state store that are not emitted yet. Each map has at most one entry for each count of the store.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Unwritten {
+pub(super) struct PendingCounts {
     /// The cached counts, by window and key. The `u64` orders them by their last change.
-    cache: BTreeMap<(Timestamp, KeyId), (u64, Update)>,
+    cache: BTreeMap<(Timestamp, KeyId), (u64, CountUpdate)>,
     changes: u64,
     pub(super) cache_bytes: u64,
     /// Counts that wait for the end of their window.
-    held: BTreeMap<(Timestamp, KeyId), Update>,
+    held: BTreeMap<(Timestamp, KeyId), CountUpdate>,
     /// The latest timestamp that has reached `held` since the task began.
     held_time: Option<Timestamp>,
     /// With `onWindowClose`, the stream time of the last search for closed windows. `next_search_us` is the earliest
@@ -42,7 +42,7 @@ pub(super) struct Unwritten {
     next_search_us: Micros,
 }
 
-impl Unwritten {
+impl PendingCounts {
     /// Number of counts in the cache.
     pub(super) fn cached(&self) -> usize {
         self.cache.len()
@@ -50,7 +50,7 @@ impl Unwritten {
 
     /// Puts a count into the cache, replacing an older one for the same window and key. `key_bytes` is the size of its
     /// key.
-    pub(super) fn put(&mut self, mut update: Update, key_bytes: u32) {
+    pub(super) fn put(&mut self, mut update: CountUpdate, key_bytes: u32) {
         match self.cache.get(&(update.window, update.key)) {
             // The cached count covers the earlier records too, so it keeps the latest of their timestamps.
             Some((_, before)) => update.timestamp = update.timestamp.max(before.timestamp),
@@ -61,15 +61,15 @@ impl Unwritten {
     }
 
     /// Empties the cache. Returns its counts in the order of their last changes.
-    pub(super) fn take_cached(&mut self) -> Vec<Update> {
-        let mut cached: Vec<(u64, Update)> = std::mem::take(&mut self.cache).into_values().collect();
+    pub(super) fn take_cached(&mut self) -> Vec<CountUpdate> {
+        let mut cached: Vec<(u64, CountUpdate)> = std::mem::take(&mut self.cache).into_values().collect();
         sort_by_key(&mut cached, |(change, _)| *change);
         self.cache_bytes = 0;
         cached.into_iter().map(|(_, update)| update).collect()
     }
 
     /// Applies `window.emit` to the counts that were flushed from the cache. Returns the results to write now.
-    pub(super) fn emit(&mut self, changes: &[Update], config: &StreamConfig) -> Vec<Update> {
+    pub(super) fn emit(&mut self, changes: &[CountUpdate], config: &StreamConfig) -> Vec<CountUpdate> {
         match (config.emit, self.held_time) {
             (Emit::Updates, _) => changes.to_vec(),
             (Emit::Suppress, _) => changes
@@ -83,20 +83,20 @@ impl Unwritten {
     }
 
     /// Holds a count back, and returns those whose windows it closes (`KTableSuppressProcessorSupplier`).
-    fn suppress(&mut self, update: Update, windows: Windows) -> Vec<Update> {
+    fn suppress(&mut self, update: CountUpdate, windows: Windows) -> Vec<CountUpdate> {
         let time = self.hold(update);
         self.take_closed(time, windows)
     }
 
     /// Holds a count back until its window closes. Returns the latest timestamp of any count held so far.
-    fn hold(&mut self, update: Update) -> Timestamp {
+    fn hold(&mut self, update: CountUpdate) -> Timestamp {
         self.held.insert((update.window, update.key), update);
         *self
             .held_time
             .insert(update.timestamp.max(self.held_time.unwrap_or(Timestamp::MIN)))
     }
 
-    fn take_closed(&mut self, time: Timestamp, windows: Windows) -> Vec<Update> {
+    fn take_closed(&mut self, time: Timestamp, windows: Windows) -> Vec<CountUpdate> {
         let mut closed = Vec::new();
         while let Some(first) = self
             .held
@@ -110,7 +110,12 @@ impl Unwritten {
 
     /// With `onWindowClose`: holds a count back, and returns those of closed windows that were not written before.
     /// They are read from the store. So without a cache, a window is lost if it has expired there before the search.
-    pub(super) fn on_window_close(&mut self, update: Update, config: &StreamConfig, now: Micros) -> Vec<Update> {
+    pub(super) fn on_window_close(
+        &mut self,
+        update: CountUpdate,
+        config: &StreamConfig,
+        now: Micros,
+    ) -> Vec<CountUpdate> {
         let time = self.hold(update);
         if now < self.next_search_us {
             return Vec::new();
@@ -119,7 +124,7 @@ impl Unwritten {
         self.search(time, config)
     }
 
-    fn search(&mut self, time: Timestamp, config: &StreamConfig) -> Vec<Update> {
+    fn search(&mut self, time: Timestamp, config: &StreamConfig) -> Vec<CountUpdate> {
         let windows = Windows::new(config);
         let (mut closed, before) = (self.take_closed(time, windows), self.emitted_to);
         closed.retain(|closed| {
@@ -133,7 +138,7 @@ impl Unwritten {
 
     /// Restores a count of the task's previous owner. Windows that were already emitted are not emitted again, but the
     /// stream time is not kept.
-    pub(super) fn restore(&mut self, update: Update, windows: Windows) {
+    pub(super) fn restore(&mut self, update: CountUpdate, windows: Windows) {
         let time = self.hold(update);
         self.take_closed(time, windows);
         (self.held_time, self.emitted_to) = (None, self.emitted_to.max(Some(time)));
@@ -155,9 +160,9 @@ mod tests {
                 ..StreamConfig::default()
             };
             let windows = Windows::new(&config);
-            let mut unwritten = Unwritten::default();
+            let mut unwritten = PendingCounts::default();
             let closed = (0..60_000_000).step_by(300_000).flat_map(|timestamp: Timestamp| {
-                let update = Update {
+                let update = CountUpdate {
                     window: windows.start_of(timestamp),
                     key: KeyId::from_index(0).unwrap(),
                     count: 1,

@@ -4,7 +4,7 @@
 
 use super::ConsumerApp;
 use super::poll::Phase;
-use crate::apps::application::Role;
+use crate::apps::application::ConsumerRole;
 use crate::base::{ErrorCode, Micros, Offset, PartitionId};
 use crate::local_call::Destination;
 use crate::log::Record;
@@ -61,8 +61,8 @@ impl ConsumerApp {
         if let Some(key) = record.key.filter(|_| self.config.application.keep_order) {
             let id = (record.subject, record.sequence);
             match self.config.role {
-                Role::Retry(tier) => ctx.downstream.keys.enter(key, tier, id),
-                Role::Main | Role::DeadLetter => ctx.downstream.keys.leave(key, id),
+                ConsumerRole::Retry(tier) => ctx.downstream.keys.enter(key, tier, id),
+                ConsumerRole::Main | ConsumerRole::DeadLetter => ctx.downstream.keys.leave(key, id),
             }
         }
         let slot = self.consumer.slot(write.partition);

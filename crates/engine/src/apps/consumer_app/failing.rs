@@ -1,9 +1,9 @@
 //! Handles records that the application cannot process, by `failure.policy`.
 
 use super::ConsumerApp;
-use super::processing::InHand;
+use super::processing::CurrentRecord;
 use super::seek_back::BackOff;
-use crate::apps::application::{FailurePolicy, Role};
+use crate::apps::application::{ConsumerRole, FailurePolicy};
 use crate::base::Micros;
 use crate::local_call::Destination;
 use crate::log::FailureWhy;
@@ -14,59 +14,61 @@ impl ConsumerApp {
     /// The retry tier that this consumer reads, starting at 1; 0 if it does not read a retry topic.
     pub(super) fn tier(&self) -> u8 {
         match self.config.role {
-            Role::Retry(tier) => tier,
-            Role::Main | Role::DeadLetter => 0,
+            ConsumerRole::Retry(tier) => tier,
+            ConsumerRole::Main | ConsumerRole::DeadLetter => 0,
         }
     }
 
     /// Handles a failed attempt. Returns whether the application continues immediately.
-    pub(super) fn fail(&mut self, hand: InHand, why: FailureWhy, ctx: &mut AppCtx) -> bool {
-        let attempt = self.attempts_at(&hand, why) + 1;
-        hand.record_failure(attempt, why, ctx);
+    pub(super) fn fail(&mut self, current: CurrentRecord, why: FailureWhy, ctx: &mut AppCtx) -> bool {
+        let attempt = self.attempts_at(&current, why) + 1;
+        current.record_failure(attempt, why, ctx);
         match self.config.application.policy {
-            FailurePolicy::Skip => self.skip_failed(&hand, attempt, why, ctx),
-            FailurePolicy::Stop if self.is_kafka_streams() => self.shut_down_at(&hand, ctx),
+            FailurePolicy::Skip => self.skip_failed(&current, attempt, why, ctx),
+            FailurePolicy::Stop if self.is_kafka_streams() => self.shut_down_at(&current, ctx),
             // Without an `ErrorHandlingDeserializer`, `poll()` throws. Spring's handler gets no record that it could
             // skip (`SeekUtils.seekOrRecover`).
-            FailurePolicy::SpringDefault if why == FailureWhy::Unreadable => self.stop(&hand, attempt, why, ctx),
-            FailurePolicy::SeekBack | FailurePolicy::SpringDefault => self.back_off(&hand, attempt, why, ctx),
+            FailurePolicy::SpringDefault if why == FailureWhy::Unreadable => self.stop(&current, attempt, why, ctx),
+            FailurePolicy::SeekBack | FailurePolicy::SpringDefault => self.back_off(&current, attempt, why, ctx),
             _ if self.config.application.is_fatal(why) => {
-                self.state.stopped.passed(hand.partition);
-                self.handle_failed_batch((&hand, attempt, why), Self::give_up_on, ctx);
+                self.state.stopped.passed(current.partition);
+                self.handle_failed_batch((&current, attempt, why), Self::give_up_on, ctx);
                 self.state.failed = None;
             }
-            FailurePolicy::Stop => self.stop(&hand, attempt, why, ctx),
-            FailurePolicy::InPlace => return self.try_again_in_place(&hand, attempt, why, ctx),
-            FailurePolicy::RetryTopics => self.handle_failed_batch((&hand, attempt, why), Self::retry_later, ctx),
+            FailurePolicy::Stop => self.stop(&current, attempt, why, ctx),
+            FailurePolicy::InPlace => return self.try_again_in_place(&current, attempt, why, ctx),
+            FailurePolicy::RetryTopics => self.handle_failed_batch((&current, attempt, why), Self::retry_later, ctx),
         }
         true
     }
 
     /// Sends the record to the next retry topic, or gives it up after the last one.
-    pub(super) fn retry_later(&mut self, hand: &InHand, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) {
+    pub(super) fn retry_later(&mut self, current: &CurrentRecord, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) {
         let tier = self.tier() + 1;
         let delay_us = self.config.application.delays.after(tier.into());
         match delay_us.filter(|_| tier <= self.config.application.tiers()) {
             Some(delay_us) => {
                 let due_us = ctx.now() + self.jittered(delay_us, ctx);
-                self.send_on(hand, Destination::Tier(tier), (attempt, why, due_us), ctx);
+                self.forward(current, Destination::Tier(tier), (attempt, why, due_us), ctx);
             }
-            None => self.give_up_on(hand, attempt, why, ctx),
+            None => self.give_up_on(current, attempt, why, ctx),
         }
     }
 
     /// Pauses the partition at the record until its next attempt.
-    fn stop(&mut self, hand: &InHand, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) {
-        self.state.stopped.failed(hand.partition, hand.offset, attempt, why);
+    fn stop(&mut self, current: &CurrentRecord, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) {
+        self.state
+            .stopped
+            .failed(current.partition, current.offset, attempt, why);
         let wait_us = self.config.application.delays.delay_repeating_last(attempt);
         let until_us = ctx.now() + self.jittered(wait_us, ctx);
-        self.pause_here(hand, until_us, PauseWhy::Stopped, ctx);
+        self.pause_here(current, until_us, PauseWhy::Stopped, ctx);
     }
 
     /// Returns the number of earlier failed attempts at the record. `why` is the current failure: with the seek-back
     /// policies, a different cause resets the count.
-    fn attempts_at(&self, hand: &InHand, why: FailureWhy) -> u32 {
-        let stopped = self.state.stopped.attempts(hand.partition, hand.offset);
+    fn attempts_at(&self, current: &CurrentRecord, why: FailureWhy) -> u32 {
+        let stopped = self.state.stopped.attempts(current.partition, current.offset);
         match self.config.application.policy {
             FailurePolicy::Skip => 0,
             FailurePolicy::Stop => stopped.map_or(0, |(attempts, _)| attempts),
@@ -75,16 +77,16 @@ impl ConsumerApp {
                 .filter(|(_, last)| *last == why)
                 .map_or(0, |(attempts, _)| attempts),
             FailurePolicy::InPlace => self.state.failed.map_or(0, |(attempts, _)| attempts),
-            FailurePolicy::RetryTopics => hand.headers.map_or(0, |headers| headers.attempt),
+            FailurePolicy::RetryTopics => current.headers.map_or(0, |headers| headers.attempt),
         }
     }
 
     /// Waits, then retries the record in place. The application does not poll meanwhile, so all partitions of the
     /// consumer wait. If this takes longer than `max.poll.interval.ms`, the consumer is removed from the group.
-    fn try_again_in_place(&mut self, hand: &InHand, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) -> bool {
+    fn try_again_in_place(&mut self, current: &CurrentRecord, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) -> bool {
         let since = self.state.failed.map_or(ctx.now(), |(_, since)| since);
         let Some(delay_us) = self.config.application.delays.after(attempt) else {
-            self.handle_failed_batch((hand, attempt, why), Self::give_up_on, ctx);
+            self.handle_failed_batch((current, attempt, why), Self::give_up_on, ctx);
             self.state.failed = None;
             return true;
         };
@@ -95,50 +97,52 @@ impl ConsumerApp {
     }
 
     /// Handles the last failed attempt: sends the record to the dead-letter topic, or skips it.
-    pub(super) fn give_up_on(&mut self, hand: &InHand, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) {
+    pub(super) fn give_up_on(&mut self, current: &CurrentRecord, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) {
         if self.config.application.has_dead_letters() {
-            self.send_on(hand, Destination::DeadLetters, (attempt, why, ctx.now()), ctx);
+            self.forward(current, Destination::DeadLetters, (attempt, why, ctx.now()), ctx);
         } else {
-            self.skip(hand, ctx);
+            self.skip(current, ctx);
         }
     }
 
     /// Skips the failed record with its batch, or with the rest of its partition in the poll (`failure.scope`).
-    fn skip_failed(&mut self, hand: &InHand, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) {
+    fn skip_failed(&mut self, current: &CurrentRecord, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) {
         if self.config.application.fails_whole_poll {
-            for hand in self.rest_of_partition().collect::<Vec<_>>() {
-                self.skip(&hand, ctx);
+            for current in self.rest_of_partition().collect::<Vec<_>>() {
+                self.skip(&current, ctx);
             }
         } else {
-            self.handle_failed_batch((hand, attempt, why), Self::give_up_on, ctx);
+            self.handle_failed_batch((current, attempt, why), Self::give_up_on, ctx);
         }
     }
 
     /// Skips the current record, and moves on to the next.
-    fn skip(&mut self, hand: &InHand, ctx: &mut AppCtx) {
-        self.send_stream_dead_letter(hand, ctx);
+    fn skip(&mut self, current: &CurrentRecord, ctx: &mut AppCtx) {
+        self.send_stream_dead_letter(current, ctx);
         ctx.record(Fact::RecordSkipped {
-            partition: hand.partition,
-            offset: hand.offset,
-            subject: hand.record.subject,
-            sequence: hand.record.sequence,
+            partition: current.partition,
+            offset: current.offset,
+            subject: current.record.subject,
+            sequence: current.record.sequence,
         });
-        if let Some(key) = hand.record.key {
+        if let Some(key) = current.record.key {
             ctx.downstream
                 .keys
-                .leave(key, (hand.record.subject, hand.record.sequence));
+                .leave(key, (current.record.subject, current.record.sequence));
         }
-        ctx.downstream
-            .handled
-            .skip(hand.partition, (hand.leader_epoch, hand.offset), &hand.record);
-        self.pass(hand);
+        ctx.downstream.handled.skip(
+            current.partition,
+            (current.leader_epoch, current.offset),
+            &current.record,
+        );
+        self.pass(current);
     }
 
     /// Moves past the current record, which was skipped or forwarded, and stores its offset.
-    pub(super) fn pass(&mut self, hand: &InHand) {
+    pub(super) fn pass(&mut self, current: &CurrentRecord) {
         self.take_one();
         self.consumer
-            .store_offset(hand.slot, hand.offset + 1, hand.leader_epoch);
+            .store_offset(current.slot, current.offset + 1, current.leader_epoch);
         self.after_record();
     }
 
@@ -158,8 +162,8 @@ impl ConsumerApp {
             return false;
         }
         let due_us = self
-            .in_hand()
-            .and_then(|hand| hand.headers)
+            .current_record()
+            .and_then(|current| current.headers)
             .map_or(0, |headers| headers.due_us);
         if due_us > ctx.now() {
             self.state.back_off = Some(BackOff::UntilDue);
@@ -171,27 +175,29 @@ impl ConsumerApp {
     /// Defers the current record before its first attempt, if necessary. If it is not due yet, its partition is paused.
     /// If an earlier record with the same key is in retry, it is forwarded to the next retry topic. Returns whether the
     /// record was deferred.
-    pub(super) fn sets_aside(&mut self, ctx: &mut AppCtx) -> bool {
-        let Some(hand) = self.in_hand() else { return false };
+    pub(super) fn defers_record(&mut self, ctx: &mut AppCtx) -> bool {
+        let Some(current) = self.current_record() else {
+            return false;
+        };
         if self.state.failed.is_some() {
             return false;
         }
-        if let (Role::Retry(_), Some(headers)) = (self.config.role, hand.headers)
+        if let (ConsumerRole::Retry(_), Some(headers)) = (self.config.role, current.headers)
             && headers.due_us > ctx.now()
         {
-            self.pause_here(&hand, headers.due_us, PauseWhy::NotDue, ctx);
+            self.pause_here(&current, headers.due_us, PauseWhy::NotDue, ctx);
             return true;
         }
-        let key = hand.record.key.filter(|_| self.config.application.keep_order);
+        let key = current.record.key.filter(|_| self.config.application.keep_order);
         let Some(key) = key else { return false };
-        let id = (hand.record.subject, hand.record.sequence);
+        let id = (current.record.subject, current.record.sequence);
         let Some(tier) = ctx.downstream.keys.follows_to(key, self.tier(), id) else {
             return false;
         };
-        let attempts = hand.headers.map_or(0, |headers| headers.attempt);
+        let attempts = current.headers.map_or(0, |headers| headers.attempt);
         let now = ctx.now();
-        self.send_on(
-            &hand,
+        self.forward(
+            &current,
             Destination::Tier(tier),
             (attempts, FailureWhy::Follows, now),
             ctx,

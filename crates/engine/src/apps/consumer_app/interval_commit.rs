@@ -78,8 +78,8 @@ impl ConsumerApp {
 
     /// Returns the processed offset of each assigned partition where it differs from the committed offset.
     pub(super) fn uncommitted_offsets(&self) -> Vec<(PartitionId, Offset)> {
-        let placed = self.consumer.owned().filter(|owned| owned.is_placed);
-        let moved = placed.filter(|owned| owned.processed != owned.committed.unwrap_or(0));
+        let positioned = self.consumer.owned().filter(|owned| owned.has_position);
+        let moved = positioned.filter(|owned| owned.processed != owned.committed.unwrap_or(0));
         moved.map(|owned| (owned.partition, owned.processed)).collect()
     }
 }

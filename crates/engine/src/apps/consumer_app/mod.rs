@@ -6,7 +6,7 @@
 //! far as it can.
 
 mod batch;
-mod by_hand;
+mod blocked_partitions;
 mod commit;
 mod config;
 mod dead_letters;
@@ -14,7 +14,9 @@ mod deserializer;
 mod emit;
 mod failed_retry_write;
 mod failing;
+mod forwarding;
 mod interval_commit;
+mod manual;
 mod pace;
 mod partial_counts;
 mod pausing;
@@ -26,26 +28,24 @@ mod restore;
 mod results;
 mod revoked;
 mod seek_back;
-mod sending_on;
-mod stopped;
 mod store;
 mod stream;
 mod stream_failure;
 mod transform;
 mod workers;
 
-pub use by_hand::{CallResults, PolledRecord};
 pub(crate) use config::ConsumerAppConfig;
 pub(crate) use failed_retry_write::FailedRetryWrite;
+pub use manual::{CallResults, PolledRecord};
 pub use printer::PrintedRecords;
-pub(crate) use printer::{Printer, Printing};
-pub(crate) use results::Output;
-pub use store::{Store, Windows};
+pub(crate) use printer::{ConsoleConsumerOptions, Printer};
+pub(crate) use results::OutputTopic;
+pub use store::{StateStore, Windows};
 pub use workers::WorkerTask;
 
-use crate::apps::application::Role;
+use crate::apps::application::ConsumerRole;
 use crate::base::{BrokerId, NodeId};
-use crate::client::common::Reader;
+use crate::client::common::TopicReader;
 use crate::client::consumer::{Consumer, ConsumerEvent};
 use crate::local_call::{LocalCall, ProducerCall};
 use crate::node::{AppCtx, AppTimer, Input, NodeCommand, Timer};
@@ -60,7 +60,7 @@ pub struct ConsumerApp {
     consumer: Consumer,
     state: AppState,
     /// Set if the application is driven from outside, call by call, instead of running its own poll loop.
-    by_hand: Option<Box<by_hand::ByHand>>,
+    by_hand: Option<Box<manual::ManualMode>>,
     printer: Printer,
 }
 
@@ -106,7 +106,7 @@ impl ConsumerApp {
 
     /// Whether this process reads the main topic, a retry topic or the dead-letter topic.
     #[must_use]
-    pub fn role(&self) -> Role {
+    pub fn role(&self) -> ConsumerRole {
         self.config.role
     }
 
@@ -125,7 +125,7 @@ impl ConsumerApp {
             Input::Message {
                 from: NodeId::Broker(broker),
                 message,
-            } if Reader::owns(&message) => self.on_restored(BrokerId(broker), message, ctx),
+            } if TopicReader::owns(&message) => self.on_restored(BrokerId(broker), message, ctx),
             Input::Message {
                 message: Message::Work(WorkMessage::Registered { schema, id: Some(id) }),
                 ..
@@ -155,10 +155,10 @@ impl ConsumerApp {
             Input::LocalCall(LocalCall::Sent { ticket, stored })
                 if self.guarantee().is_none() || self.state.sending.awaits(ticket) =>
             {
-                self.on_sent_on(ticket, stored, ctx);
+                self.on_forwarded(ticket, stored, ctx);
             }
             Input::LocalCall(LocalCall::Refused { ticket, thrown }) if self.state.sending.awaits(ticket) => {
-                self.on_sent_on(ticket, Err(thrown.class), ctx);
+                self.on_forwarded(ticket, Err(thrown.class), ctx);
             }
             Input::LocalCall(LocalCall::Sent {
                 stored: Err(exception), ..

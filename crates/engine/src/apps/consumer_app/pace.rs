@@ -7,7 +7,7 @@ use crate::trace::Fact;
 
 /// The application's speed.
 #[derive(Debug, Clone, Copy, Default)]
-pub(super) struct Pace {
+pub(super) struct ProcessingSpeed {
     /// Time per record, if it differs from `processing.ms`.
     pub(super) processing_us: Option<Micros>,
     /// Whether the application hangs.

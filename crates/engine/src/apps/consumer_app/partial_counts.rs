@@ -4,8 +4,8 @@
 //! changes nothing. Windows never close here, because the counting tasks commit at different times, and their counts
 //! for one window arrive far apart.
 
-use super::emit::Update;
-use super::store::{Store, Windows};
+use super::emit::CountUpdate;
+use super::store::{StateStore, Windows};
 use crate::base::KeyId;
 use crate::log::{Record, Timestamp};
 use std::collections::BTreeMap;
@@ -36,7 +36,7 @@ impl PartialCounts {
     }
 }
 
-impl Store {
+impl StateStore {
     /// Merges a partial count into the total of `subject`. Returns the new total, or `None` if the window of its
     /// timestamp was deleted.
     pub(super) fn merge(
@@ -44,7 +44,7 @@ impl Store {
         subject: KeyId,
         (count, timestamp): (&Record, Timestamp),
         windows: Windows,
-    ) -> Option<Update> {
+    ) -> Option<CountUpdate> {
         let window = windows.start_of(timestamp);
         if Some(window) <= self.partials.deleted_to {
             return None;
@@ -52,7 +52,7 @@ impl Store {
         let before = self.partials.latest.insert((window, count.subject), count.sequence);
         let total = self.counts.entry((window, subject)).or_default();
         *total = total.saturating_sub(before.unwrap_or(0)).saturating_add(count.sequence);
-        let update = Update {
+        let update = CountUpdate {
             window,
             key: subject,
             count: *total,
@@ -79,7 +79,7 @@ mod tests {
             window_us: 10,
             ..StreamConfig::default()
         });
-        let merge = |store: &mut Store, (subject, sequence, time)| {
+        let merge = |store: &mut StateStore, (subject, sequence, time)| {
             let count = Record {
                 key: Some(subject),
                 subject,
@@ -90,7 +90,7 @@ mod tests {
             };
             store.merge(ad, (&count, time), windows).map(|total| total.count)
         };
-        let mut store = Store::new(TopicId(0).partition_at(0), 0);
+        let mut store = StateStore::new(TopicId(0).partition_at(0), 0);
         let counts = [
             (first, 3, 1),
             (second, 4, 2),

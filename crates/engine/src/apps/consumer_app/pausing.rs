@@ -2,7 +2,7 @@
 //! continues to poll the others.
 
 use super::ConsumerApp;
-use super::processing::InHand;
+use super::processing::CurrentRecord;
 use crate::base::{Micros, Offset, PartitionId};
 use crate::node::AppCtx;
 use crate::trace::{Fact, PauseWhy};
@@ -10,8 +10,8 @@ use crate::trace::{Fact, PauseWhy};
 impl ConsumerApp {
     /// Seeks back to the current record and pauses its partition until `until_us`, as Spring Kafka's containers do
     /// (`KafkaConsumerBackoffManager`). The records after it are read again.
-    pub(super) fn pause_here(&mut self, hand: &InHand, until_us: Micros, why: PauseWhy, ctx: &mut AppCtx) {
-        self.pause_at((hand.slot, hand.partition), hand.offset, until_us, why, ctx);
+    pub(super) fn pause_here(&mut self, current: &CurrentRecord, until_us: Micros, why: PauseWhy, ctx: &mut AppCtx) {
+        self.pause_at((current.slot, current.partition), current.offset, until_us, why, ctx);
     }
 
     /// Seeks back to `offset`, and pauses the partition until `until_us`. `slot` is the partition's index in the

@@ -1,16 +1,16 @@
 //! The application's loop: it polls, processes record after record, and commits.
 
+use super::blocked_partitions::BlockedPartitions;
 use super::dead_letters::DeadLetters;
+use super::forwarding::ForwardedRecords;
 use super::interval_commit::IntervalCommit;
-use super::pace::Pace;
+use super::pace::ProcessingSpeed;
 use super::restore::Restoring;
 use super::seek_back::BackOff;
-use super::sending_on::SendingOn;
-use super::stopped::Stopped;
 use super::transform::Transform;
 use super::workers::Workers;
-use super::{ConsumerApp, FailedRetryWrite, Store};
-use crate::apps::application::{CallName, CommitStrategy, Guarantee, Role};
+use super::{ConsumerApp, FailedRetryWrite, StateStore};
+use crate::apps::application::{CallName, CommitStrategy, ConsumerRole, Guarantee};
 use crate::base::{Micros, Offset, PartitionId, TopicId};
 use crate::client::consumer::{Call, RecordRange};
 use crate::local_call::ProducerCall;
@@ -59,16 +59,16 @@ pub(super) struct AppState {
     pub(super) back_off: Option<BackOff>,
     /// The id of the last `send()`.
     pub(super) last_ticket: u32,
-    pub(super) sending: SendingOn,
+    pub(super) sending: ForwardedRecords,
     /// The records whose retry write has failed, at most one for each partition. The consumer may have moved past them
     /// by now.
     pub(super) failed_retry_writes: Vec<FailedRetryWrite>,
-    pub(super) stopped: Stopped,
+    pub(super) stopped: BlockedPartitions,
     pub(super) letters: DeadLetters,
-    pub(super) pace: Pace,
+    pub(super) pace: ProcessingSpeed,
     pub(super) transform: Transform,
     pub(super) interval: IntervalCommit,
-    pub(super) stores: Vec<Store>,
+    pub(super) stores: Vec<StateStore>,
     pub(super) restoring: Option<Box<Restoring>>,
     /// The deserializer's cache of schemas, by schema id.
     pub(super) schemas: Vec<(u8, Schema)>,
@@ -220,7 +220,7 @@ impl ConsumerApp {
     fn catch_up(&mut self) -> bool {
         let commits = self.config.application.commits_position
             && !self.consumer.config().auto_commit
-            && self.config.role == Role::Main
+            && self.config.role == ConsumerRole::Main
             && self.guarantee() != Some(Guarantee::ExactlyOnce);
         self.consumer.store_skipped_offsets(commits)
     }
@@ -254,7 +254,7 @@ impl ConsumerApp {
 
     /// Starts the commit of the processed offsets, once all forwarded records are acknowledged. Called when the records
     /// of the poll are finished or dropped, or after each record with `CommitStrategy::EachRecord`.
-    pub(super) fn settle(&mut self) {
+    pub(super) fn flush_and_commit(&mut self) {
         if self.is_kafka_streams() {
             self.consumer.enter_poll();
         } else if self.guarantee().is_some() {
@@ -263,7 +263,7 @@ impl ConsumerApp {
             self.set_phase(Phase::Flushing);
         } else if self.consumer.config().auto_commit
             || self.config.application.commit == CommitStrategy::BeforeProcessing
-            || self.config.role == Role::DeadLetter
+            || self.config.role == ConsumerRole::DeadLetter
         {
             let is_done = self.state.work.is_empty();
             self.set_phase(if is_done { Phase::Polling } else { Phase::Processing });
@@ -279,7 +279,7 @@ impl ConsumerApp {
         self.state.workers.clear();
         self.state.failed = None;
         if self.phase() == Phase::Processing {
-            self.settle();
+            self.flush_and_commit();
         }
     }
 }

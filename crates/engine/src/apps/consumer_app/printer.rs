@@ -10,7 +10,7 @@ use std::ops::Range;
 
 /// The options of a console consumer.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Printing {
+pub struct ConsoleConsumerOptions {
     /// The number of records after which the console consumer exits (`--max-messages`).
     pub max_messages: u64,
     /// The partition and start offset from `--partition` and `--offset`. If set, the consumer joins no group.

@@ -3,7 +3,7 @@
 use super::ConsumerApp;
 use super::poll::Phase;
 use super::seek_back::BackOff;
-use crate::apps::application::{AttemptOutcome, CallName, CommitStrategy, Operation, Role};
+use crate::apps::application::{AttemptOutcome, CallName, CommitStrategy, ConsumerRole, StreamOperation};
 use crate::base::{LeaderEpoch, Micros, Offset, PartitionId};
 use crate::client::consumer::RecordRange;
 use crate::log::{FailureWhy, Record, RetryHeaders};
@@ -12,7 +12,7 @@ use crate::trace::{Fact, FatalError};
 
 /// A polled record that the application is processing, with its partition, offset and headers.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct InHand {
+pub(super) struct CurrentRecord {
     pub(super) slot: usize,
     pub(super) partition: PartitionId,
     pub(super) offset: Offset,
@@ -23,7 +23,7 @@ pub(super) struct InHand {
     pub(super) headers: Option<RetryHeaders>,
 }
 
-impl InHand {
+impl CurrentRecord {
     /// Returns the first record of a range, or `None` if the batch has no record there.
     pub(super) fn first_of(run: &RecordRange) -> Option<Self> {
         Self::at(run, run.from)
@@ -56,7 +56,7 @@ impl InHand {
     }
 
     /// Returns the record's original partition and offset, from before it was first forwarded to another topic.
-    pub(super) fn first_at(&self) -> (PartitionId, Offset) {
+    pub(super) fn original_position(&self) -> (PartitionId, Offset) {
         let here = (self.partition, self.offset);
         self.headers.map_or(here, |h| (h.original_partition, h.original_offset))
     }
@@ -70,13 +70,13 @@ impl ConsumerApp {
                 return;
             }
             if self.state.work.is_empty() {
-                return self.settle();
+                return self.flush_and_commit();
             }
             if let Some(BackOff::Due(wait_us)) = self.state.back_off {
                 self.state.back_off = Some(BackOff::Sleeping);
                 return self.try_in(wait_us, ctx);
             }
-            if self.config.role == Role::DeadLetter {
+            if self.config.role == ConsumerRole::DeadLetter {
                 self.take_dead_letters(ctx);
                 continue;
             }
@@ -84,7 +84,7 @@ impl ConsumerApp {
                 if self.sleeps_until_due(ctx) {
                     return;
                 }
-                if self.sets_aside(ctx) {
+                if self.defers_record(ctx) {
                     continue;
                 }
             }
@@ -99,10 +99,10 @@ impl ConsumerApp {
 
     /// Whether the current record is certain to be processed successfully, which allows the fast path.
     fn is_plain(&self, ctx: &AppCtx) -> bool {
-        self.config.role == Role::Main
+        self.config.role == ConsumerRole::Main
             && self.state.failed.is_none()
             && !self.config.has_registry
-            && ctx.downstream.is_calm()
+            && ctx.downstream.is_failure_free()
     }
 
     fn start_record(&mut self, ctx: &mut AppCtx) {
@@ -178,65 +178,67 @@ impl ConsumerApp {
     }
 
     /// Returns the first unprocessed record of the poll, or `None` if all are done.
-    pub(super) fn in_hand(&self) -> Option<InHand> {
-        InHand::first_of(self.state.work.front()?)
+    pub(super) fn current_record(&self) -> Option<CurrentRecord> {
+        CurrentRecord::first_of(self.state.work.front()?)
     }
 
     /// Called after each finished record. Starts a commit with `CommitStrategy::EachRecord`.
     pub(super) fn after_record(&mut self) {
         if self.commits_by_itself(CommitStrategy::EachRecord) {
-            self.settle();
+            self.flush_and_commit();
         }
     }
 
     /// Tries to process the current record. Returns whether the application continues immediately.
     fn attempt(&mut self, ctx: &mut AppCtx) -> bool {
-        let Some(hand) = self.in_hand() else { return true };
-        let outcome = match self.deserialize(hand.partition.topic, &hand.record, ctx) {
+        let Some(current) = self.current_record() else {
+            return true;
+        };
+        let outcome = match self.deserialize(current.partition.topic, &current.record, ctx) {
             None => return false,
-            Some(AttemptOutcome::Done) => ctx.attempt(&hand.record, hand.first_at()),
+            Some(AttemptOutcome::Done) => ctx.attempt(&current.record, current.original_position()),
             Some(failed) => failed,
         };
         match outcome {
             AttemptOutcome::Done => {
-                self.forget_failures(&hand);
-                if let Some(key) = hand.record.key.filter(|_| self.config.application.keep_order) {
+                self.forget_failures(&current);
+                if let Some(key) = current.record.key.filter(|_| self.config.application.keep_order) {
                     ctx.downstream
                         .keys
-                        .leave(key, (hand.record.subject, hand.record.sequence));
+                        .leave(key, (current.record.subject, current.record.sequence));
                 }
                 if let Some(record) = self.take_one() {
                     self.process(&record, ctx);
                 }
                 self.survives_record(ctx)
             }
-            AttemptOutcome::Failed(why) => self.fail(hand, why, ctx),
+            AttemptOutcome::Failed(why) => self.fail(current, why, ctx),
             AttemptOutcome::Crash => {
-                self.die_of(&hand, ctx);
+                self.die_of(&current, ctx);
                 false
             }
         }
     }
 
     /// Forgets the failed attempts in the partition of a record that has succeeded.
-    pub(super) fn forget_failures(&mut self, hand: &InHand) {
+    pub(super) fn forget_failures(&mut self, current: &CurrentRecord) {
         self.state.failed = None;
         let stopped = &mut self.state.stopped;
         // If the poll is repeated, the records in front of the failing one succeed between its attempts.
-        if !self.config.application.repeats_poll() || stopped.attempts(hand.partition, hand.offset).is_some() {
-            stopped.passed(hand.partition);
+        if !self.config.application.repeats_poll() || stopped.attempts(current.partition, current.offset).is_some() {
+            stopped.passed(current.partition);
         }
     }
 
     /// Crashes the process because of a poison pill, and traces that record as the cause.
-    pub(super) fn die_of(&mut self, hand: &InHand, ctx: &mut AppCtx) {
+    pub(super) fn die_of(&mut self, current: &CurrentRecord, ctx: &mut AppCtx) {
         ctx.record_as_cause(Fact::ApplicationCrashed {
-            partition: hand.partition,
-            offset: hand.offset,
-            subject: hand.record.subject,
-            sequence: hand.record.sequence,
+            partition: current.partition,
+            offset: current.offset,
+            subject: current.record.subject,
+            sequence: current.record.sequence,
         });
-        ctx.fatal_error(FatalError::Record(hand.partition, hand.offset));
+        ctx.fatal_error(FatalError::Record(current.partition, current.offset));
         self.die(ctx);
     }
 
@@ -276,10 +278,10 @@ impl ConsumerApp {
             .handled
             .processed(partition, run.entry.leader_epoch, first..offset);
         let operation = self.config.application.stream.operation;
-        if operation != Operation::None || ctx.downstream.migration.is_some() {
+        if operation != StreamOperation::None || ctx.downstream.migration.is_some() {
             self.operate(partition, run, ctx);
         }
-        if operation == Operation::None && self.guarantee().is_some() {
+        if operation == StreamOperation::None && self.guarantee().is_some() {
             self.write_results(partition, records, ctx);
         }
     }

@@ -41,7 +41,7 @@ impl ConsumerApp {
 
     /// Delays the next `poll()` if `error` is an authorization or authentication error.
     pub(super) fn pause_after(&mut self, error: ErrorCode, ctx: &mut AppCtx) {
-        if error.is_refusal() {
+        if error.is_auth_error() {
             self.state.next_poll_us = ctx.now() + PAUSE_US;
             ctx.timer_in(PAUSE_US, ClientTimer::FetchRetry);
         }

@@ -2,10 +2,10 @@
 //! memory, so each new assignment begins with nothing.
 
 use super::store::Windows;
-use super::{ConsumerApp, Store};
-use crate::apps::application::{Emit, Operation, RepartitionTopic, Restore, StreamRefusal};
+use super::{ConsumerApp, StateStore};
+use crate::apps::application::{Emit, RepartitionTopic, Restore, StreamOperation, StreamRefusal};
 use crate::base::{BrokerId, Micros};
-use crate::client::common::Reader;
+use crate::client::common::TopicReader;
 use crate::client::consumer::Protocol;
 use crate::node::AppCtx;
 use crate::trace::{Fact, FatalError};
@@ -17,7 +17,7 @@ const FETCH_BYTES: u32 = 4_096;
 /// A state restore that is in progress.
 #[derive(Debug, Clone)]
 pub(super) struct Restoring {
-    reader: Reader,
+    reader: TopicReader,
     since_us: Micros,
     records: u64,
 }
@@ -45,10 +45,10 @@ impl ConsumerApp {
         let (stores, restoring) = (&mut self.state.stores, &mut self.state.restoring);
         stores.retain(|store| owned().any(|owned| (owned.partition, owned.since) == (store.partition, store.since)));
         // The position is known only after the last owner's transaction has ended, so its changelog is complete.
-        if owned().any(|owned| !owned.is_placed) {
+        if owned().any(|owned| !owned.has_position) {
             return true;
         }
-        let is_replay = stream.restore == Restore::Replay || stream.operation == Operation::Join;
+        let is_replay = stream.restore == Restore::Replay || stream.operation == StreamOperation::Join;
         for owned in owned() {
             if stores
                 .iter()
@@ -56,11 +56,11 @@ impl ConsumerApp {
             {
                 continue;
             }
-            let store = stores.push_mut(Store::new(owned.partition, owned.since));
+            let store = stores.push_mut(StateStore::new(owned.partition, owned.since));
             store.is_restored = stream.restore == Restore::None || is_replay && owned.position == 0;
             if !store.is_restored {
                 let topic = match stream.operation {
-                    Operation::Join => stream.table.as_str().into(),
+                    StreamOperation::Join => stream.table.as_str().into(),
                     _ if is_replay => self.consumer.config().topics[0].clone(),
                     _ => config.changelog.clone().unwrap_or_default(),
                 };
@@ -69,7 +69,7 @@ impl ConsumerApp {
                         from: if is_replay { "its input" } else { "its changelog" },
                     });
                     Box::new(Restoring {
-                        reader: Reader::new(topic, self.consumer.metadata().bootstrap().clone(), FETCH_BYTES)
+                        reader: TopicReader::new(topic, self.consumer.metadata().bootstrap().clone(), FETCH_BYTES)
                             .with_login(self.consumer.config().login.as_ref()),
                         since_us: ctx.now(),
                         records: 0,
@@ -103,7 +103,7 @@ impl ConsumerApp {
         });
         for store in stores.iter_mut().filter(|store| !store.is_restored) {
             store.is_restored = true;
-            if stream.is_kafka_streams() && stream.operation == Operation::Count {
+            if stream.is_kafka_streams() && stream.operation == StreamOperation::Count {
                 store.forget_stream_time(Windows::new(stream));
             }
         }
@@ -138,8 +138,8 @@ impl ConsumerApp {
             };
             match (stream.operation, stream.restore, row) {
                 (_, _, None) => {}
-                (Operation::Join, _, Some(key)) => store.set_row(key, &read.record),
-                (Operation::Merge, ..) => {
+                (StreamOperation::Join, _, Some(key)) => store.set_row(key, &read.record),
+                (StreamOperation::Merge, ..) => {
                     let subject = ctx.dictionary().plain(read.record.subject);
                     store.merge(subject, (&read.record, read.timestamp), windows);
                 }
@@ -181,7 +181,7 @@ impl ConsumerApp {
         };
         let refusal = if self.config.repartitions.iter().any(is_outgrown) {
             Some(StreamRefusal::Repartition)
-        } else if stream.operation == Operation::Join {
+        } else if stream.operation == StreamOperation::Join {
             let checks =
                 stream.is_kafka_streams() && (stream.has_repartition || consumer.protocol != Protocol::Classic);
             (checks && inputs().min() != inputs().max()).then_some(StreamRefusal::Join)

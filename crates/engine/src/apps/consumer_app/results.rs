@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 /// A topic that an application writes its results to.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Output {
+pub struct OutputTopic {
     /// For each topic of `group.topics`, the source name that distinguishes its results from other records in the
     /// output topic. `None` if there are no others.
     pub sources: Vec<Option<Arc<str>>>,
@@ -18,7 +18,7 @@ pub struct Output {
     pub merged_tasks: Option<u16>,
 }
 
-impl Output {
+impl OutputTopic {
     /// Returns the partitioning and the source name of a result. `usual` is the default partitioning, used if no
     /// special case applies.
     fn route(

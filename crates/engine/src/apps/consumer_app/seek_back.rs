@@ -6,7 +6,7 @@
 //! come again when the open fetch has returned, which takes `fetch.max.wait.ms` on a quiet partition.
 
 use super::ConsumerApp;
-use super::processing::InHand;
+use super::processing::CurrentRecord;
 use crate::base::Micros;
 use crate::log::FailureWhy;
 use crate::node::AppCtx;
@@ -26,21 +26,23 @@ pub(super) enum BackOff {
 impl ConsumerApp {
     /// Handles a failed attempt as Spring does: schedules the backoff before the seek back, or gives the record up if
     /// no attempt is left.
-    pub(super) fn back_off(&mut self, hand: &InHand, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) {
+    pub(super) fn back_off(&mut self, current: &CurrentRecord, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) {
         let delay_us = self.config.application.delay_after(attempt);
         let Some(delay_us) = delay_us.filter(|_| !self.config.application.is_fatal(why)) else {
             // If the dead letter cannot be written, the attempts start again (`resetStateOnRecoveryFailure`).
-            self.state.stopped.passed(hand.partition);
-            self.handle_failed_batch((hand, attempt, why), Self::give_up_on, ctx);
+            self.state.stopped.passed(current.partition);
+            self.handle_failed_batch((current, attempt, why), Self::give_up_on, ctx);
             return self.seek_back(ctx);
         };
-        self.state.stopped.failed(hand.partition, hand.offset, attempt, why);
+        self.state
+            .stopped
+            .failed(current.partition, current.offset, attempt, why);
         self.state.back_off = Some(BackOff::Due(self.jittered(delay_us, ctx)));
         // An application with results commits them at the end of its poll.
         if self.config.application.repeats_poll() {
             self.rewind_poll(ctx);
         } else if self.guarantee().is_none() {
-            self.settle();
+            self.flush_and_commit();
         }
     }
 

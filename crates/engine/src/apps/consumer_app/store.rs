@@ -1,6 +1,6 @@
 //! The state that an application keeps for one partition (`StateStore`).
 
-use super::emit::{Unwritten, Update};
+use super::emit::{CountUpdate, PendingCounts};
 use super::partial_counts::PartialCounts;
 use crate::apps::application::StreamConfig;
 use crate::base::{KeyId, PartitionId};
@@ -57,7 +57,7 @@ impl Windows {
 
 /// The state store of one partition, with counts by window and key. The table of a join has one entry for each row.
 #[derive(Debug, Clone)]
-pub struct Store {
+pub struct StateStore {
     /// The input partition of the store. A count over several topics has one store for each partition number.
     pub partition: PartitionId,
     /// The version of the consumer's assignment in which it got the partition.
@@ -70,12 +70,12 @@ pub struct Store {
     pub stream_time: Timestamp,
     /// Whether the state restore is complete, so that new records may be added.
     pub is_restored: bool,
-    pub(super) unwritten: Unwritten,
+    pub(super) unwritten: PendingCounts,
     /// The partial counts that add up to `counts`, if the operation is a merge.
     pub(super) partials: PartialCounts,
 }
 
-impl Store {
+impl StateStore {
     pub(super) fn new(partition: PartitionId, since: u32) -> Self {
         Self {
             partition,
@@ -84,20 +84,20 @@ impl Store {
             expired: 0,
             stream_time: Timestamp::MIN,
             is_restored: false,
-            unwritten: Unwritten::default(),
+            unwritten: PendingCounts::default(),
             partials: PartialCounts::default(),
         }
     }
 
     /// Counts a record. Returns the new count, or `None` if the window of its timestamp has closed.
-    pub(super) fn count(&mut self, key: KeyId, timestamp: Timestamp, windows: Windows) -> Option<Update> {
+    pub(super) fn count(&mut self, key: KeyId, timestamp: Timestamp, windows: Windows) -> Option<CountUpdate> {
         let window = self.advance(timestamp, windows);
         if windows.is_closed(window, self.stream_time) {
             return None;
         }
         let count = self.counts.entry((window, key)).or_default();
         *count += 1;
-        Some(Update {
+        Some(CountUpdate {
             window,
             key,
             count: *count,
@@ -106,10 +106,15 @@ impl Store {
     }
 
     /// Sets a count from a changelog record, and returns it as an update.
-    pub(super) fn set_count(&mut self, key: KeyId, (timestamp, count): (Timestamp, u32), windows: Windows) -> Update {
+    pub(super) fn set_count(
+        &mut self,
+        key: KeyId,
+        (timestamp, count): (Timestamp, u32),
+        windows: Windows,
+    ) -> CountUpdate {
         let window = self.advance(timestamp, windows);
         self.counts.insert((window, key), count);
-        Update {
+        CountUpdate {
             window,
             key,
             count,
@@ -165,7 +170,7 @@ mod tests {
     #[test]
     fn a_window_closes_when_the_stream_time_reaches_its_end_and_its_grace() {
         let page = Dictionary::default().key("page").unwrap();
-        let mut store = Store::new(TopicId(0).partition_at(0), 0);
+        let mut store = StateStore::new(TopicId(0).partition_at(0), 0);
         let windows = Windows {
             size_us: 10,
             grace_us: 3,

@@ -1,9 +1,9 @@
 //! What a stream application does with each record: it maps, repartitions, counts, merges or joins.
 
 use super::ConsumerApp;
-use super::emit::Update;
+use super::emit::CountUpdate;
 use super::store::Windows;
-use crate::apps::application::{Emit, MigrationSide, Operation, Restore};
+use crate::apps::application::{Emit, MigrationSide, Restore, StreamOperation};
 use crate::base::{KeyId, PartitionId};
 use crate::client::consumer::RecordRange;
 use crate::local_call::Partitioning;
@@ -26,14 +26,14 @@ impl ConsumerApp {
                 migration.process(MigrationSide::Kafka, (subject, sequence), batch.sent_us(index));
             }
             match self.config.application.stream.operation {
-                Operation::None => {}
-                Operation::Map => self.pass_on(partition, record, timestamp, ctx),
-                Operation::Repartition => {
+                StreamOperation::None => {}
+                StreamOperation::Map => self.pass_on(partition, record, timestamp, ctx),
+                StreamOperation::Repartition => {
                     let key = Some(ctx.dictionary().original(subject));
                     self.pass_on(partition, Record { key, ..record }, timestamp, ctx);
                 }
-                Operation::Count | Operation::Merge => self.count(partition.index, &record, timestamp, ctx),
-                Operation::Join => self.join(partition, &record, timestamp, ctx),
+                StreamOperation::Count | StreamOperation::Merge => self.count(partition.index, &record, timestamp, ctx),
+                StreamOperation::Join => self.join(partition, &record, timestamp, ctx),
             }
         }
     }
@@ -56,7 +56,7 @@ impl ConsumerApp {
     /// and those without a value except in a windowed count.
     pub(super) fn key_in_stream(&self, record: &Record, ctx: &AppCtx) -> Option<KeyId> {
         let stream = &self.config.application.stream;
-        let has_windows = stream.operation == Operation::Count && stream.window_us > 0;
+        let has_windows = stream.operation == StreamOperation::Count && stream.window_us > 0;
         let needs_value = stream.is_kafka_streams() && !has_windows;
         self.key_of(record, ctx)
             .filter(|_| !(needs_value && record.is_tombstone()))
@@ -71,7 +71,7 @@ impl ConsumerApp {
             return;
         };
         let windows = Windows::new(stream);
-        let update = if stream.operation == Operation::Merge {
+        let update = if stream.operation == StreamOperation::Merge {
             store.merge(ctx.dictionary().plain(record.subject), (record, timestamp), windows)
         } else {
             store.count(key, timestamp, windows)
@@ -109,7 +109,7 @@ impl ConsumerApp {
 
     /// Flushes the cache of each state store, so that its cached counts are written out.
     pub(super) fn flush_caches(&mut self, ctx: &mut AppCtx) {
-        let counts: usize = self.state.stores.iter().map(super::Store::cached).sum();
+        let counts: usize = self.state.stores.iter().map(super::StateStore::cached).sum();
         if counts > 0 {
             ctx.record_as_cause(Fact::CacheFlushed { counts: counts as u32 });
         }
@@ -129,7 +129,7 @@ impl ConsumerApp {
     }
 
     /// Writes changes of a store to the internal changelog, if the application has one.
-    fn write_changelog(&mut self, from: PartitionId, changes: &[Update], ctx: &mut AppCtx) {
+    fn write_changelog(&mut self, from: PartitionId, changes: &[CountUpdate], ctx: &mut AppCtx) {
         let application = &self.config.application;
         if application.stream.restore != Restore::Internal {
             return;
@@ -141,7 +141,7 @@ impl ConsumerApp {
         }
     }
 
-    fn write_counts(&mut self, from: PartitionId, updates: &[Update], ctx: &mut AppCtx) {
+    fn write_counts(&mut self, from: PartitionId, updates: &[CountUpdate], ctx: &mut AppCtx) {
         // The timestamp identifies the window. Kafka Streams also has the window in the key.
         let has_timestamps = self.is_kafka_streams() || self.config.application.stream.window_us > 0;
         for update in updates {
@@ -169,7 +169,8 @@ impl ConsumerApp {
         if let Some(table) = table {
             return self.state.stores[table].set_row(key, record);
         }
-        let is_known = |table: &&super::Store| !self.is_kafka_streams() || table.partition.index == partition.index;
+        let is_known =
+            |table: &&super::StateStore| !self.is_kafka_streams() || table.partition.index == partition.index;
         let mut tables = self.state.stores.iter().filter(is_known);
         let is_found = tables.any(|table| table.counts.contains_key(&(0, key)));
         ctx.downstream.stream.joined += u64::from(is_found);
@@ -186,13 +187,13 @@ impl ConsumerApp {
 
     /// The stores of the application, one for each partition.
     #[must_use]
-    pub fn stores(&self) -> &[super::Store] {
+    pub fn stores(&self) -> &[super::StateStore] {
         &self.state.stores
     }
 }
 
 /// Creates the record that carries a count. Its sequence number is the count.
-fn record_of(update: &Update) -> Record {
+fn record_of(update: &CountUpdate) -> Record {
     Record {
         key: Some(update.key),
         subject: update.key,
@@ -209,7 +210,7 @@ fn drop_incomplete(record: &Record, ctx: &mut AppCtx) {
     ctx.record(Fact::IncompleteRecordDropped { subject, sequence });
 }
 
-impl super::Store {
+impl super::StateStore {
     /// Applies a record of the table's topic to the store. A tombstone deletes the row.
     pub(super) fn set_row(&mut self, key: KeyId, record: &Record) {
         if record.is_tombstone() {

@@ -2,16 +2,16 @@
 //! shuts down. With `failure.policy=skip` it continues.
 
 use super::ConsumerApp;
-use super::processing::InHand;
+use super::processing::CurrentRecord;
 use crate::local_call::Partitioning;
 use crate::node::AppCtx;
 use crate::trace::FatalError;
 
 impl ConsumerApp {
     /// Ends the application without a commit. So its next start fails at the same record.
-    pub(super) fn shut_down_at(&mut self, hand: &InHand, ctx: &mut AppCtx) {
-        ctx.fatal_error(FatalError::Record(hand.partition, hand.offset));
-        self.send_stream_dead_letter(hand, ctx);
+    pub(super) fn shut_down_at(&mut self, current: &CurrentRecord, ctx: &mut AppCtx) {
+        ctx.fatal_error(FatalError::Record(current.partition, current.offset));
+        self.send_stream_dead_letter(current, ctx);
         self.state.work.clear();
         if self.guarantee().is_some() {
             // These flags force a commit that only waits for the producer, or aborts the transaction.
@@ -24,10 +24,10 @@ impl ConsumerApp {
 
     /// Sends a failed record to the dead-letter topic of Kafka Streams, if there is one. The producer of the results
     /// writes it, so it is aborted together with them.
-    pub(super) fn send_stream_dead_letter(&mut self, hand: &InHand, ctx: &mut AppCtx) {
+    pub(super) fn send_stream_dead_letter(&mut self, current: &CurrentRecord, ctx: &mut AppCtx) {
         if self.is_kafka_streams() && !self.config.application.stream.dead_letter_topic.is_empty() {
             let after_outputs = self.config.outputs.len();
-            self.send_to(after_outputs, (Partitioning::ByKey, None), hand.record, None, ctx);
+            self.send_to(after_outputs, (Partitioning::ByKey, None), current.record, None, ctx);
         }
     }
 }

@@ -9,7 +9,7 @@ use super::ConsumerApp;
 use super::poll::Phase;
 use crate::apps::application::{CallName, Guarantee};
 use crate::base::{ErrorCode, NodeId, OffsetAndMetadata, PartitionId};
-use crate::local_call::{Exception, LocalCall, Partitioning, ProducerCall, Thrown};
+use crate::local_call::{Exception, LocalCall, Partitioning, ProducerCall, ThrownException};
 use crate::log::Record;
 use crate::node::{AppCtx, AppTimer};
 use crate::trace::{Fact, FatalError};
@@ -71,7 +71,7 @@ impl ConsumerApp {
             if self.guarantee() == Some(Guarantee::Outbox) {
                 let input = self.consumer.topic_index(from.topic);
                 ctx.downstream.outbox.insert(input, from, *record);
-                if self.config.application.sends_on() {
+                if self.config.application.forwards_records() {
                     ctx.downstream.outbox.take_over(from, record);
                 }
             } else {
@@ -85,7 +85,7 @@ impl ConsumerApp {
     /// its exception handler says.
     pub(super) fn on_result_failed(&mut self, exception: Exception, ctx: &mut AppCtx) {
         self.pause_after(exception.code(), ctx);
-        let is_refused = exception.code().is_refusal() && self.is_kafka_streams();
+        let is_refused = exception.code().is_auth_error() && self.is_kafka_streams();
         let transform = &mut self.state.transform;
         transform.has_failed = true;
         let is_invalid = matches!(
@@ -125,12 +125,12 @@ impl ConsumerApp {
 
     /// Continues the application after a producer call has returned or thrown.
     #[inline(never)]
-    pub(super) fn on_returned(&mut self, call: ProducerCall, result: Result<(), Thrown>, ctx: &mut AppCtx) {
+    pub(super) fn on_returned(&mut self, call: ProducerCall, result: Result<(), ThrownException>, ctx: &mut AppCtx) {
         if let Err(thrown) = result {
             let error = thrown.cause.unwrap_or(thrown.class).code();
-            if error.is_refusal() && thrown.is_fatal && self.is_kafka_streams() {
+            if error.is_auth_error() && thrown.is_fatal && self.is_kafka_streams() {
                 return self.give_up(FatalError::ResultRefused(error.name()), ctx);
-            } else if error.is_refusal() {
+            } else if error.is_auth_error() {
                 self.on_result_failed(Exception::Of(error), ctx);
             }
         }

@@ -6,7 +6,7 @@
 //! and commits all that was polled.
 
 use super::ConsumerApp;
-use super::processing::InHand;
+use super::processing::CurrentRecord;
 use crate::apps::application::{AttemptOutcome, CallName, FailurePolicy, WorkerOrder};
 use crate::base::{EventId, KeyId, Micros, Offset, PartitionId, ShortMap};
 use crate::client::consumer::RecordRange;
@@ -31,7 +31,7 @@ struct Task {
     /// which begin at `follows`.
     run: RecordRange,
     /// The partition or key within which the record must stay in order.
-    lane: Lane,
+    scope: OrderingScope,
     state: TaskState,
     /// The index of the worker that processes the record.
     worker: u8,
@@ -42,7 +42,7 @@ struct Task {
 
 /// The scope within which records stay in order: a partition, or one key in it. `None` for a record that needs no
 /// order.
-type Lane = Option<(PartitionId, Option<KeyId>)>;
+type OrderingScope = Option<(PartitionId, Option<KeyId>)>;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum TaskState {
@@ -50,7 +50,7 @@ enum TaskState {
     /// The attempt ends at this time.
     Working(Micros),
     /// The worker waits until its retry record or dead letter is acknowledged.
-    SendingOn,
+    Forwarding,
     /// The record stays until all records before it are finished, too.
     Finished,
 }
@@ -72,7 +72,7 @@ pub struct WorkerTask {
 
 impl Task {
     fn has_worker(&self) -> bool {
-        matches!(self.state, TaskState::Working(_) | TaskState::SendingOn)
+        matches!(self.state, TaskState::Working(_) | TaskState::Forwarding)
     }
 
     fn offset(&self) -> Offset {
@@ -104,7 +104,7 @@ impl Workers {
     /// Ends a worker's wait for its retry record or dead letter. `again_at` is `None` if that was acknowledged; if it
     /// has failed for good, it is the time of the worker's next attempt.
     pub(super) fn end_retry_write(&mut self, at: (PartitionId, Offset), again_at: Option<Micros>) {
-        let is_it = |task: &&mut Task| task.state == TaskState::SendingOn && (task.run.partition, task.offset()) == at;
+        let is_it = |task: &&mut Task| task.state == TaskState::Forwarding && (task.run.partition, task.offset()) == at;
         if let Some(task) = self.tasks.iter_mut().find(is_it) {
             task.state = again_at.map_or(TaskState::Finished, TaskState::Working);
         }
@@ -113,16 +113,16 @@ impl Workers {
     /// Gives each free worker the oldest waiting record that can start without breaking `worker.order`.
     fn hand_out(&mut self, workers: u8, until: Micros) {
         let busy = self.tasks.iter().filter(|task| task.has_worker());
-        let mut busy: Vec<(u8, Lane)> = busy.map(|task| (task.worker, task.lane)).collect();
+        let mut busy: Vec<(u8, OrderingScope)> = busy.map(|task| (task.worker, task.scope)).collect();
         for task in self.tasks.iter_mut().filter(|task| task.state == TaskState::Waiting) {
             if busy.len() >= workers.into() {
                 return;
             }
-            if task.lane.is_none() || busy.iter().all(|(_, lane)| *lane != task.lane) {
+            if task.scope.is_none() || busy.iter().all(|(_, lane)| *lane != task.scope) {
                 let is_free = |worker: &u8| busy.iter().all(|(other, _)| other != worker);
                 task.worker = (0..workers).find(is_free).unwrap_or(0);
                 task.state = TaskState::Working(until);
-                busy.push((task.worker, task.lane));
+                busy.push((task.worker, task.scope));
             }
         }
     }
@@ -143,11 +143,11 @@ impl ConsumerApp {
         let workers = Some(self.config.application.workers).filter(|_| self.has_workers());
         let mut all = vec![None; workers.unwrap_or(0).into()];
         for task in self.state.workers.tasks.iter().filter(|task| task.has_worker()) {
-            all[usize::from(task.worker)] = InHand::first_of(&task.run).map(|hand| WorkerTask {
-                partition: hand.partition,
-                subject: hand.record.subject,
-                sequence: hand.record.sequence,
-                sent_us: hand.sent_us,
+            all[usize::from(task.worker)] = CurrentRecord::first_of(&task.run).map(|current| WorkerTask {
+                partition: current.partition,
+                subject: current.record.subject,
+                sequence: current.record.sequence,
+                sent_us: current.sent_us,
                 has_failed: task.failed_attempts > 0,
             });
         }
@@ -196,15 +196,15 @@ impl ConsumerApp {
     pub(super) fn give_to_workers(&mut self, ctx: &mut AppCtx) {
         while let Some(mut run) = self.take_one() {
             run.slot = RecordRange::NO_SLOT;
-            let key = InHand::first_of(&run).and_then(|hand| hand.record.key);
-            let lane = match self.config.application.worker_order {
+            let key = CurrentRecord::first_of(&run).and_then(|current| current.record.key);
+            let scope = match self.config.application.worker_order {
                 WorkerOrder::Key => key.map(|key| (run.partition, Some(key))),
                 WorkerOrder::Partition => Some((run.partition, None)),
                 WorkerOrder::None => None,
             };
             self.state.workers.tasks.push_back(Task {
                 run,
-                lane,
+                scope,
                 state: TaskState::Waiting,
                 worker: 0,
                 failed_attempts: 0,
@@ -245,26 +245,28 @@ impl ConsumerApp {
         let task = &mut self.state.workers.tasks[index];
         task.state = TaskState::Finished;
         let (run, attempt) = (task.run.clone(), task.failed_attempts + 1);
-        let Some(hand) = InHand::first_of(&run) else { return };
+        let Some(current) = CurrentRecord::first_of(&run) else {
+            return;
+        };
         ctx.set_cause(task.cause);
-        match ctx.attempt(&hand.record, hand.first_at()) {
+        match ctx.attempt(&current.record, current.original_position()) {
             AttemptOutcome::Done => {
                 self.process(&run, ctx);
                 self.dies_after(CallName::Process, ctx);
             }
             AttemptOutcome::Failed(why) => {
-                let state = self.after_failure(&hand, attempt, why, ctx);
+                let state = self.after_failure(&current, attempt, why, ctx);
                 let task = &mut self.state.workers.tasks[index];
                 (task.state, task.failed_attempts) = (state, attempt);
             }
-            AttemptOutcome::Crash => self.die_of(&hand, ctx),
+            AttemptOutcome::Crash => self.die_of(&current, ctx),
         }
     }
 
     /// Applies `failure.policy` to a worker's failed attempt, and returns the task's next state. A backoff holds up
     /// only the records that must stay in order with this one.
-    fn after_failure(&mut self, hand: &InHand, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) -> TaskState {
-        hand.record_failure(attempt, why, ctx);
+    fn after_failure(&mut self, current: &CurrentRecord, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) -> TaskState {
+        current.record_failure(attempt, why, ctx);
         let application = &self.config.application;
         let (policy, is_fatal) = (application.policy, application.is_fatal(why));
         let delay_us = match policy {
@@ -277,11 +279,11 @@ impl ConsumerApp {
                 let wait_us = self.jittered(delay_us, ctx) + self.processing_us();
                 return TaskState::Working(ctx.now() + wait_us.max(MIN_WAIT_US));
             }
-            None if policy == FailurePolicy::RetryTopics && !is_fatal => self.retry_later(hand, attempt, why, ctx),
-            None => self.give_up_on(hand, attempt, why, ctx),
+            None if policy == FailurePolicy::RetryTopics && !is_fatal => self.retry_later(current, attempt, why, ctx),
+            None => self.give_up_on(current, attempt, why, ctx),
         }
-        if self.state.sending.has(hand.partition, hand.offset) {
-            TaskState::SendingOn
+        if self.state.sending.has(current.partition, current.offset) {
+            TaskState::Forwarding
         } else {
             TaskState::Finished
         }

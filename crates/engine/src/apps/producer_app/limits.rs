@@ -6,7 +6,7 @@
 use super::ProducerApp;
 use crate::apps::workload::SourceKind;
 use crate::base::{KeyId, Micros};
-use crate::client::producer::{Pending, Producer};
+use crate::client::producer::{PendingSend, Producer};
 use crate::node::{Alarm, AppTimer, Ctx};
 use crate::trace::Fact;
 use std::collections::VecDeque;
@@ -31,7 +31,7 @@ struct Limit {
     apart_ns: u64,
     /// Earliest time of the next record, in nanoseconds.
     next_ns: u64,
-    queue: VecDeque<Pending>,
+    queue: VecDeque<PendingSend>,
 }
 
 impl Limit {
@@ -68,7 +68,7 @@ impl SourceLimits {
     }
 
     /// Removes and returns all waiting records.
-    pub(super) fn clear(&mut self) -> impl Iterator<Item = Pending> {
+    pub(super) fn clear(&mut self) -> impl Iterator<Item = PendingSend> {
         self.waiting = 0;
         let queues = self.limits.iter_mut().map(|limit| std::mem::take(&mut limit.queue));
         queues.collect::<Vec<_>>().into_iter().flatten()
@@ -79,7 +79,7 @@ impl SourceLimits {
     }
 
     /// Removes the next record that a limit allows now, the earliest first.
-    fn pop(&mut self, now: Micros) -> Option<Pending> {
+    fn pop(&mut self, now: Micros) -> Option<PendingSend> {
         let ready = self
             .limits
             .iter_mut()
@@ -96,7 +96,7 @@ impl SourceLimits {
     }
 
     /// Replaces the limits. Returns the records that waited for removed limits, in order.
-    pub(super) fn set(&mut self, limits: &[(KeyId, u32)], now: Micros) -> Vec<Pending> {
+    pub(super) fn set(&mut self, limits: &[(KeyId, u32)], now: Micros) -> Vec<PendingSend> {
         let mut old = std::mem::take(&mut self.limits);
         for (subject, per_second) in limits {
             let apart_ns = 1_000_000_000 / u64::from((*per_second).max(1));
@@ -114,7 +114,7 @@ impl SourceLimits {
             limit.next_ns = limit.next_ns.min(now * 1000 + apart_ns);
             self.limits.push(limit);
         }
-        let free: Vec<Pending> = old.into_iter().flat_map(|limit| limit.queue).collect();
+        let free: Vec<PendingSend> = old.into_iter().flat_map(|limit| limit.queue).collect();
         self.waiting -= free.len() as u64;
         free
     }
@@ -132,7 +132,7 @@ impl ProducerApp {
     }
 
     /// Handles a new record of the source: passes it to `send()`, queues it for its limit, or drops it.
-    pub(super) fn offer(&mut self, pending: Pending, producer: &mut Producer, ctx: &mut Ctx) {
+    pub(super) fn offer(&mut self, pending: PendingSend, producer: &mut Producer, ctx: &mut Ctx) {
         let now = ctx.now();
         let piles_up = self.kind == SourceKind::Queues && producer.is_blocked();
         let full = self.backlog(producer) >= MAX_WAITING;

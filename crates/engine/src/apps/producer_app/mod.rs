@@ -4,7 +4,7 @@
 mod limits;
 mod records;
 
-use crate::apps::workload::{Interval, KeySampler, Keying, SourceKind, Subjects, TimestampRule, Workload};
+use crate::apps::workload::{Interval, KeyGenerator, KeySampler, SourceKind, Subjects, TimestampRule, Workload};
 use crate::base::{EventId, KeyId, Micros, NodeId, ValueId};
 use crate::client::producer::{Caller, Producer};
 use crate::log::{Record, Timestamp};
@@ -31,7 +31,7 @@ pub(crate) struct ListedRecord {
 #[derive(Debug, Clone, Default)]
 pub(crate) struct ProducerApp {
     source: Option<(Arc<KeySampler>, Interval)>,
-    keying: Keying,
+    keying: KeyGenerator,
     /// The rule for record timestamps, if the application sets them itself.
     timestamps: Option<TimestampRule>,
     kind: SourceKind,
@@ -66,7 +66,7 @@ impl ProducerApp {
     pub(crate) fn configure(
         &mut self,
         (workload, index): (&Workload, usize),
-        keying: Keying,
+        keying: KeyGenerator,
         limits: &[(KeyId, u32)],
         listed: Vec<(Micros, ListedRecord)>,
     ) {

@@ -3,7 +3,7 @@
 use super::ProducerApp;
 use crate::apps::workload::{Interval, KeySampler, SourceKind, Subjects};
 use crate::base::{KeyId, Micros, ValueId};
-use crate::client::producer::{Pending, Producer};
+use crate::client::producer::{PendingSend, Producer};
 use crate::log::Record;
 use crate::node::{AppTimer, Ctx};
 use crate::trace::Fact;
@@ -17,14 +17,14 @@ impl ProducerApp {
         ctx: &mut Ctx,
     ) {
         self.source = source;
-        if !self.stands_still(producer) {
+        if !self.is_source_paused(producer) {
             self.schedule_arrivals(ctx);
         }
         self.schedule_listed(ctx);
     }
 
     /// Returns whether the source is paused because `send()` blocks.
-    fn stands_still(&self, producer: &Producer) -> bool {
+    fn is_source_paused(&self, producer: &Producer) -> bool {
         self.kind == SourceKind::Waits && producer.is_blocked()
     }
 
@@ -84,8 +84,8 @@ impl ProducerApp {
             *last_sequence += 1;
             return self.draw_arrival(ctx);
         }
-        self.send(Pending::new(record, ctx.cause()), producer, subjects, ctx);
-        if !self.stands_still(producer) {
+        self.send(PendingSend::new(record, ctx.cause()), producer, subjects, ctx);
+        if !self.is_source_paused(producer) {
             self.schedule_next_arrival(ctx);
         }
         producer.wake_blocked(self, ctx);
@@ -110,7 +110,7 @@ impl ProducerApp {
     #[inline(never)]
     pub(super) fn send(
         &mut self,
-        mut pending: Pending,
+        mut pending: PendingSend,
         producer: &mut Producer,
         subjects: &mut Subjects,
         ctx: &mut Ctx,
@@ -140,7 +140,7 @@ impl ProducerApp {
 }
 
 /// Creates a record whose value size is the length of its text. The sequence number is not assigned yet.
-pub(super) fn with_text(key: Option<KeyId>, subject: KeyId, value: Option<ValueId>, ctx: &Ctx) -> Pending {
+pub(super) fn with_text(key: Option<KeyId>, subject: KeyId, value: Option<ValueId>, ctx: &Ctx) -> PendingSend {
     let text = value.filter(|value| *value != ValueId::NULL);
     let bytes = text.map_or(0, |value| ctx.dictionary().value_text(value).len());
     let record = Record {
@@ -151,5 +151,5 @@ pub(super) fn with_text(key: Option<KeyId>, subject: KeyId, value: Option<ValueI
         value_bytes: u32::try_from(bytes).unwrap_or(u32::MAX),
         timestamp_delta_us: 0,
     };
-    Pending::new(record, ctx.cause())
+    PendingSend::new(record, ctx.cause())
 }

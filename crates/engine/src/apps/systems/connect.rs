@@ -3,10 +3,10 @@
 //! Without a stored position, Debezium takes a snapshot of the table, and reads the log only from then on (recorded with
 //! version 3.7.1). If the rows are kept, that gives the same events as the whole log. If they are deleted, it gives none.
 
-use super::writer::{GracefulStop, SystemClient, Writer, keyed};
+use super::writer::{GracefulStop, SystemClient, SystemProducer, keyed};
 use super::{CONNECT_OFFSETS_TOPIC, SystemsConfig};
 use crate::base::{BrokerId, KeyId, Micros, NodeId, System};
-use crate::client::common::Reader;
+use crate::client::common::TopicReader;
 use crate::local_call::{Destination, Partitioning};
 use crate::node::{Alarm, AppTimer, Ctx, Input, NodeCommand, Timer};
 use crate::trace::{Fact, FatalError};
@@ -39,9 +39,9 @@ pub struct Connect {
     /// Whether the task has failed. A failed task waits for a manual restart, and is not reassigned.
     has_failed: bool,
     stop: GracefulStop,
-    writer: Writer<Written>,
+    writer: SystemProducer<ConnectWrite>,
     /// The reader that loads the stored position from `connect-offsets` after a start.
-    loader: Option<Reader>,
+    loader: Option<TopicReader>,
     /// The log sequence number at which the task began to read the database's log. `None` until that is known.
     first: Option<u32>,
     /// The log sequence number of the next entry to read from the database's log.
@@ -53,7 +53,7 @@ pub struct Connect {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Written {
+enum ConnectWrite {
     /// The event of the database log entry with this log sequence number.
     Event(u32),
     Position(u32),
@@ -75,7 +75,7 @@ impl Connect {
             reassigns_at: None,
             has_failed: false,
             stop: GracefulStop::default(),
-            writer: Writer::new(&client, Some(CONNECT_OFFSETS_TOPIC)),
+            writer: SystemProducer::new(&client, Some(CONNECT_OFFSETS_TOPIC)),
             loader: Some(client.loader(CONNECT_OFFSETS_TOPIC)),
             client,
             name,
@@ -128,7 +128,7 @@ impl Connect {
             Input::Message {
                 from: NodeId::Broker(from),
                 message,
-            } if Reader::owns(&message) => {
+            } if TopicReader::owns(&message) => {
                 let read = self
                     .loader
                     .as_mut()
@@ -153,17 +153,17 @@ impl Connect {
                 let (subject, sequence) = (item.subject, item.sequence);
                 ctx.record_as_cause(Fact::ChangeCaptured { subject, sequence });
                 let record = keyed(subject, sequence, item.value_bytes);
-                self.writer.send(record, Written::Event(lsn), ctx);
+                self.writer.send(record, ConnectWrite::Event(lsn), ctx);
             }
             Input::Timer(Timer::App(AppTimer::Request)) if self.poll_alarm.rang(ctx.now()) => self.poll_database(ctx),
             Input::Timer(Timer::App(AppTimer::Flush)) if self.flush_alarm.rang(ctx.now()) => self.flush(ctx),
             input => match self.writer.on(input, ctx) {
-                Some((Written::Position(position), Ok(_))) => {
+                Some((ConnectWrite::Position(position), Ok(_))) => {
                     self.stored = position;
                     ctx.record(Fact::PositionStored);
                 }
                 // A task fails when it cannot write a record (`errors.tolerance=none`).
-                Some((Written::Event(_), Err(_))) => {
+                Some((ConnectWrite::Event(_), Err(_))) => {
                     self.has_failed = true;
                     ctx.record_as_cause(Fact::TaskFailed);
                     ctx.fatal_error(FatalError::TaskFailed);
@@ -211,8 +211,8 @@ impl Connect {
         self.flush_alarm
             .arm(ctx.now() + self.flush_interval_us, AppTimer::Flush, ctx);
         let oldest = self.writer.pending().find_map(|written| match written {
-            Written::Event(lsn) => Some(*lsn),
-            Written::Position(_) => None,
+            ConnectWrite::Event(lsn) => Some(*lsn),
+            ConnectWrite::Position(_) => None,
         });
         let position = oldest.unwrap_or(self.next);
         // A position comes with a record, so a snapshot without rows leaves none.
@@ -221,7 +221,8 @@ impl Connect {
                 (Destination::Output(0), Partitioning::Index(0)),
                 keyed(self.name, position, 20),
             );
-            self.writer.send_to(to, record, None, Written::Position(position), ctx);
+            self.writer
+                .send_to(to, record, None, ConnectWrite::Position(position), ctx);
         }
     }
 

@@ -1,7 +1,7 @@
 //! The process of `kafka-console-producer`, and of `kafka-producer-perf-test`.
 
 use super::perf_test::{PerfLoad, PerfTest};
-use super::writer::{SystemClient, Writer};
+use super::writer::{SystemClient, SystemProducer};
 use crate::local_call::{Destination, Exception, LocalCall, Partitioning, ProducerCall};
 use crate::log::Record;
 use crate::node::{Ctx, Input};
@@ -10,7 +10,7 @@ use crate::node::{Ctx, Input};
 /// with that id.
 #[derive(Debug, Clone)]
 pub struct ConsoleProducer {
-    writer: Writer<Record>,
+    writer: SystemProducer<Record>,
     topic: std::sync::Arc<str>,
     batch_size: u32,
     /// The sticky partition for records without a key: a random number that chooses it, and the bytes sent there so far
@@ -27,7 +27,7 @@ impl ConsoleProducer {
 
     pub(crate) fn new(client: &SystemClient) -> Self {
         Self {
-            writer: Writer::new(client, None),
+            writer: SystemProducer::new(client, None),
             topic: client.config.topic.clone(),
             batch_size: client.config.batch_size,
             sticky: None,

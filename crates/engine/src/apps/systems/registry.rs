@@ -1,9 +1,9 @@
 //! A schema registry with one subject. It keeps its schemas in a topic of Kafka, as Confluent's does.
 
 use super::SCHEMAS_TOPIC;
-use super::writer::{SystemClient, Writer, keyed};
+use super::writer::{SystemClient, SystemProducer, keyed};
 use crate::base::{BrokerId, KeyId, NodeId};
-use crate::client::common::Reader;
+use crate::client::common::TopicReader;
 use crate::node::{Ctx, Input};
 use crate::trace::Fact;
 use crate::wire::{Compatibility, Message, Schema, WorkMessage};
@@ -15,8 +15,8 @@ pub struct Registry {
     compatibility: Compatibility,
     /// The keys in `_schemas`, in the order of [`Schema::ALL`].
     keys: Vec<KeyId>,
-    writer: Writer<(NodeId, Schema)>,
-    loader: Option<Reader>,
+    writer: SystemProducer<(NodeId, Schema)>,
+    loader: Option<TopicReader>,
     /// The registered schema versions. The id of each is its index plus 1.
     schemas: Vec<Schema>,
 }
@@ -24,7 +24,7 @@ pub struct Registry {
 impl Registry {
     pub(crate) fn new(client: SystemClient, compatibility: Compatibility, keys: Vec<KeyId>) -> Self {
         Self {
-            writer: Writer::new(&client, None),
+            writer: SystemProducer::new(&client, None),
             loader: Some(client.loader(SCHEMAS_TOPIC)),
             client,
             compatibility,
@@ -42,7 +42,7 @@ impl Registry {
             Input::Message {
                 from: NodeId::Broker(from),
                 message,
-            } if Reader::owns(&message) => {
+            } if TopicReader::owns(&message) => {
                 let read = self
                     .loader
                     .as_mut()

@@ -1,6 +1,6 @@
 //! A service that takes requests. For each it writes a row to its database and an event to Kafka.
 
-use super::writer::{SystemClient, Writer, keyed};
+use super::writer::{SystemClient, SystemProducer, keyed};
 use super::{ServiceWrites, SystemsConfig};
 use crate::apps::workload::Subjects;
 use crate::base::{KeyId, Micros, NodeId, System, ValueId};
@@ -33,7 +33,7 @@ pub struct Service {
 
 #[derive(Debug, Clone)]
 struct Memory {
-    writer: Writer<WorkItem>,
+    writer: SystemProducer<WorkItem>,
     next_request: Alarm,
     dies_between: bool,
     /// The schema id that the serializer has cached.
@@ -46,7 +46,7 @@ struct Memory {
 impl Memory {
     fn new(client: &SystemClient) -> Self {
         Self {
-            writer: Writer::new(client, None),
+            writer: SystemProducer::new(client, None),
             next_request: Alarm::default(),
             dies_between: false,
             schema_id: None,
@@ -112,7 +112,7 @@ impl Service {
             Input::Timer(Timer::App(AppTimer::Registry)) if self.memory.registry_alarm.rang(ctx.now()) => {
                 self.fail_unserialized("the registry does not answer", ctx);
             }
-            Input::Command(NodeCommand::CrashBetween) => self.memory.dies_between = true,
+            Input::Command(NodeCommand::CrashBetweenWrites) => self.memory.dies_between = true,
             Input::Message {
                 message: Message::Work(message),
                 ..

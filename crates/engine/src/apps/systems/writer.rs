@@ -1,7 +1,7 @@
 //! The Kafka producer inside a system such as Connect, MirrorMaker or the schema registry.
 
 use crate::base::{BrokerId, KeyId, Micros, Offset, PartitionId};
-use crate::client::common::Reader;
+use crate::client::common::TopicReader;
 use crate::client::producer::{Producer, ProducerConfig};
 use crate::local_call::{Destination, Exception, LocalCall, Partitioning, RelayedRecord};
 use crate::log::{Record, Timestamp};
@@ -18,15 +18,15 @@ pub(crate) struct SystemClient {
 
 impl SystemClient {
     /// Creates a reader that loads the topic in which the system keeps its state.
-    pub(super) fn loader(&self, topic: &str) -> Reader {
-        Reader::to_the_end_of(topic, self.bootstrap.clone()).with_login(self.config.login.as_ref())
+    pub(super) fn loader(&self, topic: &str) -> TopicReader {
+        TopicReader::to_the_end_of(topic, self.bootstrap.clone()).with_login(self.config.login.as_ref())
     }
 }
 
 /// A producer with `acks=all` that tracks its records in flight. `T` is the context that the system keeps for each
 /// record.
 #[derive(Debug, Clone)]
-pub(super) struct Writer<T> {
+pub(super) struct SystemProducer<T> {
     pub(super) producer: Producer,
     /// The records in flight, each with the id of its `send()`, in ascending order.
     pending: Vec<(u32, T)>,
@@ -34,9 +34,9 @@ pub(super) struct Writer<T> {
 }
 
 /// The result of a `send()`: the record's partition and offset, or the exception.
-pub(super) type Stored = Result<(PartitionId, Offset), Exception>;
+pub(super) type SendResult = Result<(PartitionId, Offset), Exception>;
 
-impl<T> Writer<T> {
+impl<T> SystemProducer<T> {
     /// The maximum number of records in flight. At this limit, a system stops reading from its source.
     pub(super) const MAX_PENDING: usize = 2_000;
 
@@ -81,7 +81,7 @@ impl<T> Writer<T> {
 
     /// Passes an input to the producer. If the input is the result of a `send()`, returns that result with the record's
     /// context instead.
-    pub(super) fn on(&mut self, input: Input, ctx: &mut Ctx) -> Option<(T, Stored)> {
+    pub(super) fn on(&mut self, input: Input, ctx: &mut Ctx) -> Option<(T, SendResult)> {
         let Input::LocalCall(LocalCall::Sent { ticket, stored }) = input else {
             self.producer.on(input, ctx);
             return None;

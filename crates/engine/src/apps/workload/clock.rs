@@ -24,13 +24,13 @@ impl ProducerClock {
     /// Returns the timestamp that this clock shows at the simulated time `at_us`.
     #[must_use]
     pub fn read(self, at_us: Micros) -> Timestamp {
-        let right = at_us.cast_signed();
+        let correct = at_us.cast_signed();
         match self {
-            Self::Right => right,
-            Self::Seconds => timestamp_from_millis(millis_since_1970(right) / 1_000),
-            Self::Microseconds => timestamp_from_millis(millis_since_1970(right) * 1_000),
-            Self::Ahead(by_us) => right.saturating_add_unsigned(by_us),
-            Self::Behind(by_us) => right.saturating_sub_unsigned(by_us).max(timestamp_from_millis(0)),
+            Self::Right => correct,
+            Self::Seconds => timestamp_from_millis(millis_since_1970(correct) / 1_000),
+            Self::Microseconds => timestamp_from_millis(millis_since_1970(correct) * 1_000),
+            Self::Ahead(by_us) => correct.saturating_add_unsigned(by_us),
+            Self::Behind(by_us) => correct.saturating_sub_unsigned(by_us).max(timestamp_from_millis(0)),
         }
     }
 }

@@ -58,7 +58,7 @@ impl KeyRule {
     }
 
     /// Returns the number of keys per salted or compound subject, or 0 if the rule creates no keys.
-    pub fn keys_of_each(&self) -> u32 {
+    pub fn keys_per_subject(&self) -> u32 {
         match self {
             KeyRule::None | KeyRule::Subject => 0,
             KeyRule::Salt { shards, .. } => *shards,
@@ -73,7 +73,7 @@ impl KeyRule {
             KeyRule::Salt { only, .. } if !only.is_empty() => only.len().min(subjects),
             _ => subjects,
         };
-        (spread as u64).saturating_mul(u64::from(self.keys_of_each()))
+        (spread as u64).saturating_mul(u64::from(self.keys_per_subject()))
     }
 
     /// Appends the subject's key with this salt or part `number` to `text`. Numbers start at 0.
@@ -86,7 +86,7 @@ impl KeyRule {
         };
     }
 
-    fn is_about(&self, subject: &str) -> bool {
+    fn applies_to(&self, subject: &str) -> bool {
         match self {
             KeyRule::Salt { only, .. } => only.is_empty() || only.iter().any(|name| name == subject),
             _ => true,
@@ -96,7 +96,7 @@ impl KeyRule {
 
 /// A key rule with all its keys precomputed in the dictionary, so that a producer only has to pick one.
 #[derive(Debug, Clone)]
-pub struct Keying {
+pub struct KeyGenerator {
     rule: Arc<KeyRule>,
     /// The keys, grouped by subject.
     keys: Arc<Vec<KeyId>>,
@@ -107,13 +107,13 @@ pub struct Keying {
     sampler: Option<Arc<AliasTable>>,
 }
 
-impl Default for Keying {
+impl Default for KeyGenerator {
     fn default() -> Self {
         Self::plain(KeyRule::Subject)
     }
 }
 
-impl Keying {
+impl KeyGenerator {
     fn plain(rule: KeyRule) -> Self {
         Self {
             rule: Arc::new(rule),
@@ -129,7 +129,7 @@ impl Keying {
     /// The number of keys needed, if that is too large ([`KeyRule::MAX_KEYS`], [`Dictionary::LIMIT`]).
     pub fn new(rule: &KeyRule, subjects: &[KeyId], dictionary: &mut Dictionary) -> Result<Self, u64> {
         let mut keying = Self::plain(rule.clone());
-        let each = rule.keys_of_each();
+        let each = rule.keys_per_subject();
         if each == 0 {
             return Ok(keying);
         }
@@ -140,7 +140,7 @@ impl Keying {
         let (mut keys, mut first, mut text) = (Vec::new(), Vec::new(), String::new());
         for subject in subjects {
             let name = dictionary.key_text(*subject).clone();
-            if !rule.is_about(&name) {
+            if !rule.applies_to(&name) {
                 continue;
             }
             let index = subject.index();
@@ -170,7 +170,7 @@ impl Keying {
     /// Returns the salted or compound keys of a subject, or an empty slice if it has none.
     pub fn keys_of(&self, subject: KeyId) -> &[KeyId] {
         let first = self.first.get(subject.index()).copied().unwrap_or(0) as usize;
-        let each = self.rule.keys_of_each() as usize;
+        let each = self.rule.keys_per_subject() as usize;
         let keys = first
             .checked_sub(1)
             .and_then(|first| self.keys.get(first..first + each));
@@ -216,7 +216,7 @@ mod tests {
     fn drawn(rule: &KeyRule, about: usize) -> Vec<(String, u32)> {
         let mut dictionary = Dictionary::default();
         let subjects = subjects(&mut dictionary, &["ad-1", "ad-2"]);
-        let keying = Keying::new(rule, &subjects, &mut dictionary).unwrap();
+        let keying = KeyGenerator::new(rule, &subjects, &mut dictionary).unwrap();
         let mut random = Random::named(3, "p1");
         let mut counts = std::collections::BTreeMap::new();
         for _ in 0..60_000 {
@@ -263,7 +263,7 @@ mod tests {
         for rule in [KeyRule::None, KeyRule::Subject] {
             let mut dictionary = Dictionary::default();
             let subjects = subjects(&mut dictionary, &["ad-1"]);
-            let keying = Keying::new(&rule, &subjects, &mut dictionary).unwrap();
+            let keying = KeyGenerator::new(&rule, &subjects, &mut dictionary).unwrap();
             let (mut random, mut untouched) = (Random::named(1, "p1"), Random::named(1, "p1"));
             let key = keying.key(subjects[0], 0, &mut random);
             assert_eq!(key, (rule == KeyRule::Subject).then_some(subjects[0]));
@@ -281,7 +281,10 @@ mod tests {
             count: KeyRule::MAX_PARTS,
             distribution: KeyDistribution::Uniform,
         };
-        assert_eq!(Keying::new(&rule, &subjects, &mut dictionary).unwrap_err(), 300_000);
+        assert_eq!(
+            KeyGenerator::new(&rule, &subjects, &mut dictionary).unwrap_err(),
+            300_000
+        );
         assert_eq!(dictionary.key_count(), 3);
     }
 }

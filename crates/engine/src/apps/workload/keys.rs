@@ -1,7 +1,7 @@
 //! The distribution of keys.
 
 use super::shares::{AliasTable, weights};
-use super::{Dealing, Interval};
+use super::{Interval, SubjectRouting};
 use crate::base::{KeyId, Random};
 
 /// How often each key of the workload occurs.
@@ -62,22 +62,22 @@ impl KeySampler {
     /// The maximum number of keys in a distribution. Beyond this rank, integer weights would be too inexact.
     pub const MAX_KEYS: usize = 1_000_000;
 
-    /// Creates one sampler per producer; `None` for a producer without keys. With [`Dealing::Dealt`] all records of
-    /// a key come from one producer ([`KeySampler::producer_of`]), because Kafka keeps the order of records only
-    /// within a producer. With [`Dealing::All`] each producer has all keys and an equal part of the rate. `given`
-    /// are the weights for [`KeyDistribution::Weights`].
+    /// Creates one sampler per producer; `None` for a producer without keys. With [`SubjectRouting::Dealt`] all records
+    /// of a key come from one producer ([`KeySampler::producer_of`]), because Kafka keeps the order of records only
+    /// within a producer. With [`SubjectRouting::All`] each producer has all keys and an equal part of the rate.
+    /// `given` are the weights for [`KeyDistribution::Weights`].
     pub fn split(
         keys: &[KeyId],
         distribution: KeyDistribution,
         given: &[u32],
-        dealing: Dealing,
+        dealing: SubjectRouting,
         producers: u8,
     ) -> Vec<Option<Self>> {
         let producers = producers.max(1);
         let keys = &keys[..keys.len().min(Self::MAX_KEYS)];
         let weights = weights(keys.len(), distribution, given);
         let whole: u64 = weights.iter().sum();
-        if dealing == Dealing::All {
+        if dealing == SubjectRouting::All {
             let even = Self::from_weights(keys.to_vec(), &weights, whole.saturating_mul(producers.into()));
             return vec![even; producers.into()];
         }
@@ -141,7 +141,7 @@ mod tests {
     }
 
     fn only_sampler(keys: &[KeyId], distribution: KeyDistribution, weights: &[u32]) -> KeySampler {
-        let mut samplers = KeySampler::split(keys, distribution, weights, Dealing::Dealt, 1);
+        let mut samplers = KeySampler::split(keys, distribution, weights, SubjectRouting::Dealt, 1);
         samplers.remove(0).unwrap()
     }
 
@@ -181,7 +181,13 @@ mod tests {
     fn producers_share_the_rate_by_the_weight_of_their_keys() {
         let mut dictionary = Dictionary::default();
         let keys: Vec<KeyId> = (0..5).map(|i| dictionary.key(&format!("k{i}")).unwrap()).collect();
-        let samplers = KeySampler::split(&keys, KeyDistribution::Hot { percent: 60 }, &[], Dealing::Dealt, 2);
+        let samplers = KeySampler::split(
+            &keys,
+            KeyDistribution::Hot { percent: 60 },
+            &[],
+            SubjectRouting::Dealt,
+            2,
+        );
         let means: Vec<u64> = samplers
             .iter()
             .flatten()
@@ -189,7 +195,7 @@ mod tests {
             .collect();
         assert_eq!(means, [1_250_000, 5_000_000]); // 80 % and 20 % of a thousand records a second
         assert_eq!(
-            KeySampler::split(&keys, KeyDistribution::Uniform, &[], Dealing::Dealt, 6)[5],
+            KeySampler::split(&keys, KeyDistribution::Uniform, &[], SubjectRouting::Dealt, 6)[5],
             None,
             "more producers than keys"
         );
@@ -207,7 +213,7 @@ mod tests {
         assert_eq!(shares[1], 0, "a key of weight 0 never comes");
         assert_near(shares[2], 30_000);
         assert_near(shares[3], 10_000);
-        let none = KeySampler::split(&keys, KeyDistribution::Weights, &[0, 0, 0, 0], Dealing::Dealt, 2);
+        let none = KeySampler::split(&keys, KeyDistribution::Weights, &[0, 0, 0, 0], SubjectRouting::Dealt, 2);
         assert_eq!(none, [None, None], "nothing comes when nothing weighs anything");
     }
 
@@ -215,7 +221,7 @@ mod tests {
     fn where_all_producers_have_all_keys_each_sends_its_even_part() {
         let mut dictionary = Dictionary::default();
         let keys: Vec<KeyId> = (0..5).map(|i| dictionary.key(&format!("k{i}")).unwrap()).collect();
-        let samplers = KeySampler::split(&keys, KeyDistribution::Hot { percent: 60 }, &[], Dealing::All, 4);
+        let samplers = KeySampler::split(&keys, KeyDistribution::Hot { percent: 60 }, &[], SubjectRouting::All, 4);
         for sampler in samplers.iter().flatten() {
             assert_eq!(sampler.keys().len(), 5);
             assert_eq!(sampler.interval(1000).unwrap().mean_ns, 4_000_000);

@@ -9,11 +9,11 @@ mod subjects;
 
 pub use clock::ProducerClock;
 pub(crate) use clock::TimestampRule;
+pub(crate) use key_rule::KeyGenerator;
 pub use key_rule::KeyRule;
-pub(crate) use key_rule::Keying;
 pub(crate) use keys::KeySampler;
 pub use keys::{KeyDistribution, ZipfExponent};
-pub use source::{Burst, Dealing, ListedEvent, Rate, SendLimit, SourceKind};
+pub use source::{Burst, ListedEvent, Rate, SendLimit, SourceKind, SubjectRouting};
 pub(crate) use source::{Interval, rate_settings};
 pub(crate) use subjects::Subjects;
 
@@ -44,7 +44,7 @@ config! {
         /// Who sends the records about a subject: always the same producer, or all of them, as when several services
         /// write the same keys. Kafka keeps the order of one producer, but not between two.
         #[setting(550, subjects, Workload, Choice(&["dealt", "all"]))]
-        pub subjects: Dealing = Dealing::Dealt,
+        pub subjects: SubjectRouting = SubjectRouting::Dealt,
         /// What the application does while send() blocks: it waits and makes no records, or new records pile up in
         /// front of send(). Above 100 000 for each producer, they are dropped.
         #[setting(560, source, Workload, Choice(&["waits", "queues"]))]

@@ -4,7 +4,7 @@ use crate::base::{Micros, Random, config};
 
 /// Which producers send the records of a subject.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum Dealing {
+pub enum SubjectRouting {
     /// Each subject always goes to the same producer, so that its records are sent in order.
     #[default]
     Dealt,

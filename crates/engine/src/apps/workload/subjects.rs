@@ -6,7 +6,7 @@ use crate::base::KeyId;
 /// producers know without talking to each other.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Subjects {
-    said: Vec<u32>,
+    last_sequences: Vec<u32>,
 }
 
 impl Subjects {
@@ -19,16 +19,16 @@ impl Subjects {
 
     /// Returns the number of records of all subjects together.
     pub(crate) fn total(&self) -> u64 {
-        self.said.iter().copied().map(u64::from).sum()
+        self.last_sequences.iter().copied().map(u64::from).sum()
     }
 
     /// The subject's last sequence number; 0 before its first record.
     #[inline(always)]
     pub(crate) fn last(&mut self, subject: KeyId) -> &mut u32 {
         let index = subject.index();
-        if index >= self.said.len() {
-            self.said.resize(index + 1, 0);
+        if index >= self.last_sequences.len() {
+            self.last_sequences.resize(index + 1, 0);
         }
-        &mut self.said[index]
+        &mut self.last_sequences[index]
     }
 }

@@ -42,7 +42,7 @@ impl CoordinatorLookup {
     ) {
         let is_due = self.broker.is_none() && self.not_before <= ctx.now();
         if is_due
-            && !requests.is_waiting(Api::FindCoordinator)
+            && !requests.has_in_flight(Api::FindCoordinator)
             && let Some(broker) = metadata.any_broker(requests, ctx)
         {
             requests.send(broker, round, RequestBody::FindCoordinator(group.clone()), ctx);

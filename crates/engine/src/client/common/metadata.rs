@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 /// The schedule of a client's Metadata requests. A requested update is sent as soon as the backoff is over.
 #[derive(Debug, Clone)]
-pub(crate) struct Refresh {
+pub(crate) struct RefreshSchedule {
     pub(crate) is_requested: bool,
     not_before: Micros,
     updated_at: Micros,
@@ -17,7 +17,7 @@ pub(crate) struct Refresh {
     pub(crate) alarm: Alarm,
 }
 
-impl Refresh {
+impl RefreshSchedule {
     pub(crate) fn new(is_requested: bool, max_age_us: Option<Micros>) -> Self {
         Self {
             is_requested,
@@ -39,7 +39,7 @@ impl Refresh {
 
     /// Returns whether to send a request now. If it is too early, sets a timer.
     pub(crate) fn is_due(&mut self, requests: &NetworkClient, ctx: &mut Ctx) -> bool {
-        let Some(due) = self.due().filter(|_| !requests.is_waiting(Api::Metadata)) else {
+        let Some(due) = self.due().filter(|_| !requests.has_in_flight(Api::Metadata)) else {
             return false;
         };
         if due > ctx.now() {
@@ -70,7 +70,7 @@ pub(crate) struct Metadata {
     /// `bootstrap.servers`.
     bootstrap: Arc<[BrokerId]>,
     image: Option<Arc<MetadataImage>>,
-    refresh: Refresh,
+    refresh: RefreshSchedule,
     /// Consecutive refreshes without new metadata or without a response. Each makes the next backoff longer (KIP-580,
     /// `Metadata.equivalentResponseCount`).
     stale_refreshes: u32,
@@ -87,7 +87,7 @@ impl Metadata {
         Self {
             bootstrap,
             image: None,
-            refresh: Refresh::new(false, None),
+            refresh: RefreshSchedule::new(false, None),
             stale_refreshes: 0,
             expires_at: 0,
             expiry_alarm: Alarm::default(),
@@ -183,7 +183,7 @@ impl Metadata {
 
     /// Returns the id of the topic with this name if the user is not authorized to describe it, and otherwise `None`.
     pub(crate) fn hidden(&self, name: &str) -> Option<TopicId> {
-        self.image()?.hidden(name)
+        self.image()?.unauthorized_topic_id(name)
     }
 
     /// Returns whether all these topics exist.

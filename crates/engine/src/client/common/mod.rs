@@ -12,10 +12,10 @@ mod truncation;
 
 pub(crate) use backoff::Backoff;
 pub(crate) use coordinator::CoordinatorLookup;
-pub(crate) use metadata::{Metadata, Refresh};
+pub(crate) use metadata::{Metadata, RefreshSchedule};
 pub(crate) use network::{InFlightRequest, NetworkClient};
-pub(crate) use reader::Reader;
-pub(crate) use truncation::{divergent_offset, is_former_leader};
+pub(crate) use reader::TopicReader;
+pub(crate) use truncation::{divergent_offset, is_stale_leader};
 
 use crate::base::Micros;
 

@@ -306,7 +306,7 @@ impl NetworkClient {
     }
 
     /// Whether a request of this kind is in flight. A producer's probe of a lost connection does not count.
-    pub(crate) fn is_waiting(&self, api: Api) -> bool {
+    pub(crate) fn has_in_flight(&self, api: Api) -> bool {
         let is_test = |to| self.config.kind == ClientKind::Producer && !self.is_ready(to);
         let mut in_flight = self.in_flight.iter();
         in_flight.any(|request| request.api == api && !is_test(request.to))
@@ -357,7 +357,7 @@ impl NetworkClient {
     }
 
     /// Whether a consumer can send a request of this kind to the broker now, and has none in flight there.
-    pub(crate) fn can_ask(&self, to: BrokerId, api: Api, now: Micros) -> bool {
+    pub(crate) fn can_send_request(&self, to: BrokerId, api: Api, now: Micros) -> bool {
         self.can_send(to, channel_of(api), now) && self.in_flight_to(to, api) == 0
     }
 

@@ -4,9 +4,9 @@
 //!
 //! If the log is truncated below its position, it seeks back to where the logs diverge (KIP-320), as a `KafkaConsumer`
 //! with `auto.offset.reset=earliest` does. An owner that must not continue from there checks
-//! [`Reader::take_truncated`].
+//! [`TopicReader::take_truncated`].
 
-use super::{divergent_offset, is_former_leader};
+use super::{divergent_offset, is_stale_leader};
 use crate::base::{BrokerId, ErrorCode, LeaderEpoch, Micros, Offset, PartitionId, TopicId};
 use crate::log::{Record, Timestamp};
 use crate::node::{Alarm, ClientTimer, Ctx};
@@ -26,7 +26,7 @@ const BACKOFF_US: Micros = 100_000;
 /// A minimal consumer without a group, which reads partitions of one topic. It has at most one request in flight to
 /// each broker.
 #[derive(Debug, Clone)]
-pub(crate) struct Reader {
+pub(crate) struct TopicReader {
     topic: Arc<str>,
     bootstrap: Arc<[BrokerId]>,
     login: Option<Arc<Login>>,
@@ -40,7 +40,7 @@ pub(crate) struct Reader {
     is_stale: bool,
     pub(crate) cursors: Vec<Cursor>,
     /// The broker, correlation id and deadline of each request in flight.
-    asked: Vec<(BrokerId, u32, Micros)>,
+    in_flight: Vec<(BrokerId, u32, Micros)>,
     correlation: u32,
     /// No request is sent before this time.
     pub(crate) not_before_us: Micros,
@@ -75,7 +75,7 @@ pub(crate) struct ReadRecord {
     pub(crate) timestamp: Timestamp,
 }
 
-impl Reader {
+impl TopicReader {
     /// Creates a reader that stops at the end offset of each partition that it is given. `max_bytes` is
     /// `max.partition.fetch.bytes`.
     pub(crate) fn new(topic: Arc<str>, bootstrap: Arc<[BrokerId]>, max_bytes: u32) -> Self {
@@ -90,7 +90,7 @@ impl Reader {
             image: None,
             is_stale: true,
             cursors: Vec::new(),
-            asked: Vec::new(),
+            in_flight: Vec::new(),
             correlation: 0,
             not_before_us: 0,
             alarm: Alarm::default(),
@@ -163,15 +163,15 @@ impl Reader {
         } else if self.is_done() {
             return;
         }
-        let before = self.asked.len();
-        self.asked.retain(|(.., deadline)| *deadline > now);
-        self.is_stale |= self.asked.len() < before;
+        let before = self.in_flight.len();
+        self.in_flight.retain(|(.., deadline)| *deadline > now);
+        self.is_stale |= self.in_flight.len() < before;
         if !self.is_stale {
             self.fetch(ctx);
         }
         if self.is_stale
             && self
-                .asked
+                .in_flight
                 .iter()
                 .all(|(.., deadline)| *deadline <= now + TIMEOUT_US - 2 * MAX_WAIT_US)
         {
@@ -218,7 +218,7 @@ impl Reader {
                 partitions: partitions.map(|(_, fetch)| fetch).collect(),
                 is_incremental: false,
             };
-            if self.asked.iter().all(|(broker, ..)| *broker != leader) {
+            if self.in_flight.iter().all(|(broker, ..)| *broker != leader) {
                 self.send(leader, RequestBody::Fetch(request), ctx);
             }
         }
@@ -226,7 +226,7 @@ impl Reader {
 
     fn send(&mut self, to: BrokerId, body: RequestBody, ctx: &mut Ctx) {
         self.correlation = self.correlation.wrapping_add(1);
-        self.asked.push((to, self.correlation, ctx.now() + TIMEOUT_US));
+        self.in_flight.push((to, self.correlation, ctx.now() + TIMEOUT_US));
         if self.is_remote {
             ctx.request_remotely(to, Channel::Reader, self.correlation, body);
         } else {
@@ -255,17 +255,17 @@ impl Reader {
     pub(crate) fn receive(&mut self, from: BrokerId, message: Message, now: Micros) -> Vec<ReadRecord> {
         let mut records = Vec::new();
         let Message::Response(response) = message else {
-            self.asked.retain(|(broker, ..)| *broker != from);
+            self.in_flight.retain(|(broker, ..)| *broker != from);
             self.back_off(now);
             return records;
         };
         let is_it = |(broker, correlation, _): &(BrokerId, u32, Micros)| {
             (*broker, *correlation) == (from, response.correlation)
         };
-        let Some(index) = self.asked.iter().position(is_it) else {
+        let Some(index) = self.in_flight.iter().position(is_it) else {
             return records;
         };
-        self.asked.remove(index);
+        self.in_flight.remove(index);
         match response.body {
             ResponseBody::SaslAuthenticate(_) => self.back_off(now),
             ResponseBody::Metadata(image) if image.is_unauthorized(&self.topic) => self.back_off(now),
@@ -302,7 +302,7 @@ impl Reader {
                     .image
                     .as_ref()
                     .and_then(|image| image.partitions.get(&fetched.partition));
-                let is_former = state.is_none_or(|state| is_former_leader(state.leader_epoch, cursor.last_epoch));
+                let is_former = state.is_none_or(|state| is_stale_leader(state.leader_epoch, cursor.last_epoch));
                 if is_former || (fetched.log_start..=fetched.log_end).contains(&cursor.position) {
                     return self.back_off(now);
                 }
@@ -370,7 +370,7 @@ mod tests {
 
     #[test]
     fn it_waits_for_the_high_watermark_of_a_new_leader_but_not_for_lost_records() {
-        let mut reader = Reader::to_the_end_of("changelog", [BrokerId(1)].into());
+        let mut reader = TopicReader::to_the_end_of("changelog", [BrokerId(1)].into());
         reader.take(&without_records(0, 26), &mut Vec::new(), 0);
         assert!(!reader.is_done());
         reader.take(&without_records(0, 0), &mut Vec::new(), 0);
@@ -379,7 +379,7 @@ mod tests {
 
     #[test]
     fn it_goes_back_to_where_the_logs_diverge_and_reports_that_once() {
-        let mut reader = Reader::to_the_end_of("changelog", [BrokerId(1)].into());
+        let mut reader = TopicReader::to_the_end_of("changelog", [BrokerId(1)].into());
         reader.read(0, 20, None);
         let cut = FetchedPartition {
             fetch_offset: 20,

@@ -16,6 +16,6 @@ pub(crate) fn divergent_offset(fetched: &FetchedPartition) -> Option<OffsetAndMe
 /// Whether a leader is stale: its `leader_epoch` is older than `last_epoch`, the epoch of the record before the
 /// client's position. Such a broker cannot validate the position, so the client needs newer metadata
 /// (`Metadata.updateLastSeenEpochIfNewer`).
-pub(crate) fn is_former_leader(leader_epoch: LeaderEpoch, last_epoch: Option<LeaderEpoch>) -> bool {
+pub(crate) fn is_stale_leader(leader_epoch: LeaderEpoch, last_epoch: Option<LeaderEpoch>) -> bool {
     Some(leader_epoch) < last_epoch
 }

@@ -6,7 +6,7 @@
 //! read again after a crash. Other libraries also commit [during processing](AutoCommitWhen).
 
 use super::membership::MemberState;
-use super::owned::{Owned, PositionState};
+use super::owned::{PositionState, TopicPartitionState};
 use super::{AutoCommitWhen, Consumer};
 use crate::base::{ErrorCode, Micros, Offset, OffsetAndMetadata, PartitionId};
 use crate::node::{Alarm, ClientTimer, Ctx};
@@ -27,7 +27,7 @@ pub(super) struct AutoCommit {
 enum LastCommit {
     /// The final commit has not started.
     #[default]
-    Ahead,
+    NotStarted,
     /// The final commit is in progress, and is retried until `until`. Unless `is_sent`, a pending response belongs to
     /// an earlier commit.
     Tried { until: Micros, is_sent: bool },
@@ -38,7 +38,7 @@ enum LastCommit {
 impl AutoCommit {
     /// Whether the commit before a rebalance has begun.
     pub(super) fn has_begun_last(&self) -> bool {
-        self.last != LastCommit::Ahead
+        self.last != LastCommit::NotStarted
     }
 }
 
@@ -75,15 +75,15 @@ impl Consumer {
     /// Commits the positions before partitions are revoked, for a rebalance or in `close()`. Returns whether to wait
     /// for the commit. The caller repeats the call after each input until the result is false.
     ///
-    /// Retries temporary failures for at most `patience_us`: before a rebalance as long as the group waits for its
+    /// Retries temporary failures for at most `timeout_us`: before a rebalance as long as the group waits for its
     /// members (`ConsumerCoordinator.onJoinPrepare`), in `close()` as long as the call may take.
-    pub(super) fn auto_commits_first(&mut self, patience_us: Micros, ctx: &mut Ctx) -> bool {
+    pub(super) fn auto_commits_first(&mut self, timeout_us: Micros, ctx: &mut Ctx) -> bool {
         if !self.config.auto_commit {
             return false;
         }
         let now = ctx.now();
         let until = match self.auto.last {
-            LastCommit::Ahead => now.saturating_add(patience_us),
+            LastCommit::NotStarted => now.saturating_add(timeout_us),
             LastCommit::Tried { until, .. } => until,
             LastCommit::Over => return false,
         };
@@ -104,7 +104,7 @@ impl Consumer {
     /// libraries that commit on a timer, the interval is not restarted.
     pub(super) fn restart_auto_commit(&mut self, now: Micros) {
         let auto = &mut self.auto;
-        auto.last = LastCommit::Ahead;
+        auto.last = LastCommit::NotStarted;
         auto.under_way = None;
         if self.config.auto_commit_when == AutoCommitWhen::InPoll || auto.next_at.is_none() {
             auto.next_at = Some(now + self.config.auto_commit_interval_us);
@@ -131,7 +131,7 @@ impl Consumer {
             .filter(|owned| owned.position_state == PositionState::Known);
         let owned = owned.filter(|_| self.membership.generation.is_some() || !self.is_subscribed);
         let when = self.config.auto_commit_when;
-        let offset = |owned: &Owned| {
+        let offset = |owned: &TopicPartitionState| {
             let (offset, epoch) = match when {
                 _ if !self.config.auto_offset_store => (owned.processed, owned.processed_epoch),
                 AutoCommitWhen::OnTimerAfterPoll => owned.before_poll,
@@ -146,7 +146,7 @@ impl Consumer {
 
     fn send_auto_commit(&mut self, ctx: &mut Ctx) -> bool {
         let offsets = self.with_epochs(self.uncommitted_positions());
-        let may_ask = self.ready_coordinator(ctx.now()).is_some() && !self.requests.is_waiting(Api::OffsetCommit);
+        let may_ask = self.ready_coordinator(ctx.now()).is_some() && !self.requests.has_in_flight(Api::OffsetCommit);
         if offsets.is_empty() || !may_ask {
             return false;
         }

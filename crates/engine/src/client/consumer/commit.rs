@@ -96,7 +96,7 @@ impl Consumer {
         if self.has_commit_timed_out(ctx) {
             return Some(CommitResult::TimedOut);
         }
-        if self.ready_coordinator(ctx.now()).is_some() && !self.requests.is_waiting(Api::OffsetCommit) {
+        if self.ready_coordinator(ctx.now()).is_some() && !self.requests.has_in_flight(Api::OffsetCommit) {
             let commit = OffsetCommitRequest {
                 offsets: self.commit.offsets.clone(),
                 ..self.group_metadata()
@@ -169,7 +169,7 @@ impl Consumer {
             self.on_group_error(Api::OffsetCommit, error, ctx);
             match error {
                 ErrorCode::RebalanceInProgress => CommitResult::Rebalancing,
-                _ if error.is_refusal() && self.is_member_or_assigned() => CommitResult::Refused,
+                _ if error.is_auth_error() && self.is_member_or_assigned() => CommitResult::Refused,
                 _ if error.is_retriable() || error == ErrorCode::StaleMemberEpoch => return,
                 _ => CommitResult::Failed,
             }

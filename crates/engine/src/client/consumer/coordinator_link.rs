@@ -20,9 +20,9 @@ impl Consumer {
 
     pub(super) fn on_coordinator(&mut self, found: &FindCoordinatorResponse, ctx: &mut Ctx) {
         let now = ctx.now();
-        self.membership.is_shut_out = found.error.is_refusal();
+        self.membership.is_group_unauthorized = found.error.is_auth_error();
         let found = self.coordinator.found(found, ctx);
-        if self.membership.is_shut_out {
+        if self.membership.is_group_unauthorized {
             self.on_coordinator_refused(ctx);
         }
         // The broker that responded may not know yet that the coordinator is gone

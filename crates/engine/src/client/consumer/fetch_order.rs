@@ -1,6 +1,6 @@
 //! The order in which a consumer lists its partitions in the fetches to each broker (`PartitionStates`).
 
-use super::owned::Owned;
+use super::owned::TopicPartitionState;
 use crate::base::{BrokerId, ShortMap};
 use tiny_sort::stable::sort_by_key;
 
@@ -15,7 +15,7 @@ pub(super) struct FetchOrder {
 
 impl FetchOrder {
     /// Groups the partitions by the broker that they are read from, and sorts each group into fetch order (`turn`).
-    pub(super) fn new(owned: &[Owned]) -> Self {
+    pub(super) fn new(owned: &[TopicPartitionState]) -> Self {
         let mut slots: Vec<usize> = (0..owned.len()).collect();
         sort_by_key(&mut slots, |slot| owned[*slot].turn);
         let mut order = Self::default();

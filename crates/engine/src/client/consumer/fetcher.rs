@@ -4,11 +4,11 @@
 use super::config::{ConsumerConfig, TruncationDetection};
 use super::fetch_order::FetchOrder;
 use super::gaps::Aborted;
-use super::owned::{Owned, PositionState};
+use super::owned::{PositionState, TopicPartitionState};
 use super::poll::RecordRange;
 use super::{Consumer, ConsumerEvent};
 use crate::base::{BrokerId, ErrorCode, EventId, Micros, PartitionId, TopicId};
-use crate::client::common::{InFlightRequest, divergent_offset, is_former_leader};
+use crate::client::common::{InFlightRequest, divergent_offset, is_stale_leader};
 use crate::log::{LogEntry, Timestamp};
 use crate::node::{Alarm, Bug, ClientTimer, Ctx};
 use crate::trace::Fact;
@@ -21,7 +21,7 @@ use tiny_sort::stable::sort_by_key;
 
 /// Fetched records of one partition that are not all handed out yet (`CompletedFetch`).
 #[derive(Debug, Clone)]
-struct Completed {
+struct CompletedFetch {
     slot: usize,
     entries: Vec<LogEntry>,
     aborted: Aborted,
@@ -35,8 +35,8 @@ struct Completed {
 #[derive(Debug, Clone, Default)]
 pub(super) struct Fetcher {
     /// The owned partitions, ascending. A partition's index in this list is called its slot.
-    pub(super) owned: Vec<Owned>,
-    completed: VecDeque<Completed>,
+    pub(super) owned: Vec<TopicPartitionState>,
+    completed: VecDeque<CompletedFetch>,
     turns: u64,
     order: FetchOrder,
     pub(super) alarm: Alarm,
@@ -45,14 +45,14 @@ pub(super) struct Fetcher {
 impl Fetcher {
     /// Replaces the owned partitions. Partitions that stay keep their position and buffer; new ones have neither. An
     /// application that holds records must look up their slots again.
-    pub(super) fn take_over(&mut self, partitions: &[PartitionId], since: u32) {
+    pub(super) fn set_assignment(&mut self, partitions: &[PartitionId], since: u32) {
         let mut before = std::mem::take(&mut self.owned);
         let ids: Vec<PartitionId> = before.iter().map(|owned| owned.id).collect();
         let kept = before.extract_if(.., |owned| partitions.contains(&owned.id));
         self.owned = kept.collect();
         for id in partitions {
             if !ids.contains(id) {
-                self.owned.push(Owned::new(*id, since));
+                self.owned.push(TopicPartitionState::new(*id, since));
             }
         }
         sort_by_key(&mut self.owned, |owned| owned.id);
@@ -65,7 +65,7 @@ impl Fetcher {
         });
     }
 
-    pub(super) fn give_up(&mut self) -> Vec<Owned> {
+    pub(super) fn give_up(&mut self) -> Vec<TopicPartitionState> {
         self.completed.clear();
         self.order = FetchOrder::default();
         std::mem::take(&mut self.owned)
@@ -223,7 +223,7 @@ impl Fetcher {
     }
 }
 
-impl Owned {
+impl TopicPartitionState {
     /// Whether the partition can be fetched now. Its buffer must be empty.
     fn is_fetchable(&self, now: Micros) -> bool {
         self.position_state == PositionState::Known
@@ -314,7 +314,7 @@ impl Consumer {
                 }
                 // A committed epoch can be newer than the metadata that the fetch was sent with.
                 ErrorCode::OffsetOutOfRange
-                    if is_former_leader(owned.leader_epoch, owned.last_epoch)
+                    if is_stale_leader(owned.leader_epoch, owned.last_epoch)
                         || owned.last_epoch.is_some() && owned.leader != Some(asked.to) =>
                 {
                     self.fetcher.back_off(slot, self.config.retry_backoff_us, ctx);
@@ -334,7 +334,7 @@ impl Consumer {
                     self.fetcher.owned[slot].position_state = PositionState::Reset;
                 }
                 error => {
-                    if error.is_refusal() {
+                    if error.is_auth_error() {
                         self.refuse_topic(AclOperation::Read, fetched.partition.topic, ctx);
                     }
                     // `UNKNOWN_LEADER_EPOCH` only means that the broker's metadata is behind, so the consumer retries
@@ -406,7 +406,7 @@ impl Consumer {
         if let Some(broker) = owned.read_replica() {
             self.fetcher.order.move_to_end(slot, broker);
         }
-        self.fetcher.completed.push_back(Completed {
+        self.fetcher.completed.push_back(CompletedFetch {
             slot,
             entries: fetched.entries,
             aborted: Aborted(fetched.aborted),

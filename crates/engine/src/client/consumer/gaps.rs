@@ -2,7 +2,7 @@
 //! (`CompletedFetch`).
 
 use super::ConsumerEvent;
-use super::owned::Owned;
+use super::owned::TopicPartitionState;
 use crate::base::Offset;
 use crate::log::{AbortedTransaction, LogEntry};
 use crate::node::{Bug, Ctx};
@@ -21,7 +21,7 @@ impl Aborted {
     }
 }
 
-impl Owned {
+impl TopicPartitionState {
     /// Moves the position over offsets without records.
     #[inline]
     pub(super) fn skip_to(&mut self, to: Offset, events: &mut VecDeque<ConsumerEvent>, ctx: &mut Ctx) {

@@ -60,7 +60,7 @@ impl Consumer {
             self.lose_coordinator(broker, ctx);
         }
         self.next_heartbeat(ctx);
-        self.membership.heartbeat_due = !self.requests.is_waiting(Api::Heartbeat);
+        self.membership.heartbeat_due = !self.requests.has_in_flight(Api::Heartbeat);
         self.send_heartbeat(ctx);
     }
 

@@ -20,7 +20,7 @@ pub(super) enum MemberState {
 /// A JoinGroup or SyncGroup response that is deferred until the next `poll()`, because the application is processing
 /// records (`AbstractCoordinator`: the heartbeat thread is idle during a rebalance).
 #[derive(Debug, Clone)]
-pub(super) enum Held {
+pub(super) enum DeferredResponse {
     Joined(JoinGroupResponse),
     Synced(SyncGroupResponse),
 }
@@ -48,10 +48,10 @@ pub(super) struct Membership {
     /// sends them to the leader (`StickyAssignor.onAssignment`).
     pub(super) assigned: Arc<[PartitionId]>,
     pub(super) assigned_in: Option<u32>,
-    pub(super) held: Option<Held>,
+    pub(super) deferred_response: Option<DeferredResponse>,
     pub(super) group_metadata: GroupMetadata,
     /// Whether the last FindCoordinator failed with an authorization error. `poll()` then returns no records.
-    pub(super) is_shut_out: bool,
+    pub(super) is_group_unauthorized: bool,
     /// Whether `assigned` revokes Kafka Streams tasks and has not been applied yet.
     pub(super) is_revoking: bool,
     /// A counter of assignment changes. A response to a request of an earlier round may be about partitions that were
@@ -62,7 +62,7 @@ pub(super) struct Membership {
     rejoin_why: EventId,
     /// The number of subscribed partitions when this member computed the assignment as the group's leader; `None` for
     /// other members.
-    pub(super) shared_partitions: Option<u16>,
+    pub(super) partitions_at_assignment: Option<u16>,
     /// Number of the current heartbeat timer. Older timers are ignored.
     pub(super) heartbeats: u32,
     /// Whether a heartbeat is due that could not be sent yet.
@@ -80,14 +80,14 @@ impl Default for Membership {
             generation: None,
             assigned: [].into(),
             assigned_in: None,
-            held: None,
+            deferred_response: None,
             group_metadata: GroupMetadata::Old,
-            is_shut_out: false,
+            is_group_unauthorized: false,
             is_revoking: false,
             round: 0,
             rejoin: true,
             rejoin_why: 0,
-            shared_partitions: None,
+            partitions_at_assignment: None,
             heartbeats: 0,
             heartbeat_due: false,
             heard_at: 0,
@@ -159,7 +159,8 @@ impl Membership {
     /// Requests a rebalance if this member leads the group and the number of partitions has changed
     /// (`ConsumerCoordinator.rejoinNeededOrPending`).
     pub(super) fn notice_partitions(&mut self, partitions: u16, why: EventId) {
-        if self.state == MemberState::Stable && self.shared_partitions.is_some_and(|shared| shared != partitions) {
+        if self.state == MemberState::Stable && self.partitions_at_assignment.is_some_and(|shared| shared != partitions)
+        {
             self.request_rejoin(why);
         }
     }

@@ -52,7 +52,7 @@ use crate::wire::{Api, Channel, MetadataImage, Response, ResponseBody, SeekTo};
 use auto_commit::AutoCommit;
 use commit::SyncCommit;
 use fetcher::Fetcher;
-use membership::{GroupMetadata, Held, Membership};
+use membership::{DeferredResponse, GroupMetadata, Membership};
 use modern::Modern;
 use refusal::Refusal;
 use state::Lifecycle;
@@ -192,11 +192,11 @@ impl Consumer {
             ResponseBody::Metadata(image) => self.on_metadata(image, ctx),
             ResponseBody::FindCoordinator(found) => self.on_coordinator(&found, ctx),
             ResponseBody::JoinGroup(joined) if self.holds_responses() => {
-                self.membership.held = Some(Held::Joined(joined));
+                self.membership.deferred_response = Some(DeferredResponse::Joined(joined));
             }
             ResponseBody::JoinGroup(joined) => self.on_joined(joined, ctx),
             ResponseBody::SyncGroup(synced) if self.holds_responses() => {
-                self.membership.held = Some(Held::Synced(synced));
+                self.membership.deferred_response = Some(DeferredResponse::Synced(synced));
             }
             ResponseBody::SyncGroup(synced) => self.on_synced(&synced, ctx),
             ResponseBody::Heartbeat(error) => self.on_heartbeat_answer(asked, error, ctx),

@@ -17,7 +17,7 @@ pub(super) enum PositionState {
 
 /// A partition that the consumer owns.
 #[derive(Debug, Clone)]
-pub(super) struct Owned {
+pub(super) struct TopicPartitionState {
     pub(super) id: PartitionId,
     /// The assignment round (`Membership::round`) in which the partition was assigned. Responses to requests of earlier
     /// rounds do not apply.
@@ -28,7 +28,7 @@ pub(super) struct Owned {
     pub(super) preferred: Option<PreferredReplica>,
     pub(super) position_state: PositionState,
     /// Whether the partition has had a position since it was assigned.
-    pub(super) was_placed: bool,
+    pub(super) had_position: bool,
     /// The offset reset that the application has requested, or `None` to follow `auto.offset.reset`.
     pub(super) reset: Option<OffsetSpec>,
     /// The next offset to hand to the application.
@@ -65,7 +65,7 @@ pub(super) struct Owned {
     pub(super) paused_until: Micros,
 }
 
-impl Owned {
+impl TopicPartitionState {
     pub(super) fn new(id: PartitionId, since: u32) -> Self {
         Self {
             id,
@@ -74,7 +74,7 @@ impl Owned {
             leader_epoch: 0,
             preferred: None,
             position_state: PositionState::Unknown,
-            was_placed: false,
+            had_position: false,
             reset: None,
             position: 0,
             position_epoch: None,
@@ -108,7 +108,7 @@ impl Owned {
             offset, leader_epoch, ..
         }: OffsetAndMetadata,
     ) {
-        (self.position_state, self.was_placed) = (PositionState::Known, true);
+        (self.position_state, self.had_position) = (PositionState::Known, true);
         self.reset = None;
         (self.position, self.position_epoch) = (offset, leader_epoch);
         (self.fetched, self.last_epoch) = (offset, leader_epoch);
@@ -148,14 +148,14 @@ pub struct OwnedPartition {
     /// The number of records that are fetched but not yet processed.
     pub buffered: u64,
     /// Whether the start position is known.
-    pub is_placed: bool,
+    pub has_position: bool,
     /// The assignment round in which the consumer got the partition. It changes if the consumer loses the partition and
     /// gets it again.
     pub since: u32,
 }
 
-impl From<&Owned> for OwnedPartition {
-    fn from(owned: &Owned) -> Self {
+impl From<&TopicPartitionState> for OwnedPartition {
+    fn from(owned: &TopicPartitionState) -> Self {
         Self {
             partition: owned.id,
             position: owned.position,
@@ -166,7 +166,7 @@ impl From<&Owned> for OwnedPartition {
             last_epoch: owned.last_epoch,
             buffered: owned.fetched.saturating_sub(owned.processed),
             since: owned.since,
-            is_placed: owned.position_state == PositionState::Known,
+            has_position: owned.position_state == PositionState::Known,
         }
     }
 }

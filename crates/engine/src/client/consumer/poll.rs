@@ -78,7 +78,7 @@ impl Consumer {
     /// Runs the group phase of `poll()`: joins the group if needed, and applies a new assignment. Returns whether the
     /// consumer may read records.
     pub(crate) fn poll_group(&mut self, ctx: &mut Ctx) -> bool {
-        self.read_held(ctx);
+        self.handle_deferred_response(ctx);
         if self.lifecycle != Lifecycle::Open {
             return false; // The response has ended the consumer.
         }
@@ -89,13 +89,13 @@ impl Consumer {
             return self.poll_modern(ctx);
         }
         if std::mem::take(&mut self.membership.is_revoking) {
-            self.take_over(&self.membership.assigned.clone(), ctx);
+            self.apply_assignment(&self.membership.assigned.clone(), ctx);
         }
         if self.membership.must_join() {
             self.join(ctx);
         }
         match self.membership.state {
-            _ if self.membership.is_shut_out => false,
+            _ if self.membership.is_group_unauthorized => false,
             // An eager member stops reading once its final commit has begun, because later records would be processed
             // twice (`maybeMarkPartitionsPendingRevocation`).
             MemberState::Stable => self.config.is_cooperative() || !self.auto.has_begun_last(),

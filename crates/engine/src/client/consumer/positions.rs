@@ -1,7 +1,7 @@
 //! Finds the start position of each partition: the committed offset, or else `auto.offset.reset`
 //! (`updateFetchPositions`).
 
-use super::owned::{Owned, PositionState};
+use super::owned::{PositionState, TopicPartitionState};
 use super::{Consumer, ConsumerEvent};
 use crate::base::{BrokerId, ErrorCode, PartitionId};
 use crate::client::common::InFlightRequest;
@@ -29,7 +29,7 @@ impl Consumer {
             .owned
             .iter()
             .any(|owned| owned.position_state == PositionState::Unknown);
-        if unknown && self.ready_coordinator(ctx.now()).is_some() && !self.requests.is_waiting(Api::OffsetFetch) {
+        if unknown && self.ready_coordinator(ctx.now()).is_some() && !self.requests.has_in_flight(Api::OffsetFetch) {
             let fetch = RequestBody::OffsetFetch(self.config.group.clone());
             self.ask_coordinator(fetch, ctx);
         }
@@ -48,8 +48,9 @@ impl Consumer {
             return;
         }
         // An unauthorized partition may have a committed offset, so it must not be reset.
-        let is_hidden =
-            |owned: &&Owned| owned.position_state == PositionState::Unknown && answer.unauthorized.contains(&owned.id);
+        let is_hidden = |owned: &&TopicPartitionState| {
+            owned.position_state == PositionState::Unknown && answer.unauthorized.contains(&owned.id)
+        };
         if let Some(hidden) = self.fetcher.owned.iter().find(is_hidden) {
             self.refuse_topic(AclOperation::Read, hidden.id.topic, ctx);
             return self.back_off_coordinator(ctx);
@@ -57,8 +58,9 @@ impl Consumer {
         self.coordinator.succeeded();
         self.events.push_back(ConsumerEvent::CommittedOffsets(answer.clone()));
         // An open transaction has offsets: the position is known only when it has ended (KIP-447).
-        let waits =
-            |owned: &&Owned| owned.position_state == PositionState::Unknown && answer.unstable.contains(&owned.id);
+        let waits = |owned: &&TopicPartitionState| {
+            owned.position_state == PositionState::Unknown && answer.unstable.contains(&owned.id)
+        };
         if let Some(partition) = self.fetcher.owned.iter().find(waits).map(|owned| owned.id) {
             ctx.record_as_cause(Fact::OffsetUnstable { partition });
             return self.back_off_coordinator(ctx);
@@ -96,7 +98,7 @@ impl Consumer {
             .iter()
             .filter(|o| due(o.position_state, o.retry_at))
             .find_map(|owned| {
-                let can_ask = |leader: &BrokerId| self.requests.can_ask(*leader, Api::ListOffsets, now);
+                let can_ask = |leader: &BrokerId| self.requests.can_send_request(*leader, Api::ListOffsets, now);
                 Some((owned.leader.filter(can_ask)?, owned.reset))
             })
         {
@@ -130,8 +132,8 @@ impl Consumer {
     /// had a position.
     pub(crate) fn keep_position(&mut self, partition: PartitionId) -> bool {
         let mut owned = self.fetcher.owned.iter_mut();
-        let placed = owned.find(|owned| owned.id == partition && owned.was_placed);
-        placed
+        let positioned = owned.find(|owned| owned.id == partition && owned.had_position);
+        positioned
             .map(|owned| owned.position_state = PositionState::Known)
             .is_some()
     }
@@ -145,7 +147,7 @@ impl Consumer {
             if owned.position_state != PositionState::Reset {
                 continue;
             }
-            if listed.error.is_refusal() {
+            if listed.error.is_auth_error() {
                 self.refuse_topic(AclOperation::Read, listed.partition.topic, ctx);
                 self.fetcher.back_off(slot, self.config.retry_backoff_us, ctx);
             } else if listed.offset == UNKNOWN_OFFSET {

@@ -40,7 +40,7 @@ impl Consumer {
     }
 
     fn owes_heartbeat(&self) -> bool {
-        let is_pending = self.membership.heartbeat_due || self.requests.is_waiting(Api::Heartbeat);
+        let is_pending = self.membership.heartbeat_due || self.requests.has_in_flight(Api::Heartbeat);
         is_pending && self.is_open() && self.sends_heartbeats()
     }
 

@@ -5,7 +5,7 @@
 //! lacks the follower, and after `metadata.max.age.ms`. It does *not* notice that the follower has left the ISR.
 
 use super::Consumer;
-use super::owned::Owned;
+use super::owned::TopicPartitionState;
 use crate::base::{BrokerId, Micros};
 use crate::node::Ctx;
 use crate::trace::Fact;
@@ -18,7 +18,7 @@ pub(super) struct PreferredReplica {
     expires_us: Micros,
 }
 
-impl Owned {
+impl TopicPartitionState {
     /// The broker to fetch from. `None` while there is no leader.
     pub(super) fn read_replica(&self) -> Option<BrokerId> {
         let leader = self.leader?;

@@ -5,8 +5,8 @@
 //! and reads its partitions while it joins. Then it revokes those that the new assignment takes away, and joins again
 //! immediately, so that a second rebalance can assign them.
 
-use super::membership::{GroupMetadata, Held, MemberState};
-use super::owned::Owned;
+use super::membership::{DeferredResponse, GroupMetadata, MemberState};
+use super::owned::TopicPartitionState;
 use super::{Consumer, tasks};
 use crate::assignor::{MemberSubscription, Strategy};
 use crate::base::{CONSUMER_PROTOCOL_TYPE, ErrorCode, PartitionId, Subscription, TopicId};
@@ -25,7 +25,7 @@ impl Consumer {
         let Some((topics, _)) = self.metadata.subscribed(&self.config.topics) else {
             return;
         };
-        if self.ready_coordinator(ctx.now()).is_none() || self.requests.is_waiting(Api::LeaveGroup) {
+        if self.ready_coordinator(ctx.now()).is_none() || self.requests.has_in_flight(Api::LeaveGroup) {
             return;
         }
         if self.has(Quirk::NeedsAllTopics) && self.hidden_topic().is_some() {
@@ -41,7 +41,7 @@ impl Consumer {
         self.on_join_prepare(ctx);
         self.membership.state = MemberState::Joining;
         if std::mem::take(&mut self.membership.group_metadata) != GroupMetadata::Old {
-            self.membership.held = None; // It is of an earlier attempt.
+            self.membership.deferred_response = None; // It is of an earlier attempt.
         }
         self.membership.heartbeats += 1;
         let join = JoinGroupRequest {
@@ -104,13 +104,13 @@ impl Consumer {
     }
 
     /// Called by `poll()`: handles a response that arrived while the application was working.
-    pub(super) fn read_held(&mut self, ctx: &mut Ctx) {
+    pub(super) fn handle_deferred_response(&mut self, ctx: &mut Ctx) {
         if self.membership.group_metadata == GroupMetadata::Asked {
             return;
         }
-        match self.membership.held.take() {
-            Some(Held::Joined(joined)) => self.on_joined(joined, ctx),
-            Some(Held::Synced(synced)) => self.on_synced(&synced, ctx),
+        match self.membership.deferred_response.take() {
+            Some(DeferredResponse::Joined(joined)) => self.on_joined(joined, ctx),
+            Some(DeferredResponse::Synced(synced)) => self.on_synced(&synced, ctx),
             None => {}
         }
     }
@@ -136,10 +136,12 @@ impl Consumer {
                 let strategy = joined.protocol.as_deref().and_then(Strategy::named);
                 let assignments = match strategy {
                     // A leader that has restarted as a static member keeps the assignment (KIP-814).
-                    Some(strategy) if leads && !joined.skip_assignment => self.share(strategy, &joined.members, ctx),
+                    Some(strategy) if leads && !joined.skip_assignment => {
+                        self.compute_assignment(strategy, &joined.members, ctx)
+                    }
                     _ => Vec::new(),
                 };
-                self.membership.shared_partitions = self
+                self.membership.partitions_at_assignment = self
                     .metadata
                     .subscribed(&self.config.topics)
                     .filter(|_| leads)
@@ -158,7 +160,7 @@ impl Consumer {
     }
 
     /// Computes the assignment as the group's leader, with the assignor that the coordinator has chosen.
-    fn share(&self, strategy: Strategy, members: &[JoinedMember], ctx: &mut Ctx) -> Vec<MemberAssignment> {
+    fn compute_assignment(&self, strategy: Strategy, members: &[JoinedMember], ctx: &mut Ctx) -> Vec<MemberAssignment> {
         let Some(image) = self.metadata.image() else {
             return Vec::new();
         };
@@ -239,17 +241,17 @@ impl Consumer {
         self.coordinator.succeeded();
         self.membership.assigned = synced.assignment.partitions.clone();
         self.membership.assigned_in = self.membership.generation;
-        let is_taken_away = |owned: &Owned| !synced.assignment.partitions.contains(&owned.id);
+        let is_taken_away = |owned: &TopicPartitionState| !synced.assignment.partitions.contains(&owned.id);
         self.membership.is_revoking = self.config.has_tasks && self.fetcher.owned.iter().any(is_taken_away);
         if !self.membership.is_revoking {
-            self.take_over(&synced.assignment.partitions, ctx);
+            self.apply_assignment(&synced.assignment.partitions, ctx);
         }
     }
 
     /// Applies a new assignment. Revokes the partitions that are no longer assigned, and then requests another join
     /// (`onPartitionsRevoked`). Adds the new partitions; `onPartitionsAssigned` is called even if there are none
     /// (`ConsumerCoordinator.onJoinComplete`).
-    pub(super) fn take_over(&mut self, assigned: &[PartitionId], ctx: &mut Ctx) {
+    pub(super) fn apply_assignment(&mut self, assigned: &[PartitionId], ctx: &mut Ctx) {
         for owned in &self.fetcher.owned {
             if !assigned.contains(&owned.id) {
                 let revoked = ctx.record(Fact::PartitionRevoked { partition: owned.id });
@@ -261,7 +263,7 @@ impl Consumer {
         }
         let mut new = assigned.to_vec();
         new.retain(|partition| self.fetcher.slot(*partition).is_none());
-        self.fetcher.take_over(assigned, self.membership.round);
+        self.fetcher.set_assignment(assigned, self.membership.round);
         if let Some(image) = self.metadata.image() {
             self.fetcher.follow_leaders(image);
         }
@@ -277,7 +279,7 @@ impl Consumer {
 
     /// Handles an error of the coordinator.
     pub(super) fn on_group_error(&mut self, api: Api, error: ErrorCode, ctx: &mut Ctx) {
-        if error.is_refusal() {
+        if error.is_auth_error() {
             return self.on_group_refusal(api, error, ctx);
         } else if self.modern.is_some() {
             return self.on_modern_error(api, error, ctx);
@@ -307,7 +309,7 @@ impl Consumer {
         if self.modern.is_some() {
             return self.close_modern(ctx);
         }
-        if self.requests.is_waiting(Api::LeaveGroup) || self.auto_commits_first(self.config.close_timeout_us, ctx) {
+        if self.requests.has_in_flight(Api::LeaveGroup) || self.auto_commits_first(self.config.close_timeout_us, ctx) {
             return;
         }
         let is_lost = self.membership.generation.is_none() || self.membership.is_rebalancing();
@@ -315,7 +317,7 @@ impl Consumer {
         if self.config.leaves_on_close {
             self.leave_group(ctx);
         }
-        if !self.requests.is_waiting(Api::LeaveGroup) {
+        if !self.requests.has_in_flight(Api::LeaveGroup) {
             self.end(ctx);
         }
     }

@@ -1,7 +1,7 @@
 //! What a consumer does when its user lacks a permission, or cannot authenticate. The recordings are in
 //! `tests/stories/recorded/security.json`.
 
-use super::membership::{GroupMetadata, Held};
+use super::membership::{DeferredResponse, GroupMetadata};
 use super::owned::PositionState;
 use super::{Call, CommitResult, Consumer, ConsumerEvent};
 use crate::base::{ErrorCode, EventId, TopicId};
@@ -179,7 +179,8 @@ impl Consumer {
         if !others.is_empty() && !is_fresh {
             self.metadata.request_update();
             self.metadata.refresh(&mut self.requests, ctx);
-            (self.membership.group_metadata, self.membership.held) = (GroupMetadata::Asked, Some(Held::Joined(joined)));
+            (self.membership.group_metadata, self.membership.deferred_response) =
+                (GroupMetadata::Asked, Some(DeferredResponse::Joined(joined)));
             return None;
         }
         let is_hidden = |topic: &TopicId| {

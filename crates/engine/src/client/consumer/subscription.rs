@@ -30,7 +30,7 @@ impl Consumer {
 
     /// Assigns partitions manually (`assign()`). They must belong to the consumer's topics.
     pub(crate) fn assign(&mut self, partitions: &[PartitionId]) {
-        self.fetcher.take_over(partitions, self.membership.round);
+        self.fetcher.set_assignment(partitions, self.membership.round);
     }
 
     /// The index of a topic among the consumer's topics.

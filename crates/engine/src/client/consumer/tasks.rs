@@ -60,7 +60,7 @@ impl Consumer {
     /// Whether the next [`Consumer::poll_group`] revokes tasks. The application should commit first, as it would in
     /// `onPartitionsRevoked`.
     pub(crate) fn is_about_to_revoke(&mut self, ctx: &mut Ctx) -> bool {
-        self.read_held(ctx);
+        self.handle_deferred_response(ctx);
         let reconciles = self
             .modern
             .as_ref()

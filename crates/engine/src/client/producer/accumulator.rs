@@ -18,7 +18,7 @@ pub(super) struct Accumulator {
     /// The partitions whose queues have batches, ascending. The sender looks only at these.
     waiting: Vec<u32>,
     /// For each partition, the number of records that have been drained from its queue, not counting retries.
-    left: Vec<u32>,
+    drained_records: Vec<u32>,
     /// For each partition, whether it has ever had a batch. Kafka creates the queue with the first batch.
     opened: Vec<bool>,
     /// The format of new batches, including their compression codec.
@@ -63,7 +63,7 @@ impl Accumulator {
         if partitions > self.queues.len() {
             self.queues.resize_with(partitions, VecDeque::new);
             self.opened.resize(partitions, false);
-            self.left.resize(partitions, 0);
+            self.drained_records.resize(partitions, 0);
         }
     }
 
@@ -216,7 +216,7 @@ impl Accumulator {
 
     /// Returns the ordinal (number in append order) that the first record of the partition's next batch will get.
     fn next_ordinal(&self, partition: u32) -> u32 {
-        let left = self.left[partition as usize];
+        let left = self.drained_records[partition as usize];
         let tail = self.queues[partition as usize].back();
         tail.map_or(left, |tail| left.max(tail.ordinal + tail.records()))
     }
@@ -282,7 +282,7 @@ impl Accumulator {
                 .estimate
                 .update(builder.size_bytes(), builder.compressed_bytes());
         }
-        let left = &mut self.left[partition as usize];
+        let left = &mut self.drained_records[partition as usize];
         *left = (*left).max(batch.ordinal + batch.records());
         Some(batch)
     }

@@ -2,8 +2,8 @@
 
 use super::Producer;
 use super::accumulator::Appended;
-use super::blocking::{Attempt, Caller, Pending};
-use super::partitioner::{Choice, Unplaced};
+use super::blocking::{Caller, PendingSend, SendAttempt};
+use super::partitioner::{PartitionChoice, UnpartitionedRecord};
 use crate::base::{EventId, KeyId, Micros};
 use crate::log::size::MAX_OVERHEAD;
 use crate::log::{Record, Timestamp};
@@ -25,7 +25,7 @@ pub struct LastSent {
 
 /// Partition of an appended record, and the effect on its queue.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Placed {
+pub(super) struct AppendResult {
     pub(super) partition: u32,
     pub(super) appended: Appended,
 }
@@ -43,47 +43,52 @@ impl Producer {
 
     /// Chooses the partition and appends the record. While there is no memory, `pending` keeps the chosen partition:
     /// Kafka's `send()` blocks after it has called the partitioner, which is called only once.
-    pub(super) fn try_send(&mut self, pending: &mut Pending, caller: &mut dyn Caller, ctx: &mut Ctx) -> Attempt {
-        if let Some(ticket) = pending.ticket {
+    pub(super) fn try_send(
+        &mut self,
+        pending: &mut PendingSend,
+        caller: &mut dyn Caller,
+        ctx: &mut Ctx,
+    ) -> SendAttempt {
+        if let Some(ticket) = pending.relay_token {
             return self.try_relay(ticket, ctx);
         }
         if ctx.is_record_limit_reached() {
-            return Attempt::Done;
+            return SendAttempt::Done;
         }
         let partitions = self.metadata.partitions();
         let given = pending.partition.map(u32::from);
         if partitions == 0 || given.is_some_and(|given| given >= partitions) || self.refusals.blocks(0) {
             // `KafkaProducer.waitOnMetadata` requests metadata until the partition exists.
             self.metadata.request_update();
-            return Attempt::NoMetadata;
+            return SendAttempt::NoMetadata;
         }
         let record = pending.record;
         let choice = match pending.chosen.or(given) {
-            Some(partition) => Some(Choice::Partition(partition)),
+            Some(partition) => Some(PartitionChoice::Partition(partition)),
             None => self.choose(pending, ctx),
         };
-        let placed = match choice {
-            None => return Attempt::NoMetadata,
-            Some(Choice::Sticky) => self.append_sticky(record, pending.timestamp, ctx),
-            Some(Choice::Partition(partition) | Choice::Moved(partition)) => {
+        let result = match choice {
+            None => return SendAttempt::NoMetadata,
+            Some(PartitionChoice::Sticky) => self.append_sticky(record, pending.timestamp, ctx),
+            Some(PartitionChoice::Partition(partition) | PartitionChoice::Moved(partition)) => {
                 self.append_chosen(partition, record, pending, ctx)
             }
         };
-        let Some(placed) = placed else {
-            return Attempt::NoMemory;
+        let Some(result) = result else {
+            return SendAttempt::NoMemory;
         };
-        let sent = self.note_appended(placed, record, ctx);
+        let sent = self.note_appended(result, record, ctx);
         caller.on_sent(record, sent, ctx);
         if self.transactions.is_some() {
             // The application ignores an exception here, because its commit will throw too.
-            _ = self.add_to_transaction(placed.partition, ctx);
+            _ = self.add_to_transaction(result.partition, ctx);
             self.on_sent_in_transaction(ctx);
         }
-        if choice == Some(Choice::Sticky) {
-            self.switch_sticky(placed.appended.bytes, placed.appended.all_full, ctx);
+        if choice == Some(PartitionChoice::Sticky) {
+            self.switch_sticky(result.appended.bytes, result.appended.all_full, ctx);
         }
-        self.wake_sender(placed.appended, sent, ctx);
-        Attempt::Done
+        self.wake_sender(result.appended, sent, ctx);
+        SendAttempt::Done
     }
 
     /// Appends a record by the fast path that most records take: the key decides the partition, and the record fits
@@ -105,7 +110,7 @@ impl Producer {
             .accumulator
             .append_to_tail(partition, record, ctx.now, ctx.dictionary);
         let Some(appended) = to_tail else { return false };
-        let sent = self.note_inlined(Placed { partition, appended }, record, ctx);
+        let sent = self.note_inlined(AppendResult { partition, appended }, record, ctx);
         caller.on_sent(record, sent, ctx);
         self.wake_sender(appended, sent, ctx);
         self.accumulator.take_released();
@@ -124,9 +129,9 @@ impl Producer {
     }
 
     #[inline]
-    fn choose(&mut self, pending: &Pending, ctx: &mut Ctx) -> Option<Choice> {
+    fn choose(&mut self, pending: &PendingSend, ctx: &mut Ctx) -> Option<PartitionChoice> {
         let topic = self.metadata.reachable();
-        let record = Unplaced {
+        let record = UnpartitionedRecord {
             key: pending.record.key,
             value_bytes: pending.record.value_bytes,
         };
@@ -137,8 +142,8 @@ impl Producer {
         let choice = self
             .partitioner
             .choose(record, topic, is_connected, ctx.now, ctx.random, ctx.dictionary);
-        if let Some(Choice::Moved(partition)) = choice {
-            self.record_stuck(partition, ctx);
+        if let Some(PartitionChoice::Moved(partition)) = choice {
+            self.record_sticky_change(partition, ctx);
         }
         choice
     }
@@ -149,14 +154,14 @@ impl Producer {
         &mut self,
         partition: u32,
         record: Record,
-        pending: &mut Pending,
+        pending: &mut PendingSend,
         ctx: &mut Ctx,
-    ) -> Option<Placed> {
+    ) -> Option<AppendResult> {
         let mut partition = partition;
         if pending.chosen.is_none() && self.partitioner.class().hears_of_new_batches() {
             let to_tail = self.append_to_tail(partition, record, pending.timestamp, ctx);
             if let Some(appended) = to_tail {
-                return Some(Placed { partition, appended });
+                return Some(AppendResult { partition, appended });
             }
             partition = self.choose_again(partition, pending, ctx);
         }
@@ -166,15 +171,15 @@ impl Producer {
 
     /// Calls `onNewBatch` and chooses the partition again, as partitioners of KIP-480 do. A keyed record that opens a
     /// batch in the sticky partition changes the sticky partition, too.
-    fn choose_again(&mut self, partition: u32, pending: &Pending, ctx: &mut Ctx) -> u32 {
+    fn choose_again(&mut self, partition: u32, pending: &PendingSend, ctx: &mut Ctx) -> u32 {
         let topic = self.metadata.reachable();
         if let Some(sticky) = self.partitioner.on_new_batch(partition, topic, ctx.random) {
-            self.record_stuck(sticky, ctx);
+            self.record_sticky_change(sticky, ctx);
         }
         let again = pending.partition.is_none().then(|| self.choose(pending, ctx)).flatten();
         match again {
-            Some(Choice::Partition(partition) | Choice::Moved(partition)) => partition,
-            Some(Choice::Sticky) | None => partition,
+            Some(PartitionChoice::Partition(partition) | PartitionChoice::Moved(partition)) => partition,
+            Some(PartitionChoice::Sticky) | None => partition,
         }
     }
 
@@ -185,10 +190,10 @@ impl Producer {
         record: Record,
         timestamp: Option<Timestamp>,
         ctx: &mut Ctx,
-    ) -> Option<Placed> {
+    ) -> Option<AppendResult> {
         let to_tail = self.append_to_tail(partition, record, timestamp, ctx);
         let appended = to_tail.or_else(|| self.append_new(partition, record, timestamp, ctx))?;
-        Some(Placed { partition, appended })
+        Some(AppendResult { partition, appended })
     }
 
     /// Appends to the partition's last batch, or returns `None` if the record needs a new one. All callers except the
@@ -238,7 +243,7 @@ impl Producer {
         record: Record,
         timestamp: Option<Timestamp>,
         ctx: &mut Ctx,
-    ) -> Option<Placed> {
+    ) -> Option<AppendResult> {
         loop {
             let partition = self.partitioner.sticky(ctx.random, self.metadata.reachable())?;
             let tail_full = self.accumulator.is_tail_full(partition);
@@ -251,7 +256,7 @@ impl Producer {
                 None if !tail_full && self.switch_sticky(0, true, ctx) => continue,
                 None => self.append_new(partition, record, timestamp, ctx)?,
             };
-            return Some(Placed { partition, appended });
+            return Some(AppendResult { partition, appended });
         }
     }
 
@@ -261,12 +266,12 @@ impl Producer {
         let topic = self.metadata.reachable();
         let switched = self.partitioner.appended(bytes, all_full, ctx.random, topic);
         if switched && let Some(next) = self.partitioner.sticky(ctx.random, topic) {
-            self.record_stuck(next, ctx);
+            self.record_sticky_change(next, ctx);
         }
         switched
     }
 
-    fn record_stuck(&mut self, partition: u32, ctx: &mut Ctx) {
+    fn record_sticky_change(&mut self, partition: u32, ctx: &mut Ctx) {
         if let Some(partition) = self.metadata.partition_id(partition) {
             ctx.record(Fact::StickyPartitionChanged { partition });
         }
@@ -274,13 +279,13 @@ impl Producer {
 
     /// Records the append in the trace and returns its event.
     #[inline(never)]
-    pub(super) fn note_appended(&mut self, placed: Placed, record: Record, ctx: &mut Ctx) -> EventId {
-        self.note_inlined(placed, record, ctx)
+    pub(super) fn note_appended(&mut self, result: AppendResult, record: Record, ctx: &mut Ctx) -> EventId {
+        self.note_inlined(result, record, ctx)
     }
 
     #[inline(always)]
-    fn note_inlined(&mut self, placed: Placed, record: Record, ctx: &mut Ctx) -> EventId {
-        let Placed { partition, appended } = placed;
+    fn note_inlined(&mut self, result: AppendResult, record: Record, ctx: &mut Ctx) -> EventId {
+        let AppendResult { partition, appended } = result;
         let Some(id) = self.metadata.partition_id(partition) else {
             return ctx.cause();
         };

@@ -30,7 +30,7 @@ impl Caller for () {}
 
 /// A record that the application is about to send.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Pending {
+pub(crate) struct PendingSend {
     pub(crate) record: Record,
     /// The timestamp that the application has set, or `None` to leave it to the producer.
     pub(crate) timestamp: Option<Timestamp>,
@@ -40,11 +40,11 @@ pub(crate) struct Pending {
     pub(super) chosen: Option<u32>,
     /// The token that identifies a record which is forwarded for the consumer in the same process; `None` for other
     /// records.
-    pub(super) ticket: Option<u32>,
+    pub(super) relay_token: Option<u32>,
     pub(crate) cause: EventId,
 }
 
-impl Pending {
+impl PendingSend {
     /// A record whose partition and timestamp are left to the producer.
     pub(crate) fn new(record: Record, cause: EventId) -> Self {
         Self {
@@ -55,7 +55,7 @@ impl Pending {
             timestamp: None,
             partition: None,
             chosen: None,
-            ticket: None,
+            relay_token: None,
             cause,
         }
     }
@@ -64,7 +64,7 @@ impl Pending {
 /// The queue of records behind a blocked `send()`. The application limits its length.
 #[derive(Debug, Clone, Default)]
 pub(super) struct BlockedSends {
-    records: VecDeque<Pending>,
+    records: VecDeque<PendingSend>,
     /// Whether the head of the queue waits for memory rather than for metadata.
     starved: bool,
     /// A counter that identifies the current `max.block.ms` timer, so that each record at the head of the queue gets
@@ -87,7 +87,7 @@ impl BlockedSends {
 }
 
 /// Result of a `send()`.
-pub(super) enum Attempt {
+pub(super) enum SendAttempt {
     /// `send()` returned or threw.
     Done,
     /// `send()` blocks: the topic or the partition is not in the metadata yet.
@@ -121,13 +121,13 @@ impl Producer {
     }
 
     /// Gives the records that wait for `send()` back to an application that stops.
-    pub(crate) fn take_blocked(&mut self, now: Micros) -> VecDeque<Pending> {
+    pub(crate) fn take_blocked(&mut self, now: Micros) -> VecDeque<PendingSend> {
         self.blocked.end(now);
         std::mem::take(&mut self.blocked.records)
     }
 
     /// Calls `send()`, or queues the record if `send()` is blocked.
-    pub(crate) fn send(&mut self, mut pending: Pending, caller: &mut dyn Caller, ctx: &mut Ctx) {
+    pub(crate) fn send(&mut self, mut pending: PendingSend, caller: &mut dyn Caller, ctx: &mut Ctx) {
         let awaits_answer = self.is_awaited_by(caller);
         if awaits_answer {
             self.blocked.since.get_or_insert(ctx.now());
@@ -150,10 +150,10 @@ impl Producer {
     }
 
     /// Tries to send. Returns whether `send()` blocks, and notes whether memory was the reason.
-    fn blocks(&mut self, pending: &mut Pending, caller: &mut dyn Caller, ctx: &mut Ctx) -> bool {
+    fn blocks(&mut self, pending: &mut PendingSend, caller: &mut dyn Caller, ctx: &mut Ctx) -> bool {
         let attempt = self.try_send(pending, caller, ctx);
-        self.blocked.starved = matches!(attempt, Attempt::NoMemory);
-        !matches!(attempt, Attempt::Done)
+        self.blocked.starved = matches!(attempt, SendAttempt::NoMemory);
+        !matches!(attempt, SendAttempt::Done)
     }
 
     /// Returns whether the record exceeds `max.request.size` or `buffer.memory`
@@ -229,7 +229,7 @@ impl Producer {
         let Some(pending) = self.blocked.records.pop_front() else {
             return;
         };
-        match pending.ticket {
+        match pending.relay_token {
             Some(ticket) => self.tell_relayed(ticket, Err(Exception::Of(ErrorCode::RequestTimedOut)), ctx),
             None => ctx.never_sent(pending.record.subject, pending.record.sequence),
         }
@@ -249,7 +249,7 @@ impl Producer {
     pub(super) fn fail_blocked(
         &mut self,
         error: ErrorCode,
-        refusal: &dyn Fn(&mut Self, &Pending, &Ctx) -> Option<Fact>,
+        refusal: &dyn Fn(&mut Self, &PendingSend, &Ctx) -> Option<Fact>,
         caller: &mut dyn Caller,
         ctx: &mut Ctx,
     ) {
@@ -260,7 +260,7 @@ impl Producer {
             self.blocked.records.pop_front();
             failed += 1;
             ctx.record(fact);
-            match pending.ticket {
+            match pending.relay_token {
                 Some(ticket) => self.tell_relayed(ticket, Err(Exception::Of(error)), ctx),
                 None => ctx.never_sent(pending.record.subject, pending.record.sequence),
             }

@@ -1,7 +1,7 @@
 //! `send()` with a callback, for an application that measures its own records.
 
 use super::Producer;
-use super::blocking::Pending;
+use super::blocking::PendingSend;
 use super::queued_batch::{BatchState, QueuedBatch};
 use crate::base::ErrorCode;
 use crate::log::{Batch, Record};
@@ -26,7 +26,7 @@ impl Producer {
             ctx.never_sent(record.subject, record.sequence);
             return self.call_back_failed(1, ErrorCode::MessageTooLarge);
         }
-        self.send(Pending::new(record, ctx.cause()), &mut (), ctx);
+        self.send(PendingSend::new(record, ctx.cause()), &mut (), ctx);
     }
 
     /// Removes and returns the callback results since the last call, oldest first.

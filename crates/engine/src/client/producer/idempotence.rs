@@ -12,7 +12,7 @@ const LARGEST_EPOCH: ProducerEpoch = 0x7fff;
 
 /// A producer id and its epoch (`ProducerIdAndEpoch`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Identity {
+pub(super) struct ProducerIdAndEpoch {
     pub(super) producer_id: ProducerId,
     pub(super) epoch: ProducerEpoch,
 }
@@ -21,11 +21,11 @@ pub(super) struct Identity {
 /// in flight.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Idempotence {
-    identity: Option<Identity>,
-    partitions: Vec<Numbers>,
+    identity: Option<ProducerIdAndEpoch>,
+    partitions: Vec<TxnPartitionEntry>,
     /// The partitions that may have an unresolved sequence number (`partitionsWithUnresolvedSequences`).
     in_doubt: Vec<u32>,
-    /// Whether the next call of `turn` bumps the producer epoch.
+    /// Whether the next call of `maybe_bump_epoch` bumps the producer epoch.
     bump_required: bool,
     /// Whether the producer is transactional, so that only its coordinator bumps the epoch.
     is_transactional: bool,
@@ -33,10 +33,10 @@ pub(super) struct Idempotence {
 
 /// Sequence numbers of one partition (`TxnPartitionEntry`).
 #[derive(Debug, Clone, Default)]
-struct Numbers {
+struct TxnPartitionEntry {
     /// Producer id and epoch of this partition's batches. They can be older than the producer's own while batches are
     /// in flight.
-    identity: Option<Identity>,
+    identity: Option<ProducerIdAndEpoch>,
     next: Sequence,
     last_acked: Option<Sequence>,
     /// Batches that have a sequence number but no outcome yet, in sequence order. Each is in flight or waiting for a
@@ -57,7 +57,7 @@ struct Open {
     rewritten: bool,
 }
 
-impl Numbers {
+impl TxnPartitionEntry {
     fn index_of(&self, ordinal: u32) -> Option<usize> {
         self.open.iter().position(|open| open.ordinal == ordinal)
     }
@@ -85,7 +85,7 @@ impl Numbers {
     }
 
     /// Renumbers the open batches from 0 (`TxnPartitionEntry.startSequencesAtBeginning`).
-    fn start_at_beginning(&mut self, identity: Option<Identity>) {
+    fn start_at_beginning(&mut self, identity: Option<ProducerIdAndEpoch>) {
         let mut next = 0;
         for open in &mut self.open {
             (open.base, open.rewritten) = (next, true);
@@ -108,18 +108,18 @@ impl Idempotence {
     }
 
     /// The producer's id and epoch, or `None` until a broker has assigned them.
-    pub(super) fn identity(&self) -> Option<Identity> {
+    pub(super) fn identity(&self) -> Option<ProducerIdAndEpoch> {
         self.identity
     }
 
-    pub(super) fn set_identity(&mut self, identity: Identity) {
+    pub(super) fn set_identity(&mut self, identity: ProducerIdAndEpoch) {
         self.identity = Some(identity);
     }
 
-    fn numbers(&mut self, partition: u32) -> &mut Numbers {
+    fn numbers(&mut self, partition: u32) -> &mut TxnPartitionEntry {
         let partition = partition as usize;
         if partition >= self.partitions.len() {
-            self.partitions.resize_with(partition + 1, Numbers::default);
+            self.partitions.resize_with(partition + 1, TxnPartitionEntry::default);
         }
         &mut self.partitions[partition]
     }
@@ -286,7 +286,7 @@ impl Idempotence {
     /// (`TransactionManager.maybeResolveSequences`), then bumps the epoch if needed and returns the new one
     /// (`bumpIdempotentEpochAndResetIdIfNeeded`). If the epochs are exhausted, drops the producer id, and the producer
     /// must request a new one.
-    pub(super) fn turn(&mut self) -> Option<ProducerEpoch> {
+    pub(super) fn maybe_bump_epoch(&mut self) -> Option<ProducerEpoch> {
         self.in_doubt.retain(|partition| {
             let numbers = &mut self.partitions[*partition as usize];
             if numbers.unresolved.is_some() && numbers.open.is_empty() {
@@ -304,7 +304,7 @@ impl Idempotence {
         }
         self.identity = self.identity.and_then(|identity| {
             let epoch = Some(identity.epoch).filter(|epoch| *epoch < LARGEST_EPOCH)? + 1;
-            Some(Identity { epoch, ..identity })
+            Some(ProducerIdAndEpoch { epoch, ..identity })
         });
         let identity = self.identity;
         for numbers in self.partitions.iter_mut().filter(|numbers| numbers.rewrite) {
@@ -320,7 +320,7 @@ mod tests {
 
     fn producer() -> Idempotence {
         let mut idempotence = Idempotence::default();
-        idempotence.set_identity(Identity {
+        idempotence.set_identity(ProducerIdAndEpoch {
             producer_id: 4,
             epoch: 0,
         });
@@ -377,7 +377,7 @@ mod tests {
         let mut idempotence = three_open();
         let error = ErrorCode::OutOfOrderSequenceNumber;
         assert_eq!(idempotence.may_retry(0, 2, error), Some(true));
-        assert_eq!(idempotence.turn(), None);
+        assert_eq!(idempotence.maybe_bump_epoch(), None);
     }
 
     #[test]
@@ -386,7 +386,7 @@ mod tests {
         idempotence.acknowledged(0, 0, 2, sent(0, 0));
         let error = ErrorCode::OutOfOrderSequenceNumber;
         assert_eq!(idempotence.may_retry(0, 2, error), Some(true));
-        assert_eq!(idempotence.turn(), Some(1));
+        assert_eq!(idempotence.maybe_bump_epoch(), Some(1));
         assert_eq!(
             (number(&mut idempotence, 2), number(&mut idempotence, 4)),
             ((1, 0), (1, 2))
@@ -396,7 +396,7 @@ mod tests {
             Some(true),
             "an answer to its old number"
         );
-        assert_eq!(idempotence.turn(), None);
+        assert_eq!(idempotence.maybe_bump_epoch(), None);
         assert_eq!(number(&mut idempotence, 6), (1, 4));
     }
 
@@ -405,7 +405,7 @@ mod tests {
         let mut idempotence = three_open();
         assert!(idempotence.number(1, 0, 1).is_some());
         idempotence.failed(1, 0, ErrorCode::InvalidRequest, true);
-        assert_eq!(idempotence.turn(), Some(1));
+        assert_eq!(idempotence.maybe_bump_epoch(), Some(1));
         assert_eq!(number(&mut idempotence, 2), (0, 2), "sent again as it was");
         assert!(!idempotence.may_drain(0, 6), "a new one would overtake");
         for ordinal in [0, 2, 4] {
@@ -423,21 +423,21 @@ mod tests {
             idempotence.failed(0, 0, ErrorCode::RequestTimedOut, false);
             assert!(!idempotence.may_drain(0, 6), "nothing new meanwhile");
             assert!(idempotence.may_drain(0, 2));
-            assert_eq!(idempotence.turn(), None);
+            assert_eq!(idempotence.maybe_bump_epoch(), None);
             idempotence
         };
         let mut written = given_up_first();
         written.acknowledged(0, 2, 2, sent(0, 2));
         written.acknowledged(0, 4, 2, sent(0, 4));
-        assert_eq!(written.turn(), None, "later ones were written, so it was");
+        assert_eq!(written.maybe_bump_epoch(), None, "later ones were written, so it was");
         assert_eq!(number(&mut written, 6), (0, 6));
 
         let mut lost = given_up_first();
         let error = ErrorCode::OutOfOrderSequenceNumber;
         assert_eq!(lost.may_retry(0, 4, error), Some(true));
-        assert_eq!(lost.turn(), None, "the one behind the doubtful one tells");
+        assert_eq!(lost.maybe_bump_epoch(), None, "the one behind the doubtful one tells");
         assert_eq!(lost.may_retry(0, 2, error), Some(true));
-        assert_eq!(lost.turn(), Some(1));
+        assert_eq!(lost.maybe_bump_epoch(), Some(1));
         assert_eq!(number(&mut lost, 2), (1, 0));
 
         let mut all_given_up = given_up_first();
@@ -445,7 +445,7 @@ mod tests {
             all_given_up.unresolved(0, ordinal);
             all_given_up.failed(0, ordinal, ErrorCode::RequestTimedOut, false);
         }
-        assert_eq!(all_given_up.turn(), Some(1));
+        assert_eq!(all_given_up.maybe_bump_epoch(), Some(1));
         assert_eq!(number(&mut all_given_up, 6), (1, 0));
     }
 
@@ -456,7 +456,7 @@ mod tests {
         idempotence.unresolved(0, 0);
         idempotence.failed(0, 0, ErrorCode::RequestTimedOut, false);
         idempotence.acknowledged(0, 0, 2, sent(0, 0));
-        assert_eq!(idempotence.turn(), None);
+        assert_eq!(idempotence.maybe_bump_epoch(), None);
         assert_eq!(number(&mut idempotence, 2), (0, 2));
     }
 
@@ -473,13 +473,13 @@ mod tests {
     #[test]
     fn the_largest_epoch_is_followed_by_a_new_producer_id() {
         let mut idempotence = producer();
-        idempotence.set_identity(Identity {
+        idempotence.set_identity(ProducerIdAndEpoch {
             producer_id: 4,
             epoch: LARGEST_EPOCH,
         });
         assert!(idempotence.number(0, 0, 1).is_some());
         idempotence.failed(0, 0, ErrorCode::InvalidRequest, true);
-        assert_eq!(idempotence.turn(), None);
+        assert_eq!(idempotence.maybe_bump_epoch(), None);
         assert_eq!(idempotence.identity(), None);
     }
 }

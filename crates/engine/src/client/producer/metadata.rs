@@ -1,8 +1,8 @@
 //! The producer's cache of the cluster metadata.
 
-use super::partitioner::Reachable;
+use super::partitioner::PartitionAvailability;
 use crate::base::{BrokerId, LeaderEpoch, Micros, PartitionId, TopicId};
-use crate::client::common::Refresh;
+use crate::client::common::RefreshSchedule;
 use crate::wire::MetadataImage;
 use std::sync::Arc;
 
@@ -30,9 +30,9 @@ pub(super) struct ProducerMetadata {
     available: Vec<u32>,
     /// Time at which the topic became known.
     known_since_us: Option<Micros>,
-    pub(super) refresh: Refresh,
+    pub(super) refresh: RefreshSchedule,
     /// The number of consecutive metadata responses without a new partition or leader epoch.
-    same_again: u32,
+    equivalent_responses: u32,
     failed: u32,
 }
 
@@ -56,8 +56,8 @@ impl ProducerMetadata {
             ranks: Vec::new(),
             available: Vec::new(),
             known_since_us: None,
-            refresh: Refresh::new(true, Some(max_age_us)),
-            same_again: 0,
+            refresh: RefreshSchedule::new(true, Some(max_age_us)),
+            equivalent_responses: 0,
             failed: 0,
         }
     }
@@ -68,8 +68,8 @@ impl ProducerMetadata {
     }
 
     /// The partition count and the partitions with a leader, as input for a partitioner.
-    pub(super) fn reachable(&self) -> Reachable<'_> {
-        Reachable {
+    pub(super) fn reachable(&self) -> PartitionAvailability<'_> {
+        PartitionAvailability {
             available: &self.available,
             partitions: self.partitions(),
         }
@@ -159,7 +159,7 @@ impl ProducerMetadata {
 
     /// Counts a failed metadata request. Returns the number of consecutive failures (`Metadata.failedUpdate`).
     pub(super) fn note_failure(&mut self) -> u32 {
-        (self.failed, self.same_again) = (self.failed + 1, 0);
+        (self.failed, self.equivalent_responses) = (self.failed + 1, 0);
         self.failed
     }
 
@@ -171,13 +171,13 @@ impl ProducerMetadata {
     pub(super) fn update(&mut self, image: &MetadataImage, topic_name: &str, now: Micros) -> u32 {
         self.refresh.updated(now);
         self.failed = 0;
-        self.same_again += 1;
+        self.equivalent_responses += 1;
         let live = image.brokers.iter().filter(|(_, state)| !state.fenced);
         self.brokers.clear();
         self.brokers.extend(live.map(|(broker, _)| *broker));
         let Some((topic, _)) = image.topic(topic_name) else {
             self.request_update();
-            return self.same_again;
+            return self.equivalent_responses;
         };
         self.topic = Some(topic);
         self.known_since_us.get_or_insert(now);
@@ -196,7 +196,7 @@ impl ProducerMetadata {
         self.ranks.extend(known..self.partitions());
         self.find_available();
         self.refresh.is_requested |= self.available.len() < self.partitions.len();
-        self.same_again
+        self.equivalent_responses
     }
 
     fn take_over(&mut self, image: &MetadataImage, topic: TopicId) {
@@ -216,7 +216,7 @@ impl ProducerMetadata {
             match index.map(|index| &mut self.partitions[index]) {
                 Some(known) => {
                     if told.epoch > known.epoch {
-                        self.same_again = 0;
+                        self.equivalent_responses = 0;
                     }
                     if told.epoch >= known.epoch {
                         *known = told;
@@ -225,7 +225,7 @@ impl ProducerMetadata {
                 None => {
                     self.partitions.push(told);
                     self.ids.push(id);
-                    self.same_again = 0;
+                    self.equivalent_responses = 0;
                 }
             }
         }

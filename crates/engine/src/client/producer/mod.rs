@@ -49,10 +49,10 @@ use refusal::Refusals;
 use relay::Relay;
 use sender::Sender;
 use std::sync::Arc;
-use transaction::{Calling, TransactionalSource, Transactions};
+use transaction::{PendingCall, TransactionManager, TransactionalSource};
 
 pub(crate) use append::LastSent;
-pub(crate) use blocking::{Caller, Pending};
+pub(crate) use blocking::{Caller, PendingSend};
 pub(crate) use callback::Callback;
 pub use transaction::ProducerTransactionState;
 
@@ -72,8 +72,8 @@ pub struct Producer {
     relay: Relay,
     /// The results of sent records for the application's callbacks; `None` if the application does not want them.
     callbacks: Option<Vec<Callback>>,
-    transactions: Option<Box<Transactions>>,
-    calling: Option<Calling>,
+    transactions: Option<Box<TransactionManager>>,
+    calling: Option<PendingCall>,
     call_alarm: Alarm,
     source: TransactionalSource,
     refusals: Refusals,
@@ -92,7 +92,7 @@ impl Producer {
             accumulator: Accumulator::new(config.format()),
             sender: Sender::default(),
             idempotence: Idempotence::new(!id.is_empty()),
-            transactions: (!id.is_empty()).then(|| Box::new(Transactions::new(id.clone()))),
+            transactions: (!id.is_empty()).then(|| Box::new(TransactionManager::new(id.clone()))),
             calling: None,
             call_alarm: Alarm::default(),
             source: TransactionalSource::default(),

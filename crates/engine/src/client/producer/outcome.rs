@@ -82,7 +82,7 @@ impl Producer {
     }
 
     pub(super) fn fail(&mut self, partition: u32, batch: &QueuedBatch, error: ErrorCode, ctx: &mut Ctx) {
-        if error.is_refusal() {
+        if error.is_auth_error() {
             self.on_batch_refused(partition, error, ctx);
         }
         self.report_failure(partition, batch, error, ctx);

@@ -1,7 +1,7 @@
 //! How a producer handles authentication and authorization failures. The recordings of real clusters are in
 //! `tests/stories/recorded/security.json`.
 
-use super::{Caller, Pending, Producer};
+use super::{Caller, PendingSend, Producer};
 use crate::base::{BrokerId, ErrorCode, Micros, TopicId};
 use crate::client::defaults::Quirk;
 use crate::local_call::Exception;
@@ -19,7 +19,7 @@ const LONGEST_BACKOFF_US: Micros = 1_000_000;
 pub(super) struct Refusals {
     /// Whether authentication has failed since the last metadata response. Java's producer then drops its metadata
     /// (KIP-899).
-    is_signed_out: bool,
+    has_authentication_failed: bool,
     /// The topics that the last metadata response reported as unauthorized, each with its index among the producer's
     /// topics.
     hidden: Vec<(usize, TopicId)>,
@@ -35,7 +35,7 @@ impl Refusals {
     /// index among the producer's topics.
     #[inline]
     pub(super) fn blocks(&self, topic: usize) -> bool {
-        self.is_signed_out || self.refused(topic).is_some()
+        self.has_authentication_failed || self.refused(topic).is_some()
     }
 
     fn refused(&self, topic: usize) -> Option<TopicId> {
@@ -91,13 +91,13 @@ impl Producer {
         let names = std::iter::once(&self.config.topic).chain(self.metadata.other_topics());
         let hidden = names
             .enumerate()
-            .filter_map(|(index, name)| Some((index, image.hidden(name)?)));
-        (self.refusals.hidden, self.refusals.is_signed_out) = (hidden.collect(), false);
+            .filter_map(|(index, name)| Some((index, image.unauthorized_topic_id(name)?)));
+        (self.refusals.hidden, self.refusals.has_authentication_failed) = (hidden.collect(), false);
         if !self.refusals.hidden.is_empty() {
             self.metadata.refresh.limit_backoff(ctx.now() + LONGEST_BACKOFF_US);
         }
         let error = ErrorCode::TopicAuthorizationFailed;
-        let refusal = |producer: &mut Self, pending: &Pending, ctx: &Ctx| {
+        let refusal = |producer: &mut Self, pending: &PendingSend, ctx: &Ctx| {
             let topic = producer.refusals.refused(producer.topic_of(pending))?;
             producer.end_by_quirk(topic);
             Some(Fact::NotAuthorized {
@@ -123,10 +123,10 @@ impl Producer {
         self.metadata.refresh.back_off(u32::MAX, &self.requests, ctx);
         self.metadata.refresh.limit_backoff(ctx.now() + LONGEST_BACKOFF_US);
         if !self.config.library.has(Quirk::WaitsForAuthentication) {
-            self.refusals.is_signed_out = true;
+            self.refusals.has_authentication_failed = true;
             self.refusals.has_given_up_id |= self.idempotence.identity().is_none();
             let exception = failure.exception();
-            let refusal = |_: &mut Self, _: &Pending, _: &Ctx| Some(Fact::AuthenticationFailed { exception });
+            let refusal = |_: &mut Self, _: &PendingSend, _: &Ctx| Some(Fact::AuthenticationFailed { exception });
             self.fail_blocked(error, &refusal, caller, ctx);
             // `TransactionManager.authenticationFailed`
             if self.calling.is_some() {

@@ -2,12 +2,12 @@
 //! outcome of each record, like the callback of `send()`.
 
 use super::Producer;
-use super::append::Placed;
-use super::blocking::{Attempt, Pending};
+use super::append::AppendResult;
+use super::blocking::{PendingSend, SendAttempt};
 use super::queued_batch::QueuedBatch;
 use crate::base::murmur2::to_positive;
 use crate::base::{ErrorCode, NodeId, Offset, PartitionId};
-use crate::local_call::{Destination, Exception, LocalCall, Partitioning, RelayedRecord, Thrown};
+use crate::local_call::{Destination, Exception, LocalCall, Partitioning, RelayedRecord, ThrownException};
 use crate::log::size::{NO_HEADER_BYTES, estimate_upper_bound};
 use crate::node::Ctx;
 use crate::trace::Fact;
@@ -43,9 +43,9 @@ impl Relay {
 
 impl Producer {
     /// Returns the index of a record's topic among the producer's topics. The main topic is 0.
-    pub(super) fn topic_of(&self, pending: &Pending) -> usize {
+    pub(super) fn topic_of(&self, pending: &PendingSend) -> usize {
         let mut waiting = self.relay.waiting.iter();
-        let relayed = waiting.find(|relayed| Some(relayed.ticket) == pending.ticket);
+        let relayed = waiting.find(|relayed| Some(relayed.ticket) == pending.relay_token);
         relayed.map_or(0, |relayed| self.relay.topic_index(relayed.to))
     }
 
@@ -78,18 +78,18 @@ impl Producer {
             return self.tell_relayed(ticket, Err(Exception::Of(ErrorCode::MessageTooLarge)), ctx);
         }
         self.relay.waiting.push(relayed);
-        let pending = Pending {
-            ticket: Some(ticket),
-            ..Pending::new(record, ctx.cause())
+        let pending = PendingSend {
+            relay_token: Some(ticket),
+            ..PendingSend::new(record, ctx.cause())
         };
         self.send(pending, &mut (), ctx);
     }
 
     /// Appends a relayed record to a batch.
-    pub(super) fn try_relay(&mut self, ticket: u32, ctx: &mut Ctx) -> Attempt {
+    pub(super) fn try_relay(&mut self, ticket: u32, ctx: &mut Ctx) -> SendAttempt {
         let waiting = &self.relay.waiting;
         let Some(index) = waiting.iter().position(|relayed| relayed.ticket == ticket) else {
-            return Attempt::Done;
+            return SendAttempt::Done;
         };
         let RelayedRecord {
             to,
@@ -116,7 +116,7 @@ impl Producer {
             .filter(|_| !self.refusals.blocks(topic))
         else {
             self.metadata.request_update();
-            return Attempt::NoMetadata;
+            return SendAttempt::NoMetadata;
         };
         let (now, batch_size, memory) = (ctx.now(), self.config.batch_size, self.config.buffer_memory);
         let appended = self.accumulator.append_with(
@@ -128,13 +128,13 @@ impl Producer {
             ctx.dictionary(),
         );
         let Some((appended, ordinal)) = appended else {
-            return Attempt::NoMemory;
+            return SendAttempt::NoMemory;
         };
         self.relay.waiting.remove(index);
         match self.add_to_transaction(partition_index, ctx) {
             Ok(()) => self.relay.batched.push((partition_index, ordinal, ticket)),
             // `send()` passes an `ApiException` to the callback, and throws any other exception.
-            Err(Thrown {
+            Err(ThrownException {
                 class: class @ Exception::Of(_),
                 ..
             }) => self.tell_relayed(ticket, Err(class), ctx),
@@ -143,7 +143,7 @@ impl Producer {
                 LocalCall::Refused { ticket, thrown },
             ),
         }
-        let placed = Placed {
+        let placed = AppendResult {
             partition: partition_index,
             appended,
         };
@@ -154,7 +154,7 @@ impl Producer {
             self.run_sender(ctx);
             ctx.set_cause(cause);
         }
-        Attempt::Done
+        SendAttempt::Done
     }
 
     pub(super) fn relayed_are_stored(

@@ -1,6 +1,6 @@
 //! Requests that any broker can answer, for metadata and the producer id, and the handling of lost connections.
 
-use super::idempotence::Identity;
+use super::idempotence::ProducerIdAndEpoch;
 use super::{Caller, Producer};
 use crate::base::{BrokerId, ErrorCode};
 use crate::client::common::InFlightRequest;
@@ -75,7 +75,7 @@ impl Producer {
         } else if self.refusals.has_given_up_id {
             return true; // No batch is sent, and all expire.
         }
-        if !self.requests.is_waiting(Api::InitProducerId) && self.sender.id_not_before_us <= ctx.now() {
+        if !self.requests.has_in_flight(Api::InitProducerId) && self.sender.id_not_before_us <= ctx.now() {
             self.ask_any(RequestBody::InitProducerId, ctx);
         }
         false
@@ -90,7 +90,7 @@ impl Producer {
     pub(super) fn on_producer_id(&mut self, answer: InitProducerIdResponse, ctx: &mut Ctx) {
         if answer.error == ErrorCode::None {
             let (producer_id, epoch) = (answer.producer_id, answer.epoch);
-            self.idempotence.set_identity(Identity { producer_id, epoch });
+            self.idempotence.set_identity(ProducerIdAndEpoch { producer_id, epoch });
             ctx.record_as_cause(Fact::ProducerIdAssigned { producer_id, epoch });
         } else {
             self.ask_for_id_later(ctx);

@@ -29,7 +29,7 @@ pub(super) struct Sender {
 /// Brokers with batches that are ready, and the time at which more will be ready
 /// (`RecordAccumulator.ReadyCheckResult`).
 #[derive(Debug, Clone, Copy, Default)]
-pub(super) struct Ready {
+pub(super) struct ReadyCheckResult {
     /// The brokers with ready batches, as a bit mask by broker id. There are at most nine brokers.
     pub(super) brokers: u16,
     /// Earliest time at which another partition is ready.
@@ -87,7 +87,7 @@ impl Producer {
     /// then sends the batches that are ready.
     pub(super) fn run_sender(&mut self, ctx: &mut Ctx) {
         let trigger = ctx.cause();
-        if let Some(epoch) = self.idempotence.turn() {
+        if let Some(epoch) = self.idempotence.maybe_bump_epoch() {
             ctx.record_as_cause(Fact::ProducerEpochBumped { epoch });
         }
         self.maybe_ask_metadata(ctx);
@@ -131,9 +131,9 @@ impl Producer {
 
     /// Returns the brokers to which batches can be sent (`RecordAccumulator.ready`). Also updates the load statistics
     /// of the built-in partitioner.
-    pub(super) fn ready(&mut self, now: Micros) -> Ready {
+    pub(super) fn ready(&mut self, now: Micros) -> ReadyCheckResult {
         self.rebuild_load();
-        let mut ready = Ready::default();
+        let mut ready = ReadyCheckResult::default();
         for partition in self.accumulator.waiting_partitions() {
             let readiness = self.readiness(partition, now);
             let Some(leader) = self.metadata.leader(partition) else {

@@ -1,6 +1,6 @@
 //! ShareFetch: sends acknowledgements and fetches records (`ShareConsumeRequestManager`).
 
-use super::{Fetched, ShareConsumer};
+use super::{AcquiredRecord, ShareConsumer};
 use crate::base::{BrokerId, ErrorCode, PartitionId, ShortMap};
 use crate::node::Ctx;
 use crate::trace::Fact;
@@ -16,7 +16,7 @@ impl ShareConsumer {
     /// request also fetches from the assigned partitions that the broker leads.
     pub(super) fn send_fetches(&mut self, wants_more: bool, ctx: &mut Ctx) {
         for (broker, partitions) in self.by_leader(wants_more) {
-            if self.requests.can_ask(broker, Api::ShareFetch, ctx.now()) {
+            if self.requests.can_send_request(broker, Api::ShareFetch, ctx.now()) {
                 self.send_fetch(broker, &partitions, wants_more, false, ctx);
             }
         }
@@ -115,7 +115,7 @@ impl ShareConsumer {
                 for (offset, record) in entry.records() {
                     if (range.first..=range.last).contains(&offset) {
                         records += 1;
-                        self.buffer.push_back(Fetched {
+                        self.buffer.push_back(AcquiredRecord {
                             partition: part.partition,
                             offset,
                             delivery_count: range.delivery_count,

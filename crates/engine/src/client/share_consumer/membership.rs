@@ -70,7 +70,7 @@ impl ShareConsumer {
     }
 
     pub(super) fn send_heartbeat(&mut self, ctx: &mut Ctx) {
-        let is_due = self.membership.is_due && !self.requests.is_waiting(Api::ShareGroupHeartbeat);
+        let is_due = self.membership.is_due && !self.requests.has_in_flight(Api::ShareGroupHeartbeat);
         let can_send = |broker: &BrokerId| self.requests.can_send(*broker, Channel::Coordinator, ctx.now());
         if let Some(broker) = self.membership.coordinator.broker().filter(|_| is_due).filter(can_send) {
             self.membership.is_due = false;
@@ -114,15 +114,15 @@ impl ShareConsumer {
                     error,
                 });
                 self.throw_if_refused(error, ctx);
-                match (error, &mut self.hand) {
+                match (error, &mut self.driver) {
                     // The group id belongs to a group of another type, the user may not read the group, or the cluster
                     // has no share groups. `poll()` throws, and no heartbeat follows.
                     (
                         ErrorCode::GroupIdNotFound
                         | ErrorCode::GroupAuthorizationFailed
                         | ErrorCode::UnsupportedVersion,
-                        Some(hand),
-                    ) => hand.refused = Some(error),
+                        Some(driver),
+                    ) => driver.refused = Some(error),
                     (ErrorCode::GroupAuthorizationFailed | ErrorCode::UnsupportedVersion, None) => {
                         ctx.fatal_error(FatalError::Refused(error));
                         self.close(ctx);

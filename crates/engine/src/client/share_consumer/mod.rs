@@ -5,14 +5,14 @@
 //! sent with the next fetch to the same broker. In `implicit` mode the next `poll()` accepts all records that the last
 //! one returned, and `close()` accepts none of them.
 
-mod by_hand;
 mod config;
+mod driver;
 mod fetching;
 mod membership;
 
-pub(crate) use by_hand::ShareByHand;
-pub use by_hand::{Acknowledged, Delivered, IllegalCall};
 pub use config::ShareConsumerConfig;
+pub(crate) use driver::ShareDriver;
+pub use driver::{Acknowledged, Delivered, IllegalCall};
 
 use crate::apps::application::AttemptOutcome;
 use crate::base::{BrokerId, ErrorCode, KeyId, NodeId, Offset, PartitionId, ShortMap};
@@ -41,22 +41,22 @@ pub struct ShareConsumer {
     metadata: Metadata,
     membership: Membership,
     /// Acquired records that `poll()` has not returned yet.
-    buffer: VecDeque<Fetched>,
+    buffer: VecDeque<AcquiredRecord>,
     /// Records that `poll()` has returned and the application has not processed yet.
-    in_hand: VecDeque<Fetched>,
+    unprocessed: VecDeque<AcquiredRecord>,
     /// In implicit mode: processed records, which the next `poll()` accepts.
-    done: Vec<Fetched>,
+    done: Vec<AcquiredRecord>,
     /// Acknowledgements that were not sent yet.
     acknowledgements: ShortMap<PartitionId, Vec<AcknowledgementBatch>>,
     /// The number of the processing timer for the current record. Timers with older numbers are ignored.
     round: u32,
     /// The state of an externally driven application. `None` if the application polls and processes by itself.
-    hand: Option<Box<ShareByHand>>,
+    driver: Option<Box<ShareDriver>>,
 }
 
 /// A record that the share consumer has fetched and acquired.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-struct Fetched {
+struct AcquiredRecord {
     partition: PartitionId,
     offset: Offset,
     delivery_count: u16,
@@ -81,11 +81,11 @@ impl ShareConsumer {
             metadata: Metadata::new(bootstrap),
             membership: Membership::default(),
             buffer: VecDeque::new(),
-            in_hand: VecDeque::new(),
+            unprocessed: VecDeque::new(),
             done: Vec::new(),
             acknowledgements: ShortMap::new(),
             round: 0,
-            hand: config.is_led.then(Box::default),
+            driver: config.is_led.then(Box::default),
             config,
         }
     }
@@ -96,8 +96,8 @@ impl ShareConsumer {
         let mut next = Self::new(number, self.config.clone(), bootstrap);
         next.me.incarnation = self.me.incarnation + 1;
         // The caller can still read the results that the callback received before the restart.
-        if let (Some(hand), Some(before)) = (&mut next.hand, &self.hand) {
-            hand.told.clone_from(&before.told);
+        if let (Some(driver), Some(before)) = (&mut next.driver, &self.driver) {
+            driver.callback_results.clone_from(&before.callback_results);
         }
         next
     }
@@ -122,7 +122,7 @@ impl ShareConsumer {
             Input::Timer(Timer::App(AppTimer::Processed(round))) if round == self.round => self.finish_record(ctx),
             Input::Timer(_) => {}
             Input::Command(NodeCommand::Close) if !self.is_closing => self.close(ctx),
-            Input::Command(NodeCommand::Lead(call)) => self.execute(call, ctx),
+            Input::Command(NodeCommand::ShareConsumerCall(call)) => self.execute(call, ctx),
             Input::Message { .. } | Input::Command(_) | Input::LocalCall(_) => return,
         }
         if self.is_closing {
@@ -208,7 +208,7 @@ impl ShareConsumer {
     /// Advances the consumer after an input: refreshes metadata, finds the coordinator, sends a heartbeat and polls,
     /// each as needed.
     fn go_on(&mut self, ctx: &mut Ctx) {
-        if self.hand.as_ref().is_some_and(|hand| !hand.has_begun) {
+        if self.driver.as_ref().is_some_and(|driver| !driver.has_begun) {
             return; // The first poll() joins the group.
         }
         let config = &self.config.consumer;
@@ -223,9 +223,9 @@ impl ShareConsumer {
         let coordinator = &mut self.membership.coordinator;
         coordinator.find(&config.group, 0, &self.metadata, &mut self.requests, ctx);
         self.send_heartbeat(ctx);
-        if self.hand.is_some() {
-            self.lead(ctx);
-        } else if self.in_hand.is_empty() {
+        if self.driver.is_some() {
+            self.advance_driver(ctx);
+        } else if self.unprocessed.is_empty() {
             self.poll(ctx);
         }
         self.look_for_leaders(ctx);
@@ -235,20 +235,20 @@ impl ShareConsumer {
     /// more.
     fn poll(&mut self, ctx: &mut Ctx) {
         for record in std::mem::take(&mut self.done) {
-            self.say(&record, AcknowledgeType::Accept);
+            self.queue_acknowledgement(&record, AcknowledgeType::Accept);
         }
         if self.buffer.is_empty() {
             self.send_fetches(true, ctx);
             return;
         }
         self.send_fetches(false, ctx);
-        self.in_hand = self.take_buffered(ctx);
+        self.unprocessed = self.take_buffered(ctx);
         self.begin_record(ctx);
     }
 
     /// Removes and returns the buffered records for one `poll()`: whole batches, until there are at least
     /// `max.poll.records` (`ShareFetchCollector.collect`).
-    fn take_buffered(&mut self, ctx: &mut Ctx) -> VecDeque<Fetched> {
+    fn take_buffered(&mut self, ctx: &mut Ctx) -> VecDeque<AcquiredRecord> {
         let max_records = self.config.consumer.max_poll_records.max(1) as usize;
         let ends = self
             .buffer
@@ -272,7 +272,7 @@ impl ShareConsumer {
     /// Ends the processing of the current record, which succeeds, fails or crashes the application. Then begins the
     /// next one.
     fn finish_record(&mut self, ctx: &mut AppCtx) {
-        let Some(record) = self.in_hand.pop_front() else {
+        let Some(record) = self.unprocessed.pop_front() else {
             return;
         };
         let about = Record {
@@ -309,14 +309,14 @@ impl ShareConsumer {
                 return ctx.crash();
             }
         }
-        if !self.in_hand.is_empty() {
+        if !self.unprocessed.is_empty() {
             self.begin_record(ctx);
         }
     }
 
     /// Handles a failed attempt. In explicit mode the application releases a record that may succeed later, and rejects
     /// one that cannot. In implicit mode the next `poll()` accepts the record like all others, and it is lost.
-    fn fail(&mut self, record: Fetched, why: FailureWhy, ctx: &mut Ctx) {
+    fn fail(&mut self, record: AcquiredRecord, why: FailureWhy, ctx: &mut Ctx) {
         ctx.record_as_cause(Fact::ShareFailed {
             partition: record.partition,
             offset: record.offset,
@@ -334,15 +334,15 @@ impl ShareConsumer {
 
     /// Finishes a processed record. Explicit mode acknowledges it with `kind`; implicit mode leaves it for the next
     /// `poll()` to accept.
-    fn settle(&mut self, record: Fetched, kind: AcknowledgeType) {
+    fn settle(&mut self, record: AcquiredRecord, kind: AcknowledgeType) {
         match self.config.acknowledgement_mode {
             AcknowledgementMode::Implicit => self.done.push(record),
-            AcknowledgementMode::Explicit => self.say(&record, kind),
+            AcknowledgementMode::Explicit => self.queue_acknowledgement(&record, kind),
         }
     }
 
     /// Queues an acknowledgement for the next request.
-    fn say(&mut self, record: &Fetched, kind: AcknowledgeType) {
+    fn queue_acknowledgement(&mut self, record: &AcquiredRecord, kind: AcknowledgeType) {
         let said = self.acknowledgements.or_default(record.partition);
         match said.last_mut() {
             Some(batch) if batch.kind == kind && batch.last + 1 == record.offset => batch.last = record.offset,
@@ -359,15 +359,15 @@ impl ShareConsumer {
     fn close(&mut self, ctx: &mut Ctx) {
         self.done.clear();
         self.buffer.clear();
-        self.in_hand.clear();
-        self.say_all();
+        self.unprocessed.clear();
+        self.queue_all_acknowledgements();
         self.send_final(ctx);
         self.is_closing = true;
     }
 
     /// Leaves the group once the brokers have answered (`ShareConsumerImpl.sendAcknowledgementsAndLeaveGroup`).
     fn finish_close(&mut self, ctx: &mut Ctx) {
-        if !self.requests.is_waiting(Api::ShareFetch) {
+        if !self.requests.has_in_flight(Api::ShareFetch) {
             self.leave(ctx);
             self.is_closed = true;
             ctx.record_as_cause(Fact::ConsumerClosed);
@@ -378,13 +378,13 @@ impl ShareConsumer {
     /// Number of acquired records without an acknowledgement.
     #[must_use]
     pub fn holds(&self) -> u64 {
-        (self.buffer.len() + self.in_hand.len() + self.done.len()) as u64
+        (self.buffer.len() + self.unprocessed.len() + self.done.len()) as u64
     }
 
     /// Whether the application is processing records.
     #[must_use]
     pub fn is_busy(&self) -> bool {
-        !self.in_hand.is_empty()
+        !self.unprocessed.is_empty()
     }
 
     /// Whether the consumer has closed or crashed.

@@ -45,14 +45,14 @@ impl Default for Log {
 
 /// The records removed by a truncation.
 #[derive(Debug, Clone)]
-pub struct Removed {
+pub struct TruncatedRecords {
     /// The number of removed records.
     pub records: u64,
-    /// The first removed batches, oldest first: at least [`Removed::KEPT`] records, or all.
+    /// The first removed batches, oldest first: at least [`TruncatedRecords::KEPT`] records, or all.
     pub first: Vec<LogEntry>,
 }
 
-impl Removed {
+impl TruncatedRecords {
     /// Number of removed records that are kept for display.
     pub const KEPT: u64 = 8;
 }
@@ -180,7 +180,7 @@ impl Log {
 
     /// Returns the offset at which this log diverges from its leader's. Uses the same leader epoch lookups as a
     /// follower that truncates (KIP-101, KIP-279).
-    pub fn parts_at(&self, leader: &Log) -> Offset {
+    pub fn diverges_at(&self, leader: &Log) -> Offset {
         let mut asked = self.latest_epoch();
         let mut end = self.end;
         while let Some(epoch) = asked {
@@ -319,17 +319,17 @@ impl Log {
     ///
     /// As in Kafka the log then ends at `offset`, even if the cut batch started before it. This does not happen to
     /// followers, because epochs and high watermarks lie between batches.
-    pub fn truncate_to(&mut self, offset: Offset) -> Option<Removed> {
+    pub fn truncate_to(&mut self, offset: Offset) -> Option<TruncatedRecords> {
         self.epochs.truncate_from_end(offset.min(self.end));
         if offset >= self.end {
             return None;
         }
-        let mut removed = Removed {
+        let mut removed = TruncatedRecords {
             records: 0,
             first: Vec::new(),
         };
         for entry in self.entries_from(offset) {
-            if removed.records < Removed::KEPT {
+            if removed.records < TruncatedRecords::KEPT {
                 removed.first.push(entry.clone());
             }
             removed.records += u64::from(entry.batch.len());

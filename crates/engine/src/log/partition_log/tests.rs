@@ -92,7 +92,7 @@ fn logs_diverge_where_their_epochs_do() {
         }
         log
     }
-    let parts_at = |own: &[_], leader: &[_]| written(own).parts_at(&written(leader));
+    let parts_at = |own: &[_], leader: &[_]| written(own).diverges_at(&written(leader));
     assert_eq!(parts_at(&[(0, 3)], &[(0, 5)]), 3, "it is only behind");
     assert_eq!(parts_at(&[(0, 5)], &[(0, 3), (1, 4)]), 3); // the next leader lacked two records
     assert_eq!(parts_at(&[(0, 3), (1, 2)], &[(0, 3), (2, 1)]), 3); // it has led itself, alone

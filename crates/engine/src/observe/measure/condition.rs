@@ -6,7 +6,7 @@ use crate::sim::Focus;
 use std::cmp::Ordering::{self, Equal, Greater, Less};
 
 /// The comparison operators, each with the orderings that satisfy it. Longer operators come first.
-const SIGNS: [(&str, &[Ordering]); 7] = [
+const OPERATORS: [(&str, &[Ordering]); 7] = [
     (">=", &[Greater, Equal]),
     ("<=", &[Less, Equal]),
     ("!=", &[Less, Greater]),
@@ -33,8 +33,8 @@ impl Condition {
     ///
     /// Returns a message that names the wrong part. `partitions` is the number of partitions that exist.
     pub fn parse(text: &str, partitions: u16) -> Result<Self, String> {
-        let split = |(sign, accepts): &(&str, _)| Some((text.split_once(sign)?, *accepts));
-        let found = SIGNS.iter().find_map(split);
+        let split = |(operator, accepts): &(&str, _)| Some((text.split_once(operator)?, *accepts));
+        let found = OPERATORS.iter().find_map(split);
         let ((left, bound), accepts) = found.ok_or("a condition needs >, < or =, as in lag > 100")?;
         let (name, partition) = left.trim().split_once(' ').unwrap_or((left.trim(), ""));
         let measure = Measure::named(name)?;

@@ -6,17 +6,17 @@ use crate::apps::systems::{OtherBroker, OtherBrokerMetrics};
 use crate::base::{BrokerId, KeyId, Micros, System};
 use crate::log::{LogEntry, Record};
 use crate::observe::{
-    ClusterView, Drain, Drains, EffectMetrics, GroupPartitionView, PartitionView, ReplicaView, SharePartitionView,
+    ClusterView, Drain, DrainTime, EffectMetrics, GroupPartitionView, PartitionView, ReplicaView, SharePartitionView,
 };
 use crate::server::broker::Replica;
-use crate::sim::{Focus, Mirrored, ProcessState, QueueView};
-use crate::trace::{Counters, GroupHistory, LedgerMetrics, MergeMetrics, Reads, Region, WorkCounters, Writes};
+use crate::sim::{Focus, MirroringCounts, ProcessState, QueueView};
+use crate::trace::{Counters, GroupHistory, LedgerMetrics, MergeMetrics, Reads, Region, TopicWrites, WorkCounters};
 use std::cell::OnceCell;
 
 /// The values of measures at one moment. Parts that several measures need are computed once.
 pub struct Readings<'w> {
     pub(super) world: Focus<'w>,
-    asked: MeasureSubject,
+    selection: MeasureSubject,
     view: OnceCell<ClusterView>,
     ledger: OnceCell<Vec<LedgerMetrics>>,
     effects: OnceCell<EffectMetrics>,
@@ -37,7 +37,7 @@ impl<'w> Readings<'w> {
     pub fn new(world: Focus<'w>) -> Self {
         Self {
             world,
-            asked: MeasureSubject::Run,
+            selection: MeasureSubject::Run,
             view: OnceCell::new(),
             ledger: OnceCell::new(),
             effects: OnceCell::new(),
@@ -59,7 +59,7 @@ impl<'w> Readings<'w> {
             measure.of,
             MeasureScope::Key | MeasureScope::RunOrKey | MeasureScope::Any
         );
-        self.asked = match (partition, key) {
+        self.selection = match (partition, key) {
             (Some(partition), _) => MeasureSubject::Partition(partition),
             (None, Some(key)) if by_key => MeasureSubject::Key(self.world.dictionary().find_key(key)),
             (None, Some(key)) => {
@@ -85,7 +85,7 @@ impl Readings<'_> {
 
     /// The broker that the owner of the partition fetches it from.
     pub(super) fn read_replica(&self) -> Option<BrokerId> {
-        let MeasureSubject::Partition(index) = self.asked else {
+        let MeasureSubject::Partition(index) = self.selection else {
             return None;
         };
         let partition = self.world.topic_id()?.partition_at(index);
@@ -100,14 +100,14 @@ impl Readings<'_> {
         partition: fn(Focus, usize) -> Option<u64>,
         key: fn(Focus, KeyId) -> u64,
     ) -> u64 {
-        match self.asked {
+        match self.selection {
             MeasureSubject::Run => all,
             MeasureSubject::Partition(index) => partition(self.world, index.into()).unwrap_or(0),
             MeasureSubject::Key(known) => known.map_or(0, |known| key(self.world, known)),
         }
     }
 
-    pub(super) fn writes(&self) -> &Writes {
+    pub(super) fn writes(&self) -> &TopicWrites {
         self.world.writes()
     }
 
@@ -124,7 +124,7 @@ impl Readings<'_> {
 
     /// Returns `of` for the selected key, 0 if that key is unknown, or `run` if no key is selected.
     pub(super) fn of_key(&self, of: impl FnOnce(KeyId) -> u64, run: impl FnOnce() -> u64) -> u64 {
-        match self.asked {
+        match self.selection {
             MeasureSubject::Key(key) => key.map_or(0, of),
             MeasureSubject::Run | MeasureSubject::Partition(_) => run(),
         }
@@ -134,13 +134,13 @@ impl Readings<'_> {
         self.view.get_or_init(|| self.world.view())
     }
 
-    fn is_asked(&self, partition: u16) -> bool {
-        !matches!(self.asked, MeasureSubject::Partition(index) if index != partition)
+    fn is_selected(&self, partition: u16) -> bool {
+        !matches!(self.selection, MeasureSubject::Partition(index) if index != partition)
     }
 
     /// The selected partition.
     pub(super) fn partition(&self) -> Option<&PartitionView> {
-        let MeasureSubject::Partition(index) = self.asked else {
+        let MeasureSubject::Partition(index) = self.selection else {
             return None;
         };
         self.view().partitions.get(usize::from(index))
@@ -149,7 +149,7 @@ impl Readings<'_> {
     /// Sums `value` over all partitions, or returns it for the selected one.
     pub(super) fn partitions(&self, value: fn(&PartitionView) -> u64) -> u64 {
         let partitions = self.view().partitions.iter();
-        partitions.filter(|row| self.is_asked(row.index)).map(value).sum()
+        partitions.filter(|row| self.is_selected(row.index)).map(value).sum()
     }
 
     /// Returns load divided by capacity, in thousandths, for the selected partition or else for the busiest broker.
@@ -161,7 +161,7 @@ impl Readings<'_> {
                 .filter_map(|broker| broker.heat_permille)
                 .max()
         };
-        let heat = match self.asked {
+        let heat = match self.selection {
             MeasureSubject::Run => hottest(),
             MeasureSubject::Partition(_) | MeasureSubject::Key(_) => self.partition().and_then(|row| row.heat_permille),
         };
@@ -179,7 +179,7 @@ impl Readings<'_> {
     /// successor.
     pub(super) fn leaders(&self) -> impl Iterator<Item = &ReplicaView> {
         let replicas = self.view().replicas.iter();
-        replicas.filter(move |replica| self.is_asked(replica.partition) && self.leads(replica))
+        replicas.filter(move |replica| self.is_selected(replica.partition) && self.leads(replica))
     }
 
     fn leads(&self, replica: &ReplicaView) -> bool {
@@ -193,19 +193,22 @@ impl Readings<'_> {
     }
 
     pub(super) fn remote_bytes(&self) -> u64 {
-        let asked = self.world.topic_partitions().filter(|(id, _)| self.is_asked(id.index));
+        let asked = self
+            .world
+            .topic_partitions()
+            .filter(|(id, _)| self.is_selected(id.index));
         asked.map(|(id, _)| self.world.remote_store().bytes(id)).sum()
     }
 
     fn leader_logs(&self) -> Vec<&Replica> {
-        let asked = (0..self.world.partition_count()).filter(|index| self.is_asked(*index));
+        let asked = (0..self.world.partition_count()).filter(|index| self.is_selected(*index));
         asked.filter_map(|index| self.world.leader_of(index)).collect()
     }
 
     /// Counts the tombstones (if `tombstones`) or the other records in the leaders' logs, from the log start offset on.
     pub(super) fn stored(&self, tombstones: bool) -> u64 {
         self.logs(|leader| {
-            let (log, key) = (leader.log(), self.asked);
+            let (log, key) = (leader.log(), self.selection);
             let counts = |(offset, record): &(u64, &Record)| {
                 let is_asked = !matches!(key, MeasureSubject::Key(key) if key != Some(record.subject));
                 is_asked && *offset >= log.start() && record.is_tombstone() == tombstones
@@ -229,7 +232,7 @@ impl Readings<'_> {
 
     pub(super) fn ledger(&self) -> LedgerMetrics {
         let partitions = self.ledger.get_or_init(|| self.world.ledger_by_partition());
-        let asked = (0..).zip(partitions).filter(|(index, _)| self.is_asked(*index));
+        let asked = (0..).zip(partitions).filter(|(index, _)| self.is_selected(*index));
         asked.map(|(_, metrics)| *metrics).sum()
     }
 
@@ -239,7 +242,7 @@ impl Readings<'_> {
 
     /// Records that the group will never read. Includes its retry topics if no partition is selected.
     pub(super) fn never_read(&self) -> NeverRead {
-        if let MeasureSubject::Partition(index) = self.asked {
+        if let MeasureSubject::Partition(index) = self.selection {
             let groups = self.world.group_reads();
             let own = groups
                 .iter()
@@ -257,7 +260,7 @@ impl Readings<'_> {
     /// Longest time for which a partition was not writable.
     pub(super) fn unavailable_us(&self) -> Option<Micros> {
         let partitions = self.view().partitions.iter().map(|row| row.index);
-        let asked = partitions.filter(|index| self.is_asked(*index));
+        let asked = partitions.filter(|index| self.is_selected(*index));
         asked.map(|index| self.world.longest_unavailable_us(index)).max()
     }
 
@@ -270,14 +273,14 @@ impl Readings<'_> {
 
     pub(super) fn drains(&self) -> impl Iterator<Item = Drain> {
         let drains = self.world.drain().into_iter();
-        drains.filter(move |drain| self.is_asked(drain.partition))
+        drains.filter(move |drain| self.is_selected(drain.partition))
     }
 
     /// Returns the longest time until a partition's lag reaches zero. Ignores partitions whose lag never will.
     pub(super) fn longest_drain_us(&self) -> Option<Micros> {
         let finite = self.drains().filter_map(|drain| match drain.when {
-            Drains::In(us) => Some(us),
-            Drains::Empty | Drains::Never(_) => None,
+            DrainTime::In(us) => Some(us),
+            DrainTime::Empty | DrainTime::Never(_) => None,
         });
         finite.max()
     }
@@ -295,7 +298,7 @@ impl Readings<'_> {
     /// Returns the progress of the group in focus in each selected partition.
     pub(super) fn group(&self) -> impl Iterator<Item = &GroupPartitionView> {
         let partitions = self.view().group.partitions.iter();
-        partitions.filter(move |row| self.is_asked(row.partition))
+        partitions.filter(move |row| self.is_selected(row.partition))
     }
 
     /// Returns the progress of the topic's other groups in each selected partition.
@@ -305,7 +308,7 @@ impl Readings<'_> {
         let of_topic = view.groups.iter().take(self.world.groups().count());
         let others = of_topic.filter(move |group| group.id != view.group.id);
         let partitions = others.flat_map(|group| &group.partitions);
-        partitions.filter(move |row| self.is_asked(row.partition))
+        partitions.filter(move |row| self.is_selected(row.partition))
     }
 
     /// Reads a counter of the work queue. Returns 0 if the topic does not feed the queue.
@@ -329,7 +332,7 @@ impl Readings<'_> {
     }
 
     /// Sums a mirroring metric over both source regions.
-    pub(super) fn mirrored(&self, value: fn(Mirrored) -> u64) -> Option<u64> {
+    pub(super) fn mirrored(&self, value: fn(MirroringCounts) -> u64) -> Option<u64> {
         Region::ALL
             .into_iter()
             .map(|region| self.world.mirrored_from(region).map(value))

@@ -8,8 +8,8 @@ use super::readings::runs;
 use super::{Better, Compared, Measure, MeasureScope, Readings, Unit};
 use crate::apps::systems::{OtherBroker, OtherBrokerMetrics as Metrics, Service};
 use crate::base::{NodeId, System};
-use crate::observe::Drains;
-use crate::sim::{Metric, Rolled, World};
+use crate::observe::DrainTime;
+use crate::sim::{BrokerRestartState, Metric, World};
 use crate::trace::DeliveryOutcome::{Lost, ProcessedTwice, Refused, StoredTwice};
 use crate::trace::{GroupHistory, Region, SlowestAck};
 use crate::wire::{Feature, KafkaVersion};
@@ -65,7 +65,7 @@ measures! { |s|
     drain_ms (RunOrPartition, Ms) "when the lag is gone at the rates of the last seconds; of the run: the longest. \
         Partitions whose lag does not shrink count only in never_drains" = s.longest_drain_us();
     never_drains (RunOrPartition) "partitions whose lag does not shrink at the rates of the last seconds"
-        = s.drains().filter(|drain| matches!(drain.when, Drains::Never(_))).count() as u64;
+        = s.drains().filter(|drain| matches!(drain.when, DrainTime::Never(_))).count() as u64;
     backlog (Run) "records that wait in front of send(), because it blocks or the application limits itself"
         [LOAD "waiting at source" Less] = s.view().producers.iter().map(|producer| producer.backlog).sum::<u64>();
     dropped (Run) "records that did not fit in the queue at the source" = s.writes().dropped;
@@ -430,5 +430,5 @@ measures! { |s|
     old_brokers (Run) "brokers with a version before 4.4, whether they run or not"
         = s.world.brokers().filter(|broker| broker.version() < KafkaVersion::V4_4).count() as u64;
     restarted_brokers (Run) "brokers that the last rolling restart or upgrade has started again"
-        = s.world.rolling().map(|all| all.brokers.iter().filter(|one| **one == Rolled::Started).count() as u64);
+        = s.world.rolling().map(|all| all.brokers.iter().filter(|one| **one == BrokerRestartState::Started).count() as u64);
 }

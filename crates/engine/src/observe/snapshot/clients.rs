@@ -48,7 +48,7 @@ impl Focus<'_> {
 
     pub(super) fn consumer_views(&self) -> Vec<ConsumerView> {
         let numbered = self.nodes.consumers.iter().zip(1..=u8::MAX);
-        let shown = numbered.filter(|(_, number)| self.is_wanted(*number) || self.is_there(NodeId::Consumer(*number)));
+        let shown = numbered.filter(|(_, number)| self.is_wanted(*number) || self.is_alive(NodeId::Consumer(*number)));
         let real = self.real_members().into_iter();
         let real = real.filter(|member| self.trace.statistics.reads(self.topic, member.group).is_some());
         shown

@@ -83,7 +83,7 @@ impl Focus<'_> {
             let is_led = self
                 .image()
                 .leader(id)
-                .is_some_and(|broker| self.is_there(broker.into()));
+                .is_some_and(|broker| self.is_alive(broker.into()));
             let leader = self.leader_replica(id).filter(|_| is_led);
             let end = leader.map(|replica| replica.high_watermark);
             let committed = self.committed_by(name, group, id);

@@ -1,9 +1,9 @@
 //! Fills the [`ClusterView`] of a world.
 
 mod clients;
-mod columns;
 mod groups;
-mod rows;
+mod partitions;
+mod servers;
 
 use super::{ClusterView, RecordView};
 use crate::base::{BrokerId, KeyId, Micros, NodeId, Offset, PartitionId};
@@ -88,7 +88,7 @@ impl World {
     #[must_use]
     pub fn next_log_tasks(&self, broker: BrokerId) -> Option<[Option<Micros>; 2]> {
         self.broker(broker)
-            .filter(|_| self.is_there(broker.into()))
+            .filter(|_| self.is_alive(broker.into()))
             .map(Broker::next_log_tasks)
     }
 
@@ -101,7 +101,7 @@ impl World {
 
     /// Returns whether a node's process is running or paused.
     #[must_use]
-    pub fn is_there(&self, node: NodeId) -> bool {
+    pub fn is_alive(&self, node: NodeId) -> bool {
         self.processes.is_there(node)
     }
 
@@ -110,7 +110,7 @@ impl World {
     pub(crate) fn readable_end(&self, partition: PartitionId) -> Offset {
         let leader = self.image().leader(partition);
         if let Some(replica) = self.leader_replica(partition)
-            && leader.is_some_and(|leader| self.is_there(leader.into()))
+            && leader.is_some_and(|leader| self.is_alive(leader.into()))
         {
             return replica.high_watermark;
         }

@@ -43,11 +43,11 @@ impl Broker {
         let cause = ctx.cause();
         let partitions: Vec<PartitionId> = self.replicas.iter().map(|(partition, _)| partition).collect();
         for partition in partitions {
-            let around = replica_context!(self, partition, ctx);
+            let context = replica_context!(self, partition, ctx);
             let Some(replica) = self.replicas.get_mut(partition) else {
                 continue;
             };
-            if let Some(proposal) = replica.shrink_isr(&around) {
+            if let Some(proposal) = replica.shrink_isr(&context) {
                 // Use the lagging follower's last fetch as the cause, because the ISR shrinks for lack of a later one.
                 ctx.set_cause(replica.last_heard_of_lagging(&proposal).unwrap_or(cause));
                 self.propose_isr(partition, proposal, ctx);

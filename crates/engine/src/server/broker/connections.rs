@@ -9,7 +9,7 @@ use std::collections::VecDeque;
 
 /// A request that is queued until the previous one on its connection has its response.
 #[derive(Debug, Clone)]
-pub(super) struct Held {
+pub(super) struct QueuedRequest {
     pub(super) request: Box<Request>,
     pub(super) cause: EventId,
 }
@@ -32,7 +32,7 @@ struct State {
     muted: bool,
     /// The queued requests. Bounded by the client's in-flight limit, because a client that abandons its requests closes
     /// the connection. For a real client, the gateway sets the limit.
-    waiting: VecDeque<Held>,
+    waiting: VecDeque<QueuedRequest>,
     session: Option<Box<Session>>,
 }
 
@@ -66,7 +66,7 @@ impl Connections {
             from,
             api: request.body.api(),
         });
-        state.waiting.push_back(Held { request, cause });
+        state.waiting.push_back(QueuedRequest { request, cause });
         self.held += 1;
         None
     }
@@ -135,7 +135,7 @@ impl Connections {
     }
 
     /// Takes the next queued request of an unmuted connection, and mutes the connection again.
-    pub(super) fn next_released(&mut self) -> Option<(ReplyTo, Held)> {
+    pub(super) fn next_released(&mut self) -> Option<(ReplyTo, QueuedRequest)> {
         while let Some(key) = self.released.pop_front() {
             let Some(state) = self.channels.get_mut(&key) else {
                 continue;

@@ -88,29 +88,29 @@ struct Write {
     records: u64,
     /// The time that the write needs for flushes, estimated from the state of the logs when it was queued.
     flush_us: Micros,
-    work: Work,
+    work: PendingAppend,
     cause: EventId,
 }
 
 /// An append that the broker performs once its simulated disk write has finished.
 #[derive(Debug, Clone)]
-pub(super) enum Work {
+pub(super) enum PendingAppend {
     /// Append a producer's batches. Transactional batches come with verification guards.
     Produce(ReplyTo, ProduceRequest, Guards),
     /// Append the batches fetched from this leader.
     Fetched(BrokerId, FetchResponse),
 }
 
-impl Work {
+impl PendingAppend {
     /// Calls `each` for every partition that is appended to, with the number of offsets that the append takes.
     pub(super) fn each_append(&self, mut each: impl FnMut(PartitionId, u64)) {
         match self {
-            Work::Produce(_, request, _) => {
+            PendingAppend::Produce(_, request, _) => {
                 for (partition, batch) in &request.batches {
                     each(*partition, batch.offsets().into());
                 }
             }
-            Work::Fetched(_, response) => {
+            PendingAppend::Fetched(_, response) => {
                 for fetched in response.partitions.iter().filter(|fetched| !fetched.entries.is_empty()) {
                     let offsets = fetched.entries.iter().map(|entry| u64::from(entry.batch.offsets()));
                     each(fetched.partition, offsets.sum());
@@ -124,11 +124,11 @@ impl Work {
         let add =
             |sum: (u64, u64), (bytes, records): (u32, u32)| (sum.0 + u64::from(bytes), sum.1 + u64::from(records));
         match self {
-            Work::Produce(_, request, _) => {
+            PendingAppend::Produce(_, request, _) => {
                 let batches = request.batches.iter();
                 batches.map(|(_, b)| (b.size_bytes(), b.len())).fold((0, 0), add)
             }
-            Work::Fetched(_, response) => {
+            PendingAppend::Fetched(_, response) => {
                 let entries = response.partitions.iter().flat_map(|fetched| &fetched.entries);
                 entries.map(|e| (e.batch.size_bytes(), e.batch.len())).fold((0, 0), add)
             }
@@ -243,7 +243,7 @@ impl Disk {
 
 impl Broker {
     /// Sets the disk speed before the process starts, in bytes per second; `None` means no limit.
-    pub(crate) fn find_disk(&mut self, bytes_per_s: Option<u64>) {
+    pub(crate) fn set_initial_disk_rate(&mut self, bytes_per_s: Option<u64>) {
         self.disk.slow_bytes_per_s = bytes_per_s;
     }
 
@@ -260,7 +260,7 @@ impl Broker {
 
     /// Queues an append for the disk, or performs it at once if there is no throughput limit and none of its logs has
     /// `flush.messages`. Halts the broker if the disk is full.
-    pub(super) fn write(&mut self, work: Work, ctx: &mut Ctx) {
+    pub(super) fn write(&mut self, work: PendingAppend, ctx: &mut Ctx) {
         let size = self.config.disk_bytes;
         if size > 0 && work.size().0 > size.saturating_sub(self.stored_bytes(ctx.now())) {
             return self.fail_log_dir(ctx);
@@ -289,8 +289,10 @@ impl Broker {
 
     /// Returns the cost of compressing batches on the broker, as a number of extra records. A real broker needs about
     /// 1.4 times the CPU time when the topic compresses uncompressed batches.
-    fn recompression(&self, work: &Work) -> u64 {
-        let Work::Produce(_, request, _) = work else { return 0 };
+    fn recompression(&self, work: &PendingAppend) -> u64 {
+        let PendingAppend::Produce(_, request, _) = work else {
+            return 0;
+        };
         let is_compressed = |partition| {
             let codec = self
                 .replicas
@@ -334,10 +336,10 @@ impl Broker {
         ctx.set_cause(cause);
     }
 
-    fn done(&mut self, work: Work, ctx: &mut Ctx) {
+    fn done(&mut self, work: PendingAppend, ctx: &mut Ctx) {
         match work {
-            Work::Produce(to, request, guards) => self.append_produced(to, request, &guards, ctx),
-            Work::Fetched(leader, response) => self.append_fetched(leader, response, ctx),
+            PendingAppend::Produce(to, request, guards) => self.append_produced(to, request, &guards, ctx),
+            PendingAppend::Fetched(leader, response) => self.append_fetched(leader, response, ctx),
         }
     }
 }

@@ -17,14 +17,14 @@ impl Broker {
             self.behind.insert(partition);
             return self.unfollow(partition);
         }
-        let around = replica_context!(self, partition, ctx);
+        let context = replica_context!(self, partition, ctx);
         let Some(replica) = self.replicas.get_mut(partition) else {
             return;
         };
         if let Some(known) = replica.follower_mut(follower) {
             *known = Follower::new(follower);
         }
-        if let Some(proposal) = replica.shrink_isr(&around) {
+        if let Some(proposal) = replica.shrink_isr(&context) {
             self.propose_isr(partition, proposal, ctx);
         }
     }
@@ -39,6 +39,6 @@ impl Broker {
         for partition in std::mem::take(&mut self.behind) {
             self.start_following(partition, ctx);
         }
-        self.ask_all(ctx);
+        self.send_fetches(ctx);
     }
 }

@@ -13,7 +13,7 @@ struct Read {
     response: FetchResponse,
     bytes: u64,
     /// Whether the response must be sent at once, because it has an error, a divergence or a preferred read replica.
-    has_news: bool,
+    must_respond: bool,
     /// Whether a consumer asks for records that are only in the remote store.
     needs_store: bool,
 }
@@ -38,7 +38,7 @@ impl Broker {
         self.note_follower(to, &request, &mut read, ctx);
         read.count_unchanged(&request);
         let enough = read.bytes >= u64::from(request.min_bytes) && read.bytes > 0;
-        let is_ready = enough || read.has_news || request.max_wait_us == 0 || request.partitions.is_empty();
+        let is_ready = enough || read.must_respond || request.max_wait_us == 0 || request.partitions.is_empty();
         if is_ready && !read.needs_store {
             self.answer_fetch(to, request.replica.is_some(), read.response, ctx);
         } else {
@@ -66,7 +66,7 @@ impl Broker {
         let mut read = Read {
             response: FetchResponse::default(),
             bytes: 0,
-            has_news: false,
+            must_respond: false,
             needs_store: false,
         };
         for (_, wanted) in self.replicas.active(to, request) {
@@ -74,7 +74,7 @@ impl Broker {
             if replica.is_some_and(|replica| self.has_no_news(replica, request, wanted, bug)) {
                 continue;
             }
-            let replica = replica.ok_or_else(|| self.not_here(wanted.partition));
+            let replica = replica.ok_or_else(|| self.missing_replica_error(wanted.partition));
             let found = replica.and_then(|replica| Ok((replica, replica.readable(wanted, follower, bug)?)));
             let mut fetched = FetchedPartition::without_records(wanted.partition, ErrorCode::None);
             fetched.fetch_offset = wanted.fetch_offset;
@@ -87,7 +87,7 @@ impl Broker {
                         fetched.served_by = self.served_by(replica, readable, request, wanted);
                     }
                     match readable {
-                        _ if matches!(fetched.served_by, ServedBy::PreferredReplica(_)) => read.has_news = true,
+                        _ if matches!(fetched.served_by, ServedBy::PreferredReplica(_)) => read.must_respond = true,
                         Readable::UpTo(_) if follower.is_some() && replica.is_only_remote(wanted.fetch_offset) => {
                             fetched.error = ErrorCode::OffsetMovedToTieredStorage;
                             fetched.diverging = self.start_for_follower(replica, wanted);
@@ -133,7 +133,7 @@ impl Broker {
             let bytes: u64 = fetched.entries.iter().map(|e| u64::from(e.batch.size_bytes())).sum();
             left = left.saturating_sub(bytes);
             read.bytes += bytes;
-            read.has_news |= fetched.error != ErrorCode::None || fetched.diverging.is_some();
+            read.must_respond |= fetched.error != ErrorCode::None || fetched.diverging.is_some();
             read.response.partitions.push(fetched);
         }
         read
@@ -173,16 +173,16 @@ impl Broker {
                     continue;
                 }
             }
-            let around = replica_context!(self, partition, ctx);
+            let context = replica_context!(self, partition, ctx);
             let Some(replica) = self.replicas.fetched_mut(partition) else {
                 continue;
             };
-            match replica.note_fetch(follower, wanted.fetch_offset, ctx.cause(), &around) {
+            match replica.note_fetch(follower, wanted.fetch_offset, ctx.cause(), &context) {
                 Ok(is_news) => {
                     if self.config.is_rack_aware {
                         replica.note_log_start(follower.broker, wanted.log_start);
                     }
-                    if let Some(proposal) = replica.expand_isr(follower.broker, &around) {
+                    if let Some(proposal) = replica.expand_isr(follower.broker, &context) {
                         self.propose_isr(partition, proposal, ctx);
                     }
                     if is_news {
@@ -199,7 +199,7 @@ impl Broker {
                         response.partitions.insert(next, refused);
                         next += 1;
                     }
-                    read.has_news = true;
+                    read.must_respond = true;
                 }
             }
         }

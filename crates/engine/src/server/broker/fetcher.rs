@@ -1,7 +1,7 @@
 //! A broker as follower: it fetches from the leaders of its partitions, with log truncation where its log diverges.
 
 use super::Broker;
-use super::disk::Work;
+use super::disk::PendingAppend;
 use super::replica::Replica;
 use crate::base::{BrokerId, ErrorCode, EventId, LeaderEpoch, Micros, NodeId, Offset, PartitionId, ShortMap};
 use crate::log::EpochEnd;
@@ -16,12 +16,12 @@ use std::sync::Arc;
 /// Fetches from one leader, one request at a time (`ReplicaFetcherThread`; `num.replica.fetchers` is 1).
 #[derive(Debug, Clone, Default)]
 pub(super) struct Fetcher {
-    partitions: ShortMap<PartitionId, Following>,
+    partitions: ShortMap<PartitionId, PartitionFetchState>,
     in_flight: Option<InFlight>,
     /// The partitions of the last request, ascending.
-    asked: Arc<[FetchPartition]>,
-    /// Whether the next request can be an incremental one (KIP-227): `asked` has all partitions that are to be fetched,
-    /// and only the last response has changed any of them.
+    requested: Arc<[FetchPartition]>,
+    /// Whether the next request can be an incremental one (KIP-227): `requested` has all partitions that are to be
+    /// fetched, and only the last response has changed any of them.
     is_incremental: bool,
     correlation: u32,
     /// Fires when the backoff or throttle of the next delayed partition ends.
@@ -31,7 +31,7 @@ pub(super) struct Fetcher {
 }
 
 #[derive(Debug, Clone, Copy)]
-struct Following {
+struct PartitionFetchState {
     /// The end of the backoff after an error. The partition is not fetched before then.
     delayed_until: Micros,
     /// Whether fetching is suspended until metadata brings a new leader epoch, because the leader has a later epoch
@@ -50,7 +50,7 @@ struct InFlight {
     answered: bool,
 }
 
-impl Following {
+impl PartitionFetchState {
     /// Builds this partition's entry for the next fetch request.
     fn request(&self, partition: PartitionId, replica: &Replica, max_bytes: u32, ctx: &Ctx) -> FetchPartition {
         FetchPartition {
@@ -127,7 +127,7 @@ impl Broker {
             return;
         };
         let fetcher = self.fetchers.or_default(leader);
-        let following = Following {
+        let following = PartitionFetchState {
             delayed_until: 0,
             has_failed: false,
             answered: false,
@@ -138,10 +138,10 @@ impl Broker {
     }
 
     /// Sends a fetch to every leader that has none in flight.
-    pub(super) fn ask_all(&mut self, ctx: &mut Ctx) {
+    pub(super) fn send_fetches(&mut self, ctx: &mut Ctx) {
         let leaders: Vec<BrokerId> = self.fetchers.keys().copied().collect();
         for leader in leaders {
-            self.ask(leader, ctx);
+            self.send_fetch(leader, ctx);
         }
     }
 
@@ -172,11 +172,11 @@ impl Broker {
         }
         // With a backoff or a throttle, the list changes as time passes, so the next fetch must be a full one.
         fetcher.is_incremental = next_due.is_none() && !is_throttled && !partitions.is_empty();
-        fetcher.asked = partitions.into();
+        fetcher.requested = partitions.into();
     }
 
     /// Sends the next fetch to a leader, unless one is in flight.
-    fn ask(&mut self, leader: BrokerId, ctx: &mut Ctx) {
+    fn send_fetch(&mut self, leader: BrokerId, ctx: &mut Ctx) {
         debug_assert!(leader != self.id, "a broker does not fetch from itself");
         let free = self.fetchers.get(&leader).filter(|fetcher| fetcher.in_flight.is_none());
         let Some(is_incremental) = free.map(|fetcher| fetcher.is_incremental) else {
@@ -188,7 +188,7 @@ impl Broker {
         let Some(fetcher) = self
             .fetchers
             .get_mut(&leader)
-            .filter(|fetcher| !fetcher.asked.is_empty())
+            .filter(|fetcher| !fetcher.requested.is_empty())
         else {
             return;
         };
@@ -211,7 +211,7 @@ impl Broker {
             max_wait_us: self.config.replica_fetch_wait_max_us,
             min_bytes: self.config.replica_fetch_min_bytes,
             max_bytes: self.config.replica_fetch_response_max_bytes,
-            partitions: fetcher.asked.clone(),
+            partitions: fetcher.requested.clone(),
             is_incremental,
         };
         let correlation = fetcher.correlation;
@@ -221,7 +221,7 @@ impl Broker {
     pub(super) fn on_fetcher_timer(&mut self, leader: BrokerId, ctx: &mut Ctx) {
         let rang = |fetcher: &mut Fetcher| fetcher.delayed.rang(ctx.now());
         if self.fetchers.get_mut(&leader).is_some_and(rang) {
-            self.ask(leader, ctx);
+            self.send_fetch(leader, ctx);
         }
     }
 
@@ -260,10 +260,10 @@ impl Broker {
         ctx.record_as_cause(Fact::ConnectionLost { with: leader.into() });
         let until = ctx.now() + self.config.replica_fetch_backoff_us;
         fetcher.is_incremental = false;
-        for asked in std::mem::take(&mut fetcher.asked).iter() {
+        for asked in std::mem::take(&mut fetcher.requested).iter() {
             fetcher.delay(asked.partition, until);
         }
-        self.ask(leader, ctx);
+        self.send_fetch(leader, ctx);
         ctx.set_cause(cause);
     }
 
@@ -280,7 +280,7 @@ impl Broker {
             Some(in_flight) if !in_flight.answered && fetcher.correlation == correlation => in_flight.answered = true,
             _ => return, // The request had timed out.
         }
-        self.write(Work::Fetched(leader, response), ctx);
+        self.write(PendingAppend::Fetched(leader, response), ctx);
     }
 
     /// Appends the fetched batches, takes over the leader's high watermark, and fetches again. Skips partitions whose
@@ -291,18 +291,18 @@ impl Broker {
         };
         fetcher.in_flight = None;
         for fetched in response.partitions {
-            let Some(index) = self.index_as_asked(leader, fetched.partition) else {
+            let Some(index) = self.index_in_request(leader, fetched.partition) else {
                 continue;
             };
             self.take_fetched(leader, index, fetched, ctx);
         }
-        self.ask(leader, ctx);
+        self.send_fetch(leader, ctx);
     }
 
     /// Returns the index of a partition in the last request to a leader; `None` if it was not in that request, or its
     /// leader, its epoch or its log end has changed since.
-    fn index_as_asked(&self, leader: BrokerId, partition: PartitionId) -> Option<usize> {
-        let asked = &self.fetchers.get(&leader)?.asked;
+    fn index_in_request(&self, leader: BrokerId, partition: PartitionId) -> Option<usize> {
+        let asked = &self.fetchers.get(&leader)?.requested;
         debug_assert!(
             asked.is_sorted_by_key(|asked| asked.partition),
             "the partitions of a fetch are sorted"
@@ -316,9 +316,9 @@ impl Broker {
     }
 
     /// Brings one partition of the last request up to date, for the next incremental fetch.
-    fn update_asked(&mut self, leader: BrokerId, index: usize, following: Following, ctx: &Ctx) {
+    fn update_requested(&mut self, leader: BrokerId, index: usize, following: PartitionFetchState, ctx: &Ctx) {
         if let Some(fetcher) = self.fetchers.get_mut(&leader) {
-            let asked = &mut Arc::make_mut(&mut fetcher.asked)[index];
+            let asked = &mut Arc::make_mut(&mut fetcher.requested)[index];
             if let Some(replica) = self.replicas.get(asked.partition) {
                 *asked = following.request(asked.partition, replica, asked.max_bytes, ctx);
             }
@@ -361,7 +361,7 @@ impl Broker {
                             fetcher.fail(fetched.partition);
                         }
                         self.append_as_follower(fetched, ctx);
-                        self.update_asked(leader, index, following, ctx);
+                        self.update_requested(leader, index, following, ctx);
                     }
                 }
             }

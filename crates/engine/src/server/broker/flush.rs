@@ -3,7 +3,7 @@
 //! Kafka flushes a log when a segment is closed, in a clean shutdown, and as `flush.messages` and `flush.ms` say. By
 //! default these two say never, and the operating system decides.
 
-use super::disk::Work;
+use super::disk::PendingAppend;
 use super::{Broker, BrokerConfig, Replica};
 use crate::base::{BrokerId, Micros, Offset, PartitionId};
 use crate::log::Log;
@@ -61,7 +61,7 @@ impl Replica {
 impl Broker {
     /// Returns the number of flushes that `work` would trigger now. `None` if it appends to no log with
     /// `flush.messages`.
-    pub(super) fn flushes(&self, work: &Work) -> Option<u64> {
+    pub(super) fn flushes(&self, work: &PendingAppend) -> Option<u64> {
         let mut flushes = None;
         work.each_append(|partition, records| {
             if let Some(Replica { log, .. }) = self.replicas.get(partition)

@@ -27,12 +27,12 @@ impl Replica {
     ///
     /// The high watermark does not move while the ISR is below the effective minimum, whatever `acks` is (KIP-966,
     /// `Partition.maybeIncrementLeaderHW`). On a leader it never goes back.
-    pub fn advance(&mut self, around: &ReplicaContext) -> Option<Offset> {
-        let is_frozen = self.is_under_min_isr(around.min_insync_replicas);
-        if is_frozen && !around.has_bug(Bug::HighWatermarkBelowMinIsr) {
+    pub fn advance(&mut self, context: &ReplicaContext) -> Option<Offset> {
+        let is_frozen = self.is_under_min_isr(context.min_insync_replicas);
+        if is_frozen && !context.has_bug(Bug::HighWatermarkBelowMinIsr) {
             return None;
         }
-        let reached = self.reached(around)?;
+        let reached = self.reached(context)?;
         debug_assert!(reached <= self.log.end(), "the high watermark stays within the log");
         (reached > self.high_watermark).then(|| {
             self.high_watermark = reached;
@@ -44,18 +44,18 @@ impl Replica {
     /// Returns the smallest log end offset in the maximal ISR, or `None` if this replica is not the leader. A
     /// caught-up, eligible replica counts even before it joins, so that the high watermark cannot pass it while the ISR
     /// change is pending.
-    fn reached(&self, around: &ReplicaContext) -> Option<Offset> {
+    fn reached(&self, context: &ReplicaContext) -> Option<Offset> {
         let leading = self.leading()?;
         let end = self.log.end();
-        if around.has_bug(Bug::HighWatermarkFromLogEnd) {
+        if context.has_bug(Bug::HighWatermarkFromLogEnd) {
             return Some(end);
         }
         let mut reached = end;
         for follower in &leading.followers {
             // A follower without a fetch has an unknown log end, which holds the high watermark back.
             let has = follower.log_end.unwrap_or(0);
-            let joins = || follower.is_caught_up(end, around) && follower.is_eligible(around);
-            if has < reached && (leading.counts(follower.broker) || joins()) {
+            let joins = || follower.is_caught_up(end, context) && follower.is_eligible(context);
+            if has < reached && (leading.is_in_maximal_isr(follower.broker) || joins()) {
                 reached = has;
             }
         }
@@ -110,8 +110,8 @@ impl Broker {
 
     /// Moves the partition's high watermark if possible. The move becomes the cause of later events.
     pub(super) fn move_high_watermark(&mut self, partition: PartitionId, ctx: &mut Ctx) -> Option<Offset> {
-        let around = replica_context!(self, partition, ctx);
-        let to = self.replicas.get_mut(partition)?.advance(&around)?;
+        let context = replica_context!(self, partition, ctx);
+        let to = self.replicas.get_mut(partition)?.advance(&context)?;
         ctx.record_as_cause(Fact::HighWatermarkMoved { partition, to });
         Some(to)
     }

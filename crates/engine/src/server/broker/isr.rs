@@ -11,7 +11,7 @@ use tiny_sort::stable::sort;
 
 /// The state that only a leader has.
 #[derive(Debug, Clone)]
-pub(super) struct Leading {
+pub(super) struct PartitionLeaderState {
     /// The other replicas.
     pub(super) followers: Vec<Follower>,
     /// The ISR committed by the controller, in Kafka's order.
@@ -40,7 +40,7 @@ pub(super) struct Follower {
     /// The follower's broker epoch, from its fetches (KIP-903).
     epoch: Option<BrokerEpoch>,
     /// The event of the follower's last fetch.
-    pub(super) heard: EventId,
+    pub(super) last_fetch_event: EventId,
     /// The partition's index in the follower's fetch session, set only while the partition is idle there. The follower
     /// then has the whole log, and its fetch times are recorded only when the partition becomes active again.
     pub(super) idle_index: Option<usize>,
@@ -99,7 +99,7 @@ impl Follower {
             leader_end_at_fetch: None,
             last_fetch_us: None,
             epoch: None,
-            heard: 0,
+            last_fetch_event: 0,
             idle_index: None,
         }
     }
@@ -112,7 +112,7 @@ impl Follower {
         let known = *self;
         *self = Self::new(self.broker);
         self.last_caught_up_us = since;
-        self.heard = known.heard;
+        self.last_fetch_event = known.last_fetch_event;
         if was_leader {
             self.log_end = known.log_end;
             self.log_start = known.log_start;
@@ -150,24 +150,24 @@ impl Follower {
         );
         self.last_caught_up_us = Some(fetch.at_us);
         self.last_fetch_us = Some(fetch.at_us);
-        self.heard = fetch.event;
+        self.last_fetch_event = fetch.event;
     }
 
     /// Whether the follower has the whole log, or had it within `replica.lag.time.max.ms` (`Replica.isCaughtUp`).
-    pub(super) fn is_caught_up(&self, leader_end: Offset, around: &ReplicaContext) -> bool {
-        let recently = |at: Micros| around.now.saturating_sub(at) <= around.lag_time_max_us;
+    pub(super) fn is_caught_up(&self, leader_end: Offset, context: &ReplicaContext) -> bool {
+        let recently = |at: Micros| context.now.saturating_sub(at) <= context.lag_time_max_us;
         self.log_end == Some(leader_end) || self.last_caught_up_us.is_some_and(recently)
     }
 
     /// Whether the follower may join an ISR: not fenced, not shutting down, and fetching with its registered broker
     /// epoch (`Partition.isReplicaIsrEligible`, KIP-903).
-    pub(super) fn is_eligible(&self, around: &ReplicaContext) -> bool {
-        let registered = around.brokers.get(&self.broker);
+    pub(super) fn is_eligible(&self, context: &ReplicaContext) -> bool {
+        let registered = context.brokers.get(&self.broker);
         registered.is_some_and(|state| state.is_active() && self.epoch == Some(state.epoch))
     }
 }
 
-impl Leading {
+impl PartitionLeaderState {
     pub(super) fn new(isr: Arc<[BrokerId]>, epoch_start: Offset) -> Self {
         Self {
             followers: Vec::new(),
@@ -194,7 +194,7 @@ impl Leading {
     }
 
     /// Whether the broker is in the maximal ISR, and so counts for the high watermark.
-    pub(super) fn counts(&self, broker: BrokerId) -> bool {
+    pub(super) fn is_in_maximal_isr(&self, broker: BrokerId) -> bool {
         let joins = |proposal: &IsrProposal| proposal.new_isr.iter().any(|(member, _)| *member == broker);
         self.committed.contains(broker) || self.pending.as_ref().is_some_and(joins)
     }
@@ -208,9 +208,9 @@ impl Leading {
         self.pending = None;
     }
 
-    fn epoch_of(&self, broker: BrokerId, around: &ReplicaContext) -> Option<BrokerEpoch> {
-        if broker == around.me {
-            return around.brokers.get(&broker).map(|state| state.epoch);
+    fn epoch_of(&self, broker: BrokerId, context: &ReplicaContext) -> Option<BrokerEpoch> {
+        if broker == context.me {
+            return context.brokers.get(&broker).map(|state| state.epoch);
         }
         let follower = self.followers.iter().find(|follower| follower.broker == broker);
         follower.and_then(|follower| follower.epoch)
@@ -227,7 +227,7 @@ impl Replica {
     }
 
     /// Records a follower's valid fetch from `offset`. Returns whether the follower's log end has changed
-    /// (`Partition.updateFollowerFetchState`). `heard` is the event of the fetch.
+    /// (`Partition.updateFollowerFetchState`). `last_fetch_event` is the event of the fetch.
     ///
     /// # Errors
     /// `NOT_LEADER_OR_FOLLOWER` if the follower has registered again since the fetch was sent (KIP-903).
@@ -236,7 +236,7 @@ impl Replica {
         by: FetchingReplica,
         offset: Offset,
         heard: EventId,
-        around: &ReplicaContext,
+        context: &ReplicaContext,
     ) -> Result<bool, ErrorCode> {
         let leader_end = self.log.end();
         let ReplicaRole::Leader(leading) = &mut self.role else {
@@ -246,12 +246,12 @@ impl Replica {
         let follower = follower.ok_or(ErrorCode::UnknownLeaderEpoch)?;
         // Looked up only when the epoch has changed: followers fetch very often.
         let is_same_incarnation = follower.epoch == Some(by.epoch);
-        if !is_same_incarnation && around.brokers.get(&by.broker).is_some_and(|b| b.epoch > by.epoch) {
+        if !is_same_incarnation && context.brokers.get(&by.broker).is_some_and(|b| b.epoch > by.epoch) {
             return Err(ErrorCode::NotLeaderOrFollower);
         }
         let before = follower.log_end;
-        follower.fetched(offset, leader_end, around.now, by.epoch);
-        follower.heard = heard;
+        follower.fetched(offset, leader_end, context.now, by.epoch);
+        follower.last_fetch_event = heard;
         Ok(follower.log_end != before)
     }
 
@@ -259,7 +259,7 @@ impl Replica {
     /// start of this leader epoch (`Partition.maybeExpandIsr`). The follower then counts for the high watermark. `None`
     /// while another proposal is pending.
     #[inline]
-    pub fn expand_isr(&mut self, follower: BrokerId, around: &ReplicaContext) -> Option<IsrProposal> {
+    pub fn expand_isr(&mut self, follower: BrokerId, context: &ReplicaContext) -> Option<IsrProposal> {
         let leading = self.leading()?;
         if leading.is_in_sync(follower) || leading.pending.is_some() {
             return None;
@@ -267,28 +267,28 @@ impl Replica {
         let known = leading.followers.iter().find(|known| known.broker == follower)?;
         let reaches = |offset: Offset| known.log_end.is_some_and(|end| end >= offset);
         let in_sync = reaches(self.high_watermark) && reaches(leading.epoch_start);
-        if !known.is_eligible(around) || !(in_sync || around.has_bug(Bug::IsrExpandsEarly)) {
+        if !known.is_eligible(context) || !(in_sync || context.has_bug(Bug::IsrExpandsEarly)) {
             return None;
         }
         let members = leading.isr.iter().copied().chain([follower]).collect();
-        Some(self.propose(members, around))
+        Some(self.propose(members, context))
     }
 
     /// Returns a proposal to remove from the ISR any followers that have not caught up for `replica.lag.time.max.ms`
     /// (`Partition.maybeShrinkIsr`). `None` while another proposal is pending. The check runs every half of that time,
     /// so a removal takes up to 1.5 times as long.
-    pub fn shrink_isr(&mut self, around: &ReplicaContext) -> Option<IsrProposal> {
+    pub fn shrink_isr(&mut self, context: &ReplicaContext) -> Option<IsrProposal> {
         let leading = self.leading()?;
-        if leading.pending.is_some() || around.has_bug(Bug::IsrNeverShrinks) {
+        if leading.pending.is_some() || context.has_bug(Bug::IsrNeverShrinks) {
             return None;
         }
         let end = self.log.end();
         let stays = |member: &&BrokerId| {
             let follower = leading.followers.iter().find(|known| known.broker == **member);
-            **member == around.me || follower.is_some_and(|follower| follower.is_caught_up(end, around))
+            **member == context.me || follower.is_some_and(|follower| follower.is_caught_up(end, context))
         };
         let members: Vec<BrokerId> = leading.isr.iter().filter(stays).copied().collect();
-        (members.len() < leading.isr.len()).then(|| self.propose(members, around))
+        (members.len() < leading.isr.len()).then(|| self.propose(members, context))
     }
 
     /// Finds an ISR member that has not caught up for `replica.lag.time.max.ms` although no ISR change is pending. Used
@@ -314,12 +314,12 @@ impl Replica {
         }
     }
 
-    fn propose(&mut self, mut members: Vec<BrokerId>, around: &ReplicaContext) -> IsrProposal {
+    fn propose(&mut self, mut members: Vec<BrokerId>, context: &ReplicaContext) -> IsrProposal {
         debug_assert!(
             self.leading().is_some_and(|leading| leading.pending.is_none()),
             "only a leader proposes an ISR, and only one at a time"
         );
-        debug_assert!(members.contains(&around.me), "the leader is in its own ISR");
+        debug_assert!(members.contains(&context.me), "the leader is in its own ISR");
         // Kafka's leader keeps the members in a hash set, which returns small ids in ascending order.
         sort(&mut members);
         let (leader_epoch, partition_epoch) = (self.leader_epoch, self.partition_epoch);
@@ -333,7 +333,7 @@ impl Replica {
             proposal.from = leading.committed;
             proposal.new_isr = members
                 .into_iter()
-                .map(|member| (member, leading.epoch_of(member, around)))
+                .map(|member| (member, leading.epoch_of(member, context)))
                 .collect();
             leading.pending = Some(proposal.clone());
         }
@@ -398,6 +398,8 @@ impl Replica {
             let member = leading.is_in_sync(follower.broker);
             member && !stays.contains(follower.broker)
         });
-        left_out.map(|follower| follower.heard).find(|heard| *heard > 0)
+        left_out
+            .map(|follower| follower.last_fetch_event)
+            .find(|heard| *heard > 0)
     }
 }

@@ -1,6 +1,6 @@
 //! How a broker process starts, stops and dies, as far as its replicas are concerned.
 
-use super::share::Sharing;
+use super::share::SharePartitionManager;
 use super::{Broker, Connections, Fetcher, Proposals, Purgatory, Quotas, Replicas};
 use crate::base::ShortMap;
 use crate::node::{Alarm, BrokerTimer, Ctx};
@@ -17,7 +17,7 @@ impl Broker {
             replica.log.remove_deleted_files();
             replica
                 .log
-                .reload_producers(self.stopped_in_order, ctx.now(), expiration_us);
+                .reload_producers(self.stopped_cleanly, ctx.now(), expiration_us);
             // A power cut may have lost the marker of a transaction, which is then open again.
             replica.log.producers_mut().on_high_watermark(replica.high_watermark);
         }
@@ -76,7 +76,7 @@ impl Broker {
         self.throttle_alarm = Alarm::default();
         self.controller = self.controller.restarted(clean);
         self.coordinator = Coordinator::new(self.config.groups.clone(), self.config.sharing.clone());
-        self.sharing = Sharing::default();
+        self.sharing = SharePartitionManager::default();
         self.appended.clear();
         self.isr_check = Alarm::default();
         self.checkpoint = Alarm::default();
@@ -85,7 +85,7 @@ impl Broker {
         self.peers = super::peers::Peers::new(&self.config);
         self.has_caught_up = false;
         self.incarnations += 1;
-        self.stopped_in_order = clean;
+        self.stopped_cleanly = clean;
     }
 
     /// Deletes the log directories. The metadata log has its own disk (`metadata.log.dir`) and stays.

@@ -51,24 +51,24 @@ impl Broker {
             for partition in self.image.partitions.keys().copied().chain(strays) {
                 changed.or_insert_with(partition, || ctx.cause());
             }
-            self.configure_logs(); // Logs are opened with the current settings.
+            self.refresh_min_isr(); // Logs are opened with the current settings.
         }
         self.apply_partitions(&changed, ctx);
         if self.config.has_remote_store && (has_new_configs || !changed.is_empty()) {
             self.wake_remote_log_task(ctx);
         }
-        self.configure_logs();
+        self.refresh_min_isr();
     }
 
     /// Refreshes the `min.insync.replicas` of each topic. This runs after the replicas are updated
     /// (`BrokerMetadataPublisher.onMetadataUpdate`), so a lower value affects the high watermark only at the next
     /// append or fetch.
-    fn configure_logs(&mut self) {
+    fn refresh_min_isr(&mut self) {
         let of_cluster = self.image.configs.min_insync_replicas();
-        self.topic_minimums.clear();
+        self.topic_min_isr.clear();
         for (topic, state) in self.image.topics.iter() {
             if let Some(minimum) = state.min_insync_replicas.or(of_cluster) {
-                self.topic_minimums.insert(*topic, minimum);
+                self.topic_min_isr.insert(*topic, minimum);
             }
         }
     }
@@ -102,7 +102,7 @@ impl Broker {
             }
         }
         ctx.set_cause(cause);
-        self.ask_all(ctx);
+        self.send_fetches(ctx);
         for (partition, because) in led {
             // The ISR may have shrunk, which can move a leader's high watermark.
             ctx.set_cause(because);
@@ -115,13 +115,13 @@ impl Broker {
     fn apply_partition(&mut self, partition: PartitionId, state: &PartitionState, ctx: &mut Ctx) {
         let config = self.log_config(partition.topic);
         self.may_flush |= config.flush_messages.0.is_some();
-        let around = replica_context!(self, partition, ctx);
+        let context = replica_context!(self, partition, ctx);
         let replica = self.replicas.or_default(partition);
         replica.log.configure(&config);
         let was_leader = replica.is_leader();
         let isr_before: BrokerSet = replica.isr().into_iter().flatten().copied().collect();
         let epoch = state.leader_epoch;
-        match replica.apply(state, &around) {
+        match replica.apply(state, &context) {
             ReplicaChange::None => return,
             ReplicaChange::BecameLeader => {
                 ctx.record_as_cause(Fact::BecameLeader { partition, epoch });

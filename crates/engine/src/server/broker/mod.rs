@@ -72,7 +72,7 @@ use crate::wire::{Channel, Message, MetadataImage, Request, RequestBody, Respons
 use alter_partition::Proposals;
 use connections::Connections;
 use controller_link::ControllerLink;
-use disk::{Disk, Work};
+use disk::{Disk, PendingAppend};
 use fetcher::Fetcher;
 use producer_ids::ProducerIds;
 use purgatory::Purgatory;
@@ -97,7 +97,7 @@ pub struct Broker {
     behind: BTreeSet<PartitionId>,
     controller: ControllerLink,
     coordinator: Coordinator,
-    sharing: share::Sharing,
+    sharing: share::SharePartitionManager,
     proposals: Proposals,
     producer_ids: ProducerIds,
     disk: Disk,
@@ -105,7 +105,7 @@ pub struct Broker {
     may_flush: bool,
     quotas: Quotas,
     /// `min.insync.replicas` of topics that override it, as the logs know it (see `metadata.rs`).
-    topic_minimums: ShortMap<TopicId, u8>,
+    topic_min_isr: ShortMap<TopicId, u8>,
     throttle: throttle::Throttle,
     throttle_alarm: Alarm,
     isr_check: Alarm,
@@ -119,7 +119,7 @@ pub struct Broker {
     /// later.
     incarnations: u32,
     /// Whether the last process exited cleanly.
-    stopped_in_order: bool,
+    stopped_cleanly: bool,
     /// The appends of the current request whose delayed requests have not been completed yet.
     appended: Vec<Appended>,
 }
@@ -148,13 +148,13 @@ impl Broker {
             behind: BTreeSet::new(),
             controller: ControllerLink::new(controllers, rack),
             coordinator: Coordinator::new(config.groups.clone(), config.sharing.clone()),
-            sharing: share::Sharing::default(),
+            sharing: share::SharePartitionManager::default(),
             proposals: Proposals::default(),
             producer_ids: ProducerIds::default(),
             disk: Disk::new(&config),
             may_flush: config.log_flush_messages.0.is_some(),
             quotas: Quotas::default(),
-            topic_minimums: ShortMap::new(),
+            topic_min_isr: ShortMap::new(),
             throttle: throttle::Throttle::default(),
             throttle_alarm: Alarm::default(),
             isr_check: Alarm::default(),
@@ -164,7 +164,7 @@ impl Broker {
             peers: peers::Peers::new(&config),
             has_caught_up: false,
             incarnations: 0,
-            stopped_in_order: false,
+            stopped_cleanly: false,
             appended: Vec::new(),
             config,
         }
@@ -181,7 +181,7 @@ impl Broker {
     #[inline(never)]
     pub fn on(&mut self, input: Input, ctx: &mut Ctx) {
         match input {
-            Input::Start if ctx.ends_as_too_old(self.version(), self.features()) => {}
+            Input::Start if ctx.crash_if_too_old(self.version(), self.features()) => {}
             Input::Start if self.disk.is_full() => self.fail_log_dir(ctx),
             Input::Start => {
                 self.load_logs(ctx);
@@ -257,7 +257,7 @@ impl Broker {
         }
         match body {
             RequestBody::Produce(produce) if produce.transaction.is_none() => {
-                self.write(Work::Produce(to, produce, Vec::new()), ctx);
+                self.write(PendingAppend::Produce(to, produce, Vec::new()), ctx);
             }
             RequestBody::Produce(_) | RequestBody::TxnOffsetCommit(_) => self.verify(to, body, ctx),
             RequestBody::WriteTxnMarkers(request) => self.write_markers(to, &request, ctx),
@@ -494,14 +494,14 @@ impl Broker {
     /// Returns the partition's replica if this broker is its leader, or else the error for the client.
     fn leader_of(&mut self, partition: PartitionId) -> Result<&mut Replica, ErrorCode> {
         if self.replicas.get(partition).is_none() {
-            return Err(self.not_here(partition));
+            return Err(self.missing_replica_error(partition));
         }
         let replica = self.replicas.get_mut(partition).filter(|replica| replica.is_leader());
         replica.ok_or(ErrorCode::NotLeaderOrFollower)
     }
 
     /// The error for a partition without a replica here (`ReplicaManager.getPartitionOrError`).
-    fn not_here(&self, partition: PartitionId) -> ErrorCode {
+    fn missing_replica_error(&self, partition: PartitionId) -> ErrorCode {
         if self.image.partitions.contains_key(&partition) {
             ErrorCode::NotLeaderOrFollower
         } else {
@@ -511,7 +511,7 @@ impl Broker {
 
     /// `min.insync.replicas` of the partition's topic.
     fn min_insync_replicas(&self, partition: PartitionId) -> u8 {
-        let own = self.topic_minimums.get(&partition.topic).copied();
+        let own = self.topic_min_isr.get(&partition.topic).copied();
         own.unwrap_or(self.config.min_insync_replicas)
     }
 }

@@ -31,7 +31,10 @@ impl Broker {
     }
 
     fn leader_in_epoch(&self, partition: PartitionId, epoch: Option<LeaderEpoch>) -> Result<&Replica, ErrorCode> {
-        let replica = self.replicas.get(partition).ok_or_else(|| self.not_here(partition))?;
+        let replica = self
+            .replicas
+            .get(partition)
+            .ok_or_else(|| self.missing_replica_error(partition))?;
         replica.check_leader_epoch(epoch)?;
         replica
             .is_leader()

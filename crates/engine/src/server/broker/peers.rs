@@ -1,7 +1,7 @@
 //! A broker's requests to other brokers about transactions. Requests to the broker itself also go over the network.
 
 use super::markers::SentMarkers;
-use super::verification::Verifying;
+use super::verification::PendingVerification;
 use super::{Broker, BrokerConfig};
 use crate::base::{BrokerId, ErrorCode, Micros};
 use crate::client::common::{Backoff, ClientConfig, ClientKind, InFlightRequest, NetworkClient};
@@ -12,7 +12,7 @@ use crate::wire::{Channel, ResponseBody};
 #[derive(Debug, Clone)]
 pub(super) struct Peers {
     pub(super) client: NetworkClient,
-    pub(super) verifying: Vec<Verifying>,
+    pub(super) verifying: Vec<PendingVerification>,
     pub(super) markers: Vec<SentMarkers>,
     pub(super) last_guard: u64,
     alarm: Alarm,
@@ -81,8 +81,8 @@ impl Broker {
                 peers
                     .markers
                     .retain(|sent| sent.correlation.is_some() || sent.retry_at_us > now);
-                let is_due = |open: &mut Verifying| open.correlation.is_none() && open.retry_at_us <= now;
-                let due: Vec<Verifying> = peers.verifying.extract_if(.., is_due).collect();
+                let is_due = |open: &mut PendingVerification| open.correlation.is_none() && open.retry_at_us <= now;
+                let due: Vec<PendingVerification> = peers.verifying.extract_if(.., is_due).collect();
                 let markers = peers.markers.iter().map(|sent| sent.retry_at_us);
                 let later = markers.chain(peers.verifying.iter().map(|open| open.retry_at_us));
                 if let Some(next) = later.filter(|at| *at > now).min() {

@@ -74,7 +74,11 @@ impl Broker {
             self.complete_fetches(partition, ctx);
         }
         let log = &self.replicas.or_default(partition).log;
-        delete_remote(partition, &|remote| !log.config().is_tiered || log.disowns(remote), ctx);
+        delete_remote(
+            partition,
+            &|remote| !log.config().is_tiered || log.is_obsolete_remote_segment(remote),
+            ctx,
+        );
         ctx.set_cause(cause);
     }
 
@@ -97,10 +101,10 @@ impl Broker {
     }
 }
 
-/// Deletes the remote segments for which `goes` returns `true`, until a deletion fails.
-pub(super) fn delete_remote(partition: PartitionId, goes: &dyn Fn(&RemoteSegment) -> bool, ctx: &mut Ctx) {
+/// Deletes the remote segments for which `should_delete` returns `true`, until a deletion fails.
+pub(super) fn delete_remote(partition: PartitionId, should_delete: &dyn Fn(&RemoteSegment) -> bool, ctx: &mut Ctx) {
     let stored = ctx.remote_store.segments(partition).iter();
-    let selected: Vec<Rc<RemoteSegment>> = stored.filter(|remote| goes(remote)).cloned().collect();
+    let selected: Vec<Rc<RemoteSegment>> = stored.filter(|remote| should_delete(remote)).cloned().collect();
     for remote in selected {
         let Some([first, last]) = call_store(StoreCall::Delete, partition, &remote, ctx) else {
             return;

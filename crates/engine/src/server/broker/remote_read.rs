@@ -109,7 +109,7 @@ impl Broker {
                     let is_same = |replica: &Replica| replica.leader_epoch == epoch && !replica.is_leader();
                     if self.replicas.get(partition).is_some_and(is_same) && self.read_state(partition, remote, ctx) {
                         self.start_following(partition, ctx);
-                        self.ask_all(ctx);
+                        self.send_fetches(ctx);
                     }
                 }
             }

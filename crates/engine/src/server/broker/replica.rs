@@ -3,9 +3,9 @@
 //! A replica's rules send no messages. Those for leadership, reads and truncation are here, and others are in
 //! neighbouring files such as `isr` and `high_watermark`.
 
-use super::isr::{Follower, Leading};
+use super::isr::{Follower, PartitionLeaderState};
 use crate::base::{BrokerId, BrokerSet, ErrorCode, LeaderEpoch, Micros, Offset, ShortMap};
-use crate::log::{Batch, EpochEnd, Log, LogEntry, Removed};
+use crate::log::{Batch, EpochEnd, Log, LogEntry, TruncatedRecords};
 use crate::node::Bug;
 use crate::wire::{BrokerState, FetchPartition, IsolationLevel, PartitionState};
 use std::rc::Rc;
@@ -33,7 +33,7 @@ pub(super) enum ReplicaRole {
     #[default]
     Waiting,
     /// Takes writes and answers fetches.
-    Leader(Leading),
+    Leader(PartitionLeaderState),
     /// Fetches from the leader.
     Follower {
         /// The broker to fetch from; `None` while the partition has no leader.
@@ -145,13 +145,13 @@ impl Replica {
 
     /// The committed ISR in Kafka's order, if the replica leads.
     pub fn isr(&self) -> Option<&[BrokerId]> {
-        self.leading().map(Leading::isr)
+        self.leading().map(PartitionLeaderState::isr)
     }
 
     /// The ISR and the replica about to join it, if this replica leads: those that count for the high watermark
     /// (`PartitionState.maximalIsr`, KIP-497).
     pub fn maximal_isr(&self) -> Option<BrokerSet> {
-        self.leading().map(Leading::maximal_isr)
+        self.leading().map(PartitionLeaderState::maximal_isr)
     }
 
     /// The last truncation.
@@ -159,7 +159,7 @@ impl Replica {
         self.truncation.as_ref()
     }
 
-    pub(super) fn leading(&self) -> Option<&Leading> {
+    pub(super) fn leading(&self) -> Option<&PartitionLeaderState> {
         match &self.role {
             ReplicaRole::Leader(leading) => Some(leading),
             ReplicaRole::Follower { .. } | ReplicaRole::Waiting => None,
@@ -191,7 +191,7 @@ pub enum ReplicaChange {
 impl Replica {
     /// Applies a new partition state. A larger leader epoch changes the leadership; a larger partition epoch alone
     /// changes only the ISR (`Partition.makeLeader`, `Partition.makeFollower`).
-    pub fn apply(&mut self, state: &PartitionState, around: &ReplicaContext) -> ReplicaChange {
+    pub fn apply(&mut self, state: &PartitionState, context: &ReplicaContext) -> ReplicaChange {
         let is_known = !matches!(self.role, ReplicaRole::Waiting);
         if is_known && state.partition_epoch < self.partition_epoch {
             return ReplicaChange::None;
@@ -203,8 +203,8 @@ impl Replica {
         let is_new_epoch = !is_known || state.leader_epoch > self.leader_epoch;
         self.partition_epoch = state.partition_epoch;
         self.leader_epoch = state.leader_epoch;
-        if state.leader == Some(around.me) {
-            self.lead(state, is_new_epoch, around)
+        if state.leader == Some(context.me) {
+            self.lead(state, is_new_epoch, context)
         } else {
             self.role = ReplicaRole::Follower { leader: state.leader };
             if is_new_epoch {
@@ -217,16 +217,16 @@ impl Replica {
 
     /// Becomes leader, or updates the ISR. A new leader keeps its log and its high watermark, starts its epoch at the
     /// log's end, and does not know the followers' progress.
-    fn lead(&mut self, state: &PartitionState, is_new_epoch: bool, around: &ReplicaContext) -> ReplicaChange {
-        debug_assert!(state.isr.contains(&around.me), "the leader is in its own ISR");
+    fn lead(&mut self, state: &PartitionState, is_new_epoch: bool, context: &ReplicaContext) -> ReplicaChange {
+        debug_assert!(state.isr.contains(&context.me), "the leader is in its own ISR");
         let (was_leader, mut leading) = match std::mem::take(&mut self.role) {
             ReplicaRole::Leader(leading) => (true, leading),
             ReplicaRole::Follower { .. } | ReplicaRole::Waiting => {
-                (false, Leading::new(state.isr.clone(), self.log.end()))
+                (false, PartitionLeaderState::new(state.isr.clone(), self.log.end()))
             }
         };
         leading.commit(state.isr.clone());
-        let others = state.replicas.iter().filter(|broker| **broker != around.me);
+        let others = state.replicas.iter().filter(|broker| **broker != context.me);
         let known = |broker: &BrokerId| {
             let follower = leading.followers.iter().find(|f| f.broker == *broker);
             follower.copied().unwrap_or_else(|| Follower::new(*broker))
@@ -237,7 +237,7 @@ impl Replica {
             self.log.assign_epoch(state.leader_epoch);
             for follower in &mut leading.followers {
                 let in_sync = state.isr.contains(&follower.broker);
-                follower.reset(around.now, epoch_start, was_leader, in_sync);
+                follower.reset(context.now, epoch_start, was_leader, in_sync);
             }
             leading.epoch_start = epoch_start;
         }
@@ -365,7 +365,7 @@ impl Replica {
 
     /// Limits the high watermark to the log end offset after a truncation, and remembers what was removed. Returns the
     /// number of removed records, or `None` if nothing was removed.
-    pub(super) fn note_truncation(&mut self, removed: Option<Removed>, now: Micros) -> Option<u64> {
+    pub(super) fn note_truncation(&mut self, removed: Option<TruncatedRecords>, now: Micros) -> Option<u64> {
         self.high_watermark = self.high_watermark.min(self.log.end());
         let removed = removed?;
         self.truncation = Some(Truncation {

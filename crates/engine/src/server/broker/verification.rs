@@ -3,7 +3,7 @@
 //! coordinator would ever end.
 
 use super::Broker;
-use super::disk::Work;
+use super::disk::PendingAppend;
 use crate::base::{ErrorCode, EventId, Micros, PartitionId};
 use crate::log::BatchSequence;
 use crate::node::{Ctx, ReplyTo};
@@ -22,7 +22,7 @@ pub(super) type Guards = Vec<Result<Option<u64>, ErrorCode>>;
 /// A Produce or TxnOffsetCommit request that waits for verification by the transaction coordinator. Its connection is
 /// muted, so there is at most one per connection.
 #[derive(Debug, Clone)]
-pub(super) struct Verifying {
+pub(super) struct PendingVerification {
     to: ReplyTo,
     body: RequestBody,
     producer: Transactional,
@@ -67,7 +67,7 @@ impl Broker {
             let producers = self.leader_of(*partition).map(|replica| replica.log.producers_mut());
             guards.push(producers.and_then(|known| known.start_verification(*sequence, producer.bumps_epoch, fresh)));
         }
-        let verifying = Verifying {
+        let verifying = PendingVerification {
             to,
             body,
             producer,
@@ -81,7 +81,7 @@ impl Broker {
         self.ask_transaction_coordinator(verifying, ctx);
     }
 
-    pub(super) fn ask_transaction_coordinator(&mut self, mut verifying: Verifying, ctx: &mut Ctx) {
+    pub(super) fn ask_transaction_coordinator(&mut self, mut verifying: PendingVerification, ctx: &mut Ctx) {
         let guarded = verifying
             .writes
             .iter()
@@ -110,7 +110,7 @@ impl Broker {
 
     /// Handles the transaction coordinator's response to a verification. Errors are translated into ones that the
     /// client expects for its own request (`ReplicaManager.handleProduceAppend`).
-    pub(super) fn on_verified(&mut self, mut verifying: Verifying, error: ErrorCode, ctx: &mut Ctx) {
+    pub(super) fn on_verified(&mut self, mut verifying: PendingVerification, error: ErrorCode, ctx: &mut Ctx) {
         let bumps_epoch = verifying.producer.bumps_epoch;
         let error = match error {
             ErrorCode::ConcurrentTransactions if bumps_epoch && ctx.now() < verifying.since_us + RETRIES_FOR_US => {
@@ -131,8 +131,8 @@ impl Broker {
         self.write_verified(verifying, ctx);
     }
 
-    fn write_verified(&mut self, verifying: Verifying, ctx: &mut Ctx) {
-        let Verifying {
+    fn write_verified(&mut self, verifying: PendingVerification, ctx: &mut Ctx) {
+        let PendingVerification {
             to,
             body,
             writes,
@@ -140,7 +140,7 @@ impl Broker {
             ..
         } = verifying;
         if let RequestBody::Produce(request) = body {
-            return self.write(Work::Produce(to, request, guards), ctx);
+            return self.write(PendingAppend::Produce(to, request, guards), ctx);
         }
         let (partition, sequence) = writes[0];
         let error = match self.check_verified(partition, sequence, guards[0]) {

@@ -2,7 +2,7 @@
 //! leader or are not led by their preferred replica.
 
 use super::Controller;
-use super::partitions::Occasion;
+use super::partitions::PartitionChangeReason;
 use super::sessions::Sessions;
 use crate::base::{BrokerEpoch, BrokerId, ErrorCode, Micros, PartitionId, ProducerId};
 use crate::node::{Alarm, ControllerTimer, Ctx, ReplyTo};
@@ -16,7 +16,7 @@ pub(crate) const PRODUCER_ID_BLOCK: u32 = 1_000;
 
 /// The state that only the active controller has. It is not in the log, so a new active controller starts without it.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Duties {
+pub(super) struct ActiveControllerState {
     /// When the controller became active. Periodic checks count from there.
     since_us: Micros,
     pub(super) sessions: Sessions,
@@ -29,14 +29,14 @@ impl Controller {
     /// Called when the controller becomes active and has applied all committed records. Every unfenced broker gets a
     /// new session, because the time of its last heartbeat is unknown.
     pub(super) fn on_active(&mut self, ctx: &mut Ctx) {
-        self.duties = Duties {
+        self.active_state = ActiveControllerState {
             since_us: ctx.now(),
-            ..Duties::default()
+            ..ActiveControllerState::default()
         };
         let unfenced = self.image.brokers.iter().filter(|(_, state)| !state.fenced);
         let unfenced: Vec<(BrokerId, BrokerEpoch)> = unfenced.map(|(broker, state)| (*broker, state.epoch)).collect();
         for (broker, epoch) in unfenced {
-            self.hear(broker, epoch, ctx);
+            self.extend_session(broker, epoch, ctx);
         }
         self.await_rebalance(ctx);
         self.await_unclean_election(ctx);
@@ -46,17 +46,17 @@ impl Controller {
 
     /// Drops the broker sessions and the periodic tasks when the controller resigns.
     pub(super) fn on_resigned(&mut self, _ctx: &mut Ctx) {
-        self.duties = Duties::default();
+        self.active_state = ActiveControllerState::default();
     }
 
     /// Time of the broker's last heartbeat, if this controller is active and the session is open.
     pub fn heard_us(&self, broker: BrokerId) -> Option<Micros> {
-        self.duties.sessions.get(broker).map(|session| session.heard_us)
+        self.active_state.sessions.get(broker).map(|session| session.heard_us)
     }
 
     /// Extends the broker's session.
-    pub(super) fn hear(&mut self, broker: BrokerId, epoch: BrokerEpoch, ctx: &mut Ctx) {
-        self.duties.sessions.touch(broker, epoch, ctx.now(), ctx.cause());
+    pub(super) fn extend_session(&mut self, broker: BrokerId, epoch: BrokerEpoch, ctx: &mut Ctx) {
+        self.active_state.sessions.touch(broker, epoch, ctx.now(), ctx.cause());
         self.await_session(ctx);
     }
 
@@ -65,11 +65,11 @@ impl Controller {
     ///
     /// The cause is the last heartbeat, because no later event led to this.
     pub(super) fn on_broker_session(&mut self, ctx: &mut Ctx) {
-        if !self.duties.session_alarm.rang(ctx.now()) {
+        if !self.active_state.session_alarm.rang(ctx.now()) {
             return;
         }
         let timeout_us = self.config.broker_session_timeout_us;
-        while let Some((broker, session)) = self.duties.sessions.take_expired(ctx.now(), timeout_us) {
+        while let Some((broker, session)) = self.active_state.sessions.take_expired(ctx.now(), timeout_us) {
             if self.image.brokers.get(&broker).is_some_and(|state| !state.fenced) {
                 ctx.set_cause(session.heard_by);
                 self.fence(broker, FenceWhy::SessionExpired, ctx);
@@ -82,17 +82,17 @@ impl Controller {
     /// partitions move at once, whatever the imbalance. Kafka moves up to a thousand per round and continues
     /// immediately, with the same result.
     pub(super) fn on_leader_rebalance(&mut self, ctx: &mut Ctx) {
-        if !self.duties.rebalance_alarm.rang(ctx.now()) {
+        if !self.active_state.rebalance_alarm.rang(ctx.now()) {
             return;
         }
         let imbalanced = |_, state: &PartitionState| state.leader.as_ref() != state.replicas.first();
-        self.change_partitions(imbalanced, Occasion::Preferred, ctx);
+        self.change_partitions(imbalanced, PartitionChangeReason::Preferred, ctx);
         self.await_rebalance(ctx);
     }
 
     /// Elects any live replica for leaderless partitions that allow unclean elections (`maybeElectUncleanLeaders`).
     pub(super) fn on_unclean_election(&mut self, ctx: &mut Ctx) {
-        if !self.duties.unclean_alarm.rang(ctx.now()) {
+        if !self.active_state.unclean_alarm.rang(ctx.now()) {
             return;
         }
         let allowed: Vec<PartitionId> = {
@@ -100,7 +100,7 @@ impl Controller {
             let allows = |id: &PartitionId| self.election_rules(id.topic, ctx).unclean;
             leaderless.map(|(id, _)| *id).filter(allows).collect()
         };
-        self.change_partitions(|id, _| allowed.contains(&id), Occasion::Unclean, ctx);
+        self.change_partitions(|id, _| allowed.contains(&id), PartitionChangeReason::Unclean, ctx);
     }
 
     /// Allocates a new block of producer ids (KIP-730, `ProducerIdControlManager`).
@@ -133,11 +133,11 @@ impl Controller {
     /// (`QuorumController.registerMaybeFenceStaleBroker`), so a broker is fenced up to an eighth of the timeout late.
     fn await_session(&mut self, ctx: &mut Ctx) {
         let timeout_us = self.config.broker_session_timeout_us;
-        if let Some(expiry) = self.duties.sessions.next_expiry(timeout_us) {
+        if let Some(expiry) = self.active_state.sessions.next_expiry(timeout_us) {
             let period = (timeout_us / 8).max(1);
-            let since = self.duties.since_us;
+            let since = self.active_state.since_us;
             let check = since + (expiry - since).div_ceil(period) * period;
-            self.duties
+            self.active_state
                 .session_alarm
                 .arm(check, ControllerTimer::BrokerSession, ctx);
         }
@@ -146,7 +146,7 @@ impl Controller {
     fn await_rebalance(&mut self, ctx: &mut Ctx) {
         if self.config.auto_leader_rebalance {
             let next = ctx.now() + self.config.leader_imbalance_check_interval_us;
-            self.duties
+            self.active_state
                 .rebalance_alarm
                 .arm(next, ControllerTimer::LeaderRebalance, ctx);
         }
@@ -154,7 +154,7 @@ impl Controller {
 
     fn await_unclean_election(&mut self, ctx: &mut Ctx) {
         let next = ctx.now() + self.config.unclean_election_interval_us;
-        self.duties
+        self.active_state
             .unclean_alarm
             .arm(next, ControllerTimer::UncleanElection, ctx);
     }

@@ -2,7 +2,7 @@
 
 use super::Controller;
 use super::partition_change::{Leadership, NextPartitionState, PartitionChange};
-use super::partitions::Occasion;
+use super::partitions::PartitionChangeReason;
 use crate::base::{BrokerId, ErrorCode, PartitionId, TopicId};
 use crate::node::Ctx;
 use crate::trace::Fact;
@@ -101,9 +101,9 @@ impl Controller {
         }
         let concerns = |id, _: &PartitionState| needed.contains(&id);
         let occasion = if unclean {
-            Occasion::Unclean
+            PartitionChangeReason::Unclean
         } else {
-            Occasion::Preferred
+            PartitionChangeReason::Preferred
         };
         match self.change_partitions(concerns, occasion, ctx) {
             0 if needed.is_empty() => Err(ErrorCode::ElectionNotNeeded),

@@ -1,7 +1,7 @@
 //! Registration, heartbeats and fencing of brokers (KIP-631, `ClusterControlManager`, `BrokerHeartbeatManager`).
 
 use super::Controller;
-use super::partitions::Occasion;
+use super::partitions::PartitionChangeReason;
 use crate::base::{BrokerEpoch, BrokerId, ErrorCode};
 use crate::node::{Ctx, ReplyTo};
 use crate::trace::{Fact, FenceWhy};
@@ -33,7 +33,7 @@ impl Controller {
         if let Some(existing) = &existing {
             if existing.incarnation == request.incarnation {
                 // The response was lost, so the broker repeats the request.
-                self.hear(broker, existing.epoch, ctx);
+                self.extend_session(broker, existing.epoch, ctx);
                 self.answer_registration(to, ErrorCode::None, existing.epoch, ctx);
                 return;
             }
@@ -58,7 +58,7 @@ impl Controller {
             version: request.version,
         };
         self.write(record, ctx.cause());
-        self.hear(broker, epoch, ctx);
+        self.extend_session(broker, epoch, ctx);
         self.answer_registration(to, ErrorCode::None, epoch, ctx);
     }
 
@@ -72,7 +72,7 @@ impl Controller {
     ) -> bool {
         let stopped_in_order = existing.in_controlled_shutdown || request.previous_broker_epoch == Some(existing.epoch);
         let timeout_us = self.config.broker_session_timeout_us;
-        let sessions = &self.duties.sessions;
+        let sessions = &self.active_state.sessions;
         !stopped_in_order && sessions.is_valid(broker, existing.epoch, ctx.now(), timeout_us)
     }
 
@@ -100,7 +100,7 @@ impl Controller {
             self.remove_from_isrs(broker, ctx);
         } else {
             let holds = |_, state: &PartitionState| state.isr.contains(&broker) || state.elr.contains(&broker);
-            self.change_partitions(holds, Occasion::UncleanShutdown(broker), ctx);
+            self.change_partitions(holds, PartitionChangeReason::UncleanShutdown(broker), ctx);
         }
         ctx.set_cause(cause);
     }
@@ -131,8 +131,8 @@ impl Controller {
         }
         let others_must_know = self.image.offset;
         ctx.set_cause(heard);
-        self.hear(broker, request.broker_epoch, ctx);
-        if let Some(session) = self.duties.sessions.get_mut(broker) {
+        self.extend_session(broker, request.broker_epoch, ctx);
+        if let Some(session) = self.active_state.sessions.get_mut(broker) {
             session.metadata_offset = request.metadata_offset;
             session.shut_down_at = match next {
                 BrokerControlState::ShuttingDown => session.shut_down_at.or(Some(others_must_know)),
@@ -146,7 +146,7 @@ impl Controller {
     fn control_state(&self, request: &BrokerHeartbeatRequest) -> (BrokerControlState, BrokerControlState) {
         let broker = request.broker;
         let fenced = self.image.brokers.get(&broker).is_none_or(|state| state.fenced);
-        let shut_down_at = self.duties.sessions.get(broker).and_then(|s| s.shut_down_at);
+        let shut_down_at = self.active_state.sessions.get(broker).and_then(|s| s.shut_down_at);
         let leads = || self.image.partitions.values().any(|state| state.leader == Some(broker));
         match shut_down_at {
             Some(offset) => {
@@ -183,7 +183,7 @@ impl Controller {
     fn others_have_applied(&self, offset: u64) -> bool {
         let mut active = self.image.brokers.iter().filter(|(_, state)| state.is_active());
         active.all(|(broker, _)| {
-            let session = self.duties.sessions.get(*broker);
+            let session = self.active_state.sessions.get(*broker);
             session.is_some_and(|session| session.metadata_offset >= offset)
         })
     }
@@ -201,7 +201,7 @@ impl Controller {
             in_controlled_shutdown: false,
         };
         self.write(record, ctx.cause());
-        self.change_partitions(|_, state| state.leader.is_none(), Occasion::Changed, ctx);
+        self.change_partitions(|_, state| state.leader.is_none(), PartitionChangeReason::Changed, ctx);
         self.create_wanted(ctx);
     }
 

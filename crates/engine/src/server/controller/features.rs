@@ -41,7 +41,7 @@ impl Controller {
             });
             written.unwrap_or(self.config.formatted)
         };
-        self.version() != KafkaVersion::V4_4 && ctx.ends_as_too_old(self.version(), levels())
+        self.version() != KafkaVersion::V4_4 && ctx.crash_if_too_old(self.version(), levels())
     }
 
     /// Returns the feature levels of an update that the controller refuses, with the reasons, in the order of checking.
@@ -83,7 +83,7 @@ impl Controller {
         // The same update may raise `metadata.version`.
         let metadata = update.levels.iter().rfind(|(named, _)| *named == Feature::Metadata);
         let metadata = metadata.map_or(self.features().of(Feature::Metadata), |(_, level)| *level);
-        match feature.needs(level) {
+        match feature.required_metadata_level(level) {
             Some(needed) if metadata < needed => Err(FeatureRefusal::Needs(needed)),
             _ => Ok(()),
         }

@@ -6,8 +6,8 @@ use crate::base::{BrokerId, ErrorCode, Limits};
 use crate::node::{Ctx, NewTopic, ReplyTo};
 use crate::server::coordinator::is_internal_topic;
 use crate::wire::{
-    AdminRefusal, AdminRequest, ConfigChange, ConfigDefinition, ConfigEntry, Configs, CreatableTopic, Envelope,
-    ForwardedRequest, PartitionState, ResponseBody, check_configs, check_minimum_with_elr, check_new_partitions,
+    AdminRefusal, AdminRequest, ConfigChange, ConfigDefinition, ConfigEntry, CreatableTopic, DynamicConfigs, Envelope,
+    ForwardedRequest, PartitionState, ResponseBody, check_configs, check_min_isr_with_elr, check_new_partitions,
     check_new_topic, check_topic_config,
 };
 use std::sync::Arc;
@@ -155,10 +155,10 @@ impl Controller {
             && self.keeps_eligible_leaders()
         {
             match entries.iter().find(|entry| *entry.name == *MINIMUM) {
-                Some(entry) => check_minimum_with_elr(broker, entry.value.is_none())?,
+                Some(entry) => check_min_isr_with_elr(broker, entry.value.is_none())?,
                 // The cluster always has a `min.insync.replicas`, even without an entry, so replacing all configs would
                 // delete it.
-                None if replaces_all && broker.is_empty() => check_minimum_with_elr(broker, true)?,
+                None if replaces_all && broker.is_empty() => check_min_isr_with_elr(broker, true)?,
                 None => {}
             }
         }
@@ -227,7 +227,7 @@ impl Controller {
         if self.image.configs.has_capacity_for(entries) {
             return Ok(());
         }
-        let message = format!("Partitura stores at most {} configs.", Configs::MAX);
+        let message = format!("Partitura stores at most {} configs.", DynamicConfigs::MAX);
         Err(AdminRefusal::new(ErrorCode::PolicyViolation, message))
     }
 

@@ -15,7 +15,7 @@ use crate::wire::{
 
 /// A response that waits for earlier records to be committed.
 #[derive(Debug, Clone)]
-pub(super) struct Held {
+pub(super) struct DeferredEvent {
     to: ReplyTo,
     body: ResponseBody,
     /// The response is sent once the high watermark reaches this offset.
@@ -23,7 +23,7 @@ pub(super) struct Held {
     cause: EventId,
 }
 
-impl Held {
+impl DeferredEvent {
     pub(super) fn is_for(&self, node: NodeId) -> bool {
         self.to.node == node
     }
@@ -54,7 +54,7 @@ impl Controller {
             ctx.respond(to, body);
             return;
         }
-        self.held.push(Held {
+        self.deferred_responses.push(DeferredEvent {
             to,
             body,
             after,
@@ -100,7 +100,7 @@ impl Controller {
         self.apply_committed();
         let cause = ctx.cause();
         ctx.set_cause(self.quorum.since());
-        for held in std::mem::take(&mut self.held) {
+        for held in std::mem::take(&mut self.deferred_responses) {
             if let Some(body) = not_controller(held.body.api()) {
                 ctx.respond(held.to, body);
             }
@@ -119,15 +119,19 @@ impl Controller {
 
     fn release_held(&mut self, ctx: &mut Ctx) {
         debug_assert!(
-            self.held.is_sorted_by_key(|held| held.after),
+            self.deferred_responses.is_sorted_by_key(|held| held.after),
             "responses wait in the order of the log"
         );
         let committed = self.quorum.high_watermark();
-        if self.held.first().is_none_or(|held| held.after > committed) {
+        if self
+            .deferred_responses
+            .first()
+            .is_none_or(|held| held.after > committed)
+        {
             return;
         }
         let cause = ctx.cause();
-        for held in self.held.extract_if(.., |held| held.after <= committed) {
+        for held in self.deferred_responses.extract_if(.., |held| held.after <= committed) {
             ctx.set_cause(held.cause);
             ctx.respond(held.to, held.body);
         }

@@ -30,9 +30,9 @@ use crate::server::quorum::{Quorum, QuorumConfig};
 use crate::wire::{
     Message, MetadataEntry, MetadataImage, MetadataRecord, QuorumRole, Request, RequestBody, ResponseBody,
 };
-use active::Duties;
+use active::ActiveControllerState;
 use java_random::JavaRandom;
-use metadata_log::{Held, not_controller};
+use metadata_log::{DeferredEvent, not_controller};
 use std::sync::Arc;
 
 /// A controller of a KRaft cluster (`QuorumController`).
@@ -45,13 +45,13 @@ pub struct Controller {
     /// uncommitted ones.
     image: MetadataImage,
     /// Responses that wait for a commit, in the order of their offsets.
-    held: Vec<Held>,
+    deferred_responses: Vec<DeferredEvent>,
     placement: JavaRandom,
     /// Topics to create once enough brokers are unfenced. Every controller has the list; the active one creates them.
-    wanted: Vec<NewTopic>,
+    pending_topics: Vec<NewTopic>,
     /// The users and ACLs with which the cluster starts.
     first_access: Arc<[MetadataRecord]>,
-    duties: Duties,
+    active_state: ActiveControllerState,
     number: u8,
     config: Arc<ControllerConfig>,
 }
@@ -70,11 +70,11 @@ impl Controller {
             quorum: Quorum::new(number, voters, quorum_config),
             active: None,
             image: MetadataImage::default(),
-            held: Vec::new(),
+            deferred_responses: Vec::new(),
             placement: JavaRandom::new(random.bits().cast_signed()),
-            wanted: Vec::new(),
+            pending_topics: Vec::new(),
             first_access: [].into(),
-            duties: Duties::default(),
+            active_state: ActiveControllerState::default(),
             number,
             config,
         }
@@ -110,7 +110,7 @@ impl Controller {
             Message::Request(request) => self.on_request(from, *request, ctx),
             Message::Response(response) => self.quorum.on_response(from, *response, ctx),
             Message::Disconnect(_) => {
-                self.held.retain(|held| !held.is_for(from));
+                self.deferred_responses.retain(|held| !held.is_for(from));
                 self.quorum.on_disconnect(from, ctx);
             }
             Message::Work(_) => {}
@@ -132,7 +132,7 @@ impl Controller {
         match command {
             NodeCommand::Admin(request) if self.is_active() => self.admin(&request, ctx),
             NodeCommand::CreateTopic(topic) => {
-                self.wanted.push(*topic);
+                self.pending_topics.push(*topic);
                 if self.is_active() {
                     self.create_wanted(ctx);
                 }
@@ -196,8 +196,8 @@ impl Controller {
         self.quorum.killed();
         self.active = None;
         self.image = MetadataImage::default();
-        self.held.clear();
-        self.duties = Duties::default();
+        self.deferred_responses.clear();
+        self.active_state = ActiveControllerState::default();
     }
 
     /// Corrupts the metadata log, to test that the invariant checks notice.
@@ -208,7 +208,7 @@ impl Controller {
 
     /// Keeps a deleted topic from being created again.
     pub(crate) fn forget_wanted(&mut self, name: &str) {
-        self.wanted.retain(|topic| *topic.name != *name);
+        self.pending_topics.retain(|topic| *topic.name != *name);
     }
 
     /// Returns the other voters if this controller leads the quorum: for each its number, its log end offset, and the

@@ -9,7 +9,7 @@ use crate::wire::{BrokerState, MetadataRecord, PartitionState, effective_min_isr
 
 /// The reason for a change of partitions, which decides what happens to the ISR and which election is held.
 #[derive(Debug, Clone, Copy)]
-pub(super) enum Occasion {
+pub(super) enum PartitionChangeReason {
     /// More replicas may lead now, or settings have changed.
     Changed,
     /// The broker is fenced or shuts down.
@@ -22,22 +22,22 @@ pub(super) enum Occasion {
     Unclean,
 }
 
-impl Occasion {
+impl PartitionChangeReason {
     fn prepare(self, change: PartitionChange<'_>) -> PartitionChange<'_> {
         match self {
-            Occasion::Changed => change,
-            Occasion::Leaves(broker) => change.without(broker),
-            Occasion::UncleanShutdown(broker) => change.after_unclean_shutdown(broker),
-            Occasion::Preferred => change.preferred(),
-            Occasion::Unclean => change.unclean(),
+            PartitionChangeReason::Changed => change,
+            PartitionChangeReason::Leaves(broker) => change.without(broker),
+            PartitionChangeReason::UncleanShutdown(broker) => change.after_unclean_shutdown(broker),
+            PartitionChangeReason::Preferred => change.preferred(),
+            PartitionChangeReason::Unclean => change.unclean(),
         }
     }
 
     /// The broker that must not be elected, although the metadata image may still show it as active.
     fn loses(self) -> Option<BrokerId> {
         match self {
-            Occasion::Leaves(broker) | Occasion::UncleanShutdown(broker) => Some(broker),
-            Occasion::Changed | Occasion::Preferred | Occasion::Unclean => None,
+            PartitionChangeReason::Leaves(broker) | PartitionChangeReason::UncleanShutdown(broker) => Some(broker),
+            PartitionChangeReason::Changed | PartitionChangeReason::Preferred | PartitionChangeReason::Unclean => None,
         }
     }
 }
@@ -75,7 +75,7 @@ impl Controller {
     pub(super) fn change_partitions(
         &mut self,
         concerns: impl Fn(PartitionId, &PartitionState) -> bool,
-        occasion: Occasion,
+        occasion: PartitionChangeReason,
         ctx: &mut Ctx,
     ) -> usize {
         let concerned = self.image.partitions.iter().filter(|(id, state)| concerns(**id, state));
@@ -98,7 +98,7 @@ impl Controller {
     /// Removes a broker from all ISRs and moves its leaderships away.
     pub(super) fn remove_from_isrs(&mut self, broker: BrokerId, ctx: &mut Ctx) {
         let in_sync = |_, state: &PartitionState| state.isr.contains(&broker);
-        self.change_partitions(in_sync, Occasion::Leaves(broker), ctx);
+        self.change_partitions(in_sync, PartitionChangeReason::Leaves(broker), ctx);
     }
 
     /// Writes a partition's new state to the metadata log, and records its effects in the trace.

@@ -33,7 +33,7 @@ impl Controller {
         let active = self.image.brokers.values().filter(|broker| broker.is_active()).count();
         let is_ready =
             |topic: &&NewTopic| usize::from(topic.when_brokers) <= active && self.image.topic(&topic.name).is_none();
-        self.wanted.iter().filter(is_ready).cloned().collect()
+        self.pending_topics.iter().filter(is_ready).cloned().collect()
     }
 
     /// Creates a topic atomically: writes the topic, its settings and all its partitions to the metadata log. On an

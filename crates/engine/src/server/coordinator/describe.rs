@@ -1,14 +1,14 @@
 //! ListGroups, DescribeGroups and ConsumerGroupDescribe (`GroupMetadataManager.describeGroups`), and the checks that
 //! only read a group.
 
-use super::group::{Group, Member};
+use super::group::{ClassicGroupMember, Group};
 use crate::base::{Assignment, CONSUMER_PROTOCOL_TYPE, ErrorCode, Subscription};
 use crate::wire::{GroupDescription, MemberDescription};
 
 impl Group {
     /// Describes the group and its members for an administrator.
     pub fn describe(&self) -> GroupDescription {
-        let classic = |member: &Member| MemberDescription {
+        let classic = |member: &ClassicGroupMember| MemberDescription {
             member: member.id.clone(),
             instance: member.instance.clone(),
             node: member.node,

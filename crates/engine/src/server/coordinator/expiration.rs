@@ -1,8 +1,8 @@
 //! Committed offsets expire after `offsets.retention.minutes` (KIP-211, `OffsetMetadataManager.cleanupExpiredOffsets`).
 
 use super::group::Group;
-use super::records::{Stored, tombstone_bytes};
-use super::runtime::Turn;
+use super::records::{AfterWrite, tombstone_bytes};
+use super::runtime::ShardContext;
 use crate::base::PartitionId;
 use crate::log::CoordinatorRecord;
 use crate::trace::{Fact, GroupStateName};
@@ -11,7 +11,7 @@ impl Group {
     /// Writes tombstones for the expired offsets of a group without members. Retention counts from the commit, or from
     /// when the last member of a classic group left, whichever is later. So a consumer that uses `assign()` can lose
     /// its offset while it runs.
-    pub(super) fn expire_offsets(&mut self, turn: &mut Turn) {
+    pub(super) fn expire_offsets(&mut self, turn: &mut ShardContext) {
         let retention_us = u64::from(turn.config.offsets_retention_minutes) * 60_000_000;
         let Some(until_us) = turn.ctx.now().checked_sub(retention_us) else {
             return;
@@ -37,7 +37,7 @@ impl Group {
             ));
         }
         if !records.is_empty() {
-            self.store(records, Stored::Nothing, None, turn);
+            self.store(records, AfterWrite::Nothing, None, turn);
         }
         turn.ctx.set_cause(cause);
     }

@@ -2,7 +2,7 @@
 
 use super::consumer_protocol::{ConsumerGroup, ConsumerGroupMember};
 use super::rebalance::JoinPhase;
-use super::runtime::Turn;
+use super::runtime::ShardContext;
 use super::session::Session;
 use crate::base::{
     Assignment, EventId, GroupId, InstanceId, MemberId, Micros, NodeId, Offset, OffsetAndMetadata, PartitionId,
@@ -32,7 +32,7 @@ pub struct Group {
     /// The `number` of the group leader, the member that computes the assignment.
     pub(super) leader: Option<u32>,
     /// The classic members, in joining order. Bounded by `group.max.size`.
-    pub(super) members: Vec<Member>,
+    pub(super) members: Vec<ClassicGroupMember>,
     /// Assigned member ids that no JoinGroup has used yet. Bounded by `group.max.size`.
     pub(super) pending: Vec<PendingMember>,
     pub(super) join_phase: Option<JoinPhase>,
@@ -58,7 +58,7 @@ pub struct Group {
 
 /// A member of a classic group.
 #[derive(Debug, Clone)]
-pub(super) struct Member {
+pub(super) struct ClassicGroupMember {
     pub(super) number: u32,
     pub(super) id: MemberId,
     /// `group.instance.id` of a static member.
@@ -226,7 +226,7 @@ impl Group {
     }
 
     /// Changes the group's state. The change becomes the cause of the later trace events of this input.
-    pub(super) fn transition(&mut self, to: GroupStateName, turn: &mut Turn) {
+    pub(super) fn transition(&mut self, to: GroupStateName, turn: &mut ShardContext) {
         debug_assert!(
             may_follow(self.state, to),
             "a group cannot go from {:?} to {to:?}",
@@ -244,11 +244,11 @@ impl Group {
         self.state_event = turn.ctx.record_as_cause(fact);
     }
 
-    pub(super) fn leader(&self) -> Option<&Member> {
+    pub(super) fn leader(&self) -> Option<&ClassicGroupMember> {
         self.members.iter().find(|member| Some(member.number) == self.leader)
     }
 
-    pub(super) fn member(&mut self, id: &MemberId) -> Option<&mut Member> {
+    pub(super) fn member(&mut self, id: &MemberId) -> Option<&mut ClassicGroupMember> {
         self.members.iter_mut().find(|member| member.id == *id)
     }
 
@@ -257,7 +257,7 @@ impl Group {
     }
 
     /// Adds a member. The first one becomes leader (`ClassicGroup.add`).
-    pub(super) fn add(&mut self, member: Member) {
+    pub(super) fn add(&mut self, member: ClassicGroupMember) {
         debug_assert!(!self.is_member(&member.id), "a member id is used once");
         self.leader.get_or_insert(member.number);
         self.members.push(member);
@@ -265,7 +265,7 @@ impl Group {
 
     /// Removes a member. If it was the leader, the first remaining member leads; Kafka picks any
     /// (`ClassicGroup.remove`).
-    pub(super) fn remove(&mut self, number: u32) -> Option<Member> {
+    pub(super) fn remove(&mut self, number: u32) -> Option<ClassicGroupMember> {
         let index = self.members.iter().position(|member| member.number == number)?;
         let removed = self.members.remove(index);
         if self.leader == Some(number) {
@@ -287,7 +287,7 @@ impl Group {
     }
 
     /// Removes the members that match `failed`, and records each removal in the trace.
-    pub(super) fn remove_failed(&mut self, failed: impl Fn(&Member) -> bool, turn: &mut Turn) {
+    pub(super) fn remove_failed(&mut self, failed: impl Fn(&ClassicGroupMember) -> bool, turn: &mut ShardContext) {
         let numbers: Vec<u32> = self
             .members
             .iter()
@@ -304,7 +304,7 @@ impl Group {
         let Some(protocol) = &self.protocol else {
             return Vec::new();
         };
-        let joined = |member: &Member| {
+        let joined = |member: &ClassicGroupMember| {
             Some(JoinedMember {
                 member: member.id.clone(),
                 instance: member.instance.clone(),

@@ -3,9 +3,9 @@
 use super::consumer_protocol::Topics;
 use super::group::Group;
 use super::load::replay;
-use super::records::{Stored, tombstone_bytes};
+use super::records::{AfterWrite, tombstone_bytes};
 use super::responses::offsets_answer;
-use super::runtime::{OFFSETS_TOPIC, Shard, Turn, Write};
+use super::runtime::{CoordinatorWriteEvent, OFFSETS_TOPIC, Shard, ShardContext};
 use crate::base::{ErrorCode, GroupId, Offset, OffsetAndMetadata, PartitionId};
 use crate::log::{CoordinatorRecord, LogEntry, Marker};
 use crate::node::{Bug, CoordinatorTimer, ReplyTo};
@@ -26,7 +26,7 @@ pub(crate) struct GroupShard {
     topics: Topics,
     /// The offset commits that timed out. Their records are in the log, so they still take effect once the high
     /// watermark passes them. Bounded: at most one offset per group and partition.
-    late: Vec<Write>,
+    late: Vec<CoordinatorWriteEvent>,
 }
 
 impl Shard for GroupShard {
@@ -45,7 +45,7 @@ impl Shard for GroupShard {
         }
     }
 
-    fn on_request(&mut self, partition: PartitionId, reply_to: ReplyTo, body: RequestBody, turn: &mut Turn) {
+    fn on_request(&mut self, partition: PartitionId, reply_to: ReplyTo, body: RequestBody, turn: &mut ShardContext) {
         let Some((id, creates)) = group_of(&body) else { return };
         // A group id may be empty only to commit or fetch offsets, or to describe or delete the group. Old clients rely
         // on this (`GroupCoordinatorService`).
@@ -100,7 +100,7 @@ impl Shard for GroupShard {
         }
     }
 
-    fn on_timer(&mut self, timer: CoordinatorTimer, turn: &mut Turn) {
+    fn on_timer(&mut self, timer: CoordinatorTimer, turn: &mut ShardContext) {
         let group = match timer {
             CoordinatorTimer::JoinPhase { group, .. } | CoordinatorTimer::SyncPhase { group, .. } => group,
             CoordinatorTimer::Session { group, .. } | CoordinatorTimer::Revocation { group, .. } => {
@@ -121,7 +121,7 @@ impl Shard for GroupShard {
         }
     }
 
-    fn load(&mut self, partition: PartitionId, log: &[&LogEntry], turn: &mut Turn) {
+    fn load(&mut self, partition: PartitionId, log: &[&LogEntry], turn: &mut ShardContext) {
         let unread = usize::from(turn.ctx.has_bug(Bug::LastBatchNotLoaded));
         let found = replay(&log[..log.len().saturating_sub(unread)]);
         // Most of the fifty partitions have no group.
@@ -139,9 +139,9 @@ impl Shard for GroupShard {
     }
 
     /// Drops the groups of a partition, and fails their pending requests (`GroupMetadataManager.onUnloaded`).
-    fn unload(&mut self, partition: PartitionId, turn: &mut Turn) {
+    fn unload(&mut self, partition: PartitionId, turn: &mut ShardContext) {
         let late = self.late.extract_if(.., |write| write.partition == partition).count();
-        let is_own = |write: &Write| !matches!(write.then, Stored::Transaction { .. });
+        let is_own = |write: &CoordinatorWriteEvent| !matches!(write.then, AfterWrite::Transaction { .. });
         let has_writes = late > 0 || turn.writes(partition).any(is_own);
         if has_writes || self.all.iter().any(|group| group.partition == partition) {
             turn.ctx.record(Fact::CoordinatorUnloaded { partition });
@@ -152,9 +152,10 @@ impl Shard for GroupShard {
         }
     }
 
-    fn stored(&mut self, write: &mut Write, result: Result<(), ErrorCode>, turn: &mut Turn) {
-        let is_committed =
-            |late: &mut Write| result.is_ok() && late.partition == write.partition && late.end <= write.end;
+    fn stored(&mut self, write: &mut CoordinatorWriteEvent, result: Result<(), ErrorCode>, turn: &mut ShardContext) {
+        let is_committed = |late: &mut CoordinatorWriteEvent| {
+            result.is_ok() && late.partition == write.partition && late.end <= write.end
+        };
         for late in self.late.extract_if(.., is_committed) {
             if let Some(group) = numbered(&mut self.all, late.writer) {
                 group.offsets_stored(offsets_of(&late), turn);
@@ -164,27 +165,29 @@ impl Shard for GroupShard {
         let is_undone = result.is_err_and(|error| error != ErrorCode::RequestTimedOut);
         match (&write.then, numbered(&mut self.all, write.writer)) {
             (
-                Stored::Metadata {
+                AfterWrite::Metadata {
                     generation,
                     assignments,
                 },
                 Some(group),
             ) => group.assignment_stored(*generation, assignments, result, turn),
-            (Stored::Replacement { reply_to, former }, Some(group)) => {
+            (AfterWrite::Replacement { reply_to, former }, Some(group)) => {
                 group.replacement_stored(*reply_to, former.clone(), result, turn);
             }
-            (Stored::Offsets(offsets), Some(group)) if result.is_ok() => group.offsets_stored(offsets, turn),
-            (Stored::Offsets(_), Some(_)) if !is_undone => self.keep_late(write),
-            (Stored::Consumer { before, revision }, Some(group)) if is_undone => group.undo(before, *revision, turn),
+            (AfterWrite::Offsets(offsets), Some(group)) if result.is_ok() => group.offsets_stored(offsets, turn),
+            (AfterWrite::Offsets(_), Some(_)) if !is_undone => self.keep_late(write),
+            (AfterWrite::Consumer { before, revision }, Some(group)) if is_undone => {
+                group.undo(before, *revision, turn);
+            }
             // Only an append that is refused immediately fails this way, so its pending offsets are the last in the
             // list.
-            (Stored::PendingOffsets(count), Some(group)) if is_undone && write.end == 0 => {
+            (AfterWrite::PendingOffsets(count), Some(group)) if is_undone && write.end == 0 => {
                 group
                     .pending_offsets
                     .truncate(group.pending_offsets.len().saturating_sub(*count));
             }
-            (Stored::Deletion(group), _) if is_undone => self.restore_deleted(group, turn),
-            (Stored::Read, group) => {
+            (AfterWrite::Deletion(group), _) if is_undone => self.restore_deleted(group, turn),
+            (AfterWrite::Read, group) => {
                 if let Some((_, body @ ResponseBody::OffsetFetch(_))) = &mut write.response {
                     *body = offsets_answer(group.as_deref());
                 }
@@ -221,9 +224,9 @@ impl GroupShard {
 
     /// Remembers an offset commit that timed out, because it may still take effect. It replaces the group's earlier
     /// timed-out offsets for the same partitions.
-    fn keep_late(&mut self, write: &Write) {
+    fn keep_late(&mut self, write: &CoordinatorWriteEvent) {
         self.late.retain_mut(|earlier| match &mut earlier.then {
-            Stored::Offsets(offsets) if earlier.writer == write.writer => {
+            AfterWrite::Offsets(offsets) if earlier.writer == write.writer => {
                 offsets.retain(|(partition, _)| offsets_of(write).iter().all(|(newer, _)| newer != partition));
                 !offsets.is_empty()
             }
@@ -234,7 +237,7 @@ impl GroupShard {
 
     /// Deletes an empty group by writing tombstones for its offsets and itself (`GroupCoordinatorShard.deleteGroups`).
     /// The group is gone as soon as they are appended; a later join creates a new group with the same id.
-    fn delete(&mut self, index: usize, reply_to: ReplyTo, turn: &mut Turn) {
+    fn delete(&mut self, index: usize, reply_to: ReplyTo, turn: &mut ShardContext) {
         if self.all[index].state() != GroupStateName::Empty {
             return turn.reply(reply_to, ResponseBody::DeleteGroups(ErrorCode::NonEmptyGroup));
         }
@@ -250,12 +253,12 @@ impl GroupShard {
         }
         records.push((CoordinatorRecord::GroupTombstone { group: id() }, bytes));
         let response = Some((reply_to, ResponseBody::DeleteGroups(ErrorCode::None)));
-        group.store(records, Stored::Deletion(Box::new(group.clone())), response, turn);
+        group.store(records, AfterWrite::Deletion(Box::new(group.clone())), response, turn);
         group.transition(GroupStateName::Dead, turn);
     }
 
     /// Restores a group whose tombstones could not be written, unless a new group has its id.
-    fn restore_deleted(&mut self, group: &Group, turn: &mut Turn) {
+    fn restore_deleted(&mut self, group: &Group, turn: &mut ShardContext) {
         if self.all.iter().all(|other| other.id != group.id) {
             let mut group = group.clone();
             group.transition(GroupStateName::Empty, turn);
@@ -304,9 +307,9 @@ fn numbered(groups: &mut [Group], number: u32) -> Option<&mut Group> {
     groups.iter_mut().find(|group| group.number == number)
 }
 
-fn offsets_of(write: &Write) -> &[(PartitionId, OffsetAndMetadata)] {
+fn offsets_of(write: &CoordinatorWriteEvent) -> &[(PartitionId, OffsetAndMetadata)] {
     match &write.then {
-        Stored::Offsets(offsets) => offsets,
+        AfterWrite::Offsets(offsets) => offsets,
         _ => &[],
     }
 }

@@ -1,7 +1,7 @@
 //! JoinGroup handling in the classic protocol: how a member enters the next generation.
 
-use super::group::{Group, Member, PendingMember};
-use super::runtime::Turn;
+use super::group::{ClassicGroupMember, Group, PendingMember};
+use super::runtime::ShardContext;
 use super::session::{NEW_MEMBER_JOIN_TIMEOUT_US, Session};
 use crate::base::{Assignment, ErrorCode, MemberId, Random};
 use crate::node::ReplyTo;
@@ -10,7 +10,7 @@ use crate::wire::{Api, JoinGroupRequest, JoinGroupResponse, ResponseBody};
 
 impl Group {
     /// Handles a JoinGroup request (`GroupMetadataManager.classicGroupJoinToClassicGroup`).
-    pub(super) fn join(&mut self, reply_to: ReplyTo, request: JoinGroupRequest, turn: &mut Turn) {
+    pub(super) fn join(&mut self, reply_to: ReplyTo, request: JoinGroupRequest, turn: &mut ShardContext) {
         let allowed = turn.config.min_session_timeout_us..=turn.config.max_session_timeout_us;
         let is_dynamic = request.instance.is_none();
         if !allowed.contains(&request.session_timeout_us) {
@@ -54,7 +54,7 @@ impl Group {
     /// Handles a JoinGroup without a member id. A dynamic member gets an id and must join again with it. A static
     /// member is accepted at once, because its instance id identifies a retry. So is an old client, which does not know
     /// the second step.
-    fn join_without_id(&mut self, reply_to: ReplyTo, request: JoinGroupRequest, turn: &mut Turn) {
+    fn join_without_id(&mut self, reply_to: ReplyTo, request: JoinGroupRequest, turn: &mut ShardContext) {
         if request.instance.is_none() && request.requires_known_member_id {
             return self.hand_out_id(reply_to, &request, turn);
         }
@@ -63,7 +63,7 @@ impl Group {
             .as_ref()
             .and_then(|instance| self.static_member(instance));
         if let Some(number) = known.map(|member| member.number) {
-            return self.come_back(number, reply_to, request, turn);
+            return self.rejoin_static_member(number, reply_to, request, turn);
         }
         self.last_member += 1;
         let new = PendingMember {
@@ -102,7 +102,7 @@ impl Group {
 
     /// Assigns a member id that the client must use in its next JoinGroup. Without this step, each retry after a lost
     /// response would leave a dead member behind (KIP-394).
-    fn hand_out_id(&mut self, reply_to: ReplyTo, request: &JoinGroupRequest, turn: &mut Turn) {
+    fn hand_out_id(&mut self, reply_to: ReplyTo, request: &JoinGroupRequest, turn: &mut ShardContext) {
         self.last_member += 1;
         let number = self.last_member;
         let id = member_id(request, turn.ctx.random());
@@ -118,12 +118,18 @@ impl Group {
 
     /// Adds a new member, then starts a rebalance or tries to complete the join phase
     /// (`addMemberThenRebalanceOrCompleteJoin`).
-    fn add_joining(&mut self, reply_to: ReplyTo, request: JoinGroupRequest, pending: PendingMember, turn: &mut Turn) {
+    fn add_joining(
+        &mut self,
+        reply_to: ReplyTo,
+        request: JoinGroupRequest,
+        pending: PendingMember,
+        turn: &mut ShardContext,
+    ) {
         if self.state == GroupStateName::PreparingRebalance && self.previous_state == GroupStateName::Empty {
             self.new_member_added = true;
         }
         self.protocol_type = request.protocol_type;
-        let mut member = Member {
+        let mut member = ClassicGroupMember {
             number: pending.number,
             id: pending.id,
             instance: request.instance,
@@ -146,7 +152,7 @@ impl Group {
     }
 
     /// Handles a JoinGroup of a known member (`classicGroupJoinExistingMember`).
-    fn rejoin(&mut self, reply_to: ReplyTo, request: JoinGroupRequest, turn: &mut Turn) {
+    fn rejoin(&mut self, reply_to: ReplyTo, request: JoinGroupRequest, turn: &mut ShardContext) {
         let is_leader = self.leader().is_some_and(|leader| leader.id == request.member);
         let Some(member) = self.member(&request.member) else {
             return;

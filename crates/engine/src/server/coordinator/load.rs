@@ -1,10 +1,10 @@
 //! Loading and unloading: groups move with the leadership of their partition of `__consumer_offsets`.
 
 use super::consumer_protocol::ConsumerGroup;
-use super::group::{Group, Member};
+use super::group::{ClassicGroupMember, Group};
 use super::pending_offsets::PendingOffset;
 use super::responses::sync_error;
-use super::runtime::Turn;
+use super::runtime::ShardContext;
 use super::session::Session;
 use crate::base::{ErrorCode, GroupId, Micros, OffsetAndMetadata, PartitionId, ProducerId, ShortMap, Subscription};
 use crate::log::{CoordinatorRecord, GroupMetadata, LogEntry, Marker};
@@ -14,14 +14,14 @@ use std::sync::Arc;
 
 /// The state of a group as replayed from `__consumer_offsets`. Later records override earlier ones.
 #[derive(Debug, Default)]
-pub(super) struct Found<'a> {
+pub(super) struct ReplayedGroup<'a> {
     metadata: Option<&'a GroupMetadata>,
     offsets: ShortMap<PartitionId, (OffsetAndMetadata, Micros)>,
     pending_offsets: Vec<(PendingOffset, Micros)>,
     consumer_protocol: Option<Box<ConsumerGroup>>,
 }
 
-impl Found<'_> {
+impl ReplayedGroup<'_> {
     fn is_there(&self) -> bool {
         self.metadata.is_some()
             || self.consumer_protocol.is_some()
@@ -56,8 +56,8 @@ impl Found<'_> {
 
 /// Replays a partition of `__consumer_offsets`, and returns its groups. A group that was in a rebalance returns to its
 /// previous generation, and its members get `ILLEGAL_GENERATION`.
-pub(super) fn replay<'a>(log: &[&'a LogEntry]) -> ShortMap<&'a GroupId, Found<'a>> {
-    let mut found: ShortMap<&GroupId, Found> = ShortMap::new();
+pub(super) fn replay<'a>(log: &[&'a LogEntry]) -> ShortMap<&'a GroupId, ReplayedGroup<'a>> {
+    let mut found: ShortMap<&GroupId, ReplayedGroup> = ShortMap::new();
     for batch in log.iter().map(|entry| &entry.batch) {
         if let Some(marker) = batch.marker() {
             found.values_mut().for_each(|group| group.end_transaction(marker));
@@ -73,7 +73,7 @@ pub(super) fn replay<'a>(log: &[&'a LogEntry]) -> ShortMap<&'a GroupId, Found<'a
 fn replay_record<'a>(
     record: &'a CoordinatorRecord,
     transaction: Option<ProducerId>,
-    found: &mut ShortMap<&'a GroupId, Found<'a>>,
+    found: &mut ShortMap<&'a GroupId, ReplayedGroup<'a>>,
 ) {
     match record {
         CoordinatorRecord::Transaction { .. } => {}
@@ -119,7 +119,7 @@ fn replay_record<'a>(
 
 impl Group {
     /// Restores the stored state (`GroupMetadataManager.replay`, `onLoaded`). Every member gets a full session timeout.
-    pub(super) fn restore(&mut self, found: Found, turn: &mut Turn) {
+    pub(super) fn restore(&mut self, found: ReplayedGroup, turn: &mut ShardContext) {
         self.state_event = turn.ctx.cause();
         self.pending_offsets = found.pending_offsets.into_iter().map(|(pending, _)| pending).collect();
         for (partition, (offset, at_us)) in found.offsets {
@@ -135,7 +135,7 @@ impl Group {
         (self.protocol_type, self.protocol) = (metadata.protocol_type.clone(), metadata.protocol.clone());
         for stored in &metadata.members {
             self.last_member += 1;
-            let mut member = Member {
+            let mut member = ClassicGroupMember {
                 number: self.last_member,
                 id: stored.id.clone(),
                 instance: stored.instance.clone(),
@@ -171,7 +171,7 @@ impl Group {
     }
 
     /// Drops the group, and fails its pending JoinGroup and SyncGroup requests with `NOT_COORDINATOR`.
-    pub(super) fn dissolve(self, turn: &mut Turn) {
+    pub(super) fn dissolve(self, turn: &mut ShardContext) {
         for member in self.members {
             if let Some(reply_to) = member.join {
                 turn.reply(reply_to, ResponseBody::join_error(ErrorCode::NotCoordinator, member.id));

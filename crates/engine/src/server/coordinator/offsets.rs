@@ -1,9 +1,9 @@
 //! OffsetCommit and OffsetFetch.
 
 use super::group::Group;
-use super::records::{Stored, tombstone_bytes};
+use super::records::{AfterWrite, tombstone_bytes};
 use super::responses::{commit_answer, offsets_answer};
-use super::runtime::Turn;
+use super::runtime::ShardContext;
 use crate::base::{ErrorCode, OffsetAndMetadata, PartitionId};
 use crate::log::CoordinatorRecord;
 use crate::node::{Bug, ReplyTo};
@@ -13,7 +13,7 @@ use crate::wire::{Api, OffsetCommitRequest, ResponseBody};
 impl Group {
     /// Handles an OffsetCommit (`OffsetMetadataManager.commitOffset`). A commit also extends the session of a classic
     /// member.
-    pub(super) fn commit(&mut self, reply_to: ReplyTo, request: OffsetCommitRequest, turn: &mut Turn) {
+    pub(super) fn commit(&mut self, reply_to: ReplyTo, request: OffsetCommitRequest, turn: &mut ShardContext) {
         let error = match &self.consumer_protocol {
             _ if turn.ctx.has_bug(Bug::StaleCommitAccepted) => ErrorCode::None,
             Some(group) => group.check_commit(&request),
@@ -42,13 +42,18 @@ impl Group {
         };
         let records = request.offsets.iter().cloned().map(record).collect();
         let response = Some((reply_to, commit_answer(ErrorCode::None)));
-        self.store(records, Stored::Offsets(request.offsets), response, turn);
+        self.store(records, AfterWrite::Offsets(request.offsets), response, turn);
     }
 
     /// `ClassicGroup.validateOffsetCommit`: only members of the current generation may commit. A removed member must
     /// not move offsets of partitions that others now read. Clients outside the group, such as an administrator who
     /// resets offsets, may commit while the group is empty.
-    pub(super) fn check_commit(&self, reply_to: ReplyTo, request: &OffsetCommitRequest, turn: &mut Turn) -> ErrorCode {
+    pub(super) fn check_commit(
+        &self,
+        reply_to: ReplyTo,
+        request: &OffsetCommitRequest,
+        turn: &mut ShardContext,
+    ) -> ErrorCode {
         if request.generation.is_none() && self.state == GroupStateName::Empty {
             return ErrorCode::None;
         }
@@ -71,7 +76,7 @@ impl Group {
     }
 
     /// Writes tombstones for offsets, unless a member reads their topic (`OffsetMetadataManager.deleteOffsets`).
-    pub(super) fn delete_offsets(&mut self, reply_to: ReplyTo, partitions: &[PartitionId], turn: &mut Turn) {
+    pub(super) fn delete_offsets(&mut self, reply_to: ReplyTo, partitions: &[PartitionId], turn: &mut ShardContext) {
         if partitions
             .iter()
             .any(|partition| self.is_subscribed_to(partition.topic))
@@ -93,12 +98,12 @@ impl Group {
         if records.is_empty() {
             return turn.reply(reply_to, done);
         }
-        self.store(records, Stored::Nothing, Some((reply_to, done)), turn);
+        self.store(records, AfterWrite::Nothing, Some((reply_to, done)), turn);
     }
 
     /// Applies offsets whose records are committed. They supersede pending transactional offsets that come earlier in
     /// the log.
-    pub(super) fn offsets_stored(&mut self, offsets: &[(PartitionId, OffsetAndMetadata)], turn: &mut Turn) {
+    pub(super) fn offsets_stored(&mut self, offsets: &[(PartitionId, OffsetAndMetadata)], turn: &mut ShardContext) {
         for pending in &mut self.pending_offsets {
             pending
                 .offset
@@ -107,7 +112,7 @@ impl Group {
         self.apply_offsets(offsets, turn);
     }
 
-    pub(super) fn apply_offsets(&mut self, offsets: &[(PartitionId, OffsetAndMetadata)], turn: &mut Turn) {
+    pub(super) fn apply_offsets(&mut self, offsets: &[(PartitionId, OffsetAndMetadata)], turn: &mut ShardContext) {
         let group = turn.ctx.dictionary().find_key(&self.id);
         for &(partition, ref offset) in offsets {
             self.offsets.insert(partition, offset.clone());
@@ -122,7 +127,7 @@ impl Group {
 
     /// Handles an OffsetFetch. The response waits for the offset commits in flight, so that the new owner of a
     /// partition does not read records again (`requireStable`, KIP-447; `GroupCoordinatorService.fetchOffsets`).
-    pub(super) fn fetch_offsets(&mut self, reply_to: ReplyTo, turn: &mut Turn) {
+    pub(super) fn fetch_offsets(&mut self, reply_to: ReplyTo, turn: &mut ShardContext) {
         self.reply_when_committed(reply_to, offsets_answer(Some(self)), turn);
     }
 }

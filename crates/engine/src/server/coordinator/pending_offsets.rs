@@ -2,8 +2,8 @@
 //! take effect only when their transaction commits. Until then a consumer that fetches the committed offset must wait.
 
 use super::group::Group;
-use super::records::{Stored, batch_of};
-use super::runtime::{Turn, Write};
+use super::records::{AfterWrite, batch_of};
+use super::runtime::{CoordinatorWriteEvent, ShardContext};
 use crate::base::{ErrorCode, OffsetAndMetadata, PartitionId, ProducerId};
 use crate::log::{CoordinatorRecord, Marker};
 use crate::node::{Bug, ReplyTo};
@@ -27,7 +27,7 @@ impl Group {
         &mut self,
         reply_to: ReplyTo,
         request: TransactionalCommitRequest,
-        turn: &mut Turn,
+        turn: &mut ShardContext,
     ) {
         let TransactionalCommitRequest { producer, commit } = request;
         let error = match &self.consumer_protocol {
@@ -55,12 +55,12 @@ impl Group {
             };
             records.push((record, self.offset_record_bytes()));
         }
-        let write = Write {
+        let write = CoordinatorWriteEvent {
             partition: self.partition,
             end: 0,
             response: Some((reply_to, ResponseBody::TxnOffsetCommit(ErrorCode::None))),
             writer: self.number,
-            then: Stored::PendingOffsets(records.len()),
+            then: AfterWrite::PendingOffsets(records.len()),
         };
         let batch = batch_of(records, Some(producer.without_sequence()), turn);
         turn.write(write, Some(batch));
@@ -77,7 +77,7 @@ impl Group {
     }
 
     /// Applies or drops the offsets of a transaction whose marker is committed (`replayEndTransactionMarker`).
-    pub(super) fn on_marker_committed(&mut self, producer_id: ProducerId, turn: &mut Turn) {
+    pub(super) fn on_marker_committed(&mut self, producer_id: ProducerId, turn: &mut ShardContext) {
         let has_ended = |pending: &mut PendingOffset| pending.producer_id == producer_id && pending.decision.is_some();
         let ended = self.pending_offsets.extract_if(.., has_ended);
         let applies_all = turn.ctx.has_bug(Bug::AbortedOffsetsApplied);

@@ -1,9 +1,9 @@
 //! The vote on the assignor (`ClassicGroup.selectProtocol`): each member lists the assignors that it supports, by
 //! preference.
 
-use super::group::{Group, Member};
+use super::group::{ClassicGroupMember, Group};
 use super::partition_for::java_hash;
-use super::runtime::Turn;
+use super::runtime::ShardContext;
 use crate::base::Subscription;
 use crate::trace::Fact;
 use crate::wire::JoinGroupRequest;
@@ -12,7 +12,7 @@ use std::sync::Arc;
 impl Group {
     /// Chooses the assignor of the next generation. The trace records this only if a member supports several assignors
     /// and the result has changed.
-    pub(super) fn choose_protocol(&mut self, turn: &mut Turn) {
+    pub(super) fn choose_protocol(&mut self, turn: &mut ShardContext) {
         let chosen = self.select_protocol();
         let before = std::mem::replace(&mut self.protocol, chosen);
         let had_choice = self.members.iter().any(|member| member.protocols.len() > 1);
@@ -68,13 +68,13 @@ impl Group {
     }
 
     /// The member's preferred assignor among those that all members support.
-    fn vote<'a>(&self, member: &'a Member) -> Option<&'a Arc<str>> {
+    fn vote<'a>(&self, member: &'a ClassicGroupMember) -> Option<&'a Arc<str>> {
         let mut names = member.protocols.iter().map(|protocol| &protocol.name);
         names.find(|name| self.is_known_to_all(name))
     }
 }
 
-impl Member {
+impl ClassicGroupMember {
     /// Returns the member's subscription for an assignor, or `None` if the member does not support it.
     pub(super) fn metadata(&self, protocol: &str) -> Option<&Subscription> {
         let named = self.protocols.iter().find(|known| &*known.name == protocol);

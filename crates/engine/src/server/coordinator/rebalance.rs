@@ -1,9 +1,9 @@
 //! The join phase: from a membership change to the members of the next generation.
 
 use super::group::Group;
-use super::records::Stored;
+use super::records::AfterWrite;
 use super::responses::sync_error;
-use super::runtime::Turn;
+use super::runtime::ShardContext;
 use crate::base::{Assignment, ErrorCode, Micros};
 use crate::node::{Bug, CoordinatorTimer};
 use crate::trace::{Fact, GroupStateName};
@@ -26,7 +26,7 @@ struct InitialDelay {
 impl Group {
     /// Starts a rebalance or, if one is already in its join phase, completes that phase if all members have joined
     /// (`maybePrepareRebalanceOrCompleteJoin`).
-    pub(super) fn rebalance_or_complete_join(&mut self, turn: &mut Turn) {
+    pub(super) fn rebalance_or_complete_join(&mut self, turn: &mut ShardContext) {
         match self.state {
             GroupStateName::PreparingRebalance => self.complete_join_phase_if_all_joined(turn),
             GroupStateName::Dead => {}
@@ -38,7 +38,7 @@ impl Group {
     ///
     /// An empty group first waits for `group.initial.rebalance.delay.ms` (KIP-134). Otherwise processes that start
     /// together would cause one rebalance each.
-    pub(super) fn prepare_rebalance(&mut self, turn: &mut Turn) {
+    pub(super) fn prepare_rebalance(&mut self, turn: &mut ShardContext) {
         let previous = self.state;
         self.lost_sync = false;
         self.transition(GroupStateName::PreparingRebalance, turn);
@@ -56,7 +56,7 @@ impl Group {
         }
     }
 
-    fn wait_for_joins(&mut self, wait_us: Micros, initial: Option<InitialDelay>, turn: &mut Turn) {
+    fn wait_for_joins(&mut self, wait_us: Micros, initial: Option<InitialDelay>, turn: &mut ShardContext) {
         self.rounds += 1;
         self.join_phase = Some(JoinPhase {
             round: self.rounds,
@@ -73,7 +73,7 @@ impl Group {
 
     /// Handles the end of the join phase. The initial delay is extended if a member has joined meanwhile
     /// (`tryCompleteInitialRebalanceElseSchedule`).
-    pub(super) fn join_phase_over(&mut self, round: u32, turn: &mut Turn) {
+    pub(super) fn join_phase_over(&mut self, round: u32, turn: &mut ShardContext) {
         let Some(phase) = self.join_phase.filter(|phase| phase.round == round) else {
             return;
         };
@@ -96,7 +96,7 @@ impl Group {
     }
 
     /// `maybeCompleteJoinPhase`: ends the join phase once all have joined, except during the initial delay.
-    pub(super) fn complete_join_phase_if_all_joined(&mut self, turn: &mut Turn) {
+    pub(super) fn complete_join_phase_if_all_joined(&mut self, turn: &mut ShardContext) {
         let waits = self.state == GroupStateName::PreparingRebalance && self.previous_state != GroupStateName::Empty;
         if waits && self.all_joined() {
             self.complete_join_phase(turn);
@@ -109,7 +109,7 @@ impl Group {
 
     /// `completeClassicGroupJoin`: starts the next generation with all members that have joined. Missing static members
     /// stay until their session ends; missing dynamic members are removed.
-    fn complete_join_phase(&mut self, turn: &mut Turn) {
+    fn complete_join_phase(&mut self, turn: &mut ShardContext) {
         debug_assert_eq!(
             self.state,
             GroupStateName::PreparingRebalance,
@@ -127,7 +127,7 @@ impl Group {
         self.choose_protocol(turn);
         if self.members.is_empty() {
             self.transition(GroupStateName::Empty, turn);
-            return self.store(vec![self.metadata_record(&[])], Stored::Nothing, None, turn);
+            return self.store(vec![self.metadata_record(&[])], AfterWrite::Nothing, None, turn);
         }
         debug_assert!(
             self.leader().is_some_and(|leader| leader.join.is_some()),
@@ -155,7 +155,7 @@ impl Group {
     }
 
     /// Clears all assignments and answers pending SyncGroups with the error (`resetAndPropagateAssignmentWithError`).
-    pub(super) fn drop_assignments(&mut self, error: ErrorCode, turn: &mut Turn) {
+    pub(super) fn drop_assignments(&mut self, error: ErrorCode, turn: &mut ShardContext) {
         for member in &mut self.members {
             member.assignment = Assignment::default();
             if let Some(reply_to) = member.sync.take() {

@@ -3,8 +3,8 @@
 
 use super::consumer_protocol::ConsumerGroup;
 use super::group::Group;
-use super::runtime::{Turn, Write};
-use super::static_member::Former;
+use super::runtime::{CoordinatorWriteEvent, ShardContext};
+use super::static_member::ReplacedMember;
 use crate::base::{KeyId, OffsetAndMetadata, PartitionId, ValueId};
 use crate::log::{
     Batch, BatchBuilder, BatchFormat, BatchSequence, CoordinatorRecord, GroupMetadata, MemberMetadata, Record,
@@ -72,11 +72,11 @@ impl Group {
     pub(super) fn store(
         &self,
         records: Vec<(CoordinatorRecord, u32)>,
-        then: Stored,
+        then: AfterWrite,
         response: Option<(ReplyTo, ResponseBody)>,
-        turn: &mut Turn,
+        turn: &mut ShardContext,
     ) {
-        let write = Write {
+        let write = CoordinatorWriteEvent {
             partition: self.partition,
             end: 0,
             response,
@@ -87,8 +87,8 @@ impl Group {
     }
 
     /// Sends a response once all earlier writes are committed.
-    pub(super) fn reply_when_committed(&self, reply_to: ReplyTo, body: ResponseBody, turn: &mut Turn) {
-        self.store(Vec::new(), Stored::Read, Some((reply_to, body)), turn);
+    pub(super) fn reply_when_committed(&self, reply_to: ReplyTo, body: ResponseBody, turn: &mut ShardContext) {
+        self.store(Vec::new(), AfterWrite::Read, Some((reply_to, body)), turn);
     }
 }
 
@@ -97,7 +97,7 @@ impl Group {
 pub(super) fn batch_of(
     records: Vec<(CoordinatorRecord, u32)>,
     producer: Option<BatchSequence>,
-    turn: &Turn,
+    turn: &ShardContext,
 ) -> Rc<Batch> {
     let (dictionary, now) = (turn.ctx.dictionary(), turn.ctx.now());
     let format = BatchFormat {
@@ -133,14 +133,14 @@ pub(super) fn length(text: &str) -> u32 {
 
 /// The action that a coordinator takes when a write is committed or has failed.
 #[derive(Debug, Clone)]
-pub(super) enum Stored {
+pub(super) enum AfterWrite {
     /// Send the assignments to the members of this generation.
     Metadata {
         generation: u32,
         assignments: Vec<MemberAssignment>,
     },
     /// Respond to the JoinGroup of a static member that has restarted.
-    Replacement { reply_to: ReplyTo, former: Former },
+    Replacement { reply_to: ReplyTo, former: ReplacedMember },
     /// No action is needed.
     Nothing,
     /// Apply the offsets of an OffsetCommit.

@@ -3,7 +3,7 @@
 
 use super::group_shard::GroupShard;
 use super::partition_for::partition_for;
-use super::records::Stored;
+use super::records::AfterWrite;
 use super::responses::as_group_error;
 use super::share_shard::ShareShard;
 use super::transactions::TransactionShard;
@@ -36,15 +36,16 @@ pub(super) trait Shard {
     /// An error response to a request of this shard.
     fn refusal(&self, body: &RequestBody, error: ErrorCode) -> ResponseBody;
     /// Handles a request for a loaded partition.
-    fn on_request(&mut self, partition: PartitionId, reply_to: ReplyTo, body: RequestBody, turn: &mut Turn);
+    fn on_request(&mut self, partition: PartitionId, reply_to: ReplyTo, body: RequestBody, turn: &mut ShardContext);
     /// Handles a timer, or ignores it if it belongs to another shard.
-    fn on_timer(&mut self, timer: CoordinatorTimer, turn: &mut Turn);
+    fn on_timer(&mut self, timer: CoordinatorTimer, turn: &mut ShardContext);
     /// Restores the state of a partition from its records.
-    fn load(&mut self, _partition: PartitionId, _log: &[&LogEntry], _turn: &mut Turn) {}
-    /// Drops the state of a partition. A shard that writes must call [`Turn::fail_writes`].
-    fn unload(&mut self, partition: PartitionId, turn: &mut Turn);
+    fn load(&mut self, _partition: PartitionId, _log: &[&LogEntry], _turn: &mut ShardContext) {}
+    /// Drops the state of a partition. A shard that writes must call [`ShardContext::fail_writes`].
+    fn unload(&mut self, partition: PartitionId, turn: &mut ShardContext);
     /// Handles the result of a write to the shard's topic, before the response is sent.
-    fn stored(&mut self, _write: &mut Write, _result: Result<(), ErrorCode>, _turn: &mut Turn) {}
+    fn stored(&mut self, _write: &mut CoordinatorWriteEvent, _result: Result<(), ErrorCode>, _turn: &mut ShardContext) {
+    }
 }
 
 /// An input of the coordinator (`CoordinatorEvent`).
@@ -134,7 +135,7 @@ impl Coordinator {
             let topic = image.topics.get(&partition.topic);
             topic.is_some_and(|topic| *topic.name == *shard.topic())
         };
-        let mut turn = Turn {
+        let mut turn = ShardContext {
             config: &self.config,
             image,
             ctx,
@@ -281,7 +282,7 @@ pub fn partition_of(key: &str, topic: &str, image: &MetadataImage) -> Option<Par
 
 /// An uncommitted batch, or a read that waits for one (`CoordinatorWriteEvent`).
 #[derive(Debug, Clone)]
-pub(super) struct Write {
+pub(super) struct CoordinatorWriteEvent {
     pub(super) partition: PartitionId,
     /// The write is committed once the high watermark reaches this offset.
     pub(super) end: Offset,
@@ -289,10 +290,10 @@ pub(super) struct Write {
     pub(super) response: Option<(ReplyTo, ResponseBody)>,
     /// The number of the writer within its shard, such as a group.
     pub(super) writer: u32,
-    pub(super) then: Stored,
+    pub(super) then: AfterWrite,
 }
 
-impl Write {
+impl CoordinatorWriteEvent {
     fn reply(self, result: Result<(), ErrorCode>) -> Option<CoordinatorEffect> {
         let (to, mut body) = self.response?;
         if let Err(error) = result {
@@ -307,14 +308,14 @@ impl Write {
 #[derive(Debug, Clone, Default)]
 struct Writes {
     last: u64,
-    waiting: ShortMap<u64, Write>,
+    waiting: ShortMap<u64, CoordinatorWriteEvent>,
     /// For each partition, a log end offset that may be uncommitted although no request waits for it. Set by loading,
     /// and by writes that timed out, whose events stay in Kafka's `DeferredEventQueue`.
     unsettled: ShortMap<PartitionId, Offset>,
 }
 
 impl Writes {
-    fn finish(&mut self, token: u64, result: Result<(), ErrorCode>) -> Option<Write> {
+    fn finish(&mut self, token: u64, result: Result<(), ErrorCode>) -> Option<CoordinatorWriteEvent> {
         let write = self.waiting.remove(&token)?;
         let is_last = self.unsettled.get(&write.partition).is_none_or(|end| *end <= write.end);
         if is_last && result.is_ok() {
@@ -327,7 +328,7 @@ impl Writes {
 }
 
 /// The context of a shard while it handles one input. Collects the effects for the broker.
-pub(super) struct Turn<'a, 'w> {
+pub(super) struct ShardContext<'a, 'w> {
     pub(super) config: &'a GroupCoordinatorConfig,
     pub(super) image: &'a MetadataImage,
     pub(super) ctx: &'a mut Ctx<'w>,
@@ -335,21 +336,21 @@ pub(super) struct Turn<'a, 'w> {
     effects: Vec<CoordinatorEffect>,
 }
 
-impl Turn<'_, '_> {
+impl ShardContext<'_, '_> {
     pub(super) fn reply(&mut self, to: ReplyTo, body: ResponseBody) {
         self.effects.push(CoordinatorEffect::Reply(to, body));
     }
 
     /// Starts a write. Without a batch it only waits for earlier writes, because its response may depend on them
     /// (`CoordinatorContext.waitForPendingWrites`).
-    pub(super) fn write(&mut self, mut write: Write, batch: Option<Rc<Batch>>) {
+    pub(super) fn write(&mut self, mut write: CoordinatorWriteEvent, batch: Option<Rc<Batch>>) {
         let (token, partition) = (self.writes.last + 1, write.partition);
         if let Some(batch) = batch {
             self.effects.push(CoordinatorEffect::Store(token, partition, batch));
         } else {
             let batches = self
                 .writes(partition)
-                .filter(|write| !matches!(write.then, Stored::Read));
+                .filter(|write| !matches!(write.then, AfterWrite::Read));
             let unsettled = self.writes.unsettled.get(&partition).copied();
             let Some(end) = batches.map(|write| write.end).max().max(unsettled) else {
                 return self.effects.extend(write.reply(Ok(())));
@@ -362,7 +363,7 @@ impl Turn<'_, '_> {
     }
 
     /// The pending writes to a partition, oldest first.
-    pub(super) fn writes(&self, partition: PartitionId) -> impl Iterator<Item = &Write> {
+    pub(super) fn writes(&self, partition: PartitionId) -> impl Iterator<Item = &CoordinatorWriteEvent> {
         self.writes
             .waiting
             .values()

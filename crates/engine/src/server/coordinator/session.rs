@@ -1,7 +1,7 @@
 //! Sessions, heartbeats and LeaveGroup: how the coordinator learns that a member is alive or gone.
 
-use super::group::{Group, Member};
-use super::runtime::Turn;
+use super::group::{ClassicGroupMember, Group};
+use super::runtime::ShardContext;
 use crate::base::{ErrorCode, Micros};
 use crate::node::{Alarm, CoordinatorTimer, Ctx, ReplyTo};
 use crate::trace::{Fact, GroupStateName};
@@ -47,7 +47,7 @@ impl Session {
     }
 }
 
-impl Member {
+impl ClassicGroupMember {
     pub(super) fn extend_session(&mut self, group: u32, ctx: &mut Ctx) {
         self.session.extend(self.session_timeout_us, group, self.number, ctx);
     }
@@ -62,7 +62,7 @@ impl Member {
 impl Group {
     /// Handles a session timer, and removes the member if its session has expired
     /// (`GroupMetadataManager.expireClassicGroupMemberHeartbeat`).
-    pub(super) fn session_alarm(&mut self, number: u32, turn: &mut Turn) {
+    pub(super) fn session_alarm(&mut self, number: u32, turn: &mut ShardContext) {
         if self.consumer_protocol.is_some() {
             return self.consumer_session_alarm(number, turn);
         }
@@ -85,7 +85,7 @@ impl Group {
     }
 
     /// Removes a member and starts a rebalance (`removeMemberAndUpdateClassicGroup`).
-    pub(super) fn remove_member(&mut self, number: u32, turn: &mut Turn) {
+    pub(super) fn remove_member(&mut self, number: u32, turn: &mut ShardContext) {
         let Some(removed) = self.remove(number) else { return };
         if let Some(reply_to) = removed.join {
             turn.reply(
@@ -97,7 +97,7 @@ impl Group {
     }
 
     /// Rebalances after a member or a pending id is gone.
-    pub(super) fn rebalance_after_leave(&mut self, turn: &mut Turn) {
+    pub(super) fn rebalance_after_leave(&mut self, turn: &mut ShardContext) {
         match self.state {
             GroupStateName::Stable | GroupStateName::CompletingRebalance => self.prepare_rebalance(turn),
             GroupStateName::PreparingRebalance => self.complete_join_phase_if_all_joined(turn),
@@ -109,7 +109,7 @@ impl Group {
 impl Group {
     /// Handles a Heartbeat (`GroupMetadataManager.classicGroupHeartbeatToClassicGroup`). Members learn of a rebalance
     /// only from this response.
-    pub(super) fn heartbeat(&mut self, reply_to: ReplyTo, request: &HeartbeatRequest, turn: &mut Turn) {
+    pub(super) fn heartbeat(&mut self, reply_to: ReplyTo, request: &HeartbeatRequest, turn: &mut ShardContext) {
         let error = self.check_member(
             reply_to,
             Api::Heartbeat,
@@ -143,7 +143,7 @@ impl Group {
     }
 
     /// Handles a LeaveGroup (`GroupMetadataManager.classicGroupLeaveToClassicGroup`).
-    pub(super) fn leave(&mut self, reply_to: ReplyTo, request: &LeaveGroupRequest, turn: &mut Turn) {
+    pub(super) fn leave(&mut self, reply_to: ReplyTo, request: &LeaveGroupRequest, turn: &mut ShardContext) {
         if let Some(index) = self.pending.iter().position(|pending| pending.id == request.member) {
             self.pending.remove(index);
             turn.reply(reply_to, ResponseBody::LeaveGroup(ErrorCode::None));
@@ -166,7 +166,7 @@ impl Group {
         &mut self,
         reply_to: ReplyTo,
         request: &LeaveGroupRequest,
-        turn: &mut Turn,
+        turn: &mut ShardContext,
     ) -> Result<u32, ErrorCode> {
         let member = match &request.instance {
             Some(instance) if request.member.is_empty() => self.static_member(instance),

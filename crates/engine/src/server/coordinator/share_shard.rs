@@ -2,7 +2,7 @@
 //! records: the next coordinator adopts the members from their heartbeats.
 
 use super::group_shard::MAX_GROUPS;
-use super::runtime::{OFFSETS_TOPIC, Shard, Turn};
+use super::runtime::{OFFSETS_TOPIC, Shard, ShardContext};
 use crate::base::{Assignment, ErrorCode, GroupId, Micros, PartitionId, Subscription};
 use crate::node::{Alarm, CoordinatorTimer, Ctx, ReplyTo};
 use crate::server::share::{ReadyTopic, ShareGroup, ShareGroupMember};
@@ -95,7 +95,7 @@ impl ShareShard {
     /// Returns the topics that the group subscribes to after this heartbeat, with their assignable partitions: those
     /// whose share state is initialized. The others are initialized now and assigned at the next heartbeat
     /// (`maybeCreateInitializeShareGroupStateRequest`).
-    fn ready_topics(&self, request: &ShareGroupHeartbeatRequest, turn: &mut Turn) -> Vec<ReadyTopic> {
+    fn ready_topics(&self, request: &ShareGroupHeartbeatRequest, turn: &mut ShardContext) -> Vec<ReadyTopic> {
         let (id, states) = (&request.group, turn.ctx.share_states());
         let members = self.get(id).map_or(&[][..], ShareGroup::members).iter();
         let kept = members.filter(|known| known.member != request.member || request.topics.is_none());
@@ -117,7 +117,7 @@ impl ShareShard {
         &mut self,
         partition: PartitionId,
         request: &ShareGroupHeartbeatRequest,
-        turn: &mut Turn,
+        turn: &mut ShardContext,
     ) -> Result<ResponseBody, ErrorCode> {
         let (id, now, ready) = (&request.group, turn.ctx.now(), self.ready_topics(request, turn));
         let config = turn
@@ -162,7 +162,7 @@ impl ShareShard {
         &mut self,
         partition: PartitionId,
         body: &RequestBody,
-        turn: &mut Turn,
+        turn: &mut ShardContext,
     ) -> Result<ResponseBody, ErrorCode> {
         match body {
             RequestBody::ShareGroupHeartbeat(request) => return self.heartbeat(partition, request, turn),
@@ -212,7 +212,7 @@ impl Shard for ShareShard {
         response
     }
 
-    fn on_request(&mut self, partition: PartitionId, reply_to: ReplyTo, body: RequestBody, turn: &mut Turn) {
+    fn on_request(&mut self, partition: PartitionId, reply_to: ReplyTo, body: RequestBody, turn: &mut ShardContext) {
         let response = match self.key(&body) {
             Some("") => Err(ErrorCode::InvalidGroupId),
             _ => self.answer(partition, &body, turn),
@@ -221,7 +221,7 @@ impl Shard for ShareShard {
     }
 
     /// Removes members whose session has expired.
-    fn on_timer(&mut self, timer: CoordinatorTimer, turn: &mut Turn) {
+    fn on_timer(&mut self, timer: CoordinatorTimer, turn: &mut ShardContext) {
         if timer != CoordinatorTimer::ShareSession || !self.sessions.rang(turn.ctx.now()) {
             return;
         }
@@ -240,12 +240,12 @@ impl Shard for ShareShard {
         }
     }
 
-    fn unload(&mut self, partition: PartitionId, _: &mut Turn) {
+    fn unload(&mut self, partition: PartitionId, _: &mut ShardContext) {
         self.groups.retain(|(own, _)| *own != partition);
     }
 }
 
-fn record_change(group: &ShareGroup, turn: &mut Turn) {
+fn record_change(group: &ShareGroup, turn: &mut ShardContext) {
     turn.ctx.record(Fact::ShareGroupChanged {
         epoch: u32::try_from(group.epoch()).unwrap_or(0),
         members: u32::try_from(group.members().len()).unwrap_or(u32::MAX),

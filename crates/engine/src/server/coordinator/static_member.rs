@@ -1,11 +1,11 @@
 //! Static members (KIP-345): a process with a `group.instance.id` stays the same member after a restart, with a new
 //! member id. If it returns before its session expires, no rebalance is needed.
 
-use super::group::{Group, Member};
+use super::group::{ClassicGroupMember, Group};
 use super::join::member_id;
-use super::records::Stored;
+use super::records::AfterWrite;
 use super::responses::{as_group_error, sync_error};
-use super::runtime::Turn;
+use super::runtime::ShardContext;
 use super::session::Session;
 use crate::base::{ErrorCode, InstanceId, MemberId, Micros};
 use crate::node::ReplyTo;
@@ -15,7 +15,7 @@ use std::sync::Arc;
 
 /// A static member's previous data, restored if the new id cannot be stored.
 #[derive(Debug, Clone)]
-pub(super) struct Former {
+pub(super) struct ReplacedMember {
     id: MemberId,
     protocols: Arc<[GroupProtocol]>,
     session_timeout_us: Micros,
@@ -31,7 +31,7 @@ impl Group {
         api: Api,
         id: &MemberId,
         instance: Option<&InstanceId>,
-        turn: &mut Turn,
+        turn: &mut ShardContext,
     ) -> ErrorCode {
         match instance.map(|instance| self.static_member(instance)) {
             Some(None) => ErrorCode::UnknownMemberId,
@@ -46,7 +46,7 @@ impl Group {
     }
 
     /// The member with that `group.instance.id`.
-    pub(super) fn static_member(&self, instance: &InstanceId) -> Option<&Member> {
+    pub(super) fn static_member(&self, instance: &InstanceId) -> Option<&ClassicGroupMember> {
         self.members
             .iter()
             .find(|member| member.instance.as_ref() == Some(instance))
@@ -54,7 +54,13 @@ impl Group {
 
     /// Handles a join with the instance id of a member, but without a member id: the member gets a new id
     /// (`updateStaticMemberThenRebalanceOrCompleteJoin`).
-    pub(super) fn come_back(&mut self, number: u32, reply_to: ReplyTo, request: JoinGroupRequest, turn: &mut Turn) {
+    pub(super) fn rejoin_static_member(
+        &mut self,
+        number: u32,
+        reply_to: ReplyTo,
+        request: JoinGroupRequest,
+        turn: &mut ShardContext,
+    ) {
         let Some(former) = self.replace(number, reply_to, request, turn) else {
             return;
         };
@@ -79,8 +85,8 @@ impl Group {
         number: u32,
         reply_to: ReplyTo,
         request: JoinGroupRequest,
-        turn: &mut Turn,
-    ) -> Option<Former> {
+        turn: &mut ShardContext,
+    ) -> Option<ReplacedMember> {
         let group = self.number;
         self.last_member += 1;
         let new_number = self.last_member;
@@ -90,7 +96,7 @@ impl Group {
             consumer: reply_to.node,
             was: member.node,
         });
-        let former = Former {
+        let former = ReplacedMember {
             id: std::mem::replace(&mut member.id, member_id(&request, turn.ctx.random())),
             protocols: std::mem::replace(&mut member.protocols, request.protocols),
             session_timeout_us: std::mem::replace(&mut member.session_timeout_us, request.session_timeout_us),
@@ -121,7 +127,7 @@ impl Group {
     }
 
     /// Stores the new member id without a rebalance. The member gets its response once the record is committed.
-    fn store_replacement(&self, reply_to: ReplyTo, former: Former, turn: &mut Turn) {
+    fn store_replacement(&self, reply_to: ReplyTo, former: ReplacedMember, turn: &mut ShardContext) {
         let assignments: Vec<MemberAssignment> = self
             .members
             .iter()
@@ -131,7 +137,7 @@ impl Group {
             })
             .collect();
         let record = self.metadata_record(&assignments);
-        self.store(vec![record], Stored::Replacement { reply_to, former }, None, turn);
+        self.store(vec![record], AfterWrite::Replacement { reply_to, former }, None, turn);
     }
 
     /// Responds to the JoinGroup of a restarted static member, once the record with its new member id is committed. If
@@ -139,9 +145,9 @@ impl Group {
     pub(super) fn replacement_stored(
         &mut self,
         reply_to: ReplyTo,
-        former: Former,
+        former: ReplacedMember,
         result: Result<(), ErrorCode>,
-        turn: &mut Turn,
+        turn: &mut ShardContext,
     ) {
         let group = self.number;
         let Some(member) = self.members.iter_mut().find(|member| member.join == Some(reply_to)) else {

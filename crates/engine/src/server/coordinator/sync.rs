@@ -1,9 +1,9 @@
 //! SyncGroup: the leader sends the assignment, and the other members wait for it.
 
 use super::group::Group;
-use super::records::Stored;
+use super::records::AfterWrite;
 use super::responses::{as_group_error, sync_error};
-use super::runtime::Turn;
+use super::runtime::ShardContext;
 use crate::base::{Assignment, ErrorCode};
 use crate::node::ReplyTo;
 use crate::trace::GroupStateName;
@@ -11,7 +11,7 @@ use crate::wire::{Api, MemberAssignment, ResponseBody, SyncGroupRequest, SyncGro
 
 impl Group {
     /// Handles a SyncGroup (`GroupMetadataManager.classicGroupSyncToClassicGroup`).
-    pub(super) fn sync(&mut self, reply_to: ReplyTo, request: SyncGroupRequest, turn: &mut Turn) {
+    pub(super) fn sync(&mut self, reply_to: ReplyTo, request: SyncGroupRequest, turn: &mut ShardContext) {
         let error = self.check_member(
             reply_to,
             Api::SyncGroup,
@@ -47,14 +47,14 @@ impl Group {
     }
 
     /// Stores the assignment before any member gets it, so that another coordinator would know it.
-    fn store_assignment(&self, assignments: Vec<MemberAssignment>, turn: &mut Turn) {
+    fn store_assignment(&self, assignments: Vec<MemberAssignment>, turn: &mut ShardContext) {
         debug_assert_eq!(
             self.state,
             GroupStateName::CompletingRebalance,
             "an assignment follows the join phase"
         );
         let record = self.metadata_record(&assignments);
-        let then = Stored::Metadata {
+        let then = AfterWrite::Metadata {
             generation: self.generation,
             assignments,
         };
@@ -68,7 +68,7 @@ impl Group {
         generation: u32,
         assignments: &[MemberAssignment],
         result: Result<(), ErrorCode>,
-        turn: &mut Turn,
+        turn: &mut ShardContext,
     ) {
         if self.state != GroupStateName::CompletingRebalance || self.generation != generation {
             return;
@@ -90,7 +90,7 @@ impl Group {
     }
 
     /// Removes members that have not sent a SyncGroup in time (`expirePendingSync`, KAFKA-13435).
-    pub(super) fn sync_phase_over(&mut self, generation: u32, turn: &mut Turn) {
+    pub(super) fn sync_phase_over(&mut self, generation: u32, turn: &mut ShardContext) {
         let in_time = !matches!(self.state, GroupStateName::CompletingRebalance | GroupStateName::Stable);
         let lacks_some = self.lost_sync || self.members.iter().any(|member| member.owes_sync);
         if self.generation == generation && !in_time && lacks_some {

@@ -2,7 +2,7 @@
 //! a working leader (KIP-996).
 
 use super::Quorum;
-use super::state::{State, Votes};
+use super::state::{EpochElection, EpochState};
 use crate::base::{Micros, NodeId, QuorumEpoch};
 use crate::node::{Bug, Ctx, ReplyTo};
 use crate::trace::Fact;
@@ -17,7 +17,7 @@ impl Quorum {
             _ if self.voters == 1 => self.become_candidate(ctx),
             Some(me) if me == self.me => {
                 let successors: Vec<u8> = self.peers.voters().collect();
-                let state = State::Resigned {
+                let state = EpochState::Resigned {
                     deadline_us: election,
                     untold: successors.clone(),
                     successors,
@@ -25,7 +25,7 @@ impl Quorum {
                 self.become_state(state, ctx);
             }
             Some(leader) => self.become_follower(self.epoch, leader, ctx),
-            None => self.become_state(State::Unattached { deadline_us: election }, ctx),
+            None => self.become_state(EpochState::Unattached { deadline_us: election }, ctx),
         }
     }
 
@@ -33,23 +33,23 @@ impl Quorum {
     /// vote request cannot keep the other voters from starting an election.
     pub(super) fn become_unattached(&mut self, epoch: QuorumEpoch, ctx: &mut Ctx) {
         let deadline_us = match &self.state {
-            State::Unattached { deadline_us }
-            | State::Prospective { deadline_us, .. }
-            | State::Candidate { deadline_us, .. }
-            | State::Resigned { deadline_us, .. } => *deadline_us,
-            State::Follower(following) => following.deadline_us,
-            State::Leader(_) => ctx.now() + self.random_election_timeout(ctx),
+            EpochState::Unattached { deadline_us }
+            | EpochState::Prospective { deadline_us, .. }
+            | EpochState::Candidate { deadline_us, .. }
+            | EpochState::Resigned { deadline_us, .. } => *deadline_us,
+            EpochState::Follower(following) => following.deadline_us,
+            EpochState::Leader(_) => ctx.now() + self.random_election_timeout(ctx),
         };
         if epoch > self.epoch {
             self.enter_epoch(epoch);
         }
-        self.become_state(State::Unattached { deadline_us }, ctx);
+        self.become_state(EpochState::Unattached { deadline_us }, ctx);
     }
 
     pub(super) fn become_prospective(&mut self, ctx: &mut Ctx) {
         let deadline_us = ctx.now() + self.random_election_timeout(ctx);
-        let votes = Votes::new(self.me);
-        self.become_state(State::Prospective { deadline_us, votes }, ctx);
+        let votes = EpochElection::new(self.me);
+        self.become_state(EpochState::Prospective { deadline_us, votes }, ctx);
         self.count_votes(ctx);
     }
 
@@ -57,8 +57,8 @@ impl Quorum {
         let deadline_us = ctx.now() + self.random_election_timeout(ctx);
         self.enter_epoch(self.epoch + 1);
         self.voted_for = Some(self.me);
-        let votes = Votes::new(self.me);
-        self.become_state(State::Candidate { deadline_us, votes }, ctx);
+        let votes = EpochElection::new(self.me);
+        self.become_state(EpochState::Candidate { deadline_us, votes }, ctx);
         self.count_votes(ctx);
     }
 
@@ -73,8 +73,8 @@ impl Quorum {
     /// Sends a vote or pre-vote request to each voter that has not responded yet.
     pub(super) fn ask_for_votes(&mut self, now: Micros, ctx: &mut Ctx) {
         let (votes, pre_vote) = match &self.state {
-            State::Prospective { votes, .. } => (*votes, true),
-            State::Candidate { votes, .. } => (*votes, false),
+            EpochState::Prospective { votes, .. } => (*votes, true),
+            EpochState::Candidate { votes, .. } => (*votes, false),
             _ => return,
         };
         let request = VoteRequest {
@@ -125,8 +125,8 @@ impl Quorum {
         let votes_for_all = ctx.has_bug(Bug::VoteForStaleLog);
         let up_to_date = up_to_date || votes_for_all;
         match (&self.state, request.pre_vote) {
-            (State::Leader(_), _) | (State::Follower(_), false) => false,
-            (State::Follower(following), true) => up_to_date && !following.has_fetched || votes_for_all,
+            (EpochState::Leader(_), _) | (EpochState::Follower(_), false) => false,
+            (EpochState::Follower(following), true) => up_to_date && !following.has_fetched || votes_for_all,
             (_, true) => up_to_date,
             (_, false) => match self.voted_for {
                 Some(other) => other == request.candidate,
@@ -139,7 +139,7 @@ impl Quorum {
         debug_assert!(self.voted_for.is_none(), "a voter votes once in each epoch");
         self.voted_for = Some(candidate);
         let patience = ctx.now() + self.random_election_timeout(ctx);
-        if let State::Unattached { deadline_us } | State::Prospective { deadline_us, .. } = &mut self.state {
+        if let EpochState::Unattached { deadline_us } | EpochState::Prospective { deadline_us, .. } = &mut self.state {
             *deadline_us = patience;
         }
         ctx.record_as_cause(Fact::VoteGranted {
@@ -149,12 +149,12 @@ impl Quorum {
     }
 
     pub(super) fn on_vote(&mut self, from: u8, vote: VoteResponse, ctx: &mut Ctx) {
-        if !self.hear(vote.epoch, vote.leader, ctx) {
+        if !self.handle_reported_epoch(vote.epoch, vote.leader, ctx) {
             return;
         }
         match &mut self.state {
-            State::Prospective { votes, .. } if vote.pre_vote => votes.record(from, vote.granted),
-            State::Candidate { votes, .. } if !vote.pre_vote => votes.record(from, vote.granted),
+            EpochState::Prospective { votes, .. } if vote.pre_vote => votes.record(from, vote.granted),
+            EpochState::Candidate { votes, .. } if !vote.pre_vote => votes.record(from, vote.granted),
             _ => return,
         }
         self.count_votes(ctx);
@@ -164,9 +164,9 @@ impl Quorum {
     /// pre-vote ends at once.
     fn count_votes(&mut self, ctx: &mut Ctx) {
         match &self.state {
-            State::Prospective { votes, .. } if votes.is_won(self.voters) => self.become_candidate(ctx),
-            State::Prospective { votes, .. } if votes.is_lost(self.voters) => self.lose_pre_vote(ctx),
-            State::Candidate { votes, .. } if votes.is_won(self.voters) => self.become_leader(ctx),
+            EpochState::Prospective { votes, .. } if votes.is_won(self.voters) => self.become_candidate(ctx),
+            EpochState::Prospective { votes, .. } if votes.is_lost(self.voters) => self.lose_pre_vote(ctx),
+            EpochState::Candidate { votes, .. } if votes.is_won(self.voters) => self.become_leader(ctx),
             _ => {}
         }
     }

@@ -2,7 +2,7 @@
 //! does not have.
 
 use super::Quorum;
-use super::state::{Following, State};
+use super::state::{EpochState, FollowerState};
 use crate::base::{ErrorCode, Micros, NodeId, QuorumEpoch};
 use crate::node::{Ctx, ReplyTo};
 use crate::wire::{
@@ -19,17 +19,17 @@ impl Quorum {
             self.enter_epoch(epoch);
         }
         self.leader = Some(leader);
-        let following = Following {
+        let following = FollowerState {
             leader,
             deadline_us: ctx.now() + self.config.fetch_timeout_us,
             has_fetched: false,
             waits_for: ctx.cause(),
         };
-        self.become_state(State::Follower(following), ctx);
+        self.become_state(EpochState::Follower(following), ctx);
     }
 
     pub(super) fn fetch_from_leader(&mut self, now: Micros, ctx: &mut Ctx) {
-        let State::Follower(Following { leader, .. }) = self.state else {
+        let EpochState::Follower(FollowerState { leader, .. }) = self.state else {
             return;
         };
         if !self.peers.is_ready(leader, now) {
@@ -43,17 +43,17 @@ impl Quorum {
             high_watermark: self.high_watermark,
         };
         let sent = self.ask(leader, RequestBody::FetchMetadataLog(request), ctx);
-        if let State::Follower(following) = &mut self.state {
+        if let EpochState::Follower(following) = &mut self.state {
             following.waits_for = sent;
         }
     }
 
     pub(super) fn on_fetched(&mut self, from: u8, fetched: FetchMetadataResponse, ctx: &mut Ctx) {
-        if !self.hear(fetched.epoch, fetched.leader, ctx) {
+        if !self.handle_reported_epoch(fetched.epoch, fetched.leader, ctx) {
             return;
         }
         let now = ctx.now();
-        let State::Follower(following) = &mut self.state else {
+        let EpochState::Follower(following) = &mut self.state else {
             return;
         };
         if following.leader != from {
@@ -98,7 +98,7 @@ impl Quorum {
         let error = self.hear_leader(to, request, ctx);
         let deadline_us = ctx.now() + self.successor_backoff(request.successor_rank);
         if error == ErrorCode::None
-            && let State::Follower(following) = &mut self.state
+            && let EpochState::Follower(following) = &mut self.state
             && following.leader == request.leader
         {
             following.deadline_us = following.deadline_us.min(deadline_us);
@@ -125,7 +125,7 @@ impl Quorum {
         if request.epoch < self.epoch {
             return ErrorCode::FencedLeaderEpoch;
         }
-        self.hear(request.epoch, Some(request.leader), ctx);
+        self.handle_reported_epoch(request.epoch, Some(request.leader), ctx);
         ErrorCode::None
     }
 

@@ -1,6 +1,6 @@
 //! The leader role of a voter: announces the epoch, responds to fetches, and computes the high watermark.
 
-use super::state::{Leading, Progress, State};
+use super::state::{EpochState, FollowerProgress, LeaderState};
 use super::{Quorum, SHUT_DOWN_US};
 use crate::base::{ErrorCode, EventId, Micros, NodeId, Offset};
 use crate::node::{Alarm, ControllerTimer, Ctx, ReplyTo};
@@ -14,22 +14,22 @@ impl Quorum {
     /// (`LeaderState.appendLeaderChangeMessage`).
     pub(super) fn become_leader(&mut self, ctx: &mut Ctx) {
         debug_assert!(
-            matches!(&self.state, State::Candidate { votes, .. } if votes.is_won(self.voters)),
+            matches!(&self.state, EpochState::Candidate { votes, .. } if votes.is_won(self.voters)),
             "only a candidate with a majority leads"
         );
         let now = ctx.now();
         self.leader = Some(self.me);
         let epoch_start = self.log.end();
-        let followers = self.peers.voters().map(|voter| Progress {
+        let followers = self.peers.voters().map(|voter| FollowerProgress {
             voter,
             log_end: None,
-            heard_us: now,
-            heard: ctx.cause(),
-            tell_us: now,
+            last_fetch_us: now,
+            last_fetch: ctx.cause(),
+            begin_epoch_due_us: now,
         });
         let followers = followers.collect();
-        let leading = Leading { epoch_start, followers };
-        self.become_state(State::Leader(leading), ctx);
+        let leading = LeaderState { epoch_start, followers };
+        self.become_state(EpochState::Leader(leading), ctx);
         let record = MetadataRecord::LeaderChange {
             leader: self.me,
             epoch: self.epoch,
@@ -40,7 +40,9 @@ impl Quorum {
     /// Advances the high watermark to the offset that a majority has reached, once that offset is in the current epoch.
     /// A record of an older epoch can still be truncated by a later leader, even if a majority has it (Raft, 5.4.2).
     pub(super) fn advance_high_watermark(&mut self) {
-        let State::Leader(leading) = &self.state else { return };
+        let EpochState::Leader(leading) = &self.state else {
+            return;
+        };
         let reached = leading.majority_end(self.log.end(), self.voters);
         debug_assert!(reached <= self.log.end(), "no voter is ahead of the leader");
         if reached > leading.epoch_start {
@@ -51,25 +53,25 @@ impl Quorum {
     /// Returns each follower's voter number, log end offset and time of its last fetch. Empty unless this voter is the
     /// leader.
     pub(crate) fn followers(&self) -> Vec<(u8, Option<Offset>, Micros)> {
-        let State::Leader(leading) = &self.state else {
+        let EpochState::Leader(leading) = &self.state else {
             return Vec::new();
         };
         leading
             .followers
             .iter()
-            .map(|one| (one.voter, one.log_end, one.heard_us))
+            .map(|one| (one.voter, one.log_end, one.last_fetch_us))
             .collect()
     }
 
     /// Sends BeginQuorumEpoch to voters that have not fetched for a while.
-    pub(super) fn tell_followers(&mut self, now: Micros, ctx: &mut Ctx) {
+    pub(super) fn send_begin_epoch(&mut self, now: Micros, ctx: &mut Ctx) {
         let again = now + self.config.begin_epoch_interval_us();
-        let State::Leader(leading) = &mut self.state else {
+        let EpochState::Leader(leading) = &mut self.state else {
             return;
         };
         let mut untold = Vec::new();
-        for follower in leading.followers.iter_mut().filter(|f| f.tell_us <= now) {
-            follower.tell_us = again;
+        for follower in leading.followers.iter_mut().filter(|f| f.begin_epoch_due_us <= now) {
+            follower.begin_epoch_due_us = again;
             if self.peers.is_ready(follower.voter, now) {
                 untold.push(follower.voter);
             }
@@ -86,16 +88,18 @@ impl Quorum {
 
     /// Returns the time at which the leader resigns unless a majority fetches from it
     /// (`LeaderState.timeUntilCheckQuorumExpires`). `None` for a single voter.
-    pub(super) fn resigns_at(&self, leading: &Leading) -> Option<Micros> {
+    pub(super) fn resigns_at(&self, leading: &LeaderState) -> Option<Micros> {
         let (heard_us, _) = leading.majority_heard(self.voters)?;
         Some(heard_us + self.config.check_quorum_timeout_us())
     }
 
     pub(super) fn resign(&mut self, ctx: &mut Ctx) {
-        let State::Leader(leading) = &self.state else { return };
+        let EpochState::Leader(leading) = &self.state else {
+            return;
+        };
         let successors = leading.successors();
         let deadline_us = ctx.now() + self.random_election_timeout(ctx);
-        let state = State::Resigned {
+        let state = EpochState::Resigned {
             deadline_us,
             untold: successors.clone(),
             successors,
@@ -103,8 +107,8 @@ impl Quorum {
         self.become_state(state, ctx);
     }
 
-    pub(super) fn tell_successors(&mut self, now: Micros, ctx: &mut Ctx) {
-        let State::Resigned { untold, successors, .. } = &self.state else {
+    pub(super) fn send_end_epoch(&mut self, now: Micros, ctx: &mut Ctx) {
+        let EpochState::Resigned { untold, successors, .. } = &self.state else {
             return;
         };
         let ranked = successors.iter().zip(0u8..);
@@ -123,10 +127,10 @@ impl Quorum {
     }
 
     pub(super) fn on_end_acknowledged(&mut self, from: u8, response: QuorumEpochResponse, ctx: &mut Ctx) {
-        if !self.hear(response.epoch, response.leader, ctx) {
+        if !self.handle_reported_epoch(response.epoch, response.leader, ctx) {
             return;
         }
-        if let State::Resigned { untold, .. } = &mut self.state {
+        if let EpochState::Resigned { untold, .. } = &mut self.state {
             untold.retain(|voter| *voter != from);
         }
     }
@@ -141,7 +145,7 @@ impl Quorum {
 
     /// Whether the shutdown is complete (`KafkaRaftClient.maybeCompleteShutdown`).
     pub(crate) fn may_stop(&self, now: Micros) -> bool {
-        let led_by_another = matches!(self.state, State::Follower(_));
+        let led_by_another = matches!(self.state, EpochState::Follower(_));
         self.stops_by
             .is_some_and(|by| self.voters == 1 || led_by_another || by <= now)
     }
@@ -151,15 +155,15 @@ impl Quorum {
         let now = ctx.now();
         let tell_us = now + self.config.begin_epoch_interval_us();
         let diverges = self.log.divergence(request.from, request.last_fetched_epoch).is_some();
-        if let State::Leader(leading) = &mut self.state
+        if let EpochState::Leader(leading) = &mut self.state
             && request.epoch == self.epoch
             && request.replica == to.node
         {
             let mut followers = leading.followers.iter_mut();
             if let Some(follower) = followers.find(|f| NodeId::Controller(f.voter) == request.replica) {
-                follower.heard_us = now;
-                follower.heard = ctx.cause();
-                follower.tell_us = tell_us;
+                follower.last_fetch_us = now;
+                follower.last_fetch = ctx.cause();
+                follower.begin_epoch_due_us = tell_us;
                 // A diverging follower has other records below its fetch offset, so that offset must not count towards
                 // the high watermark.
                 if !diverges {
@@ -176,7 +180,7 @@ impl Quorum {
     pub(super) fn answer_parked(&mut self, ctx: &mut Ctx) {
         let mut index = 0;
         while let Some(parked) = self.parked.fetches.get(index).copied() {
-            let Some(response) = self.news_for(&parked.request) else {
+            let Some(response) = self.ready_response(&parked.request) else {
                 index += 1;
                 continue;
             };
@@ -200,7 +204,7 @@ impl Quorum {
         }
     }
 
-    fn news_for(&self, request: &FetchMetadataRequest) -> Option<FetchMetadataResponse> {
+    fn ready_response(&self, request: &FetchMetadataRequest) -> Option<FetchMetadataResponse> {
         let error = self.fetch_error(request);
         if error != ErrorCode::None {
             return Some(self.response(request, error));
@@ -266,12 +270,12 @@ pub(super) struct ParkedFetch {
 
 /// The fetches that wait for a response, at most one per node: a new one replaces the old one.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Parked {
+pub(super) struct ParkedFetches {
     pub(super) fetches: Vec<ParkedFetch>,
     alarm: Alarm,
 }
 
-impl Parked {
+impl ParkedFetches {
     pub(super) fn park(&mut self, to: ReplyTo, request: FetchMetadataRequest, ctx: &mut Ctx) {
         self.forget(to.node);
         let deadline_us = ctx.now() + FETCH_WAIT_US;

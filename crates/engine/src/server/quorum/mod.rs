@@ -26,10 +26,10 @@ use crate::base::{EventId, Micros, NodeId, Offset, QuorumEpoch};
 use crate::node::{Alarm, ControllerTimer, Ctx, ReplyTo};
 use crate::trace::Fact;
 use crate::wire::{Channel, MetadataEntry, MetadataRecord, QuorumRole, RequestBody, Response, ResponseBody};
-use leader::Parked;
+use leader::ParkedFetches;
 use log::Log;
-use peers::Peers;
-use state::State;
+use peers::RequestManager;
+use state::EpochState;
 
 /// How long a voter that is shutting down waits for another voter to become leader (`KafkaRaftManager.shutdown`).
 const SHUT_DOWN_US: Micros = 5_000_000;
@@ -49,12 +49,12 @@ pub(crate) struct Quorum {
     leader: Option<u8>,
 
     // In memory.
-    state: State,
+    state: EpochState,
     /// The event that led to the state.
     since: EventId,
     high_watermark: Offset,
-    peers: Peers,
-    parked: Parked,
+    peers: RequestManager,
+    parked: ParkedFetches,
     alarm: Alarm,
     /// The shutdown deadline, at which the voter stops even if no other voter leads. `None` unless it is shutting down.
     stops_by: Option<Micros>,
@@ -72,13 +72,13 @@ impl Quorum {
             epoch: 0,
             voted_for: None,
             leader: None,
-            state: State::Unattached {
+            state: EpochState::Unattached {
                 deadline_us: Micros::MAX,
             },
             since: 0,
             high_watermark: 0,
-            peers: Peers::new(me, voters),
-            parked: Parked::default(),
+            peers: RequestManager::new(me, voters),
+            parked: ParkedFetches::default(),
             alarm: Alarm::default(),
             stops_by: None,
         }
@@ -115,7 +115,7 @@ impl Quorum {
             ResponseBody::Vote(vote) => self.on_vote(from, vote, ctx),
             ResponseBody::FetchMetadataLog(fetched) => self.on_fetched(from, fetched, ctx),
             ResponseBody::BeginQuorumEpoch(r) => {
-                self.hear(r.epoch, r.leader, ctx);
+                self.handle_reported_epoch(r.epoch, r.leader, ctx);
             }
             ResponseBody::EndQuorumEpoch(r) => self.on_end_acknowledged(from, r, ctx),
             _ => {}
@@ -127,7 +127,7 @@ impl Quorum {
         self.parked.forget(from);
         let NodeId::Controller(from) = from else { return };
         self.peers.failed(from, ctx.now());
-        if let State::Follower(following) = &mut self.state
+        if let EpochState::Follower(following) = &mut self.state
             && following.leader == from
         {
             following.waits_for = ctx.cause();
@@ -152,13 +152,13 @@ impl Quorum {
 
     /// Returns the current epoch if this voter is its leader.
     pub(crate) fn leads(&self) -> Option<QuorumEpoch> {
-        matches!(self.state, State::Leader(_)).then_some(self.epoch)
+        matches!(self.state, EpochState::Leader(_)).then_some(self.epoch)
     }
 
     /// Whether this voter leads and the first record of its epoch is committed. Then all earlier
     /// records are committed too.
     pub(crate) fn has_committed_its_epoch(&self) -> bool {
-        matches!(&self.state, State::Leader(leading) if self.high_watermark > leading.epoch_start)
+        matches!(&self.state, EpochState::Leader(leading) if self.high_watermark > leading.epoch_start)
     }
 
     /// The event that led to the current state.
@@ -181,7 +181,7 @@ impl Quorum {
         self.high_watermark
     }
 
-    fn become_state(&mut self, state: State, ctx: &mut Ctx) {
+    fn become_state(&mut self, state: EpochState, ctx: &mut Ctx) {
         self.state = state;
         self.peers.forget();
         self.since = ctx.record_as_cause(Fact::QuorumChanged {
@@ -200,7 +200,7 @@ impl Quorum {
 
     /// Handles the epoch and leader that another voter reports. Returns whether this voter is still in
     /// the same state (`KafkaRaftClient.maybeHandleCommonResponse`).
-    fn hear(&mut self, epoch: QuorumEpoch, leader: Option<u8>, ctx: &mut Ctx) -> bool {
+    fn handle_reported_epoch(&mut self, epoch: QuorumEpoch, leader: Option<u8>, ctx: &mut Ctx) -> bool {
         let other = leader.filter(|leader| self.peers.contains(*leader));
         if epoch < self.epoch {
             return false;

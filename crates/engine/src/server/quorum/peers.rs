@@ -9,7 +9,7 @@ const BACKOFF_MAX_US: Micros = 500_000;
 
 /// The request and backoff state of each other voter. At most one request is in flight to each.
 #[derive(Debug, Clone)]
-pub(super) struct Peers {
+pub(super) struct RequestManager {
     others: Vec<(u8, Peer)>,
     correlation: u32,
 }
@@ -27,7 +27,7 @@ struct InFlight {
     deadline_us: Micros,
 }
 
-impl Peers {
+impl RequestManager {
     pub(super) fn new(me: u8, voters: u8) -> Self {
         let others = (1..=voters).filter(|voter| *voter != me);
         Self {

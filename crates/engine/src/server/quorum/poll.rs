@@ -1,7 +1,7 @@
 //! Periodic actions of a voter (`KafkaRaftClient.poll`).
 
 use super::Quorum;
-use super::state::State;
+use super::state::EpochState;
 use crate::base::Micros;
 use crate::node::{ControllerTimer, Ctx};
 
@@ -27,11 +27,11 @@ impl Quorum {
             }
         }
         match &self.state {
-            State::Unattached { .. } => {}
-            State::Follower(_) => self.fetch_from_leader(now, ctx),
-            State::Prospective { .. } | State::Candidate { .. } => self.ask_for_votes(now, ctx),
-            State::Leader(_) => self.tell_followers(now, ctx),
-            State::Resigned { .. } => self.tell_successors(now, ctx),
+            EpochState::Unattached { .. } => {}
+            EpochState::Follower(_) => self.fetch_from_leader(now, ctx),
+            EpochState::Prospective { .. } | EpochState::Candidate { .. } => self.ask_for_votes(now, ctx),
+            EpochState::Leader(_) => self.send_begin_epoch(now, ctx),
+            EpochState::Resigned { .. } => self.send_end_epoch(now, ctx),
         }
     }
 
@@ -41,19 +41,19 @@ impl Quorum {
             return false;
         }
         match &self.state {
-            State::Unattached { .. } | State::Candidate { .. } => {
+            EpochState::Unattached { .. } | EpochState::Candidate { .. } => {
                 ctx.set_cause(self.since);
                 self.become_prospective(ctx);
             }
-            State::Follower(following) => {
+            EpochState::Follower(following) => {
                 ctx.set_cause(following.waits_for);
                 self.become_prospective(ctx);
             }
-            State::Prospective { .. } => {
+            EpochState::Prospective { .. } => {
                 ctx.set_cause(self.since);
                 self.lose_pre_vote(ctx);
             }
-            State::Leader(leading) => {
+            EpochState::Leader(leading) => {
                 if let Some((_, heard)) = leading.majority_heard(self.voters) {
                     ctx.set_cause(heard);
                 }
@@ -61,7 +61,7 @@ impl Quorum {
             }
             // The voter has voted for itself in this epoch, so it can vote for another candidate only in the next
             // epoch.
-            State::Resigned { .. } => {
+            EpochState::Resigned { .. } => {
                 ctx.set_cause(self.since);
                 self.become_unattached(self.epoch + 1, ctx);
             }
@@ -73,19 +73,23 @@ impl Quorum {
     /// for the leader of a single-voter quorum.
     fn state_deadline(&self) -> Option<Micros> {
         let deadline = match &self.state {
-            State::Unattached { deadline_us }
-            | State::Prospective { deadline_us, .. }
-            | State::Candidate { deadline_us, .. }
-            | State::Resigned { deadline_us, .. } => Some(*deadline_us),
-            State::Follower(following) => Some(following.deadline_us),
-            State::Leader(leading) => self.resigns_at(leading),
+            EpochState::Unattached { deadline_us }
+            | EpochState::Prospective { deadline_us, .. }
+            | EpochState::Candidate { deadline_us, .. }
+            | EpochState::Resigned { deadline_us, .. } => Some(*deadline_us),
+            EpochState::Follower(following) => Some(following.deadline_us),
+            EpochState::Leader(leading) => self.resigns_at(leading),
         };
         deadline.filter(|_| self.stops_by.is_none())
     }
 
     fn next_deadline(&self, now: Micros) -> Option<Micros> {
         let tell = match &self.state {
-            State::Leader(leading) => leading.followers.iter().map(|follower| follower.tell_us).min(),
+            EpochState::Leader(leading) => leading
+                .followers
+                .iter()
+                .map(|follower| follower.begin_epoch_due_us)
+                .min(),
             _ => None,
         };
         let moments = [

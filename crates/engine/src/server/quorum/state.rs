@@ -6,24 +6,24 @@ use std::cmp::Reverse;
 use tiny_sort::stable::{sort_by, sort_by_key};
 
 #[derive(Debug, Clone)]
-pub(super) enum State {
+pub(super) enum EpochState {
     /// No leader is known for the epoch.
     Unattached {
         deadline_us: Micros,
     },
     /// Fetches from a leader.
-    Follower(Following),
+    Follower(FollowerState),
     /// In a pre-vote (KIP-996).
     Prospective {
         deadline_us: Micros,
-        votes: Votes,
+        votes: EpochElection,
     },
     /// Asks for votes in a new epoch.
     Candidate {
         deadline_us: Micros,
-        votes: Votes,
+        votes: EpochElection,
     },
-    Leader(Leading),
+    Leader(LeaderState),
     /// Has resigned as leader of this epoch.
     Resigned {
         deadline_us: Micros,
@@ -34,21 +34,21 @@ pub(super) enum State {
     },
 }
 
-impl State {
+impl EpochState {
     pub(super) fn role(&self) -> QuorumRole {
         match self {
-            State::Unattached { .. } => QuorumRole::Unattached,
-            State::Follower(_) => QuorumRole::Follower,
-            State::Prospective { .. } => QuorumRole::Prospective,
-            State::Candidate { .. } => QuorumRole::Candidate,
-            State::Leader(_) => QuorumRole::Leader,
-            State::Resigned { .. } => QuorumRole::Resigned,
+            EpochState::Unattached { .. } => QuorumRole::Unattached,
+            EpochState::Follower(_) => QuorumRole::Follower,
+            EpochState::Prospective { .. } => QuorumRole::Prospective,
+            EpochState::Candidate { .. } => QuorumRole::Candidate,
+            EpochState::Leader(_) => QuorumRole::Leader,
+            EpochState::Resigned { .. } => QuorumRole::Resigned,
         }
     }
 }
 
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Following {
+pub(super) struct FollowerState {
     pub(super) leader: u8,
     /// When the fetch times out: `controller.quorum.fetch.timeout.ms` after the last successful fetch.
     pub(super) deadline_us: Micros,
@@ -61,12 +61,12 @@ pub(super) struct Following {
 
 /// The votes of an election (`EpochElection`), for voters 1 to 8.
 #[derive(Debug, Clone, Copy, Default)]
-pub(super) struct Votes {
+pub(super) struct EpochElection {
     granted: u8,
     refused: u8,
 }
 
-impl Votes {
+impl EpochElection {
     pub(super) fn new(me: u8) -> Self {
         let mut votes = Self::default();
         votes.record(me, true);
@@ -104,26 +104,26 @@ pub(super) fn majority(voters: u8) -> u8 {
 
 /// A leader's knowledge of its followers (`LeaderState`).
 #[derive(Debug, Clone)]
-pub(super) struct Leading {
+pub(super) struct LeaderState {
     /// Offset of the `LeaderChange` record, the first of the epoch.
     pub(super) epoch_start: Offset,
-    pub(super) followers: Vec<Progress>,
+    pub(super) followers: Vec<FollowerProgress>,
 }
 
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Progress {
+pub(super) struct FollowerProgress {
     pub(super) voter: u8,
     /// The follower's log end offset. `None` before its first fetch in this epoch.
     pub(super) log_end: Option<Offset>,
     /// Time of the last fetch, initially the start of the epoch.
-    pub(super) heard_us: Micros,
+    pub(super) last_fetch_us: Micros,
     /// The trace event of the follower's last fetch.
-    pub(super) heard: EventId,
+    pub(super) last_fetch: EventId,
     /// When to send BeginQuorumEpoch again.
-    pub(super) tell_us: Micros,
+    pub(super) begin_epoch_due_us: Micros,
 }
 
-impl Leading {
+impl LeaderState {
     /// The largest offset that a majority of the voters has reached, the leader included
     /// (`LeaderState.maybeUpdateHighWatermark`).
     pub(super) fn majority_end(&self, own_end: Offset, voters: u8) -> Offset {
@@ -137,14 +137,15 @@ impl Leading {
     /// the fetch at that time. `None` for a single voter.
     pub(super) fn majority_heard(&self, voters: u8) -> Option<(Micros, EventId)> {
         let others = usize::from(majority(voters)) - 1;
-        let mut heard: Vec<(Micros, EventId)> = self.followers.iter().map(|f| (f.heard_us, f.heard)).collect();
+        let mut heard: Vec<(Micros, EventId)> =
+            self.followers.iter().map(|f| (f.last_fetch_us, f.last_fetch)).collect();
         sort_by(&mut heard, |a, b| b.cmp(a));
         heard.get(others.checked_sub(1)?).copied()
     }
 
     /// The followers, the longest log first (`LeaderState.nonLeaderVotersByDescendingFetchOffset`).
     pub(super) fn successors(&self) -> Vec<u8> {
-        let mut followers: Vec<&Progress> = self.followers.iter().collect();
+        let mut followers: Vec<&FollowerProgress> = self.followers.iter().collect();
         sort_by_key(&mut followers, |follower| (Reverse(follower.log_end), follower.voter));
         followers.into_iter().map(|follower| follower.voter).collect()
     }

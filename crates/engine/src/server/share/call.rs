@@ -9,7 +9,8 @@ use crate::wire::AcknowledgeType;
 pub enum ShareCall {
     /// `poll()` begins. The first poll joins the group.
     Poll,
-    /// `poll()` returns the records that [have arrived](crate::client::share_consumer::ShareByHand::has_come), if any.
+    /// `poll()` returns the records that [have arrived](crate::client::share_consumer::ShareDriver::has_records), if
+    /// any.
     Return,
     /// `acknowledge(record, type)`.
     Acknowledge {

@@ -34,7 +34,7 @@ pub struct ShareDeadLetter {
     pub at_us: crate::base::Micros,
     pub delivery_count: u16,
     /// Why the share group gave up on the record.
-    pub why: GivenUp,
+    pub why: DeadLetterReason,
     /// The key, if `errors.deadletterqueue.copy.record.enable` is set.
     pub key: Option<KeyId>,
     /// The record's value, if `errors.deadletterqueue.copy.record.enable` is set.
@@ -43,19 +43,19 @@ pub struct ShareDeadLetter {
 
 /// Why a share group gives up on a record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum GivenUp {
+pub enum DeadLetterReason {
     /// A member rejected the record.
     Rejected,
     /// The record reached the delivery count limit.
     TooManyDeliveries,
 }
 
-impl GivenUp {
+impl DeadLetterReason {
     /// The text of the header `__dlq.errors.message`.
     pub fn message(self) -> &'static str {
         match self {
-            GivenUp::Rejected => "Offset rejected by client.",
-            GivenUp::TooManyDeliveries => "Offset delivery count exceeded the threshold.",
+            DeadLetterReason::Rejected => "Offset rejected by client.",
+            DeadLetterReason::TooManyDeliveries => "Offset delivery count exceeded the threshold.",
         }
     }
 }

@@ -20,7 +20,7 @@ mod tests;
 pub use call::ShareCall;
 pub use config::{AcknowledgementMode, ShareGroupSetup};
 pub use dead_letters::{DEAD_LETTER_PREFIX, ShareDeadLetter};
-pub(crate) use dead_letters::{DeadLetterTopics, GivenUp};
+pub(crate) use dead_letters::{DeadLetterReason, DeadLetterTopics};
 pub use group::ShareGroup;
 #[cfg(test)]
 pub(crate) use group::simple_assignment;

@@ -178,7 +178,7 @@ impl SharePartition {
             if acquired.len() >= max_records {
                 break;
             }
-            for offsets in entry.stretches() {
+            for offsets in entry.offset_ranges() {
                 self.archive_missing(passed..offsets.start);
                 passed = offsets.end;
                 let (first, end) = (offsets.start.max(self.start), offsets.end.min(limits.up_to));

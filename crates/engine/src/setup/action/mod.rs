@@ -8,10 +8,10 @@
 use super::decimal::{self, shorten};
 use super::nodes::{parse_node, parse_node_set, too_high};
 use super::setting::Setting;
-use super::{meaning, nearest};
+use super::{nearest, suggestion_suffix};
 use crate::apps::application::CallName;
 use crate::base::{BrokerId, NodeId, NodeSet, System};
-use crate::trace::{ActionForm, Argument, Command, Parts, Region};
+use crate::trace::{ActionForm, ActionParts, Argument, Command, Region};
 use crate::wire::KafkaVersion;
 
 /// Reads an action. [`check_command`](super::check_command) and [`check_nodes`](super::check_nodes) check whether its
@@ -44,12 +44,12 @@ pub fn parse_action(text: &str) -> Result<Command, String> {
     match Setting::find(name) {
         Some(_) if !text.contains(':') => Err("an action is name:value, such as rate:500".to_owned()),
         Some(setting) => setting.command(rest),
-        None => Err(format!("no such action{}", meaning(meant(name)))),
+        None => Err(format!("no such action{}", suggestion_suffix(suggest_action(name)))),
     }
 }
 
 /// Splits the text after the action's name into values. Returns `None` if the text does not fit the pattern.
-fn parts<'a>(form: &ActionForm, rest: &'a str) -> Option<Parts<'a>> {
+fn parts<'a>(form: &ActionForm, rest: &'a str) -> Option<ActionParts<'a>> {
     let placeholders: Vec<&str> = form.pattern.split(':').skip(1).collect();
     let texts: Vec<&str> = match placeholders[..] {
         [] if rest.is_empty() => Vec::new(),
@@ -71,7 +71,7 @@ fn parts<'a>(form: &ActionForm, rest: &'a str) -> Option<Parts<'a>> {
         }
     }
     let action = form.name();
-    (placeholders.len() == texts.len()).then_some(Parts { action, values })
+    (placeholders.len() == texts.len()).then_some(ActionParts { action, values })
 }
 
 /// Message for a text that fits none of the forms of its action.
@@ -98,7 +98,7 @@ fn misfit(forms: &[&ActionForm], rest: &str) -> String {
 }
 
 /// Name of the action that a misspelled text most likely stands for.
-pub fn meant(text: &str) -> Option<&'static str> {
+pub fn suggest_action(text: &str) -> Option<&'static str> {
     let name = text.trim().split(':').next()?.rsplit('/').next()?;
     let live = Setting::all().filter(|setting| setting.is_live());
     let forms = ActionForm::all().map(ActionForm::name);

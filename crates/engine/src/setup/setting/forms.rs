@@ -1,7 +1,7 @@
 //! Setting values with their own text form. Only this module reads and writes them.
 
 use super::kind::{Field, SettingForm, SettingKind, SettingValue, is_group_name, wrong};
-use crate::apps::application::{Poison, PoisonWhat, RetryDelays};
+use crate::apps::application::{Poison, PoisonTarget, RetryDelays};
 use crate::apps::workload::{KeyDistribution, KeyRule, SendLimit, ZipfExponent};
 use crate::assignor::Strategy;
 use crate::base::Micros;
@@ -24,18 +24,18 @@ const MAX_PART_BYTES: usize = 64;
 const MAX_OPTIONAL_NAME_BYTES: usize = 200;
 
 /// A value with its own text form.
-pub(super) trait Written: Sized {
+pub(super) trait TextForm: Sized {
     /// Description of the allowed values, worded to follow *must be*.
     const ALLOWED: &'static str;
 
     /// Reads a value. The error message continues a sentence that begins with the setting's name.
     fn read(text: &str) -> Result<Self, String>;
 
-    /// Writes the value, so that [`Written::read`] reads it again.
+    /// Writes the value, so that [`TextForm::read`] reads it again.
     fn write(&self) -> String;
 }
 
-impl<T: Written> Field for T {
+impl<T: TextForm> Field for T {
     fn get(&self) -> SettingValue {
         SettingValue::Text(self.write())
     }
@@ -50,14 +50,14 @@ impl<T: Written> Field for T {
 }
 
 /// Returns the [`SettingKind`] of a setting whose values have this form.
-pub(super) const fn form<T: Written>() -> SettingKind {
+pub(super) const fn form<T: TextForm>() -> SettingKind {
     SettingKind::Form(SettingForm {
         allowed: T::ALLOWED,
         canonical: canonical::<T>,
     })
 }
 
-pub(super) fn canonical<T: Written>(text: &str) -> Result<String, String> {
+pub(super) fn canonical<T: TextForm>(text: &str) -> Result<String, String> {
     T::read(text).map(|value| value.write())
 }
 
@@ -128,7 +128,7 @@ fn write_lines(parts: &[String]) -> String {
 }
 
 /// A list of keys. Duplicates are dropped.
-impl Written for Vec<String> {
+impl TextForm for Vec<String> {
     const ALLOWED: &'static str = "at most 10 000 keys";
 
     fn read(text: &str) -> Result<Self, String> {
@@ -158,7 +158,7 @@ const EXPONENTS: [(&str, ZipfExponent); 4] = [
     ("2", ZipfExponent::Two),
 ];
 
-impl Written for KeyDistribution {
+impl TextForm for KeyDistribution {
     const ALLOWED: &'static str = "uniform, zipf:0.5, zipf:1, zipf:1.5, zipf:2, weights or hot:0 to hot:100";
 
     fn read(text: &str) -> Result<Self, String> {
@@ -200,7 +200,7 @@ fn read_distribution(text: &str) -> Option<KeyDistribution> {
     }
 }
 
-impl Written for KeyRule {
+impl TextForm for KeyRule {
     const ALLOWED: &'static str = "subject, none, salt:8, salt:8:ad-1,ad-2 (only these), salt:time:20000 (by time, \
                                    in ms), compound:region:6 or compound:user:1000:zipf:1";
 
@@ -223,7 +223,7 @@ impl Written for KeyRule {
                 let (shards, only) = rest.split_once(':').unwrap_or((rest, ""));
                 Ok(KeyRule::Salt {
                     shards: count(shards, KeyRule::MAX_SHARDS).ok_or_else(wrong)??,
-                    only: Written::read(only)?,
+                    only: TextForm::read(only)?,
                 })
             }
             "compound" => {
@@ -281,7 +281,7 @@ fn count(text: &str, max: u32) -> Option<Result<u32, String>> {
 }
 
 /// Weights of the keys.
-impl Written for Vec<u32> {
+impl TextForm for Vec<u32> {
     const ALLOWED: &'static str = "whole numbers of 0 to 1 000 000 000 with commas between, one for each of own.keys";
 
     fn read(text: &str) -> Result<Self, String> {
@@ -304,7 +304,7 @@ impl Written for Vec<u32> {
     }
 }
 
-impl Written for Vec<SendLimit> {
+impl TextForm for Vec<SendLimit> {
     const ALLOWED: &'static str =
         "a subject and records a second, as ad-1:100, several with commas between, or empty for none";
 
@@ -348,7 +348,7 @@ impl Written for Vec<SendLimit> {
 }
 
 /// A list of partitioners, assigned to the producers round robin.
-impl Written for Vec<PartitionerClass> {
+impl TextForm for Vec<PartitionerClass> {
     const ALLOWED: &'static str = PartitionerClass::ALLOWED;
 
     fn read(text: &str) -> Result<Self, String> {
@@ -363,7 +363,7 @@ impl Written for Vec<PartitionerClass> {
 }
 
 /// Assignors, without duplicates.
-impl Written for Vec<Strategy> {
+impl TextForm for Vec<Strategy> {
     const ALLOWED: &'static str =
         "range, roundrobin, sticky or cooperative-sticky, several with commas between, each once";
 
@@ -377,7 +377,7 @@ impl Written for Vec<Strategy> {
     }
 }
 
-impl Written for Vec<Poison> {
+impl TextForm for Vec<Poison> {
     const ALLOWED: &'static str =
         "key:goal-42 or offset:1:17, each with crash: in front if it kills, several with commas between, or none";
 
@@ -400,8 +400,8 @@ impl Written for Vec<Poison> {
         list(&mut self.iter().map(|rule| {
             let crash = if rule.crash { "crash:" } else { "" };
             match &rule.what {
-                PoisonWhat::Key(key) => format!("{crash}key:{key}"),
-                PoisonWhat::Offset { partition, offset } => format!("{crash}offset:{partition}:{offset}"),
+                PoisonTarget::Key(key) => format!("{crash}key:{key}"),
+                PoisonTarget::Offset { partition, offset } => format!("{crash}offset:{partition}:{offset}"),
             }
         }))
     }
@@ -412,10 +412,10 @@ fn read_poison(text: &str) -> Option<Poison> {
     let rule = rest.unwrap_or(text);
     let what = if let Some(key) = rule.strip_prefix("key:") {
         check_key(key).ok().filter(|()| !key.is_empty())?;
-        PoisonWhat::Key(key.to_owned())
+        PoisonTarget::Key(key.to_owned())
     } else {
         let (partition, offset) = rule.strip_prefix("offset:")?.split_once(':')?;
-        PoisonWhat::Offset {
+        PoisonTarget::Offset {
             partition: u16::try_from(decimal::parse(partition, 0).ok()?).ok()?,
             offset: decimal::parse(offset, 0).ok()?,
         }
@@ -426,7 +426,7 @@ fn read_poison(text: &str) -> Option<Poison> {
     })
 }
 
-impl Written for RetryDelays {
+impl TextForm for RetryDelays {
     const ALLOWED: &'static str = "1 to 30 waits of 1 to 3 600 000 ms with commas between, as 1000,5000,30000, or \
                                    exponential:1000:3:4 (first, factor of 1 to 10, how many)";
 

@@ -12,7 +12,7 @@ const CAUSES: [&str; 3] = ["producer.client", "enable.idempotence", "transaction
 pub(super) fn apply_implied(chosen: &[(ScopedSetting, String)], setup: &mut Setup) -> Result<(), String> {
     let is_chosen = |name: &str, topic: usize| {
         let mut named = chosen.iter().filter(|(scoped, _)| scoped.setting.name == name);
-        named.any(|(scoped, _)| scoped.reached(setup).contains(&topic))
+        named.any(|(scoped, _)| scoped.targets(setup).contains(&topic))
     };
     let mut changes = Vec::new();
     for topic in (0..setup.topics.len()).filter(|topic| CAUSES.iter().any(|name| is_chosen(name, *topic))) {
@@ -29,7 +29,7 @@ pub(super) fn apply_implied(chosen: &[(ScopedSetting, String)], setup: &mut Setu
     }
     for &(setting, value, topic) in &changes {
         // If all topics get the same value, set it for all of them instead of overriding it per topic.
-        let sharing = setting.reached(None, setup);
+        let sharing = setting.targets(None, setup);
         let is_shared =
             sharing.contains(&topic) && sharing.iter().all(|other| changes.contains(&(setting, value, *other)));
         setting.apply_to((!is_shared).then_some(topic), value, setup)?;

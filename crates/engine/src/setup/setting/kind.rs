@@ -1,13 +1,13 @@
 //! Kinds of setting values, and their text form.
 
-use super::forms::{Written, canonical};
+use super::forms::{TextForm, canonical};
 use crate::apps::application::{
-    CommitStrategy, Emit, FailurePolicy, Guarantee, MigrationStep, Operation, Restore, WorkerOrder,
+    CommitStrategy, Emit, FailurePolicy, Guarantee, MigrationStep, Restore, StreamOperation, WorkerOrder,
 };
 use crate::apps::systems::{
     MirrorDirection, PulsarSubscription, RabbitMqQueueType, RestartOrder, ServiceWrites, SqsQueueType,
 };
-use crate::apps::workload::{Dealing, KeyDistribution, SourceKind};
+use crate::apps::workload::{KeyDistribution, SourceKind, SubjectRouting};
 use crate::base::{Micros, ServerAssignor};
 use crate::client::consumer::{AutoCommitWhen, Protocol, TruncationDetection};
 use crate::client::defaults::ClientLibrary;
@@ -276,7 +276,7 @@ choices! {
         FailurePolicy::SeekBack, FailurePolicy::SpringDefault;
     AutoCommitWhen: AutoCommitWhen::InPoll, AutoCommitWhen::OnTimer, AutoCommitWhen::OnTimerAfterPoll;
     WorkerOrder: WorkerOrder::Key, WorkerOrder::Partition, WorkerOrder::None;
-    Dealing: Dealing::Dealt, Dealing::All;
+    SubjectRouting: SubjectRouting::Dealt, SubjectRouting::All;
     SourceKind: SourceKind::Waits, SourceKind::Queues;
     AcknowledgementMode: AcknowledgementMode::Implicit, AcknowledgementMode::Explicit;
     AcquireMode: AcquireMode::BatchOptimized, AcquireMode::RecordLimit;
@@ -309,7 +309,7 @@ variants!(
     Emit,
     MigrationStep,
     MirrorDirection,
-    Operation,
+    StreamOperation,
     RabbitMqQueueType,
     RestartOrder,
     Restore,

@@ -1,6 +1,6 @@
 //! Settings that list brokers, topics or groups.
 
-use super::forms::{Written, are_distinct, each, lines, list};
+use super::forms::{TextForm, are_distinct, each, lines, list};
 use super::kind::{Field, SettingValue, is_group_name, is_legal_name, wrong};
 use crate::base::{BrokerIds, Micros, ReplicaAssignment};
 use crate::server::share::ShareGroupSetup;
@@ -12,7 +12,7 @@ use std::sync::Arc;
 const MAX_PROCESSING_US: u64 = 3_600_000_000;
 const PROCESSING: &str = "processing.ms";
 
-impl Written for BrokerIds {
+impl TextForm for BrokerIds {
     const ALLOWED: &'static str = "at most 12 ascending numbers with commas between, as 0,1,2 or 11,12,16";
 
     fn read(text: &str) -> Result<Self, String> {
@@ -27,7 +27,7 @@ impl Written for BrokerIds {
     }
 }
 
-impl Written for ReplicaAssignment {
+impl TextForm for ReplicaAssignment {
     const ALLOWED: &'static str = "different ids with colons between, and commas between partitions, as 1:2,2:3";
 
     fn read(text: &str) -> Result<Self, String> {
@@ -47,7 +47,7 @@ impl Written for ReplicaAssignment {
 }
 
 /// Names of topics.
-impl Written for Vec<Arc<str>> {
+impl TextForm for Vec<Arc<str>> {
     const ALLOWED: &'static str = "names of topics with commas between, each once, as orders,payments";
 
     fn read(text: &str) -> Result<Self, String> {
@@ -64,7 +64,7 @@ impl Written for Vec<Arc<str>> {
     }
 }
 
-impl Written for SuperUsers {
+impl TextForm for SuperUsers {
     const ALLOWED: &'static str = "users with semicolons between, as User:admin;User:anna";
 
     fn read(text: &str) -> Result<Self, String> {
@@ -86,7 +86,7 @@ impl Written for SuperUsers {
 /// The value of `more.topics`.
 pub(super) struct MoreTopics(Vec<Arc<str>>);
 
-impl Written for MoreTopics {
+impl TextForm for MoreTopics {
     const ALLOWED: &'static str = "at most 11 names of topics with commas between, each once, as payments,clicks";
 
     fn read(text: &str) -> Result<Self, String> {
@@ -165,7 +165,7 @@ pub(super) fn set_override(overrides: &mut Vec<&'static str>, setting: &'static 
     }
 }
 
-impl Written for Vec<MoreGroup> {
+impl TextForm for Vec<MoreGroup> {
     const ALLOWED: &'static str = "at most 23 groups, each with a name of its own and 0 to 64 consumers, as billing:2,audit:1:500 (500 ms a record)";
 
     fn read(text: &str) -> Result<Self, String> {
@@ -202,7 +202,7 @@ fn read_group(text: &str) -> Option<MoreGroup> {
     })
 }
 
-impl Written for Vec<LoosePart> {
+impl TextForm for Vec<LoosePart> {
     const ALLOWED: &'static str =
         "producers, consumers, stream-step or database with a name, as consumers:billing:ledger,database:ledger";
 
@@ -244,7 +244,7 @@ fn read_loose_part(text: &str) -> Option<LoosePart> {
     })
 }
 
-impl Written for Vec<ShareGroupSetup> {
+impl TextForm for Vec<ShareGroupSetup> {
     const ALLOWED: &'static str =
         "a name and its consumers, as workers:3, several with commas between, at most 16 consumers together, or empty";
 

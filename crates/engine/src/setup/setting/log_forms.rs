@@ -1,6 +1,6 @@
 //! The text forms of the log settings, of the producers' clocks, and of `auto.offset.reset`.
 
-use super::forms::{Written, each, list};
+use super::forms::{TextForm, each, list};
 use super::kind::wrong;
 use crate::apps::workload::ProducerClock;
 use crate::base::Micros;
@@ -11,7 +11,7 @@ use crate::wire::OffsetSpec;
 /// The values that mean no limit: -1, and the largest number, which is how Kafka says "never".
 const NO_LIMIT: [&str; 2] = ["-1", "9223372036854775807"];
 
-impl Written for CleanupPolicy {
+impl TextForm for CleanupPolicy {
     const ALLOWED: &'static str = "delete, compact, both as compact,delete, or empty for neither";
 
     fn read(text: &str) -> Result<Self, String> {
@@ -30,7 +30,7 @@ impl Written for CleanupPolicy {
     }
 }
 
-impl Written for MaxMillis {
+impl TextForm for MaxMillis {
     const ALLOWED: &'static str = "a number of milliseconds, or -1 for no limit";
 
     fn read(text: &str) -> Result<Self, String> {
@@ -48,7 +48,7 @@ impl Written for MaxMillis {
     }
 }
 
-impl Written for MaxBytes {
+impl TextForm for MaxBytes {
     const ALLOWED: &'static str = "a number of bytes, or -1 for no limit";
 
     fn read(text: &str) -> Result<Self, String> {
@@ -63,7 +63,7 @@ impl Written for MaxBytes {
     }
 }
 
-impl<const MIN: i64> Written for Signed<MIN> {
+impl<const MIN: i64> TextForm for Signed<MIN> {
     const ALLOWED: &'static str = ["a whole number from -1 on", "a whole number from -2 on"][(MIN < -1) as usize];
 
     fn read(text: &str) -> Result<Self, String> {
@@ -76,7 +76,7 @@ impl<const MIN: i64> Written for Signed<MIN> {
     }
 }
 
-impl Written for MaxRecords {
+impl TextForm for MaxRecords {
     const ALLOWED: &'static str = "a number of records from 1 on, or -1 for no limit";
 
     fn read(text: &str) -> Result<Self, String> {
@@ -94,7 +94,7 @@ impl Written for MaxRecords {
     }
 }
 
-impl Written for Ratio {
+impl TextForm for Ratio {
     const ALLOWED: &'static str = "a number from 0 to 1 with at most three decimals, as 0.5";
 
     fn read(text: &str) -> Result<Self, String> {
@@ -112,7 +112,7 @@ impl Written for Ratio {
 }
 
 /// A list of clocks, assigned to the producers round robin.
-impl Written for Vec<ProducerClock> {
+impl TextForm for Vec<ProducerClock> {
     const ALLOWED: &'static str =
         "right, seconds, microseconds, or milliseconds as in ahead:60000 and behind:60000; several with commas";
 
@@ -145,7 +145,7 @@ impl Written for Vec<ProducerClock> {
 }
 
 /// `auto.offset.reset`.
-impl Written for Option<OffsetSpec> {
+impl TextForm for Option<OffsetSpec> {
     const ALLOWED: &'static str = "earliest, latest, none, or a duration, as by_duration:PT5M for five minutes";
 
     fn read(text: &str) -> Result<Self, String> {

@@ -25,7 +25,7 @@ pub use kind::{Area, SettingKind};
 pub use needs::settings_without_effect;
 pub use scoped::{ScopedSetting, apply_all};
 
-use super::{meaning, nearest};
+use super::{nearest, suggestion_suffix};
 use crate::client::consumer::Protocol;
 use crate::setup::{Scope, Setup};
 use crate::trace::Command;
@@ -198,12 +198,12 @@ impl Setting {
     ///
     /// Returns a message with the most similar name if there is no such setting.
     pub fn named(name: &str) -> Result<&'static Setting, String> {
-        let meant = || meaning(Self::meant(name).map(|setting| setting.name));
+        let meant = || suggestion_suffix(Self::suggest(name).map(|setting| setting.name));
         Self::find(name).ok_or_else(|| format!("no such setting{}", meant()))
     }
 
     /// The setting that a misspelled name most likely stands for.
-    pub fn meant(name: &str) -> Option<&'static Setting> {
+    pub fn suggest(name: &str) -> Option<&'static Setting> {
         nearest(name, Self::all().map(|setting| setting.name)).and_then(Self::find)
     }
 
@@ -223,7 +223,7 @@ impl Setting {
             (Some(via), SettingValue::Number(n), _) => (via.write)(setup, n),
             (_, value, Some((topic, (_, own)))) => own(setup, Some(topic)).set(&value),
             (_, value, None) => {
-                for index in self.reached(only, setup) {
+                for index in self.targets(only, setup) {
                     (self.field_mut)(setup, Some(index)).set(&value);
                 }
                 if only.is_none() && self.is_inherited && self.scope() != Scope::Run {
@@ -262,7 +262,7 @@ impl Setting {
 
     /// Returns the indexes of the topics or groups that a value applies to. `only` is the one that its name prefix
     /// selects, if any.
-    fn reached(&self, only: Option<usize>, setup: &Setup) -> Vec<usize> {
+    fn targets(&self, only: Option<usize>, setup: &Setup) -> Vec<usize> {
         if only.is_some() || !self.is_inherited {
             return vec![only.unwrap_or(0)];
         }
@@ -286,7 +286,7 @@ impl Setting {
         self.kind.write(match (self.via, own) {
             (Some(via), _) => SettingValue::Number((via.read)(setup)),
             (_, Some(own @ SettingValue::Number(_))) => own,
-            _ => (self.field)(setup, self.reached(index, setup).first().copied()).get(),
+            _ => (self.field)(setup, self.targets(index, setup).first().copied()).get(),
         })
     }
 
@@ -376,7 +376,7 @@ impl Setting {
 
     fn parse(&self, value: &str) -> Result<SettingValue, String> {
         self.kind
-            .parse(&spelling::usual(self, value))
+            .parse(&spelling::normalize(self, value))
             .map_err(|message| format!("{} {message}", self.name))
     }
 }

@@ -207,7 +207,7 @@ impl ScopedSetting {
         let switch = Setting::find(need.switch)?;
         let indexes: Vec<usize> = match switch.scope() {
             Scope::Run => vec![0],
-            scope if scope == self.setting.scope() => self.reached(setup),
+            scope if scope == self.setting.scope() => self.targets(setup),
             scope => (0..setup.names(scope).len()).collect(),
         };
         let values: Vec<String> = indexes

@@ -1,6 +1,6 @@
 //! The text forms of the settings of other message brokers, such as RabbitMQ.
 
-use super::forms::Written;
+use super::forms::TextForm;
 use super::kind::{SettingForm, SettingKind, wrong};
 use crate::apps::systems::DeliveryLimit;
 use crate::setup::decimal;
@@ -19,7 +19,7 @@ pub(super) const BINDING_KEY: SettingKind = SettingKind::Form(SettingForm {
 });
 const BINDING_KEYS: &str = "words between dots, such as job.* or eu.#, or empty for all keys";
 
-impl Written for DeliveryLimit {
+impl TextForm for DeliveryLimit {
     const ALLOWED: &'static str = "0 to 1 000, or -1 for no limit";
 
     fn read(text: &str) -> Result<Self, String> {

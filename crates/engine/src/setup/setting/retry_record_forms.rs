@@ -1,7 +1,7 @@
 //! The text forms of the settings for retries and dead letters.
 
 use super::Setting;
-use super::forms::Written;
+use super::forms::TextForm;
 use super::kind::wrong;
 use crate::apps::application::{ProducerOverrides, RetryRecordLimit};
 use crate::setup::decimal;
@@ -21,7 +21,7 @@ const OVERRIDABLE: [&str; 11] = [
     "retries",
 ];
 
-impl Written for RetryRecordLimit {
+impl TextForm for RetryRecordLimit {
     const ALLOWED: &'static str = "a number of bytes, or same for the limit of the original topic";
 
     fn read(text: &str) -> Result<Self, String> {
@@ -37,7 +37,7 @@ impl Written for RetryRecordLimit {
     }
 }
 
-impl Written for ProducerOverrides {
+impl TextForm for ProducerOverrides {
     const ALLOWED: &'static str = "settings of a producer with commas between, as max.request.size:2000000,acks:1";
 
     fn read(text: &str) -> Result<Self, String> {

@@ -76,7 +76,7 @@ impl ScopedSetting {
     /// Returns the sort key for the order in which settings are applied. Settings without a name prefix come first,
     /// because they create the topics and groups.
     #[must_use]
-    pub fn order(&self) -> (Option<String>, u16) {
+    pub fn sort_key(&self) -> (Option<String>, u16) {
         (self.of.clone(), self.setting.sort_key)
     }
 
@@ -155,9 +155,9 @@ impl ScopedSetting {
     }
 
     /// Returns the indexes of the topics or groups that this setting applies to.
-    pub(super) fn reached(&self, setup: &Setup) -> Vec<usize> {
+    pub(super) fn targets(&self, setup: &Setup) -> Vec<usize> {
         self.index(setup)
-            .map_or(Vec::new(), |index| self.setting.reached(index, setup))
+            .map_or(Vec::new(), |index| self.setting.targets(index, setup))
     }
 
     /// Whether `command` changes this setting for any of the topics or groups that it applies to.
@@ -167,14 +167,14 @@ impl ScopedSetting {
         }
         let (name, action) = command.split();
         let addressee = setup.addressee(self.setting.scope(), name);
-        self.setting.value_of(action).is_some() && addressee.is_some_and(|index| self.reached(setup).contains(&index))
+        self.setting.value_of(action).is_some() && addressee.is_some_and(|index| self.targets(setup).contains(&index))
     }
 
     /// Sets the value for the whole run. Removes the script's commands that change this setting, and those for topics
     /// and groups that no longer exist afterwards.
     fn choose(&self, value: &str, setup: &mut Setup) -> Result<(), String> {
         let scope = self.setting.scope();
-        if self.of.is_none() && self.reached(setup).is_empty() {
+        if self.of.is_none() && self.targets(setup).is_empty() {
             let (kind, example) = (scope.name(), setup.default_name(scope));
             return Err(format!(
                 "each {kind} has its own {self}: write the {kind} in front, as {example}/{self}"
@@ -208,7 +208,7 @@ impl ScopedSetting {
 /// Returns the index in `settings` of the first one that cannot be set, and the reason.
 pub fn apply_all(settings: &[(ScopedSetting, String)], setup: &mut Setup) -> Result<(), (usize, String)> {
     let mut indexes: Vec<usize> = (0..settings.len()).collect();
-    sort_by_key(&mut indexes, |setting_index| settings[*setting_index].0.order());
+    sort_by_key(&mut indexes, |setting_index| settings[*setting_index].0.sort_key());
     for &setting_index in &indexes {
         let (setting, value) = &settings[setting_index];
         setting
@@ -219,7 +219,7 @@ pub fn apply_all(settings: &[(ScopedSetting, String)], setup: &mut Setup) -> Res
     super::default_keys::apply_default_keys(setup).map_err(|message| (0, message))?;
     for setting_index in indexes {
         let chosen = &settings[setting_index].0;
-        for index in chosen.reached(setup) {
+        for index in chosen.targets(setup) {
             let done = match chosen.setting.name {
                 "group.protocol" => leave_other_protocol(chosen, index, settings, setup),
                 "enable.idempotence" => keeps_idempotence(&setup.topics[index].producer),

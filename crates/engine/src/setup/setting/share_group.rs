@@ -1,6 +1,6 @@
 //! The settings of one share group, as `kafka-configs` takes them.
 
-use super::forms::Written;
+use super::forms::TextForm;
 use crate::base::Micros;
 use crate::server::share::settings::check_of_group;
 use crate::wire::{AdminRequest, IsolationLevel, MetadataImage, OffsetSpec, ShareConfig};

@@ -27,7 +27,7 @@ const SIZES: [(&str, u64); 5] = [
 ];
 
 /// Converts `text` from another program's notation to that of the settings catalogue. Returns any other text unchanged.
-pub(super) fn usual<'a>(setting: &Setting, text: &'a str) -> Cow<'a, str> {
+pub(super) fn normalize<'a>(setting: &Setting, text: &'a str) -> Cow<'a, str> {
     let other = match setting.kind {
         SettingKind::Choice(options) if setting.name == "replica.selector.class" => {
             let class = text.trim().trim_start_matches("org.apache.kafka.common.replica.");

@@ -64,10 +64,10 @@ const OF_PRODUCERS: &[Refusal<ProducerConfig>] = &[
 
 /// A behaviour of client libraries that is not simulated: the libraries, the description that follows the library's
 /// name, and a test for whether it can matter to a group or topic.
-type NotPlayed<Part> = (&'static [ClientLibrary], &'static str, fn(&Part) -> bool);
+type NotSimulated<Part> = (&'static [ClientLibrary], &'static str, fn(&Part) -> bool);
 
 #[rustfmt::skip]
-const NOT_PLAYED_OF_CONSUMERS: &[NotPlayed<GroupSetup>] = &[
+const NOT_PLAYED_OF_CONSUMERS: &[NotSimulated<GroupSetup>] = &[
     (&[ConfluentKafka], "leaves up to 45 s after max.poll.interval.ms with group.protocol=consumer",
         |group| group.consumer.protocol == Protocol::Consumer),
     (&[ConfluentKafka], "balances only the number of partitions with cooperative-sticky, so one consumer can get all \
@@ -97,7 +97,7 @@ const NOT_PLAYED_OF_CONSUMERS: &[NotPlayed<GroupSetup>] = &[
 ];
 
 #[rustfmt::skip]
-const NOT_PLAYED_OF_PRODUCERS: &[NotPlayed<TopicSetup>] = &[
+const NOT_PLAYED_OF_PRODUCERS: &[NotSimulated<TopicSetup>] = &[
     (&[Aiokafka], "tries a silent leader once or twice more", |_| true),
     (&[Platformatic], "ignores the acks of its producer, and takes only those of send()", |_| true),
     (&[KafkaGo], "also loses records when its leader is killed", |_| true),
@@ -136,7 +136,7 @@ pub(super) fn producer(setup: &Setup, topic: usize) -> Result<(), SetupProblem> 
     refused(OF_PRODUCERS, ("producer.client", config.library), config)
 }
 
-fn not_played_of<Part>(table: &[NotPlayed<Part>], library: ClientLibrary, part: &Part) -> Vec<String> {
+fn not_played_of<Part>(table: &[NotSimulated<Part>], library: ClientLibrary, part: &Part) -> Vec<String> {
     let own = table
         .iter()
         .filter(|(libraries, _, matters)| libraries.contains(&library) && matters(part));

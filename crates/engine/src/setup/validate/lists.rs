@@ -1,7 +1,7 @@
 //! Checks the lists of topics and groups: their names and their totals.
 
 use super::{SetupProblem, problem};
-use crate::apps::application::Role;
+use crate::apps::application::ConsumerRole;
 use crate::server::coordinator::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC};
 use crate::setup::decimal::shorten;
 use crate::setup::{Limits, Scope, Setup, did_you_mean};
@@ -40,7 +40,7 @@ pub(super) fn names(setup: &Setup) -> Result<(), SetupProblem> {
     let mut groups: Vec<String> = setup.share_groups().map(|(_, group)| group.name.clone()).collect();
     topics.extend([OFFSETS_TOPIC, TRANSACTIONS_TOPIC].map(str::to_owned));
     for (index, group) in setup.groups.iter().enumerate() {
-        groups.push(group.name_for(Role::Main));
+        groups.push(group.name_for(ConsumerRole::Main));
         topics.extend(setup.internal_changelog(index));
         for role in group.side_roles() {
             let topic = setup.topic_for(index, role);
@@ -139,7 +139,7 @@ pub(super) fn subscription(setup: &Setup, group: usize) -> Result<(), SetupProbl
         .topics
         .iter()
         .try_for_each(|name| is_topic(setup, "group.topics", name))?;
-    if consumer.topics.len() > 1 && setup.groups[group].application.sends_on() {
+    if consumer.topics.len() > 1 && setup.groups[group].application.forwards_records() {
         let message = "retry topics and dead letters are simulated only for a group that reads one topic";
         return problem(["failure.policy", "group.topics"], message.to_owned());
     }
@@ -160,7 +160,7 @@ pub fn all_groups(setup: &Setup) -> Vec<&str> {
 }
 
 /// Checks that the number of groups, including those that the script creates, is within the limit.
-pub fn groups_made(setup: &Setup) -> Result<(), SetupProblem> {
+pub fn check_group_count(setup: &Setup) -> Result<(), SetupProblem> {
     let (groups, max) = (all_groups(setup).len(), Limits::MAX_GROUPS);
     if groups > max {
         return problem(["more.groups"], format!("a run can have {max} groups, not {groups}"));

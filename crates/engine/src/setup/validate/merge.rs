@@ -1,12 +1,12 @@
 //! Checks that a stream application with the operation `merge` reads only the output of counts.
 
 use super::{SetupProblem, millis, problem};
-use crate::apps::application::{Emit, Operation, Restore};
+use crate::apps::application::{Emit, Restore, StreamOperation};
 use crate::setup::Setup;
 
 pub(super) fn inputs(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
     let own = &setup.groups[group];
-    if own.application.stream.operation != Operation::Merge {
+    if own.application.stream.operation != StreamOperation::Merge {
         return Ok(());
     }
     let [topic] = setup.topics_of(group)[..] else {
@@ -32,7 +32,7 @@ fn other_records(setup: &Setup, topic: usize) -> Option<String> {
     if writers.peek().is_none() {
         return Some(format!("no application with stream.operation=count writes {name}"));
     }
-    if let Some(other) = writers.find(|writer| writer.application.stream.operation != Operation::Count) {
+    if let Some(other) = writers.find(|writer| writer.application.stream.operation != StreamOperation::Count) {
         return Some(format!("{} writes other records to {name}", other.name()));
     }
     let has_own = setup.has_own_records(topic);

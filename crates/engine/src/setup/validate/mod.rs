@@ -18,7 +18,7 @@ mod zones;
 
 pub use command::{check_command, check_nodes};
 pub(super) use lists::find_in;
-pub use lists::{all_groups, check_group, find_named, groups_made};
+pub use lists::{all_groups, check_group, check_group_count, find_named};
 pub use notes::notes;
 
 use super::decimal;
@@ -66,7 +66,7 @@ fn problem<const N: usize>(settings: [&'static str; N], message: String) -> Resu
 pub fn validate(setup: &Setup) -> Result<(), SetupProblem> {
     let first = problems(setup).into_iter().next();
     first.map_or(Ok(()), Err)?;
-    groups_made(setup)?;
+    check_group_count(setup)?;
     setup.commands.iter().try_for_each(|(_, command)| {
         check_command(command)?;
         check_nodes(command, setup)?;

@@ -2,7 +2,7 @@
 //! or a similar feature.
 
 use super::{SetupProblem, problem};
-use crate::apps::application::{CommitStrategy, FailurePolicy, Operation};
+use crate::apps::application::{CommitStrategy, FailurePolicy, StreamOperation};
 use crate::setup::Setup;
 
 pub(super) fn plain_loop(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
@@ -19,7 +19,7 @@ pub(super) fn plain_loop(setup: &Setup, group: usize) -> Result<(), SetupProblem
     };
     let other = if application.workers > 1 {
         "workers"
-    } else if application.stream.operation != Operation::None {
+    } else if application.stream.operation != StreamOperation::None {
         "stream.operation"
     } else if application.has_output() {
         "output.topic"

@@ -13,9 +13,9 @@ pub(super) fn retries(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
     }
     let retry_records = &application.copies;
     let has_producer = !retry_records.producer.0.is_empty();
-    let unused = if has_producer && !application.sends_on() {
+    let unused = if has_producer && !application.forwards_records() {
         Some(("retry.producer", "retry topics or dead letters"))
-    } else if application.commits_before_ack && !application.sends_on() {
+    } else if application.commits_before_ack && !application.forwards_records() {
         Some(("retry.commit", "retry topics or dead letters"))
     } else if retry_records.retry_limit.0.is_some() && application.tiers() == 0 {
         Some(("retry.max.message.bytes", "retry topics"))

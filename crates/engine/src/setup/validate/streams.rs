@@ -2,7 +2,7 @@
 
 use super::outputs::feeds;
 use super::{SetupProblem, problem};
-use crate::apps::application::{Emit, Guarantee, Operation, Restore, StreamConfig};
+use crate::apps::application::{Emit, Guarantee, Restore, StreamConfig, StreamOperation};
 use crate::client::consumer::Protocol;
 use crate::setup::{GroupSetup, Setting, Setup};
 
@@ -24,28 +24,30 @@ pub(super) fn operation(setup: &Setup, group: usize) -> Result<(), SetupProblem>
     let first_output = setup.outputs_of(group).next();
     let output = first_output.map(|topic| &setup.topics[topic]);
     let has_other_writers = first_output.is_some_and(|topic| setup.source_name(group, inputs[0], topic).is_some());
-    let has_changelog = stream.operation == Operation::Count && stream.restore == Restore::Changelog;
+    let has_changelog = stream.operation == StreamOperation::Count && stream.restore == Restore::Changelog;
     let is_table = |topic: &usize| setup.topics[*topic].name == stream.table;
     let tasks = inputs.iter().map(|topic| setup.topics[*topic].partitions).max();
     let holds_back = stream.emit != Emit::Updates && stream.is_kafka_streams();
     let message = match (stream.operation, output) {
-        (Operation::None, _) => return Ok(()),
-        _ if application.sends_on() && stream.is_stateful() => {
+        (StreamOperation::None, _) => return Ok(()),
+        _ if application.forwards_records() && stream.is_stateful() => {
             "a step with a state cannot have retry topics or dead letters: their consumers do not have that state. Let \
              an application before it handle the records that fail"
         }
-        _ if application.sends_on() && stream.uses_library => {
+        _ if application.forwards_records() && stream.uses_library => {
             "Kafka Streams has no retry topics, and its dead letters go to errors.dead.letter.queue.topic.name: use \
              that, or set kafka.streams=false"
         }
         (_, Some(_)) if application.guarantee == Guarantee::Outbox => "a stream application has no outbox",
-        (Operation::Repartition, None) => "stream.operation=repartition needs an output.topic",
-        (Operation::Map, None) => "stream.operation=map needs an output.topic",
-        (Operation::Count, _) if inputs.len() > 1 && (stream.restore == Restore::Replay || !stream.uses_library) => {
+        (StreamOperation::Repartition, None) => "stream.operation=repartition needs an output.topic",
+        (StreamOperation::Map, None) => "stream.operation=map needs an output.topic",
+        (StreamOperation::Count, _)
+            if inputs.len() > 1 && (stream.restore == Restore::Replay || !stream.uses_library) =>
+        {
             "a count of several topics needs Kafka Streams, and another state.restore than replay"
         }
         (_, None) if has_changelog => "state.restore=changelog needs an output.topic, which is the changelog",
-        (Operation::Count, None) if stream.restore == Restore::Internal => {
+        (StreamOperation::Count, None) if stream.restore == Restore::Internal => {
             "state.restore=internal needs an output.topic: without one, the application has no producer here"
         }
         _ if has_changelog && has_other_writers => "only the application itself may write its changelog",
@@ -55,10 +57,10 @@ pub(super) fn operation(setup: &Setup, group: usize) -> Result<(), SetupProblem>
         (_, Some(output)) if has_changelog && stream.window_us > 0 && output.log.cleanup.compact => {
             "the changelog of windows cannot be compacted here, because its keys do not have the window"
         }
-        (Operation::Count, _) if holds_back && (stream.window_us == 0 || output.is_none() || has_changelog) => {
+        (StreamOperation::Count, _) if holds_back && (stream.window_us == 0 || output.is_none() || has_changelog) => {
             "window.emit needs a window.size.ms, and an output.topic that is not the changelog"
         }
-        (Operation::Join, _) if inputs.len() < 2 || !inputs.iter().any(is_table) => {
+        (StreamOperation::Join, _) if inputs.len() < 2 || !inputs.iter().any(is_table) => {
             "stream.operation=join needs two topics in group.topics, and one of them in join.table"
         }
         _ => return Ok(()),

@@ -1,14 +1,14 @@
 //! Refuses settings that are not simulated for a consumer with several workers.
 
 use super::{SetupProblem, problem};
-use crate::apps::application::{CommitStrategy, FailurePolicy, Operation};
+use crate::apps::application::{CommitStrategy, FailurePolicy, StreamOperation};
 use crate::setup::Setup;
 
 pub(super) fn workers(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
     let application = &setup.groups[group].application;
     let (setting, reason) = if application.workers == 1 {
         return Ok(());
-    } else if application.stream.operation != Operation::None {
+    } else if application.stream.operation != StreamOperation::None {
         ("stream.operation", "a stream step has one thread for each partition")
     } else if application.has_output() {
         ("output.topic", "the simulated workers write no results")

@@ -1,8 +1,8 @@
 //! The parts of the world that consumer applications need: retry topics, the consumers that read them, relays, and
 //! faults of the downstream service.
 
-use crate::apps::application::{ApplicationConfig, CommitStrategy, Guarantee, Poison, PoisonWhat, Role};
-use crate::apps::consumer_app::{ConsumerApp, ConsumerAppConfig, Output};
+use crate::apps::application::{ApplicationConfig, CommitStrategy, ConsumerRole, Guarantee, Poison, PoisonTarget};
+use crate::apps::consumer_app::{ConsumerApp, ConsumerAppConfig, OutputTopic};
 use crate::assignor::Strategy;
 use crate::base::{EventId, KeyId, NodeId, Offset, Random, ServerAssignor};
 use crate::client::consumer::{Consumer, ConsumerConfig};
@@ -73,7 +73,7 @@ impl World {
         let config = &self.setup.groups[group];
         // Use the config of this process, not of the group: a consumer of dead letters writes no output records.
         let ConsumerAppConfig { application, role, .. } = self.consumer_app(number)?.config();
-        if !application.sends_on() && !application.has_output() {
+        if !application.forwards_records() && !application.has_output() {
             return None;
         }
         let mut producer = if application.has_output() {
@@ -85,8 +85,8 @@ impl World {
             self.setup.retry_producer(group)
         };
         let own_role = match role {
-            Role::DeadLetter => application.redrives_to(),
-            Role::Main | Role::Retry(_) => Role::Main,
+            ConsumerRole::DeadLetter => application.redrives_to(),
+            ConsumerRole::Main | ConsumerRole::Retry(_) => ConsumerRole::Main,
         };
         producer.topic = self.setup.topic_for(group, own_role).into();
         producer.login = self.setup.login(self.setup.user_of_group(group), Credentials::Valid);
@@ -109,8 +109,10 @@ impl World {
         let changelog = self.setup.internal_changelog(group).map(Arc::from);
         relay.make_relay(
             application.written_topics().map(Arc::from).chain(changelog).collect(),
-            (1..=application.tiers()).map(|tier| topic(Role::Retry(tier))).collect(),
-            Some(topic(Role::DeadLetter)).filter(|_| application.has_dead_letters()),
+            (1..=application.tiers())
+                .map(|tier| topic(ConsumerRole::Retry(tier)))
+                .collect(),
+            Some(topic(ConsumerRole::DeadLetter)).filter(|_| application.has_dead_letters()),
         );
         let random = Random::named(self.setup.seed, &NodeId::Relay(number).to_string());
         Some((relay, random))
@@ -128,7 +130,7 @@ impl World {
 
     /// Replaces the set of poison records, which the group's application cannot process.
     pub(crate) fn set_poison(&mut self, group: usize, poison: &[Poison]) {
-        if poison.is_empty() && self.downstreams[group].is_calm() {
+        if poison.is_empty() && self.downstreams[group].is_failure_free() {
             return;
         }
         let dictionary = Arc::make_mut(&mut self.dictionary);
@@ -136,8 +138,8 @@ impl World {
         let mut offsets: Vec<(u16, Offset, bool)> = Vec::new();
         for rule in poison {
             match &rule.what {
-                PoisonWhat::Key(key) => subjects.extend(dictionary.key(key).map(|subject| (subject, rule.crash))),
-                PoisonWhat::Offset { partition, offset } => offsets.push((*partition, *offset, rule.crash)),
+                PoisonTarget::Key(key) => subjects.extend(dictionary.key(key).map(|subject| (subject, rule.crash))),
+                PoisonTarget::Offset { partition, offset } => offsets.push((*partition, *offset, rule.crash)),
             }
         }
         self.downstreams[group].set_poison(subjects, offsets);
@@ -149,43 +151,43 @@ impl World {
             if let Ok(number) = u8::try_from(number)
                 && self.application_of(NodeId::Consumer(number)) == Some(group)
             {
-                self.order(NodeId::Consumer(number), NodeCommand::Redrive(only), cause);
+                self.send_command(NodeId::Consumer(number), NodeCommand::Redrive(only), cause);
             }
         }
     }
 }
 
 /// The application of a group's consumer with that number and role, not started yet.
-pub(crate) fn new_application(setup: &Setup, group: usize, role: Role, number: u8) -> ConsumerApp {
+pub(crate) fn new_application(setup: &Setup, group: usize, role: ConsumerRole, number: u8) -> ConsumerApp {
     let own = &setup.groups[group];
     let (mut consumer, mut application) = (own.consumer.clone(), own.application.clone());
     let topics = setup.topics_of(group).into_iter();
     consumer.topics = topics.map(|topic| setup.topics[topic].name.as_str().into()).collect();
     consumer.login = setup.login(setup.user_of_group(group), Credentials::Valid);
     application.stream = setup.stream_of(group);
-    if role != Role::Main && application.has_transactions() {
+    if role != ConsumerRole::Main && application.has_transactions() {
         // An abort rewinds the original record, which is read again, so its aborted retry record or dead letter must be
         // skipped.
         consumer.isolation = IsolationLevel::ReadCommitted;
     }
-    if role == Role::DeadLetter {
+    if role == ConsumerRole::DeadLetter {
         application.output_topic.clear();
     }
     if application.has_output() {
         // The application's output records must be stored before any of its offsets is committed.
         (application.commit, consumer.auto_commit) = (CommitStrategy::EachPoll, false);
     }
-    if !application.survives_rebalance_in_work() || role == Role::DeadLetter {
+    if !application.survives_rebalance_in_work() || role == ConsumerRole::DeadLetter {
         consumer.rebalance_waits_for_work = true;
     }
     if application.stream.is_kafka_streams() {
         adapt_to_kafka_streams(&mut consumer, &mut application);
     }
-    if role != Role::Main {
+    if role != ConsumerRole::Main {
         consumer.topics = vec![setup.topic_for(group, role).into()];
         consumer.group = own.name_for(role).into();
         // Records that arrive before the group's first commit are skipped only if a setting asks for that mistake.
-        let starts_late = application.retries_start_at_latest && role != Role::DeadLetter;
+        let starts_late = application.retries_start_at_latest && role != ConsumerRole::DeadLetter;
         consumer.auto_offset_reset = Some(if starts_late {
             OffsetSpec::Latest
         } else {
@@ -195,7 +197,7 @@ pub(crate) fn new_application(setup: &Setup, group: usize, role: Role, number: u
         if application.commit == CommitStrategy::BeforeProcessing {
             application.commit = CommitStrategy::EachPoll;
         }
-        consumer.auto_commit &= role != Role::DeadLetter;
+        consumer.auto_commit &= role != ConsumerRole::DeadLetter;
         (application.workers, application.batch_size) = (1, 1);
     }
     let outputs = application.output_topics().filter_map(|name| setup.find_topic(name));
@@ -207,7 +209,7 @@ pub(crate) fn new_application(setup: &Setup, group: usize, role: Role, number: u
         role,
         has_registry: setup.systems.has_registry,
         printing: None,
-        original_topic: setup.topic_for(group, Role::Main).into(),
+        original_topic: setup.topic_for(group, ConsumerRole::Main).into(),
         lowest_retry_record_limit: setup.lowest_retry_record_limit(group),
     };
     ConsumerApp::new(
@@ -217,11 +219,11 @@ pub(crate) fn new_application(setup: &Setup, group: usize, role: Role, number: u
 }
 
 /// Builds the settings with which a group writes one of its output topics.
-fn output(setup: &Setup, group: usize, topic: usize) -> Output {
+fn output(setup: &Setup, group: usize, topic: usize) -> OutputTopic {
     let inputs = setup.topics_of(group);
     let source = |input: &usize| setup.source_name(group, *input, topic).map(Arc::from);
     let tasks = inputs.iter().map(|input| setup.topics[*input].partitions).max();
-    Output {
+    OutputTopic {
         sources: inputs.iter().map(source).collect(),
         merged_tasks: tasks.filter(|_| setup.is_merged(topic)),
     }

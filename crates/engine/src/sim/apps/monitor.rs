@@ -2,7 +2,7 @@
 
 use super::operations::ScheduledTask;
 use crate::base::{BrokerId, EventId, Micros, NodeId, System};
-use crate::sim::queue::Due;
+use crate::sim::queue::QueuedEvent;
 use crate::sim::{Focus, World};
 use crate::trace::Fact;
 use partitura_format::table;
@@ -90,7 +90,7 @@ impl World {
 
     pub(crate) fn scrape(&mut self) {
         self.queue
-            .push(self.now + SCRAPE_INTERVAL_US, Due::Task(ScheduledTask::Scrape));
+            .push(self.now + SCRAPE_INTERVAL_US, QueuedEvent::Task(ScheduledTask::Scrape));
         let (node, causes) = (NodeId::System(System::Monitor), self.trace.counters().causes);
         for metric in Metric::ALL {
             let (limit, cause) = match metric {

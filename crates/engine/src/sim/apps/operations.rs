@@ -47,7 +47,7 @@ impl World {
             ScheduledTask::Scrape => self.scrape(),
             ScheduledTask::RollingRestart => self.roll(),
             ScheduledTask::ReassignConnectTask => self.reassign_task(),
-            ScheduledTask::SyncRegions => self.meet_west(),
+            ScheduledTask::SyncRegions => self.sync_with_west(),
         }
     }
 }

@@ -3,7 +3,7 @@
 use super::operations::ScheduledTask;
 use crate::apps::systems::RestartOrder;
 use crate::base::{BrokerId, EventId, Micros, NodeId, System};
-use crate::sim::queue::Due;
+use crate::sim::queue::QueuedEvent;
 use crate::sim::{Command, World};
 use crate::trace::{Fact, ProcessFault};
 use crate::wire::KafkaVersion;
@@ -15,7 +15,7 @@ const OPERATOR: NodeId = NodeId::System(System::Operator);
 
 /// The state of one broker in a rolling restart.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Rolled {
+pub enum BrokerRestartState {
     /// The broker's turn has not come.
     Waiting,
     /// The broker has got SIGTERM.
@@ -30,11 +30,11 @@ pub enum Rolled {
 
 /// The progress of a rolling restart.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Rolling {
+pub struct RollingRestart {
     /// Whether the brokers start with a new version.
     pub is_upgrade: bool,
     /// The state of each broker, in the order of their ids.
-    pub brokers: Vec<Rolled>,
+    pub brokers: Vec<BrokerRestartState>,
     /// Whether all brokers run again and are in sync. After an upgrade, the controllers have the new version, too.
     pub is_done: bool,
     /// The event of the command that began the rolling restart.
@@ -45,13 +45,13 @@ pub struct Rolling {
 #[derive(Debug, Clone, Default)]
 pub(super) struct Operator {
     /// The rolling restart that is under way, or the last one.
-    rolling: Option<Box<Rolling>>,
+    rolling: Option<Box<RollingRestart>>,
 }
 
 impl World {
     /// The rolling restart that is under way, or the last one.
     #[must_use]
-    pub fn rolling(&self) -> Option<&Rolling> {
+    pub fn rolling(&self) -> Option<&RollingRestart> {
         self.operations.operator.rolling.as_deref()
     }
 
@@ -59,8 +59,8 @@ impl World {
         if self.rolling().is_some_and(|rolling| !rolling.is_done) {
             return self.had_no_effect(command, "the last rolling restart has not ended");
         }
-        let brokers = vec![Rolled::Waiting; self.setup.brokers.into()];
-        self.operations.operator.rolling = Some(Box::new(Rolling {
+        let brokers = vec![BrokerRestartState::Waiting; self.setup.brokers.into()];
+        self.operations.operator.rolling = Some(Box::new(RollingRestart {
             is_upgrade,
             brokers,
             is_done: false,
@@ -89,38 +89,45 @@ impl World {
         let (order, down_us) = (self.setup.systems.restart_order, self.setup.systems.restart_down_us);
         for (broker, state) in (1..).map(NodeId::Broker).zip(&mut rolling.brokers) {
             if self.process_of(broker) == Some(crate::sim::ProcessState::Removed) {
-                *state = Rolled::Removed;
+                *state = BrokerRestartState::Removed;
             }
         }
         let is_in_sync = self.is_all_in_sync();
-        let is_settled = |brokers: &[Rolled]| {
-            brokers
-                .iter()
-                .all(|state| matches!(state, Rolled::Waiting | Rolled::Started | Rolled::Removed))
+        let is_settled = |brokers: &[BrokerRestartState]| {
+            brokers.iter().all(|state| {
+                matches!(
+                    state,
+                    BrokerRestartState::Waiting | BrokerRestartState::Started | BrokerRestartState::Removed
+                )
+            })
         };
         let mut may_stop = is_settled(&rolling.brokers) && (is_in_sync || order == RestartOrder::NoWait);
         rolling.is_done = is_in_sync
             && rolling
                 .brokers
                 .iter()
-                .all(|state| matches!(state, Rolled::Started | Rolled::Removed));
+                .all(|state| matches!(state, BrokerRestartState::Started | BrokerRestartState::Removed));
         for (broker, state) in (1..).map(BrokerId).zip(&mut rolling.brokers) {
-            let is_up = self.is_there(broker.into());
+            let is_up = self.is_alive(broker.into());
             let (next, fault) = match *state {
-                Rolled::Waiting if std::mem::take(&mut may_stop) || order == RestartOrder::AllAtOnce => {
-                    (Rolled::Stopping, ProcessFault::Stop)
+                BrokerRestartState::Waiting if std::mem::take(&mut may_stop) || order == RestartOrder::AllAtOnce => {
+                    (BrokerRestartState::Stopping, ProcessFault::Stop)
                 }
-                Rolled::Stopping if self.processes.of(broker.into()).is_some_and(|process| !process.is_up()) => {
-                    *state = Rolled::Down(self.now + down_us);
+                BrokerRestartState::Stopping
+                    if self.processes.of(broker.into()).is_some_and(|process| !process.is_up()) =>
+                {
+                    *state = BrokerRestartState::Down(self.now + down_us);
                     continue;
                 }
                 // Someone else has killed and restarted the broker, so the new process needs the signal again.
-                Rolled::Stopping
+                BrokerRestartState::Stopping
                     if is_up && self.process_of(broker.into()) == Some(crate::sim::ProcessState::Running) =>
                 {
-                    (Rolled::Stopping, ProcessFault::Stop)
+                    (BrokerRestartState::Stopping, ProcessFault::Stop)
                 }
-                Rolled::Down(until) if until <= self.now => (Rolled::Started, ProcessFault::Start),
+                BrokerRestartState::Down(until) if until <= self.now => {
+                    (BrokerRestartState::Started, ProcessFault::Start)
+                }
                 _ => continue,
             };
             let fact = Fact::BrokerRolled {
@@ -146,7 +153,7 @@ impl World {
             self.trace.record(self.now, OPERATOR, rolling.cause, fact);
         } else {
             self.queue
-                .push(self.now + ROUND_US, Due::Task(ScheduledTask::RollingRestart));
+                .push(self.now + ROUND_US, QueuedEvent::Task(ScheduledTask::RollingRestart));
         }
         self.operations.operator.rolling = Some(rolling);
     }
@@ -157,7 +164,7 @@ impl World {
 
     /// Restarts the next old controller, if the quorum works. Returns whether all have the new version.
     fn upgrade_controllers(&mut self, cause: EventId) -> bool {
-        if self.active_controller().is_none() || self.queue.any(|due| matches!(due, Due::Restart { .. })) {
+        if self.active_controller().is_none() || self.queue.any(|due| matches!(due, QueuedEvent::Restart { .. })) {
             return false;
         }
         let old = (1..=self.setup.controllers)

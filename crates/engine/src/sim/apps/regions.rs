@@ -9,7 +9,7 @@ use crate::log::{LogEntry, Record};
 use crate::server::broker::Replica;
 use crate::setup::Setup;
 use crate::sim::network::link::Parcel;
-use crate::sim::queue::Due;
+use crate::sim::queue::QueuedEvent;
 use crate::sim::{Command, Focus, World};
 use crate::trace::{Fact, LedgerMetrics, ProcessFault, Region};
 use crate::wire::{IsolationLevel, Message};
@@ -32,7 +32,7 @@ struct Crossing {
 
 /// Counts of what happened in mirroring to the records that one region's producers have written.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct Mirrored {
+pub struct MirroringCounts {
     /// The sum of the log end offsets of the region's topic.
     pub written: u64,
     /// The number of records in the region's topic that are not mirrored yet. Aborted ones do not count if MirrorMaker
@@ -63,7 +63,7 @@ impl World {
         if let Some(mirrored) = self.mirrored().filter(|_| !self.setup.systems.regions.is_west) {
             let setup = west_of(&self.setup, mirrored.topic, mirrored.group);
             self.operations.regions.west = Some(Box::new(World::with_dictionary(&setup, (*self.dictionary).clone())));
-            self.queue.push(0, Due::Task(ScheduledTask::SyncRegions));
+            self.queue.push(0, QueuedEvent::Task(ScheduledTask::SyncRegions));
         }
     }
 
@@ -128,7 +128,7 @@ impl World {
     }
 
     /// Runs the west region up to the current time, and exchanges the messages on the link between the regions.
-    pub(crate) fn meet_west(&mut self) {
+    pub(crate) fn sync_with_west(&mut self) {
         let Some(mut west) = self.operations.regions.west.take() else {
             return;
         };
@@ -147,7 +147,7 @@ impl World {
         }
         self.operations.regions.west = Some(west);
         self.queue
-            .push(self.now + ROUND_US, Due::Task(ScheduledTask::SyncRegions));
+            .push(self.now + ROUND_US, QueuedEvent::Task(ScheduledTask::SyncRegions));
     }
 
     /// Puts the messages that a system has addressed to the other region on the link, with the link's latency.
@@ -185,7 +185,7 @@ impl World {
                 sent: self.now,
                 incarnation: self.processes.incarnation(to),
             };
-            self.queue.push(arrival_us.max(self.now), Due::Message(parcel));
+            self.queue.push(arrival_us.max(self.now), QueuedEvent::Message(parcel));
         }
     }
 
@@ -248,7 +248,7 @@ impl World {
 
     /// Counts what happened in mirroring to the records written in `region`. `None` in a run with one region.
     #[must_use]
-    pub fn mirrored_from(&self, region: Region) -> Option<Mirrored> {
+    pub fn mirrored_from(&self, region: Region) -> Option<MirroringCounts> {
         let (source, target) = (self.region(region)?.mirrored()?, self.region(region.other())?);
         let remote_topic = target.remote_topic()?.topic_id();
         let in_remote_topic = target
@@ -286,7 +286,7 @@ impl World {
         let written = source.longest_logs().map(|replica| replica.log().end()).sum();
         let sinks = [source.applied(), target.remote_topic()?.applied()];
         let twice = sinks[0].zip(sinks[1]).map_or(0, |(here, there)| here.common(there));
-        Some(Mirrored {
+        Some(MirroringCounts {
             written,
             not_mirrored,
             never_mirrored: in_remote_topic.map_or_else(|| deleted.count(), |all| all.lacking(deleted).count())
@@ -349,7 +349,7 @@ impl<'w> Focus<'w> {
     /// Returns the region that the topic's records come from, and their mirroring counts. For the remote topic, that
     /// region is west. `None` for a topic that MirrorMaker does not touch.
     #[must_use]
-    pub fn in_both_regions(self) -> Option<(Region, Mirrored)> {
+    pub fn in_both_regions(self) -> Option<(Region, MirroringCounts)> {
         let (regions, name) = (&self.setup.systems.regions, &self.topic().name);
         let region = if regions.is_remote_topic(name) {
             Region::West

@@ -2,12 +2,12 @@
 //! that change them.
 
 use crate::apps::producer_app::ListedRecord;
-use crate::apps::workload::{Burst, KeyDistribution, KeyRule, KeySampler, Keying, Rate, SendLimit, Subjects};
+use crate::apps::workload::{Burst, KeyDistribution, KeyGenerator, KeyRule, KeySampler, Rate, SendLimit, Subjects};
 use crate::base::{Dictionary, EventId, KeyId, Micros, NodeId};
 use crate::log::timestamp_from_millis;
 use crate::node::NodeCommand;
 use crate::setup::{Limits, Scope, TopicSetup};
-use crate::sim::queue::Due;
+use crate::sim::queue::QueuedEvent;
 use crate::sim::{Focus, World};
 use crate::trace::{CommandFact, Fact};
 use std::collections::BTreeSet;
@@ -23,14 +23,14 @@ pub(crate) struct Source {
     /// Bursts of the workload. A command that sets the rate ends them.
     bursts: Vec<Burst>,
     /// The last rate sent to the producers; `None` before they start.
-    told: Option<u32>,
+    last_sent_rate: Option<u32>,
     keys: Vec<KeyId>,
     /// All keys since the start, in the order of their first use.
     known: Vec<KeyId>,
     pub(crate) distribution: KeyDistribution,
     pub(crate) weights: Vec<u32>,
     /// How records get their keys.
-    keying: Keying,
+    keying: KeyGenerator,
     /// One sampler for each producer.
     samplers: Vec<Option<Arc<KeySampler>>>,
 }
@@ -46,12 +46,12 @@ impl Source {
             subjects: Subjects::default(),
             per_second,
             bursts,
-            told: None,
+            last_sent_rate: None,
             known: keys.clone(),
             keys,
             distribution: workload.distribution,
             weights: workload.weights.clone(),
-            keying: Keying::default(),
+            keying: KeyGenerator::default(),
             samplers: Vec::new(),
         };
         source.sample(topic);
@@ -151,12 +151,12 @@ impl World {
         let ready_us = self.grant_acls(&|setup| setup.permissions_of_producers(topic), cause);
         let at = self.setup.topics[topic].producers_start_us.max(ready_us);
         for node in self.setup.producers_of(topic).map(NodeId::Producer) {
-            self.queue.push(at, Due::Start { node, cause });
+            self.queue.push(at, QueuedEvent::Start { node, cause });
         }
-        self.queue.push(at, Due::Rate(topic));
+        self.queue.push(at, QueuedEvent::Rate(topic));
         for burst in &self.sources[topic].bursts {
-            self.queue.push(burst.from_us.max(self.now), Due::Rate(topic));
-            self.queue.push(burst.until_us.max(self.now), Due::Rate(topic));
+            self.queue.push(burst.from_us.max(self.now), QueuedEvent::Rate(topic));
+            self.queue.push(burst.until_us.max(self.now), QueuedEvent::Rate(topic));
         }
     }
 
@@ -182,7 +182,9 @@ impl World {
     /// Sends the current rate to the producers if it has changed: when they start, and when a burst begins or ends.
     pub(crate) fn follow_rate(&mut self, topic: usize) {
         let per_second = self.sources[topic].rate_at(self.now);
-        if self.sources[topic].told != Some(per_second) && self.now >= self.setup.topics[topic].producers_start_us {
+        if self.sources[topic].last_sent_rate != Some(per_second)
+            && self.now >= self.setup.topics[topic].producers_start_us
+        {
             let name = self.on_topic(topic).address(Scope::Topic).map(str::to_owned);
             let named = name.map_or(0, |name| self.note_address(&name));
             let cause = self.note(CommandFact::Rate(per_second), named);
@@ -196,16 +198,16 @@ impl World {
             return;
         }
         let per_second = self.sources[topic].rate_at(self.now);
-        self.sources[topic].told = Some(per_second);
+        self.sources[topic].last_sent_rate = Some(per_second);
         for (number, sampler) in self.setup.producers_of(topic).zip(self.sources[topic].samplers.clone()) {
             let source = sampler.and_then(|sampler| Some((sampler.clone(), sampler.interval(per_second)?)));
-            self.order(NodeId::Producer(number), NodeCommand::SetSource(source), cause);
+            self.send_command(NodeId::Producer(number), NodeCommand::SetSource(source), cause);
         }
     }
 
     fn tell_producers(&mut self, topic: usize, command: &NodeCommand, cause: EventId) {
         for number in self.setup.producers_of(topic) {
-            self.order(NodeId::Producer(number), command.clone(), cause);
+            self.send_command(NodeId::Producer(number), command.clone(), cause);
         }
     }
 
@@ -223,7 +225,7 @@ impl World {
         let source = &mut self.sources[topic];
         add_new(&mut source.known, &source.keys);
         let rule = source.keying.rule().clone();
-        if rule.keys_of_each() > 0 {
+        if rule.keys_per_subject() > 0 {
             self.set_key_rule(topic, &rule, cause);
         }
         self.resample(topic, cause);
@@ -234,13 +236,13 @@ impl World {
     fn make_keys(&mut self, topic: usize, rule: &KeyRule) -> bool {
         let dictionary = Arc::make_mut(&mut self.dictionary);
         let mut subjects = Vec::new();
-        if rule.keys_of_each() > 0 {
+        if rule.keys_per_subject() > 0 {
             let listed = self.setup.topics[topic].workload.listed.iter();
             let listed: Vec<KeyId> = listed.filter_map(|event| dictionary.key(&event.key)).collect();
             subjects.clone_from(&self.sources[topic].keys);
             add_new(&mut subjects, &listed);
         }
-        match Keying::new(rule, &subjects, dictionary) {
+        match KeyGenerator::new(rule, &subjects, dictionary) {
             Ok(keying) => {
                 self.sources[topic].keying = keying;
                 self.count_partials(topic);
@@ -307,7 +309,7 @@ impl World {
                 value,
                 partition,
             };
-            self.order(NodeId::Producer(producer), send, cause);
+            self.send_command(NodeId::Producer(producer), send, cause);
         }
     }
 }

@@ -10,7 +10,7 @@ use crate::base::{EventId, KeyId, NodeId, Random, System};
 use crate::client::producer::ProducerConfig;
 use crate::log::{CleanupPolicy, LogConfig};
 use crate::node::{ConsumerFault, NewTopic, NodeCommand};
-use crate::sim::queue::Due;
+use crate::sim::queue::QueuedEvent;
 use crate::sim::start::bootstrap;
 use crate::sim::{Command, Focus, Node, ProcessState, World};
 use crate::trace::{Fact, ProcessFault};
@@ -41,13 +41,13 @@ impl World {
                 .find_topic(&setup.systems.service_topic)
                 .filter(|_| system == System::Service);
             let at = topic.map_or(0, |topic| setup.topics[topic].producers_start_us);
-            self.queue.push(at, Due::Start { node: id, cause: 0 });
+            self.queue.push(at, QueuedEvent::Start { node: id, cause: 0 });
         }
         let (others, group) = (&setup.systems.others, self.beside_other_brokers().group);
         let migration = Migration::new(others.migration, others.switches_by_send_time);
         self.downstreams[group].migration = (others.migration != MigrationStep::Off).then(|| Box::new(migration));
         if setup.systems.has_alerts {
-            self.queue.push(0, Due::Task(ScheduledTask::Scrape));
+            self.queue.push(0, QueuedEvent::Task(ScheduledTask::Scrape));
         }
         self.start_west();
         self.direct_producers(0);
@@ -194,7 +194,7 @@ impl World {
     /// Executes a command for the service of `service.topic`: a new rate, a new schema, or a crash between its writes.
     pub(crate) fn order_service(&mut self, command: &Command, cause: EventId) {
         let node = NodeId::System(System::Service);
-        if *command == Command::CrashBetween && !(self.database().is_some() && self.is_there(node)) {
+        if *command == Command::CrashBetween && !(self.database().is_some() && self.is_alive(node)) {
             return self.had_no_effect(command, "no service with a database runs");
         }
         let Some((_, SystemNode::Service(service), _)) = self.nodes.systems.first_mut() else {
@@ -203,9 +203,9 @@ impl World {
         match *command {
             Command::ServiceRate(per_second) => service.set_rate(per_second),
             Command::Deploy(schema) => service.deploy(schema),
-            _ => return self.order(node, NodeCommand::CrashBetween, cause),
+            _ => return self.send_command(node, NodeCommand::CrashBetweenWrites, cause),
         }
-        self.order(node, NodeCommand::Wake, cause);
+        self.send_command(node, NodeCommand::Wake, cause);
     }
 
     /// Changes where the service writes, and starts the systems that it needs for the first time.
@@ -225,7 +225,7 @@ impl World {
                 self.processes.add_system(system, self.now);
                 let node = self.add_system(system);
                 let at = self.grant_acls(&|setup| setup.permissions_of_system(system), cause);
-                self.queue.push(at, Due::Start { node, cause });
+                self.queue.push(at, QueuedEvent::Start { node, cause });
             }
         }
         let missing = self
@@ -233,7 +233,7 @@ impl World {
             .filter(|topic| !self.topic_names.contains(&topic.name));
         for topic in missing.collect::<Vec<_>>() {
             for controller in (1..=self.setup.controllers).map(NodeId::Controller) {
-                self.order(controller, NodeCommand::CreateTopic(topic.clone().into()), cause);
+                self.send_command(controller, NodeCommand::CreateTopic(topic.clone().into()), cause);
             }
         }
     }
@@ -254,7 +254,8 @@ impl World {
         if let Some((Node::System(SystemNode::Connect(connect)), _)) = self.nodes.get(NodeId::System(System::Connect))
             && let Some(at) = connect.lose_worker(is_clean, now)
         {
-            self.queue.push(at, Due::Task(ScheduledTask::ReassignConnectTask));
+            self.queue
+                .push(at, QueuedEvent::Task(ScheduledTask::ReassignConnectTask));
         }
     }
 
@@ -263,8 +264,8 @@ impl World {
         let node = NodeId::System(System::Connect);
         let ended = self.processes.resident(node).map_or(0, |worker| worker.died);
         let cause = self.trace.record(self.now, node, ended, Fact::TaskReassigned);
-        if self.is_there(node) {
-            self.order(node, NodeCommand::Wake, cause);
+        if self.is_alive(node) {
+            self.send_command(node, NodeCommand::Wake, cause);
         } else {
             self.fault(node, ProcessFault::Start, cause);
         }
@@ -281,7 +282,11 @@ impl World {
             return;
         };
         for product in System::OTHER_BROKERS {
-            self.order(NodeId::System(product), NodeCommand::Alike(index as u8, fault), cause);
+            self.send_command(
+                NodeId::System(product),
+                NodeCommand::ApplyConsumerFault(index as u8, fault),
+                cause,
+            );
         }
     }
 
@@ -360,7 +365,7 @@ impl World {
         let skips_kafka = step.is_some_and(|step| !step.writes_to(MigrationSide::Kafka));
         for number in self.setup.producers_of(topic) {
             let command = NodeCommand::SetDestinations(others.as_slice().into(), skips_kafka);
-            self.order(NodeId::Producer(number), command, cause);
+            self.send_command(NodeId::Producer(number), command, cause);
         }
     }
 }

@@ -2,9 +2,9 @@
 //! active controller at once, and are repeated while there is none.
 
 use crate::base::{ErrorCode, EventId, Micros, NodeId, Offset, PartitionId};
-use crate::client::admin::{API_TIMEOUT_US, AdminTask, RETRY_BACKOFF_US, Work};
+use crate::client::admin::{API_TIMEOUT_US, AdminTask, GroupOperation, RETRY_BACKOFF_US};
 use crate::node::NodeCommand;
-use crate::sim::queue::Due;
+use crate::sim::queue::QueuedEvent;
 use crate::sim::{Command, Node, World};
 use crate::trace::Fact;
 use crate::wire::AdminRequest;
@@ -21,7 +21,7 @@ pub(crate) struct ControllerCall {
 
 impl World {
     /// Makes the admin client send a request about a group to the group's coordinator.
-    pub(crate) fn ask_coordinator(&mut self, group: &str, work: Work, command: &Command, cause: EventId) {
+    pub(crate) fn ask_coordinator(&mut self, group: &str, work: GroupOperation, command: &Command, cause: EventId) {
         let call = AdminTask {
             group: group.into(),
             work,
@@ -73,14 +73,14 @@ impl World {
                 cause,
                 until_us: self.now,
             };
-            self.queue.push(self.now, Due::Admin(Box::new(call)));
+            self.queue.push(self.now, QueuedEvent::Admin(Box::new(call)));
         }
     }
 
     /// Delivers an admin request to a running node without the network. Returns the error if the node refuses it.
     pub(crate) fn ask_at_once(&mut self, node: NodeId, request: NodeCommand, cause: EventId) -> Result<(), ErrorCode> {
         let before = self.trace.count();
-        self.order(node, request, cause);
+        self.send_command(node, request, cause);
         let refusal = self.trace.since(before).find_map(|event| match event.fact {
             Fact::AdminRefused { error } => Some(error),
             _ => None,
@@ -113,7 +113,7 @@ impl World {
             return Err(ErrorCode::InvalidReplicaAssignment);
         }
         for node in [node, leader] {
-            self.order(node, NodeCommand::FallBehind(partition, follower), cause);
+            self.send_command(node, NodeCommand::FallBehind(partition, follower), cause);
         }
         Ok(())
     }
@@ -132,7 +132,7 @@ impl World {
     /// Sends the request to the active controller, or schedules a retry if there is none.
     pub(crate) fn administer(&mut self, call: ControllerCall) {
         if let Some(command @ Command::RemoveBroker(broker)) = &call.command
-            && self.is_there((*broker).into())
+            && self.is_alive((*broker).into())
         {
             self.had_no_effect(command, "it was started again before a controller could unregister it");
         } else if let Some(controller) = self.active_controller() {
@@ -145,7 +145,8 @@ impl World {
                 (_, None, _) => {}
             }
         } else if self.now < call.until_us {
-            self.queue.push(self.now + RETRY_BACKOFF_US, Due::Admin(Box::new(call)));
+            self.queue
+                .push(self.now + RETRY_BACKOFF_US, QueuedEvent::Admin(Box::new(call)));
         } else if let Some(command) = &call.command {
             let error = ErrorCode::RequestTimedOut;
             self.trace

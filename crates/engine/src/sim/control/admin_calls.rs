@@ -1,10 +1,10 @@
 //! Carries out the calls of Kafka's tools. The `console` crate has the tools themselves.
 
 use crate::base::{BrokerId, ErrorCode, EventId, NodeId, Offset, PartitionId};
-use crate::client::admin::Work;
+use crate::client::admin::GroupOperation;
 use crate::node::NodeCommand;
 use crate::setup::checked_fields;
-use crate::sim::queue::Due;
+use crate::sim::queue::QueuedEvent;
 use crate::sim::{Command, World};
 use crate::trace::{AdminCall, Fields};
 use crate::wire::{AdminRequest, ConfigEntry};
@@ -41,9 +41,11 @@ impl World {
             AdminCall::FindCoordinator | AdminCall::CommitOffsets | AdminCall::DeleteOffsets => {
                 self.partitions_in(fields).map(|offsets| {
                     let work = match call {
-                        AdminCall::FindCoordinator => Work::Find,
-                        AdminCall::DeleteOffsets => Work::DeleteOffsets(offsets.iter().map(|(id, _)| *id).collect()),
-                        _ => Work::Commit(offsets.iter().map(|(id, at)| (*id, at.unwrap_or(0))).collect()),
+                        AdminCall::FindCoordinator => GroupOperation::Find,
+                        AdminCall::DeleteOffsets => {
+                            GroupOperation::DeleteOffsets(offsets.iter().map(|(id, _)| *id).collect())
+                        }
+                        _ => GroupOperation::Commit(offsets.iter().map(|(id, at)| (*id, at.unwrap_or(0))).collect()),
                     };
                     self.key(name);
                     self.ask_coordinator(name, work, command, cause);
@@ -121,7 +123,7 @@ impl World {
     /// Whether an admin call is still in flight.
     #[must_use]
     pub fn is_admin_busy(&self) -> bool {
-        self.nodes.admin.0.is_busy() || self.queue.any(|due| matches!(due, Due::Admin(_)))
+        self.nodes.admin.0.is_busy() || self.queue.any(|due| matches!(due, QueuedEvent::Admin(_)))
     }
 
     fn move_partition(&self, name: &str, fields: &Fields) -> Result<AdminRequest, ErrorCode> {

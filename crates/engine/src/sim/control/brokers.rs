@@ -4,7 +4,7 @@ use crate::base::{BrokerId, ErrorCode, EventId, NodeId};
 use crate::server::controller::java_random::JavaRandom;
 use crate::server::controller::striped_replica_placer::{UsableBroker, place};
 use crate::setup::Limits;
-use crate::sim::queue::Due;
+use crate::sim::queue::QueuedEvent;
 use crate::sim::start::new_broker;
 use crate::sim::{Command, ProcessState, World};
 use crate::trace::ProcessFault;
@@ -38,8 +38,8 @@ impl World {
         self.nodes.brokers.push((broker.joining_later(), random));
         self.processes.add_broker(self.now);
         self.disks.push(None);
-        self.heard.iter_mut().for_each(|row| row.push(None));
-        self.queue.push(self.now, Due::Start { node: id.into(), cause });
+        self.last_heartbeat_us.iter_mut().for_each(|row| row.push(None));
+        self.queue.push(self.now, QueuedEvent::Start { node: id.into(), cause });
     }
 
     /// Returns why a broker cannot be removed now, or `None` if it can. Kafka itself would allow the removal of a
@@ -82,7 +82,7 @@ impl World {
         while let Some(index) = self
             .leaving
             .iter()
-            .position(|(broker, _)| !self.is_there((*broker).into()))
+            .position(|(broker, _)| !self.is_alive((*broker).into()))
         {
             let (broker, cause) = self.leaving.remove(index);
             self.enter(NodeId::from(broker), ProcessState::Removed);

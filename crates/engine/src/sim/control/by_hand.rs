@@ -42,7 +42,7 @@ impl World {
 
     /// Calls a method on the consumer of a client that `open_client` has started.
     pub fn call_consumer(&mut self, client: u8, call: ConsumerCall) {
-        self.order(NodeId::Consumer(client), NodeCommand::Call(call), 0);
+        self.send_command(NodeId::Consumer(client), NodeCommand::Call(call), 0);
     }
 
     /// Calls the producer of a client, with [`LocalCall::Send`] or [`LocalCall::Call`].

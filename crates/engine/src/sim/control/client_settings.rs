@@ -54,7 +54,7 @@ impl World {
         if ready_us > self.now {
             return self.schedule(ready_us, command.clone());
         }
-        self.order(
+        self.send_command(
             NodeId::Producer(producer),
             NodeCommand::SetTransactionalId(id.into()),
             cause,

@@ -1,8 +1,8 @@
 //! Executes commands, as an administrator at a terminal would.
 
-use crate::apps::application::Role;
+use crate::apps::application::ConsumerRole;
 use crate::base::{BrokerId, ErrorCode, EventId, KeyId, Micros, NodeId, System};
-use crate::client::admin::Work;
+use crate::client::admin::GroupOperation;
 use crate::local_call::ProducerCall;
 use crate::node::NodeCommand;
 use crate::setup::{Limits, Scope};
@@ -64,14 +64,16 @@ impl World {
                 let names = topics
                     .iter()
                     .map(|topic| self.setup.topics[*topic].name.as_str().into());
-                return self.ask_coordinator(group, Work::Reset(names.collect(), *to), command, cause);
+                return self.ask_coordinator(group, GroupOperation::Reset(names.collect(), *to), command, cause);
             }
             Command::DeleteGroup { group } if self.is_share_group(group) => {
                 return self
                     .delete_share_group(group)
                     .unwrap_or_else(|error| self.refused(command, error));
             }
-            Command::DeleteGroup { group } => return self.ask_coordinator(group, Work::Delete, command, cause),
+            Command::DeleteGroup { group } => {
+                return self.ask_coordinator(group, GroupOperation::Delete, command, cause);
+            }
             Command::Admin { call, resource, value } => {
                 return self.admin_call(*call, &resource.0, value, command, cause);
             }
@@ -97,7 +99,7 @@ impl World {
                     Some(true) => ProducerCall::Commit,
                     Some(false) => ProducerCall::Abort,
                 };
-                return self.order(NodeId::Producer(*producer), NodeCommand::Transaction(call), cause);
+                return self.send_command(NodeId::Producer(*producer), NodeCommand::Transaction(call), cause);
             }
             Command::TransactionalId { producer, id } => {
                 return self.set_transactional_id(*producer, id, command, cause);
@@ -109,7 +111,9 @@ impl World {
             } => return self.order_consumer(*consumer, NodeCommand::Slow(*processing_us), command, cause),
             Command::Seek { consumer, to } => {
                 // A consumer of retries reads a topic that has no name in the setup.
-                let has_choice = self.consumer_app(*consumer).is_some_and(|app| app.role() == Role::Main);
+                let has_choice = self
+                    .consumer_app(*consumer)
+                    .is_some_and(|app| app.role() == ConsumerRole::Main);
                 let topic = name.filter(|_| has_choice).and(self.trace.statistics.id(topic));
                 return self.order_consumer(*consumer, NodeCommand::Seek(*to, topic), command, cause);
             }
@@ -182,7 +186,7 @@ impl World {
             Command::Restart { node, .. } if self.version_of(*node).is_none() => {
                 return self.had_no_effect(command, "there is no such broker or controller");
             }
-            Command::Restart { node, version } if self.is_there(*node) && self.version_of(*node) == Some(*version) => {
+            Command::Restart { node, version } if self.is_alive(*node) && self.version_of(*node) == Some(*version) => {
                 return self.had_no_effect(command, "it runs with that version already");
             }
             Command::Restart { node, version } => return self.restart_with(*node, *version, cause),
@@ -213,7 +217,7 @@ impl World {
             }
             Command::CatchUp => {
                 for broker in 1..=self.setup.brokers {
-                    self.order(NodeId::Broker(broker), NodeCommand::CatchUp, cause);
+                    self.send_command(NodeId::Broker(broker), NodeCommand::CatchUp, cause);
                 }
                 return;
             }
@@ -284,10 +288,10 @@ impl World {
     /// Sends a command to a consumer's application.
     fn order_consumer(&mut self, consumer: u8, order: NodeCommand, command: &Command, cause: EventId) {
         let node = NodeId::Consumer(consumer);
-        if self.consumer(consumer).is_none() || !self.is_there(node) {
+        if self.consumer(consumer).is_none() || !self.is_alive(node) {
             return self.had_no_effect(command, "no such consumer runs");
         }
-        self.order(node, order, cause);
+        self.send_command(node, order, cause);
     }
 
     /// Limits the throughput of a broker's disk, or lifts the limit with `None`. The limit stays when the broker
@@ -296,7 +300,7 @@ impl World {
         let index = usize::from(broker.0).checked_sub(1);
         if let Some(disk) = index.and_then(|index| self.disks.get_mut(index)) {
             *disk = bytes_per_s;
-            self.order(broker.into(), NodeCommand::SetDisk(bytes_per_s), cause);
+            self.send_command(broker.into(), NodeCommand::SetDisk(bytes_per_s), cause);
         }
     }
 
@@ -307,17 +311,17 @@ impl World {
     }
 
     /// When the authoritative controller last received a heartbeat or a registration of the broker.
-    pub(crate) fn heard_us(&self, broker: BrokerId) -> Option<Micros> {
+    pub(crate) fn last_heartbeat_us(&self, broker: BrokerId) -> Option<Micros> {
         let row = usize::from(self.authority().number()).checked_sub(1)?;
         let index = usize::from(broker.0).checked_sub(1)?;
-        *self.heard.get(row)?.get(index)?
+        *self.last_heartbeat_us.get(row)?.get(index)?
     }
 
     /// Records that a controller received a heartbeat or a registration.
     pub(crate) fn note_heard(&mut self, controller: u8, from: NodeId) {
         let NodeId::Broker(broker) = from else { return };
         let index_of = |n: u8| usize::from(n).checked_sub(1);
-        let row = index_of(controller).and_then(|row| self.heard.get_mut(row));
+        let row = index_of(controller).and_then(|row| self.last_heartbeat_us.get_mut(row));
         if let Some(heard) = row.and_then(|row| row.get_mut(index_of(broker)?)) {
             *heard = Some(self.now);
         }

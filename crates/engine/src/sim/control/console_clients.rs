@@ -1,6 +1,6 @@
 //! The processes of `kafka-console-producer` and `kafka-console-consumer`.
 
-use crate::apps::consumer_app::{ConsumerApp, ConsumerAppConfig, Printing};
+use crate::apps::consumer_app::{ConsoleConsumerOptions, ConsumerApp, ConsumerAppConfig};
 use crate::apps::systems::{ConsoleProducer, SystemClient, SystemNode};
 use crate::assignor::Strategy;
 use crate::base::{ErrorCode, EventId, NodeId, Random, System, ValueId};
@@ -9,7 +9,7 @@ use crate::client::producer::ProducerConfig;
 use crate::log::{Codec, Record};
 use crate::node::Ctx;
 use crate::setup::Limits;
-use crate::sim::queue::Due;
+use crate::sim::queue::QueuedEvent;
 use crate::sim::start::bootstrap;
 use crate::sim::{Node, World};
 use crate::trace::Fields;
@@ -131,8 +131,8 @@ impl World {
         self.nodes.systems.retain(|(system, ..)| *system != System::Console);
         // Drop the pending messages and timers of this producer, or they would reach the next one.
         self.queue.retain(|due| match due {
-            Due::Message(parcel) => parcel.to != CONSOLE,
-            Due::Timer { node: to, .. } | Due::LocalCall { to, .. } => *to != CONSOLE,
+            QueuedEvent::Message(parcel) => parcel.to != CONSOLE,
+            QueuedEvent::Timer { node: to, .. } | QueuedEvent::LocalCall { to, .. } => *to != CONSOLE,
             _ => true,
         });
         was_open.then_some(()).ok_or(ErrorCode::InvalidRequest)
@@ -207,7 +207,7 @@ impl World {
             (first.partition_at(partition), to)
         });
         let shown = assigned.is_none().then(|| self.group_to_show(&config)).flatten();
-        let printing = Some(Printing {
+        let printing = Some(ConsoleConsumerOptions {
             max_messages: fields.number("max.messages").unwrap_or(u64::MAX),
             assigned,
             is_counted: shown.is_some(),
@@ -231,7 +231,7 @@ impl World {
         self.processes.add_consumer(vec![node]);
         // A console consumer is not one of its group's configured members, so the picture drops it when it has ended.
         self.retired.push(number);
-        self.queue.push(self.now, Due::Start { node, cause });
+        self.queue.push(self.now, QueuedEvent::Start { node, cause });
         Ok(())
     }
 

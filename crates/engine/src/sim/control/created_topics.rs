@@ -159,7 +159,7 @@ impl World {
             .find_topic(name)
             .map_or(0..0, |topic| self.setup.producers_of(topic))
         {
-            self.order(NodeId::Producer(number), NodeCommand::Stop, cause);
+            self.send_command(NodeId::Producer(number), NodeCommand::Stop, cause);
         }
     }
 }

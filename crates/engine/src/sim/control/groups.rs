@@ -3,7 +3,7 @@
 //! **Invariant:** every group's name is in the dictionary before the group has a consumer, because its coordinator
 //! writes it.
 
-use crate::apps::application::{Downstream, Role};
+use crate::apps::application::{ConsumerRole, Downstream};
 use crate::apps::consumer_app::ConsumerApp;
 use crate::base::{EventId, KeyId, NodeId, Random};
 use crate::client::consumer::Consumer;
@@ -12,7 +12,7 @@ use crate::server::broker::Broker;
 use crate::server::coordinator::Group;
 use crate::setup::Limits;
 use crate::sim::apps::applications::new_application;
-use crate::sim::queue::Due;
+use crate::sim::queue::QueuedEvent;
 use crate::sim::{Command, World};
 use crate::trace::ProcessFault;
 use std::sync::Arc;
@@ -40,7 +40,7 @@ impl World {
         if let Some(key) = self.key(own.name()) {
             self.trace.groups.add_group(key);
         }
-        for role in [Role::Main].into_iter().chain(own.side_roles()) {
+        for role in [ConsumerRole::Main].into_iter().chain(own.side_roles()) {
             for _ in 0..own.consumers_for(role) {
                 self.add_consumer(group, role, 0);
             }
@@ -68,14 +68,14 @@ impl World {
 
     /// Starts the next consumer, and a producer in its process (its relay) if its application sends records to other
     /// topics. Returns `None` if the consumer numbers are used up.
-    fn add_consumer(&mut self, group: usize, role: Role, cause: EventId) -> Option<()> {
+    fn add_consumer(&mut self, group: usize, role: ConsumerRole, cause: EventId) -> Option<()> {
         let number = u8::try_from(self.nodes.consumers.len() + 1).ok()?;
         let app = new_application(&self.setup, group, role, number);
         let key = self.key(app.consumer().group())?;
-        self.take_up_stand_in(group);
+        self.promote_placeholder_group(group);
         self.trace.groups.add_consumer(key);
         self.trace.statistics.add_consumer(group);
-        if role == Role::Main {
+        if role == ConsumerRole::Main {
             self.members[group].push(number);
         }
         let node = NodeId::Consumer(number);
@@ -89,7 +89,7 @@ impl World {
         let ready_us = self.grant_acls(&|setup| setup.permissions_of_group(group), cause);
         let at = self.setup.groups[group].consumers_start_us.max(ready_us);
         for &node in &residents {
-            self.queue.push(at, Due::Start { node, cause });
+            self.queue.push(at, QueuedEvent::Start { node, cause });
         }
         self.processes.add_consumer(residents);
         Some(())
@@ -97,7 +97,7 @@ impl World {
 
     /// Turns a placeholder group, which exists only because each topic needs a group, into a normal one. Keyframes
     /// share the setup, so it is cloned only if the flag changes.
-    pub(in crate::sim) fn take_up_stand_in(&mut self, group: usize) {
+    pub(in crate::sim) fn promote_placeholder_group(&mut self, group: usize) {
         if self.setup.groups[group].is_stand_in {
             Arc::make_mut(&mut self.setup).groups[group].is_stand_in = false;
         }
@@ -120,7 +120,7 @@ impl World {
             self.retired.push(number);
             self.fault(NodeId::Consumer(number), ProcessFault::Stop, cause);
         }
-        while self.members[group].len() < count && self.add_consumer(group, Role::Main, cause).is_some() {}
+        while self.members[group].len() < count && self.add_consumer(group, ConsumerRole::Main, cause).is_some() {}
     }
 
     /// Number of consumers that should run, in all groups together. Those of retries and dead letters do not count.
@@ -192,7 +192,7 @@ impl World {
     /// Returns a group's coordinator and the group's state there. `None` if no live broker coordinates such a group.
     pub fn group_named(&self, name: &str) -> Option<(&Broker, &Group)> {
         let brokers = self.nodes.brokers.iter().map(|(broker, _)| broker);
-        let mut brokers = brokers.filter(|broker| self.is_there(broker.id().into()));
+        let mut brokers = brokers.filter(|broker| self.is_alive(broker.id().into()));
         brokers.find_map(|broker| {
             let coordinates = broker.coordinates(name);
             Some((broker, broker.coordinator().group(name)?)).filter(|_| coordinates)

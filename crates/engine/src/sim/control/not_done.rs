@@ -7,7 +7,7 @@ use crate::trace::{AdminCall, ProcessFault};
 /// A command that was refused or had no effect.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[allow(missing_docs)] // Plain data.
-pub struct NotDone {
+pub struct FailedCommand {
     /// Time of the refusal, or of the action without effect.
     pub at_us: Micros,
     pub command: Command,
@@ -19,9 +19,9 @@ pub struct NotDone {
 
 /// The log of commands that were refused or had no effect: the first entries, the last one, and the total counts.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct NotDoneSoFar {
-    first: Vec<NotDone>,
-    last: Option<NotDone>,
+pub(crate) struct FailedCommandLog {
+    first: Vec<FailedCommand>,
+    last: Option<FailedCommand>,
     refused: u64,
     without_effect: u64,
 }
@@ -32,13 +32,13 @@ impl World {
 
     /// The first [`World::MAX_NOT_DONE`] commands that were refused or had no effect, in order of time.
     #[must_use]
-    pub fn not_done(&self) -> &[NotDone] {
+    pub fn not_done(&self) -> &[FailedCommand] {
         &self.not_done.first
     }
 
     /// The most recent command that was refused or had no effect.
     #[must_use]
-    pub fn last_not_done(&self) -> Option<&NotDone> {
+    pub fn last_not_done(&self) -> Option<&FailedCommand> {
         self.not_done.last.as_ref()
     }
 
@@ -67,7 +67,7 @@ impl World {
     }
 
     fn note_not_done(&mut self, command: &Command, error: Option<ErrorCode>, why: &'static str) {
-        let entry = self.not_done.last.insert(NotDone {
+        let entry = self.not_done.last.insert(FailedCommand {
             at_us: self.now,
             command: command.clone(),
             error,

@@ -2,7 +2,7 @@
 //! operations of `kafka-share-groups.sh`.
 
 use crate::base::{BrokerId, ErrorCode, GroupId, NodeId, Offset, PartitionId};
-use crate::client::share_consumer::ShareByHand;
+use crate::client::share_consumer::ShareDriver;
 use crate::node::NodeCommand;
 use crate::server::share::{ShareCall, ShareDeadLetter, ShareOffsets};
 use crate::sim::World;
@@ -26,14 +26,14 @@ impl World {
     /// Calls a method of a share consumer whose application [is driven from
     /// outside](crate::client::share_consumer::ShareConsumerConfig::is_led).
     pub fn lead_share_consumer(&mut self, consumer: u8, call: ShareCall) {
-        self.order(NodeId::ShareConsumer(consumer), NodeCommand::Lead(call), 0);
+        self.send_command(NodeId::ShareConsumer(consumer), NodeCommand::ShareConsumerCall(call), 0);
     }
 
     /// The call results that a manually driven share consumer has received. `None` if there is no such consumer, or if
     /// it is not driven manually.
-    pub fn share_hand(&mut self, consumer: u8) -> Option<&mut ShareByHand> {
+    pub fn manual_share_consumer(&mut self, consumer: u8) -> Option<&mut ShareDriver> {
         let index = usize::from(consumer).checked_sub(1)?;
-        self.nodes.share_consumers.get_mut(index)?.0.hand_mut()
+        self.nodes.share_consumers.get_mut(index)?.0.driver_mut()
     }
 
     /// The settings of a share group: its own, or else those of the brokers.
@@ -53,7 +53,7 @@ impl World {
             group: group.into(),
             config: Arc::new(config),
         };
-        self.order(NodeId::Controller(controller), NodeCommand::Admin(request), 0);
+        self.send_command(NodeId::Controller(controller), NodeCommand::Admin(request), 0);
         Ok(())
     }
 
@@ -90,7 +90,7 @@ impl World {
     #[must_use]
     pub fn describe_share_group(&self, group: &str) -> Option<ShareGroupDescription> {
         let mut brokers = self.nodes.brokers.iter().map(|(broker, _)| broker);
-        let coordinator = brokers.find(|broker| self.is_there(broker.id().into()) && broker.coordinates(group))?;
+        let coordinator = brokers.find(|broker| self.is_alive(broker.id().into()) && broker.coordinates(group))?;
         let known = coordinator.coordinator().share_group(group)?;
         let partitions = |assigned: &[PartitionId]| assigned.iter().map(|id| id.index).collect();
         let members = known.members().iter();

@@ -2,13 +2,13 @@
 
 use crate::base::{BrokerId, ErrorCode, EventId, Micros, NodeId};
 use crate::server::controller::Controller;
-use crate::sim::queue::Due;
+use crate::sim::queue::QueuedEvent;
 use crate::sim::{Node, ProcessState, World};
 use crate::trace::{Fields, ProcessFault};
 use crate::wire::{AdminRequest, Feature, FeatureLevels, FeatureUpdate, KafkaVersion, UpgradeType};
 
 /// The interval at which a restart checks whether the old process has ended.
-const LOOK_US: Micros = 250_000;
+const EXIT_CHECK_INTERVAL_US: Micros = 250_000;
 
 impl World {
     /// The cluster's finalized feature levels.
@@ -71,9 +71,10 @@ impl World {
         let Some(process) = self.processes.of(node) else { return };
         if process.is_up() {
             self.fault(node, ProcessFault::Stop, cause);
-            return self
-                .queue
-                .push(self.now + LOOK_US, Due::Restart { node, version, cause });
+            return self.queue.push(
+                self.now + EXIT_CHECK_INTERVAL_US,
+                QueuedEvent::Restart { node, version, cause },
+            );
         }
         if process.state == ProcessState::Removed {
             return;

@@ -1,6 +1,6 @@
 //! Delivers the messages of brokers to real clients.
 
-use super::{Externals, LateAnswer, OpenWrite};
+use super::{Externals, LateAcknowledgement, OpenWrite};
 use crate::base::{ErrorCode, EventId, Micros, NodeId};
 use crate::sim::World;
 use crate::trace::Fact;
@@ -22,7 +22,7 @@ impl World {
             let Some(socket) = externals.sockets.get(&id).filter(|socket| !socket.is_closed) else {
                 return false;
             };
-            if is_acknowledgement(message) && externals.takes_answer(socket.client) {
+            if is_acknowledgement(message) && externals.take_response_loss(socket.client) {
                 *cause = trace.record(now, broker, *cause, Fact::AnswerLost { client: *to });
                 *message = Message::Disconnect(Channel::Socket(id));
             }
@@ -152,7 +152,7 @@ impl World {
                 socket.acknowledged_us.insert(partition, self.now);
             }
             if is_new && is_late {
-                self.externals.late_answers.push(LateAnswer {
+                self.externals.late_answers.push(LateAcknowledgement {
                     write: real.clone(),
                     base_offset,
                     at_us: self.now,

@@ -22,7 +22,7 @@ impl World {
             LeaderFault::Pause => of_process(ProcessFault::Pause),
             LeaderFault::LoseDisk => of_process(ProcessFault::LoseDisk),
             LeaderFault::Isolate => {
-                let own = self.processes.whole(NodeSet::only(node));
+                let own = self.processes.with_colocated(NodeSet::only(node));
                 Command::Cut {
                     from: NodeSet::only(node),
                     to: self.servers().filter(|other| !own.contains(*other)).collect(),
@@ -95,7 +95,7 @@ impl World {
 
 impl Externals {
     /// Returns whether to drop the acknowledgement for this client, and clears the fault so that it applies only once.
-    pub(super) fn takes_answer(&mut self, client: u8) -> bool {
+    pub(super) fn take_response_loss(&mut self, client: u8) -> bool {
         std::mem::take(&mut self.client(client).loses_answer) || std::mem::take(&mut self.next_loses_answer)
     }
 }

@@ -9,14 +9,14 @@ use crate::wire::{Api, ExternalRequest, InjectedError, RefusedPartition, Request
 
 /// The injected errors to merge into the broker's response to one request.
 #[derive(Debug, Clone)]
-pub(super) struct Failure {
+pub(super) struct InjectedFailure {
     pub(super) correlation: u32,
     /// The API and the error, if the request fails as a whole.
     whole: Option<(Api, ErrorCode)>,
     partitions: Vec<RefusedPartition>,
 }
 
-impl Failure {
+impl InjectedFailure {
     pub(super) fn apply(self, response: &mut ResponseBody) {
         if let Some((api, error)) = self.whole {
             *response = ResponseBody::with_error(api, error);
@@ -53,7 +53,7 @@ impl World {
 
     /// Removes the failing partitions from a request, and returns their errors. A request that fails as a whole is
     /// replaced by ApiVersions, so that an unresponsive broker still gives no response.
-    pub(super) fn fail(&self, body: &mut RequestBody, correlation: u32, injected: &InjectedError) -> Failure {
+    pub(super) fn fail(&self, body: &mut RequestBody, correlation: u32, injected: &InjectedError) -> InjectedFailure {
         let (api, error) = (body.api(), injected.error());
         let named = body.partitions().map(|(_, all)| all).unwrap_or_default();
         // A response to any other request has one error for all partitions.
@@ -74,7 +74,7 @@ impl World {
         if whole.is_some() {
             *body = RequestBody::ApiVersions;
         }
-        Failure {
+        InjectedFailure {
             correlation,
             whole,
             partitions,

@@ -10,14 +10,14 @@ mod delivery;
 mod faults;
 mod frameworks;
 mod injected;
-mod late_answers;
+mod late_responses;
 mod members;
 mod names;
 mod outputs;
 mod record_locations;
 mod report;
+mod slots;
 mod stalls;
-mod vacancies;
 
 pub use members::RealMember;
 pub use record_locations::RealRecordLocation;
@@ -31,21 +31,21 @@ use super::network::Network;
 use super::network::link::Parcel;
 use super::{Focus, World};
 use crate::base::{BrokerId, Dictionary, EventId, Micros, NodeId, Offset, PartitionId, ShortMap, TopicId};
-use crate::log::Arrival;
+use crate::log::BatchArrival;
 use crate::sim::access::learn_names;
 use crate::trace::{Fact, Sent};
 use crate::wire::{
     Acks, AuthenticationFailure, Channel, ExternalInput, ExternalOutput, ExternalProduce, ExternalRequest,
     InjectedError, Login, Message, ProduceRequest, Proof, Request, RequestBody, SocketId,
 };
-use injected::Failure;
-use late_answers::LateAnswer;
+use injected::InjectedFailure;
+use late_responses::LateAcknowledgement;
 use names::RecordNames;
 use outputs::Outputs;
+use slots::Adopted;
 use stalls::Stalls;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
-use vacancies::Adopted;
 
 /// The real clients of a world, and what became of their records.
 #[derive(Debug, Clone, Default)]
@@ -56,7 +56,7 @@ pub(crate) struct Externals {
     names: RecordNames,
     ledgers: BTreeMap<PartitionId, PartitionLedger>,
     recent: RecentRecords,
-    late_answers: Vec<LateAnswer>,
+    late_answers: Vec<LateAcknowledgement>,
     adopted: Adopted,
     /// The end offset of the last records that a client has fetched for a group, by group index, client and partition.
     fetched_to: BTreeMap<(usize, NodeId, PartitionId), Offset>,
@@ -97,7 +97,7 @@ struct Socket {
     user: Option<Arc<str>>,
     correlation: u32,
     /// The errors injected into the connection's requests in flight, the oldest first.
-    failures: VecDeque<Failure>,
+    failures: VecDeque<InjectedFailure>,
     /// Whether the broker has closed the connection. Nothing gets through after that.
     is_closed: bool,
     /// The Produce requests in flight, the oldest first.
@@ -239,7 +239,7 @@ impl World {
 
     /// Converts a real client's Produce request into the simulation's batches, and records an event for each record.
     fn produce_request(&mut self, client: u8, produce: &ExternalProduce) -> ProduceRequest {
-        let arrival = Arrival {
+        let arrival = BatchArrival {
             client: NodeId::External(client),
             now: self.now,
             start_ms: self.setup.start_ms,

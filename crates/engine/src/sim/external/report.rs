@@ -5,7 +5,7 @@ use crate::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId, ShortMap}
 use crate::log::{Batch, LogEntry};
 use crate::sim::World;
 use crate::sim::ledger::PartitionLedger;
-use crate::trace::{OutcomeCounts, Repeat};
+use crate::trace::{DuplicateKind, OutcomeCounts};
 use serde::{Serialize, Serializer};
 use std::ops::AddAssign;
 
@@ -14,12 +14,13 @@ use std::ops::AddAssign;
 pub struct ExternalMetrics {
     /// The number of records whose acknowledgement has reached the client.
     pub acknowledged: u64,
-    /// The numbers of records that are lost or stored twice. Only a committed [`Repeat::Retry`] counts as stored twice.
+    /// The numbers of records that are lost or stored twice. Only a committed [`DuplicateKind::Retry`] counts as stored
+    /// twice.
     #[serde(flatten, serialize_with = "with_keys_of_verdict")]
     pub outcomes: OutcomeCounts,
-    /// The number of records that equal an earlier one, including its timestamp. See [`Repeat::SameTimestamp`].
+    /// The number of records that equal an earlier one, including its timestamp. See [`DuplicateKind::SameTimestamp`].
     pub equal_same_timestamp: u64,
-    /// The number of records that equal an earlier one, except for the timestamp. See [`Repeat::NewTimestamp`].
+    /// The number of records that equal an earlier one, except for the timestamp. See [`DuplicateKind::NewTimestamp`].
     pub equal_new_timestamp: u64,
     /// The number of committed records that were never sent to a real consumer. Aborted records do not count.
     pub never_fetched: u64,
@@ -32,11 +33,11 @@ pub struct ExternalMetrics {
 impl ExternalMetrics {
     /// The number of records that are duplicates of the kind `repeat`.
     #[must_use]
-    pub fn repeats(&self, repeat: Repeat) -> u64 {
+    pub fn repeats(&self, repeat: DuplicateKind) -> u64 {
         match repeat {
-            Repeat::Retry => self.outcomes.stored_twice,
-            Repeat::SameTimestamp => self.equal_same_timestamp,
-            Repeat::NewTimestamp => self.equal_new_timestamp,
+            DuplicateKind::Retry => self.outcomes.stored_twice,
+            DuplicateKind::SameTimestamp => self.equal_same_timestamp,
+            DuplicateKind::NewTimestamp => self.equal_new_timestamp,
         }
     }
 }

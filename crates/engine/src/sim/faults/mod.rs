@@ -6,7 +6,7 @@
 use super::network::link::Parcel;
 use super::network::{Impairment, Network};
 use super::processes::{Process, Reachability, Resident, WaitingInput};
-use super::queue::Due;
+use super::queue::QueuedEvent;
 use super::start::bootstrap;
 use super::{CutView, Node, ProcessState, World, post};
 use crate::base::{BrokerId, EventId, NodeId, NodeSet, System};
@@ -31,7 +31,7 @@ impl World {
             ProcessFault::LoseDisk if state != ProcessState::DiskLost => self.lose_disk(node, cause),
             ProcessFault::PowerCut if state != ProcessState::PoweredOff => self.cut_power(node, cause),
             ProcessFault::Stop if state == ProcessState::Paused => {
-                self.change(node, |process| process.stop_waits = Some(cause));
+                self.change(node, |process| process.pending_stop = Some(cause));
             }
             ProcessFault::Stop if state == ProcessState::Running => self.stop(node, cause),
             ProcessFault::Pause if is_up && state != ProcessState::Paused => self.pause(node, cause),
@@ -70,7 +70,7 @@ impl World {
         self.enter(node, state);
         self.change(node, |process| {
             process.waiting.clear();
-            process.stop_waits = None;
+            process.pending_stop = None;
         });
         for resident in &residents {
             let died = self.trace.record(self.now, *resident, cause, Fact::ProcessCrashed);
@@ -112,7 +112,7 @@ impl World {
                 NodeId::Consumer(_) | NodeId::ShareConsumer(_) => NodeCommand::Close,
                 _ => NodeCommand::ShutDown,
             };
-            self.order(*first, command, cause);
+            self.send_command(*first, command, cause);
         }
     }
 
@@ -158,7 +158,7 @@ impl World {
         };
         let state = process.before_pause;
         let (waiting, stop_waits): (VecDeque<WaitingInput>, _) =
-            (std::mem::take(&mut process.waiting), process.stop_waits.take());
+            (std::mem::take(&mut process.waiting), process.pending_stop.take());
         self.enter(node, state);
         self.share_freeze(node, false, cause);
         for resident in self.residents(node) {
@@ -208,14 +208,14 @@ impl World {
             if let NodeId::Broker(n) = node {
                 let bytes_per_s = self.disk_of(BrokerId(n));
                 if let Some((Node::Broker(broker), _)) = self.nodes.get(node) {
-                    broker.find_disk(bytes_per_s);
+                    broker.set_initial_disk_rate(bytes_per_s);
                 }
             }
             self.hand_over(node, Input::Start, cause);
             if matches!(node, NodeId::Controller(_)) {
                 for topic in self.topics_wanted() {
                     if !self.topic_names.contains(&topic.name) {
-                        self.order(node, NodeCommand::CreateTopic(topic.into()), cause);
+                        self.send_command(node, NodeCommand::CreateTopic(topic.into()), cause);
                     }
                 }
             }
@@ -304,7 +304,7 @@ impl World {
     }
 
     /// Sends a command to a node. The command waits if the node is paused, and is dropped if the node is dead.
-    pub(super) fn order(&mut self, node: NodeId, command: NodeCommand, cause: EventId) {
+    pub(super) fn send_command(&mut self, node: NodeId, command: NodeCommand, cause: EventId) {
         let input = Input::Command(command);
         match self.processes.reach(node, self.processes.incarnation(node), false) {
             Reachability::Handled => self.tell(node, input, cause),
@@ -355,14 +355,14 @@ impl World {
 
     /// Cuts the network. Messages that are already in flight across the cut are held, too.
     pub(super) fn cut(&mut self, from: NodeSet, to: NodeSet) {
-        let (whole_from, whole_to) = (self.processes.whole(from), self.processes.whole(to));
+        let (whole_from, whole_to) = (self.processes.with_colocated(from), self.processes.with_colocated(to));
         self.network.cut(CutView { from, to }, whole_from, whole_to);
         let network = &self.network;
         let caught = self
             .queue
-            .take_out(|due| matches!(due, Due::Message(parcel) if network.is_cut(parcel.from, parcel.to)));
+            .take_out(|due| matches!(due, QueuedEvent::Message(parcel) if network.is_cut(parcel.from, parcel.to)));
         for due in caught {
-            if let Due::Message(parcel) = due {
+            if let QueuedEvent::Message(parcel) = due {
                 self.network.hold(parcel);
             }
         }
@@ -372,8 +372,8 @@ impl World {
     /// Adds delay and loss to the links between two sets of nodes.
     pub(super) fn impair(&mut self, impairment: Impairment) {
         self.network.impair(Impairment {
-            from: self.processes.whole(impairment.from),
-            to: self.processes.whole(impairment.to),
+            from: self.processes.with_colocated(impairment.from),
+            to: self.processes.with_colocated(impairment.to),
             ..impairment
         });
     }
@@ -381,7 +381,7 @@ impl World {
     /// Ends all network faults. Messages that were held arrive.
     pub(super) fn heal(&mut self) {
         for (at, parcel) in self.network.heal(self.now) {
-            self.queue.push(at, Due::Message(parcel));
+            self.queue.push(at, QueuedEvent::Message(parcel));
         }
         self.account_for_availability();
     }

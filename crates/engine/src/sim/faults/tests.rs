@@ -26,7 +26,7 @@ fn commanded(world: &mut World, node: NodeId, fault: ProcessFault) {
 /// The peers that will get a disconnect from `node`, and when.
 fn closings(world: &World, node: NodeId) -> Vec<(NodeId, Micros)> {
     let due = world.queue.iter().filter_map(|(at, due)| match due {
-        Due::Message(parcel) if parcel.from == node && matches!(parcel.message, Message::Disconnect(_)) => {
+        QueuedEvent::Message(parcel) if parcel.from == node && matches!(parcel.message, Message::Disconnect(_)) => {
             Some((parcel.to, at))
         }
         _ => None,
@@ -63,7 +63,7 @@ fn a_crash_disconnects_all_peers_after_earlier_messages() {
     let last_sent = world
         .queue
         .iter()
-        .filter_map(|(at, due)| matches!(due, Due::Message(Parcel { from: B2, to: B1, .. })).then_some(at))
+        .filter_map(|(at, due)| matches!(due, QueuedEvent::Message(Parcel { from: B2, to: B1, .. })).then_some(at))
         .max();
     commanded(&mut world, B2, ProcessFault::Crash);
     let told = closings(&world, B2);
@@ -98,7 +98,7 @@ fn timers_of_an_earlier_life_are_void() {
     let old = world.queue.take_out(|due| {
         matches!(
             due,
-            Due::Timer {
+            QueuedEvent::Timer {
                 node: B2,
                 incarnation: 0,
                 ..
@@ -107,7 +107,7 @@ fn timers_of_an_earlier_life_are_void() {
     });
     assert!(!old.is_empty());
     for due in old {
-        let Due::Timer { node, incarnation, .. } = due else {
+        let QueuedEvent::Timer { node, incarnation, .. } = due else {
             continue;
         };
         assert_eq!(world.processes.reach(node, incarnation, false), Reachability::Void);
@@ -192,8 +192,8 @@ fn a_disk_freed_while_its_broker_is_down_can_be_written() {
 #[test]
 fn queue_entries_are_not_much_larger_than_messages() {
     assert!(
-        size_of::<Due>() <= size_of::<Message>() + 24,
+        size_of::<QueuedEvent>() <= size_of::<Message>() + 24,
         "{} bytes",
-        size_of::<Due>()
+        size_of::<QueuedEvent>()
     );
 }

@@ -11,7 +11,7 @@ use crate::sim::Focus;
 /// Finds duplicates among the records that applications and systems, not the topic's own producers, have written to one
 /// topic.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Repeats {
+pub(super) struct ApplicationDuplicates {
     stored: Sink,
     twice: Sink,
     /// For each partition: the offset up to which its log is read, and the number of records whose first duplicate is
@@ -19,7 +19,7 @@ pub(super) struct Repeats {
     partitions: Vec<(Offset, u64)>,
 }
 
-impl Repeats {
+impl ApplicationDuplicates {
     /// Whether applications or systems write to the topic, and their duplicates can be detected. They cannot in a
     /// changelog, where the same count can recur in another window.
     pub(super) fn are_possible(topic: Focus) -> bool {

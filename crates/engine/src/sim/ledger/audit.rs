@@ -1,7 +1,7 @@
 //! The audit: which records are in the leaders' logs, and which are there twice. Reads each log once, and then only new
 //! records.
 
-use super::application_repeats::Repeats;
+use super::application_repeats::ApplicationDuplicates;
 use crate::base::{BrokerId, Intervals, LeaderEpoch, NodeId, Offset, PartitionId, RecordSet};
 use crate::log::Log;
 use crate::server::broker::Replica;
@@ -12,7 +12,7 @@ use crate::wire::PartitionState;
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Audit {
     partitions: Vec<PartitionAudit>,
-    repeats: Repeats,
+    repeats: ApplicationDuplicates,
 }
 
 /// Records found in the log of one partition.
@@ -23,14 +23,14 @@ struct PartitionAudit {
     /// The value of [`Log::rewrites`] when the log was last read.
     rewrites: u32,
     /// The records found of each producer, indexed by its number minus 1.
-    lanes: Vec<Found>,
+    lanes: Vec<StoredOrdinals>,
     /// The records that applications and systems have written.
     relayed: RecordSet,
 }
 
 /// The ordinals of one producer's records that are in a partition's log, and of those that are there more than once.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Found {
+pub(crate) struct StoredOrdinals {
     pub(crate) stored: Intervals,
     pub(crate) twice: Intervals,
 }
@@ -55,10 +55,10 @@ impl Audit {
             if let Some((authoritative_replica, log)) = world.authoritative_replica(id, state)
                 && self.partitions[index].read(authoritative_replica, log)
             {
-                self.repeats = Repeats::default();
+                self.repeats = ApplicationDuplicates::default();
             }
         }
-        if Repeats::are_possible(world) {
+        if ApplicationDuplicates::are_possible(world) {
             for (id, state) in world.topic_partitions() {
                 if let Some((_, log)) = world.authoritative_replica(id, state) {
                     self.repeats.read(id.index, log);
@@ -79,9 +79,12 @@ impl Audit {
         let mut counted: Vec<RecordSet> = Vec::new();
         for (index, acknowledged) in identities.acknowledged.iter().enumerate() {
             // Subtract the partition's own log first, because that usually leaves nothing.
-            let own = self.partitions.get(index).map(|shelf| &shelf.relayed);
+            let own = self
+                .partitions
+                .get(index)
+                .map(|partition_audit| &partition_audit.relayed);
             let missing = acknowledged.without(own.unwrap_or(&identities.expired));
-            let stored = self.partitions.iter().map(|shelf| &shelf.relayed);
+            let stored = self.partitions.iter().map(|partition_audit| &partition_audit.relayed);
             let known = std::iter::once(&identities.expired).chain(stored).chain(&counted);
             let lost = known.fold(missing, |missing, known| missing.without(known));
             counted.push(lost);
@@ -92,22 +95,24 @@ impl Audit {
     /// Returns whether all logs are read to their ends.
     pub(crate) fn is_fresh(&self, world: Focus) -> bool {
         world.topic_partitions().all(|(id, state)| {
-            let shelf = self.partitions.get(usize::from(id.index));
-            match (shelf, world.authoritative_replica(id, state)) {
+            let partition_audit = self.partitions.get(usize::from(id.index));
+            match (partition_audit, world.authoritative_replica(id, state)) {
                 (_, None) => true,
                 (None, Some(_)) => false,
-                (Some(shelf), Some((authoritative_replica, log))) => shelf.has_read(authoritative_replica, log),
+                (Some(partition_audit), Some((authoritative_replica, log))) => {
+                    partition_audit.has_read(authoritative_replica, log)
+                }
             }
         })
     }
 
     /// The records of a producer found in a partition.
-    pub(crate) fn found(&self, producer: NodeId, partition: u16) -> Option<&Found> {
+    pub(crate) fn found(&self, producer: NodeId, partition: u16) -> Option<&StoredOrdinals> {
         let NodeId::Producer(number) = producer else {
             return None;
         };
-        let shelf = self.partitions.get(usize::from(partition))?;
-        shelf.lanes.get(usize::from(number).checked_sub(1)?)
+        let partition_audit = self.partitions.get(usize::from(partition))?;
+        partition_audit.lanes.get(usize::from(number).checked_sub(1)?)
     }
 }
 
@@ -146,11 +151,11 @@ impl PartitionAudit {
             };
             let lane = usize::from(number.saturating_sub(1));
             if lane >= self.lanes.len() {
-                self.lanes.resize_with(lane + 1, Found::default);
+                self.lanes.resize_with(lane + 1, StoredOrdinals::default);
             }
             let (found, first) = (&mut self.lanes[lane], entry.batch.ordinal);
             let ordinal = |offset: Offset| first.saturating_add((offset - entry.base_offset) as u32);
-            for offsets in entry.stretches() {
+            for offsets in entry.offset_ranges() {
                 let ordinals = ordinal(offsets.start)..ordinal(offsets.end);
                 for again in found.stored.common(&ordinals) {
                     found.twice.add(again);

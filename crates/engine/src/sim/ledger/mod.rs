@@ -25,7 +25,7 @@ pub(super) use real_repeats::RecentRecords;
 pub(super) use real_write::RealWrite;
 
 use crate::base::{EventId, Intervals, NodeId, Offset, PartitionId, grown};
-use crate::sim::queue::Due;
+use crate::sim::queue::QueuedEvent;
 use crate::sim::{Focus, World};
 use crate::trace::{LedgerColumn, LedgerLine, LedgerMetrics, OutcomeCounts};
 use crate::wire::{Acks, Message, RequestBody};
@@ -110,7 +110,7 @@ impl Focus<'_> {
                     .collect()
             }
             LedgerColumn::Acknowledged | LedgerColumn::Refused | LedgerColumn::Retried => {
-                let told = ledger.told(column).flat_map(|told| {
+                let told = ledger.results(column).flat_map(|told| {
                     let ids = told.ordinals.clone().map(|n| (told.partition, told.producer, n));
                     ids.map(|id| (id, told.event))
                 });
@@ -203,7 +203,7 @@ impl Focus<'_> {
 
     fn on_their_way(&self, producer: NodeId, partition: u16) -> Vec<Range<u32>> {
         let messages = self.queue.iter().filter_map(|(_, due)| match due {
-            Due::Message(parcel) if parcel.from == producer => Some(&parcel.message),
+            QueuedEvent::Message(parcel) if parcel.from == producer => Some(&parcel.message),
             _ => None,
         });
         let batches = messages.filter_map(|message| match message {
@@ -235,7 +235,7 @@ impl Focus<'_> {
     }
 
     fn told_of(&self, column: LedgerColumn, (partition, producer, ordinal): RecordId) -> Option<EventId> {
-        let told = self.writes().ledger.told(column);
+        let told = self.writes().ledger.results(column);
         let mut of_it = told.filter(|t| (t.partition, t.producer) == (partition, producer));
         of_it.find(|t| t.ordinals.contains(&ordinal)).map(|t| t.event)
     }
@@ -248,7 +248,7 @@ impl Focus<'_> {
         if self.topic().producer.acks == Acks::None {
             return self.told_of(LedgerColumn::Acknowledged, id);
         }
-        let mut told = ledger.told(LedgerColumn::Acknowledged);
+        let mut told = ledger.results(LedgerColumn::Acknowledged);
         let told = told.find(|t| (t.partition, t.producer) == (index, producer) && t.ordinals.contains(&ordinal))?;
         let offset = told.base_offset + u64::from(ordinal - told.ordinals.start);
         let (partition, state) = self.topic_partitions().find(|(id, _)| id.index == index)?;

@@ -6,7 +6,7 @@ use super::real_repeats::RecentRecords;
 use crate::base::{EventId, Intervals, LeaderEpoch, NodeId, Offset, PartitionId};
 use crate::log::{Batch, Log};
 use crate::sim::ExternalMetrics;
-use crate::trace::{OutcomeCounts, Repeat};
+use crate::trace::{DuplicateKind, OutcomeCounts};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::rc::Rc;
@@ -161,9 +161,9 @@ impl PartitionLedger {
             }
             self.stored.add(offsets);
             recent.commit(partition, entry, |offset, repeat| match repeat {
-                Repeat::Retry => _ = self.again.insert(offset, entry.batch.producer),
-                Repeat::SameTimestamp => _ = self.same_timestamp.add(narrow(offset..offset + 1)),
-                Repeat::NewTimestamp => _ = self.new_timestamp.add(narrow(offset..offset + 1)),
+                DuplicateKind::Retry => _ = self.again.insert(offset, entry.batch.producer),
+                DuplicateKind::SameTimestamp => _ = self.same_timestamp.add(narrow(offset..offset + 1)),
+                DuplicateKind::NewTimestamp => _ = self.new_timestamp.add(narrow(offset..offset + 1)),
             });
         }
     }

@@ -3,11 +3,11 @@
 //! A match is only a suspicion: a process may have sent the record again after a restart, or may have meant to send
 //! both. Equal records within one batch or one transaction count as intended.
 
-use super::real_retries::Retries;
+use super::real_retries::RetryTracker;
 use super::real_write::{RealWrite, WriteId, write_id};
 use crate::base::{Offset, PartitionId, TopicId};
 use crate::log::{Batch, LogEntry, Timestamp};
-use crate::trace::Repeat;
+use crate::trace::DuplicateKind;
 use crate::wire::Acks;
 use std::collections::{BTreeMap, HashMap};
 use std::hash::{BuildHasherDefault, Hasher};
@@ -22,7 +22,7 @@ const AWAITED: usize = 1_000_000;
 
 /// The first occurrence among records with equal content.
 #[derive(Debug, Clone, Copy)]
-struct First {
+struct FirstOccurrence {
     partition: PartitionId,
     /// The base offset of the record's batch. It fits `u32`, because no partition gets four billion records.
     offset: u32,
@@ -36,7 +36,7 @@ struct First {
 /// The recent records of real clients, with which a new record is compared to detect duplicates.
 #[derive(Debug, Clone, Default)]
 pub(in crate::sim) struct RecentRecords {
-    pub(in crate::sim) retries: Retries,
+    pub(in crate::sim) retries: RetryTracker,
     /// The record fingerprints of the writes that are not committed yet, in two generations, the newer first.
     uncommitted: [BTreeMap<WriteId, Rc<[u64]>>; 2],
     /// The number of records added to the newer generation of `uncommitted`.
@@ -47,7 +47,7 @@ pub(in crate::sim) struct RecentRecords {
     ///
     /// These are hash maps because every record passes through them, and a B-tree took half of a server's time. Nothing
     /// depends on the order.
-    committed: [HashMap<u64, First, BuildHasherDefault<KeyAsHash>>; 2],
+    committed: [HashMap<u64, FirstOccurrence, BuildHasherDefault<KeyAsHash>>; 2],
 }
 
 impl RecentRecords {
@@ -66,9 +66,14 @@ impl RecentRecords {
     }
 
     /// Records a committed batch. Calls `found` for each record in it that duplicates an earlier one.
-    pub(super) fn commit(&mut self, partition: PartitionId, entry: &LogEntry, mut found: impl FnMut(Offset, Repeat)) {
+    pub(super) fn commit(
+        &mut self,
+        partition: PartitionId,
+        entry: &LogEntry,
+        mut found: impl FnMut(Offset, DuplicateKind),
+    ) {
         let retried = self.retries.commit(partition, entry);
-        retried.iter().for_each(|offset| found(*offset, Repeat::Retry));
+        retried.iter().for_each(|offset| found(*offset, DuplicateKind::Retry));
         let id = write_id(partition, &entry.batch);
         let Some(fingerprints) = self.uncommitted.iter_mut().find_map(|map| map.remove(&id)) else {
             return;
@@ -78,7 +83,7 @@ impl RecentRecords {
             None => hash(entry.base_offset, !u64::from(partition.index)),
         };
         for (index, (key, timestamp)) in contents(partition.topic, &entry.batch, &fingerprints).enumerate() {
-            let own = First {
+            let own = FirstOccurrence {
                 partition,
                 offset: entry.base_offset as u32,
                 write,
@@ -92,20 +97,20 @@ impl RecentRecords {
         }
     }
 
-    fn compare(&mut self, key: u64, own: First) -> Option<Repeat> {
+    fn compare(&mut self, key: u64, own: FirstOccurrence) -> Option<DuplicateKind> {
         let first = self.add(key, own);
         let twin = match first.timestamp == own.timestamp {
             true => first,
             false => self.add(hash(key, own.timestamp.cast_unsigned()), own),
         };
         if twin.write != own.write {
-            return Some(Repeat::SameTimestamp);
+            return Some(DuplicateKind::SameTimestamp);
         }
-        (first.write != own.write).then_some(Repeat::NewTimestamp)
+        (first.write != own.write).then_some(DuplicateKind::NewTimestamp)
     }
 
     /// Registers a record under the hash `key`, and returns the first occurrence with that hash, which may be `own`.
-    fn add(&mut self, key: u64, own: First) -> First {
+    fn add(&mut self, key: u64, own: FirstOccurrence) -> FirstOccurrence {
         if self.committed[0].len() >= KEPT {
             self.committed.swap(0, 1);
             self.committed[0].clear();

@@ -14,7 +14,7 @@ type RecordNumber = u64;
 
 /// Tracks the writes that real clients may retry, and the retries that they have sent.
 #[derive(Debug, Clone, Default)]
-pub(in crate::sim) struct Retries {
+pub(in crate::sim) struct RetryTracker {
     /// The writes without an acknowledgement.
     open: Bounded<WriteId, OpenWrite>,
     /// The records that wait for their retry, each with its producer if that is idempotent.
@@ -32,7 +32,7 @@ struct OpenWrite {
     is_in_doubt: bool,
 }
 
-impl Retries {
+impl RetryTracker {
     /// Records a batch that a client has sent and expects a response for, and matches its records to those that await a
     /// retry.
     pub(super) fn sent(&mut self, real: &RealWrite) {

@@ -44,24 +44,24 @@ pub(in crate::sim) struct Impairment {
 
 /// Returns whether a link leads from the first set to the second. `all` on one side means all nodes outside of the
 /// other side.
-fn befalls((from, to): (NodeSet, NodeSet), sender: NodeId, receiver: NodeId) -> bool {
+fn affects_link((from, to): (NodeSet, NodeSet), sender: NodeId, receiver: NodeId) -> bool {
     let among_themselves = (to == NodeSet::ALL && from.contains(receiver) && from != NodeSet::ALL)
         || (from == NodeSet::ALL && to.contains(sender) && to != NodeSet::ALL);
     from.contains(sender) && to.contains(receiver) && !among_themselves
 }
 
 impl Cut {
-    fn befalls(&self, sender: NodeId, receiver: NodeId) -> bool {
-        befalls((self.from, self.to), sender, receiver)
+    fn affects(&self, sender: NodeId, receiver: NodeId) -> bool {
+        affects_link((self.from, self.to), sender, receiver)
     }
 }
 
 impl Impairment {
-    fn befalls(&self, sender: NodeId, receiver: NodeId) -> bool {
-        befalls((self.from, self.to), sender, receiver) || befalls((self.from, self.to), receiver, sender)
+    fn affects(&self, sender: NodeId, receiver: NodeId) -> bool {
+        affects_link((self.from, self.to), sender, receiver) || affects_link((self.from, self.to), receiver, sender)
     }
 
-    fn befall(&self, link: &mut Link) {
+    fn apply_to(&self, link: &mut Link) {
         let faults = link.faults();
         faults.delay_us = self.delay_us;
         faults.loss_permille = self.loss_permille;
@@ -75,20 +75,20 @@ fn crosses(machine: NodeSet, from: NodeId, to: NodeId) -> bool {
 
 impl Faults {
     fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
-        self.cuts.iter().any(|cut| cut.befalls(from, to))
+        self.cuts.iter().any(|cut| cut.affects(from, to))
             || self.powerless.iter().any(|machine| crosses(*machine, from, to))
     }
 
-    pub(super) fn befall(&self, from: NodeId, to: NodeId, link: &mut Link) {
+    pub(super) fn apply_to(&self, from: NodeId, to: NodeId, link: &mut Link) {
         if self.is_cut(from, to) {
             link.faults().is_cut = true;
         }
         for impairment in self
             .impairments
             .iter()
-            .filter(|impairment| impairment.befalls(from, to))
+            .filter(|impairment| impairment.affects(from, to))
         {
-            impairment.befall(link);
+            impairment.apply_to(link);
         }
     }
 }
@@ -103,7 +103,7 @@ impl Network {
             parameters.faults.cuts.push(cut);
         }
         for (Direction { from, to, .. }, link) in self.links.iter_mut() {
-            if cut.befalls(*from, *to) && !parameters.is_within(*from, *to) {
+            if cut.affects(*from, *to) && !parameters.is_within(*from, *to) {
                 link.faults().is_cut = true;
             }
         }
@@ -116,8 +116,8 @@ impl Network {
         parameters.faults.impairments.retain(|other| !same(other));
         parameters.faults.impairments.push(impairment);
         for (Direction { from, to, .. }, link) in self.links.iter_mut() {
-            if impairment.befalls(*from, *to) && !parameters.is_within(*from, *to) {
-                impairment.befall(link);
+            if impairment.affects(*from, *to) && !parameters.is_within(*from, *to) {
+                impairment.apply_to(link);
             }
         }
     }
@@ -169,7 +169,7 @@ impl Network {
         for (Direction { from, to, .. }, link) in self.links.iter_mut() {
             if crosses(machine, *from, *to) && !faults.is_cut(*from, *to) {
                 released.extend(link.heal(now));
-                faults.befall(*from, *to, link);
+                faults.apply_to(*from, *to, link);
             }
         }
         released
@@ -178,7 +178,7 @@ impl Network {
     /// Returns whether the direction between two nodes is cut.
     pub(in crate::sim) fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
         let parameters = &self.parameters;
-        parameters.faults.cuts.iter().any(|cut| cut.befalls(from, to)) && !parameters.is_within(from, to)
+        parameters.faults.cuts.iter().any(|cut| cut.affects(from, to)) && !parameters.is_within(from, to)
     }
 
     /// The cuts, as the commands named them.

@@ -34,13 +34,13 @@ struct LinkParameters {
 
 /// The outcome of a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Way {
+pub(super) enum SendOutcome {
     /// The message arrives at this time.
     Arrives(Micros),
     /// The link is cut, so the message must be [held](Network::hold).
     Cut,
     /// The message is dropped: the other side has closed the connection.
-    Nowhere,
+    Dropped,
 }
 
 /// The latency and bandwidth of a link between two nodes of one process.
@@ -64,7 +64,7 @@ impl Network {
     }
 
     /// Sends a message, and tracks open connections: a request opens one, and a disconnect closes it.
-    pub(super) fn send(&mut self, now: Micros, from: NodeId, to: NodeId, bytes: u32, message: &Message) -> Way {
+    pub(super) fn send(&mut self, now: Micros, from: NodeId, to: NodeId, bytes: u32, message: &Message) -> SendOutcome {
         if let Message::Disconnect(channel) = message {
             self.link(to, from).closed(*channel);
         }
@@ -72,13 +72,13 @@ impl Network {
         match message {
             Message::Request(request) => {
                 if link.stale.contains(request.channel) {
-                    return Way::Nowhere;
+                    return SendOutcome::Dropped;
                 }
                 link.open.add(request.channel);
             }
             Message::Response(response) => {
                 if link.is_closed(response.channel) {
-                    return Way::Nowhere;
+                    return SendOutcome::Dropped;
                 }
             }
             Message::Disconnect(channel) => {
@@ -88,10 +88,10 @@ impl Network {
             Message::Work(_) => {}
         }
         if link.is_cut() {
-            Way::Cut
+            SendOutcome::Cut
         } else {
             link.carried_bytes += u64::from(bytes);
-            Way::Arrives(link.arrival(now, bytes))
+            SendOutcome::Arrives(link.arrival(now, bytes))
         }
     }
 
@@ -185,7 +185,7 @@ impl LinkParameters {
             return Link::new(WITHIN_A_PROCESS, random);
         }
         let mut link = Link::new(self.config.between(from, to), random);
-        self.faults.befall(from, to, &mut link);
+        self.faults.apply_to(from, to, &mut link);
         link
     }
 

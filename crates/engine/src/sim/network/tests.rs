@@ -55,9 +55,9 @@ fn cut(network: &mut Network, from: NodeSet, to: NodeSet) {
 }
 
 /// Sends a message, and holds it if the link is cut, as the world does.
-fn send(network: &mut Network, now: Micros, (from, to): (NodeId, NodeId), message: Message) -> Way {
+fn send(network: &mut Network, now: Micros, (from, to): (NodeId, NodeId), message: Message) -> SendOutcome {
     let way = network.send(now, from, to, message.wire_bytes(), &message);
-    if way == Way::Cut {
+    if way == SendOutcome::Cut {
         network.hold_or_give_up(parcel((from, to), message));
     }
     way
@@ -78,7 +78,7 @@ fn a_link_keeps_order_and_large_messages_take_longer() {
         };
     });
     let mut arrival = |at, to, bytes| match network.send(at, P1, to, bytes, &request(1)) {
-        Way::Arrives(at) => at,
+        SendOutcome::Arrives(at) => at,
         other => panic!("{other:?}"),
     };
     let arrivals: Vec<Micros> = (0..100).map(|at| arrival(at, B1, 1)).collect();
@@ -92,8 +92,11 @@ fn a_link_within_a_process_takes_ten_microseconds_and_cannot_be_cut() {
     let mut network = network(|setup| setup.combined = true);
     cut(&mut network, NodeSet::ALL, NodeSet::ALL);
     let controller = NodeId::Controller(1);
-    assert_eq!(send(&mut network, 5, (B1, controller), request(1)), Way::Arrives(15));
-    assert_eq!(send(&mut network, 5, (B2, controller), request(1)), Way::Cut);
+    assert_eq!(
+        send(&mut network, 5, (B1, controller), request(1)),
+        SendOutcome::Arrives(15)
+    );
+    assert_eq!(send(&mut network, 5, (B2, controller), request(1)), SendOutcome::Cut);
     assert!(network.is_cut(B2, controller) && !network.is_cut(B1, controller));
 }
 
@@ -114,11 +117,14 @@ fn a_peer_gets_one_disconnect_when_a_node_closes() {
     assert_eq!(told, [(B2, Channel::Data), (P1, Channel::Data)]);
     assert_eq!(
         send(&mut network, 1, (P1, B1), request(2)),
-        Way::Nowhere,
+        SendOutcome::Dropped,
         "on a connection that is gone"
     );
     network.heard(B1, P1, Channel::Data);
-    assert!(matches!(send(&mut network, 2, (P1, B1), request(3)), Way::Arrives(_)));
+    assert!(matches!(
+        send(&mut network, 2, (P1, B1), request(3)),
+        SendOutcome::Arrives(_)
+    ));
     assert!(network.refuse(P1, B1, Channel::Data));
     assert!(!network.refuse(P1, B1, Channel::Data), "one answer is enough");
     assert!(network.close(B1).is_empty());
@@ -128,18 +134,24 @@ fn a_peer_gets_one_disconnect_when_a_node_closes() {
 fn responses_on_a_closed_connection_are_dropped() {
     let mut network = network(|_| {});
     send(&mut network, 0, (P1, B1), request(1));
-    assert!(matches!(send(&mut network, 1, (B1, P1), response(1)), Way::Arrives(_)));
+    assert!(matches!(
+        send(&mut network, 1, (B1, P1), response(1)),
+        SendOutcome::Arrives(_)
+    ));
     for _ in 0..2 {
         send(&mut network, 2, (P1, B1), Message::Disconnect(Channel::Data));
     }
     network.heard(P1, B1, Channel::Data);
     assert_eq!(
         send(&mut network, 3, (B1, P1), response(2)),
-        Way::Nowhere,
+        SendOutcome::Dropped,
         "it was closed twice"
     );
     network.heard(P1, B1, Channel::Data);
-    assert!(matches!(send(&mut network, 4, (B1, P1), response(3)), Way::Arrives(_)));
+    assert!(matches!(
+        send(&mut network, 4, (B1, P1), response(3)),
+        SendOutcome::Arrives(_)
+    ));
 }
 
 #[test]
@@ -168,14 +180,17 @@ fn a_node_that_dies_in_a_cut_closes_its_peers_connections() {
     send(&mut network, 2, (B2, B1), request(1));
     for (peer, channel) in network.close(B1) {
         let closed = Message::Disconnect(channel);
-        assert_eq!(network.send(3, B1, peer, 0, &closed), Way::Cut);
+        assert_eq!(network.send(3, B1, peer, 0, &closed), SendOutcome::Cut);
         network.hold(parcel((B1, peer), closed));
     }
     assert_eq!(held(&network, B1, B2), 3, "both ends, and what was asked between them");
-    assert_eq!(send(&mut network, 4, (B2, B1), request(2)), Way::Nowhere);
+    assert_eq!(send(&mut network, 4, (B2, B1), request(2)), SendOutcome::Dropped);
     network.heal(5);
     network.heard(B1, B2, Channel::Data);
-    assert!(matches!(send(&mut network, 6, (B2, B1), request(3)), Way::Arrives(_)));
+    assert!(matches!(
+        send(&mut network, 6, (B2, B1), request(3)),
+        SendOutcome::Arrives(_)
+    ));
 }
 
 #[test]
@@ -202,12 +217,12 @@ fn a_lost_message_arrives_after_one_or_more_timeouts() {
         delay_us: 1_000,
         loss_permille: 1_000,
     });
-    let Way::Arrives(at) = send(&mut network, 0, (P1, B1), request(1)) else {
+    let SendOutcome::Arrives(at) = send(&mut network, 0, (P1, B1), request(1)) else {
         panic!("an impairment holds nothing back");
     };
     let timeouts = 200_000 * (1 + 2 + 4 + 8 + 16);
     assert!((timeouts + 1_500..timeouts + 1_700).contains(&at), "{at}");
-    let Way::Arrives(other) = send(&mut network, 0, (P1, B2), request(1)) else {
+    let SendOutcome::Arrives(other) = send(&mut network, 0, (P1, B2), request(1)) else {
         panic!();
     };
     assert!(other < 700, "other links are as they were");
@@ -258,7 +273,7 @@ proptest! {
                     sent += 1;
                     let number = number as u32;
                     sequence += 1;
-                    if let Way::Arrives(at) = send(&mut network, now, (b(from), b(to)), request(number)) {
+                    if let SendOutcome::Arrives(at) = send(&mut network, now, (b(from), b(to)), request(number)) {
                         on_the_way.push((at, sequence, (b(from), b(to)), number));
                     }
                 }
@@ -299,7 +314,7 @@ proptest! {
 
 #[test]
 fn faults_do_not_change_the_random_draws_of_other_links() {
-    let arrivals = |mut network: Network| -> Vec<Way> {
+    let arrivals = |mut network: Network| -> Vec<SendOutcome> {
         (0..50)
             .map(|at| send(&mut network, at * 1_000, (P1, B1), request(1)))
             .collect()

@@ -60,7 +60,7 @@ pub struct ActionForm {
     pub(crate) limits: &'static [Limit],
     /// The label and the hint of the action's button in a menu.
     button: (&'static str, &'static str),
-    pub(crate) read: fn(&Parts) -> Result<Command, String>,
+    pub(crate) read: fn(&ActionParts) -> Result<Command, String>,
 }
 
 /// The valid range of a command's argument, with the error message for a value outside it.
@@ -108,12 +108,12 @@ pub(crate) trait Argument {
 pub(crate) type Arguments<'a> = Vec<(&'static str, &'a dyn Argument)>;
 
 /// The text of an action, split into arguments that are named after the placeholders of its pattern.
-pub(crate) struct Parts<'a> {
+pub(crate) struct ActionParts<'a> {
     pub(crate) action: &'static str,
     pub(crate) values: Vec<(&'static str, &'a str)>,
 }
 
-impl Parts<'_> {
+impl ActionParts<'_> {
     fn read<T: Argument>(&self, name: &str) -> Result<T, String> {
         let value = self.values.iter().find(|(known, _)| *known == name);
         T::read(value.map_or("", |(_, text)| text), name, self.action)
@@ -249,29 +249,29 @@ impl CommandFact {
 }
 
 /// Converts a field of a command that is not `Copy` into the compact form that a trace stores.
-trait Kept<T> {
+trait FromCommandField<T> {
     fn kept(value: &T) -> Self;
 }
 
-impl<T> Kept<T> for () {
+impl<T> FromCommandField<T> for () {
     fn kept(_: &T) -> Self {}
 }
 
 /// A trace stores only the length of a list.
-impl<T> Kept<Vec<T>> for u32 {
+impl<T> FromCommandField<Vec<T>> for u32 {
     fn kept(list: &Vec<T>) -> Self {
         u32::try_from(list.len()).unwrap_or(u32::MAX)
     }
 }
 
-impl Kept<Vec<BrokerId>> for BrokerList {
+impl FromCommandField<Vec<BrokerId>> for BrokerList {
     fn kept(brokers: &Vec<BrokerId>) -> Self {
         brokers.iter().copied().collect()
     }
 }
 
 /// Always converts to `None`: a key or a group gets its id later, when its text is added to the dictionary.
-impl<T> Kept<T> for Option<KeyId> {
+impl<T> FromCommandField<T> for Option<KeyId> {
     fn kept(_: &T) -> Self {
         None
     }
@@ -303,14 +303,14 @@ pub enum KeyFact {
     },
 }
 
-impl Kept<KeyRule> for KeyFact {
+impl FromCommandField<KeyRule> for KeyFact {
     fn kept(rule: &KeyRule) -> Self {
         match rule {
             KeyRule::None => KeyFact::None,
             KeyRule::Subject => KeyFact::Subject,
             KeyRule::Salt { shards, only } => KeyFact::Salt {
                 shards: *shards,
-                only: Kept::kept(only),
+                only: FromCommandField::kept(only),
             },
             KeyRule::TimeSalt { bucket_ms } => KeyFact::TimeSalt { bucket_ms: *bucket_ms },
             KeyRule::Compound { count, .. } => KeyFact::Compound { count: *count },

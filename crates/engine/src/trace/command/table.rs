@@ -1,8 +1,8 @@
 //! The table of commands, and the code generated from it. [`super`] explains the format of an entry.
 
 use super::{
-    ActionForm, AdminCall, Argument, Arguments, CommandTexts, Fields, Kept, KeyFact, LeaderFault, Limit, ProcessFault,
-    RackFault, Region, Resource,
+    ActionForm, AdminCall, Argument, Arguments, CommandTexts, Fields, FromCommandField, KeyFact, LeaderFault, Limit,
+    ProcessFault, RackFault, Region, Resource,
 };
 use crate::apps::application::{CallName, MigrationStep, Poison};
 use crate::apps::workload::{KeyDistribution, KeyRule, SendLimit};

@@ -42,10 +42,10 @@ pub enum SpanEnd {
 /// A time span in which a group member had one activity, such as working or waiting.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs)] // Plain data.
-pub struct Spell {
+pub struct ActivitySpan {
     /// Number of the consumer.
     pub consumer: u8,
-    pub does: MemberDoes,
+    pub activity: MemberActivity,
     /// Start of the activity.
     pub from_us: Micros,
     /// End of the activity; equal to `from_us` while it lasts.
@@ -54,7 +54,7 @@ pub struct Spell {
 
 /// The activity of a member.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum MemberDoes {
+pub enum MemberActivity {
     /// The member's process is not running.
     Gone,
     /// The member owns no partition, because the group is rebalancing or the member has not joined yet.
@@ -97,7 +97,7 @@ struct Member {
     is_spare: bool,
     owned: u32,
     /// The current activity, and its start.
-    does: MemberDoes,
+    current_activity: MemberActivity,
     since_us: Micros,
 }
 
@@ -126,7 +126,7 @@ pub struct GroupHistory {
     pub is_dead: bool,
     open: Vec<OwnershipSpan>,
     spans: VecDeque<OwnershipSpan>,
-    spells: VecDeque<Spell>,
+    activities: VecDeque<ActivitySpan>,
     rebalances: VecDeque<Rebalance>,
     members: Vec<Member>,
     partitions: Vec<Ownership>,
@@ -147,7 +147,7 @@ impl GroupHistory {
             is_dead: false,
             open: Vec::new(),
             spans: VecDeque::new(),
-            spells: VecDeque::new(),
+            activities: VecDeque::new(),
             rebalances: VecDeque::new(),
             members: Vec::new(),
             partitions: Vec::new(),
@@ -160,13 +160,13 @@ impl GroupHistory {
     }
 
     /// Finished activities of the members.
-    pub fn past_spells(&self) -> impl Iterator<Item = &Spell> {
-        self.spells.iter()
+    pub fn past_activities(&self) -> impl Iterator<Item = &ActivitySpan> {
+        self.activities.iter()
     }
 
     /// The current activity of each member, in the order in which the members joined.
-    pub fn present_spells(&self) -> impl Iterator<Item = Spell> {
-        self.members.iter().map(Member::spell)
+    pub fn current_activities(&self) -> impl Iterator<Item = ActivitySpan> {
+        self.members.iter().map(Member::activity_span)
     }
 
     /// The rebalances, the oldest first.
@@ -258,7 +258,7 @@ impl GroupHistory {
         }
         for index in 0..self.members.len() {
             self.members[index].is_spare &= is_over;
-            self.look(index, event.at);
+            self.update_activity(index, event.at);
         }
     }
 
@@ -340,19 +340,19 @@ impl GroupHistory {
             self.members.len() - 1
         });
         change(&mut self.members[index]);
-        self.look(index, now);
+        self.update_activity(index, now);
     }
 
     /// Starts a new activity span if the member's activity has changed.
-    fn look(&mut self, index: usize, now: Micros) {
+    fn update_activity(&mut self, index: usize, now: Micros) {
         let member = &mut self.members[index];
         let does = member.activity();
-        if does != member.does {
-            let mut spell = member.spell();
-            (member.does, member.since_us) = (does, now);
-            spell.until_us = now;
-            if spell.from_us < now && spell.does != MemberDoes::Gone {
-                keep(&mut self.spells, spell, Self::MAX_SPANS);
+        if does != member.current_activity {
+            let mut span = member.activity_span();
+            (member.current_activity, member.since_us) = (does, now);
+            span.until_us = now;
+            if span.from_us < now && span.activity != MemberActivity::Gone {
+                keep(&mut self.activities, span, Self::MAX_SPANS);
             }
         }
     }
@@ -367,26 +367,26 @@ impl Member {
             is_stalled: false,
             is_spare: false,
             owned: 0,
-            does: MemberDoes::Waiting,
+            current_activity: MemberActivity::Waiting,
             since_us: now,
         }
     }
 
-    fn activity(&self) -> MemberDoes {
+    fn activity(&self) -> MemberActivity {
         match self.is_there {
-            false => MemberDoes::Gone,
-            true if self.is_paused => MemberDoes::Paused,
-            true if self.is_stalled => MemberDoes::Stalled,
-            true if self.owned > 0 => MemberDoes::Working,
-            true if self.is_spare => MemberDoes::Idle,
-            true => MemberDoes::Waiting,
+            false => MemberActivity::Gone,
+            true if self.is_paused => MemberActivity::Paused,
+            true if self.is_stalled => MemberActivity::Stalled,
+            true if self.owned > 0 => MemberActivity::Working,
+            true if self.is_spare => MemberActivity::Idle,
+            true => MemberActivity::Waiting,
         }
     }
 
-    fn spell(&self) -> Spell {
-        Spell {
+    fn activity_span(&self) -> ActivitySpan {
+        ActivitySpan {
             consumer: self.consumer,
-            does: self.does,
+            activity: self.current_activity,
             from_us: self.since_us,
             until_us: self.since_us,
         }

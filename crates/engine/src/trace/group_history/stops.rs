@@ -1,7 +1,7 @@
 //! The cost of a rebalance: members that stop working. A member stops when it has given up all its partitions and waits
 //! for new ones. With an eager assignor all members stop, with a cooperative one few do.
 
-use super::{GroupHistory, MemberDoes, Rebalance, Spell};
+use super::{ActivitySpan, GroupHistory, MemberActivity, Rebalance};
 use crate::base::Micros;
 
 /// The stop-the-world cost of a rebalance: how many members stopped working, and the longest stop.
@@ -21,13 +21,13 @@ impl GroupHistory {
     pub fn stops_of(&self, rebalance: &Rebalance, now: Micros) -> Stops {
         let until = rebalance.until_us.unwrap_or(now);
         let mut stops = Stops::default();
-        self.for_each_spell(now, |spell, stopped| {
-            let begins = spell.from_us >= rebalance.from_us && spell.from_us <= until;
-            let had_work = spell.does == MemberDoes::Working && spell.from_us < rebalance.from_us;
-            stops.had_work += u32::from(had_work && spell.until_us >= rebalance.from_us);
+        self.for_each_activity(now, |span, stopped| {
+            let begins = span.from_us >= rebalance.from_us && span.from_us <= until;
+            let had_work = span.activity == MemberActivity::Working && span.from_us < rebalance.from_us;
+            stops.had_work += u32::from(had_work && span.until_us >= rebalance.from_us);
             if stopped && begins {
                 stops.stopped += 1;
-                stops.longest_us = stops.longest_us.max(spell.until_us - spell.from_us);
+                stops.longest_us = stops.longest_us.max(span.until_us - span.from_us);
             }
         });
         // A member that stops twice counts once.
@@ -40,9 +40,9 @@ impl GroupHistory {
     #[must_use]
     pub fn stopped_us(&self, now: Micros) -> Micros {
         let mut sum = 0;
-        self.for_each_spell(now, |spell, stopped| {
+        self.for_each_activity(now, |span, stopped| {
             if stopped {
-                sum += spell.until_us - spell.from_us;
+                sum += span.until_us - span.from_us;
             }
         });
         sum
@@ -50,17 +50,19 @@ impl GroupHistory {
 
     /// Calls `visit` with each activity span and whether it is a stop, that is, a wait directly after working. The
     /// spans of a member are visited in order.
-    fn for_each_spell(&self, now: Micros, mut visit: impl FnMut(&Spell, bool)) {
+    fn for_each_activity(&self, now: Micros, mut visit: impl FnMut(&ActivitySpan, bool)) {
         // For each consumer, the end of its previous span, if it was working then.
         let mut worked = [None; 256];
-        let present = self.present_spells().map(|spell| Spell { until_us: now, ..spell });
-        for spell in self.past_spells().copied().chain(present) {
-            let worked = &mut worked[usize::from(spell.consumer)];
+        let present = self
+            .current_activities()
+            .map(|span| ActivitySpan { until_us: now, ..span });
+        for span in self.past_activities().copied().chain(present) {
+            let worked = &mut worked[usize::from(span.consumer)];
             visit(
-                &spell,
-                spell.does == MemberDoes::Waiting && *worked == Some(spell.from_us),
+                &span,
+                span.activity == MemberActivity::Waiting && *worked == Some(span.from_us),
             );
-            *worked = (spell.does == MemberDoes::Working).then_some(spell.until_us);
+            *worked = (span.activity == MemberActivity::Working).then_some(span.until_us);
         }
     }
 }

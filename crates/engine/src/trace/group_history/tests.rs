@@ -105,24 +105,30 @@ fn a_rebalance_has_a_cause_a_duration_and_the_number_of_moved_partitions() {
 fn spells_follow_the_activities_of_the_members() {
     let sample_history = sample_history();
     let spells: Vec<_> = sample_history
-        .past_spells()
-        .map(|spell| (spell.consumer, spell.does, spell.from_us))
+        .past_activities()
+        .map(|spell| (spell.consumer, spell.activity, spell.from_us))
         .collect();
     let expected = [
-        (1, MemberDoes::Waiting, 0),
-        (1, MemberDoes::Working, 25),
-        (1, MemberDoes::Waiting, 110),
-        (2, MemberDoes::Waiting, 90),
-        (1, MemberDoes::Working, 140),
-        (3, MemberDoes::Waiting, 95),
+        (1, MemberActivity::Waiting, 0),
+        (1, MemberActivity::Working, 25),
+        (1, MemberActivity::Waiting, 110),
+        (2, MemberActivity::Waiting, 90),
+        (1, MemberActivity::Working, 140),
+        (3, MemberActivity::Waiting, 95),
     ];
     let mut sorted = spells.clone();
     sorted.sort_unstable_by_key(|(consumer, _, from)| (*from, *consumer));
     let mut wanted = expected.to_vec();
     wanted.sort_unstable_by_key(|(consumer, _, from)| (*from, *consumer));
     assert_eq!(sorted, wanted);
-    let now: Vec<_> = sample_history.present_spells().map(|spell| spell.does).collect();
-    assert_eq!(now, [MemberDoes::Gone, MemberDoes::Working, MemberDoes::Idle]);
+    let now: Vec<_> = sample_history
+        .current_activities()
+        .map(|spell| spell.activity)
+        .collect();
+    assert_eq!(
+        now,
+        [MemberActivity::Gone, MemberActivity::Working, MemberActivity::Idle]
+    );
 }
 
 #[test]

@@ -8,7 +8,7 @@ mod identities;
 mod outcome;
 
 pub(crate) use identities::Identities;
-pub use outcome::{DeliveryOutcome, OutcomeCounts, Repeat};
+pub use outcome::{DeliveryOutcome, DuplicateKind, OutcomeCounts};
 
 use super::{Event, Fact};
 use crate::base::{Chunked, EventId, Intervals, KeyId, LeaderEpoch, Micros, NodeId, Offset, PartitionId};
@@ -118,7 +118,7 @@ impl SlowestAck {
 #[derive(Debug, Clone, Default)]
 pub struct Ledger {
     /// The outcomes of the records, indexed by producer and then by partition.
-    lanes: Vec<Vec<Lane>>,
+    lanes: Vec<Vec<OrdinalOutcomes>>,
     lines: Chunked<SentLine>,
     acknowledged: Chunked<ProduceResult>,
     refused: Chunked<ProduceResult>,
@@ -129,7 +129,7 @@ pub struct Ledger {
 
 /// The outcomes of the records that one producer sent to one partition, as ranges of ordinals.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Lane {
+pub(crate) struct OrdinalOutcomes {
     pub(crate) sent: u32,
     pub(crate) acknowledged: Intervals,
     pub(crate) refused: Intervals,
@@ -195,7 +195,7 @@ impl Ledger {
                 base_offset,
                 records,
                 ordinal,
-            } => self.tell(
+            } => self.add_result(
                 LedgerColumn::Acknowledged,
                 event,
                 partition,
@@ -208,13 +208,13 @@ impl Ledger {
                 records,
                 ordinal,
                 ..
-            } => self.tell(LedgerColumn::Refused, event, partition, ordinal, records, 0),
+            } => self.add_result(LedgerColumn::Refused, event, partition, ordinal, records, 0),
             Fact::BatchRetried {
                 partition,
                 records,
                 ordinal,
                 ..
-            } => self.tell(LedgerColumn::Retried, event, partition, ordinal, records, 0),
+            } => self.add_result(LedgerColumn::Retried, event, partition, ordinal, records, 0),
             Fact::LeaderElected { partition, epoch, .. } => {
                 if self.elections.len() == Self::ELECTIONS {
                     self.elections.drain(..Self::ELECTIONS / 2);
@@ -241,7 +241,7 @@ impl Ledger {
         }
     }
 
-    fn tell(
+    fn add_result(
         &mut self,
         column: LedgerColumn,
         event: &Event,
@@ -254,14 +254,14 @@ impl Ledger {
             return;
         };
         let ordinals = ordinal..ordinal.saturating_add(records);
-        let (intervals, told) = match column {
+        let (intervals, results) = match column {
             LedgerColumn::Acknowledged => (&mut lane.acknowledged, &mut self.acknowledged),
             LedgerColumn::Refused => (&mut lane.refused, &mut self.refused),
             _ => (&mut lane.retried, &mut self.retried),
         };
         let new = intervals.add(ordinals.clone());
-        if new > 0 && told.len() < Self::LINES {
-            told.push(ProduceResult {
+        if new > 0 && results.len() < Self::LINES {
+            results.push(ProduceResult {
                 producer: event.node,
                 partition: partition.index,
                 ordinals,
@@ -273,7 +273,7 @@ impl Ledger {
 
     /// Returns the outcomes of the records that `producer` sent to `partition`, or `None` if the ledger has no entry
     /// for them.
-    pub(crate) fn lane(&self, producer: NodeId, partition: u16) -> Option<&Lane> {
+    pub(crate) fn lane(&self, producer: NodeId, partition: u16) -> Option<&OrdinalOutcomes> {
         let NodeId::Producer(number) = producer else {
             return None;
         };
@@ -289,7 +289,7 @@ impl Ledger {
     }
 
     /// Returns the record outcomes of each pair of a producer and a partition.
-    pub(crate) fn lanes(&self) -> impl Iterator<Item = (NodeId, u16, &Lane)> {
+    pub(crate) fn lanes(&self) -> impl Iterator<Item = (NodeId, u16, &OrdinalOutcomes)> {
         self.lanes.iter().zip(1u8..).flat_map(|(lanes, number)| {
             lanes
                 .iter()
@@ -327,14 +327,14 @@ impl Ledger {
 
     /// Returns the produce results that put records into `column`, oldest first. Empty for `Sent`, `StoredTwice` and
     /// `Lost`.
-    pub(crate) fn told(&self, column: LedgerColumn) -> impl Iterator<Item = &ProduceResult> {
-        let told = match column {
+    pub(crate) fn results(&self, column: LedgerColumn) -> impl Iterator<Item = &ProduceResult> {
+        let results = match column {
             LedgerColumn::Acknowledged => Some(&self.acknowledged),
             LedgerColumn::Refused => Some(&self.refused),
             LedgerColumn::Retried => Some(&self.retried),
             LedgerColumn::Sent | LedgerColumn::StoredTwice | LedgerColumn::Lost => None,
         };
-        told.into_iter().flat_map(Chunked::iter)
+        results.into_iter().flat_map(Chunked::iter)
     }
 
     /// The election that began a leader epoch, if it is still kept.
@@ -347,7 +347,7 @@ impl Ledger {
 }
 
 #[inline(always)]
-fn lane_of(lanes: &mut Vec<Vec<Lane>>, producer: NodeId, partition: u16) -> Option<&mut Lane> {
+fn lane_of(lanes: &mut Vec<Vec<OrdinalOutcomes>>, producer: NodeId, partition: u16) -> Option<&mut OrdinalOutcomes> {
     let NodeId::Producer(number) = producer else {
         return None;
     };
@@ -359,13 +359,13 @@ fn lane_of(lanes: &mut Vec<Vec<Lane>>, producer: NodeId, partition: u16) -> Opti
 }
 
 #[cold]
-fn add_lane(lanes: &mut Vec<Vec<Lane>>, producer: usize, partition: usize) -> &mut Lane {
+fn add_lane(lanes: &mut Vec<Vec<OrdinalOutcomes>>, producer: usize, partition: usize) -> &mut OrdinalOutcomes {
     if producer >= lanes.len() {
         lanes.resize_with(producer + 1, Vec::new);
     }
     let lanes = &mut lanes[producer];
     if partition >= lanes.len() {
-        lanes.resize_with(partition + 1, Lane::default);
+        lanes.resize_with(partition + 1, OrdinalOutcomes::default);
     }
     &mut lanes[partition]
 }

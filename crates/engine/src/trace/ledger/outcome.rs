@@ -47,7 +47,7 @@ impl DeliveryOutcome {
 /// A kind of duplicate: how a record of a real client repeats an earlier record of its topic. A record counts only as
 /// the first kind that matches.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Repeat {
+pub enum DuplicateKind {
     /// The client got an error or no response for the earlier record, and sent it again:
     /// [`DeliveryOutcome::StoredTwice`].
     Retry,
@@ -59,7 +59,7 @@ pub enum Repeat {
     NewTimestamp,
 }
 
-impl Repeat {
+impl DuplicateKind {
     /// The name of this kind of duplicate on the screen and in the terminal.
     #[must_use]
     pub const fn label(self) -> &'static str {

@@ -42,9 +42,9 @@ pub struct MergeMetrics {
 pub(super) struct Merge {
     timeout_us: Micros,
     /// The reorder buffer of each subject.
-    lines: Vec<Line>,
+    lines: Vec<ReorderBuffer>,
     /// The records in flight, indexed by producer and then by partition.
-    lanes: Vec<Vec<Lane>>,
+    lanes: Vec<Vec<InFlightRecords>>,
     /// For each held record, the deadline for the missing records before it, with its subject and sequence number.
     /// Entries of records that were released since are stale.
     deadlines: VecDeque<(Micros, KeyId, u32)>,
@@ -53,7 +53,7 @@ pub(super) struct Merge {
 
 /// The reorder buffer of one subject.
 #[derive(Debug, Clone, Default)]
-struct Line {
+struct ReorderBuffer {
     /// All records up to this sequence number are released or given up.
     done: u32,
     /// The records after `done` by sequence number, each with the time since when it is held, or `None` if it will
@@ -65,12 +65,12 @@ struct Line {
 
 /// The records that a producer sent to a partition and that have no outcome yet, by ordinal.
 #[derive(Debug, Clone, Default)]
-struct Lane {
+struct InFlightRecords {
     first: u32,
     sent: VecDeque<Option<(KeyId, u32)>>,
 }
 
-impl Lane {
+impl InFlightRecords {
     /// Removes and returns the records that were acknowledged or have failed.
     fn settle(&mut self, ordinals: Range<u32>) -> Vec<(KeyId, u32)> {
         let indexes = ordinals.filter_map(|ordinal| usize::try_from(ordinal.checked_sub(self.first)?).ok());
@@ -131,7 +131,7 @@ impl Merge {
         }
     }
 
-    fn lane(&mut self, producer: NodeId, partition: PartitionId) -> Option<&mut Lane> {
+    fn lane(&mut self, producer: NodeId, partition: PartitionId) -> Option<&mut InFlightRecords> {
         let NodeId::Producer(number) = producer else {
             return None;
         };
@@ -158,7 +158,7 @@ impl Merge {
             line.above.remove(&sequence);
             line.done = sequence;
             self.metrics.released += 1;
-            self.let_go(subject, now);
+            self.release_ready(subject, now);
         } else if line.above.get(&sequence).copied().flatten().is_some() {
             self.metrics.duplicates += 1;
         } else {
@@ -177,12 +177,12 @@ impl Merge {
         let line = grown(&mut self.lines, subject.index());
         if sequence > line.done {
             line.above.entry(sequence).or_insert(None);
-            self.let_go(subject, now);
+            self.release_ready(subject, now);
         }
     }
 
     /// Releases the held records of `subject` up to the next gap, and skips those that will never arrive.
-    fn let_go(&mut self, subject: KeyId, now: Micros) {
+    fn release_ready(&mut self, subject: KeyId, now: Micros) {
         let line = grown(&mut self.lines, subject.index());
         while let Some(next) = line.above.first_entry()
             && *next.key() == line.done + 1
@@ -205,7 +205,7 @@ impl Merge {
         for missing in line.done + 1..sequence {
             line.above.entry(missing).or_insert(None);
         }
-        self.let_go(subject, now);
+        self.release_ready(subject, now);
     }
 
     fn give_up_before_the_first(&mut self, subject: KeyId, now: Micros) {

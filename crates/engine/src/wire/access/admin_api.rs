@@ -1,7 +1,7 @@
 //! The permission that each call of Kafka's admin client needs (`KafkaApis`, `ControllerApis`). Brokers, the console's
 //! tools and the gateway for real clients read this table.
 
-use super::{Acl, AclOperation, Need, Permissions, ResourceType};
+use super::{Acl, AclOperation, Permissions, RequiredPermission, ResourceType};
 use crate::base::ErrorCode;
 
 /// A call of Kafka's `Admin` client, with a variant for each resource type it can act on. A list call omits the
@@ -114,10 +114,10 @@ impl AdminApi {
         is_allowed.then_some(()).ok_or(need.resource_type.error())
     }
 
-    pub(super) fn need(self, name: &str) -> Need<'_> {
+    pub(super) fn need(self, name: &str) -> RequiredPermission<'_> {
         let (operation, resource_type) = self.permission();
         let is_cluster = resource_type == ResourceType::Cluster;
-        Need {
+        RequiredPermission {
             operation,
             resource_type,
             name: if is_cluster { Acl::CLUSTER } else { name },

@@ -67,11 +67,11 @@ impl<'a> Permissions<'a> {
             .filter(|acl| acl.covers(resource_type, name))
         {
             is_found = true;
-            if self.is_meant_by(acl) {
-                if acl.is_deny && is_about(acl, operation) {
+            if self.matches_principal_and_host(acl) {
+                if acl.is_deny && matches_operation(acl, operation) {
                     return false;
                 }
-                is_allowed |= !acl.is_deny && (is_about(acl, operation) || implies(acl.operation, operation));
+                is_allowed |= !acl.is_deny && (matches_operation(acl, operation) || implies(acl.operation, operation));
             }
         }
         // `allow.everyone.if.no.acl.found` only applies if the resource has no ACL at all, for any principal.
@@ -87,8 +87,8 @@ impl<'a> Permissions<'a> {
     pub fn deciding(self, permission: &Acl) -> impl Iterator<Item = &'a Acl> {
         self.authorizer.acls.iter().filter(move |acl| {
             acl.covers(permission.resource_type, &permission.name)
-                && self.is_meant_by(acl)
-                && (is_about(acl, permission.operation)
+                && self.matches_principal_and_host(acl)
+                && (matches_operation(acl, permission.operation)
                     || (!acl.is_deny && implies(acl.operation, permission.operation)))
         })
     }
@@ -108,8 +108,8 @@ impl<'a> Permissions<'a> {
         let own = |is_deny: bool| {
             self.authorizer.acls.iter().filter(move |acl| {
                 (acl.resource_type, acl.is_deny) == (resource_type, is_deny)
-                    && is_about(acl, operation)
-                    && self.is_meant_by(acl)
+                    && matches_operation(acl, operation)
+                    && self.matches_principal_and_host(acl)
             })
         };
         let is_all = |acl: &Acl| !acl.is_prefixed && *acl.name == *"*";
@@ -125,7 +125,7 @@ impl<'a> Permissions<'a> {
         super_users.any(|principal| self.is(principal))
     }
 
-    fn is_meant_by(&self, acl: &Acl) -> bool {
+    fn matches_principal_and_host(&self, acl: &Acl) -> bool {
         (*acl.principal == *"User:*" || self.is(&acl.principal)) && has_host(&acl.host, self.host)
     }
 
@@ -134,7 +134,7 @@ impl<'a> Permissions<'a> {
     }
 }
 
-fn is_about(acl: &Acl, operation: AclOperation) -> bool {
+fn matches_operation(acl: &Acl, operation: AclOperation) -> bool {
     acl.operation == operation || acl.operation == AclOperation::All
 }
 

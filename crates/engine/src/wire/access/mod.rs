@@ -10,4 +10,4 @@ pub use acl::{Acl, AclOperation, PatternType, ResourceType};
 pub use admin_api::AdminApi;
 pub use authorizer::{Authorizer, Permissions, SuperUsers};
 pub use login::{AuthenticationFailure, Credentials, Login, Proof};
-pub(crate) use needs::Need;
+pub(crate) use needs::RequiredPermission;

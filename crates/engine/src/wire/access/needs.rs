@@ -7,13 +7,13 @@ use AclOperation::{ClusterAction, Create, Delete, Describe, IdempotentWrite, Rea
 
 /// A permission without which a whole request is refused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Need<'r> {
+pub(crate) struct RequiredPermission<'r> {
     pub(crate) operation: AclOperation,
     pub(crate) resource_type: ResourceType,
     pub(crate) name: &'r str,
 }
 
-impl Need<'_> {
+impl RequiredPermission<'_> {
     /// Whether the user has this permission, or one that Kafka accepts instead, such as `Create` on the cluster for
     /// `Create` on a topic.
     pub(crate) fn is_met(self, user: &Permissions) -> bool {
@@ -27,33 +27,33 @@ impl Need<'_> {
     }
 }
 
-fn need(operation: AclOperation, resource_type: ResourceType, name: &str) -> Option<Need<'_>> {
-    Some(Need {
+fn need(operation: AclOperation, resource_type: ResourceType, name: &str) -> Option<RequiredPermission<'_>> {
+    Some(RequiredPermission {
         operation,
         resource_type,
         name,
     })
 }
 
-fn topic(operation: AclOperation, name: &str) -> Option<Need<'_>> {
+fn topic(operation: AclOperation, name: &str) -> Option<RequiredPermission<'_>> {
     need(operation, ResourceType::Topic, name)
 }
 
-fn group(operation: AclOperation, name: &str) -> Option<Need<'_>> {
+fn group(operation: AclOperation, name: &str) -> Option<RequiredPermission<'_>> {
     need(operation, ResourceType::Group, name)
 }
 
-fn transaction(id: &str) -> Option<Need<'_>> {
+fn transaction(id: &str) -> Option<RequiredPermission<'_>> {
     need(Write, ResourceType::TransactionalId, id)
 }
 
-fn cluster(operation: AclOperation) -> Option<Need<'static>> {
+fn cluster(operation: AclOperation) -> Option<RequiredPermission<'static>> {
     need(operation, ResourceType::Cluster, Acl::CLUSTER)
 }
 
 impl RequestBody {
     /// The permissions that the request needs as a whole, in the order in which Kafka checks them.
-    pub(crate) fn needs(&self) -> impl Iterator<Item = Need<'_>> {
+    pub(crate) fn needs(&self) -> impl Iterator<Item = RequiredPermission<'_>> {
         let second = match self {
             Self::AddOffsetsToTxn(request) => group(Read, &request.group),
             Self::TxnOffsetCommit(request) => group(Read, &request.commit.group),
@@ -70,7 +70,7 @@ impl RequestBody {
         self.first_need().into_iter().chain(second).chain(topics)
     }
 
-    fn first_need(&self) -> Option<Need<'_>> {
+    fn first_need(&self) -> Option<RequiredPermission<'_>> {
         match self {
             Self::Produce(request) => transaction(&request.transaction.as_ref()?.id),
             Self::Fetch(request) => request.replica.and(cluster(ClusterAction)),
@@ -167,7 +167,7 @@ impl RequestBody {
 }
 
 impl ForwardedRequest {
-    fn need(&self) -> Need<'_> {
+    fn need(&self) -> RequiredPermission<'_> {
         match self {
             Self::CreateTopic(new) => AdminApi::CreateTopics.need(&new.name),
             Self::DeleteTopic(name) => AdminApi::DeleteTopics.need(name),

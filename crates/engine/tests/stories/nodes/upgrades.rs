@@ -216,7 +216,11 @@ impl<'a> Player<'a> {
         }
         self.program.world.lead_share_consumer(1, ShareCall::Poll);
         self.program.wait(2 * SECOND);
-        let refused = self.program.world.share_hand(1).and_then(|hand| hand.refused);
+        let refused = self
+            .program
+            .world
+            .manual_share_consumer(1)
+            .and_then(|hand| hand.refused);
         Ok(refused.map_or(Value::Null, |code| error(Exception::Of(code))))
     }
 

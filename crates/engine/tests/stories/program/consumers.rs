@@ -64,7 +64,7 @@ impl Program {
         let known = |program: &mut Self| {
             let mut owned = program.consumer(client).owned();
             owned
-                .find(|owned| owned.partition == partition && owned.is_placed)
+                .find(|owned| owned.partition == partition && owned.has_position)
                 .map(|owned| owned.position)
         };
         if known(self).is_none() {

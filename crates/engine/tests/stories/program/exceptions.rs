@@ -2,7 +2,7 @@
 
 use super::{items, text};
 use partitura_engine::base::ErrorCode;
-use partitura_engine::local_call::{Exception, Thrown};
+use partitura_engine::local_call::{Exception, ThrownException};
 use serde_json::Value;
 
 /// Kafka's table of errors. The last column has the class.
@@ -18,7 +18,7 @@ pub(crate) fn class_name(exception: Exception) -> &'static str {
 }
 
 /// The classes of an exception and of its cause.
-pub(crate) fn thrown_names(thrown: Thrown) -> Value {
+pub(crate) fn thrown_names(thrown: ThrownException) -> Value {
     [thrown.class].into_iter().chain(thrown.cause).map(class_name).collect()
 }
 

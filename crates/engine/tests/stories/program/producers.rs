@@ -3,7 +3,7 @@
 use super::{Needs, Program, SECOND};
 use partitura_engine::apps::application::Destination;
 use partitura_engine::base::Offset;
-use partitura_engine::local_call::{Exception, LocalCall, ProducerCall, RelayedRecord, Thrown};
+use partitura_engine::local_call::{Exception, LocalCall, ProducerCall, RelayedRecord, ThrownException};
 use partitura_engine::log::{Record, Timestamp};
 
 /// Longer than `delivery.timeout.ms`.
@@ -28,7 +28,7 @@ pub(crate) enum Sent {
     /// The record's future has failed.
     Failed(Exception),
     /// The call has thrown.
-    Refused(Thrown),
+    Refused(ThrownException),
 }
 
 impl Program {
@@ -90,19 +90,19 @@ impl Program {
     }
 
     /// The result of the last call; `None` if it never returns.
-    pub(crate) fn await_call(&mut self, client: u8) -> Option<Result<(), Thrown>> {
+    pub(crate) fn await_call(&mut self, client: u8) -> Option<Result<(), ThrownException>> {
         self.until(PATIENCE_US, |program| !program.results(client).returned.is_empty());
         self.results(client).returned.pop().map(|(_, result)| result)
     }
 
-    pub(crate) fn call(&mut self, client: u8, call: ProducerCall) -> Option<Result<(), Thrown>> {
+    pub(crate) fn call(&mut self, client: u8, call: ProducerCall) -> Option<Result<(), ThrownException>> {
         self.begin_call(client, call);
         self.await_call(client)
     }
 
     /// Makes a call of a transaction, `init`, `begin`, `commit` or `abort`, and returns its result; `None` if it never
     /// returns.
-    pub(crate) fn call_named(&mut self, client: u8, name: &str) -> Option<Result<(), Thrown>> {
+    pub(crate) fn call_named(&mut self, client: u8, name: &str) -> Option<Result<(), ThrownException>> {
         let call = match name {
             "init" => ProducerCall::Init,
             "begin" => ProducerCall::Begin,

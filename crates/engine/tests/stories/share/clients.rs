@@ -155,16 +155,18 @@ impl<'a> Clients<'a> {
     }
 
     fn has_come(&mut self, number: u8) -> bool {
-        self.world().share_hand(number).is_some_and(|hand| hand.has_come)
+        self.world()
+            .manual_share_consumer(number)
+            .is_some_and(|hand| hand.has_records)
     }
 
     fn thrown(&mut self, number: u8) -> Option<IllegalCall> {
-        self.world().share_hand(number)?.thrown
+        self.world().manual_share_consumer(number)?.thrown
     }
 
     fn end_poll(&mut self, number: u8) -> Vec<Delivered> {
         self.world().lead_share_consumer(number, ShareCall::Return);
-        let hand = self.world().share_hand(number);
+        let hand = self.world().manual_share_consumer(number);
         hand.map_or_else(Vec::new, |hand| hand.returned.clone())
     }
 
@@ -190,7 +192,7 @@ impl<'a> Clients<'a> {
                 self.advance(self.now() + WAKES_UP);
             }
             got.append(&mut self.end_poll(number));
-            if let Some(error) = self.world().share_hand(number).and_then(|hand| hand.refused) {
+            if let Some(error) = self.world().manual_share_consumer(number).and_then(|hand| hand.refused) {
                 return json!(exception(error));
             }
             if got.len() as u64 >= want || self.now() >= until {
@@ -239,7 +241,10 @@ impl<'a> Clients<'a> {
 
     pub(super) fn acknowledge_all(&mut self, name: &str, word: &str) -> Result<(), String> {
         let (number, kind) = (self.number(name), kind(word)?);
-        let returned = self.world().share_hand(number).map(|hand| hand.returned.clone());
+        let returned = self
+            .world()
+            .manual_share_consumer(number)
+            .map(|hand| hand.returned.clone());
         for record in returned.unwrap_or_default() {
             let (partition, offset) = (record.partition, record.offset);
             let call = ShareCall::Acknowledge {
@@ -259,7 +264,12 @@ impl<'a> Clients<'a> {
         let before = self.take_told(number);
         self.world().lead_share_consumer(number, ShareCall::Commit);
         let until = self.now() + 30_000 * MS;
-        while self.world().share_hand(number).is_some_and(|hand| hand.is_committing()) && self.now() < until {
+        while self
+            .world()
+            .manual_share_consumer(number)
+            .is_some_and(|hand| hand.is_committing())
+            && self.now() < until
+        {
             self.advance(self.now() + MS);
         }
         let told = self.take_told(number);
@@ -267,8 +277,8 @@ impl<'a> Clients<'a> {
             .iter()
             .map(|told| (told.partition.to_string(), said(told.error)))
             .collect();
-        if let Some(hand) = self.world().share_hand(number) {
-            hand.told = before.into_iter().chain(told).collect();
+        if let Some(hand) = self.world().manual_share_consumer(number) {
+            hand.callback_results = before.into_iter().chain(told).collect();
         }
         json!(results)
     }
@@ -279,8 +289,8 @@ impl<'a> Clients<'a> {
     }
 
     fn take_told(&mut self, number: u8) -> Vec<Acknowledged> {
-        let hand = self.world().share_hand(number);
-        hand.map_or_else(Vec::new, |hand| std::mem::take(&mut hand.told))
+        let hand = self.world().manual_share_consumer(number);
+        hand.map_or_else(Vec::new, |hand| std::mem::take(&mut hand.callback_results))
     }
 
     /// The results that the acknowledgement callback has received since the last call of this function.

@@ -227,7 +227,7 @@ impl<'s> Player<'s> {
                     let rest = log
                         .into_iter()
                         .flat_map(|(_, log)| log.entries_from(owned.committed.unwrap_or(0)));
-                    owned.is_placed
+                    owned.has_position
                         && rest
                             .flat_map(LogEntry::records)
                             .all(|(at, _)| Some(at) < owned.committed)

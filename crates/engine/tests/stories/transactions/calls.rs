@@ -5,7 +5,7 @@ use crate::program::{
     MS, Needs, Outgoing, Refusal, SECOND, Sent, Settings, class_name, classes, fields, items, text, thrown_names,
 };
 use partitura_engine::base::{NodeId, Offset, PartitionId};
-use partitura_engine::local_call::{Exception, ProducerCall, Thrown};
+use partitura_engine::local_call::{Exception, ProducerCall, ThrownException};
 use partitura_engine::node::ConsumerCall;
 use partitura_engine::trace::ProcessFault;
 use partitura_engine::wire::{OffsetCommitRequest, OffsetSpec};
@@ -22,7 +22,7 @@ fn thrown(exception: Exception) -> Value {
     json!([class_name(exception)])
 }
 
-fn returned(result: Option<Result<(), Thrown>>) -> Outcome {
+fn returned(result: Option<Result<(), ThrownException>>) -> Outcome {
     result.map_or(Err(json!("no return")), |result| {
         result.map_or_else(|error| Err(thrown_names(error)), |()| ok())
     })

@@ -10,7 +10,7 @@ pub use trails::{Hop, Trail, Trails};
 
 use super::fetches::Fetch;
 use super::traffic::RecordId;
-use partitura_engine::apps::application::Operation;
+use partitura_engine::apps::application::StreamOperation;
 use partitura_engine::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId, System, TopicId, grown};
 use partitura_engine::sim::World;
 use partitura_engine::trace::{Event, Fact, Region};
@@ -153,7 +153,7 @@ impl RegionTraffic {
                 let passage = self.passage_mut(Party::Group(application), partition);
                 passage.add(event.at, (subject, sequence));
                 if passage.reach(offset)
-                    && world.setup().groups[application].application.stream.operation == Operation::Count
+                    && world.setup().groups[application].application.stream.operation == StreamOperation::Count
                 {
                     self.count(application, world.dictionary().original(subject));
                 }

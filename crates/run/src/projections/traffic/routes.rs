@@ -95,7 +95,7 @@ impl Routes {
     }
 
     pub(super) fn prepare(&mut self, world: Focus) {
-        self.has_many_parts = world.key_rule().keys_of_each() > Self::PARTS;
+        self.has_many_parts = world.key_rule().keys_per_subject() > Self::PARTS;
         grown(&mut self.subjects, 0);
         let known = world.known_keys();
         for subject in known.iter().take(Self::OF_THE_WORKLOAD).skip(self.known) {

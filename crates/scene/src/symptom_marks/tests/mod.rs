@@ -8,7 +8,7 @@ use looks::{Moment, VIEWS};
 use partitura_draw::{Layer, Shape};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::parse_action;
-use partitura_engine::trace::{ActionForm, MemberDoes};
+use partitura_engine::trace::{ActionForm, MemberActivity};
 use partitura_run::link::Link;
 use partitura_run::playback::Playback;
 use partitura_run::symptom::SymptomKind::{self, *};
@@ -198,7 +198,10 @@ fn without_brokers_the_records_stay_and_the_consumers_wait() {
     let past = moment.past();
     let states: Vec<&str> = past.people.iter().map(|person| &*person.state).collect();
     assert_eq!(states, ["no broker"; 3]);
-    let working = past.spells.iter().filter(|spell| spell.does == MemberDoes::Working);
+    let working = past
+        .spells
+        .iter()
+        .filter(|spell| spell.activity == MemberActivity::Working);
     assert_eq!(working.map(|spell| spell.until_us).max(), Some(10 * SECOND));
 }
 

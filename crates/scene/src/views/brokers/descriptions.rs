@@ -10,7 +10,9 @@ use crate::process::ProcessStatus;
 use crate::real_clients::{LONG_NAME, client_name, producer_names};
 use partitura_draw::Ink;
 use partitura_engine::base::Micros;
-use partitura_engine::observe::{BrokerView, ClusterView, ConsumerView, Drains, GroupView, PartitionView, ReplicaView};
+use partitura_engine::observe::{
+    BrokerView, ClusterView, ConsumerView, DrainTime, GroupView, PartitionView, ReplicaView,
+};
 use partitura_engine::sim::Focus;
 use partitura_format::{counted, grouped, percent_rounded, seconds_down};
 use partitura_run::symptom::Heat;
@@ -199,10 +201,10 @@ pub(super) fn of_replica(view: &ClusterView, partition: &PartitionView, replica:
     if partition.position.is_none() && partition.committed.is_some() {
         said += " No consumer owns it now.";
     }
-    if replica.parts_at < replica.log_end {
+    if replica.diverges_at < replica.log_end {
         said += &format!(
             " The leader does not have the last {}.",
-            replica.log_end - replica.parts_at
+            replica.log_end - replica.diverges_at
         );
     }
     if let Some(cut) = &replica.truncated {
@@ -321,7 +323,7 @@ pub(super) fn of_consumer(sheet: &Sheet, consumer: &ConsumerView) -> String {
         .shown
         .drains
         .iter()
-        .filter(|drain| drain.when != Drains::Empty && owned.contains(&drain.partition));
+        .filter(|drain| drain.when != DrainTime::Empty && owned.contains(&drain.partition));
     said.extend(
         late.take(3)
             .map(|drain| format!(" P{}: {}.", drain.partition, drains::said(drain))),

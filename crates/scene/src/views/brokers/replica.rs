@@ -128,7 +128,10 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<(u16, BrokerId, 
             );
             let behind = longest.saturating_sub(replica.log_end);
             // Records that the leader does not have take priority over empty slots.
-            let diverged = replica.log_end.saturating_sub(replica.parts_at).min(face.count as u64) as usize;
+            let diverged = replica
+                .log_end
+                .saturating_sub(replica.diverges_at)
+                .min(face.count as u64) as usize;
             let filled = (face.count - behind.min(face.count as u64 / 2) as usize).max(diverged);
             let candidate = Cell {
                 replica,
@@ -290,8 +293,8 @@ impl Cell<'_> {
     fn tile(&self, sheet: &Sheet, row: &Row, record: &RecordView, rect: Rect) -> Tile {
         let look = match record.offset {
             // The record is not lost if the new leader has acknowledged its retry.
-            offset if offset >= self.replica.parts_at && record.acknowledged && row.lost > 0 => RecordLook::Lost,
-            offset if offset >= self.replica.parts_at => RecordLook::Void,
+            offset if offset >= self.replica.diverges_at && record.acknowledged && row.lost > 0 => RecordLook::Lost,
+            offset if offset >= self.replica.diverges_at => RecordLook::Void,
             offset if row.repeats.contains(&offset) => RecordLook::Again,
             // A dead broker has only the high watermark of its last checkpoint.
             offset if offset >= self.replica.high_watermark && !self.is_pale => RecordLook::Uncommitted,
@@ -310,13 +313,13 @@ impl Cell<'_> {
     /// leader, because only a leader acknowledges.
     fn answers(&self, row: &Row) -> Vec<Shape> {
         let has_led =
-            self.role.has_crown() || self.role == Role::Deposed || self.replica.parts_at < self.replica.log_end;
+            self.role.has_crown() || self.role == Role::Deposed || self.replica.diverges_at < self.replica.log_end;
         if !has_led || self.face.below() < 16.0 {
             return Vec::new();
         }
         let (mut ticks, mut dots, y) = (PathData::default(), PathData::default(), self.face.slots.bottom() + 8.0);
         // The new leader has acknowledged the retry of a record that this replica will delete.
-        let is_own = |(_, record): &(usize, &RecordView)| record.offset < self.replica.parts_at || row.lost > 0;
+        let is_own = |(_, record): &(usize, &RecordView)| record.offset < self.replica.diverges_at || row.lost > 0;
         for (index, record) in self.shown.iter().enumerate().filter(is_own) {
             let x = self.face.slot(index).centre().x;
             match record.acknowledged {
@@ -381,7 +384,10 @@ impl Cell<'_> {
             height,
         );
         let width = |records: u64| track.w * records as f64 / (replica.log_end + self.behind).max(1) as f64;
-        let (whole, diverged) = (width(replica.log_end), replica.log_end.saturating_sub(replica.parts_at));
+        let (whole, diverged) = (
+            width(replica.log_end),
+            replica.log_end.saturating_sub(replica.diverges_at),
+        );
         // A minimum width keeps a few diverged records visible among hundreds.
         let red = if diverged > 0 {
             width(diverged).max(height).min(whole)

@@ -72,7 +72,7 @@ pub(super) fn signed_name(sheet: &mut Sheet, centre: Point, width: f64, node: No
 
 /// The card of a node, which opens its menu.
 pub(super) fn card(sheet: &mut Sheet, node: NodeId, rect: Rect, symptom: Option<Ink>) {
-    let (is_down, name) = (!sheet.world.is_there(node), name(sheet, node));
+    let (is_down, name) = (!sheet.world.is_alive(node), name(sheet, node));
     sheet.front.extend(symbols::card(rect, is_down, symptom));
     if is_down {
         sheet.say(format!("{name} is down."));
@@ -118,7 +118,7 @@ pub(super) fn stack(sheet: &mut Sheet, bounds: Rect, records: u64, ink: Ink) {
 /// Returns the number of records below the high watermark that a consumer has not processed yet in its partitions.
 pub(super) fn unread(sheet: &Sheet, consumer: u8) -> u64 {
     let owned = sheet.world.consumer(consumer).into_iter().flat_map(Consumer::owned);
-    let unread = owned.filter(|owned| owned.is_placed).filter_map(|owned| {
+    let unread = owned.filter(|owned| owned.has_position).filter_map(|owned| {
         let leader = sheet.world.authoritative_image().leader(owned.partition)?;
         let replica = sheet.world.broker_of(leader)?.replica(owned.partition)?;
         Some(replica.high_watermark().saturating_sub(owned.processed))

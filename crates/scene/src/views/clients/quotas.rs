@@ -96,14 +96,14 @@ fn gates<'r>(sheet: &Sheet<'r>) -> Vec<Gate<'r>> {
     let producers = (1..=u8::MAX).map_while(|n| Some((NodeId::Producer(n), world.producer(n)?.client_id())));
     let consumers = (1..=u8::MAX).map_while(|n| Some((NodeId::Consumer(n), world.consumer(n)?.client_id())));
     let mut gates: Vec<Gate> = Vec::new();
-    for (node, id) in producers.chain(consumers).filter(|(node, _)| world.is_there(*node)) {
+    for (node, id) in producers.chain(consumers).filter(|(node, _)| world.is_alive(*node)) {
         let is_producer = matches!(node, NodeId::Producer(_));
         let kind = if is_producer {
             QuotaType::Produce
         } else {
             QuotaType::Fetch
         };
-        let mut running = world.brokers().filter(|broker| world.is_there(broker.id().into()));
+        let mut running = world.brokers().filter(|broker| world.is_alive(broker.id().into()));
         let quota = running.find_map(|broker| broker.quota_of(kind, id)).unwrap_or(0);
         match gates.iter_mut().find(|gate| (gate.kind, gate.id) == (kind, id)) {
             Some(gate) => gate.clients.push(node),

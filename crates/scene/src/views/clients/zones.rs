@@ -88,7 +88,7 @@ fn place_nodes(sheet: &Sheet, zone: &str, rect: Rect) -> Vec<(NodeId, Rect)> {
     let (world, line) = (sheet.world, sheet.font + 4.0);
     let producers = world.setup().producers_of(world.topic).map(NodeId::Producer);
     let consumers = (1..=u8::MAX).take(world.consumer_count()).map(NodeId::Consumer);
-    let consumers = consumers.filter(|node| world.shows(*node) && world.is_there(*node));
+    let consumers = consumers.filter(|node| world.shows(*node) && world.is_alive(*node));
     let brokers = world.brokers().map(|broker| broker.id().into());
     let consumer_high = consumer_lines(sheet) * line + 18.0;
     let padding = if is_low(sheet) { 4.0 } else { 12.0 };

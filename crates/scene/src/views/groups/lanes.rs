@@ -5,7 +5,7 @@ use super::scene::{Past, Person};
 use crate::process::history::member_state;
 use crate::symptom_marks::SymptomMark;
 use partitura_engine::base::{Micros, PartitionId};
-use partitura_engine::trace::{MemberDoes, OwnershipSpan, SpanEnd};
+use partitura_engine::trace::{MemberActivity, OwnershipSpan, SpanEnd};
 use partitura_format::time_down;
 use tiny_sort::stable::sort_by_key;
 
@@ -23,7 +23,7 @@ pub(crate) struct ChartLane {
     /// The current symptom of the member or partition. It replaces the note `working`.
     pub(crate) mark: Option<SymptomMark>,
     /// The present state of a member.
-    pub(crate) does: Option<MemberDoes>,
+    pub(crate) does: Option<MemberActivity>,
     /// Whether the process of the member was killed.
     pub(crate) is_crashed: bool,
     /// The lane's upper edge, in pixels.
@@ -46,7 +46,7 @@ pub(crate) struct Piece {
     /// The segment's width, in pixels.
     pub(crate) w: f64,
     /// The member's state, which decides the segment's colour: see [`member_state`].
-    pub(crate) does: MemberDoes,
+    pub(crate) does: MemberActivity,
     /// The duration of the period.
     pub(crate) long_us: Micros,
 }
@@ -138,8 +138,8 @@ pub(crate) fn of_members(past: &Past, axis: &Axis, top: f64) -> Vec<ChartLane> {
         let mut notes = Vec::new();
         notes.extend(person.instance.clone());
         // For a member that is not working, the symptom would only repeat its state.
-        let mark = person.mark.clone().filter(|_| person.does == MemberDoes::Working);
-        let is_plain = person.state == member_state(MemberDoes::Working).0;
+        let mark = person.mark.clone().filter(|_| person.does == MemberActivity::Working);
+        let is_plain = person.state == member_state(MemberActivity::Working).0;
         notes.extend((mark.is_none() || !is_plain).then(|| person.state.clone()));
         let lines = notes.len() + usize::from(mark.is_some());
         let h = (ABOVE_BARS + f64::from(rows) * (height + 2.0)).max(NAME + 12.0 * (lines as f64 - 1.0));
@@ -220,14 +220,14 @@ fn strip(past: &Past, consumer: u8, axis: &Axis) -> Vec<Piece> {
         };
         let long_us = spell.until_us - spell.from_us;
         match pieces.last_mut() {
-            Some(last) if until - last.x < PIXEL || last.does == spell.does => {
+            Some(last) if until - last.x < PIXEL || last.does == spell.activity => {
                 last.w = (until - last.x).max(0.0);
                 last.long_us += long_us;
             }
             _ => pieces.push(Piece {
                 x: from,
                 w: until - from,
-                does: spell.does,
+                does: spell.activity,
                 long_us,
             }),
         }

@@ -8,7 +8,7 @@ use crate::process::history::member_state;
 use crate::target::Target;
 use partitura_draw::symbols::{self, Consumer, Mood};
 use partitura_draw::{Colour, Ink, PathData, Point, Rect, Shape, around, text_at};
-use partitura_engine::trace::{MemberDoes, SpanEnd};
+use partitura_engine::trace::{MemberActivity, SpanEnd};
 use partitura_format::counted;
 
 /// The minimum width of a bar that gets a tooltip.
@@ -131,11 +131,11 @@ fn name(sheet: &mut Sheet, lane: &ChartLane, rect: Rect) -> Vec<Shape> {
     };
     let mood = match does {
         _ if lane.is_crashed => Mood::Crashed,
-        MemberDoes::Working => Mood::Works,
-        MemberDoes::Idle => Mood::Spare,
-        MemberDoes::Waiting => Mood::Waits,
-        MemberDoes::Paused | MemberDoes::Stalled => Mood::Hangs,
-        MemberDoes::Gone => Mood::Closed,
+        MemberActivity::Working => Mood::Works,
+        MemberActivity::Idle => Mood::Spare,
+        MemberActivity::Waiting => Mood::Waits,
+        MemberActivity::Paused | MemberActivity::Stalled => Mood::Hangs,
+        MemberActivity::Gone => Mood::Closed,
     };
     let symbol = Consumer {
         number: Some(number),
@@ -157,16 +157,16 @@ fn name(sheet: &mut Sheet, lane: &ChartLane, rect: Rect) -> Vec<Shape> {
     shapes
 }
 
-fn state(rect: Rect, does: MemberDoes) -> Shape {
+fn state(rect: Rect, does: MemberActivity) -> Shape {
     let line = |y: f64| [(rect.x, y), (rect.right(), y)];
     let middle = || PathData::lines(&line(rect.centre().y));
     match does {
-        MemberDoes::Working => Ink::Ok.fill().rect(rect, 0.0),
-        MemberDoes::Idle => Ink::Soft.stroke(1.0).rect(rect.inset(0.5), 0.0),
-        MemberDoes::Waiting => Ink::Warn.stroke(rect.h).flat().dashed().path(middle()),
-        MemberDoes::Stalled => Ink::Warn.stroke(3.0).flat().path(middle()),
-        MemberDoes::Gone => Ink::Bad.stroke(1.5).flat().dashed().path(middle()),
-        MemberDoes::Paused => {
+        MemberActivity::Working => Ink::Ok.fill().rect(rect, 0.0),
+        MemberActivity::Idle => Ink::Soft.stroke(1.0).rect(rect.inset(0.5), 0.0),
+        MemberActivity::Waiting => Ink::Warn.stroke(rect.h).flat().dashed().path(middle()),
+        MemberActivity::Stalled => Ink::Warn.stroke(3.0).flat().path(middle()),
+        MemberActivity::Gone => Ink::Bad.stroke(1.5).flat().dashed().path(middle()),
+        MemberActivity::Paused => {
             let mut both = PathData::lines(&line(rect.y + 1.0));
             both.add_lines(&line(rect.bottom() - 1.0));
             Ink::Warn.stroke(2.0).flat().path(both)
@@ -216,7 +216,7 @@ fn no_owner(rect: Rect) -> [Shape; 2] {
 }
 
 pub(in crate::views) fn legend() -> Vec<LegendEntry> {
-    use MemberDoes::{Gone, Idle, Paused, Stalled, Waiting, Working};
+    use MemberActivity::{Gone, Idle, Paused, Stalled, Waiting, Working};
     let sample = |height: f64| around(SAMPLE.centre(), 50.0, height);
     let said = |(word, meaning): (&str, &str)| format!("{word}: {meaning}");
     let states = [Working, Idle, Waiting, Paused, Stalled, Gone];

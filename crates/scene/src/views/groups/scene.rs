@@ -7,7 +7,7 @@ use crate::process::history::member_state;
 use crate::symptom_marks::SymptomMark;
 use partitura_engine::base::{Micros, NodeId, PartitionId, ShortMap};
 use partitura_engine::observe::{ClusterView, ConsumerView, GroupView};
-use partitura_engine::trace::{GroupHistory, MemberDoes, OwnershipSpan, Rebalance, SpanEnd, Spell, Style};
+use partitura_engine::trace::{ActivitySpan, GroupHistory, MemberActivity, OwnershipSpan, Rebalance, SpanEnd, Style};
 use partitura_run::Run;
 use partitura_run::chart::ChartWindow;
 use partitura_run::projections::reason::Reasons;
@@ -82,7 +82,7 @@ fn members_elsewhere(group: &GroupView, past: &Past, naming: &Labels) -> Printed
     described::members(&group, &topic.unwrap_or_default())
 }
 
-fn person(consumer: u8, does: MemberDoes, view: Option<&ConsumerView>, group: &GroupView) -> Person {
+fn person(consumer: u8, does: MemberActivity, view: Option<&ConsumerView>, group: &GroupView) -> Person {
     let member = group.member_list.iter().find(|member| member.consumer == consumer);
     let status = view
         .map(ProcessStatus::from_consumer)
@@ -109,7 +109,7 @@ pub struct Person {
     /// `group.instance.id` of a static member.
     pub instance: Option<String>,
     /// The member's present state.
-    pub does: MemberDoes,
+    pub does: MemberActivity,
     /// Whether the member's process was killed rather than closed.
     pub is_crashed: bool,
     /// The member's state as text, more precise than `does`: `200 ms each`.
@@ -148,7 +148,7 @@ pub struct Past {
     /// The ownership periods, ordered by their end.
     pub spans: Vec<OwnershipSpan>,
     /// The periods that each member spent in each state, in order, including times without a process.
-    pub spells: Vec<Spell>,
+    pub spells: Vec<ActivitySpan>,
     /// The rebalances in the window, oldest first.
     pub rebalances: Vec<ExplainedRebalance>,
 }
@@ -165,11 +165,11 @@ impl Past {
             topic: world.topic_id(),
         };
         let mut past = history.map_or_else(Past::default, |history| {
-            let people = history.present_spells().map(|spell| {
+            let people = history.current_activities().map(|spell| {
                 let consumer = view.consumers.iter().find(|one| one.node.number() == spell.consumer);
                 Person {
                     mark: symptoms.of_node(NodeId::Consumer(spell.consumer)).map(Into::into),
-                    ..person(spell.consumer, spell.does, consumer, group)
+                    ..person(spell.consumer, spell.activity, consumer, group)
                 }
             });
             let mut people: Vec<Person> = people.collect();
@@ -255,16 +255,16 @@ impl Past {
     pub fn wait_during(&mut self, outages: &[Range<Micros>]) {
         let mut spells = Vec::with_capacity(self.spells.len());
         for mut spell in std::mem::take(&mut self.spells) {
-            let is_working = spell.does == MemberDoes::Working;
+            let is_working = spell.activity == MemberActivity::Working;
             for outage in outages.iter().filter(|_| is_working) {
                 let (from_us, until_us) = (outage.start.max(spell.from_us), outage.end.min(spell.until_us));
                 if from_us < until_us {
-                    spells.push(Spell {
+                    spells.push(ActivitySpan {
                         until_us: from_us,
                         ..spell
                     });
-                    spells.push(Spell {
-                        does: MemberDoes::Waiting,
+                    spells.push(ActivitySpan {
+                        activity: MemberActivity::Waiting,
                         from_us,
                         until_us,
                         ..spell
@@ -274,15 +274,15 @@ impl Past {
             }
             spells.push(spell);
         }
-        spells.retain(|spell| spell.does != MemberDoes::Working || spell.from_us < spell.until_us);
+        spells.retain(|spell| spell.activity != MemberActivity::Working || spell.from_us < spell.until_us);
         self.spells = spells;
         if outages.last().is_some_and(|outage| outage.contains(&self.now_us)) {
             for person in self
                 .people
                 .iter_mut()
-                .filter(|person| person.does == MemberDoes::Working)
+                .filter(|person| person.does == MemberActivity::Working)
             {
-                (person.does, person.mark) = (MemberDoes::Waiting, None);
+                (person.does, person.mark) = (MemberActivity::Waiting, None);
                 "no broker".clone_into(&mut person.state);
             }
         }
@@ -295,8 +295,9 @@ impl Past {
             people, spells, spans, ..
         } = self;
         people.retain(|person| {
-            let seen = |spell: &Spell| spell.consumer == person.consumer && spell.does != MemberDoes::Gone;
-            person.does != MemberDoes::Gone
+            let seen =
+                |spell: &ActivitySpan| spell.consumer == person.consumer && spell.activity != MemberActivity::Gone;
+            person.does != MemberActivity::Gone
                 || spells.iter().any(seen)
                 || spans
                     .iter()
@@ -315,15 +316,17 @@ fn insert<T: Ord + Copy>(all: &mut Vec<T>, new: T) {
 }
 
 /// Returns the members' state periods from the time `from` on, including times without a process.
-fn spells(history: &GroupHistory, now: Micros, from: Micros) -> Vec<Spell> {
+fn spells(history: &GroupHistory, now: Micros, from: Micros) -> Vec<ActivitySpan> {
     let mut ended: [Option<Micros>; 256] = [None; 256];
     let mut spells = Vec::new();
-    let present = history.present_spells().map(|spell| Spell { until_us: now, ..spell });
-    for spell in history.past_spells().copied().chain(present) {
+    let present = history
+        .current_activities()
+        .map(|spell| ActivitySpan { until_us: now, ..spell });
+    for spell in history.past_activities().copied().chain(present) {
         let before = ended[usize::from(spell.consumer)].replace(spell.until_us);
         if let Some(before) = before.filter(|before| *before < spell.from_us && spell.from_us >= from) {
-            spells.push(Spell {
-                does: MemberDoes::Gone,
+            spells.push(ActivitySpan {
+                activity: MemberActivity::Gone,
                 from_us: before,
                 until_us: spell.from_us,
                 ..spell

@@ -1,7 +1,7 @@
 //! The lines on a task's card, one for each key.
 
 use super::journey::Journey;
-use partitura_engine::apps::consumer_app::Store;
+use partitura_engine::apps::consumer_app::StateStore;
 use partitura_engine::base::{KeyId, ShortMap};
 use partitura_run::projections::streams::StreamOutcome;
 
@@ -45,7 +45,7 @@ pub(super) fn kind_of(journey: &Journey) -> Option<LineKind> {
 /// Builds a task's lines from its state store, whose entries are of the kind `state`. `processed` lists the task's
 /// latest records, oldest first, each with whether it has arrived in the picture. Those that have not are already in
 /// the store, so they are subtracted.
-pub(super) fn lines<'j>(store: Option<&Store>, state: LineKind, processed: &[(&'j Journey, bool)]) -> Lines<'j> {
+pub(super) fn lines<'j>(store: Option<&StateStore>, state: LineKind, processed: &[(&'j Journey, bool)]) -> Lines<'j> {
     let mut lines = Lines::new();
     for ((_, key), count) in store.into_iter().flat_map(|store| &store.counts) {
         lines.or_default((state, *key)).count += u64::from(*count);

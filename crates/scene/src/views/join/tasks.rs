@@ -95,7 +95,7 @@ pub(super) fn all<'j>(sheet: &Sheet, scene: &'j Scene) -> Vec<Task<'j>> {
 /// The running consumer that has a partition with that number.
 fn owner(app: Focus<'_>, index: u16) -> Option<(u8, &ConsumerApp)> {
     app.own_apps().find(|(number, own)| {
-        app.is_there(NodeId::Consumer(*number)) && own.consumer().owned().any(|owned| owned.partition.index == index)
+        app.is_alive(NodeId::Consumer(*number)) && own.consumer().owned().any(|owned| owned.partition.index == index)
     })
 }
 

@@ -1,6 +1,6 @@
 //! The topology of the shown stream application: its topics, and the repartition step in front of it.
 
-use partitura_engine::apps::application::Operation;
+use partitura_engine::apps::application::StreamOperation;
 use partitura_engine::setup::GroupSetup;
 use partitura_engine::sim::Focus;
 
@@ -29,7 +29,7 @@ pub(super) struct Topology<'w> {
 
 pub(super) fn has_state_by_key(group: &GroupSetup) -> bool {
     let stream = &group.application.stream;
-    stream.operation == Operation::Join || stream.operation == Operation::Count && stream.window_us == 0
+    stream.operation == StreamOperation::Join || stream.operation == StreamOperation::Count && stream.window_us == 0
 }
 
 impl<'w> Topology<'w> {
@@ -42,7 +42,7 @@ impl<'w> Topology<'w> {
         let group = candidates.find(|app| has_state_by_key(app.group()))?.group;
         let is_table = |app: &Focus| {
             let stream = &app.group().application.stream;
-            stream.operation == Operation::Join && stream.table == app.topic().name
+            stream.operation == StreamOperation::Join && stream.table == app.topic().name
         };
         let own = || all().filter(|app| app.group == group);
         let app = own()
@@ -50,7 +50,7 @@ impl<'w> Topology<'w> {
             .min_by_key(|app| app.topic != shown.topic)?;
         let writes_again = |other: &Focus| {
             let application = &other.group().application;
-            application.stream.operation == Operation::Repartition && application.has_output_to(&app.topic().name)
+            application.stream.operation == StreamOperation::Repartition && application.has_output_to(&app.topic().name)
         };
         Some(Self {
             app,

@@ -76,7 +76,7 @@ impl<'r> Model<'r> {
         let lsn = entries.find(|(_, entry)| (entry.subject, entry.sequence) == id);
         let lsn = lsn.map(|(lsn, _)| lsn as u32);
         let events = events.partition_point(|other| *other <= id) - events.partition_point(|other| *other < id);
-        let is_overdue = request.taken_us + DatabaseAgreement::ON_ITS_WAY_US <= self.topic.now();
+        let is_overdue = request.taken_us + DatabaseAgreement::GRACE_PERIOD_US <= self.topic.now();
         let is_over = request.was_killed || request.is_unsent || is_overdue;
         let gap = match (events, lsn) {
             (1.., _) => (!request.has_row && is_over && writes != ServiceWrites::KafkaOnly).then_some(Gap::NoRow),
@@ -100,7 +100,7 @@ impl<'r> Model<'r> {
     }
 
     pub(super) fn is_down(&self, system: System) -> bool {
-        !self.topic.is_there(NodeId::System(system))
+        !self.topic.is_alive(NodeId::System(system))
     }
 
     /// Whether the database has an outbox table, which Kafka Connect reads.

@@ -32,7 +32,7 @@ pub(super) fn draw_cards(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     for (group, rect) in model.groups.iter().zip(&layout.groups) {
         let is_down = !group
             .own_apps()
-            .any(|(number, _)| group.is_there(NodeId::Consumer(number)));
+            .any(|(number, _)| group.is_alive(NodeId::Consumer(number)));
         shapes.extend(card(*rect, is_down, None));
         let ((title, symbol), mood) = (
             head(*rect, group.group().name()),

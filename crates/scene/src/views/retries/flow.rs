@@ -2,7 +2,7 @@
 
 use super::standing::unread;
 use crate::palette::{Palette, RecordMark};
-use partitura_engine::apps::application::Role;
+use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::{Micros, PartitionId, TopicId};
 use partitura_engine::observe::{ClusterView, FailedView, RetriesView};
 use partitura_format::{counted, grouped, seconds_down, time_exact};
@@ -201,7 +201,7 @@ impl FlowFacts<'_> {
     fn dead_letters(&self) -> TopicColumn {
         let columns = self.retries.tiers.iter().map(|tier| self.ways(&tier.topic).dead);
         let dead = self.ways(self.original_topic()).dead + columns.sum::<u64>();
-        let topic = self.run.focus().topic_for(Role::DeadLetter);
+        let topic = self.run.focus().topic_for(ConsumerRole::DeadLetter);
         let back = self.ways(&topic).redriven;
         let letters: Vec<&FailedView> = self.retries.dead_letters.iter().collect();
         TopicColumn {

@@ -6,7 +6,7 @@ use partitura_engine::apps::application::Destination;
 use partitura_engine::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId};
 use partitura_engine::log::RetryHeaders;
 use partitura_engine::observe::{FailedView, RetriesView};
-use partitura_engine::trace::{JourneyStep, JourneyWhat, MarkKind};
+use partitura_engine::trace::{JourneyStep, JourneyStepKind, MarkKind};
 use partitura_format::{clock_ms, seconds_down, time_exact};
 use partitura_run::history::Mark;
 use partitura_run::{RecordName, Run};
@@ -89,18 +89,18 @@ fn state(run: &Run, steps: &[JourneyStep]) -> String {
         return String::new();
     };
     let due = steps.iter().rev().find_map(|step| match step.what {
-        JourneyWhat::SentOn { due_us, .. } => Some(due_us),
+        JourneyStepKind::SentOn { due_us, .. } => Some(due_us),
         _ => None,
     });
     match last.what {
-        JourneyWhat::Processed => format!("processed at {}", clock_ms(last.at_us)),
-        JourneyWhat::Skipped => format!("skipped at {}", clock_ms(last.at_us)),
-        JourneyWhat::DeadLetter => "in the DLQ: waits for a person".to_owned(),
-        JourneyWhat::Crashed => "killed its consumer".to_owned(),
-        JourneyWhat::Failed { .. } => "is tried again in place".to_owned(),
-        JourneyWhat::SentOn { .. } => "on its way".to_owned(),
-        JourneyWhat::RetryWriteFailed(_) => "its copy cannot be written".to_owned(),
-        JourneyWhat::Stored => {
+        JourneyStepKind::Processed => format!("processed at {}", clock_ms(last.at_us)),
+        JourneyStepKind::Skipped => format!("skipped at {}", clock_ms(last.at_us)),
+        JourneyStepKind::DeadLetter => "in the DLQ: waits for a person".to_owned(),
+        JourneyStepKind::Crashed => "killed its consumer".to_owned(),
+        JourneyStepKind::Failed { .. } => "is tried again in place".to_owned(),
+        JourneyStepKind::SentOn { .. } => "on its way".to_owned(),
+        JourneyStepKind::RetryWriteFailed(_) => "its copy cannot be written".to_owned(),
+        JourneyStepKind::Stored => {
             let topic = names.topic(last.partition.topic);
             match due.map(|due| due.saturating_sub(run.now())).filter(|left| *left > 0) {
                 Some(left) => format!("waits in {topic}, due in {}", seconds_down(left)),
@@ -128,7 +128,7 @@ fn locations(run: &Run, steps: &[JourneyStep]) -> Vec<RecordLocation> {
         });
         let lines = &mut locations[index].1.lines;
         // The next consumer may see the record before its producer gets the acknowledgement.
-        let at = if step.what == JourneyWhat::Stored {
+        let at = if step.what == JourneyStepKind::Stored {
             0
         } else {
             lines.len()
@@ -141,12 +141,12 @@ fn locations(run: &Run, steps: &[JourneyStep]) -> Vec<RecordLocation> {
 fn line(step: &JourneyStep) -> RecordEvent {
     let mut about = "";
     let (mut what, error, tone) = match step.what {
-        JourneyWhat::Failed { attempt, why } => {
+        JourneyStepKind::Failed { attempt, why } => {
             about = failure_text(why);
             (format!("attempt {attempt} failed:"), Some(why.name()), "bad")
         }
-        JourneyWhat::Crashed => ("was killed by this record".to_owned(), None, "bad"),
-        JourneyWhat::SentOn { to, due_us, .. } => {
+        JourneyStepKind::Crashed => ("was killed by this record".to_owned(), None, "bad"),
+        JourneyStepKind::SentOn { to, due_us, .. } => {
             let wait = delay_text(due_us.saturating_sub(step.at_us));
             let what = match to {
                 Destination::Main | Destination::Output(_) => "sent back by hand".to_owned(),
@@ -155,17 +155,17 @@ fn line(step: &JourneyStep) -> RecordEvent {
             };
             (what, None, "warn")
         }
-        JourneyWhat::Stored => {
+        JourneyStepKind::Stored => {
             about = "now its consumer can commit past it";
             ("stored here and acknowledged".to_owned(), None, "")
         }
-        JourneyWhat::RetryWriteFailed(error) => {
+        JourneyStepKind::RetryWriteFailed(error) => {
             about = "its consumer may not commit past it";
             ("its copy is not stored:".to_owned(), Some(error.name()), "bad")
         }
-        JourneyWhat::DeadLetter => ("waits for a person to check it".to_owned(), None, "bad"),
-        JourneyWhat::Skipped => ("skipped: never processed".to_owned(), None, "bad"),
-        JourneyWhat::Processed => ("processed".to_owned(), None, "ok"),
+        JourneyStepKind::DeadLetter => ("waits for a person to check it".to_owned(), None, "bad"),
+        JourneyStepKind::Skipped => ("skipped: never processed".to_owned(), None, "bad"),
+        JourneyStepKind::Processed => ("processed".to_owned(), None, "ok"),
     };
     if matches!(step.node, NodeId::Consumer(_)) {
         what = format!("{}: {what}", step.node);
@@ -210,16 +210,16 @@ pub fn marks(run: &Run, name: &RecordName) -> Vec<Mark> {
     };
     let mark = |step: &JourneyStep| {
         let (kind, what) = match step.what {
-            JourneyWhat::Failed { .. } | JourneyWhat::Stored | JourneyWhat::DeadLetter => return None,
-            JourneyWhat::SentOn { to, .. } => match to {
+            JourneyStepKind::Failed { .. } | JourneyStepKind::Stored | JourneyStepKind::DeadLetter => return None,
+            JourneyStepKind::SentOn { to, .. } => match to {
                 Destination::Main | Destination::Output(_) => (MarkKind::You, "sent back".to_owned()),
                 Destination::Tier(tier) => (MarkKind::Retry, format!("to retry {tier}")),
                 Destination::DeadLetters => (MarkKind::Symptom, "a dead letter".to_owned()),
             },
-            JourneyWhat::RetryWriteFailed(_) => (MarkKind::Symptom, "its copy fails".to_owned()),
-            JourneyWhat::Crashed => (MarkKind::Symptom, "kills its consumer".to_owned()),
-            JourneyWhat::Skipped => (MarkKind::Symptom, "skipped".to_owned()),
-            JourneyWhat::Processed => (MarkKind::Stable, "processed".to_owned()),
+            JourneyStepKind::RetryWriteFailed(_) => (MarkKind::Symptom, "its copy fails".to_owned()),
+            JourneyStepKind::Crashed => (MarkKind::Symptom, "kills its consumer".to_owned()),
+            JourneyStepKind::Skipped => (MarkKind::Symptom, "skipped".to_owned()),
+            JourneyStepKind::Processed => (MarkKind::Stable, "processed".to_owned()),
         };
         Some(Mark {
             at_us: step.at_us,

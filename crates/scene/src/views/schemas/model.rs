@@ -90,7 +90,7 @@ impl<'r> Model<'r> {
     }
 
     pub(super) fn is_down(&self, system: System) -> bool {
-        !self.topic.is_there(NodeId::System(system))
+        !self.topic.is_alive(NodeId::System(system))
     }
 
     /// Returns the reader and writer schemas of the registry's compatibility check for the service's schema: the pair
@@ -108,7 +108,7 @@ impl<'r> Model<'r> {
             .systems
             .compatibility
             .requirements(*before.last()?, new);
-        checks.min_by_key(|(reader, writer)| reader.reads(*writer))
+        checks.min_by_key(|(reader, writer)| reader.can_read(*writer))
     }
 }
 
@@ -123,7 +123,7 @@ impl Writer {
             .filter(|request| request.is_unsent && request.taken_us >= since);
         let mut unsent: Vec<RecordId> = unsent.take(MAX_UNSENT).map(|request| request.id).collect();
         unsent.reverse();
-        let lacks_id = id.is_none() && sheet.world.is_there(NodeId::System(System::Service));
+        let lacks_id = id.is_none() && sheet.world.is_alive(NodeId::System(System::Service));
         let is_stored = |id: RecordId| Requests::last_events(sheet.world).any(|own| (own.subject, own.sequence) == id);
         let newest = requests
             .last()
@@ -168,7 +168,7 @@ impl<'r> Reader<'r> {
 
         let running = topic
             .own_apps()
-            .filter(|(number, _)| topic.is_there(NodeId::Consumer(*number)));
+            .filter(|(number, _)| topic.is_alive(NodeId::Consumer(*number)));
         let app = running.min_by_key(|(_, app)| (!app.waits_for_schema(), app.cached_schemas().is_empty()));
         let schema = topic.group().application.schema;
         let halt = app.and_then(|(_, app)| halt(app, schema, waiting.first()));
@@ -197,7 +197,7 @@ impl<'r> Reader<'r> {
 fn halt(app: &ConsumerApp, reader: Schema, first: Option<&Written>) -> Option<Halt> {
     let (_, writer) = first?;
     let knows_it = app.cached_schemas().iter().any(|(_, known)| known == writer);
-    if knows_it && !reader.reads(*writer) {
+    if knows_it && !reader.can_read(*writer) {
         return Some(Halt::Misfit);
     }
     (!knows_it && app.waits_for_schema()).then_some(Halt::Waits)

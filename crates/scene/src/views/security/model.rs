@@ -71,7 +71,7 @@ impl<'w> Application<'w> {
         }
         // The number and the user name of each consumer that authenticates and has not ended.
         let mut consumers: Vec<(u8, &str)> = Vec::new();
-        for number in (1..=world.consumer_count() as u8).filter(|number| world.is_there(NodeId::Consumer(*number))) {
+        for number in (1..=world.consumer_count() as u8).filter(|number| world.is_alive(NodeId::Consumer(*number))) {
             let login = world.consumer(number).and_then(|own| own.config().login.as_ref());
             consumers.extend(login.map(|login| (number, &*login.user)));
         }

@@ -7,7 +7,7 @@ use super::topics::{positions, restored_share};
 use crate::drawing::Sheet;
 use crate::rates::usual_rate;
 use partitura_draw::{Course, Ink, PathData, Point, Shape};
-use partitura_engine::apps::application::{Restore, Role};
+use partitura_engine::apps::application::{ConsumerRole, Restore};
 use partitura_engine::base::{Micros, NodeId, System, TopicId};
 use partitura_engine::sim::Focus;
 use partitura_run::projections::system::{Party, Passage, RegionTraffic};
@@ -157,7 +157,7 @@ pub(super) fn writer(node: &Node) -> Party {
 }
 
 /// Returns the id of the group's retry or dead-letter topic for `role`, or `None` if that topic does not exist.
-pub(super) fn side_topic(group: Focus, role: Role) -> Option<TopicId> {
+pub(super) fn side_topic(group: Focus, role: ConsumerRole) -> Option<TopicId> {
     group
         .authoritative_image()
         .topic(&group.topic_for(role))
@@ -211,8 +211,16 @@ fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now
                 .collect()
         }
         (_, Part::ShareGroup(number, _)) => into_row(Party::ShareGroup(*number), from.focus.topic_id(), None),
-        (_, Part::Retries) => into_row(writer(from), side_topic(to.focus, Role::Retry(1)), Some(RowOf::Tier(1))),
-        (_, Part::DeadLetters) => into_row(writer(from), side_topic(to.focus, Role::DeadLetter), Some(RowOf::Rest)),
+        (_, Part::Retries) => into_row(
+            writer(from),
+            side_topic(to.focus, ConsumerRole::Retry(1)),
+            Some(RowOf::Tier(1)),
+        ),
+        (_, Part::DeadLetters) => into_row(
+            writer(from),
+            side_topic(to.focus, ConsumerRole::DeadLetter),
+            Some(RowOf::Rest),
+        ),
         (_, Part::Sink) => into_row(Party::Group(to.focus.group), to.focus.topic_id(), None),
         (_, Part::System(System::Mirror)) => into_row(Party::System(System::Mirror), to.focus.topic_id(), None),
         (Part::Producers, Part::System(system)) => {

@@ -2,7 +2,7 @@
 
 use crate::drawing::Sheet;
 use partitura_board::{Board, PartId};
-use partitura_engine::apps::application::Role;
+use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::{NodeId, Scope, System};
 use partitura_engine::observe::ShareGroupView;
 use partitura_engine::sim::{Command, Focus, World};
@@ -264,7 +264,12 @@ impl<'w> Graph<'w> {
             last = self.feed(index, &format!("retries of {name}"), Part::Retries, group);
         }
         if application.has_dead_letters() {
-            self.feed(last, &group.topic_for(Role::DeadLetter), Part::DeadLetters, group);
+            self.feed(
+                last,
+                &group.topic_for(ConsumerRole::DeadLetter),
+                Part::DeadLetters,
+                group,
+            );
         }
         index
     }
@@ -361,5 +366,5 @@ fn has_sink(group: Focus) -> bool {
 
 /// Whether any broker of that world runs.
 pub(super) fn is_up(world: &World) -> bool {
-    (1..=world.setup().brokers).any(|number| world.is_there(NodeId::Broker(number)))
+    (1..=world.setup().brokers).any(|number| world.is_alive(NodeId::Broker(number)))
 }

@@ -11,7 +11,7 @@ use crate::symptom_marks::{SymptomMark, severity_ink};
 use crate::target::Target;
 use partitura_draw::symbols::{cross_symbol, striped};
 use partitura_draw::{Ink, Point, Rect};
-use partitura_engine::apps::application::{Operation, StreamRefusal};
+use partitura_engine::apps::application::{StreamOperation, StreamRefusal};
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::apps::systems::OtherConsumer;
 use partitura_engine::base::{NodeId, System};
@@ -72,7 +72,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
             notice: app
                 .restore_progress()
                 .map(|_| "restores".to_owned())
-                .filter(|_| group.is_there(node)),
+                .filter(|_| group.is_alive(node)),
         };
         Member {
             look,
@@ -123,13 +123,13 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
     let note = match application.stream.operation {
         _ if real_outputs(group).next().is_some() => "reads and writes",
         _ if let Some(names) = &real => names,
-        Operation::None => "group",
-        Operation::Repartition => "repartitions",
-        Operation::Count if application.stream.window_us > 0 => "counts in windows",
-        Operation::Count => "counts by key",
-        Operation::Merge => "merges counts",
-        Operation::Join => "joins",
-        Operation::Map => "stream step",
+        StreamOperation::None => "group",
+        StreamOperation::Repartition => "repartitions",
+        StreamOperation::Count if application.stream.window_us > 0 => "counts in windows",
+        StreamOperation::Count => "counts by key",
+        StreamOperation::Merge => "merges counts",
+        StreamOperation::Join => "joins",
+        StreamOperation::Map => "stream step",
     };
     card.frame(Heading {
         mark: symptoms

@@ -2,7 +2,7 @@
 
 use super::card::Card;
 use partitura_draw::{Ink, PathData, Point, Rect, symbols};
-use partitura_engine::apps::application::Operation;
+use partitura_engine::apps::application::StreamOperation;
 use partitura_engine::base::{KeyId, NodeId, ShortMap};
 use partitura_format::grouped;
 
@@ -14,7 +14,7 @@ const COLUMNS: usize = 6;
 fn right_counts(card: &Card) -> ShortMap<KeyId, u32> {
     let (group, setup) = (card.focus, card.focus.setup());
     let counters = match group.group().application.stream.operation {
-        Operation::Merge => setup.writers_of(group.topic).collect(),
+        StreamOperation::Merge => setup.writers_of(group.topic).collect(),
         _ => vec![group.group],
     };
     let mut right = ShortMap::new();
@@ -31,7 +31,7 @@ pub(super) fn draw(card: &mut Card, bounds: Rect) -> Vec<String> {
     let running = || {
         group
             .own_apps()
-            .filter(|(number, _)| group.is_there(NodeId::Consumer(*number)))
+            .filter(|(number, _)| group.is_alive(NodeId::Consumer(*number)))
     };
     // A bar sums all salted variants of its key.
     let count_of = |subject| {

@@ -8,7 +8,7 @@ use crate::drawing::Click;
 use crate::rates::usual_rate;
 use crate::symptom_marks::SymptomMark;
 use crate::target::{SystemPart, Target};
-use partitura_engine::apps::application::{Restore, Role};
+use partitura_engine::apps::application::{ConsumerRole, Restore};
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{NodeId, Offset, PartitionId};
 use partitura_engine::observe::TierView;
@@ -40,10 +40,10 @@ pub(super) fn longest_log(world: &World, id: PartitionId) -> Option<&Replica> {
 pub(super) fn positions(group: Focus) -> Vec<(PartitionId, Offset, u8)> {
     let running = group
         .own_apps()
-        .filter(|(number, _)| group.is_there(NodeId::Consumer(*number)));
+        .filter(|(number, _)| group.is_alive(NodeId::Consumer(*number)));
     let owned = running.flat_map(|(number, app)| app.consumer().owned().map(move |owned| (owned, number)));
     let mut positions: Vec<_> = owned
-        .filter(|(owned, _)| owned.is_placed)
+        .filter(|(owned, _)| owned.has_position)
         .map(|(owned, number)| (owned.partition, owned.processed, number))
         .collect();
     for member in group.own_real_members() {
@@ -58,7 +58,7 @@ pub(super) fn positions(group: Focus) -> Vec<(PartitionId, Offset, u8)> {
 pub(super) fn restored_share(group: Focus, from: Restore) -> Option<f64> {
     let running = group
         .own_apps()
-        .filter(|(number, _)| group.is_there(NodeId::Consumer(*number)));
+        .filter(|(number, _)| group.is_alive(NodeId::Consumer(*number)));
     let (read, all) = running
         .filter_map(|(_, app)| app.restore_progress())
         .reduce(|a, b| (a.0 + b.0, a.1 + b.1))?;
@@ -297,7 +297,7 @@ pub(super) fn draw_retries(card: &mut Card) {
         keep_the_worst(&mut lanes, card.max_rows);
     }
     card.lanes(&lanes, 40.0);
-    let name = card.focus.topic_for(Role::Retry(1));
+    let name = card.focus.topic_for(ConsumerRole::Retry(1));
     let title = if tiers.len() > 1 {
         format!("{}…{}", name, tiers.len())
     } else {
@@ -324,7 +324,7 @@ pub(super) fn draw_dead_letters(card: &mut Card) {
         ..Lane::listing(RowOf::Rest, String::new(), retries.dead, letters)
     };
     card.lanes(&[lane], 40.0);
-    let title = card.focus.topic_for(Role::DeadLetter);
+    let title = card.focus.topic_for(ConsumerRole::DeadLetter);
     card.frame(Heading {
         short_title: Some("DLQ"),
         ..Heading::new(title, counted(retries.dead, "dead letter"), click(card))

@@ -8,7 +8,7 @@ use super::edges::{Strand, side_topic, writer};
 use super::graph::{Graph, Node, Part};
 use crate::drawing::{Click, Sheet};
 use partitura_draw::{Point, RecordLook, Rect, around};
-use partitura_engine::apps::application::Role;
+use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::{Offset, System, TopicId};
 use partitura_run::projections::system::{Hop, Party, Trail};
 
@@ -131,11 +131,11 @@ impl Walk<'_, '_> {
             (Part::Retries, Hop::Stored(..)) => {
                 let mut tiers = 1..=node.focus.group().application.tiers();
                 tiers
-                    .find(|tier| is_stored(hop, side_topic(node.focus, Role::Retry(*tier))))
+                    .find(|tier| is_stored(hop, side_topic(node.focus, ConsumerRole::Retry(*tier))))
                     .map(|tier| in_row(RowOf::Tier(tier)))
             }
             (Part::DeadLetters, Hop::Stored(..)) => {
-                is_stored(hop, side_topic(node.focus, Role::DeadLetter)).then(|| in_row(RowOf::Rest))
+                is_stored(hop, side_topic(node.focus, ConsumerRole::DeadLetter)).then(|| in_row(RowOf::Rest))
             }
             (Part::Sink, Hop::Read(party, ..)) if party == group && !self.is_sent_on(node) => Some(Visit::default()),
             (Part::System(own) | Part::ConsumersOf(own), Hop::Reached(system)) if *own == system => {

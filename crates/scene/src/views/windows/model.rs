@@ -1,7 +1,7 @@
 //! The data of the *Windows* view: the latest windows of the state stores of a windowed count.
 
-use partitura_engine::apps::application::Operation;
-use partitura_engine::apps::consumer_app::{Store, Windows};
+use partitura_engine::apps::application::StreamOperation;
+use partitura_engine::apps::consumer_app::{StateStore, Windows};
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::log::Timestamp;
 use partitura_engine::setup::GroupSetup;
@@ -75,7 +75,7 @@ pub(super) struct WindowsModel {
 
 pub(super) fn has_windows(group: &GroupSetup) -> bool {
     let stream = &group.application.stream;
-    stream.operation == Operation::Count && stream.window_us > 0
+    stream.operation == StreamOperation::Count && stream.window_us > 0
 }
 
 impl WindowsModel {
@@ -87,12 +87,13 @@ impl WindowsModel {
         let config = &main.group().application.stream;
         let is_alike =
             |app: &Focus| has_windows(app.group()) && app.group().application.stream.window_us == config.window_us;
-        let mut stores: Vec<(Focus, Option<&Store>)> = main.groups().filter(is_alike).flat_map(stores_of).collect();
+        let mut stores: Vec<(Focus, Option<&StateStore>)> =
+            main.groups().filter(is_alike).flat_map(stores_of).collect();
         if stores.is_empty() {
             stores.push((main, None));
         }
         let left_out = stores.len().saturating_sub(max_rows);
-        let index = |store: Option<&Store>| store.map(|store| store.partition.index);
+        let index = |store: Option<&StateStore>| store.map(|store| store.partition.index);
         sort_by_key(&mut stores, |(app, store)| (app.group != main.group, index(*store)));
         stores.truncate(max_rows);
         sort_by_key(&mut stores, |(app, store)| (app.group, index(*store)));
@@ -123,21 +124,21 @@ impl WindowsModel {
     }
 }
 
-fn stores_of(app: Focus<'_>) -> impl Iterator<Item = (Focus<'_>, Option<&Store>)> {
+fn stores_of(app: Focus<'_>) -> impl Iterator<Item = (Focus<'_>, Option<&StateStore>)> {
     let running = app
         .own_apps()
-        .filter(move |(number, _)| app.is_there(NodeId::Consumer(*number)));
+        .filter(move |(number, _)| app.is_alive(NodeId::Consumer(*number)));
     running
         .flat_map(|(_, consumer)| consumer.stores())
         .map(move |store| (app, Some(store)))
 }
 
-fn stream_time(store: &Store) -> Option<Timestamp> {
+fn stream_time(store: &StateStore) -> Option<Timestamp> {
     (store.stream_time > Timestamp::MIN).then_some(store.stream_time)
 }
 
 impl Row {
-    fn new(app: Focus, store: Option<&Store>, from: Timestamp, activity: &StreamActivity) -> Self {
+    fn new(app: Focus, store: Option<&StateStore>, from: Timestamp, activity: &StreamActivity) -> Self {
         let config = &app.group().application.stream;
         let (windows, size_us) = (Windows::new(config), config.window_us.cast_signed());
         let (partition, partitions) = (store.map(|store| store.partition.index), app.partition_count().max(1));

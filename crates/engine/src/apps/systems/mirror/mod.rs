@@ -13,7 +13,7 @@ use super::SystemsConfig;
 use super::writer::{GracefulStop, SystemClient};
 use crate::apps::application::Sink;
 use crate::base::{BrokerId, GroupId, NodeId, TopicId};
-use crate::client::common::Reader;
+use crate::client::common::TopicReader;
 use crate::node::{AppTimer, Ctx, Input, NodeCommand, Timer};
 use crate::wire::{Channel, Message, Response, ResponseBody};
 use call::{SOURCE_GROUP, SOURCE_TOPICS, TARGET_GROUP, TARGET_TOPICS};
@@ -96,8 +96,8 @@ impl Mirror {
 
     fn on_message(&mut self, from: BrokerId, message: Message, ctx: &mut Ctx) {
         match message {
-            _ if Reader::owns(&message) && self.stop.has_begun() => {}
-            _ if Reader::owns(&message) => self.task.replicate(from, message, ctx),
+            _ if TopicReader::owns(&message) && self.stop.has_begun() => {}
+            _ if TopicReader::owns(&message) => self.task.replicate(from, message, ctx),
             Message::Response(response) if response.channel == Channel::Coordinator => {
                 self.on_admin_response(from, *response, ctx);
             }

@@ -9,7 +9,7 @@ const SYNCS_PER_PARTITION: usize = 64;
 const MAX_IN_FLIGHT: u8 = 10;
 
 /// An offset sync: the offset of a record in the source topic, and its offset in the remote topic.
-type Pair = (Offset, Offset);
+type OffsetSync = (Offset, Offset);
 
 /// Decides which replicated records of a task get an offset sync, and sends those syncs (`OffsetSyncWriter`).
 ///
@@ -19,7 +19,7 @@ type Pair = (Offset, Offset);
 pub(super) struct OffsetSyncWriter {
     partitions: ShortMap<u16, PartitionState>,
     /// The offset syncs that wait to be sent. A partition has at most one, because a newer one replaces it.
-    pending: VecDeque<(u16, Pair)>,
+    pending: VecDeque<(u16, OffsetSync)>,
     /// The time at which the last offset sync was sent, and how many were sent at that time.
     in_flight: (Micros, u8),
 }
@@ -27,7 +27,7 @@ pub(super) struct OffsetSyncWriter {
 #[derive(Debug, Clone, Copy)]
 struct PartitionState {
     /// The offsets of the last record that this task has replicated.
-    latest: Pair,
+    latest: OffsetSync,
     /// Whether the offset sync for `latest` is delayed, and so not queued yet.
     is_delayed: bool,
     /// The remote offset of the last offset sync that was not delayed.
@@ -37,7 +37,7 @@ struct PartitionState {
 impl OffsetSyncWriter {
     /// Notes a replicated record. It gets an offset sync if it is the first of this task, if the source has skipped
     /// offsets, if the remote offset has moved back, or after `offset.lag.max` records.
-    pub(super) fn on_replicated(&mut self, partition: u16, (source, remote): Pair, lag_max: u64) {
+    pub(super) fn on_replicated(&mut self, partition: u16, (source, remote): OffsetSync, lag_max: u64) {
         let follows = |last: &&PartitionState| source == last.latest.0 + 1 && remote >= last.latest.1;
         let synced = self.partitions.get(&partition).filter(follows).map(|last| last.synced);
         let recent = synced.filter(|synced| remote < synced + 1 + lag_max);
@@ -62,7 +62,7 @@ impl OffsetSyncWriter {
         }
     }
 
-    fn queue(&mut self, partition: u16, pair: Pair) {
+    fn queue(&mut self, partition: u16, pair: OffsetSync) {
         match self.pending.iter_mut().find(|(of, _)| *of == partition) {
             Some((_, replaced)) => *replaced = pair,
             None => self.pending.push_back((partition, pair)),
@@ -71,7 +71,7 @@ impl OffsetSyncWriter {
 
     /// Takes the next offset sync to send, with its partition (`firePendingOffsetSyncs`). `None` if none is pending, or
     /// too many are in flight.
-    pub(super) fn send_next(&mut self, now: Micros) -> Option<(u16, Pair)> {
+    pub(super) fn send_next(&mut self, now: Micros) -> Option<(u16, OffsetSync)> {
         let in_flight = if self.in_flight.0 == now { self.in_flight.1 } else { 0 };
         let next = self.pending.pop_front_if(|_| in_flight < MAX_IN_FLIGHT)?;
         self.in_flight = (now, in_flight + 1);
@@ -86,7 +86,7 @@ impl OffsetSyncWriter {
 #[derive(Debug, Clone, Default)]
 pub struct OffsetSyncStore {
     /// The slots for the offset syncs, newest first. Empty before the first sync.
-    syncs: Vec<Pair>,
+    syncs: Vec<OffsetSync>,
 }
 
 impl OffsetSyncStore {
@@ -105,7 +105,7 @@ impl OffsetSyncStore {
             }
             // A displaced sync moves to this slot if it is within reach, and keeps some distance from both neighbours.
             let older = self.syncs.get(index + 1);
-            let fits = |pair: &&Pair| {
+            let fits = |pair: &&OffsetSync| {
                 ((reach / 4).max(1)..=reach).contains(&newer.0.saturating_sub(pair.0))
                     && older.is_none_or(|older| pair.0 - older.0 >= (reach / 2).max(1))
             };

@@ -4,9 +4,9 @@ use super::call::Period;
 use super::offset_syncs::{OffsetSyncStore, OffsetSyncWriter};
 use crate::apps::application::Sink;
 use crate::apps::systems::RegionsConfig;
-use crate::apps::systems::writer::{SystemClient, Writer};
+use crate::apps::systems::writer::{SystemClient, SystemProducer};
 use crate::base::{BrokerId, KeyId, Micros, Offset, TopicId};
-use crate::client::common::Reader;
+use crate::client::common::TopicReader;
 use crate::local_call::{Destination, Partitioning};
 use crate::node::{Ctx, Input};
 use crate::trace::{Fact, FatalError};
@@ -24,8 +24,8 @@ pub(super) struct SourceTask {
     target: Option<TopicId>,
     /// The records that the task has written to the remote topic. Only the metrics of the run need them.
     in_target: Sink,
-    reader: Reader,
-    writer: Writer<SourceRecord>,
+    reader: TopicReader,
+    writer: SystemProducer<SourceRecord>,
     syncs: OffsetSyncWriter,
     flushes: Period,
 }
@@ -52,7 +52,7 @@ impl SourceTask {
     pub(super) fn new(client: SystemClient, config: RegionsConfig, partitions: u16, flush_interval_us: Micros) -> Self {
         Self {
             reader: reader(&client, &config),
-            writer: Writer::new(&client, None),
+            writer: SystemProducer::new(&client, None),
             client,
             config,
             flush_interval_us,
@@ -67,7 +67,10 @@ impl SourceTask {
     /// Starts the task with new clients at the stored positions. The task cannot tell whether the source topic was
     /// recreated or truncated, because a stored position has no leader epoch.
     pub(super) fn start(&mut self, ctx: &mut Ctx) {
-        (self.reader, self.writer) = (reader(&self.client, &self.config), Writer::new(&self.client, None));
+        (self.reader, self.writer) = (
+            reader(&self.client, &self.config),
+            SystemProducer::new(&self.client, None),
+        );
         self.syncs = OffsetSyncWriter::default();
         for (index, partition) in (0..).zip(&mut self.partitions) {
             partition.to = partition.stored;
@@ -192,8 +195,8 @@ impl SourceTask {
     }
 }
 
-fn reader(client: &SystemClient, config: &RegionsConfig) -> Reader {
-    Reader::remote(
+fn reader(client: &SystemClient, config: &RegionsConfig) -> TopicReader {
+    TopicReader::remote(
         config.topic.as_str().into(),
         client.bootstrap.clone(),
         config.isolation(),

@@ -115,7 +115,7 @@ impl OtherConsumer {
 
 impl OtherBroker {
     /// Applies to the consumer at `index` the same fault that the Kafka consumer with that index has got.
-    pub(super) fn befall(&mut self, index: usize, fault: ConsumerFault, ctx: &mut Ctx) {
+    pub(super) fn apply_fault(&mut self, index: usize, fault: ConsumerFault, ctx: &mut Ctx) {
         let (now, usual_us) = (ctx.now(), self.processing_us);
         let count = self.consumers.len().max(index + 1);
         self.consumers

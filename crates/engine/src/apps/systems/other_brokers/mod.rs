@@ -112,7 +112,9 @@ impl OtherBroker {
                 },
                 _,
             ) => self.publish(*item, ctx),
-            (Input::Command(NodeCommand::Alike(index, fault)), _) => self.befall((*index).into(), *fault, ctx),
+            (Input::Command(NodeCommand::ApplyConsumerFault(index, fault)), _) => {
+                self.apply_fault((*index).into(), *fault, ctx);
+            }
             (Input::Command(NodeCommand::Crash), Product::Pulsar(topic)) => {
                 ctx.record_as_cause(Fact::ProcessCrashed);
                 topic.lose_broker(now);

@@ -23,7 +23,7 @@ impl Consumer {
         };
         let has_something_to_say = matches!(modern.state, State::Joining | State::Acknowledging);
         let may_send = self.lifecycle == Lifecycle::Open
-            && !self.requests.is_waiting(Api::ConsumerGroupHeartbeat)
+            && !self.requests.has_in_flight(Api::ConsumerGroupHeartbeat)
             && self.ready_coordinator(ctx.now()).is_some();
         if !(modern.is_due || has_something_to_say) || !may_send {
             return;
@@ -38,7 +38,7 @@ impl Consumer {
         } else {
             self.fetcher.owned.iter().map(|owned| owned.id).collect()
         };
-        let is_news = is_full || modern.told.as_ref() != Some(&owned);
+        let is_news = is_full || modern.last_reported_owned.as_ref() != Some(&owned);
         let epoch = self.membership.generation.filter(|_| !joins);
         let request = ConsumerGroupHeartbeatRequest {
             group: self.config.group.clone(),
@@ -53,7 +53,7 @@ impl Consumer {
         };
         if let Some(modern) = &mut self.modern {
             modern.is_due = false;
-            modern.told = Some(owned);
+            modern.last_reported_owned = Some(owned);
             if modern.state == State::Acknowledging {
                 modern.state = State::Stable;
             }
@@ -132,7 +132,7 @@ impl Consumer {
             self.give_up_partitions(self.membership.generation.is_none(), ctx);
             self.leave_modern(ctx);
         }
-        if !self.requests.is_waiting(Api::ConsumerGroupHeartbeat) {
+        if !self.requests.has_in_flight(Api::ConsumerGroupHeartbeat) {
             self.end(ctx);
         }
     }

@@ -57,7 +57,7 @@ pub(super) struct Modern {
     /// The partitions that the coordinator has assigned.
     target: Arc<[PartitionId]>,
     /// The owned partitions as of the last heartbeat that was sent.
-    told: Option<Arc<[PartitionId]>>,
+    last_reported_owned: Option<Arc<[PartitionId]>>,
     /// Whether the next heartbeat contains all fields.
     pub(super) is_full: bool,
     /// Whether a heartbeat is due.
@@ -71,7 +71,7 @@ impl Modern {
         Self {
             state: State::Unsubscribed,
             target: [].into(),
-            told: None,
+            last_reported_owned: None,
             is_full: true,
             is_due: false,
             interval_us: 0,
@@ -87,7 +87,7 @@ impl Modern {
     fn join(&mut self) {
         self.state = State::Joining;
         self.target = [].into();
-        self.told = None;
+        self.last_reported_owned = None;
         self.is_full = true;
     }
 

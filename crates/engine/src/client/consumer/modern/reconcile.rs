@@ -25,7 +25,7 @@ impl Consumer {
         let mut new = target.to_vec();
         new.retain(|partition| self.fetcher.slot(*partition).is_none());
         self.membership.round += 1;
-        self.fetcher.take_over(&target, self.membership.round);
+        self.fetcher.set_assignment(&target, self.membership.round);
         if let Some(image) = self.metadata.image() {
             self.fetcher.follow_leaders(image);
         }

@@ -1,6 +1,6 @@
 //! franz-go's partitioner for records without a key.
 
-use super::Reachable;
+use super::PartitionAvailability;
 
 /// franz-go's sticky partitioner: keeps a partition until 64 KiB were sent to it (`UniformBytesPartitioner(64 << 10,
 /// true, true, nil)`).
@@ -20,7 +20,7 @@ impl ByteSticky {
     pub(super) fn partition(
         &mut self,
         record_bytes: u32,
-        topic: Reachable,
+        topic: PartitionAvailability,
         draw: impl FnOnce() -> Option<u32>,
     ) -> Option<(u32, bool)> {
         self.bytes = self.bytes.saturating_add(record_bytes);
@@ -42,7 +42,7 @@ mod tests {
 
     #[test]
     fn a_partition_is_kept_for_64_kib() {
-        let topic = Reachable {
+        let topic = PartitionAvailability {
             available: &[0, 1, 2],
             partitions: 3,
         };

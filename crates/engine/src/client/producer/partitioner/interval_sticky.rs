@@ -1,6 +1,6 @@
 //! librdkafka's partitioner for records without a key.
 
-use super::Reachable;
+use super::PartitionAvailability;
 use crate::base::{Micros, Random};
 
 /// librdkafka's default of `sticky.partitioning.linger.ms`.
@@ -20,7 +20,7 @@ impl IntervalSticky {
     /// first records of a new producer are scattered.
     pub(super) fn partition(
         &mut self,
-        topic: Reachable,
+        topic: PartitionAvailability,
         is_connected: impl Fn(u32) -> bool,
         now: Micros,
         random: &mut Random,
@@ -44,7 +44,7 @@ impl IntervalSticky {
 
 /// Picks a random partition. If that one has no leader, picks once more and accepts the result
 /// (`rd_kafka_msg_partitioner_random`).
-fn draw(topic: Reachable, random: &mut Random) -> u32 {
+fn draw(topic: PartitionAvailability, random: &mut Random) -> u32 {
     let drawn = random.below(topic.partitions);
     if topic.is_available(drawn) {
         drawn
@@ -57,7 +57,7 @@ fn draw(topic: Reachable, random: &mut Random) -> u32 {
 mod tests {
     use super::*;
 
-    const ALL: Reachable = Reachable {
+    const ALL: PartitionAvailability = PartitionAvailability {
         available: &[0, 1, 2, 3, 4, 5, 6, 7],
         partitions: 8,
     };
@@ -73,7 +73,7 @@ mod tests {
         }
         let (second, _) = at(ALL, 10_001).unwrap();
         let one = [(second + 1) % 8];
-        let topic = Reachable {
+        let topic = PartitionAvailability {
             available: &one,
             partitions: 8,
         };

@@ -18,18 +18,18 @@ use byte_sticky::ByteSticky;
 use interval_sticky::IntervalSticky;
 use least_bytes::LeastBytes;
 use round_robin::RoundRobin;
-use sticky_cache::StickyCache;
+use sticky_cache::StickyPartitionCache;
 
 /// The input of a partitioner: the topic's partitions and which have a leader, according to the producer's metadata.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Reachable<'m> {
+pub(super) struct PartitionAvailability<'m> {
     /// Partitions with a leader.
     pub(super) available: &'m [u32],
     /// The number of partitions, with or without a leader.
     pub(super) partitions: u32,
 }
 
-impl Reachable<'_> {
+impl PartitionAvailability<'_> {
     fn is_available(&self, partition: u32) -> bool {
         self.available.contains(&partition)
     }
@@ -37,14 +37,14 @@ impl Reachable<'_> {
 
 /// A record that has no partition yet.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Unplaced {
+pub(super) struct UnpartitionedRecord {
     pub(super) key: Option<KeyId>,
     pub(super) value_bytes: u32,
 }
 
 /// The partitioner's decision for a record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Choice {
+pub(super) enum PartitionChoice {
     /// The accumulator's current sticky partition (`RecordMetadata.UNKNOWN_PARTITION`).
     Sticky,
     /// The record goes to this partition.
@@ -69,7 +69,7 @@ pub(super) struct Partitioner {
     queues: Vec<(u32, u32)>,
     queues_of_topic: usize,
     is_weighed: bool,
-    cache: StickyCache,
+    cache: StickyPartitionCache,
     round_robin: Option<RoundRobin>,
     interval: IntervalSticky,
     bytes: ByteSticky,
@@ -87,7 +87,7 @@ impl Partitioner {
             queues: Vec::new(),
             queues_of_topic: 0,
             is_weighed: true,
-            cache: StickyCache::default(),
+            cache: StickyPartitionCache::default(),
             round_robin: None,
             interval: IntervalSticky::default(),
             bytes: ByteSticky::default(),
@@ -116,51 +116,51 @@ impl Partitioner {
     /// connection to a partition's leader.
     pub(super) fn choose(
         &mut self,
-        record: Unplaced,
-        topic: Reachable,
+        record: UnpartitionedRecord,
+        topic: PartitionAvailability,
         is_connected: impl Fn(u32) -> bool,
         now: Micros,
         random: &mut Random,
         dictionary: &Dictionary,
-    ) -> Option<Choice> {
+    ) -> Option<PartitionChoice> {
         if let Some(partition) = self.by_key(record.key, topic.partitions, dictionary) {
-            return Some(Choice::Partition(partition));
+            return Some(PartitionChoice::Partition(partition));
         }
         self.weigh();
         match self.class.without_key() {
-            Keyless::StickyByBatchSize => Some(Choice::Sticky),
-            Keyless::StickyByBatch => self.cache.partition(topic, random).map(Choice::Partition),
-            Keyless::StickyByTime => stuck(self.interval.partition(topic, is_connected, now, random)),
+            Keyless::StickyByBatchSize => Some(PartitionChoice::Sticky),
+            Keyless::StickyByBatch => self.cache.partition(topic, random).map(PartitionChoice::Partition),
+            Keyless::StickyByTime => sticky_choice(self.interval.partition(topic, is_connected, now, random)),
             Keyless::StickyBy64KiB => {
                 let load = &self.load;
                 let draw = || next_partition(random.int(), load, topic.available, topic.partitions);
                 let key_len = record.key.map(|key| dictionary.key_bytes(key));
                 let bytes = first_body_bytes(key_len, record.value_bytes);
-                stuck(self.bytes.partition(bytes, topic, draw))
+                sticky_choice(self.bytes.partition(bytes, topic, draw))
             }
             Keyless::InTurn => self
                 .round_robin
                 .get_or_insert_default()
                 .next(topic)
-                .map(Choice::Partition),
+                .map(PartitionChoice::Partition),
             Keyless::InTurnFromAny => self
                 .round_robin
                 .get_or_insert_with(|| RoundRobin::from_any(random))
                 .next(topic)
-                .map(Choice::Partition),
+                .map(PartitionChoice::Partition),
             Keyless::Random => next_partition(random.int(), &LoadStats::default(), topic.available, topic.partitions)
-                .map(Choice::Partition),
+                .map(PartitionChoice::Partition),
             Keyless::LeastBytes => {
                 let key_bytes = record.key.map_or(0, |key| dictionary.key_bytes(key));
                 let bytes = key_bytes.saturating_add(record.value_bytes);
                 self.least_bytes
                     .partition(bytes, topic.partitions)
-                    .map(Choice::Partition)
+                    .map(PartitionChoice::Partition)
             }
-            Keyless::First => (topic.partitions > 0).then_some(Choice::Partition(0)),
+            Keyless::First => (topic.partitions > 0).then_some(PartitionChoice::Partition(0)),
             Keyless::AsEmptyKey => {
                 let hash = self.class.by_key().hash()?;
-                hash.partition(b"", topic.partitions).map(Choice::Partition)
+                hash.partition(b"", topic.partitions).map(PartitionChoice::Partition)
             }
             // A record without a key was rejected earlier, or the application has already chosen its partition.
             Keyless::Refused | Keyless::ByApplication => None,
@@ -182,7 +182,12 @@ impl Partitioner {
 
     /// Tells the partitioner that a record needs a new batch in that partition, for classes with
     /// [`PartitionerClass::hears_of_new_batches`]. Returns the new sticky partition if it has changed.
-    pub(super) fn on_new_batch(&mut self, partition: u32, topic: Reachable, random: &mut Random) -> Option<u32> {
+    pub(super) fn on_new_batch(
+        &mut self,
+        partition: u32,
+        topic: PartitionAvailability,
+        random: &mut Random,
+    ) -> Option<u32> {
         if self.cache.on_new_batch(partition, topic, random) {
             self.cache.partition(topic, random)
         } else {
@@ -191,7 +196,7 @@ impl Partitioner {
     }
 
     /// Returns the sticky partition for records without a key.
-    pub(super) fn sticky(&mut self, random: &mut Random, topic: Reachable) -> Option<u32> {
+    pub(super) fn sticky(&mut self, random: &mut Random, topic: PartitionAvailability) -> Option<u32> {
         self.weigh();
         let load = &self.load;
         self.sticky
@@ -200,7 +205,13 @@ impl Partitioner {
 
     /// Counts bytes appended to the sticky partition. Returns whether the partitioner switched to a new sticky
     /// partition.
-    pub(super) fn appended(&mut self, bytes: u32, all_full: bool, random: &mut Random, topic: Reachable) -> bool {
+    pub(super) fn appended(
+        &mut self,
+        bytes: u32,
+        all_full: bool,
+        random: &mut Random,
+        topic: PartitionAvailability,
+    ) -> bool {
         self.weigh();
         let load = &self.load;
         self.sticky.produced(bytes, all_full, || {
@@ -224,13 +235,13 @@ impl Partitioner {
     }
 }
 
-/// Converts a sticky partition, and whether it has just changed, to a [`Choice`].
-fn stuck(kept: Option<(u32, bool)>) -> Option<Choice> {
+/// Converts a sticky partition, and whether it has just changed, to a [`PartitionChoice`].
+fn sticky_choice(kept: Option<(u32, bool)>) -> Option<PartitionChoice> {
     let (partition, moved) = kept?;
     Some(if moved {
-        Choice::Moved(partition)
+        PartitionChoice::Moved(partition)
     } else {
-        Choice::Partition(partition)
+        PartitionChoice::Partition(partition)
     })
 }
 

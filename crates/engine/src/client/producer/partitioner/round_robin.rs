@@ -1,6 +1,6 @@
 //! The round-robin partitioner.
 
-use super::Reachable;
+use super::PartitionAvailability;
 use crate::base::Random;
 use crate::base::murmur2::to_positive;
 
@@ -19,7 +19,7 @@ impl RoundRobin {
         Self { counter: random.int() }
     }
 
-    pub(super) fn next(&mut self, topic: Reachable) -> Option<u32> {
+    pub(super) fn next(&mut self, topic: PartitionAvailability) -> Option<u32> {
         let value = to_positive(self.counter);
         self.counter = self.counter.wrapping_add(1);
         match topic.available {
@@ -37,7 +37,7 @@ mod tests {
     fn partitions_without_a_leader_are_skipped_unless_none_has_one() {
         let mut round = RoundRobin::default();
         let mut take = |available: &[u32]| {
-            let topic = Reachable {
+            let topic = PartitionAvailability {
                 available,
                 partitions: 4,
             };
@@ -51,7 +51,7 @@ mod tests {
     #[test]
     fn the_counter_wraps_around() {
         let mut round = RoundRobin { counter: i32::MAX };
-        let topic = Reachable {
+        let topic = PartitionAvailability {
             available: &[],
             partitions: 5,
         };

@@ -23,10 +23,10 @@ impl Harness {
         }
     }
 
-    fn choose(&mut self, key: Option<&str>, available: &[u32], partitions: u32) -> Option<Choice> {
+    fn choose(&mut self, key: Option<&str>, available: &[u32], partitions: u32) -> Option<PartitionChoice> {
         let key = key.and_then(|key| self.dictionary.key(key));
-        let topic = Reachable { available, partitions };
-        let record = Unplaced { key, value_bytes: 100 };
+        let topic = PartitionAvailability { available, partitions };
+        let record = UnpartitionedRecord { key, value_bytes: 100 };
         self.partitioner
             .choose(record, topic, |_| true, 0, &mut self.random, &self.dictionary)
     }
@@ -37,17 +37,17 @@ fn only_the_built_in_partitioner_can_ignore_keys() {
     let mut config = ProducerConfig::new("orders");
     assert_eq!(
         Harness::with("default", &config).choose(Some("user-1"), &[0, 1], 6),
-        Some(Choice::Partition(2)),
+        Some(PartitionChoice::Partition(2)),
         "whether it has a leader or not"
     );
     config.partitioner_ignore_keys = true;
     assert_eq!(
         Harness::with("default", &config).choose(Some("user-1"), &[0, 1], 6),
-        Some(Choice::Sticky)
+        Some(PartitionChoice::Sticky)
     );
     assert_eq!(
         Harness::with("murmur2_random", &config).choose(Some("user-1"), &[0, 1], 6),
-        Some(Choice::Partition(2))
+        Some(PartitionChoice::Partition(2))
     );
 }
 
@@ -55,7 +55,7 @@ fn only_the_built_in_partitioner_can_ignore_keys() {
 fn round_robin_and_uniform_sticky_ignore_keys() {
     let mut round = Harness::new("round-robin");
     let chosen = [(); 4].map(|()| round.choose(Some("user-1"), &[0, 1, 2], 3).unwrap());
-    assert_eq!(chosen, [0, 1, 2, 0].map(Choice::Partition));
+    assert_eq!(chosen, [0, 1, 2, 0].map(PartitionChoice::Partition));
     let mut sticky = Harness::new("uniform-sticky");
     let first = sticky.choose(Some("user-1"), &[0, 1, 2], 3);
     assert!((0..9).all(|n| sticky.choose(Some(&format!("user-{n}")), &[0, 1, 2], 3) == first));
@@ -77,15 +77,15 @@ fn keys_with_the_same_part_share_a_partition() {
 fn librdkafka_keeps_a_partition_for_records_without_a_key_and_reports_each_change() {
     let mut harness = Harness::new("consistent_random");
     let all = [0, 1, 2, 3];
-    let Some(Choice::Moved(first)) = harness.choose(None, &all, 4) else {
+    let Some(PartitionChoice::Moved(first)) = harness.choose(None, &all, 4) else {
         panic!("the first is a move")
     };
     assert_eq!(
         harness.choose(Some(""), &all, 4),
-        Some(Choice::Partition(first)),
+        Some(PartitionChoice::Partition(first)),
         "empty is no key"
     );
-    assert_eq!(harness.choose(None, &all, 4), Some(Choice::Partition(first)));
+    assert_eq!(harness.choose(None, &all, 4), Some(PartitionChoice::Partition(first)));
 }
 
 #[test]
@@ -94,7 +94,7 @@ fn records_without_a_key_follow_the_rule_of_each_client() {
     let of = |class: &str| {
         let mut harness = Harness::new(class);
         [(); 12].map(|()| match harness.choose(None, &all, 6) {
-            Some(Choice::Partition(partition) | Choice::Moved(partition)) => partition,
+            Some(PartitionChoice::Partition(partition) | PartitionChoice::Moved(partition)) => partition,
             other => panic!("{class}: {other:?}"),
         })
     };
@@ -126,11 +126,15 @@ fn clients_that_hash_keys_choose_the_expected_partition() {
         ("kafkajs-legacy", 3),
         ("rdkafka", 4),
     ] {
-        assert_eq!(of(class, "user-2"), Some(Choice::Partition(partition)), "{class}");
+        assert_eq!(
+            of(class, "user-2"),
+            Some(PartitionChoice::Partition(partition)),
+            "{class}"
+        );
     }
     assert_eq!(
         of("kafka-ts", ""),
-        Some(Choice::Partition(0)),
+        Some(PartitionChoice::Partition(0)),
         "the empty key is none there: the first in turn"
     );
 }
@@ -152,16 +156,16 @@ proptest! {
             harness.random = Random::named(seed, "range");
             for _ in 0..3 {
                 let partition = match harness.choose(key.as_deref(), &available, partitions) {
-                    Some(Choice::Partition(partition) | Choice::Moved(partition)) => partition,
-                    Some(Choice::Sticky) => {
-                        let topic = Reachable { available: &available, partitions };
+                    Some(PartitionChoice::Partition(partition) | PartitionChoice::Moved(partition)) => partition,
+                    Some(PartitionChoice::Sticky) => {
+                        let topic = PartitionAvailability { available: &available, partitions };
                         harness.partitioner.sticky(&mut harness.random, topic).unwrap()
                     }
                     None if harness.partitioner.needs_keys() && key.is_none() => continue,
                     None => panic!("{class} has no answer"),
                 };
                 prop_assert!(partition < partitions, "{class}: {partition}");
-                let topic = Reachable { available: &available, partitions };
+                let topic = PartitionAvailability { available: &available, partitions };
                 let moved = harness.partitioner.on_new_batch(partition, topic, &mut harness.random);
                 prop_assert!(moved.is_none_or(|p| p < partitions), "{class}");
             }

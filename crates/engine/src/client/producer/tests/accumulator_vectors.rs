@@ -7,7 +7,7 @@
 
 use super::little_brokers::partition as partition_id;
 use crate::base::{BrokerId, Dictionary, Micros, NodeId, Random};
-use crate::client::producer::append::Placed;
+use crate::client::producer::append::AppendResult;
 use crate::client::producer::queued_batch::QueuedBatch;
 use crate::client::producer::sender::SentBatches;
 use crate::client::producer::{Producer, ProducerConfig};
@@ -172,7 +172,7 @@ impl Replay {
             timestamp_delta_us: 0,
         };
         let given = u32::try_from(step["partition"].as_i64().expect("a partition")).ok();
-        let Placed { partition, appended } = self
+        let AppendResult { partition, appended } = self
             .with(now, |producer, ctx| match given {
                 Some(partition) => producer.append(partition, record, None, ctx),
                 None => {

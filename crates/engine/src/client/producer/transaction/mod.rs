@@ -10,7 +10,7 @@ use super::Producer;
 use super::idempotence::Idempotence;
 use crate::base::{ErrorCode, Micros, NodeId, ProducerEpoch, ProducerId};
 use crate::client::common::CoordinatorLookup;
-use crate::local_call::{Exception, LocalCall, ProducerCall, Thrown};
+use crate::local_call::{Exception, LocalCall, ProducerCall, ThrownException};
 use crate::node::{Alarm, ClientTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::{OffsetCommitRequest, TransactionalId};
@@ -44,7 +44,7 @@ use partitura_format::table;
 
 /// The state of a producer with a `transactional.id`.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Transactions {
+pub(super) struct TransactionManager {
     id: TransactionalId,
     /// The `transactional.id` of the producer that the application opens next, if it differs from `id`.
     next_id: Option<TransactionalId>,
@@ -72,35 +72,35 @@ pub(super) struct Transactions {
 
 /// A blocking producer call that the application waits for, such as a commit or a flush.
 #[derive(Debug, Clone)]
-pub(super) struct Calling {
+pub(super) struct PendingCall {
     call: ProducerCall,
     /// The call's deadline from `max.block.ms`. `None` once the call has timed out: its work continues, and the
     /// application may only repeat the same call.
     until_us: Option<Micros>,
     /// The result of a call that finished after its timeout, kept until the application repeats the call.
-    result: Option<Result<(), Thrown>>,
+    result: Option<Result<(), ThrownException>>,
 }
 
-impl Transactions {
+impl TransactionManager {
     pub(super) fn new(id: TransactionalId) -> Self {
         Self { id, ..Self::default() }
     }
 
     /// Returns the exception to throw if the producer is in an error state (`maybeFailWithError`).
-    fn check(&self) -> Result<(), Thrown> {
+    fn check(&self) -> Result<(), ThrownException> {
         let Some(error) = self.error else { return Ok(()) };
         let is_fenced = matches!(
             error,
             Exception::Of(ErrorCode::ProducerFenced | ErrorCode::InvalidProducerEpoch)
         );
-        Err(Thrown {
+        Err(ThrownException {
             class: if is_fenced { error } else { Exception::Kafka },
             cause: (!is_fenced).then_some(error),
             is_fatal: self.state == State::FatalError,
         })
     }
 
-    fn transition(&mut self, from: State, to: State) -> Result<(), Thrown> {
+    fn transition(&mut self, from: State, to: State) -> Result<(), ThrownException> {
         self.check()?;
         if self.state != from {
             return Err(Exception::IllegalState.into());
@@ -111,7 +111,7 @@ impl Transactions {
 
     /// Makes the state transition for a call. Returns whether the call blocks, or the exception if the current state
     /// does not allow it.
-    fn start(&mut self, call: &ProducerCall) -> Result<bool, Thrown> {
+    fn start(&mut self, call: &ProducerCall) -> Result<bool, ThrownException> {
         match call {
             ProducerCall::Init => self.transition(State::Uninitialized, State::Initializing)?,
             ProducerCall::Begin => self.transition(State::Ready, State::InTransaction)?,
@@ -189,7 +189,7 @@ impl Producer {
         if has_timeout {
             self.call_alarm.arm(until_us, ClientTimer::CallTimeout, ctx);
         }
-        self.calling = Some(Calling {
+        self.calling = Some(PendingCall {
             call,
             until_us: Some(until_us),
             result: None,
@@ -215,11 +215,11 @@ impl Producer {
 
     /// Completes the blocking call and reports its result to the application. If the call has timed out, keeps the
     /// result for its retry.
-    fn finish_call(&mut self, result: Result<(), Thrown>, ctx: &mut Ctx) {
+    fn finish_call(&mut self, result: Result<(), ThrownException>, ctx: &mut Ctx) {
         match self.calling.take() {
             Some(calling) if calling.until_us.is_some() => self.tell_application(calling.call, result, ctx),
             late => {
-                self.calling = late.map(|late| Calling {
+                self.calling = late.map(|late| PendingCall {
                     result: Some(result),
                     ..late
                 });
@@ -227,7 +227,7 @@ impl Producer {
         }
     }
 
-    fn tell_application(&mut self, call: ProducerCall, result: Result<(), Thrown>, ctx: &mut Ctx) {
+    fn tell_application(&mut self, call: ProducerCall, result: Result<(), ThrownException>, ctx: &mut Ctx) {
         match result {
             Err(thrown) => {
                 let exception = thrown.cause.unwrap_or(thrown.class).name();
@@ -285,7 +285,7 @@ impl Producer {
             .filter(|old| is_asked && old.state != State::Initializing)
         {
             if is_quiet && old.in_flight.is_none() {
-                *old = Transactions::new(old.next_id.take().unwrap_or_else(|| old.id.clone()));
+                *old = TransactionManager::new(old.next_id.take().unwrap_or_else(|| old.id.clone()));
                 old.state = State::Initializing;
                 self.idempotence = Idempotence::new(true);
             } else {
@@ -297,7 +297,7 @@ impl Producer {
     /// Makes a partition a part of the transaction (`maybeAddPartition`). Kafka's `send()` does this after it has
     /// appended the record. So a record stays in the buffer although `send()` throws, and goes out with a later
     /// transaction.
-    pub(super) fn add_to_transaction(&mut self, partition: u32, ctx: &mut Ctx) -> Result<(), Thrown> {
+    pub(super) fn add_to_transaction(&mut self, partition: u32, ctx: &mut Ctx) -> Result<(), ThrownException> {
         let Some(transactions) = &mut self.transactions else {
             return Ok(());
         };
@@ -364,7 +364,7 @@ impl Producer {
             .as_ref()
             .is_some_and(|calling| calling.call != ProducerCall::Flush)
         {
-            let thrown = Thrown {
+            let thrown = ThrownException {
                 is_fatal,
                 ..error.into()
             };

@@ -1,9 +1,9 @@
 //! The sender's requests for a transaction, one at a time (`Sender.maybeSendAndPollTransactionalRequest`).
 
-use super::{State, Transactions};
+use super::{State, TransactionManager};
 use crate::base::ErrorCode;
 use crate::client::producer::Producer;
-use crate::client::producer::idempotence::Identity;
+use crate::client::producer::idempotence::ProducerIdAndEpoch;
 use crate::local_call::Exception;
 use crate::node::{ClientTimer, Ctx};
 use crate::trace::{Fact, Permission};
@@ -17,7 +17,7 @@ use crate::wire::{
 #[derive(Debug, Clone, Copy)]
 pub(super) struct TransactionRequest {
     pub(super) correlation: u32,
-    /// The index of the request's coordinator in [`Transactions::coordinators`].
+    /// The index of the request's coordinator in [`TransactionManager::coordinators`].
     coordinator: usize,
     /// The number of partitions that the request adds to the transaction.
     adds: usize,
@@ -189,13 +189,13 @@ impl Producer {
             coordinator.back_off(&self.requests, ctx);
             return;
         }
-        if error.is_refusal() {
+        if error.is_auth_error() {
             // Backs off, so that an application that retries does not spin.
             coordinator.back_off(&self.requests, ctx);
         }
         match body {
             Some(ResponseBody::FindCoordinator(found) | ResponseBody::FindTransactionCoordinator(found))
-                if !error.is_refusal() =>
+                if !error.is_auth_error() =>
             {
                 coordinator.found(&found, ctx);
             }
@@ -254,7 +254,7 @@ impl Producer {
                 // The cluster was upgraded to `transaction.version` 2, which begins with a new epoch
                 // (`maybeUpdateTransactionV2Enabled`).
                 transactions.needs_new_epoch |= next.bumps_epoch && !transactions.bumps_epoch;
-                self.idempotence.set_identity(Identity { producer_id, epoch });
+                self.idempotence.set_identity(ProducerIdAndEpoch { producer_id, epoch });
                 self.complete_transaction(ctx);
             }
             ResponseBody::AddPartitionsToTxn(_) => {
@@ -290,7 +290,7 @@ impl Producer {
     }
 }
 
-impl Transactions {
+impl TransactionManager {
     /// Maps a coordinator's error code to the exception that the application gets, and whether it is fatal.
     fn exception_for(&self, api: Api, error: ErrorCode) -> (Exception, bool) {
         match error {

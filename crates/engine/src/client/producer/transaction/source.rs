@@ -3,7 +3,7 @@
 
 use super::State;
 use crate::client::producer::{Caller, Producer};
-use crate::local_call::{ProducerCall, Thrown};
+use crate::local_call::{ProducerCall, ThrownException};
 use crate::node::{Alarm, AppTimer, ClientTimer, Ctx};
 use crate::wire::TransactionalId;
 
@@ -74,7 +74,7 @@ impl Producer {
     pub(in crate::client::producer) fn on_returned(
         &mut self,
         call: ProducerCall,
-        result: Result<(), Thrown>,
+        result: Result<(), ThrownException>,
         caller: &mut dyn Caller,
         ctx: &mut Ctx,
     ) {

@@ -34,7 +34,7 @@ pub(super) struct Lifecycle {
     /// Time of the next registration or heartbeat. `None` while a response is awaited, or when none is due.
     pub(super) next_us: Option<Micros>,
     /// Whether to send the next heartbeat as soon as the pending response arrives.
-    hurries: bool,
+    is_heartbeat_urgent: bool,
     failures: u32,
     shut_down: Option<ShutDown>,
     alarm: Alarm,
@@ -125,7 +125,7 @@ impl Broker {
         let lifecycle = &mut self.controller.lifecycle;
         lifecycle.in_flight = Some(in_flight);
         lifecycle.next_us = None;
-        lifecycle.hurries = false;
+        lifecycle.is_heartbeat_urgent = false;
     }
 
     fn registration(&self) -> RequestBody {
@@ -158,7 +158,7 @@ impl Broker {
         if lifecycle.shut_down.is_some_and(|shut_down| shut_down.over) {
             return;
         }
-        let at = ctx.now() + if lifecycle.hurries { 0 } else { after_us };
+        let at = ctx.now() + if lifecycle.is_heartbeat_urgent { 0 } else { after_us };
         lifecycle.next_us = Some(at);
         let cause = ctx.cause();
         ctx.set_cause(self.controller.since);
@@ -178,7 +178,7 @@ impl Broker {
 
     fn communicate_now(&mut self, ctx: &mut Ctx) {
         if self.controller.lifecycle.in_flight.is_some() {
-            self.controller.lifecycle.hurries = true;
+            self.controller.lifecycle.is_heartbeat_urgent = true;
         } else {
             self.controller.lifecycle.next_us = Some(ctx.now());
             self.communicate(ctx);
@@ -252,7 +252,7 @@ impl Broker {
         match &mut lifecycle.shut_down {
             Some(_) if response.should_shut_down => self.stop_waiting(ctx),
             // The controller may allow the shutdown soon, so the second heartbeat comes early.
-            Some(shut_down) if !shut_down.answered && !lifecycle.hurries => {
+            Some(shut_down) if !shut_down.answered && !lifecycle.is_heartbeat_urgent => {
                 shut_down.answered = true;
                 self.communicate_in(SECOND_SHUT_DOWN_HEARTBEAT_US, ctx);
             }

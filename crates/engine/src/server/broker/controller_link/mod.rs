@@ -27,7 +27,7 @@ pub(super) struct ControllerLink {
     rack: Option<Arc<str>>,
     observer: Observer,
     lifecycle: Lifecycle,
-    asks: Asks,
+    requests: ControllerRequestQueue,
     pub(super) is_creating_topic: bool,
     correlation: u32,
     /// The event that started the process: the cause of registrations and heartbeats.
@@ -57,7 +57,7 @@ impl ControllerLink {
             rack,
             observer: Observer::default(),
             lifecycle: Lifecycle::default(),
-            asks: Asks::default(),
+            requests: ControllerRequestQueue::default(),
             is_creating_topic: false,
             correlation: 0,
             since: 0,
@@ -101,7 +101,7 @@ impl ControllerLink {
 
     /// Returns the topics whose creation the broker itself has requested and is still waiting for.
     pub(super) fn creations(&self) -> impl Iterator<Item = &Arc<str>> {
-        let own = self.asks.0.iter().filter(|ask| ask.client.is_none());
+        let own = self.requests.0.iter().filter(|ask| ask.client.is_none());
         own.filter_map(|ask| match &ask.body {
             RequestBody::Envelope(envelope) if let ForwardedRequest::CreateTopic(topic) = &envelope.request => {
                 Some(&topic.name)
@@ -113,7 +113,7 @@ impl ControllerLink {
     /// Drops the forwarded request of a client whose connection has closed.
     pub(super) fn forget_client(&mut self, node: NodeId, channel: Channel) {
         let is_its = |client: ReplyTo| (client.node, client.channel) == (node, channel);
-        self.asks.0.retain(|ask| !ask.client.is_some_and(is_its));
+        self.requests.0.retain(|ask| !ask.client.is_some_and(is_its));
     }
 
     /// Sends a request to a controller, with a timeout of `patience_us`.
@@ -166,10 +166,10 @@ impl Broker {
             return Some(body);
         }
         if not_controller {
-            self.ask_again(|ask| ask.is(from, correlation), ctx);
+            self.retry_controller_requests(|ask| ask.is(from, correlation), ctx);
             return None;
         }
-        let Some(client) = self.controller.asks.answered(from, correlation)?.client else {
+        let Some(client) = self.controller.requests.answered(from, correlation)?.client else {
             return Some(body);
         };
         self.answer(client, body, ctx);
@@ -182,7 +182,7 @@ impl Broker {
         if self.controller.lifecycle.lost(|request| request.to == from) {
             self.communicate_in(PAUSE_US, ctx);
         }
-        self.ask_again(|ask| ask.to == from, ctx);
+        self.retry_controller_requests(|ask| ask.to == from, ctx);
     }
 
     /// Handles timeouts and retries.
@@ -198,13 +198,13 @@ impl Broker {
             self.communicate_after_failure(ctx);
         }
         self.communicate(ctx);
-        self.ask_again(late, ctx);
-        self.send_asks(ctx);
+        self.retry_controller_requests(late, ctx);
+        self.send_controller_requests(ctx);
         let controller = &self.controller;
         let moments = [
             controller.observer.next_deadline(),
             controller.lifecycle.next_deadline(),
-            controller.asks.next_deadline(),
+            controller.requests.next_deadline(),
         ];
         // An overdue request is waiting for an active controller, so it needs no timer.
         if let Some(next) = moments.into_iter().flatten().filter(|at| *at > now).min() {
@@ -215,17 +215,17 @@ impl Broker {
     /// Called when the quorum reports a new leader.
     fn on_active_controller_known(&mut self, ctx: &mut Ctx) {
         self.communicate(ctx);
-        self.send_asks(ctx);
+        self.send_controller_requests(ctx);
     }
 }
 
 /// The pending requests to the active controller. There are few: at most one for each part of the broker and for each
 /// client connection.
 #[derive(Debug, Clone, Default)]
-struct Asks(Vec<Ask>);
+struct ControllerRequestQueue(Vec<QueuedControllerRequest>);
 
 #[derive(Debug, Clone)]
-struct Ask {
+struct QueuedControllerRequest {
     body: RequestBody,
     /// The client that the request is forwarded for; `None` for the broker's own request.
     client: Option<ReplyTo>,
@@ -235,10 +235,10 @@ struct Ask {
     at: Micros,
 }
 
-impl Asks {
+impl ControllerRequestQueue {
     /// Removes the request that this response answers.
-    fn answered(&mut self, from: NodeId, correlation: u32) -> Option<Ask> {
-        let is_it = |ask: &Ask| ask.in_flight.is_some_and(|request| request.is(from, correlation));
+    fn answered(&mut self, from: NodeId, correlation: u32) -> Option<QueuedControllerRequest> {
+        let is_it = |ask: &QueuedControllerRequest| ask.in_flight.is_some_and(|request| request.is(from, correlation));
         let index = self.0.iter().position(is_it);
         index.map(|index| self.0.remove(index))
     }
@@ -260,38 +260,39 @@ impl Broker {
     /// Forwards a client's request to the active controller, and repeats it until it is answered. The client gets the
     /// response.
     pub(super) fn ask_controller_for(&mut self, client: Option<ReplyTo>, body: RequestBody, ctx: &mut Ctx) {
-        self.controller.asks.0.push(Ask {
+        self.controller.requests.0.push(QueuedControllerRequest {
             body,
             client,
             cause: ctx.cause(),
             in_flight: None,
             at: ctx.now(),
         });
-        self.send_asks(ctx);
+        self.send_controller_requests(ctx);
     }
 
-    fn send_asks(&mut self, ctx: &mut Ctx) {
+    fn send_controller_requests(&mut self, ctx: &mut Ctx) {
         let Some(active) = self.controller.observer.active_controller() else {
             return;
         };
         let (now, cause) = (ctx.now(), ctx.cause());
         let patience = self.config.session_timeout_us;
-        for index in 0..self.controller.asks.0.len() {
-            let ask = &self.controller.asks.0[index];
+        for index in 0..self.controller.requests.0.len() {
+            let ask = &self.controller.requests.0[index];
             if ask.in_flight.is_none() && ask.at <= now {
                 ctx.set_cause(ask.cause);
                 let body = ask.body.clone();
-                self.controller.asks.0[index].in_flight = Some(self.controller.request(active, body, patience, ctx));
+                self.controller.requests.0[index].in_flight =
+                    Some(self.controller.request(active, body, patience, ctx));
             }
         }
         ctx.set_cause(cause);
     }
 
     /// Schedules a retry, after a backoff, of the in-flight requests that match `which`.
-    fn ask_again(&mut self, which: impl Fn(&InFlight) -> bool, ctx: &mut Ctx) {
+    fn retry_controller_requests(&mut self, which: impl Fn(&InFlight) -> bool, ctx: &mut Ctx) {
         let at = ctx.now() + PAUSE_US;
         let mut lost = false;
-        for ask in &mut self.controller.asks.0 {
+        for ask in &mut self.controller.requests.0 {
             if ask.in_flight.as_ref().is_some_and(&which) {
                 ask.in_flight = None;
                 ask.at = at;

@@ -18,7 +18,7 @@ pub(super) struct Observer {
     epoch: QuorumEpoch,
     leader: Option<NodeId>,
     /// Whether the last fetch from the leader failed, so that the next one goes to another voter.
-    doubts: bool,
+    suspects_leader: bool,
     /// The voter that the last fetch went to.
     asked: Option<NodeId>,
     fetch: Option<InFlight>,
@@ -73,7 +73,7 @@ impl Observer {
     /// Chooses the voter to fetch from: the leader, or a random voter if the leader is unknown or does not respond
     /// (`KafkaRaftClient.pollFollowerAsObserver`).
     fn whom_to_ask(&self, voters: &[NodeId], ctx: &mut Ctx) -> NodeId {
-        if let Some(leader) = self.leader.filter(|_| !self.doubts) {
+        if let Some(leader) = self.leader.filter(|_| !self.suspects_leader) {
             return leader;
         }
         let others: Vec<NodeId> = voters
@@ -121,7 +121,7 @@ impl Broker {
         let Some(lost) = observer.fetch.take_if(|fetch| which(fetch)) else {
             return;
         };
-        observer.doubts |= observer.leader == Some(lost.to);
+        observer.suspects_leader |= observer.leader == Some(lost.to);
         let retry_us = observer.pause(ctx.now());
         self.controller.arm(retry_us, ctx);
     }
@@ -146,7 +146,7 @@ impl Broker {
         let observer = &mut self.controller.observer;
         // After an error from the leader, another voter may know of a newer one. If it does not, the leader is tried
         // again.
-        observer.doubts = !served && !is_news && observer.leader == Some(from);
+        observer.suspects_leader = !served && !is_news && observer.leader == Some(from);
         if is_news && observer.leader.is_some() {
             self.on_active_controller_known(ctx);
         }
@@ -193,7 +193,7 @@ impl Broker {
             self.controller.observer.applied = (offset, last.epoch);
             ctx.record_as_cause(Fact::MetadataApplied { offset });
             self.features = self.image.features.or(self.features);
-            if ctx.ends_as_too_old(self.version(), self.features()) {
+            if ctx.crash_if_too_old(self.version(), self.features()) {
                 return;
             }
             self.apply_metadata(entries, ctx);

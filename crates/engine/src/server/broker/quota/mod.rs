@@ -21,13 +21,13 @@ use std::sync::Arc;
 pub(super) struct Quotas {
     /// The `client.id` in the last request of each connection that has one.
     client_ids: ShortMap<(NodeId, Channel), Arc<str>>,
-    rates: ShortMap<(QuotaType, Sharers), Rate>,
+    rates: ShortMap<(QuotaType, QuotaMetricTags), Rate>,
 }
 
 /// Identifies the clients that share a quota, and whose bytes are counted together
 /// (`ClientQuotaManager.quotaMetricTags`).
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-struct Sharers {
+struct QuotaMetricTags {
     user: Option<Arc<str>>,
     /// The `client.id`, if the quota is per id. A simulated client without one is identified by its node (`Err`), as if
     /// it had a unique id.
@@ -96,7 +96,7 @@ impl Broker {
     fn rate(&mut self, of: QuotaType, client: ReplyTo) -> &mut Rate {
         let parts = |(entity, _): (&QuotaEntity, _)| (entity.user.is_some(), entity.client_id.is_some());
         let (by_user, by_id) = self.own_quota(of, client).map_or((false, true), parts);
-        let sharers = Sharers {
+        let sharers = QuotaMetricTags {
             user: by_user.then(|| self.user_of(client).into()),
             client_id: by_id.then(|| self.quotas.client_id(client).cloned().ok_or(client.node)),
         };

@@ -4,7 +4,7 @@ use super::{Broker, RefusedPartition};
 use crate::base::{ErrorCode, PartitionId};
 use crate::node::{Bug, Ctx, ReplyTo};
 use crate::trace::{Fact, Permission};
-use crate::wire::{Acks, AclOperation, Need, RequestBody, ResourceType, ResponseBody};
+use crate::wire::{Acks, AclOperation, RequestBody, RequiredPermission, ResourceType, ResponseBody};
 
 impl Broker {
     /// Authorizes a request, and returns it without the parts that the user is denied. If nothing is left, responds
@@ -55,7 +55,7 @@ impl Broker {
             // The broker auto-creates missing topics, so remove those that the user may not create.
             let may_create = |name: &str| {
                 let (operation, resource_type) = (AclOperation::Create, ResourceType::Topic);
-                let need = Need {
+                let need = RequiredPermission {
                     operation,
                     resource_type,
                     name,

@@ -5,7 +5,7 @@ use crate::base::{ErrorCode, GroupId, Micros, NodeId, Offset, PartitionId};
 use crate::log::{LogEntry, Record};
 use crate::node::{BrokerTimer, Bug, Ctx, ReplyTo};
 use crate::server::broker::Broker;
-use crate::server::share::{AcquireLimits, GivenUp, ShareDeadLetter, SharePartition, Transition};
+use crate::server::share::{AcquireLimits, DeadLetterReason, ShareDeadLetter, SharePartition, Transition};
 use crate::trace::{Fact, ShareFact, ShareStep};
 use crate::wire::{
     AcknowledgementBatch, AcquiredRecords, Channel, IsolationLevel, ResponseBody, ShareFetchRequest,
@@ -22,7 +22,7 @@ impl Broker {
         mut request: ShareFetchRequest,
         ctx: &mut Ctx,
     ) {
-        let acknowledged = self.hear_acknowledgements(&mut request, ctx);
+        let acknowledged = self.apply_acknowledgements(&mut request, ctx);
         if request.is_final {
             self.sharing.sessions.remove(&request.member);
             self.release_member(request.member, ctx);
@@ -69,7 +69,7 @@ impl Broker {
 
     /// Applies the acknowledgements of a share fetch, atomically per partition, and returns each partition's result.
     /// Released records may complete other members' fetches.
-    fn hear_acknowledgements(
+    fn apply_acknowledgements(
         &mut self,
         request: &mut ShareFetchRequest,
         ctx: &mut Ctx,
@@ -106,7 +106,7 @@ impl Broker {
         let result = result.and_then(|shared| shared.acknowledge(member, batches, now));
         match result.and_then(|transitions| self.write_shared(group, partition, ctx).map(|()| transitions)) {
             Ok(transitions) => {
-                note(partition, &transitions, ctx);
+                record_transitions(partition, &transitions, ctx);
                 self.send_dead_letters(group, partition, &transitions, ctx);
                 Ok(())
             }
@@ -118,7 +118,7 @@ impl Broker {
                     delivery_count: 0,
                     member,
                 });
-                note(partition, &refused.collect::<Vec<_>>(), ctx);
+                record_transitions(partition, &refused.collect::<Vec<_>>(), ctx);
                 Err(error)
             }
         }
@@ -145,7 +145,10 @@ impl Broker {
         partition: PartitionId,
         ctx: &mut Ctx,
     ) -> Result<&mut SharePartition, ErrorCode> {
-        let replica = self.replicas.get(partition).ok_or_else(|| self.not_here(partition))?;
+        let replica = self
+            .replicas
+            .get(partition)
+            .ok_or_else(|| self.missing_replica_error(partition))?;
         if !replica.is_leader() {
             return Err(ErrorCode::NotLeaderOrFollower);
         }
@@ -220,7 +223,10 @@ impl Broker {
         let shared = self.shared(group, partition, ctx)?;
         shared.archive_missing(0..start);
         let from = shared.next_fetch_offset();
-        let replica = self.replicas.get(partition).ok_or_else(|| self.not_here(partition))?;
+        let replica = self
+            .replicas
+            .get(partition)
+            .ok_or_else(|| self.missing_replica_error(partition))?;
         let isolation = self.share_config(group).isolation;
         let (from, up_to) = (from.max(start), replica.readable_end(isolation));
         if from >= up_to {
@@ -258,7 +264,7 @@ impl Broker {
                 delivery_count: range.delivery_count,
                 member,
             };
-            note(partition, &[transition], ctx);
+            record_transitions(partition, &[transition], ctx);
         }
         let until = ctx.now() + self.share_config(group).record_lock_duration_us;
         self.sharing.lock_alarm.arm(until, BrokerTimer::ShareLocks, ctx);
@@ -309,7 +315,7 @@ impl Broker {
         if !self.sharing.lock_alarm.rang(now) {
             return;
         }
-        self.give_back(|shared| shared.expire_locks(now), true, ctx);
+        self.release_records(|shared| shared.expire_locks(now), true, ctx);
         let next = self
             .sharing
             .partitions
@@ -351,13 +357,13 @@ impl Broker {
     }
 
     fn release_member(&mut self, member: ShareMember, ctx: &mut Ctx) {
-        self.give_back(|shared| shared.release_member(member), false, ctx);
+        self.release_records(|shared| shared.release_member(member), false, ctx);
     }
 
     /// Releases records by applying `how` to each share partition, then completes the fetches that wait for them. A
     /// share partition whose state cannot be persisted is dropped from the cache, unless `counts_unwritten` is set
     /// (`SharePartition.releaseAcquisitionLockOnTimeout`).
-    fn give_back(
+    fn release_records(
         &mut self,
         how: impl Fn(&mut SharePartition) -> Vec<Transition>,
         counts_unwritten: bool,
@@ -371,7 +377,7 @@ impl Broker {
             }
             let counts = ctx.share_states().write(*partition, group, shared) || counts_unwritten;
             if counts {
-                note(*partition, &transitions, ctx);
+                record_transitions(*partition, &transitions, ctx);
                 changed.push((*partition, group.clone(), transitions));
             }
             counts
@@ -398,7 +404,7 @@ fn count(acquired: &[AcquiredRecords]) -> u32 {
     u32::try_from(records).unwrap_or(u32::MAX)
 }
 
-pub(super) fn note(partition: PartitionId, transitions: &[Transition], ctx: &mut Ctx) {
+pub(super) fn record_transitions(partition: PartitionId, transitions: &[Transition], ctx: &mut Ctx) {
     for transition in transitions {
         ctx.record(Fact::Share(ShareFact {
             step: transition.step,
@@ -427,8 +433,8 @@ impl Broker {
         }
         for transition in transitions {
             let why = match transition.step {
-                ShareStep::Rejected => GivenUp::Rejected,
-                ShareStep::Archived => GivenUp::TooManyDeliveries,
+                ShareStep::Rejected => DeadLetterReason::Rejected,
+                ShareStep::Archived => DeadLetterReason::TooManyDeliveries,
                 _ => continue,
             };
             for offset in transition.first..transition.first + u64::from(transition.records) {
@@ -457,7 +463,7 @@ impl Broker {
                     records: 1,
                     ..*transition
                 };
-                note(partition, &[told], ctx);
+                record_transitions(partition, &[told], ctx);
             }
         }
     }

@@ -9,7 +9,7 @@ use crate::wire::{Channel, ShareConfig, ShareFetchRequest, ShareMember};
 
 /// The broker's share-group state. The persistent part is in `ShareStates`.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Sharing {
+pub(super) struct SharePartitionManager {
     /// The share state of the partitions that the broker leads, by partition and group
     /// (`SharePartitionManager.partitionCache`).
     partitions: ShortMap<(PartitionId, GroupId), SharePartition>,
@@ -31,7 +31,7 @@ struct ParkedShareFetch {
     cause: EventId,
 }
 
-impl Sharing {
+impl SharePartitionManager {
     /// Whether the broker has neither share partitions nor parked share fetches.
     pub(super) fn is_idle(&self) -> bool {
         self.partitions.is_empty() && self.parked.is_empty()

@@ -5,13 +5,19 @@ use super::member::{ConsumerGroupMember, Revocation};
 use super::records::Changes;
 use crate::base::{MemberId, MemberState};
 use crate::node::CoordinatorTimer;
-use crate::server::coordinator::runtime::Turn;
+use crate::server::coordinator::runtime::ShardContext;
 use crate::trace::{EpochWhy, Fact};
 
 impl ConsumerGroup {
     /// Handles a member's session timer (`scheduleConsumerGroupSessionTimeout`). Returns whether the member was
     /// removed.
-    pub(super) fn session_alarm(&mut self, group: u32, number: u32, changes: &mut Changes, turn: &mut Turn) -> bool {
+    pub(super) fn session_alarm(
+        &mut self,
+        group: u32,
+        number: u32,
+        changes: &mut Changes,
+        turn: &mut ShardContext,
+    ) -> bool {
         let Some(member) = self.numbered(number) else {
             return false;
         };
@@ -23,7 +29,13 @@ impl ConsumerGroup {
 
     /// Handles a member's revocation timer (`scheduleConsumerGroupRebalanceTimeout`). A member whose epoch has changed
     /// since has revoked in time. Returns whether the member was removed.
-    pub(super) fn revocation_alarm(&mut self, group: u32, number: u32, changes: &mut Changes, turn: &mut Turn) -> bool {
+    pub(super) fn revocation_alarm(
+        &mut self,
+        group: u32,
+        number: u32,
+        changes: &mut Changes,
+        turn: &mut ShardContext,
+    ) -> bool {
         let Some(member) = self.numbered(number) else {
             return false;
         };
@@ -45,7 +57,7 @@ impl ConsumerGroup {
         self.throw_out(number, EpochWhy::RevocationTimedOut, changes, turn)
     }
 
-    fn throw_out(&mut self, number: u32, why: EpochWhy, changes: &mut Changes, turn: &mut Turn) -> bool {
+    fn throw_out(&mut self, number: u32, why: EpochWhy, changes: &mut Changes, turn: &mut ShardContext) -> bool {
         let Some((id, node)) = self.numbered(number).map(|member| (member.id.clone(), member.node)) else {
             return false;
         };
@@ -57,10 +69,10 @@ impl ConsumerGroup {
 
     /// Removes a member and frees its partitions. The other members learn of it from their heartbeats after the next
     /// target assignment (`consumerGroupFenceMember`).
-    pub(super) fn fence(&mut self, id: &MemberId, why: EpochWhy, changes: &mut Changes, turn: &mut Turn) {
+    pub(super) fn fence(&mut self, id: &MemberId, why: EpochWhy, changes: &mut Changes, turn: &mut ShardContext) {
         self.members.remove(id);
         changes.removed(id);
-        self.known = self.described();
+        self.subscription_metadata = self.described();
         self.raise_epoch(why, turn);
         changes.epoch(self);
     }
@@ -68,7 +80,7 @@ impl ConsumerGroup {
 
 impl ConsumerGroupMember {
     /// Starts the rebalance timeout when the member has partitions to revoke, and clears it otherwise.
-    pub(super) fn time_revocation(&mut self, group: u32, turn: &mut Turn) {
+    pub(super) fn time_revocation(&mut self, group: u32, turn: &mut ShardContext) {
         if self.state != MemberState::UnrevokedPartitions {
             self.revocation = None;
             return;

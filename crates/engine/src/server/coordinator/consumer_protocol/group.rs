@@ -2,7 +2,7 @@
 
 use super::member::ConsumerGroupMember;
 use crate::base::{ErrorCode, GroupId, MemberId, Micros, PartitionId, ServerAssignor, ShortMap, TopicId};
-use crate::server::coordinator::runtime::Turn;
+use crate::server::coordinator::runtime::ShardContext;
 use crate::trace::{EpochWhy, Fact, GroupStateName};
 use crate::wire::OffsetCommitRequest;
 use std::sync::Arc;
@@ -30,10 +30,10 @@ pub(in crate::server::coordinator) struct ConsumerGroup {
     pub(super) last_member: u32,
     /// The subscribed topics and their partition counts at the last epoch change. Replaces Kafka's metadata hash
     /// (KIP-1101).
-    pub(super) known: Vec<(TopicId, u16)>,
+    pub(super) subscription_metadata: Vec<(TopicId, u16)>,
     pub(super) topics: Topics,
-    /// Whether the next heartbeat must check if [`known`](Self::known) is out of date.
-    pub(super) look_again: bool,
+    /// Whether the next heartbeat must check if [`subscription_metadata`](Self::subscription_metadata) is out of date.
+    pub(super) needs_metadata_refresh: bool,
     pub(super) state: GroupStateName,
     /// Counts changes. A failed write is undone only if no other change followed it.
     pub(super) revision: u64,
@@ -50,9 +50,9 @@ impl ConsumerGroup {
             default_assignor: ServerAssignor::Uniform,
             members: ShortMap::new(),
             last_member: 0,
-            known: Vec::new(),
+            subscription_metadata: Vec::new(),
             topics: [].into(),
-            look_again: true,
+            needs_metadata_refresh: true,
             state: GroupStateName::Empty,
             revision: 0,
         }
@@ -94,7 +94,7 @@ impl ConsumerGroup {
             .subscribed()
             .iter()
             .any(|topic| partitions_of(*topic, &self.topics) != partitions_of(*topic, topics));
-        self.look_again |= changed;
+        self.needs_metadata_refresh |= changed;
         self.topics = topics.clone();
     }
 
@@ -118,7 +118,7 @@ impl ConsumerGroup {
     }
 
     /// Raises the group epoch. A new group starts with 2, because members without a target are in epoch 1.
-    pub(super) fn raise_epoch(&mut self, why: EpochWhy, turn: &mut Turn) {
+    pub(super) fn raise_epoch(&mut self, why: EpochWhy, turn: &mut ShardContext) {
         self.epoch = if self.epoch == 0 { 2 } else { self.epoch + 1 };
         let epoch = self.epoch();
         turn.ctx.record_as_cause(Fact::GroupEpochBumped {
@@ -129,7 +129,7 @@ impl ConsumerGroup {
     }
 
     /// Derives the state from members and epochs (`ConsumerGroup.maybeUpdateGroupState`).
-    pub(super) fn update_state(&mut self, turn: &mut Turn) {
+    pub(super) fn update_state(&mut self, turn: &mut ShardContext) {
         debug_assert!(
             self.assignment_epoch <= self.epoch,
             "the assignment epoch follows the group epoch"

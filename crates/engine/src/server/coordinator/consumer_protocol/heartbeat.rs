@@ -6,7 +6,7 @@ use super::reconcile::Goal;
 use super::records::Changes;
 use crate::base::{ErrorCode, MemberId, NodeId, PartitionId};
 use crate::node::Bug;
-use crate::server::coordinator::runtime::Turn;
+use crate::server::coordinator::runtime::ShardContext;
 use crate::trace::{EpochWhy, Fact, ReconcileStep};
 use crate::wire::{
     ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse, JOIN_EPOCH, LEAVE_EPOCH, STATIC_LEAVE_EPOCH,
@@ -25,7 +25,7 @@ impl ConsumerGroup {
         group: u32,
         request: &ConsumerGroupHeartbeatRequest,
         changes: &mut Changes,
-        turn: &mut Turn,
+        turn: &mut ShardContext,
     ) -> Result<ConsumerGroupHeartbeatResponse, ErrorCode> {
         if request.member_epoch == LEAVE_EPOCH || request.member_epoch == STATIC_LEAVE_EPOCH {
             return self.leave(request, changes, turn);
@@ -51,7 +51,7 @@ impl ConsumerGroup {
         let has_new_subscription = self.update_member(from, request, is_new, changes);
         self.update_epoch(has_new_subscription, is_new, changes, turn);
         self.update_target(changes, turn);
-        let before = self.lead(group, request, has_new_subscription, changes, turn);
+        let before = self.reconcile_member(group, request, has_new_subscription, changes, turn);
         let Some(member) = self.members.get_mut(&request.member) else {
             return Err(ErrorCode::UnknownMemberId);
         };
@@ -167,17 +167,23 @@ impl ConsumerGroup {
 
     /// Raises the epoch if a subscription or the partition count of a subscribed topic has changed
     /// (`updateSubscriptionMetadata`).
-    fn update_epoch(&mut self, has_new_subscription: bool, is_new: bool, changes: &mut Changes, turn: &mut Turn) {
+    fn update_epoch(
+        &mut self,
+        has_new_subscription: bool,
+        is_new: bool,
+        changes: &mut Changes,
+        turn: &mut ShardContext,
+    ) {
         let bumps = self.epoch == 0 || has_new_subscription;
-        if !bumps && !self.look_again {
+        if !bumps && !self.needs_metadata_refresh {
             return;
         }
-        self.look_again = false;
+        self.needs_metadata_refresh = false;
         let described = self.described();
-        if !bumps && described == self.known {
+        if !bumps && described == self.subscription_metadata {
             return;
         }
-        self.known = described;
+        self.subscription_metadata = described;
         let why = if is_new {
             EpochWhy::MemberJoined
         } else if has_new_subscription {
@@ -190,13 +196,13 @@ impl ConsumerGroup {
     }
 
     /// Moves the member one step towards its target assignment. Returns the partitions that it had before.
-    fn lead(
+    fn reconcile_member(
         &mut self,
         group: u32,
         request: &ConsumerGroupHeartbeatRequest,
         has_new_subscription: bool,
         changes: &mut Changes,
-        turn: &mut Turn,
+        turn: &mut ShardContext,
     ) -> Arc<[PartitionId]> {
         let Some(mut member) = self.members.remove(&request.member) else {
             return [].into();
@@ -235,7 +241,7 @@ impl ConsumerGroup {
         &mut self,
         request: &ConsumerGroupHeartbeatRequest,
         changes: &mut Changes,
-        turn: &mut Turn,
+        turn: &mut ShardContext,
     ) -> Result<ConsumerGroupHeartbeatResponse, ErrorCode> {
         let member = match &request.instance_id {
             None => self.members.get(&request.member),
@@ -249,7 +255,7 @@ impl ConsumerGroup {
         };
         let id = member.ok_or(ErrorCode::UnknownMemberId)?.id.clone();
         if request.instance_id.is_some() && request.member_epoch == STATIC_LEAVE_EPOCH {
-            self.rest(&id, changes);
+            self.leave_temporarily(&id, changes);
         } else {
             self.fence(&id, EpochWhy::MemberLeft, changes, turn);
         }
@@ -265,7 +271,7 @@ impl ConsumerGroup {
 
     /// A static member leaves temporarily: it keeps its partitions until its session ends
     /// (`consumerGroupStaticMemberGroupLeave`).
-    fn rest(&mut self, id: &MemberId, changes: &mut Changes) {
+    fn leave_temporarily(&mut self, id: &MemberId, changes: &mut Changes) {
         if let Some(member) = self.members.get_mut(id) {
             member.epoch = STATIC_LEAVE_EPOCH;
             member.pending_revocation.clear();

@@ -4,7 +4,7 @@ use super::group::ConsumerGroup;
 use super::member::{Assigned, ConsumerGroupMember};
 use crate::base::{MemberId, MemberState, NodeId};
 use crate::log::ConsumerGroupRecord;
-use crate::server::coordinator::runtime::Turn;
+use crate::server::coordinator::runtime::ShardContext;
 
 /// The size in bytes of a record key without its ids: the version, and the lengths of group id and member id.
 const KEY: usize = 2 + 2 + 2;
@@ -29,7 +29,7 @@ impl Changes {
     pub(super) fn epoch(&mut self, group: &ConsumerGroup) {
         let record = ConsumerGroupRecord::Epoch {
             epoch: group.epoch,
-            partitions: group.known.as_slice().into(),
+            partitions: group.subscription_metadata.as_slice().into(),
         };
         self.push(record, KEY + VALUE + 4 + 8);
     }
@@ -99,7 +99,7 @@ impl ConsumerGroup {
         match record {
             ConsumerGroupRecord::Epoch { epoch, partitions } => {
                 self.epoch = *epoch;
-                self.known = partitions.to_vec();
+                self.subscription_metadata = partitions.to_vec();
             }
             ConsumerGroupRecord::TargetEpoch { epoch, at_us } => {
                 self.assignment_epoch = *epoch;
@@ -158,8 +158,8 @@ impl ConsumerGroup {
 
     /// Restarts the group's timers after it was loaded or rolled back. Every member gets a full session timeout and a
     /// full revocation timeout.
-    pub(in crate::server::coordinator) fn start(&mut self, group: u32, turn: &mut Turn) {
-        self.look_again = true;
+    pub(in crate::server::coordinator) fn start(&mut self, group: u32, turn: &mut ShardContext) {
+        self.needs_metadata_refresh = true;
         let timeout_us = turn.config.consumer_session_timeout_us;
         for member in self.members.values_mut() {
             // Alarms of the previous coordinator may have rung already.

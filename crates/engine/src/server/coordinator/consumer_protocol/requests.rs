@@ -6,9 +6,9 @@ use crate::base::ErrorCode;
 use crate::log::{ConsumerGroupRecord, CoordinatorRecord};
 use crate::node::ReplyTo;
 use crate::server::coordinator::group::Group;
-use crate::server::coordinator::records::{Stored, length};
+use crate::server::coordinator::records::{AfterWrite, length};
 use crate::server::coordinator::responses::heartbeat_error;
-use crate::server::coordinator::runtime::Turn;
+use crate::server::coordinator::runtime::ShardContext;
 use crate::trace::EpochWhy;
 use crate::wire::{ConsumerGroupHeartbeatRequest, JoinGroupRequest, LeaveGroupRequest, ResponseBody};
 
@@ -20,7 +20,7 @@ impl Group {
         reply_to: ReplyTo,
         request: &ConsumerGroupHeartbeatRequest,
         topics: &Topics,
-        turn: &mut Turn,
+        turn: &mut ShardContext,
     ) {
         if self.consumer_protocol.is_none() && !(self.members.is_empty() && self.pending.is_empty()) {
             return turn.reply(reply_to, heartbeat_error(ErrorCode::GroupIdNotFound));
@@ -53,7 +53,7 @@ impl Group {
         &mut self,
         reply_to: ReplyTo,
         request: JoinGroupRequest,
-        turn: &mut Turn,
+        turn: &mut ShardContext,
     ) {
         if self.consumer_protocol.as_ref().is_some_and(|group| !group.is_empty()) {
             let error = ErrorCode::InconsistentGroupProtocol;
@@ -68,7 +68,7 @@ impl Group {
         &mut self,
         reply_to: ReplyTo,
         request: &LeaveGroupRequest,
-        turn: &mut Turn,
+        turn: &mut ShardContext,
     ) {
         let Some(group) = &mut self.consumer_protocol else {
             return;
@@ -90,21 +90,25 @@ impl Group {
         self.store_changes(changes, before, Some(response), turn);
     }
 
-    pub(in crate::server::coordinator) fn consumer_session_alarm(&mut self, member: u32, turn: &mut Turn) {
+    pub(in crate::server::coordinator) fn consumer_session_alarm(&mut self, member: u32, turn: &mut ShardContext) {
         let number = self.number;
         self.expire(turn, |group, changes, turn| {
             group.session_alarm(number, member, changes, turn)
         });
     }
 
-    pub(in crate::server::coordinator) fn revocation_alarm(&mut self, member: u32, turn: &mut Turn) {
+    pub(in crate::server::coordinator) fn revocation_alarm(&mut self, member: u32, turn: &mut ShardContext) {
         let number = self.number;
         self.expire(turn, |group, changes, turn| {
             group.revocation_alarm(number, member, changes, turn)
         });
     }
 
-    fn expire(&mut self, turn: &mut Turn, look: impl FnOnce(&mut ConsumerGroup, &mut Changes, &mut Turn) -> bool) {
+    fn expire(
+        &mut self,
+        turn: &mut ShardContext,
+        look: impl FnOnce(&mut ConsumerGroup, &mut Changes, &mut ShardContext) -> bool,
+    ) {
         let Some(group) = &mut self.consumer_protocol else {
             return;
         };
@@ -116,7 +120,12 @@ impl Group {
     }
 
     /// Undoes changes that could not be written, unless another change has followed.
-    pub(in crate::server::coordinator) fn undo(&mut self, before: &ConsumerGroup, revision: u64, turn: &mut Turn) {
+    pub(in crate::server::coordinator) fn undo(
+        &mut self,
+        before: &ConsumerGroup,
+        revision: u64,
+        turn: &mut ShardContext,
+    ) {
         if let Some(group) = self.consumer_protocol.as_deref_mut()
             && group.revision == revision
         {
@@ -130,14 +139,14 @@ impl Group {
         changes: Changes,
         before: Box<ConsumerGroup>,
         response: Option<(ReplyTo, ResponseBody)>,
-        turn: &mut Turn,
+        turn: &mut ShardContext,
     ) {
         let Some(group) = &mut self.consumer_protocol else {
             return;
         };
         group.revision += 1;
         let revision = group.revision;
-        let then = Stored::Consumer { before, revision };
+        let then = AfterWrite::Consumer { before, revision };
         let key_bytes = length(&self.id);
         let record = |(record, bytes): (ConsumerGroupRecord, u32)| {
             let group = self.id.clone();

@@ -4,7 +4,7 @@ use super::group::ConsumerGroup;
 use super::records::Changes;
 use crate::assignor::{MemberSubscription, range, server_uniform};
 use crate::base::{MemberId, Micros, PartitionId, ServerAssignor, TopicId};
-use crate::server::coordinator::runtime::Turn;
+use crate::server::coordinator::runtime::ShardContext;
 use crate::trace::Fact;
 use tiny_sort::stable::sort;
 
@@ -22,7 +22,7 @@ impl ConsumerGroup {
 
     /// Computes the target assignment for the current group epoch. If the last one is more recent than
     /// `group.consumer.assignment.interval.ms`, leaves that to a later heartbeat, so that more members can join first.
-    pub(super) fn update_target(&mut self, changes: &mut Changes, turn: &mut Turn) {
+    pub(super) fn update_target(&mut self, changes: &mut Changes, turn: &mut ShardContext) {
         self.default_assignor = turn.config.consumer_assignor;
         let now = turn.ctx.now();
         let interval_us = turn.config.consumer_assignment_interval_us;

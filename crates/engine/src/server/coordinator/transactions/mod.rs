@@ -9,8 +9,8 @@ mod rules;
 
 pub(crate) use config::{TransactionConfig, transaction_settings};
 
-use super::records::{Stored, batch_of, length};
-use super::runtime::{OFFSETS_TOPIC, Shard, TRANSACTIONS_TOPIC, Turn, Write, partition_of};
+use super::records::{AfterWrite, batch_of, length};
+use super::runtime::{CoordinatorWriteEvent, OFFSETS_TOPIC, Shard, ShardContext, TRANSACTIONS_TOPIC, partition_of};
 use crate::base::{ErrorCode, EventId, PartitionId, ProducerId};
 use crate::log::{CoordinatorRecord, LogEntry, TransactionMetadata, TransactionState};
 use crate::node::{Alarm, CoordinatorTimer, ReplyTo};
@@ -59,7 +59,7 @@ struct Entry {
 
 /// A transaction that the coordinator has decided to commit or abort, and whose partitions still need markers.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Decided<'a> {
+pub(crate) struct DecidedTransaction<'a> {
     pub(crate) id: &'a TransactionalId,
     pub(crate) partition: PartitionId,
     pub(crate) metadata: &'a TransactionMetadata,
@@ -79,7 +79,7 @@ impl Shard for TransactionShard {
         ResponseBody::with_error(body.api(), error)
     }
 
-    fn on_request(&mut self, partition: PartitionId, reply_to: ReplyTo, body: RequestBody, turn: &mut Turn) {
+    fn on_request(&mut self, partition: PartitionId, reply_to: ReplyTo, body: RequestBody, turn: &mut ShardContext) {
         let Some(id) = id_of(&body) else { return };
         let api = body.api();
         // A state loaded from the log may be uncommitted, so write it again before responding. Otherwise a leader could
@@ -109,7 +109,7 @@ impl Shard for TransactionShard {
         }
     }
 
-    fn on_timer(&mut self, timer: CoordinatorTimer, turn: &mut Turn) {
+    fn on_timer(&mut self, timer: CoordinatorTimer, turn: &mut ShardContext) {
         let now = turn.ctx.now();
         let alarm = match timer {
             CoordinatorTimer::TransactionTimeouts => &mut self.timeouts,
@@ -145,7 +145,7 @@ impl Shard for TransactionShard {
         self.schedule_checks(turn);
     }
 
-    fn load(&mut self, partition: PartitionId, log: &[&LogEntry], turn: &mut Turn) {
+    fn load(&mut self, partition: PartitionId, log: &[&LogEntry], turn: &mut ShardContext) {
         for record in log.iter().flat_map(|entry| entry.batch.coordinator_records()) {
             match record {
                 CoordinatorRecord::Transaction { id, metadata: None } => _ = self.ids.remove(id),
@@ -166,13 +166,13 @@ impl Shard for TransactionShard {
         self.schedule_checks(turn);
     }
 
-    fn unload(&mut self, partition: PartitionId, turn: &mut Turn) {
+    fn unload(&mut self, partition: PartitionId, turn: &mut ShardContext) {
         self.ids.retain(|_, entry| entry.partition != partition);
         turn.fail_writes(partition);
     }
 
-    fn stored(&mut self, write: &mut Write, result: Result<(), ErrorCode>, turn: &mut Turn) {
-        let Stored::Transaction { id, next } = &write.then else {
+    fn stored(&mut self, write: &mut CoordinatorWriteEvent, result: Result<(), ErrorCode>, turn: &mut ShardContext) {
+        let AfterWrite::Transaction { id, next } = &write.then else {
             return;
         };
         let Some(entry) = self.ids.get_mut(id) else { return };
@@ -240,13 +240,13 @@ impl TransactionShard {
     }
 
     /// The transactions whose markers may be sent.
-    pub(crate) fn decided(&self) -> impl Iterator<Item = Decided<'_>> {
+    pub(crate) fn decided(&self) -> impl Iterator<Item = DecidedTransaction<'_>> {
         self.ids.iter().filter_map(|(id, entry)| {
             let metadata = entry
                 .metadata
                 .as_ref()
                 .filter(|known| entry.is_settled && known.decision().is_some())?;
-            Some(Decided {
+            Some(DecidedTransaction {
                 id,
                 partition: entry.partition,
                 metadata,
@@ -256,13 +256,13 @@ impl TransactionShard {
     }
 
     /// Records that a transaction's markers have been written to these partitions. Ignored unless `decision` is still
-    /// the event of its [`Decided`].
+    /// the event of its [`DecidedTransaction`].
     pub(super) fn marked(
         &mut self,
         id: &TransactionalId,
         decision: EventId,
         partitions: &[PartitionId],
-        turn: &mut Turn,
+        turn: &mut ShardContext,
     ) {
         let entry = self.ids.get_mut(id).filter(|entry| entry.event == decision);
         if let Some(known) = entry.and_then(|entry| entry.metadata.as_mut()) {
@@ -271,7 +271,7 @@ impl TransactionShard {
         }
     }
 
-    fn next_for(&mut self, id: &TransactionalId, body: &RequestBody, turn: &mut Turn) -> rules::Next {
+    fn next_for(&mut self, id: &TransactionalId, body: &RequestBody, turn: &mut ShardContext) -> rules::Next {
         let entry = self.ids.get(id);
         let known = entry.and_then(|entry| entry.metadata.as_ref());
         let timeouts = 1..=self.config.max_timeout_us;
@@ -322,7 +322,12 @@ impl TransactionShard {
         }
     }
 
-    fn fence(&self, known: &TransactionMetadata, why: FenceProducerWhy, turn: &mut Turn) -> TransactionMetadata {
+    fn fence(
+        &self,
+        known: &TransactionMetadata,
+        why: FenceProducerWhy,
+        turn: &mut ShardContext,
+    ) -> TransactionMetadata {
         let (producer_id, epoch) = (known.producer_id, known.epoch);
         turn.ctx.record_as_cause(Fact::ProducerFenced {
             producer_id,
@@ -332,7 +337,7 @@ impl TransactionShard {
         rules::fence(known, bumps_epoch(turn))
     }
 
-    fn success(&self, api: Api, id: &str, metadata: Option<&TransactionMetadata>, turn: &Turn) -> ResponseBody {
+    fn success(&self, api: Api, id: &str, metadata: Option<&TransactionMetadata>, turn: &ShardContext) -> ResponseBody {
         let (producer_id, epoch) = metadata.map_or((0, 0), rules::next_identity);
         let response = TransactionResponse {
             error: ErrorCode::None,
@@ -350,7 +355,7 @@ impl TransactionShard {
 
     /// Completes a decided transaction once all its markers are written. A decision loaded from the log is first
     /// written again: it may be uncommitted, and the next coordinator could then decide otherwise.
-    fn advance(&mut self, id: &TransactionalId, turn: &mut Turn) {
+    fn advance(&mut self, id: &TransactionalId, turn: &mut ShardContext) {
         let Some(entry) = self.ids.get(id).filter(|entry| !entry.is_writing) else {
             return;
         };
@@ -369,7 +374,7 @@ impl TransactionShard {
         partition: PartitionId,
         mut next: Option<TransactionMetadata>,
         response: Option<(ReplyTo, ResponseBody)>,
-        turn: &mut Turn,
+        turn: &mut ShardContext,
     ) {
         debug_assert!(
             self.ids.get(id).is_none_or(|entry| !entry.is_writing),
@@ -389,11 +394,11 @@ impl TransactionShard {
         };
         let bytes = RECORD_BYTES + length(id) + partitions * PARTITION_BYTES;
         let batch = batch_of(vec![(record, bytes)], None, turn);
-        let then = Stored::Transaction {
+        let then = AfterWrite::Transaction {
             id: id.clone(),
             next: next.map(Box::new),
         };
-        let write = Write {
+        let write = CoordinatorWriteEvent {
             partition,
             end: 0,
             response,
@@ -403,7 +408,7 @@ impl TransactionShard {
         turn.write(write, Some(batch));
     }
 
-    fn schedule_checks(&mut self, turn: &mut Turn) {
+    fn schedule_checks(&mut self, turn: &mut ShardContext) {
         let now = turn.ctx.now();
         self.timeouts.arm(
             now + self.config.abort_interval_us,
@@ -419,7 +424,7 @@ impl TransactionShard {
 }
 
 /// Whether the cluster has `transaction.version` 2.
-fn bumps_epoch(turn: &Turn) -> bool {
+fn bumps_epoch(turn: &ShardContext) -> bool {
     turn.image
         .features
         .unwrap_or(turn.config.formatted)

@@ -124,7 +124,7 @@ impl World {
         let name = self.dictionary.key_text(key).clone();
         match self.setup.find_group(&name) {
             Some(group) if self.trace.statistics.reads(topic, group).is_some() => {
-                self.take_up_stand_in(group);
+                self.promote_placeholder_group(group);
             }
             Some(group) if self.consumers_of(&name).next().is_none() => {
                 let setup = Arc::make_mut(&mut self.setup);

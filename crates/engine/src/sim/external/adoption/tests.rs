@@ -230,7 +230,7 @@ fn a_real_group_takes_the_place_of_the_stand_in_with_its_member_and_its_lag() {
     let billing = client.0.first();
     assert_eq!(
         billing.drain()[0].when,
-        crate::observe::Drains::Empty,
+        crate::observe::DrainTime::Empty,
         "its partition has an owner"
     );
     assert_eq!(

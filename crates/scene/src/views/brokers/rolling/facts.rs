@@ -2,7 +2,7 @@
 
 use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::observe::ClusterView;
-use partitura_engine::sim::{Command, Focus, Rolled};
+use partitura_engine::sim::{BrokerRestartState, Command, Focus};
 use partitura_engine::wire::KafkaVersion;
 
 /// The rolling restart that is under way, or the last one, or else the one that the script will begin.
@@ -13,7 +13,7 @@ pub(in crate::views::brokers) struct RollingFacts {
     /// Whether all brokers run again, and are in sync.
     pub(in crate::views::brokers) is_done: bool,
     /// The restart state of each broker. Empty before the rolling restart has begun.
-    pub(in crate::views::brokers) brokers: Vec<Rolled>,
+    pub(in crate::views::brokers) brokers: Vec<BrokerRestartState>,
     /// How long each broker stays down (`restart.down.ms`).
     pub(in crate::views::brokers) down_us: Micros,
     /// Whether each broker has the newest version. Empty in a run that does not simulate versions.
@@ -47,24 +47,27 @@ impl RollingFacts {
     }
 
     /// Returns a broker's restart state. A broker that was added later takes no part, and is always `Waiting`.
-    pub(in crate::views::brokers) fn of(&self, broker: BrokerId) -> Rolled {
+    pub(in crate::views::brokers) fn of(&self, broker: BrokerId) -> BrokerRestartState {
         let index = usize::from(broker.0).wrapping_sub(1);
-        self.brokers.get(index).copied().unwrap_or(Rolled::Waiting)
+        self.brokers.get(index).copied().unwrap_or(BrokerRestartState::Waiting)
     }
 
     /// Returns the state whose symbol shows a broker's actual version. The broker may have been restarted with another
     /// version since its turn.
-    pub(super) fn version_of(&self, broker: BrokerId) -> Rolled {
+    pub(super) fn version_of(&self, broker: BrokerId) -> BrokerRestartState {
         match (self.of(broker), self.are_new.get(usize::from(broker.0).wrapping_sub(1))) {
-            (Rolled::Waiting | Rolled::Started, Some(true)) => Rolled::Started,
-            (Rolled::Waiting | Rolled::Started, Some(false)) => Rolled::Waiting,
+            (BrokerRestartState::Waiting | BrokerRestartState::Started, Some(true)) => BrokerRestartState::Started,
+            (BrokerRestartState::Waiting | BrokerRestartState::Started, Some(false)) => BrokerRestartState::Waiting,
             (state, _) => state,
         }
     }
 
     /// Whether `broker` has been signalled to stop, and has not started again yet.
     pub(in crate::views::brokers) fn has_turn(&self, broker: BrokerId) -> bool {
-        matches!(self.of(broker), Rolled::Stopping | Rolled::Down(_))
+        matches!(
+            self.of(broker),
+            BrokerRestartState::Stopping | BrokerRestartState::Down(_)
+        )
     }
 
     /// Returns the broker that was started last, while the operator waits for the cluster to be in sync. `None` at any
@@ -72,7 +75,7 @@ impl RollingFacts {
     pub(in crate::views::brokers) fn waits_after(&self, view: &ClusterView) -> Option<BrokerId> {
         let mut brokers = view.brokers.iter().map(|broker| broker.id);
         let is_waiting = !self.is_done && !brokers.clone().any(|id| self.has_turn(id));
-        brokers.rfind(|id| is_waiting && self.of(*id) == Rolled::Started)
+        brokers.rfind(|id| is_waiting && self.of(*id) == BrokerRestartState::Started)
     }
 
     /// Describes the progress of the rolling restart, for the picture's text description.
@@ -93,7 +96,7 @@ impl RollingFacts {
             None => format!("is at broker {}", names(&|id| self.has_turn(id))),
         };
         match names(&|id| {
-            Rolled::Started
+            BrokerRestartState::Started
                 == if self.is_upgrade {
                     self.version_of(id)
                 } else {

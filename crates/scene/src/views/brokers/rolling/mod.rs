@@ -14,7 +14,7 @@ use partitura_draw::symbols::tick_symbol;
 use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, around, text_at};
 use partitura_engine::base::BrokerId;
 use partitura_engine::observe::{ClusterView, ReplicaView};
-use partitura_engine::sim::Rolled;
+use partitura_engine::sim::BrokerRestartState;
 use symbols::Barrier;
 
 /// The data and the layout from which the track of a rolling restart is drawn.
@@ -99,8 +99,8 @@ impl Track<'_> {
         let (facts, waits_after) = (self.facts, self.facts.waits_after(self.view));
         let barrier = |before: BrokerId, next: BrokerId| match facts.of(next) {
             _ if facts.has_turn(next) && !self.is_in_sync(before) => Barrier::Broken,
-            Rolled::Waiting if waits_after == Some(before) => Barrier::Holding,
-            Rolled::Waiting => Barrier::Closed,
+            BrokerRestartState::Waiting if waits_after == Some(before) => Barrier::Holding,
+            BrokerRestartState::Waiting => Barrier::Closed,
             _ => Barrier::Open,
         };
         let pairs = self.view.brokers.windows(2);
@@ -128,7 +128,7 @@ impl Track<'_> {
             ]
         } else if self.facts.is_upgrade && !self.has_version_in_head(column) {
             self.version(broker, centre, radius)
-        } else if self.facts.of(broker) == Rolled::Started && self.is_in_sync(broker) {
+        } else if self.facts.of(broker) == BrokerRestartState::Started && self.is_in_sync(broker) {
             tick_symbol(centre, radius * 0.6).to_vec()
         } else {
             vec![Ink::Paper.fill().edged(Ink::Edge, 2.0).circle(centre, radius * 0.35)]
@@ -144,7 +144,7 @@ impl Track<'_> {
     ) -> Vec<Shape> {
         let (state, header) = (self.facts.version_of(broker), self.grid.header);
         let mut shapes = Vec::new();
-        if self.facts.is_upgrade && state == Rolled::Started {
+        if self.facts.is_upgrade && state == BrokerRestartState::Started {
             let head = Rect::new(column.x, column.y, column.w, header);
             shapes.push(symbols::new_ink().fill().faded(0.16).rect(head, 10.0));
             shapes.push(symbols::new_ink().stroke(2.0).rect(column, 10.0));
@@ -155,8 +155,8 @@ impl Track<'_> {
             shapes.extend(self.version(broker, centre, radius));
             taken.push(around(centre, 2.0 * radius, 2.0 * radius));
             let word = match state {
-                Rolled::Started => Some("new"),
-                Rolled::Waiting => Some("old"),
+                BrokerRestartState::Started => Some("new"),
+                BrokerRestartState::Waiting => Some("old"),
                 _ => None,
             };
             let label = |word| text_at(centre.x - radius - 6.0, centre.y, 12.0, word).end();
@@ -184,7 +184,7 @@ impl Track<'_> {
             return;
         };
         let word = match self.facts.of(broker) {
-            Rolled::Stopping => "stops it",
+            BrokerRestartState::Stopping => "stops it",
             _ if self.facts.is_upgrade => "installs",
             _ => "restarts",
         };

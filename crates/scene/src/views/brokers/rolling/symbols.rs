@@ -3,7 +3,7 @@
 use partitura_draw::symbols::{cross_symbol, ring};
 use partitura_draw::{Colour, Ink, PathData, Point, Shape, around};
 use partitura_engine::base::Micros;
-use partitura_engine::sim::Rolled;
+use partitura_engine::sim::BrokerRestartState;
 use std::f64::consts::PI;
 
 /// The state of the barrier that is drawn between two brokers on the track of a rolling restart.
@@ -26,17 +26,24 @@ pub(in crate::views::brokers) fn new_ink() -> Ink {
 
 /// Draws a circle for the old version, or a star for the new one. While the broker is down, a ring counts down around
 /// an empty star.
-pub(super) fn version(centre: Point, radius: f64, state: Rolled, (now_us, down_us): (Micros, Micros)) -> Vec<Shape> {
+pub(super) fn version(
+    centre: Point,
+    radius: f64,
+    state: BrokerRestartState,
+    (now_us, down_us): (Micros, Micros),
+) -> Vec<Shape> {
     match state {
-        Rolled::Started => vec![new_ink().fill().path(star(centre, radius * 1.15))],
-        Rolled::Down(until_us) => {
+        BrokerRestartState::Started => vec![new_ink().fill().path(star(centre, radius * 1.15))],
+        BrokerRestartState::Down(until_us) => {
             let left = until_us.saturating_sub(now_us) as f64 / down_us.max(1) as f64;
             let mut shapes = ring(centre, radius * 0.9, left, new_ink()).to_vec();
             shapes.push(new_ink().stroke(1.2).path(star(centre, radius * 0.55)));
             shapes
         }
-        Rolled::Waiting | Rolled::Stopping => vec![Ink::Edge.fill().circle(centre, radius * 0.75)],
-        Rolled::Removed => Vec::new(),
+        BrokerRestartState::Waiting | BrokerRestartState::Stopping => {
+            vec![Ink::Edge.fill().circle(centre, radius * 0.75)]
+        }
+        BrokerRestartState::Removed => Vec::new(),
     }
 }
 

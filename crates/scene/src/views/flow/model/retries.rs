@@ -4,7 +4,7 @@ use super::consumers::handled;
 use super::{FlowHighlights, Moment, Tail};
 use crate::views::flow::record::{FlowRecord, Station};
 use partitura_draw::RecordLook;
-use partitura_engine::apps::application::Role;
+use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::Micros;
 use partitura_format::seconds_down;
 use partitura_run::projections::traffic::{Detour, Handler, RecordId, RetryStage};
@@ -49,9 +49,9 @@ pub(super) fn side_lanes(moment: &Moment, highlights: &FlowHighlights, tail: Opt
         let topic = moment.world.authoritative_image().topic(&moment.world.topic_for(role));
         topic.map(|(id, _)| tally.ways(id)).unwrap_or_default()
     };
-    let lane = |role: Role| {
+    let lane = |role: ConsumerRole| {
         let (location, tier) = match role {
-            Role::Retry(tier) => (RetryStage::Tier(tier), view.tiers.iter().find(|one| one.tier == tier)),
+            ConsumerRole::Retry(tier) => (RetryStage::Tier(tier), view.tiers.iter().find(|one| one.tier == tier)),
             _ => (RetryStage::Dead, None),
         };
         let mut here: Vec<(RecordId, &Detour)> = moment
@@ -76,8 +76,12 @@ pub(super) fn side_lanes(moment: &Moment, highlights: &FlowHighlights, tail: Opt
             left: view.counters.redriven,
             takes_redrives: role == moment.world.group().application.redrives_to(),
         };
-        if let Role::Retry(tier) = role {
-            let before = ways(if tier == 1 { Role::Main } else { Role::Retry(tier - 1) });
+        if let ConsumerRole::Retry(tier) = role {
+            let before = ways(if tier == 1 {
+                ConsumerRole::Main
+            } else {
+                ConsumerRole::Retry(tier - 1)
+            });
             (lane.entered, lane.left) = (before.sent_on + before.followed, ways(role).processed);
             let last = moment.traffic.work.last(Handler::Tier(tier));
             for record in last.filter(|record| tail.is_none_or(|tail| !tail.lists(record.id))) {

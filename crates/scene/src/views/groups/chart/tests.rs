@@ -5,7 +5,7 @@ use crate::views::groups::lanes::{Bar, ChartLane};
 use crate::views::groups::scene::Past;
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{Setting, parse_action};
-use partitura_engine::trace::{MemberDoes, SpanEnd};
+use partitura_engine::trace::{MemberActivity, SpanEnd};
 use partitura_lesson::Scenario;
 use partitura_run::Run;
 use partitura_run::chart::{ChartLanes, ChartWindow};
@@ -111,7 +111,7 @@ fn the_chart_shows_a_join_and_a_crash() {
         ends(lane(&chart, "c2")).contains(&SpanEnd::Revoked),
         "range is eager: it gives up everything"
     );
-    assert_eq!(lane(&chart, "c1").does, Some(MemberDoes::Gone));
+    assert_eq!(lane(&chart, "c1").does, Some(MemberActivity::Gone));
     let past = past(&run, ChartWindow::All);
     let whys: Vec<String> = past.rebalances.into_iter().map(|told| told.why).collect();
     assert!(whys[0].ends_with("joined"), "{whys:?}");

@@ -4,7 +4,7 @@
 use super::offsets::{position_in_source, stretches};
 use partitura_engine::base::{Micros, NodeId, Offset, PartitionId, System};
 use partitura_engine::log::Log;
-use partitura_engine::sim::{Focus, Mirrored, World};
+use partitura_engine::sim::{Focus, MirroringCounts, World};
 use partitura_engine::trace::{Event, Fact, Region};
 use std::ops::Range;
 
@@ -19,7 +19,7 @@ pub(super) struct LogPair<'w> {
     pub(super) remote: RegionLog<'w>,
     pub(super) partition: u16,
     /// The mirroring metrics of the whole topic, over all partitions.
-    pub(super) metrics: Mirrored,
+    pub(super) metrics: MirroringCounts,
     /// The offsets that MirrorMaker fetched last, and how long ago those records left the source.
     pub(super) fetched: Option<(Range<Offset>, Micros)>,
     /// Whether MirrorMaker runs in the target region, or `None` if that region has no MirrorMaker.
@@ -44,14 +44,14 @@ pub(super) struct RegionLog<'w> {
 
 /// Whether all brokers of the region are down.
 pub(super) fn is_down(world: &World) -> bool {
-    !world.cluster_brokers().any(|broker| world.is_there(broker.into()))
+    !world.cluster_brokers().any(|broker| world.is_alive(broker.into()))
 }
 
 /// Whether the process of at least one of the group's consumers is alive.
 pub(super) fn has_running_consumer(topic: Focus) -> bool {
     topic
         .own_apps()
-        .any(|(number, _)| topic.is_there(NodeId::Consumer(number)))
+        .any(|(number, _)| topic.is_alive(NodeId::Consumer(number)))
 }
 
 impl<'w> LogPair<'w> {
@@ -64,7 +64,7 @@ impl<'w> LogPair<'w> {
         let logs = (0..).zip(logs.map(|(source, remote)| (source.log(), remote.log())));
         let (partition, (source_log, remote_log)) = logs.min_by_key(|(_, (source, _))| source.end() == 0)?;
         let in_source = |offset| position_in_source(source_log, remote_log, offset);
-        let mirror_runs = target.mirror().map(|_| target.is_there(NodeId::System(System::Mirror)));
+        let mirror_runs = target.mirror().map(|_| target.is_alive(NodeId::System(System::Mirror)));
         Some(Self {
             source: RegionLog::new(region, source, partition, source_log, |offset| offset)?,
             remote: RegionLog::new(region.other(), remote, partition, remote_log, in_source)?,

@@ -82,7 +82,7 @@ fn draw_producer(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
 fn draw_quorum(sheet: &mut Sheet, corner: Point) {
     let numbers = 1..=sheet.world.setup().controllers;
     let are_up: Vec<bool> = numbers
-        .map(|number| sheet.world.is_there(NodeId::Controller(number)))
+        .map(|number| sheet.world.is_alive(NodeId::Controller(number)))
         .collect();
     let (up, all) = (are_up.iter().filter(|is_up| **is_up).count(), are_up.len());
     if up == all {

@@ -59,7 +59,7 @@ impl<'w> Stretched<'w> {
         world.flights(&mut flights);
         flights.retain(|flight| flight.kind == FlightKind::Replicate && flight.partition == id);
         let site = |broker: &BrokerId| {
-            let is_down = !world.is_there((*broker).into());
+            let is_down = !world.is_alive((*broker).into());
             let flight = flights.iter().find(|flight| flight.to == (*broker).into());
             Some(Site {
                 rack: world.world().zone_of((*broker).into())?,

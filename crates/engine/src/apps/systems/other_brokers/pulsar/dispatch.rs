@@ -33,7 +33,7 @@ impl<T: Copy> PulsarTopic<T> {
             PulsarSubscription::Shared => {}
             PulsarSubscription::KeyShared => {
                 self.ring = HashRing::new(self.consumers.iter().map(|one| (one.id, one.name.as_str())));
-                self.retry_passed();
+                self.retry_skipped();
             }
             PulsarSubscription::Failover if first != self.active => {
                 self.active = first;
@@ -74,22 +74,22 @@ impl<T: Copy> PulsarTopic<T> {
     /// Sends each message to the owner of its key, but only once no other consumer holds a message with that key
     /// (PIP-379).
     fn dispatch_by_key(&mut self, now: Micros) {
-        while self.passed.len() < LOOK_AHEAD
+        while self.skipped.len() < LOOK_AHEAD
             && let Some((id, hash)) = self.next_due(now)
         {
             let is_drained = |owner: &usize| self.holders.get(&hash).is_none_or(|(holder, _)| holder == owner);
             let owner = self.ring.owner(hash).filter(is_drained);
             match owner.and_then(|owner| self.index_of(owner)) {
                 Some(index) if self.consumers[index].permits() > 0 => self.send(id, index),
-                _ => self.passed.push(id),
+                _ => self.skipped.push(id),
             }
         }
     }
 
     /// Makes the skipped messages of `key_shared` ready again. Until then their keys stay blocked, so no later message
     /// overtakes them.
-    pub(super) fn retry_passed(&mut self) {
-        self.ready.extend(self.passed.drain(..));
+    pub(super) fn retry_skipped(&mut self) {
+        self.ready.extend(self.skipped.drain(..));
     }
 
     /// Takes the oldest message that may be delivered now.
@@ -144,7 +144,7 @@ impl<T: Copy> PulsarTopic<T> {
                 self.holders.remove(&entry.hash);
                 // The previous owner has drained this key, so the new owner may now get its skipped messages.
                 if self.ring.owner(entry.hash) != Some(holder) {
-                    self.retry_passed();
+                    self.retry_skipped();
                 }
             }
         }

@@ -40,11 +40,11 @@ pub struct PulsarTopic<T> {
     subscription: PulsarSubscription,
     nack_delay_us: Micros,
     ledgers: Ledgers<T>,
-    /// The messages to deliver. Like `passed` and `delayed`, this may still contain one that was acknowledged
+    /// The messages to deliver. Like `skipped` and `delayed`, this may still contain one that was acknowledged
     /// meanwhile.
     ready: BTreeSet<MessageId>,
     /// With `key_shared`, the messages that were skipped because the owner of their key could not take them.
-    passed: Vec<MessageId>,
+    skipped: Vec<MessageId>,
     /// The messages whose delivery delay is not over, ordered by the end of the delay.
     delayed: BTreeSet<(Micros, MessageId)>,
     /// Delivered messages, each with its consumer.
@@ -78,7 +78,7 @@ impl<T: Copy> PulsarTopic<T> {
             nack_delay_us: config.negative_ack_delay_us,
             ledgers: Ledgers::new(config.has_retention),
             ready: BTreeSet::new(),
-            passed: Vec::new(),
+            skipped: Vec::new(),
             delayed: BTreeSet::new(),
             pending: BTreeMap::new(),
             holders: BTreeMap::new(),
@@ -115,7 +115,7 @@ impl<T: Copy> PulsarTopic<T> {
     pub fn rewind(&mut self, now: Micros) -> usize {
         self.close_connections("its subscription goes back", now);
         self.ledgers.forget_acks();
-        self.passed.clear();
+        self.skipped.clear();
         self.delayed.clear();
         self.ready = self.ledgers.unacked.keys().copied().collect();
         self.ready.len()
@@ -150,7 +150,7 @@ impl<T: Copy> PulsarTopic<T> {
     /// receiver queues.
     fn close_connections(&mut self, why: &'static str, now: Micros) {
         self.take_back_all(None, why);
-        self.retry_passed();
+        self.retry_skipped();
         self.redeliveries.clear();
         self.consumers.iter_mut().for_each(PulsarConsumer::clear_queue);
         self.turn = 0;
@@ -248,7 +248,7 @@ impl<T: Copy> DeliveryRules<T> for PulsarTopic<T> {
         let was_full = consumer.permits() == 0;
         let delivery = consumer.receive()?;
         if was_full && consumer.permits() > 0 {
-            self.retry_passed();
+            self.retry_skipped();
             self.dispatch(now);
         }
         Some(delivery)

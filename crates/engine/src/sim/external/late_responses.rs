@@ -13,7 +13,7 @@ const RETRIED_WITHIN_US: Micros = 120_000_000;
 
 /// An acknowledgement that arrived so late that the client may have timed out.
 #[derive(Debug, Clone)]
-pub(super) struct LateAnswer {
+pub(super) struct LateAcknowledgement {
     pub(super) write: RealWrite,
     pub(super) base_offset: Offset,
     pub(super) at_us: Micros,

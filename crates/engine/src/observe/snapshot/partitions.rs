@@ -73,10 +73,10 @@ impl Focus<'_> {
     fn position(&self, id: PartitionId) -> Option<Offset> {
         let living = self
             .consumers_of(self.group().name())
-            .filter(|(number, _)| self.is_there(NodeId::Consumer(*number)));
+            .filter(|(number, _)| self.is_alive(NodeId::Consumer(*number)));
         let owned = living.filter_map(|(_, consumer)| consumer.owned().find(|owned| owned.partition == id));
-        let placed = owned.filter(|owned| owned.processed > 0 || owned.committed.is_none());
-        placed.map(|owned| owned.processed).max()
+        let with_position = owned.filter(|owned| owned.processed > 0 || owned.committed.is_none());
+        with_position.map(|owned| owned.processed).max()
     }
 
     fn top_keys(&self, partition: usize) -> Vec<(KeyId, u64)> {
@@ -100,13 +100,13 @@ impl Focus<'_> {
             Some(ReplicaView {
                 partition: id.index,
                 broker,
-                is_leader: replica.is_leader() && self.is_there(broker.into()),
+                is_leader: replica.is_leader() && self.is_alive(broker.into()),
                 in_sync: state.isr.contains(&broker),
                 leader_epoch: replica.leader_epoch,
                 log_start: replica.log.start(),
                 log_end: replica.log.end(),
                 high_watermark: replica.high_watermark,
-                parts_at: leader.map_or(replica.log.end(), |leader| replica.log.parts_at(&leader.log)),
+                diverges_at: leader.map_or(replica.log.end(), |leader| replica.log.diverges_at(&leader.log)),
                 last: self.last_records(id, replica),
                 truncated: replica
                     .truncation()

@@ -7,9 +7,9 @@
 //! the poll.
 
 use super::poll::Phase;
-use super::processing::InHand;
+use super::processing::CurrentRecord;
 use super::{ConsumerApp, FailedRetryWrite};
-use crate::apps::application::Role;
+use crate::apps::application::ConsumerRole;
 use crate::base::{ErrorCode, LeaderEpoch, Micros, NodeId, Offset, PartitionId};
 use crate::local_call::{Destination, Exception, LocalCall, Partitioning, RelayedRecord};
 use crate::log::size::estimate_upper_bound;
@@ -20,15 +20,15 @@ use crate::trace::Fact;
 /// The forwarded records that the producer has not acknowledged yet. These are at most the records of one poll, or the
 /// held dead letters.
 #[derive(Debug, Clone, Default)]
-pub(super) struct SendingOn {
-    under_way: Vec<UnderWay>,
+pub(super) struct ForwardedRecords {
+    in_flight: Vec<InFlightForward>,
     /// Whether commits skip the wait for the producer, with `retry.commit=before-ack` or as an injected bug
     /// ([`Bug::CommittedBeforeStored`]).
     is_not_awaited: bool,
 }
 
 #[derive(Debug, Clone)]
-struct UnderWay {
+struct InFlightForward {
     from: PartitionId,
     offset: Offset,
     leader_epoch: LeaderEpoch,
@@ -37,24 +37,24 @@ struct UnderWay {
     relayed: RelayedRecord,
 }
 
-impl SendingOn {
+impl ForwardedRecords {
     pub(super) fn is_empty(&self) -> bool {
-        self.under_way.is_empty() || self.is_not_awaited
+        self.in_flight.is_empty() || self.is_not_awaited
     }
 
     /// Whether `ticket` identifies the `send()` of a forwarded record that is still in flight.
     pub(super) fn awaits(&self, ticket: u32) -> bool {
-        self.under_way.iter().any(|sent| sent.relayed.ticket == ticket)
+        self.in_flight.iter().any(|sent| sent.relayed.ticket == ticket)
     }
 
     /// Forgets the forwarded records in flight, because their originals will be read again.
     pub(super) fn clear(&mut self) {
-        self.under_way.clear();
+        self.in_flight.clear();
     }
 
     /// Whether the record at `offset` was forwarded and is not acknowledged yet.
     pub(super) fn has(&self, partition: PartitionId, offset: Offset) -> bool {
-        let mut sent = self.under_way.iter();
+        let mut sent = self.in_flight.iter();
         sent.any(|sent| (sent.from, sent.offset) == (partition, offset))
     }
 }
@@ -62,20 +62,20 @@ impl SendingOn {
 impl ConsumerApp {
     /// Forwards the current record to `to` with retry headers, after `attempt` failed attempts, and continues with the
     /// next record.
-    pub(super) fn send_on(
+    pub(super) fn forward(
         &mut self,
-        hand: &InHand,
+        current: &CurrentRecord,
         to: Destination,
         (attempt, why, due_us): (u32, FailureWhy, Micros),
         ctx: &mut AppCtx,
     ) {
-        let (original_partition, original_offset) = hand.first_at();
-        let before = hand.headers;
+        let (original_partition, original_offset) = current.original_position();
+        let before = current.headers;
         let headers = RetryHeaders {
             attempt,
             original_partition,
             original_offset,
-            sent_us: before.map_or(hand.sent_us, |headers| headers.sent_us),
+            sent_us: before.map_or(current.sent_us, |headers| headers.sent_us),
             error: why,
             first_failed_us: before
                 .filter(|headers| headers.attempt > 0)
@@ -84,8 +84,8 @@ impl ConsumerApp {
             redrives: before.map_or(0, |headers| headers.redrives),
             bytes: 0,
         };
-        if let Some(key) = hand.record.key.filter(|_| self.config.application.keep_order) {
-            let id = (hand.record.subject, hand.record.sequence);
+        if let Some(key) = current.record.key.filter(|_| self.config.application.keep_order) {
+            let id = (current.record.subject, current.record.sequence);
             match to {
                 Destination::Tier(tier) => ctx.downstream.keys.enter(key, tier, id),
                 Destination::Output(_) | Destination::Main | Destination::DeadLetters => {
@@ -93,33 +93,41 @@ impl ConsumerApp {
                 }
             }
         }
-        self.hand_to_relay(hand, to, headers, ctx);
-        self.pass(hand);
+        self.hand_to_relay(current, to, headers, ctx);
+        self.pass(current);
         // In a transaction, a rejected retry record aborts the later records with it.
         let may_be_overtaken = self.phase() == Phase::Processing && !self.config.application.has_transactions();
-        if may_be_overtaken && self.may_be_too_large(hand, headers, ctx) {
-            self.settle();
+        if may_be_overtaken && self.may_be_too_large(current, headers, ctx) {
+            self.flush_and_commit();
         }
     }
 
     /// Whether the retry record or dead letter may exceed a size limit. Spring waits for each such send before it takes
     /// the next record. Here the application waits only for the large ones, because no later record may overtake one
     /// that is rejected.
-    fn may_be_too_large(&self, hand: &InHand, headers: RetryHeaders, ctx: &AppCtx) -> bool {
-        let key_bytes = hand.record.key.map(|key| ctx.dictionary().key_bytes(key));
+    fn may_be_too_large(&self, current: &CurrentRecord, headers: RetryHeaders, ctx: &AppCtx) -> bool {
+        let key_bytes = current.record.key.map(|key| ctx.dictionary().key_bytes(key));
         let header_bytes = headers.sized(&self.config.original_topic).bytes;
-        let bytes = estimate_upper_bound(key_bytes, Some(hand.record.value_bytes), header_bytes);
+        let bytes = estimate_upper_bound(key_bytes, Some(current.record.value_bytes), header_bytes);
         u64::from(bytes) > self.config.lowest_retry_record_limit
     }
 
     /// Sends the record to `to` with the producer in this process, and tracks it until it is acknowledged.
-    pub(super) fn hand_to_relay(&mut self, hand: &InHand, to: Destination, headers: RetryHeaders, ctx: &mut AppCtx) {
+    pub(super) fn hand_to_relay(
+        &mut self,
+        current: &CurrentRecord,
+        to: Destination,
+        headers: RetryHeaders,
+        ctx: &mut AppCtx,
+    ) {
         let ticket = self.next_ticket();
         let commits_before_ack = self.commits_before_ack();
         if commits_before_ack {
-            ctx.downstream
-                .handled
-                .send_on(hand.partition, (hand.leader_epoch, hand.offset), &hand.record);
+            ctx.downstream.handled.send_on(
+                current.partition,
+                (current.leader_epoch, current.offset),
+                &current.record,
+            );
         }
         let sending = &mut self.state.sending;
         sending.is_not_awaited = commits_before_ack || ctx.has_bug(Bug::CommittedBeforeStored);
@@ -127,24 +135,24 @@ impl ConsumerApp {
             ticket,
             to,
             partition: Partitioning::Index(headers.original_partition.index),
-            record: hand.record,
+            record: current.record,
             headers: Some(headers.sized(&self.config.original_topic)),
             timestamp: None,
             source: None,
         };
-        sending.under_way.push(UnderWay {
-            from: hand.partition,
-            offset: hand.offset,
-            leader_epoch: hand.leader_epoch,
+        sending.in_flight.push(InFlightForward {
+            from: current.partition,
+            offset: current.offset,
+            leader_epoch: current.leader_epoch,
             sent_us: ctx.now(),
             relayed: relayed.clone(),
         });
         let cause = ctx.cause();
         ctx.record_as_cause(Fact::RecordSentOn {
-            partition: hand.partition,
-            offset: hand.offset,
-            subject: hand.record.subject,
-            sequence: hand.record.sequence,
+            partition: current.partition,
+            offset: current.offset,
+            subject: current.record.subject,
+            sequence: current.record.sequence,
             to,
             due_us: headers.due_us,
             why: headers.error,
@@ -155,12 +163,12 @@ impl ConsumerApp {
 
     /// Whether the application ignores the result of the `send()` of a failed record. A redrive always waits for it.
     fn commits_before_ack(&self) -> bool {
-        self.config.application.commits_before_ack && self.config.role != Role::DeadLetter
+        self.config.application.commits_before_ack && self.config.role != ConsumerRole::DeadLetter
     }
 
     /// The records that were handed to the producer, and are not acknowledged yet.
-    pub(crate) fn records_under_way(&self) -> impl Iterator<Item = &Record> {
-        self.state.sending.under_way.iter().map(|sent| &sent.relayed.record)
+    pub(crate) fn records_in_flight(&self) -> impl Iterator<Item = &Record> {
+        self.state.sending.in_flight.iter().map(|sent| &sent.relayed.record)
     }
 
     fn call_relay(&self, relayed: RelayedRecord, ctx: &mut AppCtx) {
@@ -170,13 +178,13 @@ impl ConsumerApp {
     }
 
     /// Handles the producer's callback for a forwarded record.
-    pub(super) fn on_sent_on(
+    pub(super) fn on_forwarded(
         &mut self,
         ticket: u32,
         stored: Result<(PartitionId, Offset), Exception>,
         ctx: &mut AppCtx,
     ) {
-        let under_way = &self.state.sending.under_way;
+        let under_way = &self.state.sending.in_flight;
         let Some(index) = under_way.iter().position(|sent| sent.relayed.ticket == ticket) else {
             return;
         };
@@ -188,13 +196,13 @@ impl ConsumerApp {
             self.run_workers(ctx);
         }
         if self.phase() == Phase::Flushing && self.state.sending.is_empty() {
-            self.settle();
+            self.flush_and_commit();
             self.work(ctx);
         }
     }
 
     fn on_retry_write_stored(&mut self, index: usize, (partition, offset): (PartitionId, Offset), ctx: &mut AppCtx) {
-        let done = self.state.sending.under_way.remove(index);
+        let done = self.state.sending.in_flight.remove(index);
         ctx.record(Fact::RecordStoredOn {
             partition,
             offset,
@@ -216,7 +224,7 @@ impl ConsumerApp {
     /// error is handled like a failed write of a result.
     fn on_retry_write_failed(&mut self, index: usize, exception: Exception, ctx: &mut AppCtx) {
         let (error, has_transactions) = (exception.code(), self.config.application.has_transactions());
-        let sent = self.state.sending.under_way[index].clone();
+        let sent = self.state.sending.in_flight[index].clone();
         let (to, record) = (sent.relayed.to, sent.relayed.record);
         // A send that fails at once would fail at once again. Spring's handler never resends a dead letter.
         let is_resent = sent.sent_us < ctx.now()
@@ -237,11 +245,11 @@ impl ConsumerApp {
             is_resent,
         });
         if has_transactions {
-            self.state.sending.under_way.remove(index);
+            self.state.sending.in_flight.remove(index);
             return self.on_result_failed(exception, ctx);
         }
         if self.commits_before_ack() {
-            self.state.sending.under_way.remove(index);
+            self.state.sending.in_flight.remove(index);
             return;
         }
         let write = FailedRetryWrite {
@@ -254,10 +262,10 @@ impl ConsumerApp {
             self.note_failed_retry_write(write);
         }
         if is_resent {
-            self.state.sending.under_way[index].sent_us = ctx.now();
+            self.state.sending.in_flight[index].sent_us = ctx.now();
             return self.call_relay(sent.relayed, ctx);
         }
-        self.state.sending.under_way.remove(index);
+        self.state.sending.in_flight.remove(index);
         if to == Destination::Main {
             self.redrive_failed(sent.from, sent.offset);
         } else {

@@ -3,7 +3,7 @@
 use super::ConsumerApp;
 use super::poll::Phase;
 use crate::base::{ErrorCode, Micros, Offset, PartitionId};
-use crate::local_call::{Exception, LocalCall, ProducerCall, Thrown};
+use crate::local_call::{Exception, LocalCall, ProducerCall, ThrownException};
 use crate::log::{Record, Timestamp};
 use crate::node::{AppCtx, ConsumerCall};
 use crate::wire::OffsetFetchResponse;
@@ -35,14 +35,14 @@ pub struct CallResults {
     /// The callback results of the producer's `send()` calls, each with the id of its call.
     pub sent: Vec<(u32, Outcome)>,
     /// The exceptions that `send()` itself has thrown, each with the id of its call.
-    pub refused: Vec<(u32, Thrown)>,
+    pub refused: Vec<(u32, ThrownException)>,
     /// The results of the producer's calls other than `send()`.
-    pub returned: Vec<(ProducerCall, Result<(), Thrown>)>,
+    pub returned: Vec<(ProducerCall, Result<(), ThrownException>)>,
 }
 
 /// The state of an application that is driven from outside.
 #[derive(Debug, Clone, Default)]
-pub(super) struct ByHand {
+pub(super) struct ManualMode {
     results: CallResults,
     /// Whether the current call returns records.
     takes_records: bool,
@@ -60,7 +60,7 @@ impl ConsumerApp {
 
     /// Returns the results of the calls so far, or `None` if the consumer is not driven manually.
     pub fn results(&mut self) -> Option<&mut CallResults> {
-        self.by_hand.as_mut().map(|hand| &mut hand.results)
+        self.by_hand.as_mut().map(|manual| &mut manual.results)
     }
 
     /// Whether the last call is still blocking. `poll()` and `position()` block until the caller ends them.
@@ -72,7 +72,7 @@ impl ConsumerApp {
     /// The maximum number of records that the current call may return.
     #[inline]
     pub(super) fn max_poll_records(&self) -> u32 {
-        let takes_none = self.by_hand.as_ref().is_some_and(|hand| !hand.takes_records);
+        let takes_none = self.by_hand.as_ref().is_some_and(|manual| !manual.takes_records);
         if takes_none {
             0
         } else {
@@ -82,8 +82,8 @@ impl ConsumerApp {
 
     #[inline(never)]
     pub(super) fn on_call(&mut self, call: ConsumerCall, ctx: &mut AppCtx) {
-        let Some(hand) = &mut self.by_hand else { return };
-        hand.takes_records = matches!(call, ConsumerCall::Poll);
+        let Some(manual) = &mut self.by_hand else { return };
+        manual.takes_records = matches!(call, ConsumerCall::Poll);
         match call {
             ConsumerCall::Subscribe(topics) => self.consumer.subscribe(topics),
             ConsumerCall::Assign(topics, partitions) => {
@@ -97,8 +97,8 @@ impl ConsumerApp {
             ConsumerCall::Poll | ConsumerCall::Position => self.consumer.enter_poll(),
             ConsumerCall::Commit(Some(offsets)) => self.consumer.commit_without_epochs(offsets),
             ConsumerCall::Commit(None) => {
-                let placed = self.consumer.owned().filter(|owned| owned.is_placed);
-                let offsets = placed.map(|owned| (owned.partition, owned.position)).collect();
+                let positioned = self.consumer.owned().filter(|owned| owned.has_position);
+                let offsets = positioned.map(|owned| (owned.partition, owned.position)).collect();
                 self.consumer.commit_sync(offsets);
             }
             ConsumerCall::Committed => self.consumer.request_committed(ctx),
@@ -109,10 +109,11 @@ impl ConsumerApp {
     /// Hands the polled records to the caller of a manually driven consumer. Returns `false` if the consumer is not
     /// driven manually.
     pub(super) fn hand_out(&mut self, ctx: &mut AppCtx) -> bool {
-        let Some(hand) = &mut self.by_hand else { return false };
+        let Some(manual) = &mut self.by_hand else { return false };
         for run in self.state.work.drain(..) {
             self.consumer.store_position(run.slot);
-            hand.results
+            manual
+                .results
                 .records
                 .extend((run.from as usize..run.to as usize).map(|index| PolledRecord {
                     partition: run.partition,

@@ -6,11 +6,11 @@ use crate::log::FailureWhy;
 /// The records that block a partition, each with its offset, number of failed attempts and last failure. There is at
 /// most one for each partition. Entries outlast a rebalance.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Stopped {
+pub(super) struct BlockedPartitions {
     at: Vec<(PartitionId, Offset, u32, FailureWhy)>,
 }
 
-impl Stopped {
+impl BlockedPartitions {
     /// Returns the number of failed attempts at a record and the last failure, or `None` if the record does not block
     /// its partition.
     pub(super) fn attempts(&self, partition: PartitionId, offset: Offset) -> Option<(u32, FailureWhy)> {

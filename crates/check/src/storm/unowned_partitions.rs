@@ -1,7 +1,7 @@
 //! Groups that Kafka leaves without an owner for a partition until the next rebalance.
 
 use super::Storm;
-use partitura_engine::apps::application::Role;
+use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::client::consumer::Protocol;
 use partitura_engine::observe::GroupView;
@@ -17,7 +17,7 @@ use partitura_engine::trace::{Fact, GroupStateName, ProcessFault};
 /// again is restarted, static members return to a stable generation and none of them joins again
 /// (`GroupMetadataManager.updateStaticMemberThenRebalanceOrCompleteJoin`). The partition has no owner until the next
 /// rebalance, which the storm therefore triggers.
-fn left_over(world: &World) -> Vec<String> {
+fn groups_with_unowned_partitions(world: &World) -> Vec<String> {
     let groups: Vec<GroupView> = world.topics().flat_map(|topic| topic.view().groups).collect();
     let waits = |group: &&GroupView| is_static_and_cooperative(&group.id, world) && lacks_an_owner(group, world);
     let waiting = groups.iter().filter(waits);
@@ -35,7 +35,7 @@ fn left_over(world: &World) -> Vec<String> {
 /// from older metadata than it has now, because a response was lost, or because it has come back as a static member
 /// (`findings/static-leader-misses-new-partitions.sh`). It then does not notice the new partitions. A static leader can
 /// likewise miss a topic that it has regained the permission to describe.
-pub(super) fn help(storm: &Storm, world: &World, now: Micros) -> Vec<(Micros, Command)> {
+pub(super) fn rebalance_commands(storm: &Storm, world: &World, now: Micros) -> Vec<(Micros, Command)> {
     let mut commands = Vec::from_iter(
         super::permissions::restarts(world)
             .into_iter()
@@ -49,8 +49,10 @@ pub(super) fn help(storm: &Storm, world: &World, now: Micros) -> Vec<(Micros, Co
             commands.push((now, one_more(group.name(), world)));
         }
     }
-    for group in left_over(world) {
-        let beside = world.consumer_apps_of(&group).find(|(_, app)| app.role() != Role::Main);
+    for group in groups_with_unowned_partitions(world) {
+        let beside = world
+            .consumer_apps_of(&group)
+            .find(|(_, app)| app.role() != ConsumerRole::Main);
         let Some((number, app)) = beside else {
             commands.push((now, one_more(&group, world)));
             continue;
@@ -68,7 +70,7 @@ pub(super) fn help(storm: &Storm, world: &World, now: Micros) -> Vec<(Micros, Co
 fn one_more(group: &str, world: &World) -> Command {
     let own = world
         .consumer_apps_of(group)
-        .filter(|(_, app)| app.role() == Role::Main);
+        .filter(|(_, app)| app.role() == ConsumerRole::Main);
     Command::Group {
         group: group.to_owned(),
         consumers: u8::try_from(own.count() + 1).unwrap_or(u8::MAX),
