@@ -1,6 +1,6 @@
 //! The frame loop: advances the run, and a few times a second signals which part of the page is due for a redraw.
 //!
-//! Yew takes no part in a frame. It draws one part of the page at a time, as [`Turns`] decides.
+//! Yew takes no part in a frame. It draws one part of the page at a time, as [`RedrawSchedule`] decides.
 //!
 //! The loop sleeps while the run is paused, until [`crate::browser::wake_frames`] is called. The run's background work
 //! continues on a timer, which draws nothing.
@@ -14,7 +14,7 @@ use gloo::timers::callback::Timeout;
 use partitura_engine::base::Micros;
 use partitura_format::clock_us;
 use partitura_run::playback::Playback;
-use partitura_run::turns::{FrameTimes, Motion, Turns};
+use partitura_run::redraw::{FrameTimes, Motion, RedrawSchedule};
 use std::cell::{Cell, RefCell};
 use std::fmt::Display;
 use std::rc::Rc;
@@ -59,7 +59,7 @@ struct State {
 /// What was drawn last, and when.
 #[derive(Default)]
 struct Drawn {
-    turns: Turns,
+    turns: RedrawSchedule,
     summed_ms: f64,
     /// The virtual time that the clock shows.
     now: Option<Micros>,

@@ -5,7 +5,7 @@ use crate::dialogs::legend;
 use crate::slides;
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use partitura_lesson::Answers;
-use partitura_run::guess::Given;
+use partitura_run::guess::GivenAnswer;
 use partitura_run::intent::{Intent, UndoDirection};
 use partitura_run::speed;
 use std::cell::Cell;
@@ -138,7 +138,7 @@ fn press(context: &RunContext, key: Key) {
         Key::Back => Intent::PreviousStep,
         Key::Faster => Intent::Speed(speed::faster(speed)),
         Key::Slower => Intent::Speed(speed::slower(speed)),
-        Key::Choice(number) if is_choice => Intent::Answer(Given::Choice(number - 1)),
+        Key::Choice(number) if is_choice => Intent::Answer(GivenAnswer::Choice(number - 1)),
         Key::Choice(_) => return,
         Key::Present => return slides::toggle(context),
         Key::Picture => return focus_picture(),

@@ -5,7 +5,7 @@ use super::stage::stage;
 use crate::lesson::text::{self, asked, number_field, position, prose, told};
 use partitura_lesson::{Answers, Ask, Glossary, Step};
 use partitura_library::lesson_address;
-use partitura_run::guess::Given;
+use partitura_run::guess::GivenAnswer;
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
 use partitura_scene::lesson::order::next_after;
@@ -24,7 +24,7 @@ pub(super) fn played(step: &Step, pictures: &mut StepPictures) -> Result<Html, S
         ));
     };
     let before = stage(pictures)?;
-    pictures.execute(Intent::Answer(Given::Pass));
+    pictures.execute(Intent::Answer(GivenAnswer::Pass));
     let playback = pictures.playback();
     let reply = |given| {
         let mut guess = playback.guess().cloned();
@@ -38,8 +38,8 @@ pub(super) fn played(step: &Step, pictures: &mut StepPictures) -> Result<Html, S
     let text = html! {
         <>
             <div class="article-question">{ asked(ask, &lesson.glossary) }{ answers(ask, &lesson.glossary) }</div>
-            <div data-reply="pass">{ reply(Given::Pass) }</div>
-            for choice in 0..choices { <div data-reply={choice.to_string()}>{ reply(Given::Choice(choice)) }</div> }
+            <div data-reply="pass">{ reply(GivenAnswer::Pass) }</div>
+            for choice in 0..choices { <div data-reply={choice.to_string()}>{ reply(GivenAnswer::Choice(choice)) }</div> }
         </>
     };
     Ok(section(playback, html! { <>{ before }{ stage(pictures)? }</> }, text))

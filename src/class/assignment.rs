@@ -8,7 +8,7 @@ use crate::components::form::{TextField, note, warning};
 use crate::context::library::{self, Loaded, use_loaded};
 use crate::context::{Kept, Pace, address, article, use_run};
 use crate::site::{FilesMissing, heading, problem, waiting};
-use partitura_exam::{Assignment, ClassPage, HandIn, Homework, Work, title_of};
+use partitura_exam::{Assignment, AssignmentWork, ClassPage, Homework, StudentSubmission, title_of};
 use partitura_format::counted;
 use partitura_lesson::Scenario;
 use partitura_lesson::practice::PathId;
@@ -53,7 +53,7 @@ pub(super) fn AssignmentPage(AssignmentPageProps { named }: &AssignmentPageProps
         .map(|id| part(id, lessons.iter().find(|one| one.id == *id), &work))
         .collect();
     let open = parts.iter().filter(|(is_done, _)| !is_done).count();
-    let (value, hand_in) = ((*name).clone(), HandIn::new(&name, work));
+    let (value, hand_in) = ((*name).clone(), StudentSubmission::new(&name, work));
     html! {
         <main class="path">
             { heading("Your assignment") }
@@ -64,7 +64,7 @@ pub(super) fn AssignmentPage(AssignmentPageProps { named }: &AssignmentPageProps
             <section class="practice-box stack">
                 <h2>{ "Hand in" }</h2>
                 <TextField
-                    label="Your name" {value} max_length={HandIn::MAX_NAME} on_input={move |text| name.set(text)}
+                    label="Your name" {value} max_length={StudentSubmission::MAX_NAME} on_input={move |text| name.set(text)}
                 />
                 if let Some(hand_in) = hand_in {
                     if open > 0 { { warning(format!("You have not finished {}.", counted(open as u64, "part"))) } }
@@ -79,7 +79,7 @@ pub(super) fn AssignmentPage(AssignmentPageProps { named }: &AssignmentPageProps
 }
 
 /// Whether a part is done, and its row. `lesson` is `None` for a challenge.
-fn part(id: &str, lesson: Option<&Scenario>, work: &Work) -> (bool, Html) {
+fn part(id: &str, lesson: Option<&Scenario>, work: &AssignmentWork) -> (bool, Html) {
     let (href, kind, state, is_done) = if let Some(lesson) = lesson {
         let asking = (0..lesson.steps.len()).filter(|step| lesson.steps[*step].ask.is_some());
         let (all, answered) = (
@@ -113,7 +113,7 @@ fn part(id: &str, lesson: Option<&Scenario>, work: &Work) -> (bool, Html) {
     (is_done, row)
 }
 
-fn ways_to_hand_in(hand_in: HandIn) -> Html {
+fn ways_to_hand_in(hand_in: StudentSubmission) -> Html {
     let link = article::address_of(&hand_in.fragment());
     let block = code_block(&link);
     let file = Callback::from(move |_| {

@@ -125,7 +125,7 @@ pub(super) fn MarkingPage(props: &MarkingPageProps) -> Html {
     });
     let forget = store.reduce_mut_callback(|class| class.marking = Marking::default());
     let left = marking.unsolved().len() + marking.unplayed().len();
-    let status = match counted(marking.hand_ins.len() as u64, "hand-in") {
+    let status = match counted(marking.submissions.len() as u64, "hand-in") {
         all if left == 0 => format!("{all} marked."),
         all => format!("{all}. Still to play: {left}."),
     };
@@ -139,7 +139,7 @@ pub(super) fn MarkingPage(props: &MarkingPageProps) -> Html {
             </label>
             <div class="practice-buttons on-screen">
                 { file_button("Choose files", true, &on_files) }
-                if !marking.hand_ins.is_empty() {
+                if !marking.submissions.is_empty() {
                     { button("strong", "").disabled(left > 0).on(csv).text("Save as CSV") }
                     { button("quiet", "").on(forget).text("Another class") }
                     { checkbox("Hide the names", class.hides_names, &hide) }
@@ -154,7 +154,7 @@ pub(super) fn MarkingPage(props: &MarkingPageProps) -> Html {
                 { problem(why.clone()) }
                 { button("strong", "").on(Callback::from(move |_| play(store.clone()))).text("Try again") }
             }
-            if !marking.hand_ins.is_empty() {
+            if !marking.submissions.is_empty() {
                 <h2 aria-live="polite" data-testid="marked">{ status }</h2>
                 { note("• a guess, ✓ met, ✗ not met, – no answer. A wrong guess counts like a right one.") }
                 { note("The numbers are those of the questions and demands below, where you see the common mistakes.") }

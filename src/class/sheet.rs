@@ -15,8 +15,12 @@ pub(super) fn view(context: &RunContext, marking: &Marking, hides_names: bool) -
         let (mark, description) = (&column.marks[row], column.cell_text(row));
         let content = match mark {
             Mark::Failed(marks) if marks.verdicts[column.index].replay.is_some() => {
-                let (marks, hand_in, id, requirement) =
-                    (marks.clone(), marking.hand_ins[row].clone(), column.part, column.index);
+                let (marks, hand_in, id, requirement) = (
+                    marks.clone(),
+                    marking.submissions[row].clone(),
+                    column.part,
+                    column.index,
+                );
                 let watch = context.callback(move |context, _| {
                     if let Some((file, replay)) =
                         hand_in.work.design(id).zip(marks.verdicts[requirement].replay.as_ref())
@@ -27,9 +31,9 @@ pub(super) fn view(context: &RunContext, marking: &Marking, hides_names: bool) -
                 button("", "watch")
                     .label(format!("Play it, {description}"))
                     .on(watch)
-                    .text(mark.sign())
+                    .text(mark.symbol())
             }
-            _ => mark.sign().into(),
+            _ => mark.symbol().into(),
         };
         let class = match mark {
             Mark::Right => "is-right",

@@ -6,7 +6,7 @@ use crate::site::{FilesMissing, heading, print_button, waiting};
 use crate::worker::JobWorker;
 use partitura_exam::{Assignment, best_choices, best_design, is_challenge, title_of};
 use partitura_lesson::{Answers, Ask, Scenario, Solution};
-use partitura_run::guess::{Given, Guess};
+use partitura_run::guess::{GivenAnswer, Guess};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -57,7 +57,7 @@ pub(super) fn Worksheet(props: &WorksheetProps) -> Html {
 }
 
 fn question(ask: &Ask, solution: Option<&Solution>) -> Html {
-    let answer = solution.and_then(|solution| Guess::solved(0, Given::Pass, *solution).verdict(ask)?.solution);
+    let answer = solution.and_then(|solution| Guess::solved(0, GivenAnswer::Pass, *solution).verdict(ask)?.solution);
     let choices = match &ask.answers {
         Answers::Choices(choices) => choices.iter().map(|choice| format!("☐ {}", choice.answer)).collect(),
         Answers::Number(number) => vec![format!("______ {}", number.unit)],

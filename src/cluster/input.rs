@@ -16,7 +16,7 @@ use yew::prelude::*;
 use yewdux::{Dispatch, use_dispatch};
 
 /// The approximate bytes of memory that the analysis needs for each byte of `--describe` output.
-const BYTES_PER_BYTE: usize = 8;
+const MEMORY_PER_INPUT_BYTE: usize = 8;
 /// How many of the latest inputs show their parse result beside the box even if nothing is wrong with them.
 const LAST_RECEIPTS: usize = 2;
 
@@ -131,7 +131,7 @@ fn typed(event: &Event) -> Option<Vec<u8>> {
 }
 
 fn add(session: &mut Session, text: &[u8], file: Option<&str>) {
-    reserve_memory(text.len().min(MAX_BYTES) * BYTES_PER_BYTE);
+    reserve_memory(text.len().min(MAX_BYTES) * MEMORY_PER_INPUT_BYTE);
     session.add(text, file);
 }
 

@@ -23,10 +23,10 @@ pub struct LagProps {
 #[partitura_component::component]
 pub fn Lag(props: &LagProps) -> Html {
     let (dispatch, report, on_leave) = (use_dispatch::<ClusterStore>(), &props.report, &props.on_leave);
-    if report.ailments().next().is_none() {
+    if report.problems().next().is_none() {
         return Html::default();
     }
-    let played = report.played_ailments();
+    let played = report.simulated_problems();
     let card = |diagnosis: &Diagnosis| {
         let advice = props.advice.iter().find(|advice| advice.diagnosis == *diagnosis);
         let cures = match (advice, diagnosis.group.clone()) {
@@ -49,7 +49,7 @@ pub fn Lag(props: &LagProps) -> Html {
             </div>
         }
     };
-    section("Lag and load", html! { <>{ for report.ailments().map(card) }</> })
+    section("Lag and load", html! { <>{ for report.problems().map(card) }</> })
 }
 
 fn cures(advice: &Advice, on_leave: &Callback<()>) -> Html {

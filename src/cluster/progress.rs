@@ -40,8 +40,8 @@ pub fn use_progress(report: &SharedReport) -> Progress {
 }
 
 async fn play_all(report: SharedReport, store: Rc<ClusterStore>, show: impl Fn(Progress)) {
-    let (mut progress, mut player) = (Progress::default(), Player { store, worker: None });
-    for diagnosis in report.played_ailments() {
+    let (mut progress, mut player) = (Progress::default(), TrialRunner { store, worker: None });
+    for diagnosis in report.simulated_problems() {
         let advice = async {
             let remedies = Remedies::new(&report, diagnosis)?;
             remedies.advice(&player.play(remedies.trials(), |_| {}).await?)
@@ -71,12 +71,12 @@ async fn play_all(report: SharedReport, store: Rc<ClusterStore>, show: impl Fn(P
     }
 }
 
-struct Player {
+struct TrialRunner {
     store: Rc<ClusterStore>,
     worker: Option<JobWorker>,
 }
 
-impl Player {
+impl TrialRunner {
     /// Runs the trials, or returns their cached outcomes. After each run, `on_run` gets the number of finished runs.
     async fn play(&mut self, trials: Vec<Trial>, on_run: impl Fn(usize)) -> Result<Vec<TrialOutcome>, String> {
         if let Some((_, outcomes)) = self.store.played.borrow().iter().find(|(played, _)| *played == trials) {

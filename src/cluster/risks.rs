@@ -7,7 +7,7 @@ use super::store::{ClusterStore, SharedReport};
 use crate::browser::save;
 use crate::components::button::button;
 use crate::components::form::{checkbox, note, warning};
-use partitura_advisor::proof::{RUNS, Standing, Verdict};
+use partitura_advisor::proof::{ProofOutcome, RUNS, Verdict};
 use yew::prelude::*;
 use yewdux::use_dispatch;
 
@@ -22,7 +22,7 @@ pub struct RisksProps {
 pub fn Risks(props: &RisksProps) -> Html {
     let (dispatch, report, on_leave) = (use_dispatch::<ClusterStore>(), &props.report, &props.on_leave);
     let Progress { advice, verdicts, runs } = props.progress.clone();
-    let waits_for_cures = advice.len() < report.played_ailments().len();
+    let waits_for_cures = advice.len() < report.simulated_problems().len();
     let (all, done) = (report.risks.len(), verdicts.len());
     let card = |index: usize| {
         let key = report.risks[index].rule.title;
@@ -88,12 +88,12 @@ fn RiskCard(
     let Some(risk) = report.risks.get(*index) else {
         return Html::default();
     };
-    let (standing, tag) = match verdict.as_ref().map(|verdict| verdict.standing) {
+    let (standing, tag) = match verdict.as_ref().map(|verdict| verdict.outcome) {
         None => ("open", "Not played yet"),
-        Some(Standing::Cured | Standing::NotCured) if risk.rule.harm.loses_records => ("loss", "Loses records"),
-        Some(Standing::Cured | Standing::NotCured) => ("harm", "Confirmed"),
-        Some(Standing::NotConfirmed) => ("open", "Not confirmed"),
-        Some(Standing::NotPlayed) => ("open", "Not played"),
+        Some(ProofOutcome::Cured | ProofOutcome::NotCured) if risk.rule.harm.loses_records => ("loss", "Loses records"),
+        Some(ProofOutcome::Cured | ProofOutcome::NotCured) => ("harm", "Confirmed"),
+        Some(ProofOutcome::NotConfirmed) => ("open", "Not confirmed"),
+        Some(ProofOutcome::NotPlayed) => ("open", "Not played"),
     };
     let cure = {
         let (report, index, verdict) = (report.clone(), *index, verdict.clone());
@@ -113,7 +113,7 @@ fn RiskCard(
                         </p>
                     }
                 </div>
-                if let Some(verdict) = verdict.as_ref().filter(|verdict| verdict.standing != Standing::NotPlayed) {
+                if let Some(verdict) = verdict.as_ref().filter(|verdict| verdict.outcome != ProofOutcome::NotPlayed) {
                     <div class="cluster-runs" aria-hidden="true">
                         { runs("as it is", verdict.harmed) }
                         { runs("cured", verdict.harmed_with_cure) }

@@ -10,7 +10,7 @@ use partitura_run::console::PlaybackConsole;
 use partitura_run::intent::Intent;
 use partitura_run::link::Link;
 use partitura_run::playback::Playback;
-use partitura_run::turns::DuePart;
+use partitura_run::redraw::DuePart;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::NodeRef;

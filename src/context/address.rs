@@ -295,5 +295,5 @@ pub async fn load_lesson(id: &str) -> bool {
         return true;
     }
     let file = file_text(&format!("scenarios/{id}.toml")).await;
-    file.is_some_and(|file| Scenario::take_in(id, &file))
+    file.is_some_and(|file| Scenario::load_built_in(id, &file))
 }

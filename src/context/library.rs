@@ -4,7 +4,7 @@
 use futures::future::try_join_all;
 use partitura_lesson::Scenario;
 use partitura_lesson::practice::QuestionBank;
-use partitura_library::handbook::{Chapter, Moments};
+use partitura_library::handbook::{Chapter, HandbookSteps};
 use std::rc::Rc;
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -48,8 +48,8 @@ pub async fn chapters() -> Result<Vec<Chapter>, String> {
     try_join_all(ids.iter().map(|id| chapter(id))).await
 }
 
-pub async fn moments() -> Result<Moments, String> {
-    Moments::parse(&fetch(Moments::PATH.to_owned()).await?)
+pub async fn moments() -> Result<HandbookSteps, String> {
+    HandbookSteps::parse(&fetch(HandbookSteps::PATH.to_owned()).await?)
 }
 
 /// The loading state of a fetched value.

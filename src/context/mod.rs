@@ -27,7 +27,7 @@ use crate::browser::wake_frames;
 use pace::Revisions;
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
-use partitura_run::turns::DuePart;
+use partitura_run::redraw::DuePart;
 use partitura_run::{Side, Sides};
 use partitura_scene::compare::differs::{Difference, differences, titles};
 use partitura_scene::shown::ShownRun;

@@ -7,7 +7,7 @@ use crate::context::article;
 use gloo::utils::{document, window};
 use partitura_format::shortened;
 use partitura_lesson::question_of;
-use partitura_library::handbook::{Chapter, HandbookAddress, Moment, Section};
+use partitura_library::handbook::{Chapter, HandbookAddress, HandbookStep, Section};
 use partitura_library::lesson_address;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -105,7 +105,7 @@ fn section(section: &Section, files: &ChapterFiles) -> Html {
     }
 }
 
-fn moment(Moment { lesson, step, .. }: &Moment, files: &ChapterFiles) -> Option<Html> {
+fn moment(HandbookStep { lesson, step, .. }: &HandbookStep, files: &ChapterFiles) -> Option<Html> {
     let file = files.lessons.iter().find(|file| file.id == *lesson)?;
     let (title, question) = (&file.steps.get(step.checked_sub(1)?)?.title, question_of(lesson)?);
     Some(html! {

@@ -3,7 +3,7 @@
 use crate::context::library;
 use futures::future::{try_join, try_join_all};
 use partitura_lesson::Scenario;
-use partitura_library::handbook::{Chapter, Moment};
+use partitura_library::handbook::{Chapter, HandbookStep};
 use std::collections::BTreeSet;
 
 #[derive(PartialEq)]
@@ -12,7 +12,7 @@ pub struct ChapterFiles {
     pub chapter: Chapter,
     /// The next chapter in reading order.
     pub next: Option<Chapter>,
-    pub moments: Vec<Moment>,
+    pub moments: Vec<HandbookStep>,
     /// The lessons that `moments` link to.
     pub lessons: Vec<Scenario>,
 }
@@ -21,7 +21,7 @@ pub async fn load(id: String) -> Result<ChapterFiles, String> {
     let (contents, moments) = try_join(library::chapter(""), library::moments()).await?;
     let ids = contents.linked_chapters();
     let wanted = ids.iter().skip_while(|known| **known != id).take(2);
-    let moments: Vec<Moment> = moments.0.into_iter().filter(|moment| moment.chapter == id).collect();
+    let moments: Vec<HandbookStep> = moments.0.into_iter().filter(|moment| moment.chapter == id).collect();
     let lessons: BTreeSet<&str> = moments.iter().map(|moment| moment.lesson.as_str()).collect();
     let chapters = try_join_all(wanted.map(|id| library::chapter(id)));
     let (chapters, lessons) = try_join(chapters, library::lessons(lessons)).await?;

@@ -8,14 +8,14 @@ use crate::context::{Pace, use_run, use_unless_seeking};
 use partitura_format::time_exact;
 use partitura_run::Side;
 use partitura_run::intent::Intent;
-use partitura_run::playback::{Later, Playback};
+use partitura_run::playback::{Playback, SkippedWait};
 use partitura_run::symptom::Symptoms;
 use partitura_scene::status_line::StatusLine;
 use yew::{Callback, Html, classes, html};
 
 /// Renders a badge while the clip is fast-forwarding, or after it has skipped some time.
 pub fn time_symbol(playback: &Playback) -> Html {
-    let (id, label) = match (playback.later().map(Later::label), playback.is_fast_forward()) {
+    let (id, label) = match (playback.later().map(SkippedWait::label), playback.is_fast_forward()) {
         (Some(later), _) => ("later", later),
         (None, true) => ("fast-forward", "fast forward".to_owned()),
         (None, false) => return Html::default(),

@@ -4,7 +4,7 @@
 use super::text::typed_number;
 use crate::context::{Pace, PageState, article, use_run};
 use gloo::utils::document;
-use partitura_run::guess::Given;
+use partitura_run::guess::GivenAnswer;
 use partitura_run::intent::Intent;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
@@ -64,11 +64,11 @@ fn follow_reader(page: &mut PageState, article: &Element) {
     }
 }
 
-fn guess_in(section: &Element) -> Option<Given> {
+fn guess_in(section: &Element) -> Option<GivenAnswer> {
     let input = |selector| find(section, selector)?.dyn_into::<HtmlInputElement>().ok();
     match input("input:checked")?.value().as_str() {
-        "number" => typed_number(&input("[type=number]")?).or(Some(Given::Pass)),
-        value => Some(value.parse().map_or(Given::Pass, Given::Choice)),
+        "number" => typed_number(&input("[type=number]")?).or(Some(GivenAnswer::Pass)),
+        value => Some(value.parse().map_or(GivenAnswer::Pass, GivenAnswer::Choice)),
     }
 }
 

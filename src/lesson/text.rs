@@ -7,7 +7,7 @@ use crate::components::term::Term;
 use crate::context::{Pace, RunContext, use_run};
 use partitura_lesson::practice::{PathId, PathPage};
 use partitura_lesson::{Answers, Ask, Glossary, Scenario, Span, Step, Text};
-use partitura_run::guess::{Given, Guess};
+use partitura_run::guess::{GivenAnswer, Guess};
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
 use partitura_scene::lesson::order::{interview_position, next_after};
@@ -205,7 +205,7 @@ fn way_on(shown: &Shown, is_last: bool) -> Html {
         .on(shown.on_intent.reform(|_| Intent::PreviousStep));
     let awaits_answer = shown.playback.awaits_verdict() && !shown.playback.is_at_summary();
     let on = if shown.playback.is_asking() && !shown.playback.is_at_summary() {
-        let show = shown.on_intent.reform(|_| Intent::Answer(Given::Pass));
+        let show = shown.on_intent.reform(|_| Intent::Answer(GivenAnswer::Pass));
         button("strong", "show-me").on(show).text("Show me")
     } else if awaits_answer {
         let finish = shown.on_intent.reform(|_| Intent::FinishClip);
@@ -304,7 +304,7 @@ pub fn asked(ask: &Ask, glossary: &Glossary) -> Html {
     }
 }
 
-pub fn question(ask: &Ask, glossary: &Glossary, on_answer: &Callback<Given>) -> Html {
+pub fn question(ask: &Ask, glossary: &Glossary, on_answer: &Callback<GivenAnswer>) -> Html {
     html! {
         <>
             { asked(ask, glossary) }
@@ -313,7 +313,7 @@ pub fn question(ask: &Ask, glossary: &Glossary, on_answer: &Callback<Given>) -> 
                     let choice = |(index, choice): (usize, &partitura_lesson::Choice)| html! {
                         <li>
                             { button("answer", format!("answer-{}", index + 1))
-                                .on(on_answer.reform(move |_| Given::Choice(index)))
+                                .on(on_answer.reform(move |_| GivenAnswer::Choice(index)))
                                 .html(html! { <><span>{ prose(&choice.answer, glossary) }</span><kbd aria-hidden="true">{ index + 1 }</kbd></> }) }
                         </li>
                     };
@@ -325,7 +325,7 @@ pub fn question(ask: &Ask, glossary: &Glossary, on_answer: &Callback<Given>) -> 
     }
 }
 
-fn number_form(unit: &str, on_answer: &Callback<Given>) -> Html {
+fn number_form(unit: &str, on_answer: &Callback<GivenAnswer>) -> Html {
     let onsubmit = on_answer.filter_reform(|event: SubmitEvent| {
         event.prevent_default();
         let form = event.target_dyn_into::<Element>()?;
@@ -359,7 +359,7 @@ pub fn number_field(unit: &str) -> Html {
 }
 
 /// Reads the guess from a [`number_field`]. Returns `None` unless it is a non-negative number.
-pub fn typed_number(field: &HtmlInputElement) -> Option<Given> {
+pub fn typed_number(field: &HtmlInputElement) -> Option<GivenAnswer> {
     let number = Some(field.value_as_number()).filter(|number| number.is_finite() && *number >= 0.0)?;
-    Some(Given::Number(number as u64))
+    Some(GivenAnswer::Number(number as u64))
 }

@@ -13,7 +13,7 @@ use crate::components::button::{button, choice};
 use crate::components::icon::{Icon, sign};
 use crate::context::{Pace, PageLayout, PageState, PanelTab, RunContext, use_run};
 use partitura_run::intent::Intent;
-use partitura_run::{On, Run, Side};
+use partitura_run::{Run, Side, TargetSides};
 use partitura_scene::marks::Pointed;
 use partitura_scene::real_clients::has_only_real_producers;
 use tabs::Tabs;
@@ -77,7 +77,12 @@ fn tabs_of(run: &Run) -> &'static [PanelTab] {
 /// Renders the buttons that choose which of two compared runs the settings change, or the panel shows.
 fn choice_of_side(context: &RunContext, page: &PageState) -> Html {
     let (label, choice) = if page.layout.tab == PanelTab::Settings {
-        let sides = [("left", On::Left), ("both", On::Both), ("right", On::Right)].map(|(name, on)| {
+        let sides = [
+            ("left", TargetSides::Left),
+            ("both", TargetSides::Both),
+            ("right", TargetSides::Right),
+        ]
+        .map(|(name, on)| {
             let choose = context.on_intent().reform(move |_| Intent::On(on));
             (name, page.playback.on() == on, choose)
         });

@@ -45,7 +45,7 @@ pub fn Practice() -> Html {
             <>
                 <PracticePages bank={bank.clone()} address={address.cloned()} />
                 if let Some(OpenedProof { proof, .. }) = proof && let Some(question) = bank.find(&proof.id) {
-                    <ProofBar key={proof.id.as_str()} question={question.clone()} way_back={proof.way_back()} />
+                    <ProofBar key={proof.id.as_str()} question={question.clone()} way_back={proof.return_page()} />
                 }
             </>
         },

@@ -14,7 +14,7 @@ use gloo::file::{Blob, ObjectUrl};
 use gloo::timers::future::TimeoutFuture;
 use gloo::worker::{Registrable, Spawnable, WorkerBridge};
 use partitura_design::judge::{Objection, TestOutcome, TestRun};
-use partitura_exam::{DesignMarks, MockRuns, Submission};
+use partitura_exam::{DesignMarks, MockRuns, MockSubmission};
 use partitura_jobs::{Job, JobReply, SentDesign};
 use partitura_lesson::{Scenario, Solution};
 use partitura_run::measure_change::MeasureChange;
@@ -179,7 +179,7 @@ pub async fn answer_question(file: String) -> Result<u64, String> {
 }
 
 /// Simulates the designs of a mock interview and its follow-up questions in a worker.
-pub async fn follow_up(submission: Submission) -> Result<MockRuns, String> {
+pub async fn follow_up(submission: MockSubmission) -> Result<MockRuns, String> {
     match JobWorker::start().await?.run(Job::FollowUp(submission)).await? {
         JobReply::MockRuns(runs) => Ok(runs),
         _ => Err(STOPPED.to_owned()),

@@ -5,7 +5,7 @@ use crate::failure::{FAILURE_COLUMNS, FailureRow};
 use crate::load::GroupLoad;
 use crate::now::Finding;
 use crate::partition_list::PartitionList;
-use crate::proof::{Standing, Verdict};
+use crate::proof::{ProofOutcome, Verdict};
 use crate::remedy::Advice;
 use crate::report::{Receipt, Report};
 use crate::risk::Risk;
@@ -173,8 +173,8 @@ impl Report {
             "warning": risk.rule.title,
             "of": subjects.collect::<Vec<_>>(),
             "is_confirmed": verdict.is_confirmed(),
-            "is_cured": verdict.standing == Standing::Cured,
-            "runs": if verdict.standing == Standing::NotPlayed { 0 } else { crate::proof::RUNS },
+            "is_cured": verdict.outcome == ProofOutcome::Cured,
+            "runs": if verdict.outcome == ProofOutcome::NotPlayed { 0 } else { crate::proof::RUNS },
             "harmed": verdict.harmed,
             "harmed_with_cure": verdict.harmed_with_cure,
             "verdict": verdict.text,

@@ -5,8 +5,8 @@ use crate::cluster::{NodeNumber, Notation, Role, Settings};
 use crate::cure::Subject;
 use crate::phrases::count;
 use crate::report::Report;
-use crate::risk::{Case, Check, Moment, Risk, Rule, broker_settings};
-use crate::stage::{Cast, READY_MS, Stage, can_be_reached, leader_first, set_producer};
+use crate::risk::{Case, Check, FaultContext, Risk, Rule, broker_settings};
+use crate::stage::{READY_MS, Stage, StageSelection, can_be_reached, leader_first, set_producer};
 use crate::state::{ClusterState, PartitionNow, TopicState};
 use partitura_format::joined;
 use partitura_run::link::Task;
@@ -37,7 +37,7 @@ struct Pair {
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[allow(missing_docs)] // Plain data.
 pub struct Verdict {
-    pub standing: Standing,
+    pub outcome: ProofOutcome,
     /// The number of runs without the remedy in which the harm occurred.
     pub harmed: usize,
     /// The number of runs with the remedy in which harm occurred. This includes runs in which the remedy itself stops
@@ -52,7 +52,7 @@ pub struct Verdict {
 
 /// Whether the runs confirmed a risk, and whether its remedy prevented the harm.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Standing {
+pub enum ProofOutcome {
     /// The harm occurred without the remedy, and never with it.
     Cured,
     /// The harm occurred both without the remedy and with it.
@@ -154,7 +154,7 @@ impl Proof {
         for pair in &self.pairs {
             let outcome = pair.trials[0].play();
             let [_, start, end] = readings(Some(&outcome))?;
-            if self.rule.harm.is_done(start, end) {
+            if self.rule.harm.has_occurred(start, end) {
                 return pair.link(self.rule).map(Some);
             }
         }
@@ -180,20 +180,20 @@ impl Proof {
             let cure_stops = during_cure
                 .into_iter()
                 .any(|(left, right)| left.stopped_us == 0 && right.stopped_us > 0);
-            let is_harmed = self.rule.harm.is_done(&left[1], &left[2]);
-            let is_harmed_with_cure = cure_stops || self.rule.harm.is_done(&right[1], &right[2]);
+            let is_harmed = self.rule.harm.has_occurred(&left[1], &left[2]);
+            let is_harmed_with_cure = cure_stops || self.rule.harm.has_occurred(&right[1], &right[2]);
             harmed += usize::from(is_harmed);
             harmed_with_cure += usize::from(is_harmed_with_cure);
             shown = shown.or((is_harmed && !is_harmed_with_cure).then_some(pair));
         }
-        let (standing, meaning) = match harmed_with_cure {
-            _ if harmed == 0 => (Standing::NotConfirmed, " The runs do not confirm this risk."),
-            0 => (Standing::Cured, ""),
-            _ => (Standing::NotCured, " So the fix is not enough."),
+        let (outcome, meaning) = match harmed_with_cure {
+            _ if harmed == 0 => (ProofOutcome::NotConfirmed, " The runs do not confirm this risk."),
+            0 => (ProofOutcome::Cured, ""),
+            _ => (ProofOutcome::NotCured, " So the fix is not enough."),
         };
         let harm = self.rule.harm.phrase;
         Ok(Verdict {
-            standing,
+            outcome,
             harmed,
             harmed_with_cure,
             text: format!("{harmed} of {RUNS} runs {harm}. With the fix: {harmed_with_cure} of {RUNS}.{meaning}"),
@@ -212,7 +212,7 @@ impl Verdict {
     /// The verdict on a risk that could not be played, with the reason.
     pub fn not_played(reason: &str) -> Self {
         Self {
-            standing: Standing::NotPlayed,
+            outcome: ProofOutcome::NotPlayed,
             harmed: 0,
             harmed_with_cure: 0,
             text: format!("This could not be played: {}.", reason.trim_end_matches('.')),
@@ -222,7 +222,7 @@ impl Verdict {
 
     /// Whether the runs have shown the harm.
     pub fn is_confirmed(&self) -> bool {
-        matches!(self.standing, Standing::Cured | Standing::NotCured)
+        matches!(self.outcome, ProofOutcome::Cured | ProofOutcome::NotCured)
     }
 }
 
@@ -242,7 +242,7 @@ fn stage(
         let stage = Stage::new(
             example,
             &example.topics[0],
-            &Cast {
+            &StageSelection {
                 partitions: partitions.collect(),
                 quorum: None,
             },
@@ -250,7 +250,7 @@ fn stage(
         let targets = stage.partitions.iter().map(leader_first).collect();
         return Ok((stage, targets));
     };
-    let topic: &TopicState = &report.state.topics[index].settled(&report.state.brokers);
+    let topic: &TopicState = &report.state.topics[index].after_reassignment(&report.state.brokers);
     // The remedy is riskiest for the partitions with the smallest ISR, even if the rule does not apply to them.
     let can_be_played = |partition: &&PartitionNow| can_be_reached(&report.state, topic, partition);
     let mut by_need: Vec<&PartitionNow> = topic.partitions.iter().filter(can_be_played).collect();
@@ -273,7 +273,7 @@ fn stage(
     let stage = Stage::new(
         &report.state,
         topic,
-        &Cast {
+        &StageSelection {
             partitions: partitions.collect(),
             quorum: None,
         },
@@ -294,13 +294,13 @@ fn rate_of_a_fetcher(report: &Report) -> Option<f64> {
 }
 
 impl Pair {
-    fn new(report: &Report, rule: &Rule, case: &Case, stage: &Stage, replicas: &[NodeNumber], turn: u64) -> Self {
+    fn new(report: &Report, rule: &Rule, case: &Case, stage: &Stage, replicas: &[NodeNumber], pair_index: u64) -> Self {
         let mut scripts = [stage.script.clone(), stage.script.clone()];
         let settled_ms = match case.subject {
             Subject::Topic(_) => case.cure.play(stage, &mut scripts),
             _ => READY_MS,
         };
-        let at_ms = settled_ms + 100 + turn * 137;
+        let at_ms = settled_ms + 100 + pair_index * 137;
         let client = match case.subject {
             Subject::Client(index) => report
                 .cluster
@@ -319,14 +319,14 @@ impl Pair {
                 Subject::Client(_) if is_cured => (&brokers, &case.change.applied_to(&client)),
                 _ => (&brokers, &client),
             };
-            script.seed = turn + 1;
+            script.seed = pair_index + 1;
             if client.role == Role::Producer {
                 set_producer(script, client);
             }
-            let seconds = (rule.inject_faults)(&mut Moment {
+            let seconds = (rule.inject_faults)(&mut FaultContext {
                 script,
                 at_ms,
-                turn,
+                pair_index,
                 replicas,
                 brokers,
                 client,

@@ -10,7 +10,7 @@ use partitura_engine::setup::decimal::format_seconds;
 use partitura_engine::setup::did_you_mean;
 use partitura_format::joined;
 use partitura_lesson::Scenario;
-use partitura_lesson::challenge::{CHALLENGES, Flaw};
+use partitura_lesson::challenge::{CHALLENGES, ViolationKind};
 use partitura_run::Plan;
 use partitura_run::link::Link;
 use serde_json::{Value, json};
@@ -64,7 +64,7 @@ pub(crate) fn challenge(args: &Args) -> Result<(), Failure> {
         false => as_text(&examination, &plan),
     };
     std::io::stdout().write_all(text.as_bytes()).map_err(Failure::stdout)?;
-    examination.has_passed().then_some(()).ok_or(Failure::NotAsPromised)
+    examination.has_passed().then_some(()).ok_or(Failure::CheckFailed)
 }
 
 fn read_challenge(name: &str) -> Result<Scenario, Failure> {
@@ -197,7 +197,11 @@ fn as_json(examination: &Examination, plan: &Plan) -> Value {
             let seconds = || format_seconds(*amount).parse().unwrap_or_default();
             (
                 flaw.name().to_owned(),
-                if *flaw == Flaw::Late { seconds() } else { json!(amount) },
+                if *flaw == ViolationKind::Late {
+                    seconds()
+                } else {
+                    json!(amount)
+                },
             )
         });
         json!({

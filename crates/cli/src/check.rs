@@ -25,8 +25,8 @@ pub(crate) fn check(args: &Args) -> Result<(), Failure> {
                 eprintln!("partitura: {message}");
                 worst = Err(Failure::BadInput("not every file is a scenario".to_owned()));
             }
-            Err(Failure::NotAsPromised) if worst.is_ok() => worst = Err(Failure::NotAsPromised),
-            Err(Failure::NotAsPromised) => {}
+            Err(Failure::CheckFailed) if worst.is_ok() => worst = Err(Failure::CheckFailed),
+            Err(Failure::CheckFailed) => {}
             Err(other) => return Err(other),
         }
     }
@@ -57,7 +57,7 @@ fn check_file(path: &Path) -> Result<(), Failure> {
             for failure in failures {
                 eprintln!("{name}:{failure}");
             }
-            Err(Failure::NotAsPromised)
+            Err(Failure::CheckFailed)
         }
     }
 }

@@ -67,17 +67,17 @@ pub(crate) fn console(args: &Args) -> Result<(), Failure> {
     if !args.command.is_empty() {
         args.command
             .iter()
-            .try_for_each(|line| console.borrow_mut().take(Some(line)))?;
+            .try_for_each(|line| console.borrow_mut().enter(Some(line)))?;
     } else if io::stdin().is_terminal() {
         interact(&console)?;
     } else {
         for line in io::stdin().lock().lines() {
             let line = line.map_err(|error| Failure::BadInput(format!("standard input: {error}")))?;
-            console.borrow_mut().take(Some(&line))?;
+            console.borrow_mut().enter(Some(&line))?;
         }
     }
     let mut console = console.borrow_mut();
-    console.take(None)?;
+    console.enter(None)?;
     match console.terminal.status() {
         _ if console.terminal.prompt() != Prompt::Command => {
             Err(Failure::BadInput("the input ends inside a command".to_owned()))
@@ -116,7 +116,7 @@ fn open(args: &Args) -> Result<ConsoleRun, Failure> {
 impl Console {
     /// Passes a line to the terminal, or the end of input if `line` is `None`, and advances the simulation until the
     /// terminal is ready for the next line.
-    fn take(&mut self, line: Option<&str>) -> Result<(), Failure> {
+    fn enter(&mut self, line: Option<&str>) -> Result<(), Failure> {
         for word in line.unwrap_or_default().split([' ', '<', '=', '"', '\'']) {
             if !self.terminal.has_file(word)
                 && Path::new(word).is_file()
@@ -182,15 +182,15 @@ fn interact(console: &Rc<RefCell<Console>>) -> Result<(), Failure> {
         .completion_type(rustyline::CompletionType::List)
         .build();
     let mut editor = Editor::with_history(config, MemHistory::new()).map_err(failure)?;
-    editor.set_helper(Some(Tab(console.clone())));
+    editor.set_helper(Some(TabCompleter(console.clone())));
     println!("The first broker is localhost:9092. Type help for the commands. Ctrl-D ends the console.");
     loop {
         let prompt = console.borrow().terminal.prompt();
         let typed = editor.readline(prompt.text());
         let console = &mut *console.borrow_mut();
         match typed {
-            Ok(line) => console.take(Some(&line))?,
-            Err(ReadlineError::Eof) if console.terminal.is_running() => console.take(None)?,
+            Ok(line) => console.enter(Some(&line))?,
+            Err(ReadlineError::Eof) if console.terminal.is_running() => console.enter(None)?,
             Err(ReadlineError::Eof) => return Ok(()),
             Err(ReadlineError::Interrupted) => {
                 console.terminal.interrupt(&mut console.run);
@@ -201,9 +201,9 @@ fn interact(console: &Rc<RefCell<Console>>) -> Result<(), Failure> {
     }
 }
 
-struct Tab(Rc<RefCell<Console>>);
+struct TabCompleter(Rc<RefCell<Console>>);
 
-impl rustyline::completion::Completer for Tab {
+impl rustyline::completion::Completer for TabCompleter {
     type Candidate = String;
 
     fn complete(&self, line: &str, cursor: usize, _: &Context<'_>) -> rustyline::Result<(usize, Vec<String>)> {
@@ -222,10 +222,10 @@ impl rustyline::completion::Completer for Tab {
     }
 }
 
-impl rustyline::hint::Hinter for Tab {
+impl rustyline::hint::Hinter for TabCompleter {
     type Hint = String;
 }
 
-impl rustyline::highlight::Highlighter for Tab {}
-impl rustyline::validate::Validator for Tab {}
-impl rustyline::Helper for Tab {}
+impl rustyline::highlight::Highlighter for TabCompleter {}
+impl rustyline::validate::Validator for TabCompleter {}
+impl rustyline::Helper for TabCompleter {}

@@ -10,13 +10,13 @@ pub(crate) enum Failure {
     BadInput(String),
     /// A check has failed, such as a checkpoint of a scenario or an invariant in a storm, and the command has already
     /// reported it. Exit status 1.
-    NotAsPromised,
+    CheckFailed,
     /// The last command of the console has ended with this status.
     Status(u8),
     /// The output could not be written. Exit status 1.
     CannotWrite { what: String, error: io::Error },
     /// The reader has closed the output, as in `partitura … | head`. This is not an error.
-    NobodyReads,
+    BrokenPipe,
 }
 
 impl Failure {
@@ -28,7 +28,7 @@ impl Failure {
     /// The failure for an error while writing to `what`.
     pub(crate) fn writing(what: &str, error: io::Error) -> Self {
         if error.kind() == io::ErrorKind::BrokenPipe {
-            Failure::NobodyReads
+            Failure::BrokenPipe
         } else {
             Failure::CannotWrite {
                 what: what.to_owned(),
@@ -41,9 +41,9 @@ impl Failure {
 /// Prints the reason of a failure, and returns the exit status.
 pub(crate) fn exit_code(done: Result<(), Failure>) -> ExitCode {
     match done {
-        Ok(()) | Err(Failure::NobodyReads) => ExitCode::SUCCESS,
+        Ok(()) | Err(Failure::BrokenPipe) => ExitCode::SUCCESS,
         Err(Failure::Status(status)) => ExitCode::from(status),
-        Err(Failure::NotAsPromised) => ExitCode::from(1),
+        Err(Failure::CheckFailed) => ExitCode::from(1),
         Err(Failure::CannotWrite { what, error }) => {
             eprintln!("partitura: cannot write to {what}: {error}");
             ExitCode::from(1)

@@ -81,11 +81,11 @@ fn as_text(sheet: &MarkSheet) -> String {
         .collect();
     let name = |row: usize| format!("{}. {}", row + 1, sheet.rows[row].name);
     let rows = (0..sheet.rows.len()).map(|row| {
-        let signs = sheet.columns.iter().map(|column| column.marks[row].sign().to_owned());
+        let symbols = sheet.columns.iter().map(|column| column.marks[row].symbol().to_owned());
         [name(row)]
             .into_iter()
             .chain(sheet.totals(row).map(|total| total.to_string()))
-            .chain(signs)
+            .chain(symbols)
             .collect()
     });
     let mut text = render(&head, &rows.collect::<Vec<_>>()) + "\n";

@@ -5,7 +5,7 @@ use clap::{Arg, ArgMatches, Command};
 use partitura_advisor::sizing::{
     BrokerBar, BrokerResource, ClusterSize, PlayableRun, SizingInput, SizingInputs, WhiteboardStep,
 };
-use partitura_format::{THIN, four_digits_rounded};
+use partitura_format::{THIN_SPACE, four_digits_rounded};
 use serde_json::{Map, Value, json};
 use std::io::{self, Write as _};
 
@@ -54,7 +54,7 @@ The object of --json:
 struct InputOptions(SizingInputs);
 
 fn option(input: &'static SizingInput) -> Arg {
-    let help = format!("{}: {} [default: {}]", input.label, input.range(), input.default).replace(THIN, " ");
+    let help = format!("{}: {} [default: {}]", input.label, input.range(), input.default).replace(THIN_SPACE, " ");
     let source = input.source.map(|source| format!(" {}: {}", source.name, source.url));
     let long_help = format!("{help}\n{}{}", input.origin, source.unwrap_or_default());
     Arg::new(input.name)
@@ -66,7 +66,7 @@ fn option(input: &'static SizingInput) -> Arg {
         .help(help)
         .long_help(long_help.trim_end().to_owned())
         .allow_negative_numbers(true)
-        .value_parser(|text: &str| input.parse(text).map_err(|problem| problem.replace(THIN, " ")))
+        .value_parser(|text: &str| input.parse(text).map_err(|problem| problem.replace(THIN_SPACE, " ")))
 }
 
 impl clap::Args for InputOptions {
@@ -101,7 +101,7 @@ pub(crate) fn size(args: &Args) -> Result<(), Failure> {
     let output = if args.json {
         format!("{:#}", to_json(&size))
     } else {
-        to_text(&size, args.whiteboard).replace(THIN, " ")
+        to_text(&size, args.whiteboard).replace(THIN_SPACE, " ")
     };
     writeln!(io::stdout(), "{output}").map_err(Failure::stdout)
 }

@@ -1,7 +1,7 @@
 //! `partitura size`.
 
 use partitura_advisor::sizing::{ClusterSize, SizingInput, SizingInputs};
-use partitura_format::THIN;
+use partitura_format::THIN_SPACE;
 use serde_json::{Value, json};
 use std::process::{Command, Output};
 
@@ -34,7 +34,7 @@ fn it_prints_what_the_page_says() {
         ..SizingInputs::default()
     });
     let (exact, rough) = (printed(EXAMPLE), printed(&format!("{EXAMPLE} --whiteboard")));
-    let has = |text: &str, part: &str| text.contains(&part.replace(THIN, " "));
+    let has = |text: &str, part: &str| text.contains(&part.replace(THIN_SPACE, " "));
     for text in [&exact, &rough] {
         assert!(text.starts_with(&size.verdict()), "{text}");
         assert!(

@@ -3,7 +3,7 @@
 
 use crate::call::Call;
 use crate::hash_order::TopicPartition;
-use crate::thrown::{Outcome, Thrown};
+use crate::thrown::{JavaException, Outcome};
 use partitura_engine::trace::Fields;
 use partitura_engine::wire::{Acl, AclOperation, AdminApi, Login, Permissions, ResourceType};
 
@@ -24,7 +24,7 @@ fn credential<'f>(properties: &'f Fields, name: &str) -> Option<&'f str> {
 
 /// Returns the hash that the cluster stores for a password, or the default password unchanged. Links contain the hash,
 /// so it is far too short to reveal the password.
-pub(crate) fn hidden(password: &str) -> String {
+pub(crate) fn password_hash(password: &str) -> String {
     match password {
         Login::PASSWORD => password.to_owned(),
         _ => format!("{:x}", md5::compute(password))[..4].to_owned(),
@@ -55,7 +55,7 @@ impl Call<'_> {
     }
 
     /// Authenticates as the user of these properties, or logs the failure. `client` is the client's name in the log.
-    pub(crate) fn authenticate(&mut self, properties: &Fields, client: &str) -> Result<(), Thrown> {
+    pub(crate) fn authenticate(&mut self, properties: &Fields, client: &str) -> Result<(), JavaException> {
         let Some(user) = self.user_in(properties) else {
             return Ok(());
         };
@@ -77,7 +77,7 @@ impl Call<'_> {
             ),
         };
         let shown = credential(properties, "password").unwrap_or_default();
-        if stored.is_some_and(|stored| stored == shown || stored == hidden(shown)) {
+        if stored.is_some_and(|stored| stored == shown || stored == password_hash(shown)) {
             self.user = Some(user.to_owned());
             return Ok(());
         }
@@ -87,7 +87,10 @@ impl Call<'_> {
                  'SCRAM-SHA-256=[password=secret]' sets one."
             ));
         }
-        let (address, thrown) = (Self::address(self.broker), Thrown::api("SaslAuthentication", &message));
+        let (address, thrown) = (
+            Self::address(self.broker),
+            JavaException::api("SaslAuthentication", &message),
+        );
         let line = format!("[{client}] Connection to node -1 ({address}) failed authentication due to: {message}");
         self.log("ERROR", &line, "clients.NetworkClient");
         if client.starts_with("Admin") {
@@ -101,7 +104,7 @@ impl Call<'_> {
     }
 
     /// Logs a fatal metadata error, after which an admin client fails every call.
-    pub(crate) fn log_fatal(&self, thrown: &Thrown) {
+    pub(crate) fn log_fatal(&self, thrown: &JavaException) {
         let warning = "[AdminClient clientId=adminclient-1] Fatal error during metadata update";
         self.log("WARN", warning, "clients.admin.internals.AdminMetadataManager");
         self.err(&thrown.to_string());
@@ -136,7 +139,7 @@ impl Call<'_> {
 
     /// Authorizes a call of `api` on the resource `name`. A denial returns the exception that the admin client would
     /// throw.
-    pub(crate) fn authorize(&self, api: AdminApi, name: &str) -> Result<(), Thrown> {
+    pub(crate) fn authorize(&self, api: AdminApi, name: &str) -> Result<(), JavaException> {
         use AdminApi as A;
         if self.may(api, name) {
             return Ok(());
@@ -150,7 +153,7 @@ impl Call<'_> {
         };
         // A real broker prints the whole request there.
         let needing = |operation: &str| format!("Request Request(...) needs {operation} permission.");
-        let usual = Thrown::from_error(api.permission().1.error());
+        let usual = JavaException::from_error(api.permission().1.error());
         let message = match api {
             A::CreateTopics => "Authorization failed.".to_owned(),
             A::DescribeGroups => finding("groupId", "GROUP"),
@@ -165,16 +168,16 @@ impl Call<'_> {
             }
             _ => return Err(usual),
         };
-        Err(Thrown { message, ..usual })
+        Err(JavaException { message, ..usual })
     }
 
     /// Authorizes a call of the admin client. A denial is thrown as the result of a `KafkaFuture`.
     pub(crate) fn need_permission(&self, api: AdminApi, name: &str) -> Outcome {
-        Ok(self.authorize(api, name).map_err(Thrown::in_future)?)
+        Ok(self.authorize(api, name).map_err(JavaException::in_future)?)
     }
 
     /// Authorizes the leader lookup with which every admin call about a partition begins.
-    pub(crate) fn authorize_lookup(&self, partition: &TopicPartition) -> Result<(), Thrown> {
+    pub(crate) fn authorize_lookup(&self, partition: &TopicPartition) -> Result<(), JavaException> {
         let topic = &partition.topic;
         self.authorize(AdminApi::DescribeTopics, topic).map_err(|thrown| {
             let line = format!("Received authorization failure for topic {topic} in `Metadata` response");
@@ -182,7 +185,7 @@ impl Call<'_> {
             self.err(&thrown.to_string());
             let message =
                 format!("Failed to fetch metadata for partition {partition} due to topic authorization failure");
-            Thrown { message, ..thrown }
+            JavaException { message, ..thrown }
         })
     }
 }

@@ -7,8 +7,8 @@ use crate::hosts::{BROKER_PORT, CONTROLLER_PORT, Resolved, TAKEN_FOR, resolve};
 use crate::options::Options;
 use crate::run::Run;
 use crate::screen::{Screen, Stream};
-use crate::shell::{Files, find_file};
-use crate::thrown::{Outcome, Stop, Thrown};
+use crate::shell::{StringMap, find_file};
+use crate::thrown::{JavaException, Outcome, Stop};
 use partitura_engine::base::{BrokerId, ErrorCode, Offset, PartitionId};
 use partitura_engine::server::broker::Replica;
 use partitura_engine::sim::{Command, World};
@@ -22,7 +22,7 @@ const ADMIN: &str = "AdminClient clientId=adminclient-1";
 pub(crate) struct Call<'c> {
     pub(crate) run: &'c mut dyn Run,
     pub(crate) screen: &'c Screen,
-    pub(crate) files: &'c Files,
+    pub(crate) files: &'c StringMap,
     /// The tool's name, followed by its arguments.
     pub(crate) words: &'c [String],
     /// Standard input; `None` if it is the terminal.
@@ -79,17 +79,17 @@ impl Call<'_> {
         );
     }
 
-    pub(crate) fn read(&self, name: &str) -> Result<String, Thrown> {
-        let missing = || Thrown::new("java.nio.file.NoSuchFileException", name);
+    pub(crate) fn read(&self, name: &str) -> Result<String, JavaException> {
+        let missing = || JavaException::new("java.nio.file.NoSuchFileException", name);
         let own = find_file(self.files, name).map(str::to_owned);
         own.or_else(|| self.file_of_user(name)).ok_or_else(missing)
     }
 
     /// Reads a file, and fails with the same exception as Kafka's `Utils.readFileAsString`.
-    pub(crate) fn read_text(&self, name: &str) -> Result<String, Thrown> {
+    pub(crate) fn read_text(&self, name: &str) -> Result<String, JavaException> {
         let message = format!("Unable to read file {name}");
         self.read(name)
-            .map_err(|cause| cause.inside("java.io.IOException", Some(&message)))
+            .map_err(|cause| cause.wrapped_in("java.io.IOException", Some(&message)))
     }
 
     /// The properties in the file that an option names, one `name=value` on each line.
@@ -136,7 +136,9 @@ impl Call<'_> {
         let option = self.options.among("command-config admin.config").pop();
         let properties = self.properties_in(option.unwrap_or_default())?;
         self.connect_as(ADMIN, "Failed to create new KafkaAdminClient")?;
-        Ok(self.authenticate(&properties, ADMIN).map_err(Thrown::in_future)?)
+        Ok(self
+            .authenticate(&properties, ADMIN)
+            .map_err(JavaException::in_future)?)
     }
 
     /// Connects to the first running server of `--bootstrap-server`, or else of `--bootstrap-controller`. `client` is
@@ -156,12 +158,13 @@ impl Call<'_> {
     /// Connects to the first running server in the comma-separated `servers`. `first_port` is the port of the first
     /// broker, or of the first controller.
     pub(crate) fn connect_to(&mut self, servers: &str, first_port: u32, client: &str, failure: &str) -> Outcome {
-        let fail = |message: &str| Thrown::config(message).inside(&Thrown::kafka("").class, Some(failure));
+        let fail =
+            |message: &str| JavaException::config(message).wrapped_in(&JavaException::kafka("").class, Some(failure));
         let mut brokers = Vec::new();
         for server in servers.split(',').map(str::trim) {
             match resolve(server, first_port, self.location, self.world()) {
                 Resolved::Own(broker) => brokers.push((broker, None)),
-                Resolved::Taken(broker) => brokers.push((broker, Some(server))),
+                Resolved::Mapped(broker) => brokers.push((broker, Some(server))),
                 Resolved::Unknown(host) => {
                     let message = format!(
                         "Couldn't resolve server {server} from bootstrap.servers as DNS resolution failed for {host}"
@@ -296,13 +299,13 @@ impl Call<'_> {
     /// Makes a call of Kafka's admin client, and throws Kafka's error.
     pub(crate) fn admin(&mut self, call: AdminCall, resource: &str, value: Fields) -> Outcome {
         self.try_admin(call, resource, value)?
-            .map_err(|error| Thrown::from_error(error).in_future().into())
+            .map_err(|error| JavaException::from_error(error).in_future().into())
     }
 
     pub(crate) fn try_act(&mut self, command: &Command) -> Outcome<Result<(), ErrorCode>> {
         let count = |world: &World| world.refused_requests() + world.actions_without_effect();
         let before = count(self.world());
-        self.run.act(command.clone()).map_err(Stop::Ours)?;
+        self.run.act(command.clone()).map_err(Stop::Unsupported)?;
         self.has_acted = true;
         let world = self.world();
         match world
@@ -323,7 +326,7 @@ impl Call<'_> {
                 }
                 // The tool itself reports which configs are not simulated.
                 None if last.why == World::NOT_SIMULATED => Ok(Ok(())),
-                _ => Err(Stop::Ours(format!("Nothing was done: {}.", last.why))),
+                _ => Err(Stop::Unsupported(format!("Nothing was done: {}.", last.why))),
             },
         }
     }

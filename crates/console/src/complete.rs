@@ -3,7 +3,7 @@
 use crate::call::Call;
 use crate::hash_order::sorted;
 use crate::options::specs;
-use crate::shell::{BUILTINS, Files, bare};
+use crate::shell::{BUILTINS, StringMap, command_name};
 use crate::tools::{self, TOOLS};
 use partitura_engine::base::BrokerId;
 use partitura_engine::sim::World;
@@ -17,7 +17,7 @@ pub struct Completion {
     pub choices: Vec<String>,
 }
 
-pub(crate) fn complete(line: &str, world: &World, files: &Files) -> Completion {
+pub(crate) fn complete(line: &str, world: &World, files: &StringMap) -> Completion {
     let command = line.rsplit(['|', ';', '&']).next().unwrap_or_default();
     let begun = command.rsplit([' ', ',', '/']).next().unwrap_or_default();
     let before = &line[..line.len() - begun.len()];
@@ -25,7 +25,7 @@ pub(crate) fn complete(line: &str, world: &World, files: &Files) -> Completion {
     let done = &command[..command.rfind(' ').unwrap_or(0)];
     let words: Vec<String> = done.split_whitespace().map(str::to_owned).collect();
     // The tool may come after `docker exec`.
-    let tool = words.iter().position(|word| tools::find(bare(word)).is_some());
+    let tool = words.iter().position(|word| tools::find(command_name(word)).is_some());
     let is_in_container = words.len() > 2 && words.iter().any(|word| word == "exec");
     let start = tool.unwrap_or(if is_in_container { words.len() } else { 0 });
     let mut choices = sorted(candidates(&words[start..], path, world, files));
@@ -57,7 +57,7 @@ fn users(world: &World) -> impl Iterator<Item = &str> {
     names.filter(|name| !name.is_empty())
 }
 
-fn candidates(words: &[String], path: &str, world: &World, files: &Files) -> Vec<String> {
+fn candidates(words: &[String], path: &str, world: &World, files: &StringMap) -> Vec<String> {
     let Some((name, last)) = words.first().zip(words.last()) else {
         return TOOLS
             .iter()
@@ -65,7 +65,7 @@ fn candidates(words: &[String], path: &str, world: &World, files: &Files) -> Vec
             .chain(list(BUILTINS))
             .collect();
     };
-    let Some(tool) = tools::find(bare(name)).filter(|_| !matches!(last.as_str(), "<" | ">")) else {
+    let Some(tool) = tools::find(command_name(name)).filter(|_| !matches!(last.as_str(), "<" | ">")) else {
         let actions = || list("crash: start: stop: pause: resume: rate: consumers: heal");
         return if name == "act" {
             actions()

@@ -64,7 +64,7 @@ pub(crate) fn sorted<T: Ord>(mut items: Vec<T>) -> Vec<T> {
 }
 
 /// Returns the first item that duplicates an earlier one.
-pub(crate) fn twice<T: PartialEq>(items: &[T]) -> Option<&T> {
+pub(crate) fn first_duplicate<T: PartialEq>(items: &[T]) -> Option<&T> {
     let index = (1..items.len()).find(|index| items[..*index].contains(&items[*index]))?;
     Some(&items[index])
 }

@@ -20,7 +20,7 @@ pub(crate) enum Resolved<'a> {
     /// The entry is the address of this broker.
     Own(BrokerId),
     /// The entry is a foreign address, such as one from a tutorial, which is mapped to this broker.
-    Taken(BrokerId),
+    Mapped(BrokerId),
     /// This host does not exist.
     Unknown(&'a str),
     /// The entry has no port.
@@ -47,7 +47,7 @@ pub(crate) fn resolve<'a>(server: &'a str, first_port: u32, location: &Location,
         .filter(|_| is_local)
         .and_then(|name| location.names.broker(name, world));
     match (nth(port.checked_sub(first_port)), of_container) {
-        (Some(own), Some(other)) if port == first_port && own != other => return Resolved::Taken(other),
+        (Some(own), Some(other)) if port == first_port && own != other => return Resolved::Mapped(other),
         (Some(own), _) if is_local => return Resolved::Own(own),
         _ if is_made_to_fail(host) => return Resolved::Unknown(host),
         _ => {}
@@ -61,7 +61,7 @@ pub(crate) fn resolve<'a>(server: &'a str, first_port: u32, location: &Location,
         .broker(host, world)
         .or(of_container)
         .or(by_port.filter(|_| first_port == BROKER_PORT));
-    Resolved::Taken(named.or(any).unwrap_or(BrokerId(1)))
+    Resolved::Mapped(named.or(any).unwrap_or(BrokerId(1)))
 }
 
 /// Whether `host` is obviously nonexistent, such as `nosuchhost`, which lets users try out the error for a wrong host.

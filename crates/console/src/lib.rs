@@ -15,7 +15,7 @@ mod data_folder;
 mod hash_order;
 mod hosts;
 mod job;
-mod old_posts;
+mod obsolete;
 mod options;
 mod prompt;
 mod run;

@@ -1,12 +1,12 @@
 //! Parses the options of a tool as JOpt Simple does. The tools print that library's error messages, so no other parser
 //! can be used.
 
-use crate::thrown::{Outcome, Stop, Thrown, usage};
+use crate::thrown::{JavaException, Outcome, Stop, usage};
 
 /// An option of a tool, parsed from a line such as `--topic NAME  what it does`. `[NAME]` marks an optional value. An
 /// option without a description is left out of the help.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Spec {
+pub(crate) struct OptionSpec {
     pub(crate) name: &'static str,
     pub(crate) value: &'static str,
     pub(crate) about: &'static str,
@@ -18,12 +18,12 @@ const COMMON: &str = "--bootstrap-server HOST:PORT  a broker to ask first, such 
 --version  the version of Kafka";
 
 /// The options in a table, and those that all tools have.
-pub(crate) fn specs(table: &'static str) -> impl Iterator<Item = Spec> {
+pub(crate) fn specs(table: &'static str) -> impl Iterator<Item = OptionSpec> {
     table.lines().chain(COMMON.lines()).filter_map(|line| {
         let (option, about) = line.split_once("  ").unwrap_or((line, ""));
         let (name, value) = option.split_once(' ').unwrap_or((option, ""));
         let name = name.strip_prefix("--")?;
-        Some(Spec { name, value, about })
+        Some(OptionSpec { name, value, about })
     })
 }
 
@@ -34,7 +34,7 @@ pub(crate) struct Options(pub(crate) Vec<(&'static str, Option<String>)>);
 impl Options {
     /// Parses the arguments after the tool's name, and ignores those that are not options. With `abbreviations`, a
     /// unique prefix of an option's name is accepted.
-    pub(crate) fn parse(table: &'static str, words: &[String], abbreviations: bool) -> Result<Self, Thrown> {
+    pub(crate) fn parse(table: &'static str, words: &[String], abbreviations: bool) -> Result<Self, JavaException> {
         let (mut given, mut words) = (Vec::new(), words.iter().peekable());
         while let Some(word) = words.next().filter(|word| *word != "--") {
             let Some(name) = word
@@ -54,7 +54,7 @@ impl Options {
                     &name[..name.ceil_char_boundary(1)]
                 };
                 let message = format!("{name} is not a recognized option");
-                return Err(Thrown::new("joptsimple.UnrecognizedOptionException", &message));
+                return Err(JavaException::new("joptsimple.UnrecognizedOptionException", &message));
             };
             let value = match (spec.value, value) {
                 ("", _) => None,
@@ -62,7 +62,7 @@ impl Options {
                 (optional, _) if optional.starts_with('[') => words.next_if(|next| !next.starts_with('-')).cloned(),
                 _ => Some(words.next().cloned().ok_or_else(|| {
                     let message = format!("Option {} requires an argument", spec.name);
-                    Thrown::new("joptsimple.OptionMissingRequiredArgumentException", &message)
+                    JavaException::new("joptsimple.OptionMissingRequiredArgumentException", &message)
                 })?),
             };
             given.push((spec.name, value));
@@ -89,7 +89,7 @@ impl Options {
         let mut values = self.values(name);
         if values.len() > 1 {
             let message = format!("Found multiple arguments for option {name}, but you asked for only one");
-            return Err(Thrown::new("joptsimple.MultipleArgumentsForOptionException", &message).into());
+            return Err(JavaException::new("joptsimple.MultipleArgumentsForOptionException", &message).into());
         }
         Ok(values.pop())
     }
@@ -105,8 +105,8 @@ impl Options {
     pub(crate) fn number(&self, name: &str) -> Outcome<Option<i64>> {
         let Some(text) = self.value(name)? else { return Ok(None) };
         text.parse().map(Some).map_err(|_| {
-            let cause = not_a_number(&text).inside("joptsimple.internal.ReflectionException", None);
-            Stop::Threw(unconverted(cause, name, &text))
+            let cause = not_a_number(&text).wrapped_in("joptsimple.internal.ReflectionException", None);
+            Stop::Threw(conversion_error(cause, name, &text))
         })
     }
 
@@ -140,20 +140,20 @@ impl Options {
     }
 }
 
-fn find(table: &'static str, name: &str, abbreviations: bool) -> Option<Spec> {
+fn find(table: &'static str, name: &str, abbreviations: bool) -> Option<OptionSpec> {
     let mut longer = specs(table).filter(|spec| abbreviations && spec.name.starts_with(name));
     let only = longer.next().filter(|_| longer.next().is_none());
     specs(table).find(|spec| spec.name == name).or(only)
 }
 
-pub(crate) fn not_a_number(text: &str) -> Thrown {
-    Thrown::new(
+pub(crate) fn not_a_number(text: &str) -> JavaException {
+    JavaException::new(
         "java.lang.NumberFormatException",
         &format!("For input string: \"{text}\""),
     )
 }
 
-pub(crate) fn unconverted(cause: Thrown, name: &str, text: &str) -> Thrown {
+pub(crate) fn conversion_error(cause: JavaException, name: &str, text: &str) -> JavaException {
     let message = format!("Cannot parse argument '{text}' of option {name}");
-    cause.inside("joptsimple.OptionArgumentConversionException", Some(&message))
+    cause.wrapped_in("joptsimple.OptionArgumentConversionException", Some(&message))
 }

@@ -6,7 +6,7 @@ use partitura_engine::wire::AdminRefusal;
 
 /// A Java exception as a tool prints it. The stack trace is reduced to its first line and its causes.
 #[derive(Debug, Clone)]
-pub(crate) struct Thrown {
+pub(crate) struct JavaException {
     pub(crate) class: String,
     pub(crate) message: String,
     /// The first line of each cause.
@@ -19,7 +19,7 @@ pub(crate) enum Stop {
     Exit(i32),
     /// The tool prints this line and its help text (`CommandLineUtils.printUsageAndExit`).
     Usage(String),
-    Threw(Thrown),
+    Threw(JavaException),
     /// The tool has changed nothing and is retried shortly. `why` explains the wait to the user, and `call` names the
     /// admin call in the final timeout message.
     Wait {
@@ -27,15 +27,15 @@ pub(crate) enum Stop {
         call: &'static str,
     },
     /// Partitura does not support the command as given, and shows this message instead.
-    Ours(String),
+    Unsupported(String),
     /// The tool keeps running as this job, which the terminal polls.
     Runs(Box<dyn Job>),
 }
 
 pub(crate) type Outcome<T = ()> = Result<T, Stop>;
 
-impl From<Thrown> for Stop {
-    fn from(thrown: Thrown) -> Self {
+impl From<JavaException> for Stop {
+    fn from(thrown: JavaException) -> Self {
         Self::Threw(thrown)
     }
 }
@@ -45,7 +45,7 @@ pub(crate) fn usage<T>(message: &str) -> Outcome<T> {
     Err(Stop::Usage(message.to_owned()))
 }
 
-impl Thrown {
+impl JavaException {
     pub(crate) fn new(class: &str, message: &str) -> Self {
         Self {
             class: class.to_owned(),
@@ -129,7 +129,7 @@ impl Thrown {
     /// Wraps this exception as the cause of a new one of class `class`. If `message` is `None`, the first line of the
     /// cause serves as the message.
     #[must_use]
-    pub(crate) fn inside(self, class: &str, message: Option<&str>) -> Self {
+    pub(crate) fn wrapped_in(self, class: &str, message: Option<&str>) -> Self {
         let line = self.to_string();
         let mut outer = Self::new(class, message.unwrap_or(&line));
         outer.causes = [vec![line], self.causes].concat();
@@ -139,13 +139,13 @@ impl Thrown {
     /// Wraps this exception in an `ExecutionException`, as a `KafkaFuture` does.
     #[must_use]
     pub(crate) fn in_future(self) -> Self {
-        self.inside("java.util.concurrent.ExecutionException", None)
+        self.wrapped_in("java.util.concurrent.ExecutionException", None)
     }
 
     /// Wraps this exception in a `RuntimeException`.
     #[must_use]
     pub(crate) fn in_runtime(self) -> Self {
-        self.inside("java.lang.RuntimeException", None)
+        self.wrapped_in("java.lang.RuntimeException", None)
     }
 
     /// Returns the cause of an `ExecutionException` from a `KafkaFuture`. Any other exception is returned unchanged.
@@ -163,7 +163,7 @@ impl Thrown {
     }
 }
 
-impl std::fmt::Display for Thrown {
+impl std::fmt::Display for JavaException {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(f, "{}: {}", self.class, self.message)
     }

@@ -20,7 +20,8 @@ pub enum ClassPage {
     Assignment(String),
     /// The *Mark a class* page, on which a teacher grades submissions.
     Mark,
-    /// The link of a student's submission ([`HandIn`](crate::HandIn)). Opening it adds the submission to the grading.
+    /// The link of a student's submission ([`StudentSubmission`](crate::StudentSubmission)). Opening it adds the
+    /// submission to the grading.
     HandIn(String),
 }
 

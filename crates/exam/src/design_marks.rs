@@ -1,7 +1,7 @@
 //! Grades a design file for a built-in challenge.
 
-use crate::hand_in::plain;
 use crate::is_challenge;
+use crate::submission::plain;
 use partitura_board::plan_with_design;
 use partitura_design::judge::{Design, Examination, RequirementVerdict};
 use partitura_engine::setup::Scope;

@@ -1,24 +1,24 @@
 //! Stores a student's work on each assignment.
 
-use partitura_run::guess::Given;
+use partitura_run::guess::GivenAnswer;
 use serde::{Deserialize, Serialize};
 
 /// A student's work on one assignment. It is stored as JSON in browsers and submissions, so the names of its fields
 /// must not change.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Work {
+pub struct AssignmentWork {
     /// The [`Assignment`](crate::Assignment) as text: its comma-separated ids.
     pub assignment: String,
     /// The student's first answers, each as lesson id, step index and answer.
-    guesses: Vec<(String, usize, Given)>,
+    guesses: Vec<(String, usize, GivenAnswer)>,
     /// The student's latest designs, each as challenge id and design file.
     designs: Vec<(String, String)>,
 }
 
-impl Work {
+impl AssignmentWork {
     /// Returns the student's first answer to the question of a lesson step, if any. `step` counts from 0.
     #[must_use]
-    pub fn guess(&self, lesson: &str, step: usize) -> Option<Given> {
+    pub fn guess(&self, lesson: &str, step: usize) -> Option<GivenAnswer> {
         let found = self
             .guesses
             .iter()
@@ -38,20 +38,20 @@ impl Work {
 
 /// The work on each assignment that was opened, the latest first.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Homework(Vec<Work>);
+pub struct Homework(Vec<AssignmentWork>);
 
 impl Homework {
     /// Returns the work on `assignment`, or blank work if it was never opened. An empty string means the latest
     /// assignment.
     #[must_use]
-    pub fn on(&self, assignment: &str) -> Work {
+    pub fn on(&self, assignment: &str) -> AssignmentWork {
         let found = self
             .0
             .iter()
             .find(|work| assignment.is_empty() || work.assignment == assignment);
-        found.cloned().unwrap_or_else(|| Work {
+        found.cloned().unwrap_or_else(|| AssignmentWork {
             assignment: assignment.to_owned(),
-            ..Work::default()
+            ..AssignmentWork::default()
         })
     }
 
@@ -69,7 +69,7 @@ impl Homework {
         }
     }
 
-    fn with_part(&mut self, id: &str) -> impl Iterator<Item = &mut Work> {
+    fn with_part(&mut self, id: &str) -> impl Iterator<Item = &mut AssignmentWork> {
         self.0
             .iter_mut()
             .filter(move |work| work.assignment.split(',').any(|part| part == id))
@@ -77,7 +77,7 @@ impl Homework {
 
     /// Records an answer to a lesson step in every assignment with that lesson. Only the first answer counts, even if
     /// it was *Show me*.
-    pub fn note_guess(&mut self, lesson: &str, step: usize, given: Given) {
+    pub fn note_guess(&mut self, lesson: &str, step: usize, given: GivenAnswer) {
         for work in self.with_part(lesson).filter(|work| work.guess(lesson, step).is_none()) {
             work.guesses.push((lesson.to_owned(), step, given));
         }

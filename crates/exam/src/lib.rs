@@ -1,5 +1,5 @@
-//! Graded work: the [`Assignment`] of a class, each student's submission ([`HandIn`]), their grading ([`Marking`]), and
-//! the [`MockInterview`]. The crate has no I/O and no browser code.
+//! Graded work: the [`Assignment`] of a class, each student's submission ([`StudentSubmission`]), their grading
+//! ([`Marking`]), and the [`MockInterview`]. The crate has no I/O and no browser code.
 //!
 //! **Invariant:** a submission or a shared link contains guesses and designs, but no verdict. Each verdict is
 //! recomputed by simulation.
@@ -8,13 +8,13 @@ mod address;
 mod assignment;
 mod best_design;
 mod design_marks;
-mod hand_in;
 mod homework;
 mod marking;
 mod mock;
 mod packing;
 pub mod ready_class;
 mod sheet;
+mod submission;
 #[cfg(test)]
 mod tests;
 
@@ -22,12 +22,12 @@ pub use address::ClassPage;
 pub use assignment::{Assignment, is_challenge, title_of};
 pub use best_design::{best_choices, best_design};
 pub use design_marks::{DesignMarks, plan_of};
-pub use hand_in::HandIn;
-pub use homework::{Homework, Work};
+pub use homework::{AssignmentWork, Homework};
 pub use marking::{FORGERY, Marking};
 pub use mock::{
-    Clarification, Criterion, Estimate, MockInterview, MockReport, MockRuns, MockStage, RUBRIC, ReportLine, Submission,
-    brief,
+    Clarification, Criterion, Estimate, MockInterview, MockReport, MockRuns, MockStage, MockSubmission, RUBRIC,
+    ReportLine, brief,
 };
 pub use packing::{pack, unpack};
 pub use sheet::{ColumnKind, Mark, MarkColumn, MarkRow, MarkSheet};
+pub use submission::StudentSubmission;

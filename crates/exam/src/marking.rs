@@ -1,7 +1,7 @@
 //! The state of the *Mark a class* page: the submissions so far, and the simulation runs needed to grade them. The
 //! caller decides where those run.
 
-use crate::{Assignment, DesignMarks, HandIn, is_challenge};
+use crate::{Assignment, DesignMarks, StudentSubmission, is_challenge};
 use partitura_lesson::{Scenario, Solution};
 use std::rc::Rc;
 
@@ -11,7 +11,7 @@ pub const FORGERY: &str = "Names and guesses can be forged, and a design can be 
 
 /// A design that one or more students have submitted.
 #[derive(Debug, Clone, PartialEq)]
-struct HandedDesign {
+struct SubmittedDesign {
     challenge: &'static str,
     file: String,
     marks: Option<Result<Rc<DesignMarks>, String>>,
@@ -21,13 +21,13 @@ struct HandedDesign {
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Marking {
     /// The submissions, in the order in which they were added.
-    pub hand_ins: Vec<Rc<HandIn>>,
+    pub submissions: Vec<Rc<StudentSubmission>>,
     /// An error message for each entry that could not be graded.
     pub problems: Vec<String>,
     /// The lessons and challenges of all submitted assignments.
     pub(crate) parts: Assignment,
     pub(crate) lessons: Vec<Rc<(Scenario, Vec<Solution>)>>,
-    designs: Vec<HandedDesign>,
+    designs: Vec<SubmittedDesign>,
 }
 
 impl Marking {
@@ -37,14 +37,14 @@ impl Marking {
     /// Adds the submissions whose links are in `text`, skipping duplicates. `source` is the file name for error
     /// messages.
     pub fn add(&mut self, source: &str, text: &str) {
-        let (found, mut surplus) = (HandIn::all_in(text), 0);
+        let (found, mut surplus) = (StudentSubmission::all_in(text), 0);
         if found.is_empty() {
             self.problems.push(format!("{source} has no link of Hand in."));
         }
         for entry in found {
             match entry {
-                Ok(hand_in) if self.hand_ins.iter().any(|known| **known == hand_in) => {}
-                Ok(hand_in) if self.hand_ins.len() < Self::MAX => self.take(hand_in),
+                Ok(hand_in) if self.submissions.iter().any(|known| **known == hand_in) => {}
+                Ok(hand_in) if self.submissions.len() < Self::MAX => self.take(hand_in),
                 Err(problem) if self.problems.len() < Self::MAX => self.problems.push(format!("{source}, {problem}.")),
                 _ => surplus += 1,
             }
@@ -58,20 +58,20 @@ impl Marking {
         self.problems.dedup();
     }
 
-    fn take(&mut self, hand_in: HandIn) {
+    fn take(&mut self, hand_in: StudentSubmission) {
         for id in Assignment::parse(&hand_in.work.assignment).unwrap_or_default().0 {
             self.parts.add(id);
             let file = hand_in
                 .work
                 .design(id)
                 .filter(|file| is_challenge(id) && self.find(id, file).is_none());
-            self.designs.extend(file.map(|file| HandedDesign {
+            self.designs.extend(file.map(|file| SubmittedDesign {
                 challenge: id,
                 file: file.to_owned(),
                 marks: None,
             }));
         }
-        self.hand_ins.push(Rc::new(hand_in));
+        self.submissions.push(Rc::new(hand_in));
     }
 
     fn find(&self, challenge: &str, file: &str) -> Option<usize> {
@@ -109,7 +109,11 @@ impl Marking {
 
     /// Returns the grades of a student's design for `challenge`. `None` if there is no design, or if it has not been
     /// simulated yet.
-    pub(crate) fn marks_of(&self, hand_in: &HandIn, challenge: &str) -> Option<&Result<Rc<DesignMarks>, String>> {
+    pub(crate) fn marks_of(
+        &self,
+        hand_in: &StudentSubmission,
+        challenge: &str,
+    ) -> Option<&Result<Rc<DesignMarks>, String>> {
         self.designs[self.find(challenge, hand_in.work.design(challenge)?)?]
             .marks
             .as_ref()

@@ -5,7 +5,7 @@ use partitura_design::judge::RequirementState;
 use partitura_format::{listed, listed_up_to};
 use partitura_lesson::challenge::Challenge;
 use partitura_lesson::{Scenario, Solution};
-use partitura_run::guess::{Given, Guess};
+use partitura_run::guess::{GivenAnswer, Guess};
 use std::rc::Rc;
 
 /// One cell of the grade table: a student's result for one question or requirement.
@@ -60,8 +60,8 @@ pub struct MarkRow {
     pub notes: Vec<String>,
 }
 
-/// The grade table of a class. Rows are in the order of [`Marking::hand_ins`], and notes refer to them by number, from
-/// 1.
+/// The grade table of a class. Rows are in the order of [`Marking::submissions`], and notes refer to them by number,
+/// from 1.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MarkSheet {
     /// The students.
@@ -73,7 +73,7 @@ pub struct MarkSheet {
 impl Mark {
     /// Returns the one-character symbol that the cell shows.
     #[must_use]
-    pub fn sign(&self) -> &'static str {
+    pub fn symbol(&self) -> &'static str {
         match self {
             Self::Missing => "–",
             Self::Waiting => "…",
@@ -135,11 +135,13 @@ impl MarkSheet {
     /// Builds the table from the grading so far.
     #[must_use]
     pub fn new(marking: &Marking) -> Self {
-        let rows = marking.hand_ins.iter().enumerate().map(|(row, one)| MarkRow {
+        let rows = marking.submissions.iter().enumerate().map(|(row, one)| MarkRow {
             name: one.name.clone(),
             notes: Vec::from_iter(
-                (marking.hand_ins[..row].iter().position(|other| other.name == one.name))
-                    .map(|first| format!("The same name as no. {}.", first + 1)),
+                (marking.submissions[..row]
+                    .iter()
+                    .position(|other| other.name == one.name))
+                .map(|first| format!("The same name as no. {}.", first + 1)),
             ),
         });
         let mut sheet = Self {
@@ -161,7 +163,7 @@ impl MarkSheet {
     fn add_lesson(&mut self, marking: &Marking, part: &'static str, (lesson, solutions): &(Scenario, Vec<Solution>)) {
         for (index, (step, solution)) in lesson.steps.iter().zip(solutions).enumerate() {
             let Some(ask) = &step.ask else { continue };
-            let mark = |given: Given| {
+            let mark = |given: GivenAnswer| {
                 let verdict = Guess::solved(index, given, *solution).verdict(ask)?;
                 Some(if verdict.right? {
                     Mark::Guess(None)
@@ -170,7 +172,7 @@ impl MarkSheet {
                 })
             };
             let marks = marking
-                .hand_ins
+                .submissions
                 .iter()
                 .map(|one| one.work.guess(part, index).and_then(mark).unwrap_or(Mark::Missing));
             self.columns.push(MarkColumn {
@@ -184,22 +186,30 @@ impl MarkSheet {
     }
 
     fn add_challenge(&mut self, marking: &Marking, part: &'static str, challenge: &Challenge) {
-        let played: Vec<_> = marking.hand_ins.iter().map(|one| marking.marks_of(one, part)).collect();
+        let played: Vec<_> = marking
+            .submissions
+            .iter()
+            .map(|one| marking.marks_of(one, part))
+            .collect();
         let titles = challenge
             .requirements
             .iter()
             .map(|requirement| requirement.title.as_str());
         for (index, title) in titles.chain(["No objections"]).enumerate() {
-            let marks = marking.hand_ins.iter().zip(&played).map(|(one, played)| match played {
-                Some(Ok(marks)) if index == marks.verdicts.len() => match listed(&marks.objections) {
-                    objections if objections.is_empty() => Mark::Right,
-                    objections => Mark::Wrong(objections),
-                },
-                Some(Ok(marks)) if marks.verdicts[index].state == RequirementState::Met => Mark::Right,
-                Some(Ok(marks)) => Mark::Failed(marks.clone()),
-                None if one.work.design(part).is_some() => Mark::Waiting,
-                None | Some(Err(_)) => Mark::Missing,
-            });
+            let marks = marking
+                .submissions
+                .iter()
+                .zip(&played)
+                .map(|(one, played)| match played {
+                    Some(Ok(marks)) if index == marks.verdicts.len() => match listed(&marks.objections) {
+                        objections if objections.is_empty() => Mark::Right,
+                        objections => Mark::Wrong(objections),
+                    },
+                    Some(Ok(marks)) if marks.verdicts[index].state == RequirementState::Met => Mark::Right,
+                    Some(Ok(marks)) => Mark::Failed(marks.clone()),
+                    None if one.work.design(part).is_some() => Mark::Waiting,
+                    None | Some(Err(_)) => Mark::Missing,
+                });
             self.columns.push(MarkColumn {
                 part,
                 index,
@@ -216,7 +226,7 @@ impl MarkSheet {
             match played[row] {
                 Some(Ok(own)) => {
                     let is_equal = |other: &usize| {
-                        marking.hand_ins[*other].name != *name
+                        marking.submissions[*other].name != *name
                             && matches!(played[*other], Some(Ok(marks)) if marks.outline == own.outline)
                     };
                     let equal = listed_up_to(5, (0..played.len()).filter(is_equal).map(|other| other + 1));

@@ -2,11 +2,11 @@ use super::*;
 use partitura_engine::base::Random;
 use partitura_lesson::Scenario;
 use partitura_lesson::practice::{COMMON, PracticeMemory, QuestionBank};
-use partitura_run::guess::Given;
+use partitura_run::guess::GivenAnswer;
 
 const GOOD: &str = include_str!("../../design/tests/designs/payments/pass-retry-in-place.toml");
 
-fn link(name: &str, guesses: &[Given], design: &str) -> String {
+fn link(name: &str, guesses: &[GivenAnswer], design: &str) -> String {
     let mut homework = Homework::default();
     homework.open("poison-record,payments");
     guesses
@@ -15,7 +15,7 @@ fn link(name: &str, guesses: &[Given], design: &str) -> String {
     homework.note_design("payments", design.to_owned());
     format!(
         "https://example.org/{}",
-        HandIn::new(name, homework.on("")).unwrap().fragment()
+        StudentSubmission::new(name, homework.on("")).unwrap().fragment()
     )
 }
 
@@ -30,17 +30,17 @@ fn first_guesses_and_designs_are_marked_and_copies_are_flagged() {
     let careless = GOOD.replace("sink.dedup = \"on\"", "");
     let mut marking = marking(
         &[
-            link("Anna", &[Given::Choice(2)], GOOD),
-            link("Ben", &[Given::Choice(0), Given::Choice(2)], &careless),
-            link("Carla", &[Given::Choice(0)], &careless.replace("bookers", "mine")),
+            link("Anna", &[GivenAnswer::Choice(2)], GOOD),
+            link("Ben", &[GivenAnswer::Choice(0), GivenAnswer::Choice(2)], &careless),
+            link("Carla", &[GivenAnswer::Choice(0)], &careless.replace("bookers", "mine")),
             link(
                 "Dora",
-                &[Given::Pass, Given::Choice(2)],
+                &[GivenAnswer::Pass, GivenAnswer::Choice(2)],
                 &format!("{GOOD}processing.ms = 0"),
             ),
             link(
                 "Emil",
-                &[Given::Choice(3)],
+                &[GivenAnswer::Choice(3)],
                 &format!("{GOOD}auto.offset.reset = 'latest'"),
             ),
         ]
@@ -58,7 +58,7 @@ fn first_guesses_and_designs_are_marked_and_copies_are_flagged() {
         sheet
             .columns
             .iter()
-            .map(|column| column.marks[row].sign())
+            .map(|column| column.marks[row].symbol())
             .collect::<String>()
     };
     assert_eq!(
@@ -93,7 +93,13 @@ fn a_damaged_entry_is_named_and_the_others_are_read() {
     let marking = marking(&format!(
         "Here: {anna} thanks\n{cut}\n{wrapped}\n{anna}\nhttps://example.org/#v1;scenario=payments"
     ));
-    assert!(marking.hand_ins.iter().map(|one| &one.name).eq(["Anna", "Carla; #1"]));
+    assert!(
+        marking
+            .submissions
+            .iter()
+            .map(|one| &one.name)
+            .eq(["Anna", "Carla; #1"])
+    );
     assert_eq!(marking.unplayed().len(), 1);
     assert_eq!(
         marking.problems,
@@ -106,11 +112,12 @@ fn a_damaged_entry_is_named_and_the_others_are_read() {
 
 #[test]
 fn a_changed_letter_never_gives_another_hand_in() {
-    let link = link("Anna", &[Given::Choice(1)], GOOD);
+    let link = link("Anna", &[GivenAnswer::Choice(1)], GOOD);
     for index in 0..link.len() {
         let changed = marking(&format!("{}x{}", &link[..index], &link[index + 1..]));
         assert!(
-            changed.hand_ins == marking(&link).hand_ins || changed.hand_ins.is_empty() && changed.problems.len() == 1
+            changed.submissions == marking(&link).submissions
+                || changed.submissions.is_empty() && changed.problems.len() == 1
         );
     }
 }

@@ -1,12 +1,12 @@
 //! Formats counts and rates.
 
 /// The thousands separator: a narrow no-break space.
-pub const THIN: char = '\u{202f}';
+pub const THIN_SPACE: char = '\u{202f}';
 
 /// Formats a number with thousands separators: `2913` → `2 913`.
 #[must_use]
 pub fn grouped(n: u64) -> String {
-    thousands(n, THIN)
+    thousands(n, THIN_SPACE)
 }
 
 /// Formats a signed number with thousands separators and a typographic minus: `−2 913`.

@@ -1,8 +1,8 @@
 //! Formats times, counts, bytes, percentages and lists for people to read, on the page and in the command line.
 //!
 //! The suffix of a function's name gives its rounding: `_down`, `_up`, `_rounded` to the nearest, or `_exact`. Times
-//! are passed in microseconds, and shares in thousandths. A plain space precedes a unit, and [`THIN`] separates the
-//! thousands.
+//! are passed in microseconds, and shares in thousandths. A plain space precedes a unit, and [`THIN_SPACE`] separates
+//! the thousands.
 //!
 //! **Invariant:** no output of this crate is parsed by a program. Links, files, traces and Kafka's tools have their own
 //! formats.
@@ -16,7 +16,9 @@ mod table;
 mod text;
 mod time;
 
-pub use count::{THIN, compact_down, counted, for_count, grouped, grouped_ascii, ordinal, signed, two_digits_rounded};
+pub use count::{
+    THIN_SPACE, compact_down, counted, for_count, grouped, grouped_ascii, ordinal, signed, two_digits_rounded,
+};
 pub use estimate::{bytes_rounded, dollars_rounded, four_digits_rounded, round_to_digits};
 pub use names::shortened_among;
 pub use share::{percent_exact, percent_rounded, ratio_rounded};

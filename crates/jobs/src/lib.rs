@@ -3,7 +3,7 @@
 
 use partitura_design::judge::{Design, Examiner, Objection, TestOutcome, TestRun};
 use partitura_engine::base::Micros;
-use partitura_exam::{DesignMarks, MockRuns, Submission};
+use partitura_exam::{DesignMarks, MockRuns, MockSubmission};
 use partitura_lesson::challenge::CHALLENGES;
 use partitura_lesson::{Scenario, ScenarioErrors, Solution};
 use partitura_run::export::{Export, ExportFormat};
@@ -43,7 +43,7 @@ pub enum Job {
     /// Grades a design, given the id of its challenge and the text of its file. The reply is [`JobReply::Marks`].
     Mark(String, String),
     /// Plays the designs of a mock interview, and its follow-ups. The reply is [`JobReply::MockRuns`].
-    FollowUp(Submission),
+    FollowUp(MockSubmission),
 }
 
 /// The result of a [`Job`].
@@ -209,7 +209,7 @@ fn check_lesson(file: &str) -> Vec<(usize, usize, String)> {
             scenario.until_us = 0;
             let failures = scenario.verify().err().unwrap_or_default().into_iter();
             failures
-                .map(|f| (f.location.line, f.location.column, f.wrong.to_string()))
+                .map(|f| (f.location.line, f.location.column, f.kind.to_string()))
                 .collect()
         }
     }
@@ -237,7 +237,7 @@ fn answer_question(file: &str) -> Result<u64, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use partitura_lesson::{BUILT_IN, Counted, Draft, DraftMistake};
+    use partitura_lesson::{BUILT_IN, Draft, DraftMistake, ObservedMeasure};
 
     fn file_of(id: &str) -> &'static str {
         BUILT_IN.iter().find(|(known, _)| *known == id).unwrap().1
@@ -348,8 +348,8 @@ mod tests {
     #[test]
     fn the_number_of_a_question_comes_from_the_clip_of_its_step() {
         let draft = Draft::open(file_of("broker-dies")).unwrap();
-        let answer = |step, counted: &Counted| answer_question(&draft.file_asking_for(step, counted));
-        let brokers = Counted::default().with_measure("live_brokers");
+        let answer = |step, counted: &ObservedMeasure| answer_question(&draft.file_asking_for(step, counted));
+        let brokers = ObservedMeasure::default().with_measure("live_brokers");
         assert_eq!((answer(0, &brokers), answer(3, &brokers)), (Ok(2), Ok(3)));
         let mut sent = brokers.with_measure("sent");
         let in_all = answer(3, &sent).unwrap();

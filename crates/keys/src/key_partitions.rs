@@ -1,7 +1,7 @@
 //! The partitions that a file reports for its records: the partitions of each key, and the load of each partition.
 
 use crate::import::MAX_DISTINCT_KEYS;
-use crate::keys::{KeyAt, Keys, Weight};
+use crate::keys::{KeyIndex, Keys, Weight};
 use crate::shares::{PartitionShare, Shares};
 use partitura_format::{counted, percent_exact};
 use std::collections::BTreeSet;
@@ -23,7 +23,7 @@ pub struct KeyPartitions {
     seen: Vec<[u32; KEPT]>,
     /// The partitions of a key that do not fit in `seen`, kept so that a partition counts each key once. The size is
     /// bounded.
-    further: BTreeSet<(KeyAt, u32)>,
+    further: BTreeSet<(KeyIndex, u32)>,
     /// The keys and rows of each partition, up to the highest one.
     loads: Vec<PartitionShare>,
 }
@@ -42,7 +42,7 @@ impl KeyPartitions {
     }
 
     /// Returns the first partitions in which `key` was seen, at most three.
-    pub fn of(&self, key: KeyAt) -> impl Iterator<Item = u32> + '_ {
+    pub fn of(&self, key: KeyIndex) -> impl Iterator<Item = u32> + '_ {
         let seen = self.seen.get(key as usize).into_iter().flatten().copied();
         seen.take_while(|partition| *partition != NONE)
     }
@@ -87,7 +87,7 @@ impl KeyPartitions {
     }
 
     /// Counts a row that was in `partition`. `key` is `None` for a row without a key.
-    pub(crate) fn note(&mut self, key: Option<KeyAt>, partition: u32, weight: Weight) {
+    pub(crate) fn count_row(&mut self, key: Option<KeyIndex>, partition: u32, weight: Weight) {
         if partition >= MAX_PARTITIONS {
             return;
         }
@@ -101,7 +101,7 @@ impl KeyPartitions {
     }
 
     /// Adds a partition to those of a key, and returns whether the key did not have it yet.
-    fn add_partition(&mut self, key: KeyAt, partition: u32) -> bool {
+    fn add_partition(&mut self, key: KeyIndex, partition: u32) -> bool {
         if self.seen.len() <= key as usize {
             self.seen.resize(key as usize + 1, [NONE; KEPT]);
         }
@@ -122,7 +122,7 @@ mod tests {
         let mut places = KeyPartitions::default();
         assert!(places.is_empty());
         for (key, partition) in [(2, 5), (0, 1), (2, 5), (2, 3), (2, 5), (0, 1)] {
-            places.note(Some(key), partition, 1);
+            places.count_row(Some(key), partition, 1);
         }
         let of = |key| places.of(key).collect::<Vec<_>>();
         assert_eq!((of(0), of(1), of(2), of(9)), (vec![1], vec![], vec![5, 3], vec![]));
@@ -133,9 +133,9 @@ mod tests {
     fn a_partition_counts_each_key_once_and_all_rows() {
         let mut places = KeyPartitions::default();
         for partition in (0..5).chain(0..5) {
-            places.note(Some(0), partition, 1);
+            places.count_row(Some(0), partition, 1);
         }
-        places.note(None, 4, 10);
+        places.count_row(None, 4, 10);
         let shares = places.shares(&Keys::default(), 6).unwrap();
         let load = |share: &PartitionShare| (share.keys, share.tally.rows, share.permille);
         let loads: Vec<_> = shares.partitions.iter().map(load).collect();

@@ -31,7 +31,7 @@ impl Tally {
 }
 
 /// The index of a key in [`Keys`]. Keys are numbered from 0 in order of first appearance.
-pub type KeyAt = u32;
+pub type KeyIndex = u32;
 
 /// Distinct keys with their tallies. The texts of all keys are in one string, and each key is hashed only once.
 #[derive(Clone, Debug, Default)]
@@ -39,7 +39,7 @@ pub struct Keys {
     /// The encoding of the keys' texts.
     encoding: KeyEncoding,
     /// The keys whose bytes are not text. These are stored with escapes.
-    escaped: BTreeSet<KeyAt>,
+    escaped: BTreeSet<KeyIndex>,
     text: String,
     /// The end of each key in `text`.
     ends: Vec<u32>,
@@ -51,7 +51,7 @@ pub struct Keys {
     /// The partitioner that maps the keys to partitions. `None` means the Java client's.
     partitioner: Option<ClientHash>,
     /// The empty key and its tally, while the partitioner treats it as no key. The key then counts with a weight of 0.
-    empty_key: Option<(KeyAt, Tally)>,
+    empty_key: Option<(KeyIndex, Tally)>,
 }
 
 impl Keys {
@@ -68,7 +68,7 @@ impl Keys {
     }
 
     /// Creates an empty set of keys whose texts have this encoding.
-    pub(crate) fn written(encoding: KeyEncoding) -> Self {
+    pub(crate) fn with_encoding(encoding: KeyEncoding) -> Self {
         Self {
             encoding,
             ..Self::default()
@@ -95,7 +95,7 @@ impl Keys {
 
     /// The text of a key, as in its first row; empty if there is no such key.
     #[must_use]
-    pub fn key(&self, at: KeyAt) -> &str {
+    pub fn key(&self, at: KeyIndex) -> &str {
         let at = at as usize;
         let Some(end) = self.ends.get(at) else { return "" };
         let start = at.checked_sub(1).map_or(0, |before| self.ends[before]);
@@ -104,13 +104,13 @@ impl Keys {
 
     /// The bytes of a key, which a partitioner hashes.
     #[must_use]
-    pub fn bytes(&self, at: KeyAt) -> Cow<'_, [u8]> {
+    pub fn bytes(&self, at: KeyIndex) -> Cow<'_, [u8]> {
         // The text was decoded successfully before the key was added.
         self.encoding_of(at).bytes(self.key(at)).unwrap_or_default()
     }
 
     /// Returns whether the key at index `at` has exactly the bytes `key`.
-    pub(crate) fn is(&self, at: KeyAt, key: &[u8]) -> bool {
+    pub(crate) fn is(&self, at: KeyIndex, key: &[u8]) -> bool {
         if self.encoding == KeyEncoding::Text && self.escaped.is_empty() {
             return self.key(at).as_bytes() == key;
         }
@@ -119,7 +119,7 @@ impl Keys {
 
     /// The encoding of a key's text.
     #[must_use]
-    pub fn encoding_of(&self, at: KeyAt) -> KeyEncoding {
+    pub fn encoding_of(&self, at: KeyIndex) -> KeyEncoding {
         if self.escaped.contains(&at) {
             KeyEncoding::Escaped
         } else {
@@ -129,7 +129,7 @@ impl Keys {
 
     /// The number of rows of a key, and their weight.
     #[must_use]
-    pub fn tally(&self, at: KeyAt) -> Tally {
+    pub fn tally(&self, at: KeyIndex) -> Tally {
         let at = at as usize;
         Tally {
             rows: self.rows.get(at).copied().unwrap_or(0),
@@ -145,7 +145,7 @@ impl Keys {
 
     /// Kafka's murmur2 hash of a key, without its sign bit (`Utils.toPositive`); 0 if there is no such key.
     #[must_use]
-    pub fn hash(&self, at: KeyAt) -> u32 {
+    pub fn hash(&self, at: KeyIndex) -> u32 {
         self.hashes.get(at as usize).copied().unwrap_or(0)
     }
 
@@ -174,7 +174,7 @@ impl Keys {
     }
 
     /// Gives a key another tally, and returns the old one.
-    fn replace_tally(&mut self, at: KeyAt, new: Tally) -> Tally {
+    fn replace_tally(&mut self, at: KeyIndex, new: Tally) -> Tally {
         let old = self.tally(at);
         (self.rows[at as usize], self.weights[at as usize]) = (new.rows, new.weight);
         self.total.rows = self.total.rows - old.rows + new.rows;
@@ -184,7 +184,7 @@ impl Keys {
 
     /// The partition that the [partitioner](Self::partitioner) chooses for a key; 0 if it chooses none.
     #[must_use]
-    pub fn partition(&self, at: KeyAt, partitions: u32) -> u32 {
+    pub fn partition(&self, at: KeyIndex, partitions: u32) -> u32 {
         let partition = match self.partitioner().key_hash() {
             // Java's hash is stored, so it need not be computed again.
             KeyHash::JAVA => self.hash(at).checked_rem(partitions),
@@ -195,20 +195,20 @@ impl Keys {
 
     /// Finds a key by its bytes.
     #[must_use]
-    pub fn find(&self, key: &[u8]) -> Option<KeyAt> {
+    pub fn find(&self, key: &[u8]) -> Option<KeyIndex> {
         let hash = hash_of(key);
         self.ids().find(|at| self.hash(*at) == hash && self.is(*at, key))
     }
 
     /// The indices of all keys, in order of first appearance.
-    pub fn ids(&self) -> impl Iterator<Item = KeyAt> + use<> {
-        0..self.ends.len() as KeyAt
+    pub fn ids(&self) -> impl Iterator<Item = KeyIndex> + use<> {
+        0..self.ends.len() as KeyIndex
     }
 
     /// Returns up to `max_keys` keys with the largest weights, the heaviest first. Ties are in order of first
     /// appearance.
     #[must_use]
-    pub fn top(&self, max_keys: usize) -> Vec<KeyAt> {
+    pub fn top(&self, max_keys: usize) -> Vec<KeyIndex> {
         // The lightest of the kept keys is on top of the heap, so most keys of a long list need only one comparison.
         let mut kept = BinaryHeap::with_capacity(max_keys.min(self.len()) + 1);
         for at in self.ids() {
@@ -230,24 +230,24 @@ impl Keys {
     }
 
     /// Adds a new key. The caller checks the limits, and that the key is new.
-    pub(crate) fn insert(&mut self, key: &str, hash: u32) -> KeyAt {
+    pub(crate) fn insert(&mut self, key: &str, hash: u32) -> KeyIndex {
         self.text.push_str(key);
         self.ends.push(self.text.len() as u32);
         self.hashes.push(hash);
         self.rows.push(0);
         self.weights.push(0);
-        (self.ends.len() - 1) as KeyAt
+        (self.ends.len() - 1) as KeyIndex
     }
 
     /// Adds a new key that is not text.
-    pub(crate) fn insert_bytes(&mut self, key: &[u8], hash: u32) -> KeyAt {
+    pub(crate) fn insert_bytes(&mut self, key: &[u8], hash: u32) -> KeyIndex {
         let at = self.insert(&escape(key), hash);
         self.escaped.insert(at);
         at
     }
 
     /// Counts a row of a known key.
-    pub(crate) fn count(&mut self, at: KeyAt, weight: Weight) {
+    pub(crate) fn count(&mut self, at: KeyIndex, weight: Weight) {
         self.rows[at as usize] += 1;
         self.weights[at as usize] += weight;
         self.total.add(weight);

@@ -36,23 +36,25 @@ mod workload;
 pub use charset::{Charset, is_text};
 pub use clients::{ClientPlacement, Disagreement, client_placements, disagreement};
 pub use cut_key::check_binary_keys;
-pub use detect::{Doubt, FieldGuess, Guess, detect, detect_as, detect_with_header, detect_written};
+pub use detect::{Ambiguity, FieldGuess, Guess, detect, detect_as, detect_with_header, detect_written};
 pub use import::{
     BadKind, BadRow, BadRows, Import, Importer, MAX_ARENA_BYTES, MAX_DISTINCT_KEYS, MAX_ROW_BYTES, MAX_SHOWN, Progress,
     TimeSpan,
 };
 pub use key_encoding::KeyEncoding;
 pub use key_partitions::{KeyPartitions, MAX_PARTITIONS};
-pub use keys::{KeyAt, Keys, ONE, Tally, Weight};
+pub use keys::{KeyIndex, Keys, ONE, Tally, Weight};
 pub use layout::{DecimalMark, Field, Format, KeyForm, Layout, SEPARATORS};
 pub use moved::{Move, Moved, moved};
-pub use one_topic::{Circle, Cure, OneTopic, about_sometimes, by_language, one_topic, told_apart};
+pub use one_topic::{
+    ClientCompatibility, CompatibleClients, Cure, about_sometimes, by_language, one_topic, unique_name,
+};
 pub use partitioner::{Partitioner, PartitionerSource};
 pub use partitura_engine::client::producer::clients::Client;
 pub use partitura_engine::client::producer::key_hash::{ClientHash, HashAgreement};
 pub use partitura_engine::setup::MAX_KEY_BYTES;
 pub use pattern::{FieldKind, Pattern};
-pub use placed::{Placed, PlacedBy, placed};
+pub use placed::{InferredPartitioning, PlacedBy, placed};
 pub use salt::{SaltWhich, Salted, salted};
 pub use schema_id::{about_schema_id, schema_id};
 pub use schema_ids::schema_ids;

@@ -4,13 +4,13 @@
 //! records in one partition and its newer records in another. A consumer may read the newer ones first, so the key
 //! loses its order across the change.
 
-use crate::keys::{KeyAt, Keys, Tally};
+use crate::keys::{KeyIndex, Keys, Tally};
 
 /// A key that changes its partition.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 #[allow(missing_docs)] // Plain data.
 pub struct Move {
-    pub key: KeyAt,
+    pub key: KeyIndex,
     /// The partition of the key's existing records.
     pub from: u32,
     /// The partition of the key's new records.

@@ -8,7 +8,7 @@ use tiny_sort::stable::sort_by_key;
 /// Clients that put each key on the same partition with their default settings.
 #[derive(Clone, Debug, Eq, PartialEq)]
 #[allow(missing_docs)] // Plain data.
-pub struct Circle {
+pub struct CompatibleClients {
     /// The key hash that the clients share. If different hashes agree at this partition count, this is the first
     /// client's.
     pub hash: KeyHash,
@@ -26,11 +26,11 @@ pub struct Cure {
 
 /// The clients that can write to one topic and agree on the partition of each key.
 #[derive(Clone, Debug, Eq, PartialEq)]
-pub struct OneTopic {
+pub struct ClientCompatibility {
     /// The number of partitions.
     pub partitions: u32,
     /// The groups of clients that agree: first the group of Java's client, then the others by size.
-    pub circles: Vec<Circle>,
+    pub compatible_groups: Vec<CompatibleClients>,
     /// The settings that make other clients agree with Java's client.
     pub cures: Vec<Cure>,
     /// Clients that agree with Java's client only for some numbers of partitions.
@@ -39,10 +39,10 @@ pub struct OneTopic {
 
 /// Groups the clients, with their default settings, for a topic with this number of partitions.
 #[must_use]
-pub fn one_topic(partitions: u32) -> OneTopic {
-    let mut answer = OneTopic {
+pub fn one_topic(partitions: u32) -> ClientCompatibility {
+    let mut answer = ClientCompatibility {
         partitions,
-        circles: vec![Circle {
+        compatible_groups: vec![CompatibleClients {
             hash: KeyHash::JAVA,
             clients: Vec::new(),
         }],
@@ -66,7 +66,7 @@ pub fn one_topic(partitions: u32) -> OneTopic {
         }
     }
     // The group of Java's client stays first, and the others are sorted by size. Clients without a setting come last.
-    let others = answer.circles.get_mut(1..).unwrap_or_default();
+    let others = answer.compatible_groups.get_mut(1..).unwrap_or_default();
     sort_by_key(others, |circle| usize::MAX - circle.clients.len());
     sort_by_key(&mut answer.cures, |cure| {
         (cure.setting.is_none(), usize::MAX - cure.clients.len())
@@ -74,13 +74,13 @@ pub fn one_topic(partitions: u32) -> OneTopic {
     answer
 }
 
-impl OneTopic {
+impl ClientCompatibility {
     fn join(&mut self, client: Client, hash: KeyHash) {
         let partitions = self.partitions;
-        let agrees = |circle: &&mut Circle| circle.hash.agreement(hash).holds_with(partitions);
-        match self.circles.iter_mut().find(agrees) {
+        let agrees = |circle: &&mut CompatibleClients| circle.hash.agreement(hash).holds_with(partitions);
+        match self.compatible_groups.iter_mut().find(agrees) {
             Some(circle) => circle.clients.push(client),
-            None => self.circles.push(Circle {
+            None => self.compatible_groups.push(CompatibleClients {
                 hash,
                 clients: vec![client],
             }),
@@ -123,7 +123,7 @@ pub fn about_sometimes(agreement: HashAgreement, clients: &[Client], partitions:
 
 /// The name of a client. If other clients have the same name, the version or the setting is added: `kafkajs 1.16.0`.
 #[must_use]
-pub fn told_apart(client: Client) -> String {
+pub fn unique_name(client: Client) -> String {
     let library = client.library;
     let mut alike = Client::all().filter(|other| other.is_default() && other.library.name == library.name);
     if alike.clone().any(|other| other.library.version != library.version) {
@@ -136,7 +136,7 @@ pub fn told_apart(client: Client) -> String {
 }
 
 /// Lists the clients by language in a line of text: `JavaScript: kafkajs 1.16.0; Go: sarama`. The names come from
-/// [`told_apart`].
+/// [`unique_name`].
 #[must_use]
 pub fn by_language(clients: &[Client]) -> String {
     let mut text = String::new();
@@ -151,7 +151,7 @@ pub fn by_language(clients: &[Client]) -> String {
             text.push_str(language);
             text.push_str(": ");
         }
-        text.push_str(&told_apart(*client));
+        text.push_str(&unique_name(*client));
     }
     text
 }
@@ -166,8 +166,8 @@ mod tests {
 
     #[test]
     fn clients_with_the_same_hash_can_write_to_one_topic() {
-        let OneTopic { circles, .. } = one_topic(6);
-        let java = names(&circles[0].clients);
+        let ClientCompatibility { compatible_groups, .. } = one_topic(6);
+        let java = names(&compatible_groups[0].clients);
         assert!(
             java.contains(&"KafkaProducer (Apache Kafka)") && java.contains(&"franz-go") && java.contains(&"kafkajs")
         );
@@ -175,7 +175,7 @@ mod tests {
             !java.contains(&"@platformatic/kafka") && !java.contains(&"sarama"),
             "{java:?}"
         );
-        let librdkafka = names(&circles[1].clients);
+        let librdkafka = names(&compatible_groups[1].clients);
         assert!(
             librdkafka.contains(&"confluent-kafka") && librdkafka.contains(&"rdkafka"),
             "{librdkafka:?}"
@@ -186,7 +186,7 @@ mod tests {
     fn an_unsigned_hash_agrees_with_java_at_powers_of_two() {
         let is_with_java = |partitions| {
             let topic = one_topic(partitions);
-            let with_java = names(&topic.circles[0].clients).contains(&"@platformatic/kafka");
+            let with_java = names(&topic.compatible_groups[0].clients).contains(&"@platformatic/kafka");
             let is_cured = topic
                 .cures
                 .iter()
@@ -213,7 +213,7 @@ mod tests {
 
     #[test]
     fn with_one_partition_all_clients_agree() {
-        assert_eq!(one_topic(1).circles.len(), 1);
+        assert_eq!(one_topic(1).compatible_groups.len(), 1);
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! Chooses the partitioner with which the what-if metrics of a file are computed.
 
 use crate::keys::Keys;
-use crate::placed::{Placed, PlacedBy};
+use crate::placed::{InferredPartitioning, PlacedBy};
 use partitura_engine::client::producer::key_hash::ClientHash;
 use partitura_format::counted;
 
@@ -40,7 +40,7 @@ impl PartitionerSource {
 impl Partitioner {
     /// Returns the partitioner that the user chose, else the one that the file shows, else Java's.
     #[must_use]
-    pub fn new(chosen: Option<ClientHash>, placed: Option<&Placed>) -> Self {
+    pub fn new(chosen: Option<ClientHash>, placed: Option<&InferredPartitioning>) -> Self {
         let (hash, source) = match (chosen, placed.map(|placed| &placed.by)) {
             (Some(hash), _) => (hash, PartitionerSource::Chosen),
             (_, Some(PlacedBy::Client(hash, _) | PlacedBy::BeforeAndAfter(hash, _))) => {

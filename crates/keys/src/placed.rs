@@ -2,14 +2,14 @@
 
 use crate::distinct::distinct;
 use crate::key_partitions::{KeyPartitions, MAX_PARTITIONS};
-use crate::keys::{KeyAt, Keys};
+use crate::keys::{KeyIndex, Keys};
 use partitura_engine::client::producer::key_hash::ClientHash;
 use std::borrow::Cow;
 use tiny_sort::stable::sort_by_key;
 
 /// The partitioner and partition count inferred from the keys and partitions in a file.
 #[derive(Clone, Debug, Eq, PartialEq)]
-pub struct Placed {
+pub struct InferredPartitioning {
     /// The number of partitions that the topic seems to have.
     pub partitions: u32,
     /// The number of keys that were compared, from the start of the file.
@@ -37,7 +37,7 @@ pub enum PlacedBy {
     Unknown,
 }
 
-impl Placed {
+impl InferredPartitioning {
     /// The partitioner, if exactly one was identified.
     #[must_use]
     pub fn client(&self) -> Option<ClientHash> {
@@ -103,23 +103,23 @@ type Seen<'a> = (Cow<'a, [u8]>, Vec<u32>);
 /// Infers the partitioner that matches the partitions of the keys; `None` if the file has no partitions. `asked` is the
 /// partition count that the user entered. It is ignored if the file has a higher partition.
 #[must_use]
-pub fn placed(keys: &Keys, key_partitions: &KeyPartitions, asked: Option<u32>) -> Option<Placed> {
+pub fn placed(keys: &Keys, key_partitions: &KeyPartitions, asked: Option<u32>) -> Option<InferredPartitioning> {
     let highest = key_partitions.highest()?;
-    let seen = |key: KeyAt| -> Seen<'_> { (keys.bytes(key), key_partitions.of(key).collect()) };
+    let seen = |key: KeyIndex| -> Seen<'_> { (keys.bytes(key), key_partitions.of(key).collect()) };
     let seen: Vec<Seen<'_>> = keys
         .ids()
         .map(seen)
         .filter(|(_, partitions)| !partitions.is_empty())
         .take(MAX_COMPARED)
         .collect();
-    let numbers = numbers(highest, asked);
-    let (partitions, by) = match who(&seen, &numbers) {
+    let numbers = candidate_partition_counts(highest, asked);
+    let (partitions, by) = match infer_partitioner(&seen, &numbers) {
         _ if seen.is_empty() => (numbers[0], PlacedBy::NoKeys),
         // With one partition every partitioner matches, which says nothing about the producer.
         (1, _) => (numbers[0], PlacedBy::OnlyPartitionZero),
         found => found,
     };
-    Some(Placed {
+    Some(InferredPartitioning {
         partitions,
         keys: seen.len(),
         by,
@@ -140,18 +140,18 @@ pub(crate) fn is_placed(pairs: &[(&[u8], u32)]) -> bool {
         return false;
     };
     let clients = clients();
-    (1..).zip(numbers(highest, None)).any(|(tried, n)| {
+    (1..).zip(candidate_partition_counts(highest, None)).any(|(tried, n)| {
         let is_there = |client: &ClientHash| {
             pairs
                 .iter()
                 .all(|(key, seen)| client.partition(key, n).is_none_or(|partition| partition == *seen))
         };
-        clients.iter().any(is_there) && is_no_chance(n, pairs.len(), tried)
+        clients.iter().any(is_there) && is_significant(n, pairs.len(), tried)
     })
 }
 
 /// Returns the candidates for the topic's partition count, the most likely first.
-fn numbers(highest: u32, asked: Option<u32>) -> Vec<u32> {
+fn candidate_partition_counts(highest: u32, asked: Option<u32>) -> Vec<u32> {
     let min_partitions = highest.saturating_add(1);
     let first = asked.filter(|asked| *asked >= min_partitions);
     let usual = USUAL.into_iter().filter(|usual| *usual > min_partitions);
@@ -167,7 +167,7 @@ fn clients() -> Vec<ClientHash> {
     clients
 }
 
-fn who(seen: &[Seen<'_>], numbers: &[u32]) -> (u32, PlacedBy) {
+fn infer_partitioner(seen: &[Seen<'_>], numbers: &[u32]) -> (u32, PlacedBy) {
     let clients = clients();
     let is_alone = |(key, partitions): &&Seen<'_>, client: ClientHash, n| {
         // With a random partition, any partition fits.
@@ -196,21 +196,21 @@ fn who(seen: &[Seen<'_>], numbers: &[u32]) -> (u32, PlacedBy) {
     let others = seen.len() - best_fits;
     let by_client = PlacedBy::Client(client, others);
     match others {
-        0 if is_no_chance(n, seen.len(), tried) => (n, by_client),
+        0 if is_significant(n, seen.len(), tried) => (n, by_client),
         0 => {
             let could_be = clients
                 .into_iter()
                 .filter(|client| seen.iter().all(|key| is_alone(&key, *client, n)));
             (n, PlacedBy::TooFew(could_be.collect()))
         }
-        _ if others * 10 <= seen.len() && is_no_chance(n, best_fits, 10 * tried) => (n, by_client),
+        _ if others * 10 <= seen.len() && is_significant(n, best_fits, 10 * tried) => (n, by_client),
         _ => two_rules(&seen[..seen.len().min(100)], numbers, &clients).unwrap_or((likeliest, PlacedBy::Unknown)),
     }
 }
 
 /// Returns whether `keys` matching keys are too many to be chance (1 in 100 at most), given `n` partitions and `tried`
 /// attempts.
-fn is_no_chance(n: u32, keys: usize, tried: usize) -> bool {
+fn is_significant(n: u32, keys: usize, tried: usize) -> bool {
     let ways = u64::from(n).saturating_pow(keys.try_into().unwrap_or(u32::MAX));
     ways / 100 >= tried as u64
 }
@@ -239,7 +239,7 @@ fn two_rules(seen: &[Seen<'_>], numbers: &[u32], clients: &[ClientHash]) -> Opti
     for n in numbers
         .iter()
         .take(3)
-        .filter(|n| is_no_chance(**n / 2, seen.len(), 1000))
+        .filter(|n| is_significant(**n / 2, seen.len(), 1000))
     {
         let by_client: Vec<_> = clients
             .iter()
@@ -267,13 +267,13 @@ mod tests {
     use crate::keys::ONE;
 
     /// Places keys with `place`, and finds the rule again.
-    fn of(count: usize, asked: Option<u32>, place: impl Fn(usize, &[u8]) -> Vec<Option<u32>>) -> Placed {
+    fn of(count: usize, asked: Option<u32>, place: impl Fn(usize, &[u8]) -> Vec<Option<u32>>) -> InferredPartitioning {
         let names: Vec<String> = (0..count).map(|i| format!("cart-{i}")).collect();
         let keys = Keys::weighted(names.iter().map(|name| (name.as_str(), ONE)));
         let mut partitions = KeyPartitions::default();
         for key in keys.ids() {
             for partition in place(key as usize, &keys.bytes(key)).into_iter().flatten() {
-                partitions.note(Some(key), partition, 1);
+                partitions.count_row(Some(key), partition, 1);
             }
         }
         placed(&keys, &partitions, asked).unwrap()

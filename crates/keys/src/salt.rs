@@ -1,6 +1,6 @@
 //! The effect of salting: a key's records are spread over `key#0` … `key#K-1`.
 
-use crate::keys::{KeyAt, Keys, Weight};
+use crate::keys::{KeyIndex, Keys, Weight};
 use crate::skew::Skew;
 
 /// The keys to salt.
@@ -81,7 +81,7 @@ fn chosen(keys: &Keys, which: SaltWhich) -> Vec<bool> {
         SaltWhich::All => vec![true; keys.len()],
         SaltWhich::Top(max_keys) => {
             let mut chosen = vec![false; keys.len()];
-            let top: Vec<KeyAt> = keys.top(max_keys);
+            let top: Vec<KeyIndex> = keys.top(max_keys);
             for at in top {
                 chosen[at as usize] = true;
             }

@@ -1,6 +1,6 @@
 //! The share of each partition, and whether more partitions can help.
 
-use crate::keys::{KeyAt, Keys, Tally, Weight};
+use crate::keys::{KeyIndex, Keys, Tally, Weight};
 use crate::skew::Skew;
 
 /// The share of a partition in the load of its topic.
@@ -18,7 +18,7 @@ pub struct PartitionShare {
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 #[allow(missing_docs)] // Plain data.
 pub struct Hottest {
-    pub key: KeyAt,
+    pub key: KeyIndex,
     /// The key's part of the weight of all keys, in thousandths, rounded down.
     pub permille: u32,
     /// The largest number of partitions for which this key alone is not more than a fair share of a partition: ⌊1 ÷

@@ -1,7 +1,7 @@
 //! Converts imported keys to the workload of a run: `own.keys` with `own.weights`.
 
 use crate::import::Import;
-use crate::keys::{KeyAt, Keys, Tally, Weight};
+use crate::keys::{KeyIndex, Keys, Tally, Weight};
 use crate::stand_in::stand_in;
 use partitura_engine::setup::{MAX_KEY_BYTES, MAX_KEYS};
 use std::collections::BTreeSet;
@@ -86,7 +86,7 @@ pub fn workload(import: &Import, max_keys: usize) -> Workload {
     }
 }
 
-fn covered(keys: &Keys, chosen: &[KeyAt]) -> Tally {
+fn covered(keys: &Keys, chosen: &[KeyIndex]) -> Tally {
     let tallies = chosen.iter().map(|at| keys.tally(*at));
     tallies.fold(Tally::default(), |sum, tally| Tally {
         rows: sum.rows + tally.rows,
@@ -95,8 +95,8 @@ fn covered(keys: &Keys, chosen: &[KeyAt]) -> Tally {
 }
 
 /// Returns the keys as a scenario can contain them, and the number of substitute names.
-fn names(keys: &Keys, chosen: &[KeyAt]) -> (Vec<String>, usize) {
-    let is_itself = |at: KeyAt| is_writable(keys.key(at)) && *keys.bytes(at) == *keys.key(at).as_bytes();
+fn names(keys: &Keys, chosen: &[KeyIndex]) -> (Vec<String>, usize) {
+    let is_itself = |at: KeyIndex| is_writable(keys.key(at)) && *keys.bytes(at) == *keys.key(at).as_bytes();
     let mut taken = BTreeSet::new();
     taken.extend(
         chosen
@@ -105,7 +105,7 @@ fn names(keys: &Keys, chosen: &[KeyAt]) -> (Vec<String>, usize) {
             .map(|at| keys.key(*at).to_owned()),
     );
     let mut stand_ins = 0;
-    let name = |at: &KeyAt| {
+    let name = |at: &KeyIndex| {
         if is_itself(*at) {
             return keys.key(*at).to_owned();
         }

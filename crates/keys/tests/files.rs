@@ -1,6 +1,8 @@
 //! Imports output files of many tools and compares the results with `answers.json`, both in `tests/files/`.
 
-use partitura_keys::{ClientHash, Guess, Import, Importer, KeyEncoding, ONE, Placed, Weight, detect, placed};
+use partitura_keys::{
+    ClientHash, Guess, Import, Importer, InferredPartitioning, KeyEncoding, ONE, Weight, detect, placed,
+};
 use serde_json::Value;
 use std::path::PathBuf;
 
@@ -48,7 +50,7 @@ fn each_file_has_the_expected_result() {
             "{name}"
         );
         assert_eq!(import.bad.total(), 0, "{name}: {:?}", import.bad);
-        let ask = guess.doubt.as_ref().and_then(|doubt| doubt.ask);
+        let ask = guess.ambiguity.as_ref().and_then(|doubt| doubt.question);
         assert_eq!(ask, answer["ask"].as_str(), "{name}");
         if let Some(rate) = answer["records_per_second"].as_f64() {
             assert_eq!(import.rate_permille(), Some((rate * 1000.0).round() as u64), "{name}");
@@ -56,7 +58,10 @@ fn each_file_has_the_expected_result() {
         if let Some(rule) = answer["placed_by"].as_str() {
             let placed = placed(&import.keys, &import.key_partitions, Some(6));
             assert_eq!(
-                placed.as_ref().and_then(Placed::client).map(ClientHash::name),
+                placed
+                    .as_ref()
+                    .and_then(InferredPartitioning::client)
+                    .map(ClientHash::name),
                 Some(rule),
                 "{name}"
             );

@@ -2,10 +2,10 @@
 
 use crate::checkpoint::Checkpoint;
 use crate::file::error::FilePosition;
-use crate::file::faults::{Faults, Told};
+use crate::file::error_collector::{ErrorCollector, ErrorReported};
 use crate::file::reader::Table;
 use crate::glossary::Glossary;
-use crate::target::Known;
+use crate::target::ReferenceScope;
 use crate::text::Text;
 use partitura_engine::sim::World;
 use partitura_format::grouped_ascii;
@@ -91,10 +91,10 @@ impl Ask {
     pub(crate) fn read(
         table: &mut Table,
         step: usize,
-        known: &Known,
+        known: &ReferenceScope,
         glossary: &Glossary,
-        faults: &mut Faults,
-    ) -> Result<Self, Told> {
+        faults: &mut ErrorCollector,
+    ) -> Result<Self, ErrorReported> {
         table.only(&FIELDS, faults);
         let question = table.need("question", faults);
         let question = question.and_then(|question| glossary.paragraph(&question, faults));
@@ -114,7 +114,7 @@ impl Ask {
             (None, Some(number)) => {
                 let mut measured = faults.take(number.table("what is counted"))?;
                 let observe = Checkpoint::read_measure(&mut measured, step + 1, known, faults);
-                let observe = observe.and_then(|observe| own(observe, step, faults));
+                let observe = observe.and_then(|observe| check_counts_from_own_step(observe, step, faults));
                 let unit = table.read("unit", faults, |unit| unit.line().map(str::to_owned));
                 let within = table.read_if_there("within", faults, |within| within.integer(0..=u64::MAX));
                 let why = table.need("why", faults);
@@ -202,10 +202,10 @@ impl Choice {
     fn read(
         table: &mut Table,
         step: usize,
-        known: &Known,
+        known: &ReferenceScope,
         glossary: &Glossary,
-        faults: &mut Faults,
-    ) -> Result<Self, Told> {
+        faults: &mut ErrorCollector,
+    ) -> Result<Self, ErrorReported> {
         table.only(&["answer", "when", "why"], faults);
         let answer = table.need("answer", faults);
         let answer = answer.and_then(|answer| glossary.paragraph(&answer, faults));
@@ -225,9 +225,9 @@ pub(crate) fn read_when(
     table: &Table,
     purpose: &str,
     step: usize,
-    known: &Known,
-    faults: &mut Faults,
-) -> Result<Vec<Checkpoint>, Told> {
+    known: &ReferenceScope,
+    faults: &mut ErrorCollector,
+) -> Result<Vec<Checkpoint>, ErrorReported> {
     let value = table.need("when", faults)?;
     let tables = faults.take(value.tables("a checkpoint"))?;
     if tables.is_empty() {
@@ -235,12 +235,16 @@ pub(crate) fn read_when(
     }
     faults.each(tables, |mut table, faults| {
         let checkpoint = Checkpoint::read(&mut table, step + 1, known, faults)?;
-        own(checkpoint, step, faults)
+        check_counts_from_own_step(checkpoint, step, faults)
     })
 }
 
 /// Checks that a checkpoint counts from its own step: the page only knows the values at the start of that step's clip.
-pub(crate) fn own(checkpoint: Checkpoint, step: usize, faults: &mut Faults) -> Result<Checkpoint, Told> {
+pub(crate) fn check_counts_from_own_step(
+    checkpoint: Checkpoint,
+    step: usize,
+    faults: &mut ErrorCollector,
+) -> Result<Checkpoint, ErrorReported> {
     match checkpoint.since {
         Some(since) if since != step => {
             let message = format!("a question, a figure or a control counts from its own step: since = {step}");

@@ -1,6 +1,6 @@
 //! The evidence behind a lesson: the simulation itself, a measurement, or an assumption.
 
-use crate::file::faults::{Faults, Told};
+use crate::file::error_collector::{ErrorCollector, ErrorReported};
 use crate::file::reader::Table;
 use crate::glossary::Glossary;
 use crate::text::Text;
@@ -37,7 +37,11 @@ impl fmt::Display for Evidence {
 }
 
 /// Reads `rests_on`, which may be missing.
-pub(crate) fn read(root: &Table, glossary: &Glossary, faults: &mut Faults) -> Result<Vec<Basis>, Told> {
+pub(crate) fn read(
+    root: &Table,
+    glossary: &Glossary,
+    faults: &mut ErrorCollector,
+) -> Result<Vec<Basis>, ErrorReported> {
     let Some(value) = root.get("rests_on") else {
         return Ok(Vec::new());
     };
@@ -45,7 +49,7 @@ pub(crate) fn read(root: &Table, glossary: &Glossary, faults: &mut Faults) -> Re
     faults.each(tables, |mut table, faults| read_basis(&mut table, glossary, faults))
 }
 
-fn read_basis(table: &mut Table, glossary: &Glossary, faults: &mut Faults) -> Result<Basis, Told> {
+fn read_basis(table: &mut Table, glossary: &Glossary, faults: &mut ErrorCollector) -> Result<Basis, ErrorReported> {
     table.only(&["played", "measured", "on", "assumed"], faults);
     let (evidence, text) = match ["played", "measured", "on", "assumed"].map(|name| table.get(name)) {
         [Some(text), None, None, None] => (Evidence::Played, text),

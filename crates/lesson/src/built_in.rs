@@ -1,7 +1,7 @@
 //! The scenarios that come with Partitura, as `scenarios/index.toml` lists them.
 //!
 //! Native builds contain the files. In a browser only the index is compiled in, and the page loads each file when
-//! a user opens the scenario ([`Scenario::take_in`]).
+//! a user opens the scenario ([`Scenario::load_built_in`]).
 
 use crate::{Answers, Scenario, Text};
 use std::sync::OnceLock;
@@ -25,7 +25,7 @@ pub fn question_of(id: &str) -> Option<&'static str> {
 
 impl Scenario {
     /// The built-in lesson or challenge with that id. In a browser, a lesson is only available after
-    /// [`Scenario::take_in`] has received its file.
+    /// [`Scenario::load_built_in`] has received its file.
     ///
     /// # Panics
     /// Never, unless its file was broken when this was compiled; a test reads all of them.
@@ -48,7 +48,7 @@ impl Scenario {
     /// Receives the file of a built-in scenario, so that [`Scenario::built_in`] can return it. Returns whether the file
     /// is valid and has that id, because a server may send something else.
     #[must_use]
-    pub fn take_in(id: &str, file: &str) -> bool {
+    pub fn load_built_in(id: &str, file: &str) -> bool {
         let read = Self::parse(file).ok().filter(|scenario| scenario.id == id);
         match (index_of(id), read) {
             (Some(index), Some(scenario)) => {
@@ -93,9 +93,9 @@ mod tests {
     #[test]
     fn only_the_file_with_the_same_id_is_accepted() {
         let file = include_str!("../../../scenarios/world-cup.toml");
-        assert!(Scenario::take_in("world-cup", file));
-        assert!(!Scenario::take_in("broker-dies", file));
-        assert!(!Scenario::take_in("one-of-my-own", file));
-        assert!(!Scenario::take_in("world-cup", "<!doctype html>"));
+        assert!(Scenario::load_built_in("world-cup", file));
+        assert!(!Scenario::load_built_in("broker-dies", file));
+        assert!(!Scenario::load_built_in("one-of-my-own", file));
+        assert!(!Scenario::load_built_in("world-cup", "<!doctype html>"));
     }
 }

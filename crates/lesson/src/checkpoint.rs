@@ -1,9 +1,9 @@
 //! Conditions that a run must meet when it arrives at a step.
 
 use crate::file::error::FilePosition;
-use crate::file::faults::{Faults, Told};
+use crate::file::error_collector::{ErrorCollector, ErrorReported};
 use crate::file::reader::Table;
-use crate::target::Known;
+use crate::target::ReferenceScope;
 use partitura_engine::observe::{Measure, MeasureScope, Readings, Unit};
 use partitura_engine::sim::{Selection, World};
 use std::fmt;
@@ -37,7 +37,12 @@ impl Checkpoint {
     const MEASURE: [&str; 6] = ["observe", "topic", "group", "partition", "key", "since"];
 
     /// Reads a checkpoint. `step` is the number of its step, from 1.
-    pub(crate) fn read(table: &mut Table, step: usize, known: &Known, faults: &mut Faults) -> Result<Self, Told> {
+    pub(crate) fn read(
+        table: &mut Table,
+        step: usize,
+        known: &ReferenceScope,
+        faults: &mut ErrorCollector,
+    ) -> Result<Self, ErrorReported> {
         let fields: Vec<&'static str> = Self::MEASURE.into_iter().chain(Self::BOUNDS).collect();
         table.only(&fields, faults);
         let measure = Self::read_fields(table, step, known, faults);
@@ -56,14 +61,19 @@ impl Checkpoint {
     pub(crate) fn read_measure(
         table: &mut Table,
         step: usize,
-        known: &Known,
-        faults: &mut Faults,
-    ) -> Result<Self, Told> {
+        known: &ReferenceScope,
+        faults: &mut ErrorCollector,
+    ) -> Result<Self, ErrorReported> {
         table.only(&Self::MEASURE, faults);
         Self::read_fields(table, step, known, faults)
     }
 
-    pub(crate) fn read_fields(table: &Table, step: usize, known: &Known, faults: &mut Faults) -> Result<Self, Told> {
+    pub(crate) fn read_fields(
+        table: &Table,
+        step: usize,
+        known: &ReferenceScope,
+        faults: &mut ErrorCollector,
+    ) -> Result<Self, ErrorReported> {
         let location = table
             .get("observe")
             .map_or_else(|| table.position(), |name| name.position());
@@ -107,8 +117,8 @@ impl Checkpoint {
     fn read_bounds(
         table: &Table,
         location: FilePosition,
-        faults: &mut Faults,
-    ) -> Result<(Option<u64>, Option<u64>), Told> {
+        faults: &mut ErrorCollector,
+    ) -> Result<(Option<u64>, Option<u64>), ErrorReported> {
         let [equals, at_least, at_most] = Self::BOUNDS.map(|name| {
             if let Some(told) = table.misnamed(name) {
                 return Err(told);

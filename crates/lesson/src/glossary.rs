@@ -1,7 +1,7 @@
 //! The glossary: explanations of technical terms.
 
 use crate::file::error::ScenarioErrors;
-use crate::file::faults::{Faults, Told};
+use crate::file::error_collector::{ErrorCollector, ErrorReported};
 use crate::file::reader::{Table, Value, read_file};
 use crate::text::{Span, Text, TextError};
 use partitura_engine::setup::{decimal, did_you_mean};
@@ -88,7 +88,7 @@ impl Glossary {
 
     /// Adds the terms of a table. They replace known terms, so a file stays valid when the glossary grows. An invalid
     /// term is added too, so that its use is not a second mistake.
-    pub(crate) fn with(mut self, table: &Table, faults: &mut Faults) -> Self {
+    pub(crate) fn with(mut self, table: &Table, faults: &mut ErrorCollector) -> Self {
         let fields = table.fields();
         if fields.len() > Self::MAX_TERMS {
             let message = format!("there are more than {} terms", Self::MAX_TERMS);
@@ -127,7 +127,7 @@ impl Glossary {
     }
 
     /// Reads a value that is one paragraph.
-    pub(crate) fn paragraph(&self, value: &Value, faults: &mut Faults) -> Result<Text, Told> {
+    pub(crate) fn paragraph(&self, value: &Value, faults: &mut ErrorCollector) -> Result<Text, ErrorReported> {
         let source = faults.take(value.text())?.trim();
         let text = take(Text::parse(source, &|term| self.check(term)), (value, source), faults)?;
         if text.0.is_empty() {
@@ -137,7 +137,7 @@ impl Glossary {
     }
 
     /// Reads a value that is one or more paragraphs.
-    pub(crate) fn paragraphs(&self, value: &Value, faults: &mut Faults) -> Result<Vec<Text>, Told> {
+    pub(crate) fn paragraphs(&self, value: &Value, faults: &mut ErrorCollector) -> Result<Vec<Text>, ErrorReported> {
         let source = faults.take(value.text())?;
         let texts = Text::parse_paragraphs(source, &|term| self.check(term));
         let texts = take(texts, (value, source), faults)?;
@@ -168,8 +168,8 @@ fn synonym_of(explanation: &Text) -> Option<&str> {
 fn take<T: Default>(
     read: Result<T, Vec<TextError>>,
     (value, source): (&Value, &str),
-    faults: &mut Faults,
-) -> Result<T, Told> {
+    faults: &mut ErrorCollector,
+) -> Result<T, ErrorReported> {
     let mut told = Ok(T::default());
     match read {
         Ok(read) => return Ok(read),

@@ -36,11 +36,11 @@ pub use basis::{Basis, Evidence};
 pub use built_in::{BEFORE_AN_INTERVIEW, BUILT_IN, DEFAULT, EMPTY, question_of};
 pub use checkpoint::Checkpoint;
 pub use clip::MIN_VIEWING_US;
-pub use control::{Control, ControlChange, ControlCounts, ControlEffect, ControlKind, ControlValue, Outcome};
+pub use control::{Control, ControlChange, ControlCounts, ControlEffect, ControlKind, ControlOutcome, ControlValue};
 pub use detail::{Detail, Details};
 pub use draft::{
-    ControlExample, Counted, Draft, DraftMark, DraftMistake, DraftStorage, DraftStore, FieldPath, ScriptEntry,
-    StepRecording, StoredDraft,
+    ControlExample, Draft, DraftHighlight, DraftMistake, DraftStorage, DraftStore, FieldPath, ObservedMeasure,
+    ScriptEntry, StepRecording, StoredDraft,
 };
 pub use file::error::{FilePosition, ScenarioError, ScenarioErrors};
 pub use glossary::Glossary;
@@ -55,5 +55,5 @@ pub use symptom::{IntendedSymptom, IntendedSymptoms};
 pub use target::{PartitionRef, Target};
 pub use text::{Span, Text};
 pub use variant::Variant;
-pub use verify::{Failure, FailureKind, Report};
+pub use verify::{Failure, FailureKind, VerificationReport};
 pub use view_id::ViewId;

@@ -1,10 +1,10 @@
 //! The main number of a step. The page shows it above the picture, where users see it change.
 
-use crate::ask::own;
+use crate::ask::check_counts_from_own_step;
 use crate::checkpoint::Checkpoint;
-use crate::file::faults::{Faults, Told};
+use crate::file::error_collector::{ErrorCollector, ErrorReported};
 use crate::file::reader::Table;
-use crate::target::Known;
+use crate::target::ReferenceScope;
 use partitura_engine::sim::World;
 
 /// The main number of a lesson step: a measure with a display name.
@@ -21,7 +21,12 @@ impl Metric {
     pub const LONGEST_NAME: usize = 32;
 
     /// Reads `figure` of the step with that number, from 1.
-    pub(crate) fn read(table: &mut Table, step: usize, known: &Known, faults: &mut Faults) -> Result<Self, Told> {
+    pub(crate) fn read(
+        table: &mut Table,
+        step: usize,
+        known: &ReferenceScope,
+        faults: &mut ErrorCollector,
+    ) -> Result<Self, ErrorReported> {
         let name = table.read("name", faults, |name| match name.line()? {
             text if text.chars().count() <= Self::LONGEST_NAME => Ok(text.to_owned()),
             _ => Err(name.error(format!(
@@ -34,7 +39,7 @@ impl Metric {
             faults,
         );
         let observe = Checkpoint::read_fields(table, step + 1, known, faults);
-        let observe = observe.and_then(|observe| own(observe, step, faults));
+        let observe = observe.and_then(|observe| check_counts_from_own_step(observe, step, faults));
         Ok(Self {
             name: name?,
             observe: observe?,

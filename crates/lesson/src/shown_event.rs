@@ -1,9 +1,9 @@
 //! The event that a step explains. It must be visible in the step's clip.
 
 use crate::file::error::{FieldResult, FilePosition};
-use crate::file::faults::{Faults, Told};
+use crate::file::error_collector::{ErrorCollector, ErrorReported};
 use crate::file::reader::Value;
-use crate::target::{Known, Target};
+use crate::target::{ReferenceScope, Target};
 use partitura_engine::base::NodeId;
 use partitura_engine::setup::{nearest, parse_action_for, suggest_action, suggestion_suffix};
 use partitura_engine::sim::Focus;
@@ -13,7 +13,7 @@ use std::fmt;
 /// An event that a step shows: `new leader: partition 0`, or an action of the script, `crash:b3`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ShownEvent {
-    what: What,
+    what: EventPattern,
     /// Caption above the picture after the event has happened. `None` if the event needs no explanation.
     pub caption: Option<String>,
     /// Position of the event in the file.
@@ -21,7 +21,7 @@ pub struct ShownEvent {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-enum What {
+enum EventPattern {
     /// An action: its text, and its form in the trace.
     Action(String, CommandFact),
     /// A protocol event, optionally restricted to one target such as a partition or a broker.
@@ -33,7 +33,11 @@ impl ShownEvent {
     pub const LONGEST_CAPTION: usize = 60;
 
     /// Reads the events of a step: a single one, or a list.
-    pub(crate) fn read_all(value: &Value, known: &Known, faults: &mut Faults) -> Result<Vec<Self>, Told> {
+    pub(crate) fn read_all(
+        value: &Value,
+        known: &ReferenceScope,
+        faults: &mut ErrorCollector,
+    ) -> Result<Vec<Self>, ErrorReported> {
         let items = if value.is_list() {
             faults.take(value.list())?
         } else {
@@ -43,9 +47,9 @@ impl ShownEvent {
     }
 
     /// Reads `"crash:b3"`, or `{ event = "crash:b3", caption = "…" }`.
-    fn read(item: &Value, known: &Known, faults: &mut Faults) -> Result<Self, Told> {
-        let what = |event: &Value| -> FieldResult<What> {
-            What::parse(event.line()?, known).map_err(|message| event.error(message))
+    fn read(item: &Value, known: &ReferenceScope, faults: &mut ErrorCollector) -> Result<Self, ErrorReported> {
+        let what = |event: &Value| -> FieldResult<EventPattern> {
+            EventPattern::parse(event.line()?, known).map_err(|message| event.error(message))
         };
         if !item.is_table() {
             return Ok(Self {
@@ -78,8 +82,10 @@ impl ShownEvent {
     #[must_use]
     pub fn is(&self, event: &Event, world: Focus) -> bool {
         match &self.what {
-            What::Action(_, action) => matches!(event.fact, Fact::Commanded(done) if done.is_same_action(action)),
-            What::Kind(kind, of) => {
+            EventPattern::Action(_, action) => {
+                matches!(event.fact, Fact::Commanded(done) if done.is_same_action(action))
+            }
+            EventPattern::Kind(kind, of) => {
                 event.fact.event_name() == Some(kind.name)
                     && world.concerns(event)
                     && is_of_the_topic(&event.fact, world)
@@ -93,15 +99,15 @@ impl ShownEvent {
 impl fmt::Display for ShownEvent {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.what {
-            What::Action(text, _) => f.write_str(text),
-            What::Kind(kind, None) => f.write_str(kind.name),
-            What::Kind(kind, Some(of)) => write!(f, "{}: {of}", kind.name),
+            EventPattern::Action(text, _) => f.write_str(text),
+            EventPattern::Kind(kind, None) => f.write_str(kind.name),
+            EventPattern::Kind(kind, Some(of)) => write!(f, "{}: {of}", kind.name),
         }
     }
 }
 
-impl What {
-    fn parse(text: &str, known: &Known) -> Result<Self, String> {
+impl EventPattern {
+    fn parse(text: &str, known: &ReferenceScope) -> Result<Self, String> {
         let (name, of) = text.split_once(':').unwrap_or((text, ""));
         let (name, of) = (name.trim(), of.trim());
         let names = || EventKind::all().iter().map(|kind| kind.name);

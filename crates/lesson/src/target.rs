@@ -1,7 +1,7 @@
 //! Parts of the page that a step can highlight.
 
-use crate::file::doubts::Doubts;
-use crate::file::faults::Faults;
+use crate::file::doubts::UncertainSettings;
+use crate::file::error_collector::ErrorCollector;
 use crate::file::lists::read_name;
 use crate::file::reader::Table;
 use partitura_engine::base::{BrokerIds, Micros, System};
@@ -83,18 +83,18 @@ impl PartitionRef {
 }
 
 /// The nodes, partitions and keys that targets and checkpoints may refer to.
-pub(crate) struct Known<'a> {
+pub(crate) struct ReferenceScope<'a> {
     setup: &'a Setup,
     /// The topic and the group that the references are about.
     pub(crate) selection: Selection,
-    doubts: &'a Doubts,
+    doubts: &'a UncertainSettings,
     /// Time in the run to which the references apply.
     at_us: Micros,
 }
 
-impl<'a> Known<'a> {
+impl<'a> ReferenceScope<'a> {
     /// Creates a scope with everything that exists at the end of a run.
-    pub(crate) fn new(setup: &'a Setup, doubts: &'a Doubts) -> Self {
+    pub(crate) fn new(setup: &'a Setup, doubts: &'a UncertainSettings) -> Self {
         Self {
             setup,
             selection: Selection::default(),
@@ -113,7 +113,7 @@ impl<'a> Known<'a> {
     }
 
     /// Returns this scope narrowed to the topic and the group that `table` names, if it names any.
-    pub(crate) fn within(&self, table: &Table, faults: &mut Faults) -> Self {
+    pub(crate) fn within(&self, table: &Table, faults: &mut ErrorCollector) -> Self {
         let mut read = |scope, names: Vec<&str>| read_name(table, scope, &names, self.doubts, faults).ok().flatten();
         let selection = Selection {
             topic: read(Scope::Topic, self.setup.names(Scope::Topic)),
@@ -121,7 +121,7 @@ impl<'a> Known<'a> {
         };
         match (&selection.topic, &selection.group) {
             (None, None) => return self.at(self.at_us),
-            (Some(topic), Some(name)) if !self.doubts.cover(Setting::GROUP_TOPICS) => {
+            (Some(topic), Some(name)) if !self.doubts.contains(Setting::GROUP_TOPICS) => {
                 let group = self.setup.find_group(name);
                 if group.is_some() && selection.find(self.setup).1 != group {
                     faults.add(
@@ -149,7 +149,7 @@ impl<'a> Known<'a> {
         self.setup
     }
 
-    pub(crate) fn doubts(&self) -> &'a Doubts {
+    pub(crate) fn doubts(&self) -> &'a UncertainSettings {
         self.doubts
     }
 
@@ -167,7 +167,7 @@ impl<'a> Known<'a> {
             .chain(listed)
             .map(String::as_str)
             .collect();
-        if keys.contains(&key) || self.doubts.cover(Setting::OWN_KEYS) {
+        if keys.contains(&key) || self.doubts.contains(Setting::OWN_KEYS) {
             return Ok(());
         }
         let hint = did_you_mean(key, keys.iter().copied());
@@ -179,7 +179,7 @@ impl<'a> Known<'a> {
 
     /// Highest partition number in the whole run.
     pub(crate) fn last_partition(&self) -> u16 {
-        if self.doubts.cover(Setting::PARTITIONS) {
+        if self.doubts.contains(Setting::PARTITIONS) {
             return Limits::MAX_PARTITIONS - 1;
         }
         let max_count = self.added_partitions().map(|(_, count)| count).max();
@@ -196,7 +196,7 @@ impl<'a> Known<'a> {
 
     /// Checks that the partition exists at that time.
     pub(crate) fn check_partition(&self, index: u16) -> Result<(), String> {
-        if index < self.topic().partitions || self.doubts.cover(Setting::PARTITIONS) {
+        if index < self.topic().partitions || self.doubts.contains(Setting::PARTITIONS) {
             return Ok(());
         }
         let first = self
@@ -236,7 +236,7 @@ impl<'a> Known<'a> {
         let own = prefixes
             .iter()
             .fold(name, |name, prefix| name.strip_prefix(prefix).unwrap_or(name));
-        if names.contains(&own) || self.doubts.cover(Setting::MORE_TOPICS) {
+        if names.contains(&own) || self.doubts.contains(Setting::MORE_TOPICS) {
             return Ok(());
         }
         let hint = did_you_mean(own, names.iter().copied());
@@ -252,7 +252,7 @@ impl<'a> Known<'a> {
 
     /// Checks that a node with that number exists. `setting` is the setting with the number of such nodes.
     fn check_number(&self, what: &str, n: u8, last: u8, setting: &Setting) -> Result<(), String> {
-        if (1..=last).contains(&n) || self.doubts.cover(setting) {
+        if (1..=last).contains(&n) || self.doubts.contains(setting) {
             return Ok(());
         }
         Err(match last {
@@ -277,7 +277,7 @@ impl Target {
 
     /// Parses a target and checks that it exists in the run. A broker id in the text is converted to the broker's
     /// internal number.
-    pub(crate) fn read(text: &str, known: &Known) -> Result<Self, String> {
+    pub(crate) fn read(text: &str, known: &ReferenceScope) -> Result<Self, String> {
         let Setup {
             broker_ids, brokers, ..
         } = known.setup;
@@ -292,7 +292,7 @@ impl Target {
         target.check(known).map(|()| target)
     }
 
-    fn check(&self, known: &Known) -> Result<(), String> {
+    fn check(&self, known: &ReferenceScope) -> Result<(), String> {
         let setup = known.setup;
         match self {
             Target::Partition(row) | Target::Leader(row) | Target::HighWatermark(row) | Target::Offset(row, _) => {

@@ -1,13 +1,13 @@
 //! Variants: the same run with other settings, for comparison with the original.
 
 use crate::checkpoint::Checkpoint;
-use crate::file::faults::{Faults, Told};
+use crate::file::error_collector::{ErrorCollector, ErrorReported};
 use crate::file::parse::Context;
 use crate::file::reader::Table;
 use crate::file::script::read_actions;
 use crate::file::settings;
 use crate::file::step::read_checkpoints;
-use crate::target::Known;
+use crate::target::ReferenceScope;
 use crate::text::Text;
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{ScopedSetting, Setup};
@@ -39,8 +39,8 @@ pub(crate) fn read(
     root: &Table,
     max_variants: usize,
     context: &Context,
-    faults: &mut Faults,
-) -> Result<Vec<Variant>, Told> {
+    faults: &mut ErrorCollector,
+) -> Result<Vec<Variant>, ErrorReported> {
     let Some(value) = root.get("variant") else {
         return Ok(Vec::new());
     };
@@ -55,7 +55,7 @@ pub(crate) fn read(
     faults.each(tables, |mut table, faults| read_variant(&mut table, context, faults))
 }
 
-fn read_variant(table: &mut Table, context: &Context, faults: &mut Faults) -> Result<Variant, Told> {
+fn read_variant(table: &mut Table, context: &Context, faults: &mut ErrorCollector) -> Result<Variant, ErrorReported> {
     table.only(&FIELDS, faults);
     let (mut setup, mut doubts) = (context.known.setup().clone(), context.known.doubts().clone());
     let set = match (table.get("set"), table.get("actions")) {
@@ -66,7 +66,7 @@ fn read_variant(table: &mut Table, context: &Context, faults: &mut Faults) -> Re
         let Some(set) = set else { return Ok(Vec::new()) };
         let values = faults.take(set.table("a set of settings"))?.dotted_fields();
         let settings = settings::apply(&values, &mut setup, &mut doubts, faults);
-        settings::tell_problems(&setup, &mut doubts, faults, |problem| {
+        settings::report_problems(&setup, &mut doubts, faults, |problem| {
             set.error(problem.message.clone())
         });
         Ok(settings)
@@ -81,7 +81,7 @@ fn read_variant(table: &mut Table, context: &Context, faults: &mut Faults) -> Re
     let title = table.read("title", faults, |title| title.line().map(str::to_owned));
     let text = table.need("text", faults);
     let text = text.and_then(|text| context.glossary.paragraph(&text, faults));
-    let known = Known::new(&setup, &doubts).at(at_us.unwrap_or(Micros::MAX));
+    let known = ReferenceScope::new(&setup, &doubts).at(at_us.unwrap_or(Micros::MAX));
     let checkpoints = read_checkpoints(table, 1, &known, faults);
     Ok(Variant {
         title: title?,

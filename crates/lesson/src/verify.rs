@@ -11,7 +11,7 @@ use std::ops::Range;
 
 /// Result of a scenario whose checks have all passed.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Report {
+pub struct VerificationReport {
     /// Checkpoints of each step, with the observed values.
     pub steps: Vec<Vec<(Checkpoint, u64)>>,
     /// Checkpoints of each variant, with the observed values.
@@ -32,7 +32,7 @@ pub struct Failure {
     /// Position of the check in the file.
     pub location: FilePosition,
     /// Description of the failure.
-    pub wrong: FailureKind,
+    pub kind: FailureKind,
 }
 
 /// The kinds of failures.
@@ -59,7 +59,7 @@ impl fmt::Display for Failure {
         let part = self
             .step
             .map_or_else(|| "variant".to_owned(), |step| format!("step {step}"));
-        write!(f, "{}: {part} \"{}\": {}", self.location, self.title, self.wrong)
+        write!(f, "{}: {part} \"{}\": {}", self.location, self.title, self.kind)
     }
 }
 
@@ -95,7 +95,7 @@ impl Scenario {
     ///
     /// Returns all failures: checkpoints that do not hold, events that are not visible in their clips, and questions
     /// without exactly one right answer.
-    pub fn verify(&self) -> Result<Report, Vec<Failure>> {
+    pub fn verify(&self) -> Result<VerificationReport, Vec<Failure>> {
         let mut world = World::new(&self.setup);
         // Start values of checkpoints with `since`.
         let mut before: Vec<(FilePosition, u64)> = Vec::new();
@@ -110,12 +110,12 @@ impl Scenario {
             let next_us = self.steps.get(number).map_or(self.until_us, |next| next.at_us);
             let mut copy = (step.until_us() > next_us).then(|| world.clone());
             let watched = step.watch(copy.as_mut().unwrap_or(&mut world), self.until_us);
-            let wrong = broken(&seen).into_iter().chain(watched);
-            failures.extend(wrong.map(|(location, wrong)| Failure {
+            let kind = broken(&seen).into_iter().chain(watched);
+            failures.extend(kind.map(|(location, kind)| Failure {
                 step: Some(number),
                 title: step.title.clone(),
                 location,
-                wrong,
+                kind,
             }));
             steps.push(seen);
         }
@@ -126,7 +126,7 @@ impl Scenario {
             .map(|variant| variant.play(&mut failures))
             .collect();
         if failures.is_empty() {
-            Ok(Report {
+            Ok(VerificationReport {
                 steps,
                 variants,
                 digest: world.trace().digest(),
@@ -145,11 +145,11 @@ impl Variant {
         let mut world = World::new(&self.setup);
         world.run_until(self.at_us);
         let seen = values(&self.checkpoints, &world, &[]);
-        failures.extend(broken(&seen).into_iter().map(|(location, wrong)| Failure {
+        failures.extend(broken(&seen).into_iter().map(|(location, kind)| Failure {
             step: None,
             title: self.title.clone(),
             location,
-            wrong,
+            kind,
         }));
         seen
     }

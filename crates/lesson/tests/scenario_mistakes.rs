@@ -366,7 +366,7 @@ fn a_file_can_define_its_own_terms() {
 fn a_failed_checkpoint_is_reported_with_its_position() {
     let scenario = Scenario::parse(&SMALL.replace("at_least = 1 }", "at_most = 0 }")).unwrap();
     let failures = scenario.verify().unwrap_err();
-    let FailureKind::Checkpoint(_, seen) = failures[0].wrong else {
+    let FailureKind::Checkpoint(_, seen) = failures[0].kind else {
         panic!("a checkpoint")
     };
     let message = format!("30:23: step 1 \"Only\": sent must be at most 0, but is {seen}");

@@ -2,7 +2,7 @@
 
 use crate::files::{PROJECT, chapters, read};
 use partitura_lesson::{ListedLesson, Scenario};
-use partitura_library::handbook::{Chapter, HandbookAddress, Moments};
+use partitura_library::handbook::{Chapter, HandbookAddress, HandbookSteps};
 use partitura_library::lesson_address;
 use std::collections::BTreeSet;
 
@@ -51,7 +51,7 @@ fn each_link_leads_to_a_heading_or_a_lesson() {
 fn each_chapter_has_moments_and_each_moment_has_its_heading_and_its_step() {
     let (chapters, moments) = (
         chapters(),
-        Moments::parse(&read(&format!("docs/{}", Moments::PATH))).unwrap(),
+        HandbookSteps::parse(&read(&format!("docs/{}", HandbookSteps::PATH))).unwrap(),
     );
     for Chapter { id, .. } in &chapters {
         assert!(

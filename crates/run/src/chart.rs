@@ -37,7 +37,10 @@ impl ChartWindow {
     pub fn at(self, now: Micros) -> (Micros, Micros) {
         let long = match self {
             ChartWindow::Short => 20_000_000,
-            ChartWindow::Minute => YOUNG.into_iter().find(|long| now < *long).unwrap_or(60_000_000),
+            ChartWindow::Minute => EARLY_WINDOWS_US
+                .into_iter()
+                .find(|long| now < *long)
+                .unwrap_or(60_000_000),
             ChartWindow::All => return (0, now.max(20_000_000)),
         };
         let from = now.saturating_sub(long);
@@ -46,4 +49,4 @@ impl ChartWindow {
 }
 
 /// The shorter axis lengths that `ChartWindow::Minute` uses early in a run.
-const YOUNG: [Micros; 3] = [20_000_000, 30_000_000, 40_000_000];
+const EARLY_WINDOWS_US: [Micros; 3] = [20_000_000, 30_000_000, 40_000_000];

@@ -5,7 +5,7 @@ use partitura_lesson::{Answers, Ask, Solution, Text};
 
 /// The user's answer to a question of a lesson.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
-pub enum Given {
+pub enum GivenAnswer {
     /// The index of the chosen answer.
     Choice(usize),
     /// A number that the learner has typed.
@@ -20,7 +20,7 @@ pub struct Guess {
     /// The index of the lesson step with the question.
     pub step: usize,
     /// The user's answer. Only *Undo* can change it.
-    pub given: Given,
+    pub given: GivenAnswer,
     /// Whether the explanation is held back until the end of the clip. `false` if a link opened the run inside the
     /// clip.
     pub(crate) is_watched: bool,
@@ -45,7 +45,7 @@ pub struct Verdict {
 
 impl Guess {
     /// An answer whose clip has not begun. `step` counts from 0.
-    pub fn new(step: usize, given: Given) -> Self {
+    pub fn new(step: usize, given: GivenAnswer) -> Self {
         Self {
             step,
             given,
@@ -56,7 +56,7 @@ impl Guess {
     }
 
     /// An answer whose solution is known without its clip.
-    pub fn solved(step: usize, given: Given, solution: Solution) -> Self {
+    pub fn solved(step: usize, given: GivenAnswer, solution: Solution) -> Self {
         Self {
             solution: Some(solution),
             ..Self::new(step, given)
@@ -79,10 +79,10 @@ impl Guess {
     /// Returns the user's answer as text, or `None` if nothing was answered.
     pub fn answer_text(&self, ask: &Ask) -> Option<String> {
         match (self.given, &ask.answers) {
-            (Given::Choice(given), Answers::Choices(choices)) => {
+            (GivenAnswer::Choice(given), Answers::Choices(choices)) => {
                 choices.get(given).map(|choice| choice.answer.to_string())
             }
-            (Given::Number(given), Answers::Number(number)) => Some(number.with_unit(given)),
+            (GivenAnswer::Number(given), Answers::Number(number)) => Some(number.with_unit(given)),
             _ => None,
         }
     }
@@ -93,7 +93,7 @@ impl Guess {
         let (right, why_not, solution) = match &ask.answers {
             Answers::Choices(choices) => {
                 let given = match self.given {
-                    Given::Choice(given) => choices.get(given),
+                    GivenAnswer::Choice(given) => choices.get(given),
                     _ => None,
                 };
                 let right = match solution {
@@ -111,7 +111,7 @@ impl Guess {
                     _ => 0,
                 };
                 let is_right = match self.given {
-                    Given::Number(given) => Some(given.abs_diff(right) <= number.within),
+                    GivenAnswer::Number(given) => Some(given.abs_diff(right) <= number.within),
                     _ => None,
                 };
                 (is_right, None, Some((number.with_unit(right), number.why.clone())))

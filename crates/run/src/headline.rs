@@ -57,7 +57,7 @@ impl Headline {
     #[inline(never)]
     pub fn from_event(event: &Event, world: Focus, topic: Option<TopicId>) -> Option<Self> {
         let names = world.names();
-        let (rank, tone, text) = told(event, &Labels { names, topic })?;
+        let (rank, tone, text) = rank_tone_and_text(event, &Labels { names, topic })?;
         Some(Self {
             tone,
             rank,
@@ -123,7 +123,7 @@ fn event_sentence(event: &Event, wording: &Labels) -> String {
 }
 
 /// Returns the rank, tone and text of an event's headline, or `None` if the event is not notable.
-fn told(event: &Event, wording: &Labels) -> Option<(u8, HeadlineTone, String)> {
+fn rank_tone_and_text(event: &Event, wording: &Labels) -> Option<(u8, HeadlineTone, String)> {
     let fact = &event.fact;
     if let Fact::RecordSentOn {
         to: Destination::DeadLetters,

@@ -40,12 +40,12 @@ pub struct History {
 
 impl History {
     /// The maximum number of buckets.
-    pub const BUCKETS: usize = 1024;
+    pub const MAX_BUCKETS: usize = 1024;
     /// The width of a bucket at first.
     pub const FIRST_WIDTH_US: Micros = 10_000;
     /// The maximum number of markers. Later ones are dropped, except that a symptom or a fault replaces a marker of a
     /// less important kind.
-    pub const MARKS: usize = 200;
+    pub const MAX_MARKS: usize = 200;
 
     /// The virtual time that one bucket covers. It doubles whenever the buckets are full.
     pub fn width_us(&self) -> Micros {
@@ -66,7 +66,7 @@ impl History {
         }
     }
 
-    /// The timeline's markers in time order; at most [`History::MARKS`].
+    /// The timeline's markers in time order; at most [`History::MAX_MARKS`].
     pub fn marks(&self) -> &[Mark] {
         &self.marks
     }
@@ -89,7 +89,7 @@ impl History {
         if self.marks.last().is_some_and(is_last) {
             return;
         }
-        if self.marks.len() == Self::MARKS {
+        if self.marks.len() == Self::MAX_MARKS {
             let counts = |mark: &Mark| matches!(mark.kind, MarkKind::Symptom | MarkKind::Fault);
             let least_important = self.marks.iter().rposition(|mark| !counts(mark));
             match least_important.filter(|_| counts(&mark)) {
@@ -144,10 +144,10 @@ impl History {
     }
 
     fn bucket(&mut self, at_us: Micros) -> &mut Bucket {
-        while at_us / self.width_us() >= Self::BUCKETS as u64 {
+        while at_us / self.width_us() >= Self::MAX_BUCKETS as u64 {
             self.halve();
         }
-        let index = usize::try_from(at_us / self.width_us()).unwrap_or(Self::BUCKETS - 1);
+        let index = usize::try_from(at_us / self.width_us()).unwrap_or(Self::MAX_BUCKETS - 1);
         if index >= self.buckets.len() {
             self.buckets.resize(
                 index + 1,
@@ -181,7 +181,7 @@ mod tests {
             history.acknowledged(second * 1_000_000, 10);
             history.lag(second * 1_000_000, second);
         }
-        assert!(history.buckets().len() <= History::BUCKETS);
+        assert!(history.buckets().len() <= History::MAX_BUCKETS);
         assert_eq!(history.buckets().iter().map(|b| b.records).sum::<u64>(), 36_000);
         assert_eq!(history.buckets().last().unwrap().lag, 3_599);
         let middle = history.buckets()[history.buckets().len() / 2];
@@ -217,7 +217,7 @@ mod tests {
     fn a_distant_moment_stays_within_the_bounds() {
         let mut history = History::default();
         history.acknowledged(Micros::MAX / 2, 1);
-        assert!(history.buckets().len() <= History::BUCKETS);
+        assert!(history.buckets().len() <= History::MAX_BUCKETS);
     }
 
     #[test]
@@ -232,9 +232,9 @@ mod tests {
         history.mark(mark(0));
         history.mark(mark(0));
         assert_eq!(history.marks().len(), 1);
-        for n in 1..=History::MARKS {
+        for n in 1..=History::MAX_MARKS {
             history.mark(mark(n));
         }
-        assert_eq!(history.marks().len(), History::MARKS);
+        assert_eq!(history.marks().len(), History::MAX_MARKS);
     }
 }

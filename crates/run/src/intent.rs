@@ -1,9 +1,9 @@
 //! What a person can do with the run on the screen.
 
-use crate::guess::Given;
+use crate::guess::GivenAnswer;
 use crate::landmark::Landmark;
 use crate::preset::Preset;
-use crate::{On, Plan, Side};
+use crate::{Plan, Side, TargetSides};
 use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::{Command, Selection};
@@ -29,7 +29,7 @@ pub enum Intent {
     /// Opens the lesson step with this index, or replays its clip if it is already open.
     GoToStep(usize),
     /// Answers the question of the open step, and plays its clip. Does nothing if no question is open.
-    Answer(Given),
+    Answer(GivenAnswer),
     /// Skips the rest of the open step's clip, and gives the verdict on its question.
     FinishClip,
     /// Operates the control of the open step.
@@ -91,7 +91,7 @@ pub enum Intent {
     /// Ends the comparison, and keeps that run.
     Keep(Side),
     /// Chooses which of the compared runs later setting changes apply to: one or both.
-    On(On),
+    On(TargetSides),
     /// Copies the value of the named setting from the given side to the other run.
     Alike(&'static str, Side),
     /// Handles everything that is due in this microsecond, so that a link to this moment reproduces the same state.

@@ -38,6 +38,7 @@ pub mod preset;
 pub mod projections;
 pub mod real_client;
 mod record_name;
+pub mod redraw;
 pub mod remedy;
 mod scripted;
 mod side;
@@ -47,13 +48,12 @@ pub mod symptom;
 mod topics;
 mod travel;
 pub mod trial;
-pub mod turns;
 pub mod units;
 pub mod why;
 
 pub use plan::{Action, Plan};
 pub use record_name::RecordName;
-pub use side::{On, Side, Sides};
+pub use side::{Side, Sides, TargetSides};
 
 use crate::why::{Labels, command_label};
 use partitura_engine::base::Micros;
@@ -63,7 +63,7 @@ use partitura_lesson::Scenario;
 use projections::Projections;
 use std::rc::Rc;
 use tiny_sort::stable::sort_by_key;
-use travel::Travel;
+use travel::SeekCache;
 
 /// A run: its plan, and the world that the plan has led to.
 pub struct Run {
@@ -81,7 +81,7 @@ pub struct Run {
     /// The records that the steps of the lesson point at.
     lesson_records: Rc<[RecordName]>,
     projections: Projections,
-    travel: Travel,
+    travel: SeekCache,
 }
 
 /// The number of inputs that the world handles between two checks of the wall clock and of new events.
@@ -102,7 +102,7 @@ impl Run {
             step: 0,
             selection: Selection::default(),
             projections: Projections::default(),
-            travel: Travel::default(),
+            travel: SeekCache::default(),
         })
     }
 
@@ -254,7 +254,7 @@ impl Run {
 
     /// Returns the command, addressed to the shown topic or group.
     fn addressed(&self, command: Command) -> Command {
-        match self.name_in_front(command.fact().scope()) {
+        match self.scope_prefix(command.fact().scope()) {
             Some(name) => command.given_to(name),
             None => command,
         }
@@ -386,7 +386,7 @@ impl Run {
         if self.is_live() {
             return Err(Self::ONLY_ONCE.to_owned());
         }
-        let Some(parts_us) = plan.parts_from(&self.plan) else {
+        let Some(parts_us) = plan.diverges_at(&self.plan) else {
             return Ok(RunChange::None);
         };
         self.setup = Rc::new(plan.setup()?);

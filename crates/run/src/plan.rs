@@ -36,7 +36,7 @@ pub struct Plan {
 
 impl PartialEq for Plan {
     fn eq(&self, other: &Self) -> bool {
-        self.parts_from(other).is_none()
+        self.diverges_at(other).is_none()
     }
 }
 
@@ -201,7 +201,7 @@ impl Plan {
     }
 
     /// The first moment at which the runs of two plans differ. `None` if they are the same.
-    pub fn parts_from(&self, other: &Self) -> Option<Micros> {
+    pub fn diverges_at(&self, other: &Self) -> Option<Micros> {
         if !self.starts_like(other) {
             return Some(0);
         }

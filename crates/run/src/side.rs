@@ -44,7 +44,7 @@ impl Side {
 
 /// The runs to which a change of a setting applies.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum On {
+pub enum TargetSides {
     /// The left run only.
     Left,
     /// The right run only.
@@ -54,25 +54,29 @@ pub enum On {
     Both,
 }
 
-impl On {
+impl TargetSides {
     /// Returns whether a change applies to `side`.
     #[must_use]
     pub fn has(self, side: Side) -> bool {
-        self == On::Both || self == On::from(side)
+        self == TargetSides::Both || self == TargetSides::from(side)
     }
 
     /// The side to show where there is space for only one.
     #[must_use]
     pub fn shown(self) -> Side {
-        if self == On::Right { Side::Right } else { Side::Left }
+        if self == TargetSides::Right {
+            Side::Right
+        } else {
+            Side::Left
+        }
     }
 }
 
-impl From<Side> for On {
+impl From<Side> for TargetSides {
     fn from(side: Side) -> Self {
         match side {
-            Side::Left => On::Left,
-            Side::Right => On::Right,
+            Side::Left => TargetSides::Left,
+            Side::Right => TargetSides::Right,
         }
     }
 }

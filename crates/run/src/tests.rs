@@ -1,8 +1,8 @@
 //! Runs and the playback: restarts, intents, links, and two runs side by side.
 
 use crate::intent::Intent;
-use crate::playback::{Answer, Playback};
-use crate::{On, Plan, Run, Side};
+use crate::playback::{IntentOutcome, Playback};
+use crate::{Plan, Run, Side, TargetSides};
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
@@ -152,12 +152,15 @@ fn after_a_restart_the_playback_goes_back_to_the_same_moment() {
     let mut playback = Playback::new(run());
     watch(&mut playback);
     let answer = playback.execute(Intent::Set(Setting::PARTITIONS, "5".into()));
-    assert_eq!(answer, Answer::Said("Replayed from 00:00 with partitions 5.".into()));
+    assert_eq!(
+        answer,
+        IntentOutcome::Said("Replayed from 00:00 with partitions 5.".into())
+    );
     watch(&mut playback);
     assert_eq!(playback.run().now(), 5 * SECOND);
     assert_eq!(playback.run().focus().view().partitions.len(), 5);
     let answer = playback.execute(Intent::Set(Setting::BROKERS, "2".into()));
-    assert!(matches!(answer, Answer::Refused(_)), "{answer:?}");
+    assert!(matches!(answer, IntentOutcome::Refused(_)), "{answer:?}");
     assert!(playback.problems()["brokers"].contains("replication.factor"));
     assert_eq!(playback.run().now(), 5 * SECOND);
     playback.execute(Intent::Forget);
@@ -228,7 +231,7 @@ fn a_link_opens_the_same_moment_of_the_same_run() {
 fn compared(name: &'static str, value: &str) -> Playback {
     let mut playback = Playback::new(run());
     watch(&mut playback);
-    assert_eq!(playback.execute(Intent::Compare(None)), Answer::Done);
+    assert_eq!(playback.execute(Intent::Compare(None)), IntentOutcome::Done);
     playback.execute(Intent::Set(Setting::named(name).unwrap(), value.to_owned()));
     watch(&mut playback);
     playback
@@ -253,7 +256,7 @@ fn a_comparison_begins_with_equal_runs_and_settings_change_the_right_one() {
     let answer = playback.execute(Intent::Set(Setting::PARTITIONS, "6".to_owned()));
     assert_eq!(
         answer,
-        Answer::Said("Both replayed from 00:00, the right one with partitions 6.".to_owned())
+        IntentOutcome::Said("Both replayed from 00:00, the right one with partitions 6.".to_owned())
     );
     watch(&mut playback);
     assert_eq!((playback.run().now(), on_right(&playback).now()), (now, now));
@@ -285,12 +288,12 @@ fn both_runs_are_at_the_same_moment_in_every_frame() {
 #[test]
 fn an_action_applies_to_both_runs_and_a_refusal_is_reported() {
     let mut playback = compared("brokers", "4");
-    assert_eq!(playback.execute(Intent::Act(Command::Rate(300))), Answer::Done);
+    assert_eq!(playback.execute(Intent::Act(Command::Rate(300))), IntentOutcome::Done);
     let crash = |n| Command::Process {
         node: NodeId::Broker(n),
         fault: ProcessFault::Crash,
     };
-    let Answer::Said(told) = playback.execute(Intent::Act(crash(4))) else {
+    let IntentOutcome::Said(told) = playback.execute(Intent::Act(crash(4))) else {
         panic!("one side has no broker 4");
     };
     assert!(told.starts_with("Done on the right only. Left: "), "{told}");
@@ -301,13 +304,16 @@ fn an_action_applies_to_both_runs_and_a_refusal_is_reported() {
         ),
         (1, 2)
     );
-    assert!(matches!(playback.execute(Intent::Act(crash(9))), Answer::Refused(_)));
+    assert!(matches!(
+        playback.execute(Intent::Act(crash(9))),
+        IntentOutcome::Refused(_)
+    ));
 }
 
 #[test]
 fn a_link_opens_both_runs() {
     let mut playback = compared("partitions", "6");
-    playback.execute(Intent::On(On::Left));
+    playback.execute(Intent::On(TargetSides::Left));
     playback.execute(Intent::Set(Setting::RATE, "70".to_owned()));
     let link = playback.link();
     let run = Run::open(link.plan(scenario())).unwrap();
@@ -316,7 +322,7 @@ fn a_link_opens_both_runs() {
     watch(&mut again);
     assert_eq!(digest(again.run()), digest(playback.run()));
     assert_eq!(digest(on_right(&again)), digest(on_right(&playback)));
-    assert_eq!(again.on(), On::Both, "later settings apply to both");
+    assert_eq!(again.on(), TargetSides::Both, "later settings apply to both");
 }
 
 #[test]
@@ -342,7 +348,7 @@ fn a_playback_that_replaces_another_one_has_another_run() {
 fn plans_are_compared_by_value() {
     let plan = Plan::new(scenario());
     let mut copy = Plan::new(Rc::new(Scenario::clone(&plan.scenario)));
-    assert_eq!(copy.parts_from(&plan), None);
+    assert_eq!(copy.diverges_at(&plan), None);
     Rc::make_mut(&mut copy.scenario).until_us += 1;
-    assert_eq!(copy.parts_from(&plan), Some(0));
+    assert_eq!(copy.diverges_at(&plan), Some(0));
 }

@@ -58,7 +58,7 @@ impl Run {
             .next()
             .is_some_and(|first| first.group().name() == name);
         Selection {
-            topic: self.name_in_front(Scope::Topic).map(str::to_owned),
+            topic: self.scope_prefix(Scope::Topic).map(str::to_owned),
             group: (!is_first).then_some(name),
         }
     }
@@ -66,7 +66,7 @@ impl Run {
     /// Returns the topic or group name that must prefix a setting or action to limit it to what is shown, or `None` if
     /// none is needed. With several topics, the first needs its name, too, because a setting without a name applies to
     /// all of them.
-    pub fn name_in_front(&self, scope: Scope) -> Option<&str> {
+    pub fn scope_prefix(&self, scope: Scope) -> Option<&str> {
         let focus = self.focus();
         match scope {
             Scope::Topic if self.setup.topics.len() > 1 => Some(&focus.topic().name),
@@ -84,7 +84,7 @@ impl Run {
                 .is_overridden(&self.setup, 0)
                 .then(|| self.setup.default_name(scope))
         };
-        let of = self.name_in_front(scope).or_else(first).filter(|_| !setting.is_name());
+        let of = self.scope_prefix(scope).or_else(first).filter(|_| !setting.is_name());
         ScopedSetting {
             setting,
             of: of.map(str::to_owned),

@@ -12,7 +12,7 @@ use partitura_engine::sim::World;
 
 /// The state that makes seeking in a run fast: its keyframes, and the clones of the run that play in the background.
 #[derive(Default)]
-pub(super) struct Travel {
+pub(super) struct SeekCache {
     pub(super) keyframes: Keyframes,
     scout: Option<Box<Run>>,
     /// No keyframe is missing up to this moment.
@@ -20,7 +20,7 @@ pub(super) struct Travel {
     recall: Option<Box<Run>>,
 }
 
-impl Travel {
+impl SeekCache {
     /// Drops the keyframes from `at_us` on, where a changed run diverges, and discards the background clones.
     pub(super) fn forget_from(&mut self, at_us: Micros) {
         self.keyframes.forget_from(at_us);
@@ -45,7 +45,7 @@ impl Run {
     }
 
     /// Jumps to the last keyframe at or before `to`, unless playing on from the current time gets there sooner.
-    pub(super) fn leap(&mut self, to: Micros) {
+    pub(super) fn jump_to_keyframe(&mut self, to: Micros) {
         let keyframe = self.travel.keyframes.split(to).0.last();
         if to < self.now() || keyframe.is_some_and(|keyframe| keyframe.at_us() > self.now()) {
             self.resume(self.state_at(keyframe));
@@ -100,7 +100,7 @@ impl Run {
     }
 
     /// Replays one slice of the events that a jump has skipped. After the last slice, adds them all to the trace.
-    pub(super) fn recall(&mut self) {
+    pub(super) fn replay_skipped_events(&mut self) {
         let Some(missing) = self.world.trace().missing() else {
             return;
         };
@@ -157,7 +157,7 @@ impl Run {
             selection: self.selection.clone(),
             lesson_records: self.lesson_records.clone(),
             projections: state.projections,
-            travel: Travel::default(),
+            travel: SeekCache::default(),
         }
     }
 }

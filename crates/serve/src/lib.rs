@@ -25,10 +25,10 @@ mod server;
 mod verdict;
 
 pub use api::offered_versions;
-pub use gateway::{ActionError, Condition, Endpoint, ErrorOrder, Gateway, Outgoing};
+pub use gateway::{ActionError, Condition, Endpoint, ErrorInjection, Gateway, Outgoing};
 pub use limits::ServeLimits;
 pub use security::Users;
-pub use server::{Certificate, Ready, ServeOptions, Served, TestCluster, serve};
+pub use server::{Certificate, ServeOptions, ServeOutcome, ServerAddresses, TestCluster, serve};
 pub use verdict::ServeVerdict;
 
 /// 128 random bits, as hexadecimal digits.

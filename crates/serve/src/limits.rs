@@ -27,7 +27,7 @@ impl ServeLimits {
     pub const REQUEST_BYTES: usize = 100 << 20;
     /// The maximum number of in-flight requests per connection. At the limit, the server stops reading until one is
     /// answered.
-    pub const OPEN_REQUESTS: usize = 64;
+    pub const IN_FLIGHT_REQUESTS: usize = 64;
     /// The maximum number of connections over all brokers.
     pub const CONNECTIONS: usize = 4_000;
     /// The maximum number of bytes buffered for a client that does not read. Beyond that, its connection is closed.

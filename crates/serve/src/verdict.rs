@@ -1,6 +1,6 @@
 //! The final report of a server: the outcome of the records and of the scripted faults.
 
-use crate::ErrorOrder;
+use crate::ErrorInjection;
 use partitura_engine::sim::{ExternalReport, World};
 use serde::Serialize;
 
@@ -17,7 +17,7 @@ pub struct ServeVerdict {
     /// Records that the server has refused at one of its limits.
     pub refused_at_limit: u64,
     /// The requested error injections that were not used up. `times` is the remaining count of each.
-    pub not_injected: Vec<ErrorOrder>,
+    pub not_injected: Vec<ErrorInjection>,
     /// The digest of the trace, as 16 hexadecimal digits. A replay of the journal gives the same digest.
     pub digest: String,
 }

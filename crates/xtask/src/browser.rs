@@ -160,13 +160,13 @@ fn in_node(chromium: &Chromium, arguments: &[&str]) -> Command {
     let mut node = Command::new("node");
     node.args(arguments)
         .current_dir(FOLDER)
-        .env("CHROMIUM", without_window(chromium));
+        .env("CHROMIUM", headless_browser(chromium));
     node
 }
 
 /// Returns the headless Chromium shell if it is installed, because it opens a page in a third of the time. A browser
 /// named in `CHROMIUM` takes priority.
-fn without_window(chromium: &Chromium) -> PathBuf {
+fn headless_browser(chromium: &Chromium) -> PathBuf {
     let is_named = env::var_os("CHROMIUM").is_some_and(|value| !value.is_empty());
     let shell = if is_named {
         None

@@ -83,7 +83,7 @@ fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     let rest: Vec<&str> = arguments.iter().map(String::as_str).collect();
     if let Err(reason) = run::enter_project() {
-        return sorry(&reason);
+        return report_failure(&reason);
     }
     let outcome = match rest.as_slice() {
         [] | ["help"] => {
@@ -119,11 +119,11 @@ fn main() -> ExitCode {
     match outcome {
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => ExitCode::FAILURE,
-        Err(reason) => sorry(&reason),
+        Err(reason) => report_failure(&reason),
     }
 }
 
-fn sorry(reason: &str) -> ExitCode {
+fn report_failure(reason: &str) -> ExitCode {
     eprintln!("\nxtask: {reason}");
     ExitCode::FAILURE
 }

@@ -191,7 +191,7 @@ mod tests {
         "side",
         "span",
         "speed",
-        "turns",
+        "redraw",
         "chart",
         "record_name",
         "remedy",

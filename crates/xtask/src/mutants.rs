@@ -20,7 +20,7 @@ const TEST: [&str; 5] = [
 ];
 /// The test timeout, as a multiple of the time without a mutation. A mutant that times out counts as caught, because it
 /// has caused an endless run.
-const PATIENCE: u64 = 4;
+const TIMEOUT_FACTOR: u64 = 4;
 /// The exit codes of cargo-mutants after it has tested all mutants: all caught, some missed, and some timed out.
 const FINISHED: [i32; 3] = [0, 2, 3];
 
@@ -57,7 +57,7 @@ pub(crate) fn mutants(arguments: &[&str]) -> Outcome {
         &mut cargo(TEST),
         "The storms must pass before they can notice a change.",
     )?;
-    let timeout = PATIENCE * began.elapsed().as_secs().max(30);
+    let timeout = TIMEOUT_FACTOR * began.elapsed().as_secs().max(30);
 
     say(&format!("One in {shards} of {all} possible changes"));
     let mut command = mutants();

@@ -8,21 +8,21 @@ use std::process::Command;
 
 /// The folder of the browser tests.
 pub(crate) const FOLDER: &str = "tests/browser";
-const OLDEST: u32 = 20;
+const MIN_MAJOR_VERSION: u32 = 20;
 
 /// Checks the version of Node.js, and installs the packages of the lock file if they are missing or outdated.
 pub(crate) fn ensure() -> Outcome {
     let version = read(Command::new("node").arg("--version"));
     match version.as_deref().and_then(major) {
-        Some(major) if major >= OLDEST => {}
+        Some(major) if major >= MIN_MAJOR_VERSION => {}
         Some(old) => {
             return Err(format!(
-                "Node.js {old} is too old for the browser tests: install version {OLDEST} or later."
+                "Node.js {old} is too old for the browser tests: install version {MIN_MAJOR_VERSION} or later."
             ));
         }
         None => {
             return Err(format!(
-                "Node.js is missing: install version {OLDEST} or later for the browser tests."
+                "Node.js is missing: install version {MIN_MAJOR_VERSION} or later for the browser tests."
             ));
         }
     }

@@ -6,7 +6,7 @@ use crate::context::{Pane, PanelTab};
 use partitura_keys::KeyEncoding;
 use partitura_lesson::ControlKind;
 use partitura_run::Side;
-use partitura_run::guess::Given;
+use partitura_run::guess::GivenAnswer;
 use partitura_run::intent::Intent;
 use partitura_run::projections::reading::ProcessedRecords;
 use partitura_scene::marks::Pointed;
@@ -57,7 +57,7 @@ impl PageState {
                 self.layout.pane = Pane::Right;
             }
         } else {
-            self.playback.execute(Intent::Answer(Given::Pass));
+            self.playback.execute(Intent::Answer(GivenAnswer::Pass));
             self.playback.forget_versions();
             self.follow_step();
             self.follow_to_view();

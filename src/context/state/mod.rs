@@ -13,7 +13,7 @@ use partitura_lesson::{EMPTY, ViewId};
 use partitura_run::handout::OpenRun;
 use partitura_run::intent::Intent;
 use partitura_run::link::{Link, LinkedPage, Origin, Task};
-use partitura_run::playback::{Answer, Playback};
+use partitura_run::playback::{IntentOutcome, Playback};
 use partitura_run::{RecordName, Run, Side};
 use partitura_scene::shown::ShownRun;
 use std::rc::Rc;
@@ -89,9 +89,9 @@ impl PageState {
             self.open_lab();
         }
         match self.playback.execute(intent) {
-            Answer::Said(text) => self.say(text),
-            Answer::Refused(text) if !is_setting => self.say(text),
-            Answer::Done | Answer::Refused(_) => {}
+            IntentOutcome::Said(text) => self.say(text),
+            IntentOutcome::Refused(text) if !is_setting => self.say(text),
+            IntentOutcome::Done | IntentOutcome::Refused(_) => {}
         }
         if is_answer && self.playback.awaits_verdict() && !self.layout.is_at_start && prefers_stillness() {
             self.playback.execute(Intent::FinishClip);

@@ -8,7 +8,7 @@ use crate::components::form::{SelectField, TextField, note};
 use crate::context::{Pace, PageState, use_run};
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::document;
-use partitura_lesson::{DraftMark, Pointer};
+use partitura_lesson::{DraftHighlight, Pointer};
 use std::collections::BTreeSet;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -61,7 +61,7 @@ impl Fields<'_> {
         self.part(&format!("marks.{step}"), "What it marks", &aside, content)
     }
 
-    fn mark_form(&self, DraftMark { path, target, .. }: &DraftMark) -> Html {
+    fn mark_form(&self, DraftHighlight { path, target, .. }: &DraftHighlight) -> Html {
         let (own, removed) = (path.clone(), path.clone());
         let on_input = self
             .editor

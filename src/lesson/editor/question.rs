@@ -7,7 +7,7 @@ use crate::components::button::button;
 use crate::components::form::{NumberField, SelectField, TextField, checkbox, note};
 use crate::worker;
 use partitura_engine::observe::Measure;
-use partitura_lesson::{Counted, Draft, FieldPath};
+use partitura_lesson::{Draft, FieldPath, ObservedMeasure};
 use tiny_sort::stable::sort;
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -126,7 +126,7 @@ struct MeasureFormProps {
     editor: EditorHandle,
     step: usize,
     checkpoints: Vec<FieldPath>,
-    counted: Counted,
+    counted: ObservedMeasure,
     label: &'static str,
     changes: StepChanges,
 }
@@ -136,7 +136,7 @@ struct MeasureFormProps {
 fn MeasureForm(props: &MeasureFormProps) -> Html {
     let (step, counted) = (props.step, &props.counted);
     // The result is shown only while the step and the metric are those that it was computed for.
-    let result = use_state(|| (step, Counted::default(), String::new()));
+    let result = use_state(|| (step, ObservedMeasure::default(), String::new()));
     let shown = if (result.0, &result.1) == (step, counted) {
         result.2.as_str()
     } else {
@@ -157,7 +157,7 @@ fn MeasureForm(props: &MeasureFormProps) -> Html {
             });
         }
     });
-    let on_field = |set: fn(&mut Counted, String)| {
+    let on_field = |set: fn(&mut ObservedMeasure, String)| {
         let (checkpoints, counted) = (props.checkpoints.clone(), counted.clone());
         props.editor.on_edit(move |draft, text| {
             let mut counted = counted.clone();

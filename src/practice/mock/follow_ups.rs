@@ -10,7 +10,7 @@ use crate::practice::progress::ProgressHandle;
 use crate::site::{heading, problem};
 use crate::worker;
 use partitura_design::judge::FollowUp;
-use partitura_exam::{MockInterview, MockReport, MockRuns, MockStage, Submission};
+use partitura_exam::{MockInterview, MockReport, MockRuns, MockStage, MockSubmission};
 use partitura_lesson::practice::PathId;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -18,9 +18,9 @@ use yewdux::Store;
 
 /// A cache of the last submission and its simulated runs, kept while the candidate watches one of them.
 #[derive(Default, PartialEq, Store)]
-struct Played(Option<(Submission, Rc<MockRuns>)>);
+struct Played(Option<(MockSubmission, Rc<MockRuns>)>);
 
-async fn runs_of(context: RunContext, design: Submission) -> Result<Rc<MockRuns>, String> {
+async fn runs_of(context: RunContext, design: MockSubmission) -> Result<Rc<MockRuns>, String> {
     let store = context.dispatch::<Played>();
     if let Some((_, runs)) = store.get().0.as_ref().filter(|(known, _)| *known == design) {
         return Ok(runs.clone());
@@ -48,7 +48,7 @@ pub(super) fn AfterDesign(
     }: &AfterDesignProps,
 ) -> Html {
     let context = use_run(Pace::Still);
-    let (loading, design) = (context.clone(), Submission::new(interview));
+    let (loading, design) = (context.clone(), MockSubmission::new(interview));
     match (
         use_loaded(true, move || runs_of(loading.clone(), design.clone())),
         interview.stage,

@@ -4,7 +4,7 @@
 use super::explorer::{Explorer, ExplorerMsg};
 use crate::components::icon::{Icon, sign};
 use partitura_keys::consumer_groups::{self, by_assignor};
-use partitura_keys::{OneTopic, about_sometimes, by_language, one_topic};
+use partitura_keys::{ClientCompatibility, about_sometimes, by_language, one_topic};
 use partitura_scene::views::keys::clients::{self, ClientPartitionRow, ClientRow};
 use web_sys::HtmlInputElement;
 use yew::{Context, Html, InputEvent, TargetCast, html};
@@ -75,8 +75,8 @@ fn client(row: &ClientRow) -> Html {
 /// Renders the client libraries that agree on partitioning for `n` partitions, and the settings that make the others
 /// agree with Java.
 fn one_topic_part(n: u32) -> Html {
-    let OneTopic {
-        circles,
+    let ClientCompatibility {
+        compatible_groups,
         cures,
         sometimes,
         ..
@@ -89,7 +89,7 @@ fn one_topic_part(n: u32) -> Html {
         <details class="keys-agree" data-testid="keys-one-topic">
             <summary>{ sign(Icon::Chevron) }{ "Clients that can write to one topic" }</summary>
             <p>{ format!("By default, with {n} partitions, the clients in one line agree about every key:") }</p>
-            <dl>{ for circles.iter().map(|circle| html! {
+            <dl>{ for compatible_groups.iter().map(|circle| html! {
                 <><dt>{ circle.hash.name() }</dt><dd>{ by_language(&circle.clients) }</dd></>
             }) }</dl>
             if !cures.is_empty() { <p>{ "To agree with Java’s client, set:" }</p> }

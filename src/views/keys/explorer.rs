@@ -5,8 +5,8 @@ use crate::components::never_empty;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
 use partitura_keys::{
-    ClientHash, Guess, Import, KeyAt, KeyEncoding, KeyPartitions, Keys, Layout, Partitioner, PartitionerSource, Placed,
-    placed,
+    ClientHash, Guess, Import, InferredPartitioning, KeyEncoding, KeyIndex, KeyPartitions, Keys, Layout, Partitioner,
+    PartitionerSource, placed,
 };
 use partitura_run::intent::Intent;
 use partitura_scene::palette::mark_of_rank;
@@ -72,7 +72,7 @@ pub(super) struct Own {
     /// Sentences about which clients wrote the data.
     pub(super) writers: Vec<String>,
     /// The partition count and the partitioner inferred from the data.
-    placed: Option<Placed>,
+    placed: Option<InferredPartitioning>,
     /// The partitioner of the what-if metrics.
     pub(super) partitioner: Partitioner,
 }
@@ -194,7 +194,7 @@ impl Explorer {
         }
         let (n, m) = (self.n(props), self.m(props));
         let is_own = self.is_own && self.own.is_some();
-        let tile = |at: KeyAt, rank: usize| {
+        let tile = |at: KeyIndex, rank: usize| {
             let of_run = || props.run.tiles.get(at as usize).cloned();
             if is_own { None } else { of_run() }.unwrap_or_else(|| mark_of_rank(rank))
         };

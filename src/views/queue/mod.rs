@@ -10,7 +10,7 @@ use super::ViewProps;
 use crate::components::band::BandView;
 use crate::context::{Pace, use_run, use_unless_seeking};
 use metrics::metrics;
-use partitura_run::On;
+use partitura_run::TargetSides;
 use partitura_run::intent::Intent;
 use partitura_scene::views::queue::scene::QueueScene;
 use share::shares;
@@ -26,7 +26,7 @@ pub fn QueueView(&ViewProps { side }: &ViewProps) -> Html {
     let on_intent = context.callback_of(side, move |context, intent| {
         // When two runs are compared, a setting changes only the run whose picture was clicked.
         if matches!(intent, Intent::Set(..)) && context.read().playback.is_comparing() {
-            context.execute(Intent::On(On::from(side)));
+            context.execute(Intent::On(TargetSides::from(side)));
         }
         context.execute(intent);
     });

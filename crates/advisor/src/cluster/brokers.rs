@@ -22,7 +22,7 @@ pub struct Brokers {
     pub version: Option<KafkaVersion>,
     /// Whether a `min.insync.replicas` above 1 is set only in the brokers' own files. `false` if a text shows it in a
     /// controller's file or as the cluster default, and `None` if no text shows it.
-    pub keep_minimum_alone: Option<bool>,
+    pub is_min_isr_only_on_brokers: Option<bool>,
     /// Strimzi's node pools, by name. Their brokers add up to `count`, even if the pools come from several texts.
     pub node_pools: BTreeMap<String, NodePool>,
 }
@@ -76,7 +76,7 @@ impl Default for Brokers {
             is_declared: false,
             settings: Settings::new(Role::Broker, Notation::default()),
             version: None,
-            keep_minimum_alone: None,
+            is_min_isr_only_on_brokers: None,
             node_pools: BTreeMap::new(),
         }
     }
@@ -85,8 +85,8 @@ impl Default for Brokers {
 impl Brokers {
     /// Records that a `min.insync.replicas` above 1 was found, either in a broker's own file or where the controllers
     /// read it.
-    pub(crate) fn note_minimum(&mut self, is_only_for_brokers: bool) {
-        self.keep_minimum_alone = Some(is_only_for_brokers && self.keep_minimum_alone != Some(false));
+    pub(crate) fn record_min_isr_source(&mut self, is_only_for_brokers: bool) {
+        self.is_min_isr_only_on_brokers = Some(is_only_for_brokers && self.is_min_isr_only_on_brokers != Some(false));
     }
 
     pub(super) fn merge(&mut self, later: Self) {
@@ -100,9 +100,9 @@ impl Brokers {
         self.settings.merge(later.settings);
         self.version = later.version.or(self.version);
         later
-            .keep_minimum_alone
+            .is_min_isr_only_on_brokers
             .into_iter()
-            .for_each(|is_alone| self.note_minimum(is_alone));
+            .for_each(|is_alone| self.record_min_isr_source(is_alone));
         self.node_pools.extend(later.node_pools);
     }
 }

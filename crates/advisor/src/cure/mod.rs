@@ -70,7 +70,7 @@ pub enum Step {
     /// Gives the quorum three voters.
     AddControllers,
     /// Sets this `min.insync.replicas` as the cluster-wide default, so that the controllers know it.
-    ShareMinimum(String),
+    SetClusterMinIsr(String),
     /// Adds replicas to the partitions of a topic.
     AddReplicas {
         /// The index of the topic.
@@ -167,7 +167,7 @@ impl Cure {
             Step::AddReplicas { replica_count, .. } => Some(phrases::replica_count(*replica_count)),
             Step::Set { name, value, .. } if !is_set_again(index, name) => Some(format!("{name}={value}")),
             Step::AddControllers => Some("3 controllers".to_owned()),
-            Step::ShareMinimum(minimum) => Some(format!("min.insync.replicas={minimum} for the cluster")),
+            Step::SetClusterMinIsr(minimum) => Some(format!("min.insync.replicas={minimum} for the cluster")),
             Step::HashLikeJava => Some("partitioner=murmur2_random".to_owned()),
             Step::Set { .. } | Step::Repair { .. } | Step::AddBrokers(_) => None,
         };
@@ -226,7 +226,7 @@ pub(crate) fn cautions(cures: &[&Cure], state: &ClusterState) -> Vec<String> {
         (!list.is_empty()).then(|| (list.len(), format!("{}{more}", named.join("; "))))
     };
     if let Some((partitions, named)) = together(|cure| &cure.would_stop) {
-        let is_above = |topic: &TopicState| topic.minimum() > topic.fewest_replicas();
+        let is_above = |topic: &TopicState| topic.min_isr_or_default() > topic.fewest_replicas();
         let is_never_enough = state.version == Some(KafkaVersion::Before37) && state.topics.iter().any(is_above);
         cautions.push(format!(
             "Do not change the setting now. {} {} too few replicas in sync, and would refuse writes with acks=all at \

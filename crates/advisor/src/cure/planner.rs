@@ -46,7 +46,7 @@ impl<'s> Planner<'s> {
         match subject {
             Subject::Topic(index) => self.cure_topic(&mut cure, index, change, &new_brokers),
             Subject::Controllers if let Some(minimum) = change.value(MINIMUM) => {
-                cure.steps.push(Step::ShareMinimum(minimum.to_owned()));
+                cure.steps.push(Step::SetClusterMinIsr(minimum.to_owned()));
             }
             Subject::Controllers => cure.steps.push(Step::AddControllers),
             Subject::Librdkafka => cure.steps.push(Step::HashLikeJava),
@@ -69,7 +69,7 @@ impl<'s> Planner<'s> {
             .filter(|topic| topic.origin == TopicOrigin::Described)
         {
             for partition in &topic.partitions {
-                let needed = topic.needed(partition, self.state.version);
+                let needed = topic.required_isr(partition, self.state.version);
                 if change.sets(Setting::ACKS) && partition.leader.is_some() && partition.isr.len() < needed {
                     cure.would_stop.push(&topic.name, partition.index);
                 }
@@ -87,14 +87,14 @@ impl<'s> Planner<'s> {
     fn cure_topic(&mut self, cure: &mut Cure, index: usize, change: &Change, new_brokers: &[NodeNumber]) {
         let (topic, subject) = (&self.state.topics[index], Subject::Topic(index));
         let exists = topic.origin == TopicOrigin::Described;
-        let settled = topic.settled(&self.state.brokers);
+        let settled = topic.after_reassignment(&self.state.brokers);
         let moves = change.min_replicas.map_or_else(Vec::new, |replica_count| {
             self.moves(&settled, replica_count, new_brokers)
         });
         let minimum = change
             .value(MINIMUM)
             .and_then(|minimum| minimum.parse().ok())
-            .unwrap_or(topic.minimum());
+            .unwrap_or(topic.min_isr_or_default());
         if exists && self.needs_repair(cure, topic, &moves, minimum) {
             cure.steps.insert(0, Step::Repair { topic: Some(index) });
         }
@@ -108,7 +108,7 @@ impl<'s> Planner<'s> {
         // A new replica raises the effective minimum ISR at once, long before it is in sync
         // (`Partition.effectiveMinIsr`).
         let fewest = moves.iter().map(|one| one.before.len()).min();
-        if let Some(fewest) = fewest.filter(|fewest| exists && *fewest < topic.minimum()) {
+        if let Some(fewest) = fewest.filter(|fewest| exists && *fewest < topic.min_isr_or_default()) {
             cure.steps.push(set_minimum(fewest.min(minimum)));
             settings.retain(|step| *step != set_minimum(minimum));
             settings.extend((fewest < minimum).then(|| set_minimum(minimum)));
@@ -140,17 +140,17 @@ impl<'s> Planner<'s> {
                 .count();
             let needed = effective_min_isr(minimum, partition.replicas.len() + added_replicas.len());
             let accepts =
-                partition.leader.is_some() && partition.isr.len() >= topic.needed(partition, self.state.version);
+                partition.leader.is_some() && partition.isr.len() >= topic.required_isr(partition, self.state.version);
             if accepts && partition.isr.len() + running < needed {
                 cure.would_stop.push(&topic.name, partition.index);
             }
             // A reassignment ends only when all its replicas are in sync.
             must_wait |= moved.is_some() && (!partition.is_healthy() || running < added_replicas.len());
-            must_wait |= partition.is_moving && (minimum != topic.minimum() || !moves.is_empty());
+            must_wait |= partition.is_moving && (minimum != topic.min_isr_or_default() || !moves.is_empty());
             // Each change of `min.insync.replicas` makes the controller forget the eligible leader replicas (KIP-966).
-            if minimum != topic.minimum() || !moves.is_empty() {
+            if minimum != topic.min_isr_or_default() || !moves.is_empty() {
                 must_wait |= partition.leader.is_none() || !partition.elr.is_empty();
-                if partition.leader.is_none() && !partition.elr.is_empty() && minimum != topic.minimum() {
+                if partition.leader.is_none() && !partition.elr.is_empty() && minimum != topic.min_isr_or_default() {
                     cure.would_stay_offline.push(&topic.name, partition.index);
                 }
             }

@@ -19,7 +19,7 @@ impl Cure {
             match step {
                 Step::Repair { .. } => now_ms = repair(now_ms, [&mut *left, &mut *right]),
                 // The simulated cluster already has all brokers that the new replicas need.
-                Step::AddBrokers(_) | Step::AddControllers | Step::ShareMinimum(_) | Step::HashLikeJava => {}
+                Step::AddBrokers(_) | Step::AddControllers | Step::SetClusterMinIsr(_) | Step::HashLikeJava => {}
                 Step::AddReplicas {
                     is_reassignment: true, ..
                 } => {

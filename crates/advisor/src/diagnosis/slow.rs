@@ -15,7 +15,7 @@ const WHY_SLOW: &str = "The paste does not show where the time goes: to the work
 /// Diagnoses slow members, or a shrinking lag, from the rates between two offset snapshots. Skips the owners of the
 /// `hot` partitions, whose lag is already explained.
 pub(super) fn by_rates(load: &GroupLoad, rates: &Rates, hot: &[u32]) -> Option<Diagnosis> {
-    if rates.member_limit().is_none() {
+    if rates.member_capacity().is_none() {
         return catching_up(load, rates);
     }
     let is_explained = |member: &&MemberRates| hot.iter().any(|index| member.partitions.contains(index));

@@ -139,10 +139,10 @@ fn count_into(rows: &mut [FailureRow], state: &ClusterState) {
             );
             sort(&mut concerned);
             concerned.dedup();
-            let standing = elections.standing(topic, partition);
+            let before = elections.before_failure(topic, partition);
             for &index in &concerned {
                 let row = &mut rows[index];
-                let outcome = elections.outcome_from(standing, partition, &row.brokers);
+                let outcome = elections.outcome_from(before, partition, &row.brokers);
                 let lists = [
                     (outcome.goes_offline, &mut row.offline),
                     (outcome.starts_refusing, &mut row.refusing),

@@ -25,12 +25,12 @@ pub struct PartitionOutcome {
 /// Works out the leader elections that follow broker failures in a cluster, and caches the results.
 pub struct Elections<'s> {
     state: &'s ClusterState,
-    known: BTreeMap<Failure, Aftermath>,
+    cache: BTreeMap<Failure, Aftermath>,
 }
 
 /// The state of a partition before a failure, reduced to what the outcome depends on.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct PartitionStanding {
+pub(super) struct PartitionBeforeFailure {
     shape: PartitionShape,
     down: ReplicaSet,
     needed: usize,
@@ -42,7 +42,7 @@ pub(super) struct PartitionStanding {
 struct Failure {
     failed: ReplicaSet,
     has_controller: bool,
-    standing: PartitionStanding,
+    before: PartitionBeforeFailure,
 }
 
 #[derive(Clone, Copy)]
@@ -57,38 +57,38 @@ impl<'s> Elections<'s> {
     pub fn new(state: &'s ClusterState) -> Self {
         Self {
             state,
-            known: BTreeMap::new(),
+            cache: BTreeMap::new(),
         }
     }
 
     /// Returns what happens to `partition` if the brokers in `failed` fail together.
     pub fn outcome(&mut self, topic: &TopicState, partition: &PartitionNow, failed: &[NodeNumber]) -> PartitionOutcome {
-        let standing = self.standing(topic, partition);
-        self.outcome_from(standing, partition, failed)
+        let before = self.before_failure(topic, partition);
+        self.outcome_from(before, partition, failed)
     }
 
     /// Returns the state of `partition` before any failure, as input for `outcome_from`.
-    pub(super) fn standing(&self, topic: &TopicState, partition: &PartitionNow) -> PartitionStanding {
-        PartitionStanding {
+    pub(super) fn before_failure(&self, topic: &TopicState, partition: &PartitionNow) -> PartitionBeforeFailure {
+        PartitionBeforeFailure {
             shape: PartitionShape::from_partition(partition),
             down: ReplicaSet::new(partition, &self.state.brokers.down),
-            needed: topic.needed(partition, self.state.version),
+            needed: topic.required_isr(partition, self.state.version),
             is_unclean: topic.is_unclean,
         }
     }
 
     pub(super) fn outcome_from(
         &mut self,
-        standing: PartitionStanding,
+        before: PartitionBeforeFailure,
         partition: &PartitionNow,
         failed: &[NodeNumber],
     ) -> PartitionOutcome {
         let failure = Failure {
             failed: ReplicaSet::new(partition, failed),
             has_controller: self.state.brokers.has_controller_without(failed),
-            standing,
+            before,
         };
-        let after = *self.known.entry(failure).or_insert_with(|| failure.aftermath());
+        let after = *self.cache.entry(failure).or_insert_with(|| failure.aftermath());
         // A replica that a reassignment is adding only counts once it is in sync.
         let counts_as_replica = |id: &&NodeNumber| !partition.adding.contains(id) || partition.isr.contains(id);
         PartitionOutcome {
@@ -109,12 +109,12 @@ impl<'s> Elections<'s> {
 
 impl Failure {
     fn aftermath(self) -> Aftermath {
-        let PartitionStanding {
+        let PartitionBeforeFailure {
             shape,
             down,
             needed,
             is_unclean,
-        } = self.standing;
+        } = self.before;
         let mut before = shape.state();
         // Only the election matters here, so a reassignment in progress must not complete.
         before.adding = [].into();

@@ -53,7 +53,7 @@ pub(super) fn text(text: impl Into<String>) -> Block {
 
 /// The instructions for one step: how to make it, check it and undo it.
 #[derive(Default)]
-pub(super) struct Parts {
+pub(super) struct StepInstructions {
     pub(super) change: Vec<Block>,
     pub(super) check: Vec<Block>,
     pub(super) undo: Vec<Block>,
@@ -64,7 +64,7 @@ impl Risk {
     /// still running.
     pub fn instructions(&self, report: &Report, verdict: Option<&Verdict>) -> Instructions {
         let steps = SharedStep::all(self, report);
-        let mut all: Vec<Parts> = steps.iter().map(|step| parts(report, step)).collect();
+        let mut all: Vec<StepInstructions> = steps.iter().map(|step| parts(report, step)).collect();
         let undo = all
             .iter_mut()
             .rev()
@@ -104,21 +104,21 @@ impl Risk {
     }
 }
 
-fn parts(report: &Report, shared: &SharedStep) -> Parts {
+fn parts(report: &Report, shared: &SharedStep) -> StepInstructions {
     match shared.step() {
         Step::Repair { .. } => repair(report, &shared.topics),
-        Step::AddBrokers(ids) => Parts {
+        Step::AddBrokers(ids) => StepInstructions {
             change: vec![text(format!(
                 "Start {} first. If your cluster has more brokers than the paste shows, paste a describe of all \
                  topics.",
                 phrases::brokers(ids)
             ))],
-            ..Parts::default()
+            ..StepInstructions::default()
         },
         Step::AddControllers => controllers(report),
-        Step::ShareMinimum(minimum) => {
+        Step::SetClusterMinIsr(minimum) => {
             let tool = format!("kafka-configs.sh {SERVER} --entity-type brokers --entity-default");
-            Parts {
+            StepInstructions {
                 change: vec![
                     text("Make it the default of the cluster. Do that before you finalize an upgrade:"),
                     shell(format!("{tool} --alter --add-config min.insync.replicas={minimum}")),
@@ -142,7 +142,7 @@ fn parts(report: &Report, shared: &SharedStep) -> Parts {
         Step::Set {
             subject, name, value, ..
         } => super::settings::parts(report, *subject, (name, value), shared),
-        Step::HashLikeJava => Parts {
+        Step::HashLikeJava => StepInstructions {
             change: vec![
                 text("Set this in each producer with librdkafka:"),
                 Block::Code(Notation::default().block("partitioner", "murmur2_random")),
@@ -157,7 +157,7 @@ fn parts(report: &Report, shared: &SharedStep) -> Parts {
 
 /// Returns the instructions for moving to three controllers. Only a dynamic quorum can add a voter while it runs
 /// (KIP-853).
-fn controllers(report: &Report) -> Parts {
+fn controllers(report: &Report) -> StepInstructions {
     let tool = format!("kafka-metadata-quorum.sh {SERVER}");
     let mut change = vec![text(
         "Give a new cluster 3 controllers, on 3 machines. If you set controller.quorum.voters yourself, name all 3 on \
@@ -172,7 +172,7 @@ fn controllers(report: &Report) -> Parts {
             shell(format!("{tool} --command-config controller.properties add-controller")),
         ]);
     }
-    Parts {
+    StepInstructions {
         change,
         check: vec![shell(format!("{tool} describe --replication"))],
         undo: vec![text("Keep the controllers. With fewer than 3, none may fail.")],
@@ -181,7 +181,7 @@ fn controllers(report: &Report) -> Parts {
 
 /// Returns the instructions to start the brokers that are down and wait until `topics` are in sync. An empty `topics`
 /// means all topics.
-fn repair(report: &Report, topics: &[&TopicState]) -> Parts {
+fn repair(report: &Report, topics: &[&TopicState]) -> StepInstructions {
     let (down, mut change) = (&report.state.brokers.down, Vec::new());
     let mut partitions = topics.iter().flat_map(|topic| &topic.partitions);
     let is_moving = partitions.any(|partition| partition.is_moving);
@@ -210,13 +210,18 @@ fn repair(report: &Report, topics: &[&TopicState]) -> Parts {
         [] => shell(wait("")),
         _ => for_each(topics, |name| wait(&format!(" --topic {name}"))),
     });
-    Parts {
+    StepInstructions {
         change,
-        ..Parts::default()
+        ..StepInstructions::default()
     }
 }
 
-fn reassignment(report: &Report, shared: &SharedStep, replica_count: usize, declared: Parts) -> Parts {
+fn reassignment(
+    report: &Report,
+    shared: &SharedStep,
+    replica_count: usize,
+    declared: StepInstructions,
+) -> StepInstructions {
     let topics = &shared.topics;
     let commands = |file: &str, replicas: fn(&Move) -> &Vec<u32>| {
         // With several topics, the JSON has one line per topic instead of one per partition.
@@ -256,7 +261,7 @@ fn reassignment(report: &Report, shared: &SharedStep, replica_count: usize, decl
     let is_old = report.state.version == Some(KafkaVersion::Before37);
     let old = is_old
         .then(|| text("Brokers before Kafka 2.5 need --zookeeper instead of --bootstrap-server, and no --additional."));
-    Parts {
+    StepInstructions {
         change: [text(cost), commands("more", |one| &one.after)]
             .into_iter()
             .chain(old)
@@ -273,7 +278,12 @@ fn reassignment(report: &Report, shared: &SharedStep, replica_count: usize, decl
 
 /// Returns the instructions to set the replication factor in the file that declares the topics. Empty for existing
 /// topics that no file declares.
-fn declared_replication_factor(report: &Report, topics: &[&TopicState], replica_count: usize, exists: bool) -> Parts {
+fn declared_replication_factor(
+    report: &Report,
+    topics: &[&TopicState],
+    replica_count: usize,
+    exists: bool,
+) -> StepInstructions {
     let Some(pasted) = report.cluster.topics.get(&topics[0].name) else {
         let value = replica_count.to_string();
         return super::settings::of_brokers(report, &[(Setting::DEFAULT_REPLICATION_FACTOR.name, &value)]);
@@ -288,7 +298,7 @@ fn declared_replication_factor(report: &Report, topics: &[&TopicState], replica_
             let is = for_count(topics.len(), "is", "are");
             vec![text(format!("Set this where {names} {is} declared:")), block]
         }
-        None if exists => return Parts::default(),
+        None if exists => return StepInstructions::default(),
         None => vec![text(format!(
             "Create {names} with a replication factor of {replica_count}."
         ))],
@@ -297,7 +307,7 @@ fn declared_replication_factor(report: &Report, topics: &[&TopicState], replica_
         text("If a topic exists already, it needs a reassignment. A paste of its describe gives you the commands.")
     });
     let before = block(topics[0].replication_factor);
-    Parts {
+    StepInstructions {
         change: change.into_iter().chain(later).collect(),
         check: Vec::new(),
         undo: vec![before.unwrap_or_else(|| text(format!("Declare {names} as before.")))],

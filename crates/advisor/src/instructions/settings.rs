@@ -1,7 +1,7 @@
 //! A changed setting as a command, or as lines of the file that was pasted.
 
 use super::Block;
-use super::commands::{Parts, SERVER, for_each, names, shell, text};
+use super::commands::{SERVER, StepInstructions, for_each, names, shell, text};
 use super::shared_step::SharedStep;
 use crate::client_check::number_or_default;
 use crate::cluster::{ClientLibrary, Role, Settings, Topic, ValueOrigin};
@@ -22,14 +22,14 @@ type NewValue<'v> = (&'v str, &'v str);
 
 /// The source of a dynamic setting's previous value, which decides how to undo the change.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Former<'v> {
+pub(super) enum PreviousValue<'v> {
     Own(&'v str),
     Inherited,
     /// The source is unknown, because a describe also prints the values that a topic inherits from the brokers.
     NotKnown,
 }
 
-impl<'v> Former<'v> {
+impl<'v> PreviousValue<'v> {
     /// Finds the source of the previous value of the setting `name`. `earlier` are the preceding steps of this topic's
     /// remedy.
     pub(super) fn new(topic: &'v Topic, name: &str, earlier: &'v [Step]) -> Self {
@@ -50,7 +50,7 @@ impl<'v> Former<'v> {
 }
 
 /// Returns the instructions for a step that changes a setting.
-pub(super) fn parts(report: &Report, subject: Subject, new: NewValue, shared: &SharedStep) -> Parts {
+pub(super) fn parts(report: &Report, subject: Subject, new: NewValue, shared: &SharedStep) -> StepInstructions {
     if let Some(first) = shared
         .topics
         .first()
@@ -66,7 +66,7 @@ pub(super) fn parts(report: &Report, subject: Subject, new: NewValue, shared: &S
     let (earlier, from_here) = (new_values(earlier), new_values(from_here));
     // The first step lists all settings together, because a producer may refuse to start with only some of them.
     if !earlier.is_empty() {
-        return Parts::default();
+        return StepInstructions::default();
     }
     let client = match subject {
         Subject::Client(index) => report.cluster.clients.iter().nth(index),
@@ -102,7 +102,7 @@ fn fits_brokers(report: &Report, topics: &[&TopicState], (name, value): NewValue
     let cured: BTreeSet<&String> = topics.iter().map(|topic| &topic.name).collect();
     let fits = |topic: &TopicState| match cured.contains(&topic.name) {
         true => inherits(topic),
-        false => !inherits(topic) || (topic.minimum()..topic.fewest_replicas()).contains(&minimum),
+        false => !inherits(topic) || (topic.min_isr_or_default()..topic.fewest_replicas()).contains(&minimum),
     };
     let mut all = report.state.topics.iter();
     topics.len() > 1
@@ -120,20 +120,20 @@ fn offsets_replication_factor(report: &Report) -> usize {
 
 /// Returns the instructions to change a setting of the topics in `shared`. `first` is the first of them, and all use
 /// its notation.
-fn of_topics(first: &Topic, shared: &SharedStep, (name, value): NewValue) -> Parts {
+fn of_topics(first: &Topic, shared: &SharedStep, (name, value): NewValue) -> StepInstructions {
     let (notation, topics) = (&first.settings.notation, &shared.topics);
-    let former = Former::new(first, name, &shared.steps[..shared.index]);
+    let former = PreviousValue::new(first, name, &shared.steps[..shared.index]);
     let mut parts = match notation.owner() {
         Some(owner) => {
             let (names, line) = (names(topics), |value| {
                 Block::Code(notation.block(&notation.key(name), value))
             });
             let each = for_count(topics.len(), "", "each of ");
-            Parts {
+            StepInstructions {
                 change: vec![text(format!("For {each}{names}, set this in {owner}:")), line(value)],
                 check: Vec::new(),
                 undo: match former {
-                    Former::Own(before) => vec![text(format!("For {each}{names}:")), line(before)],
+                    PreviousValue::Own(before) => vec![text(format!("For {each}{names}:")), line(before)],
                     _ => vec![text(format!("Remove {name} from {names} again."))],
                 },
             }
@@ -151,7 +151,7 @@ fn of_topics(first: &Topic, shared: &SharedStep, (name, value): NewValue) -> Par
 /// Returns the instructions to change broker settings. A broker default for topics can also be dynamic, and then
 /// overrides every file (KIP-226). With eligible leader replicas, a cluster always has a dynamic `min.insync.replicas`,
 /// which it first takes from the active controller.
-pub(super) fn of_brokers(report: &Report, new: &[NewValue]) -> Parts {
+pub(super) fn of_brokers(report: &Report, new: &[NewValue]) -> StepInstructions {
     let settings = &report.cluster.brokers.settings;
     let mut parts = in_file(settings, "each broker and controller", new);
     let value = |name: &str| new.iter().find(|(set, _)| *set == name)?.1.parse::<usize>().ok();
@@ -162,7 +162,7 @@ pub(super) fn of_brokers(report: &Report, new: &[NewValue]) -> Parts {
         parts.change.insert(0, text(first));
     }
     for new in new.iter().filter(|(name, _)| Role::Topic.settings().contains(name)) {
-        let dynamic = with_tool(&[], *new, Former::NotKnown);
+        let dynamic = with_tool(&[], *new, PreviousValue::NotKnown);
         parts.change.push(text(format!(
             "A cluster that runs already can have a dynamic {}, which wins over the files. Set that, too. It counts \
              at once for each topic without its own, so first make sure that all replicas are in sync.",
@@ -176,7 +176,7 @@ pub(super) fn of_brokers(report: &Report, new: &[NewValue]) -> Parts {
 
 /// Returns the `kafka-configs` commands that change a setting of `topics`, or the brokers' default if `topics` is
 /// empty.
-fn with_tool(topics: &[&TopicState], (name, value): NewValue, former: Former) -> Parts {
+fn with_tool(topics: &[&TopicState], (name, value): NewValue, former: PreviousValue) -> StepInstructions {
     // `command` gets the `kafka-configs.sh` call for one entity, and the name of the file that saves the old value.
     let commands = |command: &dyn Fn(&str, &str) -> String| {
         let of = |entity: &str, label: &str| {
@@ -194,13 +194,13 @@ fn with_tool(topics: &[&TopicState], (name, value): NewValue, former: Former) ->
     let delete = |tool: &str| format!("{tool} --alter --delete-config {name}");
     let change = commands(&|tool, file| match former {
         // Two warnings can have the same remedy. The second must not overwrite the value that the first has saved.
-        Former::NotKnown => format!("[ -s {file} ] || {tool} --describe > {file}\n{}", add(tool, value)),
+        PreviousValue::NotKnown => format!("[ -s {file} ] || {tool} --describe > {file}\n{}", add(tool, value)),
         _ => add(tool, value),
     });
     let undo = commands(&|tool, file| match former {
-        Former::Own(before) => add(tool, before),
-        Former::Inherited => delete(tool),
-        Former::NotKnown => format!(
+        PreviousValue::Own(before) => add(tool, before),
+        PreviousValue::Inherited => delete(tool),
+        PreviousValue::NotKnown => format!(
             "if before=$(grep -o '^ *{name}=[^ ]*' {file}); then\n  {tool} --alter --add-config $before\nelse\n  \
              {}\nfi",
             delete(tool)
@@ -208,8 +208,8 @@ fn with_tool(topics: &[&TopicState], (name, value): NewValue, former: Former) ->
     });
     let why =
         format!("The paste does not say where {name} was set. The saved file shows it, and this reads that file.");
-    let why = (former == Former::NotKnown).then(|| text(why));
-    Parts {
+    let why = (former == PreviousValue::NotKnown).then(|| text(why));
+    StepInstructions {
         change: vec![change],
         check: Vec::new(),
         undo: why.into_iter().chain([undo]).collect(),
@@ -218,10 +218,10 @@ fn with_tool(topics: &[&TopicState], (name, value): NewValue, former: Former) ->
 
 /// Returns the instructions for settings that a process reads at startup. A setting that is not set yet goes into the
 /// file that has the others.
-fn in_file(settings: &Settings, whose: &str, new: &[NewValue]) -> Parts {
+fn in_file(settings: &Settings, whose: &str, new: &[NewValue]) -> StepInstructions {
     let these = for_count(new.len(), "this", "all of these");
     let names = joined(new.iter().map(|(name, _)| *name), " and ");
-    let mut parts = Parts {
+    let mut parts = StepInstructions {
         change: vec![text(format!(
             "Set {these} for {whose}. Then restart one process after the other."
         ))],

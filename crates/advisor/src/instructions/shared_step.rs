@@ -1,6 +1,6 @@
 //! Merges the steps of all remedies of a risk, so that a step that several topics need is listed once.
 
-use super::settings::Former;
+use super::settings::PreviousValue;
 use crate::cluster::{CodeBlock, Syntax};
 use crate::cure::{Move, Step, Subject};
 use crate::report::Report;
@@ -32,7 +32,7 @@ enum Wording<'r> {
     Setting {
         new: (&'r str, &'r str),
         syntax: Syntax,
-        former: Former<'r>,
+        former: PreviousValue<'r>,
         is_early: bool,
     },
     Other(&'r Step),
@@ -118,7 +118,7 @@ impl<'r> SharedStep<'r> {
             (Step::Set { name, value, .. }, Some(pasted)) => Wording::Setting {
                 new: (name, value),
                 syntax: pasted.settings.notation.syntax,
-                former: Former::new(pasted, name, &self.steps[..self.index]),
+                former: PreviousValue::new(pasted, name, &self.steps[..self.index]),
                 is_early: self.has_replicas_next(),
             },
             (step, _) => Wording::Other(step),

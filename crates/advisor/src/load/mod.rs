@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The default interval between two snapshots of a group's offsets, unless the pasted text or the user gives another.
 /// The suggested commands wait this long.
-pub const USUAL_SECONDS: u32 = 60;
+pub const DEFAULT_INTERVAL_SECONDS: u32 = 60;
 
 /// The shortest interval between two offset snapshots that can show a stuck partition. Commits only come every few
 /// seconds.

@@ -100,7 +100,7 @@ impl Rates {
 
     /// The capacity of one member, in records per second. `None` if no member falls behind, because only such a member
     /// shows its limit.
-    pub fn member_limit(&self) -> Option<f64> {
+    pub fn member_capacity(&self) -> Option<f64> {
         let behind = self.members_at(Pace::FallsBehind);
         behind.map(|member| member.committed).reduce(f64::max)
     }

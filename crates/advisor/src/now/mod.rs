@@ -56,11 +56,11 @@ impl Now {
         now.about_brokers(state);
         now.about_partitions(state);
         for (health, text) in declared::findings(cluster, state) {
-            now.say(health, text);
+            now.add_finding(health, text);
         }
         for client in cluster.clients.iter() {
             if let Some(reason) = client_check::refusal(client) {
-                now.say(
+                now.add_finding(
                     Health::Broken,
                     format!("{} {reason}.", capitalised(&phrases::client(client))),
                 );
@@ -74,21 +74,21 @@ impl Now {
             } else {
                 ""
             };
-            now.say(
+            now.add_finding(
                 diagnosis.health,
                 format!("{} {doubt}", diagnosis.text).trim_end().to_owned(),
             );
         }
         if !cluster.deleted_topics.is_empty() {
             let names = phrases::and_list(&cluster.deleted_topics);
-            now.say(
+            now.add_finding(
                 Health::Note,
                 format!("Marked for deletion, and so not checked for risks: {names}."),
             );
         }
         now.about_health(state);
         let text = format!("A reassignment of {} is under way.", count(moving.len(), "partition"));
-        now.say_of(Health::Note, text, moving);
+        now.add_partition_finding(Health::Note, text, moving);
         sort_by_key(&mut now.findings, |finding| finding.health);
         now
     }
@@ -99,14 +99,14 @@ impl Now {
     }
 
     /// Whether something does not work, or works badly.
-    pub fn is_unwell(&self) -> bool {
+    pub fn is_unhealthy(&self) -> bool {
         self.findings.iter().any(|finding| finding.health <= Health::Warning)
     }
 
     fn count(&mut self, topic: &TopicState, version: Option<KafkaVersion>, moving: &mut PartitionList) {
         for partition in &topic.partitions {
-            let needed = topic.needed(partition, version);
-            if partition.replicas.len() < topic.minimum() {
+            let needed = topic.required_isr(partition, version);
+            if partition.replicas.len() < topic.min_isr_or_default() {
                 self.below_minimum_replicas.push(&topic.name, partition.index);
             }
             if partition.is_moving {
@@ -140,7 +140,7 @@ impl Now {
                 for_count(silent.len(), "Controller", "Controllers"),
                 for_count(silent.len(), "does", "do"),
             );
-            self.say(
+            self.add_finding(
                 Health::Broken,
                 format!("{who} {} {does} not answer.", phrases::and_list(silent)),
             );
@@ -151,7 +151,7 @@ impl Now {
                 "One text has {which} down, and another in sync. They are from different moments, so paste both \
                  again. The answers follow the second."
             );
-            self.say(Health::Broken, text);
+            self.add_finding(Health::Broken, text);
         }
         if !brokers.knows_down || down.is_empty() {
             return;
@@ -168,9 +168,9 @@ impl Now {
                 "{who} may be down. {they_are} in sync in none of these partitions, but the paste lacks others."
             ),
         };
-        self.say(Health::Broken, text);
+        self.add_finding(Health::Broken, text);
         if !brokers.has_controller_without(&[]) {
-            self.say(
+            self.add_finding(
                 Health::Broken,
                 "If so, the controllers have no majority, and no leader is elected.".to_owned(),
             );
@@ -196,15 +196,15 @@ impl Now {
             subject(&offline),
             it(&offline, "It", "They")
         );
-        self.say_of(Health::Broken, text, offline);
+        self.add_partition_finding(Health::Broken, text, offline);
         let refuses = it(&under_min, "It refuses", "They refuse");
         let text = format!(
             "{} below min.insync.replicas. {refuses} writes with acks=all.",
             subject(&under_min)
         );
-        self.say_of(Health::Broken, text, under_min);
+        self.add_partition_finding(Health::Broken, text, under_min);
         let text = format!("{} under-replicated: a replica is not in sync.", subject(&under));
-        self.say_of(Health::Broken, text, under);
+        self.add_partition_finding(Health::Broken, text, under);
 
         let below = self.below_minimum_replicas.clone();
         let fact = format!(
@@ -223,7 +223,7 @@ impl Now {
             ),
         };
         let text = format!("{fact} Brokers before Kafka 3.7 refuse every write with acks=all there. {version}");
-        self.say_of(health, text, below);
+        self.add_partition_finding(health, text, below);
     }
 
     fn about_health(&mut self, state: &ClusterState) {
@@ -235,21 +235,21 @@ impl Now {
             .map(|topic| topic.partitions.len())
             .sum();
         if shown == 0 && !state.topics.is_empty() && self.offline.is_empty() {
-            self.say(
+            self.add_finding(
                 Health::Note,
                 "The paste does not say which replicas are in sync now.".to_owned(),
             );
-        } else if shown > 0 && !self.is_unwell() {
+        } else if shown > 0 && !self.is_unhealthy() {
             let have = for_count(shown, "has", "have");
             let text = format!(
                 "Nothing is broken. {} {have} a leader, and no replica has fallen behind.",
                 count(shown, "partition")
             );
-            self.say(Health::Well, text);
+            self.add_finding(Health::Well, text);
         }
     }
 
-    fn say(&mut self, health: Health, text: String) {
+    fn add_finding(&mut self, health: Health, text: String) {
         self.findings.push(Finding {
             health,
             text,
@@ -257,7 +257,7 @@ impl Now {
         });
     }
 
-    fn say_of(&mut self, health: Health, text: String, partitions: PartitionList) {
+    fn add_partition_finding(&mut self, health: Health, text: String, partitions: PartitionList) {
         if !partitions.is_empty() {
             self.findings.push(Finding {
                 health,

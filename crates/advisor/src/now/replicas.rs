@@ -48,7 +48,8 @@ impl BrokerReplicas {
                     let kind = match partition.leader {
                         None => 0,
                         Some(leader)
-                            if leader == *replica && partition.isr.len() < topic.needed(partition, state.version) =>
+                            if leader == *replica
+                                && partition.isr.len() < topic.required_isr(partition, state.version) =>
                         {
                             1
                         }

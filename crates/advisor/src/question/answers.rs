@@ -8,10 +8,10 @@ use crate::stage::READY_MS;
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::Setting;
 use partitura_format::{for_count, seconds_down};
-use partitura_run::trial::{PartitionReading, Reading, TrialOutcome, Writes};
+use partitura_run::trial::{PartitionReading, Reading, TrialOutcome, WriteAvailability};
 
 /// The final states of the baseline run (`before`) and of the changed run (`after`).
-struct Ends<'e> {
+struct FinalStates<'e> {
     run: &'e TopicRun<'e>,
     before: &'e Reading,
     after: &'e Reading,
@@ -40,7 +40,7 @@ impl Experiment<'_> {
                 return Err("A run is missing.".to_owned());
             };
             run.stage.check_present(present)?;
-            sentences.extend(Ends { run, before, after }.sentences(&question.what_if));
+            sentences.extend(FinalStates { run, before, after }.sentences(&question.what_if));
             sentences.extend(run.limits());
             let text = format!(
                 "The left run is your topic as it is. In the right one: {}. Press play, and compare them.",
@@ -65,7 +65,7 @@ impl Experiment<'_> {
     }
 }
 
-impl Ends<'_> {
+impl FinalStates<'_> {
     fn sentences(&self, what_if: &WhatIf) -> Vec<String> {
         match what_if {
             WhatIf::Failure(brokers) => self.about_failure(brokers),
@@ -75,7 +75,7 @@ impl Ends<'_> {
                 let is_behind = self
                     .run
                     .load
-                    .and_then(|load| load.rates.as_ref()?.member_limit())
+                    .and_then(|load| load.rates.as_ref()?.member_capacity())
                     .is_some();
                 let skipped = self.more(Measure::SKIPPED_BY_RESET);
                 let warning = format!(
@@ -131,14 +131,14 @@ impl Ends<'_> {
                 "The controllers have no majority, so no leader is elected {until}."
             ));
         }
-        if let Some((which, number)) =
-            self.partitions(|before, after| before.writes != Writes::Offline && after.writes == Writes::Offline)
-        {
+        if let Some((which, number)) = self.partitions(|before, after| {
+            before.writes != WriteAvailability::Offline && after.writes == WriteAvailability::Offline
+        }) {
             sentences.push(format!("{which} {} offline {until}.", for_count(number, "is", "are")));
         }
-        if let Some((which, number)) =
-            self.partitions(|before, after| before.writes == Writes::Accepted && after.writes == Writes::Refused)
-        {
+        if let Some((which, number)) = self.partitions(|before, after| {
+            before.writes == WriteAvailability::Accepted && after.writes == WriteAvailability::Refused
+        }) {
             sentences.push(format!(
                 "{which} {} no write with acks=all {until}.",
                 for_count(number, "takes", "take")
@@ -162,7 +162,7 @@ impl Ends<'_> {
     /// Describes the longest write outage among the partitions that accept writes at the end of both runs.
     fn about_pause(&self, are_others_stuck: bool) -> Option<String> {
         let ends = self.before.partitions.iter().zip(&self.after.partitions);
-        let working = ends.filter(|(before, after)| [before.writes, after.writes] == [Writes::Accepted; 2]);
+        let working = ends.filter(|(before, after)| [before.writes, after.writes] == [WriteAvailability::Accepted; 2]);
         let pause_us = working.map(|(_, after)| after.stopped_us).max()?;
         let writes = if are_others_stuck {
             "In the other partitions, writes"
@@ -177,7 +177,7 @@ impl Ends<'_> {
 
     fn about_records(&self) -> Vec<String> {
         let mut sentences = Vec::new();
-        if let Some((which, _)) = self.partitions(|before, _| before.writes != Writes::Accepted) {
+        if let Some((which, _)) = self.partitions(|before, _| before.writes != WriteAvailability::Accepted) {
             sentences.push(format!("{which} cannot be written with acks=all now already."));
         }
         let is_unclean = |before: &PartitionReading, after: &PartitionReading| {
@@ -274,7 +274,7 @@ impl TopicRun<'_> {
             ));
         }
         if self.report.state.version == Some(KafkaVersion::Before37)
-            && self.topic.minimum() > self.topic.fewest_replicas()
+            && self.topic.min_isr_or_default() > self.topic.fewest_replicas()
         {
             limits.push("The run is Kafka 4.4. It takes the writes that your older brokers refuse.".to_owned());
         }

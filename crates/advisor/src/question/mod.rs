@@ -10,7 +10,7 @@ use crate::instructions::Instructions;
 use crate::load::GroupLoad;
 use crate::report::Report;
 use crate::risk::SLOW_MS;
-use crate::stage::{Cast, READY_MS, Stage, Traffic, keys_for, millionths, set_all, set_producer};
+use crate::stage::{READY_MS, Stage, StageSelection, Traffic, keys_for, millionths, set_all, set_producer};
 use crate::state::{PartitionNow, TopicState};
 use partitura_engine::setup::{Limits, Setting};
 use partitura_format::joined;
@@ -21,7 +21,7 @@ use std::cmp::Reverse;
 /// The time in the run at which the change is made.
 const CHANGE_MS: u64 = READY_MS + 1_000;
 /// The broker settings that affect how a failure plays out.
-const OF_FAILURES: [&str; 4] = [
+const FAILURE_SETTINGS: [&str; 4] = [
     Setting::BROKER_HEARTBEAT_INTERVAL_MS.name,
     Setting::BROKER_SESSION_TIMEOUT_MS.name,
     Setting::CONTROLLED_SHUTDOWN_ENABLE.name,
@@ -198,7 +198,7 @@ impl<'r> TopicRun<'r> {
                 Reverse(load.and_then(|load| load.lags.get(&partition.index))),
             )
         });
-        let cast = Cast {
+        let cast = StageSelection {
             partitions: partitions
                 .into_iter()
                 .map(|partition| (partition, [].as_slice()))
@@ -226,7 +226,7 @@ impl<'r> TopicRun<'r> {
     fn script(&self, shares: Option<&[f64]>) -> Script {
         let mut script = self.stage.script.clone();
         set_all(&mut script, &self.report.cluster.brokers.settings, |name| {
-            OF_FAILURES.contains(&name)
+            FAILURE_SETTINGS.contains(&name)
         });
         if let Some(producer) = self.report.client(Role::Producer) {
             set_producer(&mut script, &producer.settings);

@@ -1,8 +1,8 @@
 //! Reads files of record keys. The crate `keys` finds a layout in any text, so this module requires evidence that the
 //! text really has keys.
 //!
-//! **Invariant:** no remark contains a key, a column name, or any other piece of the text. `Doubt::assumed` can contain
-//! them.
+//! **Invariant:** no remark contains a key, a column name, or any other piece of the text. `Ambiguity::assumed` can
+//! contain them.
 
 use super::{Paste, Refusal, commands};
 use crate::cluster::{Cluster, KeySummary};

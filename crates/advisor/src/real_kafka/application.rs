@@ -1,6 +1,6 @@
 //! Describes what the application code of a consumer group must do itself, because Kafka has no setting for it.
 
-use super::values::Values;
+use super::values::SettingValues;
 use partitura_engine::apps::application::{CommitStrategy, ConsumerRole, FailurePolicy, Guarantee};
 use partitura_engine::setup::{GroupSetup, Setting, Setup};
 use partitura_format::joined;
@@ -12,7 +12,7 @@ pub(super) fn commits_automatically(group: &GroupSetup) -> bool {
 }
 
 /// Lists what the application of `group` must implement itself, in one or two sentences for each item.
-pub(super) fn duties(setup: &Setup, group: usize, values: &Values) -> Vec<String> {
+pub(super) fn duties(setup: &Setup, group: usize, values: &SettingValues) -> Vec<String> {
     let own = &setup.groups[group];
     let dedup = "Store the id of each record with its effect, and skip a record whose id is there.";
     let repair = || {
@@ -41,7 +41,7 @@ pub(super) fn duties(setup: &Setup, group: usize, values: &Values) -> Vec<String
     duties
 }
 
-fn operation(group: &GroupSetup, values: &Values) -> Option<String> {
+fn operation(group: &GroupSetup, values: &SettingValues) -> Option<String> {
     let stream = &group.application.stream;
     Some(match values.changed(Setting::STREAM_OPERATION)?.as_str() {
         "count" if stream.window_us > 0 => {
@@ -61,7 +61,7 @@ fn operation(group: &GroupSetup, values: &Values) -> Option<String> {
     })
 }
 
-fn output(group: &GroupSetup, values: &Values) -> Option<String> {
+fn output(group: &GroupSetup, values: &SettingValues) -> Option<String> {
     let application = &group.application;
     let is_streams = application.stream.is_kafka_streams();
     let topics: Vec<&str> = application.output_topics().collect();
@@ -75,7 +75,7 @@ fn output(group: &GroupSetup, values: &Values) -> Option<String> {
     (!topics.is_empty()).then(|| format!("Write the results to {}.{how}", joined(topics, " and ")))
 }
 
-fn workers(values: &Values) -> Option<String> {
+fn workers(values: &SettingValues) -> Option<String> {
     let workers = values.changed(Setting::WORKERS)?;
     let order = match values.get(Setting::WORKER_ORDER).as_str() {
         "none" => "in any order".to_owned(),
@@ -86,7 +86,7 @@ fn workers(values: &Values) -> Option<String> {
     ))
 }
 
-fn commit(group: &GroupSetup, values: &Values) -> Option<String> {
+fn commit(group: &GroupSetup, values: &SettingValues) -> Option<String> {
     let application = &group.application;
     let has_output = application.has_output();
     values.skip(&[Setting::COMMIT]);
@@ -107,7 +107,7 @@ fn commit(group: &GroupSetup, values: &Values) -> Option<String> {
     Some(format!("Commit {when}."))
 }
 
-fn failures(setup: &Setup, group: usize, values: &Values) -> Vec<String> {
+fn failures(setup: &Setup, group: usize, values: &SettingValues) -> Vec<String> {
     let own = &setup.groups[group];
     let application = &own.application;
     let is_streams = application.stream.is_kafka_streams();

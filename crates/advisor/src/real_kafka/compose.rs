@@ -1,7 +1,7 @@
 //! `compose.yaml`: the brokers and controllers in KRaft mode, and a service that creates the topics.
 
-use super::lines::Lines;
-use super::values::Values;
+use super::lines::CommentedFile;
+use super::values::SettingValues;
 use super::{DesignFile, FIRST_PORT, bootstrap_servers, topics};
 use crate::cluster::{Notation, Syntax};
 use crate::compose::IMAGE;
@@ -88,8 +88,8 @@ impl Node {
 }
 
 pub(super) fn file(setup: &Setup) -> DesignFile {
-    let (nodes, values) = (nodes(setup), Values::of_cluster(setup));
-    let mut lines = Lines::new("", "The cluster of this design, for one machine.".to_owned());
+    let (nodes, values) = (nodes(setup), SettingValues::of_cluster(setup));
+    let mut lines = CommentedFile::new("", "The cluster of this design, for one machine.".to_owned());
     lines.comment(&format!(
         "Put {} beside this file, and run: docker compose up",
         topics::NAME
@@ -144,7 +144,7 @@ fn nodes(setup: &Setup) -> Vec<Node> {
     nodes
 }
 
-fn shared_settings(setup: &Setup, nodes: &[Node], values: &Values) -> Settings {
+fn shared_settings(setup: &Setup, nodes: &[Node], values: &SettingValues) -> Settings {
     let controllers = nodes.iter().filter(|node| node.is_controller);
     let voters = controllers.map(|node| format!("{}@{}:{CONTROLLER_PORT}", node.id, node.name()));
     let mut all = vec![
@@ -208,14 +208,14 @@ fn shared_settings(setup: &Setup, nodes: &[Node], values: &Values) -> Settings {
     all
 }
 
-fn environment(lines: &mut Lines, indent: &str, settings: &[(impl AsRef<str>, String)]) {
+fn environment(lines: &mut CommentedFile, indent: &str, settings: &[(impl AsRef<str>, String)]) {
     let notation = Notation::new(Syntax::Environment, "KAFKA_");
     for (name, value) in settings {
         lines.line(format_args!("{indent}{}: \"{value}\"", notation.key(name.as_ref())));
     }
 }
 
-fn service(lines: &mut Lines, setup: &Setup, node: &Node) {
+fn service(lines: &mut CommentedFile, setup: &Setup, node: &Node) {
     let name = node.name();
     lines.line(format_args!("  {name}:\n    image: {IMAGE}"));
     let (mut roles, mut listeners, mut own) = (Vec::new(), Vec::new(), Vec::new());
@@ -258,7 +258,7 @@ fn service(lines: &mut Lines, setup: &Setup, node: &Node) {
 
 /// Writes the compose service that creates the topics. The service waits for all brokers, because replicas are assigned
 /// only to brokers that are up.
-fn topics_service(lines: &mut Lines, nodes: &[Node]) {
+fn topics_service(lines: &mut CommentedFile, nodes: &[Node]) {
     let script = topics::NAME;
     lines.line(format_args!(
         "  create-topics:\n    image: {IMAGE}\n    restart: on-failure\n    depends_on:"

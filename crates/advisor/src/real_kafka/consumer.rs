@@ -1,8 +1,8 @@
 //! Generates the config files for a Java consumer, a Kafka Streams application and a share consumer.
 
-use super::lines::Lines;
+use super::lines::CommentedFile;
 use super::producer::{self, OF_ALL_CLIENTS, OF_SENDING};
-use super::values::Values;
+use super::values::SettingValues;
 use super::{DesignFile, application, bootstrap_servers};
 use crate::cluster::Notation;
 use partitura_engine::apps::application::{FailurePolicy, Guarantee};
@@ -31,7 +31,7 @@ const SERIALIZATION: &str = "org.apache.kafka.common.serialization";
 /// Generates the config file of a group's consumers, and that of their producer if they have one. Returns no files for
 /// the placeholder group of a topic that nobody reads.
 pub(super) fn of_group(setup: &Setup, group: usize) -> Vec<DesignFile> {
-    let (own, values) = (&setup.groups[group], Values::of_group(setup, group));
+    let (own, values) = (&setup.groups[group], SettingValues::of_group(setup, group));
     let (name, application) = (own.name(), &own.application);
     let topics: Vec<&str> = setup
         .topics_of(group)
@@ -47,7 +47,7 @@ pub(super) fn of_group(setup: &Setup, group: usize) -> Vec<DesignFile> {
     } else {
         ("consumer", "group")
     };
-    let mut lines = Lines::new(
+    let mut lines = CommentedFile::new(
         "",
         format!(
             "The settings of the {kind} {name}, which reads {}.",
@@ -64,7 +64,7 @@ pub(super) fn of_group(setup: &Setup, group: usize) -> Vec<DesignFile> {
     } else {
         consumer(&mut lines, setup, group, &values);
     }
-    let shared = Values::of_topic(setup, setup.topics_of(group)[0]).all_changed(OF_ALL_CLIENTS);
+    let shared = SettingValues::of_topic(setup, setup.topics_of(group)[0]).all_changed(OF_ALL_CLIENTS);
     shared.iter().for_each(|(name, value)| lines.set(name, value));
     identity(
         &mut lines,
@@ -93,7 +93,7 @@ pub(super) fn of_group(setup: &Setup, group: usize) -> Vec<DesignFile> {
         .collect()
 }
 
-fn deserializers(lines: &mut Lines) {
+fn deserializers(lines: &mut CommentedFile) {
     for part in ["key", "value"] {
         lines.set(
             format!("{part}.deserializer"),
@@ -103,7 +103,7 @@ fn deserializers(lines: &mut Lines) {
 }
 
 /// Returns the name and value of each of `settings` that differs from its default and is allowed with `protocol`.
-fn allowed(values: &Values, settings: &[&'static Setting], protocol: Protocol) -> Vec<(&'static str, String)> {
+fn allowed(values: &SettingValues, settings: &[&'static Setting], protocol: Protocol) -> Vec<(&'static str, String)> {
     let mut changed = values.all_changed(settings);
     changed.retain(|(name, _)| {
         settings
@@ -113,7 +113,7 @@ fn allowed(values: &Values, settings: &[&'static Setting], protocol: Protocol) -
     changed
 }
 
-fn consumer(lines: &mut Lines, setup: &Setup, group: usize, values: &Values) {
+fn consumer(lines: &mut CommentedFile, setup: &Setup, group: usize, values: &SettingValues) {
     let own = &setup.groups[group];
     let protocol = own.consumer.protocol;
     lines.set(Setting::GROUP_ID, own.name());
@@ -140,10 +140,10 @@ fn consumer(lines: &mut Lines, setup: &Setup, group: usize, values: &Values) {
     }
 }
 
-fn streams(lines: &mut Lines, setup: &Setup, group: usize, values: &Values) {
+fn streams(lines: &mut CommentedFile, setup: &Setup, group: usize, values: &SettingValues) {
     let (own, topic) = (&setup.groups[group], setup.topics_of(group)[0]);
     let (application, protocol) = (&own.application, own.consumer.protocol);
-    let of_topic = Values::of_topic(setup, topic);
+    let of_topic = SettingValues::of_topic(setup, topic);
     let is_exactly_once = application.guarantee == Guarantee::ExactlyOnce;
     lines.set("application.id", own.name());
     for part in ["key", "value"] {
@@ -199,7 +199,7 @@ fn streams(lines: &mut Lines, setup: &Setup, group: usize, values: &Values) {
 }
 
 /// Writes `client.id`, `group.instance.id` and `client.rack`, if they are set. `prefix` goes before the last two.
-fn identity(lines: &mut Lines, setup: &Setup, prefix: &str, values: &Values) {
+fn identity(lines: &mut CommentedFile, setup: &Setup, prefix: &str, values: &SettingValues) {
     if let Some(id) = values.changed(Setting::GROUP_CLIENT_ID) {
         lines.set(Setting::CLIENT_ID, id);
     }
@@ -219,7 +219,7 @@ fn identity(lines: &mut Lines, setup: &Setup, prefix: &str, values: &Values) {
 pub(super) fn of_share_groups(setup: &Setup) -> impl Iterator<Item = DesignFile> {
     setup.share_groups().map(|(topic, group)| {
         let (name, read) = (&group.name, &setup.topics[topic].name);
-        let mut lines = Lines::new(
+        let mut lines = CommentedFile::new(
             "",
             format!("The settings of the share group {name}, which reads {read}."),
         );
@@ -228,14 +228,14 @@ pub(super) fn of_share_groups(setup: &Setup) -> impl Iterator<Item = DesignFile>
         lines.set("bootstrap.servers", bootstrap_servers(setup));
         lines.set(Setting::GROUP_ID, name);
         deserializers(&mut lines);
-        let mut changed = Values::of_topic(setup, topic)
+        let mut changed = SettingValues::of_topic(setup, topic)
             .all_changed(&[Setting::SHARE_ACKNOWLEDGEMENT_MODE, Setting::SHARE_ACQUIRE_MODE]);
         // The members of a share group run the application of the topic's first consumer group.
         let first = setup.groups_of(topic).next();
         changed.extend(
             first
                 .iter()
-                .flat_map(|group| Values::of_group(setup, *group).all_changed(&[Setting::MAX_POLL_RECORDS])),
+                .flat_map(|group| SettingValues::of_group(setup, *group).all_changed(&[Setting::MAX_POLL_RECORDS])),
         );
         changed.iter().for_each(|(name, value)| lines.set(name, value));
         lines.into_file(format!("share-consumer-{name}"))

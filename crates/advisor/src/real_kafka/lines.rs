@@ -7,12 +7,12 @@ use std::fmt::{Display, Write as _};
 const WIDTH: usize = 100;
 
 /// A file that is being written.
-pub(super) struct Lines {
+pub(super) struct CommentedFile {
     about: String,
     text: String,
 }
 
-impl Lines {
+impl CommentedFile {
     /// Starts a file with `first`, such as a shebang line, followed by `about` as a comment on the file's purpose.
     pub(super) fn new(first: &str, about: String) -> Self {
         let mut lines = Self {

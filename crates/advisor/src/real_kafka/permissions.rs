@@ -1,27 +1,27 @@
 //! `grant-rights.sh`: the required ACLs of a design. It has only comments and commands, so that it can be pasted.
 
 use super::DesignFile;
-use super::lines::Lines;
+use super::lines::CommentedFile;
 use partitura_engine::apps::application::StreamOperation;
 use partitura_engine::base::System;
 use partitura_engine::setup::Setup;
 use partitura_engine::wire::{Acl, AclOperation, ResourceType};
 
 pub(super) fn script(setup: &Setup) -> DesignFile {
-    let mut lines = Lines::new(
+    let mut lines = CommentedFile::new(
         "#!/bin/sh\n",
         "Grants the ACLs that this design needs, and no more.".to_owned(),
     );
     lines.comment("It is for a cluster with an authorizer and these users. Authenticate as an administrator:");
     lines.comment("export BOOTSTRAP=\"kafka-1:9092 --command-config admin.properties\"");
     let mut said = String::new();
-    for right in setup.permissions_of_design() {
-        let sentence = format!("The user {} {}.", right.acl.user(), right.purpose);
+    for permission in setup.permissions_of_design() {
+        let sentence = format!("The user {} {}.", permission.acl.user(), permission.purpose);
         if sentence != said {
             lines.paragraph(&sentence);
             said = sentence;
         }
-        lines.line(right.acl.command());
+        lines.line(permission.acl.command());
     }
     (0..setup.groups.len()).for_each(|group| of_kafka_streams(&mut lines, setup, group));
     if setup.systems.has(System::Connect) || setup.systems.has_registry {
@@ -35,7 +35,7 @@ pub(super) fn script(setup: &Setup) -> DesignFile {
 
 /// Writes the ACLs that a Kafka Streams application needs for its changelog and repartition topics (see the recording
 /// `streams-internal-topics`).
-fn of_kafka_streams(lines: &mut Lines, setup: &Setup, group: usize) {
+fn of_kafka_streams(lines: &mut CommentedFile, setup: &Setup, group: usize) {
     let (own, user) = (&setup.groups[group], setup.user_of_group(group));
     let stream = &own.application.stream;
     let has_topics = stream.is_stateful() || stream.operation == StreamOperation::Repartition;

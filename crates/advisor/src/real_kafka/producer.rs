@@ -1,7 +1,7 @@
 //! Generates the config file for a Java producer.
 
-use super::lines::Lines;
-use super::values::Values;
+use super::lines::CommentedFile;
+use super::values::SettingValues;
 use super::{DesignFile, bootstrap_servers, topics};
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::client::producer::ProducerConfig;
@@ -47,15 +47,15 @@ const OF_OTHER_FILES: &[&Setting] = &[
 pub(crate) fn has_producers(setup: &Setup, topic: usize) -> bool {
     let own = &setup.topics[topic];
     let mut written = setup.groups.iter().flat_map(|group| group.application.written_topics());
-    let is_silent = Values::of_topic(setup, topic).get(Setting::RATE) == "0"
+    let is_silent = SettingValues::of_topic(setup, topic).get(Setting::RATE) == "0"
         && own.workload.rate.bursts.is_empty()
         && own.workload.listed.is_empty();
     own.producers > 0 && !(is_silent && written.any(|name| name == own.name))
 }
 
 pub(super) fn of_topic(setup: &Setup, topic: usize) -> DesignFile {
-    let (own, values) = (&setup.topics[topic], Values::of_topic(setup, topic));
-    let mut lines = Lines::new("", format!("The settings of the producers of {}.", own.name));
+    let (own, values) = (&setup.topics[topic], SettingValues::of_topic(setup, topic));
+    let mut lines = CommentedFile::new("", format!("The settings of the producers of {}.", own.name));
     settings(&mut lines, setup, &own.producer, &values);
     if let Some(id) = values.changed(Setting::TRANSACTIONAL_ID) {
         let is_numbered = values.get(Setting::TRANSACTION_ID_SUFFIX) == "number";
@@ -105,8 +105,8 @@ pub(super) fn of_group(setup: &Setup, group: usize, is_transactional: bool) -> D
         (producer.enable_idempotence, producer.retries) = (true, producer.retries.max(1));
         producer.max_in_flight = producer.max_in_flight.min(ProducerConfig::MAX_IN_FLIGHT);
     }
-    let values = Values::of_topic(&alone, 0);
-    let mut lines = Lines::new(
+    let values = SettingValues::of_topic(&alone, 0);
+    let mut lines = CommentedFile::new(
         "",
         format!("The settings of the producer in each consumer of {}.", own.name()),
     );
@@ -117,7 +117,7 @@ pub(super) fn of_group(setup: &Setup, group: usize, is_transactional: bool) -> D
     lines.into_file(format!("producer-in-{}", own.name()))
 }
 
-fn settings(lines: &mut Lines, setup: &Setup, config: &ProducerConfig, values: &Values) {
+fn settings(lines: &mut CommentedFile, setup: &Setup, config: &ProducerConfig, values: &SettingValues) {
     if let Some(library) = values
         .changed(Setting::PRODUCER_CLIENT)
         .filter(|library| library != "java")
@@ -171,7 +171,7 @@ fn settings(lines: &mut Lines, setup: &Setup, config: &ProducerConfig, values: &
     }
 }
 
-fn transactions(lines: &mut Lines, id: &str, values: &Values) {
+fn transactions(lines: &mut CommentedFile, id: &str, values: &SettingValues) {
     lines.paragraph(
         "A producer fences the one before it with the same id. So each needs its own, also after a restart.",
     );

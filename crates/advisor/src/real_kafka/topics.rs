@@ -1,8 +1,8 @@
 //! `create-topics.sh`: the topics, and the other configs that Kafka keeps in its metadata.
 
 use super::DesignFile;
-use super::lines::Lines;
-use super::values::Values;
+use super::lines::CommentedFile;
+use super::values::SettingValues;
 use crate::instructions::SERVER;
 use partitura_engine::base::BrokerId;
 use partitura_engine::server::share::DEAD_LETTER_PREFIX;
@@ -52,7 +52,7 @@ const DEAD_LETTERS: &Setting = Setting::ERRORS_DEADLETTERQUEUE_TOPIC_NAME;
 type Configs = Vec<(&'static str, String)>;
 
 pub(super) fn script(setup: &Setup) -> DesignFile {
-    let mut lines = Lines::new("#!/bin/sh\n", "Creates the topics of this design.".to_owned());
+    let mut lines = CommentedFile::new("#!/bin/sh\n", "Creates the topics of this design.".to_owned());
     lines.comment("It can run twice. BOOTSTRAP names a broker, and KAFKA_BIN the folder of Kafka's tools.");
     lines.line("set -eu");
     lines.line(format_args!(
@@ -62,7 +62,7 @@ pub(super) fn script(setup: &Setup) -> DesignFile {
     lines.line("PATH=\"${KAFKA_BIN:+$KAFKA_BIN:}$PATH\"");
     for (index, topic) in setup.topics.iter().enumerate() {
         let mut configs = replication(setup, index);
-        configs.extend(Values::of_topic(setup, index).all_changed(OF_LOG));
+        configs.extend(SettingValues::of_topic(setup, index).all_changed(OF_LOG));
         let placed = topic.assignment.replicas(
             topic.partitions,
             topic.replication_factor,
@@ -79,7 +79,7 @@ pub(super) fn script(setup: &Setup) -> DesignFile {
     }
     (0..setup.groups.len()).for_each(|group| side_topics(&mut lines, setup, group));
     share_groups(&mut lines, setup);
-    let quotas = Values::of_cluster(setup).all_changed(QUOTAS);
+    let quotas = SettingValues::of_cluster(setup).all_changed(QUOTAS);
     if !quotas.is_empty() {
         lines.paragraph("The quota of each client id.");
         alter(&mut lines, "clients --entity-default", &quotas);
@@ -98,7 +98,7 @@ fn size(setup: &Setup, topic: usize) -> String {
 /// Returns the replication configs of a topic that differ from Kafka's default or from the compose file's, so that the
 /// script works with either.
 fn replication(setup: &Setup, topic: usize) -> Configs {
-    let (own, cluster) = (Values::of_topic(setup, topic), Values::of_cluster(setup));
+    let (own, cluster) = (SettingValues::of_topic(setup, topic), SettingValues::of_cluster(setup));
     let needed = OF_REPLICATION
         .iter()
         .filter(|setting| own.changed(setting).or(cluster.changed(setting)).is_some());
@@ -107,22 +107,22 @@ fn replication(setup: &Setup, topic: usize) -> Configs {
 
 /// Writes the commands that create a group's retry topics and dead-letter topic. They are modelled on its first topic,
 /// but without its retention or compaction settings.
-fn side_topics(lines: &mut Lines, setup: &Setup, group: usize) {
+fn side_topics(lines: &mut CommentedFile, setup: &Setup, group: usize) {
     let (own, like) = (&setup.groups[group], setup.topics_of(group)[0]);
     if !own.side_roles().is_empty() {
         lines.paragraph(&format!("For the records that fail in the group {}.", own.name()));
     }
     for role in own.side_roles() {
         let limit = own.application.copies.limit_for(role).map(|bytes| bytes.to_string());
-        let limit = limit.or_else(|| Values::of_topic(setup, like).changed(Setting::MAX_MESSAGE_BYTES));
+        let limit = limit.or_else(|| SettingValues::of_topic(setup, like).changed(Setting::MAX_MESSAGE_BYTES));
         let mut configs = replication(setup, like);
         configs.extend(limit.map(|bytes| (Setting::MAX_MESSAGE_BYTES.name, bytes)));
         create(lines, &setup.topic_for(group, role), &size(setup, like), &configs);
     }
 }
 
-fn share_groups(lines: &mut Lines, setup: &Setup) {
-    let cluster = Values::of_cluster(setup);
+fn share_groups(lines: &mut CommentedFile, setup: &Setup) {
+    let cluster = SettingValues::of_cluster(setup);
     let (letters, configs) = (cluster.get(DEAD_LETTERS), cluster.all_changed(OF_SHARE_GROUPS));
     if let Some((like, _)) = setup
         .share_groups()
@@ -139,7 +139,7 @@ fn share_groups(lines: &mut Lines, setup: &Setup) {
     }
 }
 
-fn create(lines: &mut Lines, name: &str, size: &str, configs: &[(&str, String)]) {
+fn create(lines: &mut CommentedFile, name: &str, size: &str, configs: &[(&str, String)]) {
     let option = |(name, value): &(&str, String)| {
         // The simulator adds `log.` to distinguish this config from the producer's config of the same name.
         let name = name.strip_prefix("log.").unwrap_or(name);
@@ -160,7 +160,7 @@ fn create(lines: &mut Lines, name: &str, size: &str, configs: &[(&str, String)])
     }
 }
 
-fn alter(lines: &mut Lines, entity: &str, configs: &[(&str, String)]) {
+fn alter(lines: &mut CommentedFile, entity: &str, configs: &[(&str, String)]) {
     let configs = joined(configs.iter().map(|(name, value)| format!("{name}={value}")), ",");
     let configs = quote(&configs);
     lines.line(format_args!(

@@ -1,19 +1,19 @@
 //! Reads the setting values of one topic, one group or the cluster, in Kafka's format.
 
-use super::lines::Lines;
+use super::lines::CommentedFile;
 use partitura_engine::setup::{Scope, Setting, SettingKind, Setup};
 use std::cell::RefCell;
 
 /// The setting values of one topic, one group or the cluster. Tracks which settings were read, so that the others can
 /// be listed.
-pub(super) struct Values<'a> {
+pub(super) struct SettingValues<'a> {
     setup: &'a Setup,
     scope: Scope,
     index: Option<usize>,
     read: RefCell<Vec<&'static Setting>>,
 }
 
-impl<'a> Values<'a> {
+impl<'a> SettingValues<'a> {
     pub(super) fn of_topic(setup: &'a Setup, topic: usize) -> Self {
         Self::new(setup, Scope::Topic, Some(topic))
     }
@@ -65,7 +65,7 @@ impl<'a> Values<'a> {
     }
 
     /// Adds a comment that lists the changed settings that were not read, so that none is dropped silently.
-    pub(super) fn list_the_rest(&self, lines: &mut Lines) {
+    pub(super) fn list_the_rest(&self, lines: &mut CommentedFile) {
         let is_left = |setting: &&Setting| {
             let is_a_list = setting.is_name() || setting.name.starts_with("own.") || setting.name.starts_with("more.");
             setting.scope() == self.scope && !is_a_list && !self.read.borrow().contains(setting)

@@ -26,7 +26,7 @@ impl GroupRun<'_> {
                 self.batches(),
                 self.faster_work(),
             ],
-            Cause::SlowMember => vec![sound_member(), self.more_consumers()],
+            Cause::SlowMember => vec![fix_slow_member(), self.more_consumers()],
             Cause::StuckPartition => vec![dead_letter(), self.more_consumers()],
             // If members already own the partitions, starting more consumers does not help.
             Cause::NotReading if self.load.has_no_owner => vec![self.running_consumers()],
@@ -41,7 +41,7 @@ impl GroupRun<'_> {
 
     /// Returns the factor by which the busiest consumer must get faster, at least 2.
     fn speed_up(&self) -> usize {
-        self.needs(self.busiest_consumer()).max(2)
+        self.consumers_needed(self.busiest_consumer()).max(2)
     }
 
     fn number(&self, setting: &'static Setting, real: usize) -> SettingChange {
@@ -75,7 +75,7 @@ impl GroupRun<'_> {
 
     fn more_partitions(&self) -> Remedy {
         let hottest = self.rates.iter().copied().fold(0.0, f64::max);
-        let partitions = self.partitions * self.needs(hottest).max(2);
+        let partitions = self.partitions * self.consumers_needed(hottest).max(2);
         let consumers = partitions.min(self.consumers * self.speed_up());
         Remedy {
             label: format!("{partitions} partitions and {consumers} consumers"),
@@ -112,7 +112,7 @@ impl GroupRun<'_> {
         let of_each = self.rates.iter().sum::<f64>() / self.in_run(self.consumers) as f64;
         let load = self.limit.map(|limit| (1_000.0 * of_each / limit) as u32);
         if self.diagnosis.cause == Cause::HotPartition && Heat::from_load(load).is_hot() {
-            let consumers = self.consumers * self.needs(of_each);
+            let consumers = self.consumers * self.consumers_needed(of_each);
             remedy.label += &format!(" with {consumers} consumers");
             remedy.settings.push(self.number(Setting::CONSUMERS, consumers));
             if consumers > self.partitions {
@@ -157,7 +157,7 @@ impl GroupRun<'_> {
     }
 }
 
-fn sound_member() -> Remedy {
+fn fix_slow_member() -> Remedy {
     Remedy {
         label: "making that member as fast as the others".to_owned(),
         actions: vec!["slow:c1:off".to_owned()],

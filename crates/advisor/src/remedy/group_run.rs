@@ -1,7 +1,7 @@
 //! Simulates a pasted consumer group on its topic. The brokers are synthetic and healthy, so that no other fault hides
 //! the lag.
 
-use super::{Effect, Ends, Gauge, Remedies};
+use super::{Effect, FirstAndLastReading, Gauge, Remedies};
 use crate::cluster::KeySummary;
 use crate::diagnosis::{Cause, Diagnosis};
 use crate::load::{GroupLoad, Pace};
@@ -28,7 +28,7 @@ const ASSUMED_SPEED: f64 = 0.75;
 /// The lag growth in records that a run should show. It sets the length of the run, between one and five minutes.
 const WANTED_GROWTH: f64 = 400.0;
 /// The lag growth in records, over a whole run, that still counts as random noise.
-const CHANCE: f64 = 25.0;
+const NOISE_RECORDS: f64 = 25.0;
 
 /// Builds the simulations of one diagnosed consumer group on its topic. All rates are in records per second of the real
 /// cluster.
@@ -180,7 +180,7 @@ impl<'r> GroupRun<'r> {
     }
 
     /// Returns the number of consumers needed for `rate` records per second, with headroom, as a power of two.
-    pub(super) fn needs(&self, rate: f64) -> usize {
+    pub(super) fn consumers_needed(&self, rate: f64) -> usize {
         let permille = self.limit.map_or(0.0, |limit| 1_000.0 * rate / limit);
         capacity_factor(permille.min(1e9) as u64) as usize
     }
@@ -274,7 +274,7 @@ impl<'r> GroupRun<'r> {
         script.set(Setting::CONSUMERS, self.in_run(self.consumers));
 
         // Enough keys for all workers, and for all partitions that a remedy adds.
-        let keys_of_each = (8 * self.needs(self.busiest_consumer())).clamp(16, 64);
+        let keys_of_each = (8 * self.consumers_needed(self.busiest_consumer())).clamp(16, 64);
         let keys_of_each = keys_of_each.min(1 << (MAX_KEYS / partitions).ilog2());
         let (total, affected): (f64, Vec<usize>) = (self.rates.iter().sum(), self.affected_partitions().collect());
         let weight = |key: usize| {
@@ -311,20 +311,20 @@ impl<'r> GroupRun<'r> {
 }
 
 /// By how many records the lag of a run has grown.
-fn growth([first, last]: Ends) -> f64 {
+fn growth([first, last]: FirstAndLastReading) -> f64 {
     last.metric(Measure::UNPROCESSED) as f64 - first.metric(Measure::UNPROCESSED) as f64
 }
 
-pub(super) fn keeps_up(run: Ends) -> bool {
-    growth(run) <= CHANCE
+pub(super) fn keeps_up(run: FirstAndLastReading) -> bool {
+    growth(run) <= NOISE_RECORDS
 }
 
 /// Compares lag growth with and without a remedy. Returns the effect, and a clause with the numbers. `scale` converts
 /// the growth over a run into real records per second.
-pub(super) fn judge(as_it_is: Ends, cured: Ends, scale: f64) -> (Effect, String) {
+pub(super) fn judge(as_it_is: FirstAndLastReading, cured: FirstAndLastReading, scale: f64) -> (Effect, String) {
     let (before, after) = (growth(as_it_is), growth(cured));
     let (was, is) = (per_second(before * scale), per_second(after * scale));
-    if after <= CHANCE.max(before / 100.0) {
+    if after <= NOISE_RECORDS.max(before / 100.0) {
         (
             Effect::Helps,
             format!("the lag stops growing. Without the fix it grows by {was} per second"),

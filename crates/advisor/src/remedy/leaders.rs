@@ -1,11 +1,11 @@
 //! The remedies for uneven leadership: a preferred leader election, if necessary after reordering the replicas.
 
-use super::{Effect, Ends, Gauge, Remedies, Remedy};
+use super::{Effect, FirstAndLastReading, Gauge, Remedies, Remedy};
 use crate::cluster::NodeNumber;
 use crate::diagnosis::{Diagnosis, most_led, topics_with_leaders};
 use crate::instructions::SERVER;
 use crate::report::Report;
-use crate::stage::{Cast, READY_MS, Stage};
+use crate::stage::{READY_MS, Stage, StageSelection};
 use crate::state::{PartitionNow, TopicState};
 use partitura_format::joined;
 use partitura_run::remedy::RemedyKind;
@@ -39,7 +39,7 @@ pub(super) fn remedies(report: &Report, diagnosis: &Diagnosis) -> Result<Remedie
         ..first.clone()
     };
     let partitions = topic.partitions.iter().map(|partition| (partition, [].as_slice()));
-    let cast = Cast {
+    let cast = StageSelection {
         partitions: partitions.collect(),
         quorum: None,
     };
@@ -124,7 +124,7 @@ fn reassignment(all: &[(&str, &PartitionNow)], orders: &[Vec<NodeNumber>]) -> St
 
 /// Compares the busiest broker's leader count with and without a remedy. Returns the effect, and a clause with the
 /// numbers.
-pub(super) fn judge([_, as_it_is]: Ends, [_, cured]: Ends) -> (Effect, String) {
+pub(super) fn judge([_, as_it_is]: FirstAndLastReading, [_, cured]: FirstAndLastReading) -> (Effect, String) {
     let max_led =
         |end: &Reading| most_led(end.partitions.iter().filter_map(|one| one.leader)).map_or(0, |(_, max_led)| max_led);
     let (before, after, all) = (max_led(as_it_is), max_led(cured), cured.partitions.len());

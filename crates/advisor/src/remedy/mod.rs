@@ -17,7 +17,7 @@ use serde::Serialize;
 /// The number of worst diagnoses whose remedies are always simulated. A cluster can have hundreds.
 const MAX_PLAYED: usize = 4;
 /// The time between two actions of a remedy.
-const TURN_MS: u64 = 50;
+const ACTION_INTERVAL_MS: u64 = 50;
 
 /// The prepared simulations for a diagnosis: a baseline run, and a run for each candidate remedy.
 pub struct Remedies {
@@ -107,16 +107,16 @@ pub enum Effect {
 
 impl Report {
     /// Returns the diagnoses that need a remedy, the worst first.
-    pub fn ailments(&self) -> impl Iterator<Item = &Diagnosis> + Clone {
+    pub fn problems(&self) -> impl Iterator<Item = &Diagnosis> + Clone {
         self.now.diagnoses.iter().filter(|one| one.health != Health::Note)
     }
 
     /// Returns the diagnoses whose remedies are simulated: the worst few, all for the chosen group, and the first about
     /// uneven leaders.
-    pub fn played_ailments(&self) -> Vec<&Diagnosis> {
-        let leaders = self.ailments().position(|one| one.cause == Cause::UnevenLeaders);
+    pub fn simulated_problems(&self) -> Vec<&Diagnosis> {
+        let leaders = self.problems().position(|one| one.cause == Cause::UnevenLeaders);
         let is_chosen = |one: &Diagnosis| one.group.is_some() && one.group == self.choices.group;
-        let all = self.ailments().enumerate();
+        let all = self.problems().enumerate();
         let played = all.filter(|(index, one)| *index < MAX_PLAYED || Some(*index) == leaders || is_chosen(one));
         played.map(|(_, one)| one).collect()
     }
@@ -237,9 +237,9 @@ impl Remedies {
 }
 
 /// The measurements at the start and at the end of a run.
-type Ends<'r> = &'r [Reading; 2];
+type FirstAndLastReading<'r> = &'r [Reading; 2];
 
-fn ends(outcome: Option<&TrialOutcome>) -> Result<Ends<'_>, String> {
+fn ends(outcome: Option<&TrialOutcome>) -> Result<FirstAndLastReading<'_>, String> {
     let missing = || "A run is missing.".to_owned();
     let readings = outcome.ok_or_else(missing)?.as_ref().map_err(Clone::clone)?;
     readings.as_slice().try_into().map_err(|_| missing())
@@ -262,7 +262,7 @@ impl Remedy {
             script.set(*setting, value);
         }
         for (turn, action) in (0..).zip(&self.actions) {
-            script.act(READY_MS + 1 + turn * TURN_MS, action);
+            script.act(READY_MS + 1 + turn * ACTION_INTERVAL_MS, action);
         }
         script
     }

@@ -10,7 +10,7 @@ pub use known::{KnownSetting, SettingList};
 use crate::client_check::refusal;
 use crate::cluster::{Client, Cluster, Role};
 use crate::failure::FailureTable;
-use crate::load::{GroupLoad, USUAL_SECONDS};
+use crate::load::{DEFAULT_INTERVAL_SECONDS, GroupLoad};
 use crate::now::Now;
 use crate::phrases::{self, count, rounded};
 use crate::risk::Risk;
@@ -60,7 +60,7 @@ impl Report {
     }
 
     /// The seconds between two pasted readings of a group's offsets: as chosen by the user, else from the paste, else
-    /// `USUAL_SECONDS`.
+    /// `DEFAULT_INTERVAL_SECONDS`.
     pub fn seconds(&self) -> u32 {
         seconds(&self.cluster, &self.choices)
     }
@@ -188,5 +188,5 @@ fn seconds(cluster: &Cluster, choices: &Choices) -> u32 {
     choices
         .seconds
         .or(cluster.seconds_between_readings)
-        .unwrap_or(USUAL_SECONDS)
+        .unwrap_or(DEFAULT_INTERVAL_SECONDS)
 }

@@ -14,7 +14,7 @@ pub(super) static RULES: [Rule; 5] = [
         fault_description: "An upgrade from Kafka 4.0 is finalized, so the controller's own minimum of 1 counts. The followers stop \
                 for a moment. Then the leader loses its disk.",
         harm: Harm::LOST,
-        check: Check::MinimumOfBrokers,
+        check: Check::BrokerOnlyMinIsr,
         inject_faults: |moment| {
             let (leader, followers) = moment.replicas.split_at(1);
             let (script, at_ms) = (&mut *moment.script, moment.at_ms);

@@ -103,7 +103,7 @@ pub(super) static RULES: [Rule; 7] = [
             set_all(script, moment.client, |name| name == Setting::AUTO_OFFSET_RESET.name);
             // Clients refresh their metadata every 5 s here instead of every 5 minutes, each from its own start.
             script.set(Setting::METADATA_MAX_AGE_MS, 5_000);
-            script.set(Setting::START_CONSUMERS_MS, 2_000 + moment.turn * 245);
+            script.set(Setting::START_CONSUMERS_MS, 2_000 + moment.pair_index * 245);
             script.set(Setting::OWN_KEYS, keys_for(6).join(","));
             script.act(moment.at_ms, "add-partitions:6");
             14
@@ -208,7 +208,7 @@ pub(super) static RULES: [Rule; 7] = [
         inject_faults: |moment| {
             let share = number_or_default(moment.client, Setting::HEARTBEAT_INTERVAL_MS) as f64
                 / session(moment.client).1 as f64;
-            let pause_ms = moment.at_ms + moment.turn * 163;
+            let pause_ms = moment.at_ms + moment.pair_index * 163;
             moment.script.set(Setting::SESSION_TIMEOUT_MS, 6_000);
             moment
                 .script

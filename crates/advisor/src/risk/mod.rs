@@ -10,7 +10,7 @@ mod rule;
 mod topic_rules;
 
 pub(crate) use consumer_rules::SLOW_MS;
-pub(crate) use rule::{Check, Moment};
+pub(crate) use rule::{Check, FaultContext};
 pub use rule::{Harm, Rule};
 
 use crate::cluster::{Cluster, Settings};
@@ -67,7 +67,7 @@ impl Risk {
             let changes: Vec<(Subject, Change)> = match rule.check {
                 Check::Topic { concerns, cure } => {
                     let suspect = |(index, topic): (usize, &TopicState)| {
-                        let topic = topic.settled(&state.brokers);
+                        let topic = topic.after_reassignment(&state.brokers);
                         let is_suspect = !cluster.deleted_topics.contains(&topic.name)
                             && topic.partitions.iter().any(|partition| concerns(&topic, partition));
                         is_suspect.then(|| (Subject::Topic(index), cure(&topic)))
@@ -78,7 +78,7 @@ impl Risk {
                     let quorum = state.brokers.quorum.iter().filter(|quorum| concerns(quorum));
                     quorum.map(|_| (Subject::Controllers, Change::default())).collect()
                 }
-                Check::MinimumOfBrokers => {
+                Check::BrokerOnlyMinIsr => {
                     // The ids of brokers that no text names are made up, and may be those of the voters.
                     let is_real = |id| state.brokers.count.is_some() || cluster.brokers.named.contains_key(id);
                     let quorum = state.brokers.quorum.as_ref();
@@ -89,7 +89,8 @@ impl Risk {
                         .number(Setting::MIN_INSYNC_REPLICAS)
                         .unwrap_or(2);
                     let change = Change::default().with(Setting::MIN_INSYNC_REPLICAS, minimum);
-                    let is_suspect = are_apart && minimum > 1 && cluster.brokers.keep_minimum_alone == Some(true);
+                    let is_suspect =
+                        are_apart && minimum > 1 && cluster.brokers.is_min_isr_only_on_brokers == Some(true);
                     Vec::from_iter(is_suspect.then_some((Subject::Controllers, change)))
                 }
                 Check::Brokers(check) => check(&brokers)
@@ -113,7 +114,7 @@ impl Risk {
                 cure: match offsets_topic(state).filter(|_| change.sets(OFFSETS_REPLICATION_FACTOR)) {
                     Some((index, topic)) => planner.cure(
                         Subject::Topic(index),
-                        &topic_rules::sound(&topic.settled(&state.brokers)),
+                        &topic_rules::safe_replication(&topic.after_reassignment(&state.brokers)),
                     ),
                     None => planner.cure(subject, &change),
                 },
@@ -170,9 +171,9 @@ pub(crate) fn broker_settings(cluster: &Cluster, state: &ClusterState) -> Settin
         for (setting, value) in [
             (
                 OFFSETS_REPLICATION_FACTOR,
-                topic.settled(&state.brokers).fewest_replicas(),
+                topic.after_reassignment(&state.brokers).fewest_replicas(),
             ),
-            (Setting::MIN_INSYNC_REPLICAS, topic.minimum()),
+            (Setting::MIN_INSYNC_REPLICAS, topic.min_isr_or_default()),
         ] {
             settings.choose(setting.name, value.to_string());
         }

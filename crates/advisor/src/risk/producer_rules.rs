@@ -69,7 +69,7 @@ pub(super) static RULES: [Rule; 5] = [
         fault_description: "Only one replica is up for 8 s. The producer has acks=all, and min.insync.replicas is 2.",
         harm: Harm::FAILED,
         check: Check::Client(Role::Producer, |client, brokers| {
-            has_few_retries(&client.settings).then(|| patience(&client.settings, brokers))
+            has_few_retries(&client.settings).then(|| longer_retries(&client.settings, brokers))
         }),
         inject_faults: |moment| {
             moment.script.set(Setting::ACKS, "all");
@@ -84,13 +84,13 @@ pub(super) static RULES: [Rule; 5] = [
         fault_description: "The leader is killed, or its machine stops answering.",
         harm: Harm::FAILED,
         check: Check::Client(Role::Producer, |client, brokers| {
-            has_short_timeout(&client.settings, brokers).then(|| patience(&client.settings, brokers))
+            has_short_timeout(&client.settings, brokers).then(|| longer_retries(&client.settings, brokers))
         }),
         inject_faults: |moment| {
             moment.with_broker_settings(&[SESSION]);
             moment.act(
                 0,
-                if moment.turn % 2 == 0 { "crash" } else { "pause" },
+                if moment.pair_index % 2 == 0 { "crash" } else { "pause" },
                 &moment.replicas[..1],
             );
             (number_or_default(moment.brokers, SESSION) / 1_000).min(300) + 16
@@ -152,7 +152,7 @@ fn has_short_timeout(settings: &Settings, brokers: &Settings) -> bool {
 
 /// Returns a change that raises `retries` and `delivery.timeout.ms` where they are too low. A record fails when either
 /// runs out, so one remedy covers both.
-fn patience(settings: &Settings, brokers: &Settings) -> Change {
+fn longer_retries(settings: &Settings, brokers: &Settings) -> Change {
     let timeout_ms = number_or_default(brokers, SESSION)
         .saturating_mul(2)
         .clamp(120_000, i32::MAX as u64);

@@ -17,8 +17,8 @@ pub struct Rule {
     /// The outcome of a run that counts as harm.
     pub harm: Harm,
     pub(crate) check: Check,
-    /// Adds the failure scenario to a run. Returns how many seconds the run lasts after [`Moment::at_ms`].
-    pub(crate) inject_faults: fn(&mut Moment) -> u64,
+    /// Adds the failure scenario to a run. Returns how many seconds the run lasts after [`FaultContext::at_ms`].
+    pub(crate) inject_faults: fn(&mut FaultContext) -> u64,
     /// Extra advice that is shown with the remedy.
     pub(crate) remark: Option<&'static str>,
 }
@@ -36,7 +36,7 @@ pub(crate) enum Check {
     /// Checks the controller quorum, if a pasted text describes it.
     Controllers(fn(&Quorum) -> bool),
     /// Checks whether the brokers have a `min.insync.replicas` that the dedicated controllers do not know.
-    MinimumOfBrokers,
+    BrokerOnlyMinIsr,
     /// Checks each client of a role. The `Settings` argument has the broker settings.
     Client(Role, fn(&Client, &Settings) -> Option<Change>),
     /// Checks whether the user has said that Java and librdkafka clients write to one topic. No tool prints that.
@@ -44,12 +44,12 @@ pub(crate) enum Check {
 }
 
 /// The context in which a rule adds its failure scenario to the script of one run.
-pub(crate) struct Moment<'m> {
+pub(crate) struct FaultContext<'m> {
     pub(crate) script: &'m mut Script,
     /// The simulated time at which the failure scenario begins.
     pub(crate) at_ms: u64,
     /// The zero-based index of this pair of runs, with and without the remedy. Rules use it to vary the fault.
-    pub(crate) turn: u64,
+    pub(crate) pair_index: u64,
     /// The leader of an affected partition, followed by its followers. Replicas that a remedy adds are not included.
     pub(crate) replicas: &'m [NodeNumber],
     /// The broker settings. In the run with the remedy, they and `client` include its changes.
@@ -63,7 +63,7 @@ pub(crate) struct Moment<'m> {
     pub(crate) real_rate: Option<f64>,
 }
 
-impl Moment<'_> {
+impl FaultContext<'_> {
     /// Schedules `action` for each of `brokers`, `after_ms` after the start of the failure scenario.
     pub(crate) fn act(&mut self, after_ms: u64, action: &str, brokers: &[NodeNumber]) {
         for broker in brokers {
@@ -124,7 +124,7 @@ impl Harm {
     }
 
     /// Whether the harm occurred, judged by the measurements at the start and end of the failure scenario.
-    pub fn is_done(&self, start: &Reading, end: &Reading) -> bool {
+    pub fn has_occurred(&self, start: &Reading, end: &Reading) -> bool {
         match self.criterion {
             Criterion::Grows(measure) => end.metric(measure) > start.metric(measure),
             Criterion::Above(measure, limit) => end.metric(measure) > limit,

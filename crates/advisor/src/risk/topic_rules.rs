@@ -1,6 +1,6 @@
 //! The rules about the replicas and the settings of a topic. Their runs have producers with `acks=all`.
 
-use super::rule::{Check, Harm, Moment, Rule};
+use super::rule::{Check, FaultContext, Harm, Rule};
 use crate::cure::Change;
 use crate::state::TopicState;
 use partitura_engine::observe::Measure;
@@ -19,7 +19,7 @@ pub(super) static RULES: [Rule; 6] = [
         harm: Harm::LOST,
         check: Check::Topic {
             concerns: |topic, partition| topic.replication_factor.is_some() && partition.replica_count() == 1,
-            cure: sound,
+            cure: safe_replication,
         },
         inject_faults: |moment| {
             let leader = &moment.replicas[..1];
@@ -35,9 +35,10 @@ pub(super) static RULES: [Rule; 6] = [
         harm: Harm::STOPPED,
         check: Check::Topic {
             concerns: |topic, partition| {
-                topic.replication_factor.is_some() && (2..=topic.minimum()).contains(&partition.replica_count())
+                topic.replication_factor.is_some()
+                    && (2..=topic.min_isr_or_default()).contains(&partition.replica_count())
             },
-            cure: sound,
+            cure: safe_replication,
         },
         inject_faults: |moment| {
             moment.act(0, "stop", &moment.replicas[..1]);
@@ -51,7 +52,7 @@ pub(super) static RULES: [Rule; 6] = [
         harm: Harm::LOST,
         check: Check::Topic {
             concerns: |topic, partition| topic.min_isr == Some(1) && partition.replica_count() > 1,
-            cure: sound,
+            cure: safe_replication,
         },
         inject_faults: |moment| {
             let (leader, followers) = moment.replicas.split_at(1);
@@ -90,7 +91,7 @@ pub(super) static RULES: [Rule; 6] = [
             concerns: |topic, _| topic.retention_ms.is_some_and(|ms| ms < SHORT_RETENTION_MS),
             cure: |_| Change::default().with(Setting::RETENTION_MS, Setting::RETENTION_MS.default()),
         },
-        inject_faults: |moment| stay_away(moment, Setting::RETENTION_MS),
+        inject_faults: |moment| outlast_retention(moment, Setting::RETENTION_MS),
         remark: Some("The disks need room for seven days then."),
     },
     Rule {
@@ -101,14 +102,14 @@ pub(super) static RULES: [Rule; 6] = [
             concerns: |topic, _| topic.retention_bytes.is_some_and(|bytes| bytes < SMALL_RETENTION_BYTES),
             cure: |_| Change::default().with(Setting::RETENTION_BYTES, -1),
         },
-        inject_faults: |moment| stay_away(moment, Setting::RETENTION_BYTES),
+        inject_faults: |moment| outlast_retention(moment, Setting::RETENTION_BYTES),
         remark: Some("Only retention.ms limits the size of the topic then."),
     },
 ];
 
 /// Stops the consumers for eight seconds. Without the remedy, the retention setting `limit` keeps about three seconds
 /// of records. Returns the length of the scenario in seconds.
-fn stay_away(moment: &mut Moment, limit: &'static Setting) -> u64 {
+fn outlast_retention(moment: &mut FaultContext, limit: &'static Setting) -> u64 {
     let script = &mut *moment.script;
     for often in [
         Setting::SEGMENT_MS,
@@ -125,10 +126,10 @@ fn stay_away(moment: &mut Moment, limit: &'static Setting) -> u64 {
 
 /// Returns the smallest change after which the topic tolerates one broker being down, and each acknowledged record is
 /// on two replicas.
-pub(crate) fn sound(topic: &TopicState) -> Change {
+pub(crate) fn safe_replication(topic: &TopicState) -> Change {
     let fewest = topic.fewest_replicas();
     let wanted = (fewest < 3).then(|| topic.replication_factor.map_or(3, |factor| factor.clamp(3, 5)) as usize);
-    let minimum = topic.minimum().clamp(2, wanted.unwrap_or(fewest) - 1);
+    let minimum = topic.min_isr_or_default().clamp(2, wanted.unwrap_or(fewest) - 1);
     let change = Change {
         min_replicas: wanted,
         ..Change::default()

@@ -85,7 +85,10 @@ impl ClusterSize {
         let load = if is_one_enough {
             "One broker would carry this load.".to_owned()
         } else {
-            format!("One broker is not enough. The {} runs out first.", self.tightest.name())
+            format!(
+                "One broker is not enough. The {} runs out first.",
+                self.bottleneck.name()
+            )
         };
         if self.spare_brokers == 0 {
             format!("{load} With one replica, a failed broker takes its partitions offline.")

@@ -14,7 +14,7 @@ pub struct ClusterSize {
     /// The throughput and storage that follow from the inputs.
     pub load: ClusterLoad,
     /// The bottleneck: the resource that requires the most brokers.
-    pub tightest: BrokerResource,
+    pub bottleneck: BrokerResource,
     /// The number of brokers that the bottleneck resource requires, rounded up.
     pub working_brokers: u64,
     /// The number of brokers that may be down: 1, or 0 with replication factor 1, where a spare broker has no data to
@@ -37,8 +37,8 @@ impl ClusterSize {
     }
 
     pub(super) fn from_load(inputs: SizingInputs, load: ClusterLoad) -> Self {
-        let tightest = largest(BrokerResource::ALL, |resource| resource.need(&inputs, &load));
-        let working_brokers = whole(tightest.need(&inputs, &load)) as u64;
+        let bottleneck = largest(BrokerResource::ALL, |resource| resource.need(&inputs, &load));
+        let working_brokers = whole(bottleneck.need(&inputs, &load)) as u64;
         let spare_brokers = u64::from(inputs.copies > 1.0);
         let brokers = (working_brokers + spare_brokers).max(inputs.copies as u64);
         let partitions = (load.min_partitions(&inputs) as u64).next_multiple_of(brokers);
@@ -48,7 +48,7 @@ impl ClusterSize {
         Self {
             inputs,
             load,
-            tightest,
+            bottleneck,
             working_brokers,
             spare_brokers,
             brokers,
@@ -70,7 +70,7 @@ impl ClusterSize {
 
     /// The resource that determines the number of brokers. `None` if the replication factor alone requires as many.
     pub fn brokers_set_by(&self) -> Option<BrokerResource> {
-        (self.brokers > self.inputs.copies as u64).then_some(self.tightest)
+        (self.brokers > self.inputs.copies as u64).then_some(self.bottleneck)
     }
 
     /// The need that sets the number of partitions. `None` if one partition for each broker is enough.

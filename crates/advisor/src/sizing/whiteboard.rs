@@ -123,7 +123,7 @@ impl ClusterSize {
     /// Names the exact number of brokers and the reason for the difference, if there is one.
     fn difference_from(&self, exact: &Self) -> String {
         let is_higher = self.brokers > exact.brokers;
-        let why = match self.tightest {
+        let why = match self.bottleneck {
             _ if self.brokers == exact.brokers => return String::new(),
             BrokerResource::DiskSpace if is_higher => "I took a longer day, and rounded",
             _ => "I rounded",
@@ -152,8 +152,8 @@ impl ClusterSize {
             (
                 format!(
                     "{} ≈ {} → {}",
-                    self.tightest.formula(given, load).1,
-                    short(self.brokers_for(self.tightest)),
+                    self.bottleneck.formula(given, load).1,
+                    short(self.brokers_for(self.bottleneck)),
                     counted(self.brokers, "broker")
                 ),
                 self.short_verdict() + &self.difference_from(exact),

@@ -44,7 +44,7 @@ pub(crate) struct Stage {
 }
 
 /// The partitions and controllers that a `Stage` should include.
-pub(crate) struct Cast<'c> {
+pub(crate) struct StageSelection<'c> {
     /// The partitions, the most important first, each with any extra brokers that it needs.
     pub(crate) partitions: Vec<(&'c PartitionNow, &'c [NodeNumber])>,
     /// The controller quorum. With `None`, the run has a single controller that no fault affects.
@@ -56,7 +56,7 @@ impl Stage {
     ///
     /// # Errors
     /// A message for the user if no partition fits, or there are too many controllers.
-    pub(crate) fn new(state: &ClusterState, topic: &TopicState, cast: &Cast) -> Result<Self, String> {
+    pub(crate) fn new(state: &ClusterState, topic: &TopicState, cast: &StageSelection) -> Result<Self, String> {
         let (mut partitions, mut brokers, mut actions) = (Vec::new(), BTreeSet::new(), SPARE_ACTIONS);
         let max_brokers = usize::from(Limits::MAX_BROKERS);
         for (partition, more) in &cast.partitions {
@@ -206,5 +206,5 @@ pub(crate) fn assign_replicas(script: &mut Script, replicas: &[Vec<NodeNumber>])
 /// Returns the topic's `min.insync.replicas`, capped at the simulator's broker limit. No partition has more replicas,
 /// so a higher value would change nothing.
 fn playable_minimum(topic: &TopicState) -> usize {
-    topic.minimum().clamp(1, Limits::MAX_BROKERS.into())
+    topic.min_isr_or_default().clamp(1, Limits::MAX_BROKERS.into())
 }

@@ -9,7 +9,7 @@ use tiny_sort::stable::sort_by_key;
 
 const FALL_BEHIND_MS: u64 = 8_100;
 /// The time between consecutive actions, because a leader changes its ISR with one request at a time.
-const TURN_MS: u64 = 40;
+const ACTION_INTERVAL_MS: u64 = 40;
 /// The time that stopped brokers need to start, and replicas to catch up.
 const REPAIR_MS: u64 = 5_000;
 
@@ -57,7 +57,7 @@ impl Stage {
         // A replica that leaves a small ISR joins the ELR, and a change of `min.insync.replicas` clears the ELR
         // (KIP-966). So the replicas in the pasted ELR leave last.
         self.fall_behind(&mut script, FALL_BEHIND_MS, false);
-        if self.partitions.iter().any(|partition| !partition.is_healthy()) && topic.minimum() > 1 {
+        if self.partitions.iter().any(|partition| !partition.is_healthy()) && topic.min_isr_or_default() > 1 {
             script.act(
                 FALL_BEHIND_MS + 500,
                 self.alter(Setting::MIN_INSYNC_REPLICAS.name, playable_minimum(topic)),
@@ -75,7 +75,12 @@ impl Stage {
                 .is_some_and(|quorum| quorum.combined.contains(id))
         });
         for (turn, broker) in (0..).zip(down) {
-            self.act_on(&mut script, FALL_BEHIND_MS + 1_100 + turn * TURN_MS, "stop", &[broker]);
+            self.act_on(
+                &mut script,
+                FALL_BEHIND_MS + 1_100 + turn * ACTION_INTERVAL_MS,
+                "stop",
+                &[broker],
+            );
         }
         self.script = script;
     }
@@ -86,7 +91,10 @@ impl Stage {
                 .rev()
                 .filter(|id| partition.elr.contains(id) == eligible);
             for (turn, follower) in (0..).zip(followers) {
-                script.act(from_ms + turn * TURN_MS, format!("fall-behind:{number}:b{follower}"));
+                script.act(
+                    from_ms + turn * ACTION_INTERVAL_MS,
+                    format!("fall-behind:{number}:b{follower}"),
+                );
             }
         }
     }

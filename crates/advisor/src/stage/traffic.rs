@@ -10,7 +10,7 @@ use partitura_run::trial::Script;
 /// The maximum simulated rate, in records per second. A browser plays a minute of this in about a second.
 const MAX_RATE: f64 = 300.0;
 /// The rate in records per second to use if the real rate is not known.
-const SOME_RATE: f64 = 100.0;
+const DEFAULT_RATE: f64 = 100.0;
 /// The maximum simulated lag, in records. A browser plays that many in about a second.
 const MAX_LAG: f64 = 150_000.0;
 /// The simulated time at which the producers start to build up the lag, which takes two seconds.
@@ -50,7 +50,7 @@ impl Traffic {
         };
         let mut real: Vec<f64> = indexes.clone().map(rate_of).collect();
         if real.iter().sum::<f64>() == 0.0 {
-            real.fill(SOME_RATE / partitions.len() as f64);
+            real.fill(DEFAULT_RATE / partitions.len() as f64);
         }
         let total: f64 = real.iter().sum();
         let factor = (total / MAX_RATE).max(1.0);
@@ -71,7 +71,9 @@ impl Traffic {
             lags: indexes
                 .map(|index| load.and_then(|load| load.lags.get(&index).copied()).unwrap_or(0))
                 .collect(),
-            work_ms: rates.and_then(Rates::member_limit).map_or(0.0, |limit| 1_000.0 / limit),
+            work_ms: rates
+                .and_then(Rates::member_capacity)
+                .map_or(0.0, |limit| 1_000.0 / limit),
             group: load
                 .map(|load| load.group.as_str())
                 .filter(is_name)

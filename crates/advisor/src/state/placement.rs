@@ -9,7 +9,7 @@ use partitura_engine::setup::Setting;
 
 /// The maximum number of replicas to assign for one topic, over all its partitions. A larger topic gets only its first
 /// partitions.
-const MAX_REPLICATION_FACTOR: u32 = 30_000;
+const MAX_REPLICAS_PER_TOPIC: u32 = 30_000;
 const MAX_REPLICAS_IN_ALL: u32 = 600_000;
 const MINIMUM: &Setting = Setting::MIN_INSYNC_REPLICAS;
 
@@ -136,7 +136,7 @@ impl<'c> Placer<'c> {
     fn place(&mut self, partitions: u32, replication_factor: u32) -> Vec<PartitionNow> {
         let replication_factor = replication_factor.clamp(1, self.usable.len() as u32);
         let partitions = partitions
-            .min(self.replicas_left.min(MAX_REPLICATION_FACTOR) / replication_factor)
+            .min(self.replicas_left.min(MAX_REPLICAS_PER_TOPIC) / replication_factor)
             .max(1);
         self.replicas_left = self.replicas_left.saturating_sub(partitions * replication_factor);
         let placed = place(&mut self.random, partitions, replication_factor, &self.usable);

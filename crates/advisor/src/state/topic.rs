@@ -64,15 +64,15 @@ pub struct PartitionNow {
 
 impl TopicState {
     /// The topic's `min.insync.replicas`, or else Kafka's default.
-    pub fn minimum(&self) -> usize {
+    pub fn min_isr_or_default(&self) -> usize {
         self.min_isr.unwrap_or(1) as usize
     }
 
     /// Returns how many replicas of `partition` must be in sync for a write with `acks=all`.
-    pub fn needed(&self, partition: &PartitionNow, version: Option<KafkaVersion>) -> usize {
+    pub fn required_isr(&self, partition: &PartitionNow, version: Option<KafkaVersion>) -> usize {
         match version {
-            Some(KafkaVersion::Before37) => self.minimum(),
-            _ => effective_min_isr(self.minimum(), partition.replicas.len()),
+            Some(KafkaVersion::Before37) => self.min_isr_or_default(),
+            _ => effective_min_isr(self.min_isr_or_default(), partition.replicas.len()),
         }
     }
 
@@ -92,10 +92,10 @@ impl TopicState {
     }
 
     /// Returns the topic as it will be once its reassignments complete. Rules and remedies apply to that state.
-    pub(crate) fn settled(&self, brokers: &BrokerStates) -> Cow<'_, Self> {
+    pub(crate) fn after_reassignment(&self, brokers: &BrokerStates) -> Cow<'_, Self> {
         let mut topic = Cow::Borrowed(self);
         for (index, partition) in self.partitions.iter().enumerate() {
-            if let Some(settled) = partition.settled(brokers) {
+            if let Some(settled) = partition.after_reassignment(brokers) {
                 topic.to_mut().partitions[index] = settled;
             }
         }
@@ -146,7 +146,7 @@ impl PartitionNow {
 
     /// Returns the partition as it will be after its reassignment. `None` if there is no reassignment, or no replica
     /// could lead afterwards.
-    fn settled(&self, brokers: &BrokerStates) -> Option<Self> {
+    fn after_reassignment(&self, brokers: &BrokerStates) -> Option<Self> {
         let leader = self.leader.filter(|_| self.is_moving)?;
         let (mut replicas, mut elr) = (self.replicas.clone(), self.elr.clone());
         replicas.retain(|id| !self.removing.contains(id));

@@ -17,7 +17,7 @@ fn take(step: &Step, cluster: &mut Cluster, state: &ClusterState) {
         Step::Repair { .. } | Step::HashLikeJava => {}
         Step::AddBrokers(ids) => cluster.brokers.count = Some((state.brokers.ids.len() + ids.len()) as u32),
         Step::AddControllers => cluster.controllers.as_mut().unwrap().count = 3,
-        Step::ShareMinimum(_) => cluster.brokers.keep_minimum_alone = Some(false),
+        Step::SetClusterMinIsr(_) => cluster.brokers.is_min_isr_only_on_brokers = Some(false),
         Step::AddReplicas {
             topic,
             replica_count,

@@ -5,7 +5,7 @@ use partitura_advisor::Report;
 use partitura_advisor::failure::Elections;
 use partitura_advisor::proof::Proof;
 use partitura_advisor::question::{Experiment, Question, WhatIf};
-use partitura_run::trial::Writes;
+use partitura_run::trial::WriteAvailability;
 use proptest::prelude::*;
 use proptest::sample::{Index, subsequence};
 use proptest::test_runner::RngSeed;
@@ -131,17 +131,17 @@ proptest! {
             let partition = &topic.partitions[index as usize];
             let is_in = |list: &partitura_advisor::PartitionList| list.of_topic("t").contains(&index);
             prop_assert_eq!(before.leader, partition.leader, "the present leader of {}", index);
-            prop_assert_eq!(before.writes == Writes::Refused, is_in(&report.now.under_min_isr), "{} now", index);
+            prop_assert_eq!(before.writes == WriteAvailability::Refused, is_in(&report.now.under_min_isr), "{} now", index);
             let elected = elections.outcome(topic, partition, &row.brokers).leader;
             prop_assert_eq!(after.leader, elected, "the leader of {}", index);
-            let goes_offline = before.writes != Writes::Offline && after.writes == Writes::Offline;
+            let goes_offline = before.writes != WriteAvailability::Offline && after.writes == WriteAvailability::Offline;
             prop_assert_eq!(goes_offline, is_in(&row.offline), "{} offline", index);
-            let starts_refusing = before.writes == Writes::Accepted && after.writes == Writes::Refused;
+            let starts_refusing = before.writes == WriteAvailability::Accepted && after.writes == WriteAvailability::Refused;
             prop_assert_eq!(starts_refusing, is_in(&row.refusing), "{} refuses", index);
-            if after.writes == Writes::Refused {
+            if after.writes == WriteAvailability::Refused {
                 prop_assert_eq!(late.high_watermark, after.high_watermark, "{} commits nothing", index);
             }
-            if after.leader.is_some() && before.writes == Writes::Accepted {
+            if after.leader.is_some() && before.writes == WriteAvailability::Accepted {
                 prop_assert_eq!(after.lost > 0, is_in(&row.unclean), "{} loses records", index);
             }
         }
@@ -162,7 +162,7 @@ proptest! {
                 prop_assert!(left.stopped_us > 0 || right.stopped_us == 0, "the cure of {} stops writes", title);
                 prop_assert_eq!(right.isr.len(), right.replicas.len(), "{}: a replica is not in sync", title);
             }
-            prop_assert!(!risk.rule.harm.is_done(&right[1], &right[2]), "{} is not cured", title);
+            prop_assert!(!risk.rule.harm.has_occurred(&right[1], &right[2]), "{} is not cured", title);
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::{assert_has, file, prove};
 use partitura_advisor::Session;
-use partitura_advisor::proof::{Standing, Verdict};
+use partitura_advisor::proof::{ProofOutcome, Verdict};
 use serde_json::Value;
 
 /// A format that is named and refused, because it lacks the ids of the replicas.
@@ -88,8 +88,8 @@ fn check(name: &str, says: &[&str]) {
     let verdicts: Vec<Verdict> = report.risks.iter().map(|risk| prove(&report, risk)).collect();
     for (risk, verdict) in report.risks.iter().zip(&verdicts) {
         assert_eq!(
-            verdict.standing,
-            Standing::Cured,
+            verdict.outcome,
+            ProofOutcome::Cured,
             "{}: {}",
             risk.rule.title,
             verdict.text

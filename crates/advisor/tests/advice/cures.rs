@@ -3,18 +3,18 @@
 use crate::{assert_has, cure, describe, file, prove, report, risk, sound};
 use partitura_advisor::Report;
 use partitura_advisor::cure::Step;
-use partitura_advisor::proof::Standing;
+use partitura_advisor::proof::ProofOutcome;
 use partitura_engine::setup::Setting;
 
 const EVERY_REPLICA: &str = "min.insync.replicas needs every replica";
 const MINIMUM_OF_ONE: &str = "min.insync.replicas=1";
 
 /// The standing of a risk whose cure has lost some steps, or has them in another order.
-fn standing_with(mut report: Report, title: &str, spoil: impl Fn(&mut Vec<Step>)) -> Standing {
-    assert_eq!(prove(&report, risk(&report, title)).standing, Standing::Cured);
+fn outcome_with(mut report: Report, title: &str, spoil: impl Fn(&mut Vec<Step>)) -> ProofOutcome {
+    assert_eq!(prove(&report, risk(&report, title)).outcome, ProofOutcome::Cured);
     let index = report.risks.iter().position(|risk| risk.rule.title == title).unwrap();
     spoil(&mut report.risks[index].cases[0].cure.steps);
-    prove(&report, &report.risks[index]).standing
+    prove(&report, &report.risks[index]).outcome
 }
 
 #[test]
@@ -32,7 +32,10 @@ fn more_copies_alone_do_not_cure_a_minimum_of_three() {
         ],
     );
     let only_replicas = |steps: &mut Vec<Step>| steps.retain(|step| matches!(step, Step::AddReplicas { .. }));
-    assert_eq!(standing_with(report, EVERY_REPLICA, only_replicas), Standing::NotCured);
+    assert_eq!(
+        outcome_with(report, EVERY_REPLICA, only_replicas),
+        ProofOutcome::NotCured
+    );
 }
 
 #[test]
@@ -46,8 +49,8 @@ fn a_higher_minimum_waits_for_the_copies() {
     ];
     assert_has(&cure(&report, MINIMUM_OF_ONE), &parts);
     assert_eq!(
-        standing_with(report, MINIMUM_OF_ONE, |steps| _ = steps.remove(0)),
-        Standing::NotCured
+        outcome_with(report, MINIMUM_OF_ONE, |steps| _ = steps.remove(0)),
+        ProofOutcome::NotCured
     );
 }
 
@@ -65,8 +68,8 @@ fn a_minimum_above_the_copies_is_lowered_while_new_ones_catch_up() {
     );
     let only_replicas = |steps: &mut Vec<Step>| steps.retain(|step| matches!(step, Step::AddReplicas { .. }));
     assert_eq!(
-        standing_with(report, "Only one replica", only_replicas),
-        Standing::NotCured
+        outcome_with(report, "Only one replica", only_replicas),
+        ProofOutcome::NotCured
     );
 }
 
@@ -186,8 +189,8 @@ fn a_reassignment_that_is_under_way_ends_first() {
         &["under way", r#""replicas":[2,1,3]"#, "## Undo", r#""replicas":[2]"#],
     );
     assert_eq!(
-        prove(&report, risk(&report, "Only one replica")).standing,
-        Standing::Cured
+        prove(&report, risk(&report, "Only one replica")).outcome,
+        ProofOutcome::Cured
     );
 }
 
@@ -205,7 +208,7 @@ fn the_rules_are_about_the_replicas_that_a_reassignment_leaves() {
         &["Do not change the setting now", "under way", "min.insync.replicas=2"],
     );
     assert!(!minimum.contains("--execute"), "{minimum}");
-    assert_eq!(prove(&growing, &growing.risks[0]).standing, Standing::Cured);
+    assert_eq!(prove(&growing, &growing.risks[0]).outcome, ProofOutcome::Cured);
 
     let moving = "1,4,2,3/1,2,3/Adding Replicas: 4\tRemoving Replicas: 2,3\tElr: ";
     let shrinking = report(&[&describe("t", "min.insync.replicas=2", &[moving])]);
@@ -283,14 +286,17 @@ fn a_default_of_the_brokers_is_also_set_where_it_wins_over_their_files() {
 fn an_interval_that_no_record_fits_into_is_raised() {
     let report = report(&["max.poll.interval.ms=10"]);
     assert_eq!(report.risks[0].cure_text(), "max.poll.interval.ms=300000");
-    assert_eq!(prove(&report, &report.risks[0]).standing, Standing::Cured);
+    assert_eq!(prove(&report, &report.risks[0]).outcome, ProofOutcome::Cured);
 }
 
 #[test]
 fn a_partition_that_no_run_can_reach_leaves_the_others_to_play() {
     let configs = "min.insync.replicas=2,unclean.leader.election.enable=true";
     let report = report(&[&describe("t", configs, &["1,2", "3,2//Elr: 3"])]);
-    assert_eq!(prove(&report, risk(&report, EVERY_REPLICA)).standing, Standing::Cured);
+    assert_eq!(
+        prove(&report, risk(&report, EVERY_REPLICA)).outcome,
+        ProofOutcome::Cured
+    );
 }
 
 #[test]
@@ -305,8 +311,8 @@ fn a_lower_minimum_waits_for_an_offline_partition() {
         ],
     );
     assert_eq!(
-        standing_with(report, EVERY_REPLICA, |steps| _ = steps.remove(0)),
-        Standing::NotCured
+        outcome_with(report, EVERY_REPLICA, |steps| _ = steps.remove(0)),
+        ProofOutcome::NotCured
     );
 }
 

@@ -2,14 +2,14 @@
 
 use crate::{assert_has, cure, describe, file, prove, report};
 use partitura_advisor::Report;
-use partitura_advisor::proof::Standing;
+use partitura_advisor::proof::ProofOutcome;
 
 const ONE_REPLICA: &str = "Only one replica";
 
 /// Each warning with its subjects. The runs must confirm it, and its cure.
 fn warnings(report: &Report) -> Vec<String> {
     let warning = |risk: &partitura_advisor::risk::Risk| {
-        assert_eq!(prove(report, risk).standing, Standing::Cured, "{}", risk.rule.title);
+        assert_eq!(prove(report, risk).outcome, ProofOutcome::Cured, "{}", risk.rule.title);
         format!("{}: {}", risk.rule.title, risk.subjects(&report.cluster, &report.state))
     };
     report.risks.iter().map(warning).collect()

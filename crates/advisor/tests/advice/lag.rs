@@ -48,8 +48,8 @@ fn twice(flows: &[Flow]) -> Report {
 
 /// The causes that set the exit status.
 fn causes(report: &Report) -> Vec<Cause> {
-    assert_eq!(report.now.is_unwell(), report.ailments().next().is_some());
-    report.ailments().map(|diagnosis| diagnosis.cause).collect()
+    assert_eq!(report.now.is_unhealthy(), report.problems().next().is_some());
+    report.problems().map(|diagnosis| diagnosis.cause).collect()
 }
 
 fn said(report: &Report) -> String {
@@ -63,7 +63,7 @@ fn said(report: &Report) -> String {
 
 pub(crate) fn advice(report: &Report) -> Vec<Advice> {
     let advise = |diagnosis| report.advise(diagnosis, |trials| trials.iter().map(Trial::play).collect());
-    let all: Vec<Advice> = report.played_ailments().into_iter().map(advise).collect();
+    let all: Vec<Advice> = report.simulated_problems().into_iter().map(advise).collect();
     for advice in &all {
         let present = advice.link.as_ref().unwrap_or_else(|| panic!("{}", advice.summary));
         let links = advice.cures.iter().flat_map(|cure| &cure.runs).map(|run| &run.link);
@@ -201,7 +201,7 @@ fn the_leaders_of_small_topics_add_up() {
 
 #[test]
 fn leaders_are_uneven_only_if_others_could_lead() {
-    let of = |partitions: &[&str]| report(&[&describe("t", "", partitions)]).ailments().count();
+    let of = |partitions: &[&str]| report(&[&describe("t", "", partitions)]).problems().count();
     assert_eq!(of(&["1,2,3", "2,3,1", "3,1,2/1,2,3"]), 1);
     assert_eq!(of(&["1,2,3", "2,3,1", "3,1,2/1,2"]), 0);
     assert_eq!(
@@ -322,7 +322,7 @@ fn each_group_has_its_own_diagnosis() {
     let gone = table("gone", "u", &[("-", 10, 900)]);
     assert_eq!(causes(&report(&[&fast])), [Cause::HotPartition]);
     let report = report(&[&fast, &gone, &hot]);
-    let titles: Vec<String> = report.ailments().map(Diagnosis::title).collect();
+    let titles: Vec<String> = report.problems().map(Diagnosis::title).collect();
     assert_eq!(
         titles,
         ["A hot partition: hot, t", "A group that reads no more: gone, u"]

@@ -16,7 +16,7 @@ use partitura_advisor::proof::Verdict;
 use partitura_advisor::question::{Answer, Experiment, Question};
 use partitura_advisor::risk::Risk;
 use partitura_advisor::{Report, Session};
-use partitura_format::THIN;
+use partitura_format::THIN_SPACE;
 use partitura_run::trial::Trial;
 
 /// A file in `tests/`.
@@ -105,7 +105,7 @@ fn play(report: &Report, label: &str) -> String {
 
 /// The text with plain spaces in its numbers.
 fn plain(text: &str) -> String {
-    text.replace(THIN, " ")
+    text.replace(THIN_SPACE, " ")
 }
 
 /// Fails unless the text has these parts, in this order.

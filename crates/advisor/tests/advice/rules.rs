@@ -1,7 +1,7 @@
 //! Each rule fires on one paste, where its runs confirm it and its cure cures. On a paste beside it, it does not fire.
 
 use crate::{describe, prove, risk, session, sound};
-use partitura_advisor::proof::Standing;
+use partitura_advisor::proof::ProofOutcome;
 use partitura_advisor::risk::Rule;
 use partitura_engine::sim::World;
 use partitura_run::link::Link;
@@ -151,7 +151,7 @@ fn check_fires(title: &str, input: &Input) {
     let report = input.report();
     let risk = risk(&report, title);
     let verdict = prove(&report, risk);
-    assert_eq!(verdict.standing, Standing::Cured, "{}", verdict.text);
+    assert_eq!(verdict.outcome, ProofOutcome::Cured, "{}", verdict.text);
 
     // The link opens a pair that was played: event for event the same runs.
     let (link, problems) = Link::parse(&verdict.link.unwrap());
@@ -224,7 +224,7 @@ fn an_offsets_topic_that_exists_counts_instead_of_the_setting() {
     );
     let report = crate::report(&[&describe("__consumer_offsets", "", &["1", "2", "3"])]);
     for title in [title, "Only one replica"] {
-        assert_eq!(prove(&report, risk(&report, title)).standing, Standing::Cured);
+        assert_eq!(prove(&report, risk(&report, title)).outcome, ProofOutcome::Cured);
         assert!(crate::cure(&report, title).contains("__consumer_offsets-more.json"));
     }
 }

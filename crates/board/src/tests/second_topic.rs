@@ -6,13 +6,13 @@ use partitura_engine::sim::{Command, Selection};
 use partitura_lesson::Scenario;
 use partitura_run::intent::Intent;
 use partitura_run::link::Link;
-use partitura_run::playback::{Answer, Playback};
+use partitura_run::playback::{IntentOutcome, Playback};
 use partitura_run::{Plan, Run};
 use std::rc::Rc;
 
 fn want(playback: &mut Playback, intent: Intent) {
     let answer = playback.execute(intent);
-    assert!(!matches!(answer, Answer::Refused(_)), "{answer:?}");
+    assert!(!matches!(answer, IntentOutcome::Refused(_)), "{answer:?}");
     playback.frame(0, || true);
 }
 

@@ -78,12 +78,12 @@ pub(crate) fn advise(args: &Args) -> Result<(), Failure> {
         };
         (
             text,
-            report.now.is_unwell() || verdicts.iter().any(Verdict::is_confirmed),
+            report.now.is_unhealthy() || verdicts.iter().any(Verdict::is_confirmed),
         )
     };
     // A broken pipe must not hide the exit status of an unhealthy cluster.
     match io::stdout().write_all(text.as_bytes()).map_err(Failure::stdout) {
-        Ok(()) | Err(Failure::NobodyReads) => {}
+        Ok(()) | Err(Failure::BrokenPipe) => {}
         Err(failure) => return Err(failure),
     }
     let refused = report.receipts.iter().filter(|receipt| receipt.refusal.is_some());
@@ -91,7 +91,7 @@ pub(crate) fn advise(args: &Args) -> Result<(), Failure> {
     if !refused.is_empty() {
         return Err(Failure::BadInput(refused.join("\n")));
     }
-    if is_unwell { Err(Failure::NotAsPromised) } else { Ok(()) }
+    if is_unwell { Err(Failure::CheckFailed) } else { Ok(()) }
 }
 
 fn session(args: &Args) -> Result<Session, Failure> {
@@ -132,7 +132,7 @@ fn bytes_of(path: &Path) -> io::Result<Vec<u8>> {
 
 fn advice(report: &Report) -> Vec<Advice> {
     let advise = |diagnosis| report.advise(diagnosis, |trials| trials.par_iter().map(Trial::play).collect());
-    report.played_ailments().into_iter().map(advise).collect()
+    report.simulated_problems().into_iter().map(advise).collect()
 }
 
 fn verdicts(report: &Report) -> Vec<Verdict> {

@@ -75,7 +75,7 @@ fn now(report: &Report) -> Vec<String> {
 
 fn lag_and_load(report: &Report, advice: &[Advice]) -> Vec<String> {
     let mut lines = Vec::new();
-    for diagnosis in report.ailments() {
+    for diagnosis in report.problems() {
         lines.extend((!lines.is_empty()).then(String::new));
         lines.extend([format!("## {}", diagnosis.title()), diagnosis.doubt.clone()]);
         lines.extend(diagnosis.lesson().map(|(title, link)| format!("{title}: #{link}")));

@@ -2,7 +2,9 @@
 
 use super::Key;
 use partitura_keys::consumer_groups::{self, by_assignor};
-use partitura_keys::{Client, HashAgreement, OneTopic, about_schema_id, by_language, client_placements, one_topic};
+use partitura_keys::{
+    Client, ClientCompatibility, HashAgreement, about_schema_id, by_language, client_placements, one_topic,
+};
 use serde::Serialize;
 use std::fmt::Write as _;
 use std::io;
@@ -30,7 +32,7 @@ With --clients --json the array has an object for each key and each client in ea
 
 /// The partition that a client chooses for a key.
 #[derive(Debug, Serialize)]
-pub(super) struct Placed<'a> {
+pub(super) struct ClientPartition<'a> {
     key: &'a str,
     client: &'static str,
     version: &'static str,
@@ -49,12 +51,12 @@ pub(super) struct Placed<'a> {
 
 /// Returns the partition that each client library and partitioner setting chooses for `key`, in the order of
 /// `Client::all`.
-pub(super) fn entries<'a>(key: &Key<'a>, partitions: u32) -> impl Iterator<Item = Placed<'a>> {
+pub(super) fn entries<'a>(key: &Key<'a>, partitions: u32) -> impl Iterator<Item = ClientPartition<'a>> {
     let placed = |client: Client| {
         let (library, partitioner) = (client.library, client.partitioner());
         let agreement = client.agreement_with_java().unwrap_or(HashAgreement::Never);
         let agrees_with_java = agreement.holds_with(partitions);
-        Placed {
+        ClientPartition {
             key: key.written,
             client: library.name,
             version: library.version,
@@ -112,14 +114,14 @@ pub(super) fn table(key: &Key, partitions: u32) -> io::Result<String> {
 
 /// Lists the clients that can write to one topic or read in one group, and the settings that make other clients agree.
 pub(super) fn advice(partitions: u32) -> String {
-    let OneTopic {
-        circles,
+    let ClientCompatibility {
+        compatible_groups,
         cures,
         sometimes,
         ..
     } = one_topic(partitions);
     let mut text = format!("These put every key alike, with {partitions} partitions, and can write to one topic:\n");
-    for circle in &circles {
+    for circle in &compatible_groups {
         let _ = writeln!(text, "  {}\n{}", circle.hash.name(), listed(&circle.clients));
     }
     if !cures.is_empty() {

@@ -2,13 +2,13 @@
 //! file.
 
 use partitura_keys::{
-    DecimalMark, Doubt, Field, Format, Guess, KeyEncoding, Layout, Pattern, detect, detect_as, detect_with_header,
+    Ambiguity, DecimalMark, Field, Format, Guess, KeyEncoding, Layout, Pattern, detect, detect_as, detect_with_header,
     detect_written,
 };
 
 /// The arguments that describe the file.
 #[derive(Debug, clap::Args)]
-pub(super) struct Choice {
+pub(super) struct LayoutArgs {
     /// The format: csv, tsv, semicolon, pipe (a|b), jsonl (one object a line), json, list (one key a line); or what a tool
     /// writes for each record, as kcat's -f has it: '%k::%s'. Told from the file's start, if not given
     #[arg(long, value_parser = format)]
@@ -97,10 +97,10 @@ fn decimal_mark(text: &str) -> Result<DecimalMark, String> {
     })
 }
 
-impl Choice {
+impl LayoutArgs {
     /// Returns the layout of a file that begins with the bytes `start`, and any ambiguity that the arguments leave
     /// open. An error message is meant to follow the file's name.
-    pub(super) fn layout(&self, start: &[u8]) -> Result<(Layout, Option<Doubt>), String> {
+    pub(super) fn layout(&self, start: &[u8]) -> Result<(Layout, Option<Ambiguity>), String> {
         let guess = match (&self.format, self.header) {
             (None, None) => detect(start),
             (Some(format), None) => detect_as(start, format.clone()),
@@ -132,11 +132,11 @@ impl Choice {
             detect_written(start, layout)
         };
         let mut layout = guess.layout;
-        self.write_over(&mut layout);
+        self.apply_overrides(&mut layout);
         // The arguments may have resolved the ambiguity.
-        let doubt = guess.doubt.filter(|doubt| {
+        let doubt = guess.ambiguity.filter(|doubt| {
             let mut other = doubt.layout.clone();
-            self.write_over(&mut other);
+            self.apply_overrides(&mut other);
             if self.key.is_some() {
                 other.key.clone_from(&layout.key);
             }
@@ -149,7 +149,7 @@ impl Choice {
     }
 
     /// Overrides `layout` with the options `--as`, `--null`, `--quotes` and `--decimal`.
-    fn write_over(&self, layout: &mut Layout) {
+    fn apply_overrides(&self, layout: &mut Layout) {
         if let Some(encoding) = self.encoding {
             layout.key_form.encoding = encoding;
             // Quotes can be part of a key only if the key is plain text.

@@ -7,7 +7,7 @@ mod report;
 use crate::end::Failure;
 use partitura_engine::client::producer::partitioner_class::NamedPartitioner;
 use partitura_keys::{
-    ClientHash, Doubt, Import, Importer, Layout, MAX_PARTITIONS, Partitioner, check_binary_keys, placed,
+    Ambiguity, ClientHash, Import, Importer, Layout, MAX_PARTITIONS, Partitioner, check_binary_keys, placed,
 };
 use std::fs::File;
 use std::io::{self, Read, Write as _};
@@ -34,7 +34,7 @@ pub(crate) struct Args {
     #[arg(long, value_name = "NAME", value_parser = partitioner)]
     partitioner: Option<ClientHash>,
     #[command(flatten)]
-    choice: layout::Choice,
+    choice: layout::LayoutArgs,
     /// Also show what salting would do, with this number of shards for each key: key#0, key#1, …
     #[arg(long, value_name = "K", value_parser = clap::value_parser!(u32).range(1..=1000))]
     salt: Option<u32>,
@@ -95,7 +95,7 @@ struct Partitions {
 }
 
 /// The default partition count, used if neither the arguments nor the file give one.
-const USUAL_PARTITIONS: u32 = 6;
+const DEFAULT_PARTITIONS: u32 = 6;
 
 fn partitions(text: &str) -> Result<Partitions, String> {
     let number = |text: &str| {
@@ -158,7 +158,7 @@ pub(crate) fn keys(args: &Args) -> Result<(), Failure> {
 }
 
 /// Detects the layout from the start of the file, and reads the whole file.
-fn read(args: &Args) -> Result<(Layout, Option<Doubt>, Import), Failure> {
+fn read(args: &Args) -> Result<(Layout, Option<Ambiguity>, Import), Failure> {
     const START_BYTES: u64 = 64 << 10;
     let name = args.file.display();
     let cannot = |error: io::Error| Failure::BadInput(format!("{name}: cannot read it: {error}"));

@@ -1,7 +1,7 @@
 //! The part of the report that says how the key file was parsed, and what was assumed if its layout was ambiguous.
 
 use super::layout::arguments;
-use partitura_keys::{Charset, Doubt, Field, Format, Layout};
+use partitura_keys::{Ambiguity, Charset, Field, Format, Layout};
 use serde::Serialize;
 use std::fmt::Write as _;
 
@@ -22,7 +22,7 @@ pub(super) struct Reading {
 }
 
 impl Reading {
-    pub(super) fn of(layout: &Layout, doubt: Option<&Doubt>) -> Self {
+    pub(super) fn of(layout: &Layout, doubt: Option<&Ambiguity>) -> Self {
         let name = |field: &Field| field_name(&layout.format, field);
         Self {
             format: format_name(&layout.format),
@@ -41,7 +41,7 @@ impl Reading {
             weight_field: layout.weight.as_ref().map(name),
             timestamp_field: layout.timestamp.as_ref().map(name),
             partition_field: layout.partition.as_ref().map(name),
-            ask: doubt.and_then(|doubt| doubt.ask),
+            ask: doubt.and_then(|doubt| doubt.question),
             assumed: doubt.map(|doubt| doubt.assumed.clone()),
             alternative: doubt.map(|doubt| arguments(layout, &doubt.layout)),
         }

@@ -15,12 +15,12 @@ use partitura_format::time_exact;
 const NAMED: usize = 3;
 const LISTED: usize = 20;
 /// The shortest outage that is highlighted. Every leader change takes some milliseconds, and producers simply retry.
-const NOTICED_US: Micros = 100_000;
+const LONG_OUTAGE_US: Micros = 100_000;
 /// The shortest wait of a record or of `send()` that is highlighted. A cluster and a group need some seconds to start.
 const LONG_WAIT_US: Micros = 10_000_000;
 
 /// A line of the main results: a name, a number or a time, and details.
-pub(super) struct Answer {
+pub(super) struct SummaryLine {
     name: String,
     value: String,
     /// Whether the result is normal, so that its line is dimmed instead of highlighted.
@@ -30,7 +30,7 @@ pub(super) struct Answer {
     each: Vec<String>,
 }
 
-impl Answer {
+impl SummaryLine {
     fn count(name: &str, count: u64, what: &str, about: String) -> Self {
         let plural = if count == 1 { "" } else { "s" };
         Self {
@@ -63,10 +63,11 @@ impl Answer {
     }
 }
 
-pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Answer> {
+pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<SummaryLine> {
     let by_partition = |of: fn(&Partition) -> u64| in_partitions(partitions.iter().map(|p| (p.partition, of(p))));
-    let count_of =
-        |delivery: DeliveryOutcome, about| Answer::count(delivery.label(), outcome.outcomes[delivery], "record", about);
+    let count_of = |delivery: DeliveryOutcome, about| {
+        SummaryLine::count(delivery.label(), outcome.outcomes[delivery], "record", about)
+    };
     let mut answers = vec![
         count_of(
             DeliveryOutcome::Lost,
@@ -90,7 +91,7 @@ pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Answer
         _ => format!("{what} by {}", group.group),
     };
     for group in &groups {
-        answers.push(Answer::count(
+        answers.push(SummaryLine::count(
             &named("never read", group),
             group.never_read,
             "record",
@@ -99,7 +100,7 @@ pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Answer
     }
     for group in &groups {
         let name = named(DeliveryOutcome::ProcessedTwice.label(), group);
-        answers.push(Answer::count(&name, group.processed_again, "time", String::new()));
+        answers.push(SummaryLine::count(&name, group.processed_again, "time", String::new()));
     }
     for group in &groups {
         let of_group = if groups.len() == 1 {
@@ -113,7 +114,7 @@ pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Answer
     answers.extend(outcome.regions.iter().flat_map(regions));
     answers.push(unwritable(outcome));
     answers.push(count_of(DeliveryOutcome::InDeadLetters, String::new()));
-    answers.push(Answer {
+    answers.push(SummaryLine {
         each: first(&outcome.refused_requests, |request| {
             let (at, asked) = (format_seconds(request.at_us), &request.asked);
             format!(
@@ -121,7 +122,7 @@ pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Answer
                 request.error, request.error_code, request.reason
             )
         }),
-        ..Answer::count(
+        ..SummaryLine::count(
             "refused requests",
             outcome.all_refused_requests,
             "request",
@@ -143,19 +144,19 @@ fn lost(in_partitions: String, in_retry: u64) -> String {
     }
 }
 
-fn failed_commits(failed: &FailedCommits, of_group: &str) -> Answer {
+fn failed_commits(failed: &FailedCommits, of_group: &str) -> SummaryLine {
     let refused = failed
         .last_error
         .map(|error| format!("{} refused, the last with {error}", failed.refused));
     let timed_out = (failed.timed_out > 0).then(|| format!("{} timed out in commitSync()", failed.timed_out));
     let about: Vec<String> = refused.into_iter().chain(timed_out).collect();
     let name = format!("failed commits{of_group}");
-    Answer::count(&name, failed.refused + failed.timed_out, "time", about.join("; "))
+    SummaryLine::count(&name, failed.refused + failed.timed_out, "time", about.join("; "))
 }
 
 /// Returns the lines for a group's longest wait, time with an unowned partition, rebalances and growing lag. `of_group`
 /// is appended to the name of each line.
-fn waits(waits: &Waits, of_group: &str) -> [Answer; 4] {
+fn waits(waits: &Waits, of_group: &str) -> [SummaryLine; 4] {
     let name = |what: &str| format!("{what}{of_group}");
     let still_waits = waits
         .still_waits_in
@@ -168,18 +169,18 @@ fn waits(waits: &Waits, of_group: &str) -> [Answer; 4] {
         format!("partition {partition} gets {arriving} a second, and {done} are processed")
     });
     [
-        Answer::time(
+        SummaryLine::time(
             &name("longest wait"),
             (waits.longest_us, LONG_WAIT_US),
             still_waits.unwrap_or_default(),
         ),
-        Answer::time(
+        SummaryLine::time(
             &name("without an owner"),
-            (waits.unowned_us, NOTICED_US),
+            (waits.unowned_us, LONG_OUTAGE_US),
             unowned.unwrap_or_default(),
         ),
-        Answer::count(&name("rebalances"), waits.rebalances, "time", String::new()),
-        Answer::count(
+        SummaryLine::count(&name("rebalances"), waits.rebalances, "time", String::new()),
+        SummaryLine::count(
             &name("lag grows"),
             waits.growing.len() as u64,
             "partition",
@@ -188,8 +189,8 @@ fn waits(waits: &Waits, of_group: &str) -> [Answer; 4] {
     ]
 }
 
-fn regions(regions: &Regions) -> impl Iterator<Item = Answer> {
-    let count = |name: &str, records| Some(Answer::count(name, records, "record", String::new()));
+fn regions(regions: &Regions) -> impl Iterator<Item = SummaryLine> {
+    let count = |name: &str, records| Some(SummaryLine::count(name, records, "record", String::new()));
     let (aborted, twice) = (
         "they are plain records in the other region",
         "MirrorMaker has sent them again",
@@ -197,20 +198,20 @@ fn regions(regions: &Regions) -> impl Iterator<Item = Answer> {
     [
         count("processed in both regions", regions.processed_in_both),
         count(&format!("only in {}", regions.written_in), regions.not_mirrored),
-        Answer::if_any(
+        SummaryLine::if_any(
             "never mirrored",
             regions.never_mirrored,
             "record",
             "they were deleted before MirrorMaker mirrored them",
         ),
-        Answer::if_any(
+        SummaryLine::if_any(
             "lost in the remote topic",
             regions.mirrored_lost,
             "record",
             "they were acknowledged to MirrorMaker",
         ),
-        Answer::if_any("aborted, but mirrored", regions.aborted_mirrored, "record", aborted),
-        Answer::if_any("mirrored twice", regions.mirrored_twice, "record", twice),
+        SummaryLine::if_any("aborted, but mirrored", regions.aborted_mirrored, "record", aborted),
+        SummaryLine::if_any("mirrored twice", regions.mirrored_twice, "record", twice),
     ]
     .into_iter()
     .flatten()
@@ -218,14 +219,14 @@ fn regions(regions: &Regions) -> impl Iterator<Item = Answer> {
 
 /// Returns lines for processes that a fatal error has stopped, and for records that were dropped or deleted. Results
 /// with a count of 0 get no line.
-fn gone(outcome: &Outcome) -> impl Iterator<Item = Answer> {
+fn gone(outcome: &Outcome) -> impl Iterator<Item = SummaryLine> {
     let errors = &outcome.fatal_errors;
     let times = errors.iter().map(|ended| ended.times).sum();
-    let ended = Answer::if_any("ended by an error", times, "time", "").map(|answer| Answer {
+    let ended = SummaryLine::if_any("ended by an error", times, "time", "").map(|answer| SummaryLine {
         each: first(errors, ended_process),
         ..answer
     });
-    let deleted = outcome.topic_deleted.then(|| Answer {
+    let deleted = outcome.topic_deleted.then(|| SummaryLine {
         name: "deleted".to_owned(),
         value: "the topic".to_owned(),
         is_quiet: false,
@@ -264,7 +265,7 @@ fn gone(outcome: &Outcome) -> impl Iterator<Item = Answer> {
             "the topic has no event for them",
         ),
     ];
-    let counts = counts.map(|(name, count, what, about)| Answer::if_any(name, count, what, about));
+    let counts = counts.map(|(name, count, what, about)| SummaryLine::if_any(name, count, what, about));
     [ended, deleted].into_iter().chain(counts).flatten()
 }
 
@@ -290,37 +291,39 @@ fn ended_process(ended: &EndedProcess) -> String {
 
 /// Returns lines for rare results, such as blocked partitions or actions without effect. Results that did not occur get
 /// no line.
-fn rare(outcome: &Outcome) -> impl Iterator<Item = Answer> {
+fn rare(outcome: &Outcome) -> impl Iterator<Item = SummaryLine> {
     let actions = &outcome.actions_without_effect;
-    let without_effect = Answer::if_any("without effect", actions.len() as u64, "action", "").map(|answer| Answer {
-        each: first(actions, |action| {
-            format!(
-                "at {} s  {}  {}",
-                format_seconds(action.at_us),
-                action.action,
-                action.reason
-            )
-        }),
-        ..answer
-    });
+    let without_effect =
+        SummaryLine::if_any("without effect", actions.len() as u64, "action", "").map(|answer| SummaryLine {
+            each: first(actions, |action| {
+                format!(
+                    "at {} s  {}  {}",
+                    format_seconds(action.at_us),
+                    action.action,
+                    action.reason
+                )
+            }),
+            ..answer
+        });
     let blocked_records = &outcome.blocked_by_copy;
     let about = "the copy of a failed record cannot be written, so its offset is not committed";
-    let blocked = Answer::if_any("blocked", blocked_records.len() as u64, "partition", about).map(|answer| Answer {
-        each: first(blocked_records, |record| {
-            format!(
-                "{}@{} to {}  {}",
-                record.partition, record.offset, record.to, record.error
-            )
-        }),
-        ..answer
-    });
+    let blocked =
+        SummaryLine::if_any("blocked", blocked_records.len() as u64, "partition", about).map(|answer| SummaryLine {
+            each: first(blocked_records, |record| {
+                format!(
+                    "{}@{} to {}  {}",
+                    record.partition, record.offset, record.to, record.error
+                )
+            }),
+            ..answer
+        });
     let thrown = &outcome.calls_that_threw;
     let exceptions: Vec<String> = thrown
         .iter()
         .map(|one| format!("{} {}(): {}", one.times, one.call, one.exception))
         .collect();
     let dropped = outcome.dropped_before_send;
-    let stopped = outcome.record_limit_reached.then(|| Answer {
+    let stopped = outcome.record_limit_reached.then(|| SummaryLine {
         name: "stopped early".to_owned(),
         value: Setting::RECORDS_MAX.name.to_owned(),
         is_quiet: false,
@@ -328,30 +331,30 @@ fn rare(outcome: &Outcome) -> impl Iterator<Item = Answer> {
         each: Vec::new(),
     });
     let about = "the producers waited for an answer, for memory or for metadata".to_owned();
-    let waited = Answer::time("send() blocked", (outcome.send_blocked_us, LONG_WAIT_US), about);
+    let waited = SummaryLine::time("send() blocked", (outcome.send_blocked_us, LONG_WAIT_US), about);
     [
         without_effect,
         Some(waited).filter(|waited| !waited.is_quiet),
         blocked,
-        Answer::if_any(
+        SummaryLine::if_any(
             "calls that threw",
             thrown.iter().map(|one| one.times).sum(),
             "call",
             &exceptions.join(", "),
         ),
-        Answer::if_any(
+        SummaryLine::if_any(
             "skipped",
             outcome.skipped,
             "record",
             "an application could not process them",
         ),
-        Answer::if_any(
+        SummaryLine::if_any(
             "dropped before send()",
             dropped,
             "record",
             "the queue at the source was full",
         ),
-        Answer::if_any(
+        SummaryLine::if_any(
             "given up by share groups",
             outcome.given_up_by_share_groups,
             "record",
@@ -363,7 +366,7 @@ fn rare(outcome: &Outcome) -> impl Iterator<Item = Answer> {
     .flatten()
 }
 
-fn unwritable(outcome: &Outcome) -> Answer {
+fn unwritable(outcome: &Outcome) -> SummaryLine {
     let about = outcome.longest_unwritable.map(|longest| {
         let (partition, from) = (longest.partition, time_exact(longest.from_us));
         match longest.until_us {
@@ -372,9 +375,9 @@ fn unwritable(outcome: &Outcome) -> Answer {
         }
     });
     let lasted_us = outcome.longest_unwritable.map_or(0, |longest| longest.lasted_us);
-    Answer::time(
+    SummaryLine::time(
         "could not be written",
-        (lasted_us, NOTICED_US),
+        (lasted_us, LONG_OUTAGE_US),
         about.unwrap_or_default(),
     )
 }
@@ -431,8 +434,8 @@ fn first<T>(all: &[T], line: impl Fn(&T) -> String) -> Vec<String> {
 }
 
 /// Writes the results as aligned lines. Problems have a mark and are bold; the other lines are dim.
-pub(super) fn listed(answers: &[Answer]) -> String {
-    let width = |of: fn(&Answer) -> &String| answers.iter().map(|a| of(a).chars().count()).max().unwrap_or(0);
+pub(super) fn listed(answers: &[SummaryLine]) -> String {
+    let width = |of: fn(&SummaryLine) -> &String| answers.iter().map(|a| of(a).chars().count()).max().unwrap_or(0);
     let (names, values) = (width(|a| &a.name), width(|a| &a.value));
     let mut text = String::new();
     for answer in answers {

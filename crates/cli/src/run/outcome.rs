@@ -48,7 +48,7 @@ pub(super) struct Outcome {
     /// cannot be written.
     pub(super) blocked_by_copy: Vec<BlockedByRetryWrite>,
     /// The producer calls that threw an exception, in all topics. Empty except for the first topic of the run.
-    pub(super) calls_that_threw: Vec<Threw>,
+    pub(super) calls_that_threw: Vec<ThrownExceptionCount>,
     /// The processes that a fatal error has stopped, in all topics and regions. Empty except for the first topic of the
     /// run.
     pub(super) fatal_errors: Vec<EndedProcess>,
@@ -118,7 +118,7 @@ impl BlockedByRetryWrite {
 
 /// How often a method of the producer threw one kind of exception.
 #[derive(Debug, Serialize)]
-pub(super) struct Threw {
+pub(super) struct ThrownExceptionCount {
     pub(super) call: &'static str,
     pub(super) exception: &'static str,
     pub(super) times: u64,
@@ -294,7 +294,7 @@ impl Outcome {
             skipped: world.groups().map(|group| group.reads().retries.skipped).sum(),
             blocked_by_copy: world.groups().flat_map(BlockedByRetryWrite::all_in).collect(),
             calls_that_threw: thrown
-                .map(|(&(call, exception), &times)| Threw { call, exception, times })
+                .map(|(&(call, exception), &times)| ThrownExceptionCount { call, exception, times })
                 .collect(),
             fatal_errors: if is_first {
                 EndedProcess::all_in(&world)

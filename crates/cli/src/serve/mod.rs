@@ -7,7 +7,7 @@ use crate::input::{mistakes, read_text};
 use partitura_engine::setup::Setting;
 use partitura_lesson::Scenario;
 use partitura_run::journal::{JournalHeader, Replay};
-use partitura_serve::{Certificate, Ready, ServeLimits, ServeOptions, ServeVerdict, Users, scenario};
+use partitura_serve::{Certificate, ServeLimits, ServeOptions, ServeVerdict, ServerAddresses, Users, scenario};
 use std::ffi::OsString;
 use std::fs::{File, TryLockError};
 use std::io::{self, Read as _, Write as _};
@@ -112,7 +112,7 @@ pub(crate) fn serve(args: &Args) -> Result<(), Failure> {
         },
         command: args.command.clone(),
     };
-    let on_ready = |ready: &Ready| {
+    let on_ready = |ready: &ServerAddresses| {
         // Truncate the file, so that an old verdict is not mistaken for this run's. Truncation fails on a device, which
         // does not need it.
         _ = verdict_file.as_ref().map(|file| file.set_len(0));
@@ -135,7 +135,7 @@ pub(crate) fn serve(args: &Args) -> Result<(), Failure> {
                 status.code().and_then(|code| code.try_into().ok()).unwrap_or(1),
             ))
         }
-        None if served.verdict.report.metrics.outcomes.lost > 0 => Err(Failure::NotAsPromised),
+        None if served.verdict.report.metrics.outcomes.lost > 0 => Err(Failure::CheckFailed),
         None => printed,
     }
 }
@@ -177,7 +177,7 @@ fn users(given: &[String]) -> Result<Users, String> {
     Ok(users)
 }
 
-fn greet(ready: &Ready) {
+fn greet(ready: &ServerAddresses) {
     let authority = ready.authority.as_ref().map(|file| format!(" ca {}", file.display()));
     let (bootstrap, page, authority) = (&ready.bootstrap, &ready.page, authority.unwrap_or_default());
     _ = writeln!(io::stdout(), "ready: bootstrap {bootstrap} page {page}{authority}");

@@ -15,9 +15,9 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 /// The interval between two progress messages.
-const TELL_EVERY: Duration = Duration::from_secs(5);
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(5);
 /// The largest number of failures that are printed in full.
-const TOLD: usize = 5;
+const MAX_PRINTED_FAILURES: usize = 5;
 
 /// The sum of the results of all storms.
 #[derive(Debug, Default)]
@@ -61,7 +61,7 @@ pub(super) fn play_many(seeds: Range<u64>, minutes: Option<u64>, bug: Option<Bug
                 break;
             }
             let outcome = Storm::run(seed, bug);
-            tell_failure(&outcome, &sum);
+            print_failure(&outcome, &sum);
             lock(&sum).add(outcome);
         }
     };
@@ -71,9 +71,9 @@ pub(super) fn play_many(seeds: Range<u64>, minutes: Option<u64>, bug: Option<Bug
         // A worker thread also finishes if it panics while it generates a storm.
         while !players.iter().all(thread::ScopedJoinHandle::is_finished) {
             thread::sleep(Duration::from_millis(50));
-            if told.elapsed() >= TELL_EVERY {
+            if told.elapsed() >= PROGRESS_INTERVAL {
                 told = Instant::now();
-                tell_progress(&lock(&sum), count);
+                print_progress(&lock(&sum), count);
             }
         }
     });
@@ -85,7 +85,7 @@ pub(super) fn play_many(seeds: Range<u64>, minutes: Option<u64>, bug: Option<Bug
     if sum.failures.is_empty() {
         Ok(())
     } else {
-        Err(Failure::NotAsPromised)
+        Err(Failure::CheckFailed)
     }
 }
 
@@ -93,14 +93,14 @@ fn lock(sum: &Mutex<Sum>) -> std::sync::MutexGuard<'_, Sum> {
     sum.lock().unwrap_or_else(std::sync::PoisonError::into_inner)
 }
 
-fn tell_failure(outcome: &StormOutcome, sum: &Mutex<Sum>) {
+fn print_failure(outcome: &StormOutcome, sum: &Mutex<Sum>) {
     let Some(violation) = &outcome.violation else { return };
-    if lock(sum).failures.len() < TOLD {
+    if lock(sum).failures.len() < MAX_PRINTED_FAILURES {
         eprintln!("{violation}\n");
     }
 }
 
-fn tell_progress(sum: &Sum, count: u64) {
+fn print_progress(sum: &Sum, count: u64) {
     if io::stderr().is_terminal() || !sum.failures.is_empty() {
         eprintln!(
             "{} of {count} storms, {} events, {} failures",

@@ -53,7 +53,7 @@ pub(super) fn play_one(seed: u64, bug: Option<Bug>, make_small: bool, out: Optio
         write_scenario(&storm, outcome.violation.as_deref().map(|v| v.invariant), out)?;
     }
     if outcome.violation.is_some() {
-        Err(Failure::NotAsPromised)
+        Err(Failure::CheckFailed)
     } else {
         Ok(())
     }

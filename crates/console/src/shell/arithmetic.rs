@@ -1,10 +1,10 @@
 //! Arithmetic expansion (`$((…))`) and brace expansion (`{1..10}`).
 
-use super::{Files, MAX_NUMBERS};
+use super::{MAX_NUMBERS, StringMap};
 
 /// Evaluates an expression of integers, variables and `+ - * / %`. Returns `None` for any other syntax, an overflow or
 /// a division by zero.
-pub(super) fn evaluate(text: &str, variables: &Files) -> Option<i64> {
+pub(super) fn evaluate(text: &str, variables: &StringMap) -> Option<i64> {
     let mut operators = text.chars().filter(|next| "+-*/%".contains(*next));
     let mut numbers = text.split(['+', '-', '*', '/', '%']).map(|word| {
         let word = word.trim().trim_start_matches('$');
@@ -46,7 +46,7 @@ mod tests {
 
     #[test]
     fn products_come_before_sums() {
-        let variables = Files::from([("i".to_owned(), "7".to_owned())]);
+        let variables = StringMap::from([("i".to_owned(), "7".to_owned())]);
         let values = ["1 + $i * 2 - i % 4", "-i", "1 / 0", "2 < 3"].map(|text| evaluate(text, &variables));
         assert_eq!(values, [Some(12), Some(-7), None, None]);
     }

@@ -21,7 +21,7 @@ static COMPARISON: LazyLock<Regex> = LazyLock::new(|| pattern(&format!(r"^({TERM
 
 fn refusal() -> Stop {
     let examples = "'{print $1, $3}', '/orders/ && NR > 1 && $6 > 0', and '{sum += $3} END {print sum}'";
-    Stop::Ours(format!("This awk knows only -F, and programs such as {examples}."))
+    Stop::Unsupported(format!("This awk knows only -F, and programs such as {examples}."))
 }
 
 #[derive(Default)]

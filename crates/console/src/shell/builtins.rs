@@ -66,7 +66,7 @@ pub(crate) fn builtin(name: &str) -> Option<fn(&mut Call) -> Outcome> {
 
 fn print(call: &mut Call) -> Outcome {
     match call.words[0].as_str() {
-        "link" => call.out(&call.run.link().map_err(Stop::Ours)?),
+        "link" => call.out(&call.run.link().map_err(Stop::Unsupported)?),
         "help" => {
             TOOLS
                 .iter()
@@ -79,7 +79,7 @@ fn print(call: &mut Call) -> Outcome {
             call.err(&format!(
                 "Error: Could not find or load main class {class}\n{cause}: {class}"
             ));
-            if crate::old_posts::replacement(call.words, class).is_none() {
+            if crate::obsolete::replacement(call.words, class).is_none() {
                 call.note("Only the classes of Kafka's tools are here. Type help to see the tools.");
             }
             return Err(Stop::Exit(1));
@@ -108,7 +108,7 @@ fn date(call: &mut Call) -> Outcome {
         .iter()
         .any(|word| word.starts_with("-d") || word.starts_with("--date") || word.starts_with("-v"))
     {
-        return Err(Stop::Ours(
+        return Err(Stop::Unsupported(
             "This date prints only the present time of the run.".to_owned(),
         ));
     }
@@ -128,7 +128,8 @@ fn seq(call: &mut Call) -> Outcome {
         [option, format, rest @ ..] if option == "-f" && format.len() < 200 => (format.as_str(), rest),
         rest => ("%g", rest),
     };
-    let wrong = || Stop::Ours("Write seq [-f TEXT%g] [FIRST [STEP]] LAST, for at most 10,000 numbers.".to_owned());
+    let wrong =
+        || Stop::Unsupported("Write seq [-f TEXT%g] [FIRST [STEP]] LAST, for at most 10,000 numbers.".to_owned());
     let numbers: Option<Vec<i32>> = words.iter().map(|word| word.parse().ok()).collect();
     let (first, step, last) = match numbers.as_deref() {
         Some([last]) => (1, 1, *last),
@@ -153,7 +154,7 @@ fn echo(call: &mut Call) -> Outcome {
     let rest = &call.words[1 + usize::from(flag.is_some())..];
     let mut text = match rest {
         [format, values @ ..] if is_printf && format.len().saturating_mul(values.len()) > MAX_BYTES => {
-            return Err(Stop::Ours("printf prints at most 2 MB.".to_owned()));
+            return Err(Stop::Unsupported("printf prints at most 2 MB.".to_owned()));
         }
         [format, values @ ..] if is_printf && !values.is_empty() => formatted(format, values),
         _ => rest.join(" "),
@@ -200,7 +201,7 @@ fn act(call: &mut Call) -> Outcome {
     let text = call.words[1..].join(" ");
     let command = parse_action_for(&text, &call.world().setup().broker_ids, call.world().setup().brokers);
     let command =
-        command.map_err(|message| Stop::Ours(format!("act {text}: {message}. An example is act crash:b2.")))?;
+        command.map_err(|message| Stop::Unsupported(format!("act {text}: {message}. An example is act crash:b2.")))?;
     let done = call.try_act(&command)?;
     // A broker that was just killed cannot confirm anything.
     call.has_acted = false;
@@ -209,7 +210,7 @@ fn act(call: &mut Call) -> Outcome {
             "The process is gone. The controller notices that when its heartbeats have been missing for some seconds.",
         );
     }
-    done.map_err(|error| Stop::Ours(format!("Kafka refused that: {error}.")))
+    done.map_err(|error| Stop::Unsupported(format!("Kafka refused that: {error}.")))
 }
 
 struct AwaitExit {
@@ -225,7 +226,7 @@ impl Job for AwaitExit {
             Ok(())
         } else {
             let id = call.id(self.broker);
-            Err(Stop::Ours(format!("Broker {id} has not stopped in time.")))
+            Err(Stop::Unsupported(format!("Broker {id} has not stopped in time.")))
         }
     }
 }
@@ -236,7 +237,7 @@ fn await_exit(call: &mut Call) -> Outcome {
     let number = |index: usize| call.words.get(index)?.parse::<u32>().ok();
     let mut brokers = (1..=call.world().setup().brokers).map(BrokerId);
     let broker = brokers.find(|broker| Some(call.id(*broker)) == number(1));
-    let wrong = || Stop::Ours("Write await-exit BROKER_ID SECONDS.".to_owned());
+    let wrong = || Stop::Unsupported("Write await-exit BROKER_ID SECONDS.".to_owned());
     let (broker, seconds) = broker.zip(number(2)).ok_or_else(wrong)?;
     let deadline_us = call.world().now() + Micros::from(seconds) * 1_000_000;
     Err(Stop::Runs(Box::new(AwaitExit { broker, deadline_us })))
@@ -260,7 +261,7 @@ fn sleep(call: &mut Call) -> Outcome {
         .words
         .get(1)
         .and_then(|word| parse_seconds(word.trim_end_matches('s')).ok());
-    let wrong = || Stop::Ours("sleep takes up to 86400 seconds, as in sleep 10.".to_owned());
+    let wrong = || Stop::Unsupported("sleep takes up to 86400 seconds, as in sleep 10.".to_owned());
     let time_us = seconds.filter(|time_us| *time_us <= DAY_US).ok_or_else(wrong)?;
     Err(Stop::Runs(Box::new(Sleep(call.world().now() + time_us))))
 }

@@ -1,7 +1,7 @@
 //! Emulates `docker`, `kubectl` and similar commands. A container is either a broker or a host on which the tools run.
 
 use super::Program;
-use super::launch::{Launch, bare, is_among, is_command};
+use super::launch::{Launch, command_name, is_among, is_command};
 use crate::broker_names::BrokerNames;
 use partitura_engine::base::{BrokerId, NodeId};
 use partitura_engine::sim::World;
@@ -48,9 +48,9 @@ pub(super) fn launch(tool: &str, all: &[String], names: &BrokerNames, world: &Wo
     match verb {
         "exec" | "run" | "rsh" | "debug" => inside(tool, verb, rest),
         "stop" | "kill" | "start" | "restart" | "pause" | "unpause" | "rm" => {
-            processes(verb, rest, false, names, world)
+            control_brokers(verb, rest, false, names, world)
         }
-        "delete" if rest.iter().any(is_of_pods) => processes(
+        "delete" if rest.iter().any(is_of_pods) => control_brokers(
             if has("--force") { "kill-pod" } else { "restart" },
             rest,
             true,
@@ -61,7 +61,7 @@ pub(super) fn launch(tool: &str, all: &[String], names: &BrokerNames, world: &Wo
         "get" if rest.iter().any(is_of_pods) => list(names, world, true),
         "up" if !stopped(names, world).is_empty() => {
             let named = skip_options(rest, "t");
-            processes(
+            control_brokers(
                 "start",
                 &if named.is_empty() {
                     stopped(names, world)
@@ -103,7 +103,7 @@ fn inside(tool: &str, verb: &str, rest: &[String]) -> Launch {
     // Pod names are numbered from 0, like their addresses in the cluster.
     let container = match (verb, is_kubernetes(tool)) {
         ("run", _) => String::new(),
-        (_, true) => format!("{}.svc", bare(name)),
+        (_, true) => format!("{}.svc", command_name(name)),
         _ => name.clone(),
     };
     let entry = rest
@@ -113,7 +113,7 @@ fn inside(tool: &str, verb: &str, rest: &[String]) -> Launch {
             "" => rest.get(at + 1).map(String::as_str),
             value => value.strip_prefix('='),
         });
-    let image = bare(name)
+    let image = command_name(name)
         .split(':')
         .next()
         .unwrap_or_default()
@@ -129,7 +129,7 @@ fn inside(tool: &str, verb: &str, rest: &[String]) -> Launch {
         // Old versions of `kubectl` accepted a part of the command before the `--`.
         let tool = rest[..dashes]
             .last()
-            .filter(|word| *word != name && bare(word).starts_with("kafka-") && is_command(word));
+            .filter(|word| *word != name && command_name(word).starts_with("kafka-") && is_command(word));
         tool.into_iter().chain(&rest[dashes + 1..]).cloned().collect()
     } else if let Some(first) = plain.position(|word| is_command(word)) {
         // `$(docker ps -q)` may have given several names.
@@ -189,7 +189,7 @@ fn grace_seconds(words: &[String], are_pods: bool) -> u16 {
 }
 
 /// Translates a container command such as `stop`, `kill` or `restart` into actions on the named brokers.
-fn processes(verb: &str, mut rest: &[String], are_pods: bool, names: &BrokerNames, world: &World) -> Launch {
+fn control_brokers(verb: &str, mut rest: &[String], are_pods: bool, names: &BrokerNames, world: &World) -> Launch {
     let (mut lines, mut shown, mut named) = (Vec::new(), Vec::new(), Vec::new());
     let grace = grace_seconds(rest, are_pods);
     while let [name, after @ ..] = skip_options(rest, "tsnl") {
@@ -201,12 +201,12 @@ fn processes(verb: &str, mut rest: &[String], are_pods: bool, names: &BrokerName
         if !is_broker || is_other.iter().any(|part| name.contains(part)) {
             continue;
         }
-        let address = format!("{}{}", bare(name), if are_pods { ".svc" } else { "" });
+        let address = format!("{}{}", command_name(name), if are_pods { ".svc" } else { "" });
         let broker = match names.broker(&address, world) {
             Some(broker) => broker,
             None if !name.ends_with(|last: char| last.is_ascii_digit()) => BrokerId(1),
             None => {
-                let hint = names.first_like(bare(name), world).map_or_else(
+                let hint = names.first_like(command_name(name), world).map_or_else(
                     || "docker ps lists them.".to_owned(),
                     |first| format!("In this terminal, {first} is the first of {}.", world.setup().brokers),
                 );

@@ -19,7 +19,7 @@ pub(super) fn text(call: &Call, files: &[&String]) -> Outcome<String> {
             call.note(if name.ends_with("server.properties") {
                 "The brokers have no such file. kafka-configs --describe --all --broker 1 prints their configs."
             } else {
-                crate::old_posts::NO_FILE
+                crate::obsolete::NO_FILE
             });
             Stop::Exit(1)
         })
@@ -28,7 +28,7 @@ pub(super) fn text(call: &Call, files: &[&String]) -> Outcome<String> {
 }
 
 pub(super) fn regex(pattern: &str) -> Outcome<Regex> {
-    Regex::new(pattern).map_err(|error| Stop::Ours(format!("The pattern cannot be read: {error}.")))
+    Regex::new(pattern).map_err(|error| Stop::Unsupported(format!("The pattern cannot be read: {error}.")))
 }
 
 /// The arguments of a filter such as `grep`, parsed as `getopt` does.
@@ -59,7 +59,10 @@ impl<'w> Flags<'w> {
                         "",
                     );
                     let all = if all.is_empty() { " no options" } else { &all };
-                    return Err(Stop::Ours(format!("This {} has no {word}. It has{all}.", words[0])));
+                    return Err(Stop::Unsupported(format!(
+                        "This {} has no {word}. It has{all}.",
+                        words[0]
+                    )));
                 }
                 given.push(match (known.contains(&format!("{letter}:")), letters) {
                     (false, _) => (letter, ""),
@@ -87,7 +90,7 @@ impl<'w> Flags<'w> {
     }
 
     pub(crate) fn number<T: std::str::FromStr>(&self, letter: char) -> Outcome<Option<T>> {
-        let wrong = |_| Stop::Ours(format!("-{letter} takes a whole number here."));
+        let wrong = |_| Stop::Unsupported(format!("-{letter} takes a whole number here."));
         self.value(letter).map(|text| text.parse().map_err(wrong)).transpose()
     }
 
@@ -250,7 +253,7 @@ pub(super) fn cut(call: &mut Call) -> Outcome {
         Some(bound(first, 1)?..=bound(last, usize::MAX)?)
     };
     let ranges: Option<Vec<_>> = flags.value('f').and_then(|list| list.split(',').map(range).collect());
-    let ranges = ranges.ok_or_else(|| Stop::Ours("Write cut -d: -f1,3.".to_owned()))?;
+    let ranges = ranges.ok_or_else(|| Stop::Unsupported("Write cut -d: -f1,3.".to_owned()))?;
     let between = flags.value('d').unwrap_or("\t");
     for line in text(call, &flags.rest)?.lines() {
         let is_kept = |number: &usize| !line.contains(between) || ranges.iter().any(|range| range.contains(number));
@@ -271,7 +274,9 @@ pub(super) fn tr(call: &mut Call) -> Outcome {
         set.chars().collect::<Vec<_>>()
     });
     if from.len() > 2 && from.iter().any(|next| matches!(next, '-' | '[')) {
-        return Err(Stop::Ours("This tr takes single characters, and no ranges.".to_owned()));
+        return Err(Stop::Unsupported(
+            "This tr takes single characters, and no ranges.".to_owned(),
+        ));
     }
     let replaced = |next: char| match from.iter().position(|one| *one == next) {
         Some(_) if flags.has('d') => None,
@@ -285,7 +290,8 @@ pub(super) fn tr(call: &mut Call) -> Outcome {
 }
 
 pub(super) fn sed(call: &mut Call) -> Outcome {
-    let refusal = || Stop::Ours("This sed knows only s/OLD/NEW/ and s/OLD/NEW/g, on a pipe or a file.".to_owned());
+    let refusal =
+        || Stop::Unsupported("This sed knows only s/OLD/NEW/ and s/OLD/NEW/g, on a pipe or a file.".to_owned());
     let mut flags = Flags::parse(call.words, "eEr").map_err(|_| refusal())?;
     let script = flags.take_first().strip_prefix('s').ok_or_else(refusal)?;
     let parts: Vec<&str> = script.split(script.chars().next().ok_or_else(refusal)?).collect();
@@ -307,7 +313,7 @@ pub(super) fn sed(call: &mut Call) -> Outcome {
     });
     let text = text(call, &flags.rest)?;
     if text.len().saturating_mul(new.len()) > 100_000_000 {
-        return Err(Stop::Ours("That is too much for this sed.".to_owned()));
+        return Err(Stop::Unsupported("That is too much for this sed.".to_owned()));
     }
     print(
         call,
@@ -323,7 +329,7 @@ pub(super) fn unchanged(call: &mut Call) -> Outcome {
     if call.words[0] == "jq" {
         if !rest.is_empty() && rest.remove(0) != "." {
             let line = "jq is not simulated. Leave it out, or pick parts with grep -o.";
-            return Err(Stop::Ours(line.to_owned()));
+            return Err(Stop::Unsupported(line.to_owned()));
         }
         call.note("jq is not simulated, so the text is passed on as it is.");
     }

@@ -1,7 +1,7 @@
 //! `ls` and `which`. `ls` also shows Kafka's `bin` directory and the brokers' data directories.
 
 use super::find_file;
-use super::launch::{bare, is_command};
+use super::launch::{command_name, is_command};
 use crate::call::Call;
 use crate::hash_order::sorted;
 use crate::thrown::{Outcome, Stop};
@@ -30,7 +30,7 @@ pub(super) fn ls(call: &mut Call) -> Outcome {
                 .collect();
             if names.is_empty() {
                 let line = "This terminal has your own files, bin, and the brokers' data in /var/lib/kafka/data.";
-                return Err(Stop::Ours(line.to_owned()));
+                return Err(Stop::Unsupported(line.to_owned()));
             }
             names
         }
@@ -41,7 +41,7 @@ pub(super) fn ls(call: &mut Call) -> Outcome {
 
 pub(super) fn which(call: &mut Call) -> Outcome {
     let name = call.words.last().filter(|name| is_command(name)).ok_or(Stop::Exit(1))?;
-    let folder = if bare(name).starts_with("kafka-") {
+    let folder = if command_name(name).starts_with("kafka-") {
         "/opt/kafka"
     } else {
         "/usr"

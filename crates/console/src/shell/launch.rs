@@ -32,7 +32,7 @@ pub(super) fn is_among(name: &str, names: &str) -> bool {
 }
 
 /// Returns a command's name without its directory and its `.sh`, `.bat` or `.exe` extension.
-pub(crate) fn bare(word: &str) -> &str {
+pub(crate) fn command_name(word: &str) -> &str {
     let name = word.rsplit(['/', '\\']).next().unwrap_or(word);
     let ending = [".sh", ".bat", ".exe"]
         .into_iter()
@@ -42,7 +42,7 @@ pub(crate) fn bare(word: &str) -> &str {
 
 /// Whether the terminal knows a command by this word.
 pub(super) fn is_command(word: &str) -> bool {
-    let name = bare(word);
+    let name = command_name(word);
     let lists = [
         SHELLS,
         PREFIXES,
@@ -59,7 +59,7 @@ pub(super) fn is_command(word: &str) -> bool {
 /// Decides how to run a command, removing at most one wrapper such as `sudo` or `docker exec`. `words` must not be
 /// empty.
 pub(crate) fn launch(words: Vec<String>, input: Option<&str>, session: &Session, world: &World) -> Launch {
-    let name = bare(&words[0]).to_owned();
+    let name = command_name(&words[0]).to_owned();
     let mut words = if is_among(&name, "echo printf [ [[ test") {
         words
     } else {

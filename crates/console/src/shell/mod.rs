@@ -16,11 +16,11 @@ mod well_known;
 
 pub(crate) use builtins::{BUILTINS, builtin};
 pub(crate) use filters::Flags;
-pub(crate) use launch::{Launch, bare, launch};
-pub(crate) use parse::{Stage, Then, Unparsed, first_pipeline};
+pub(crate) use launch::{Launch, command_name, launch};
+pub(crate) use parse::{ListOperator, ShellParseError, Stage, first_pipeline};
 pub(crate) use pasted::{joined_lines, without_prompt};
 pub(crate) use program::{Branch, Program};
-pub(crate) use session::{Files, Session, find_file};
+pub(crate) use session::{Session, StringMap, find_file};
 pub(crate) use well_known::advice;
 
 /// The maximum size of a file, or of the contents of a pipe.

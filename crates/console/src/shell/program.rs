@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Program {
-    pub(crate) rounds: VecDeque<Round>,
+    pub(crate) iterations: VecDeque<Iteration>,
     /// Whether the last iteration repeats until Ctrl-C.
     pub(crate) repeats: bool,
     /// The variables of a `while read` loop. Each input line is read into them, and starts one iteration.
@@ -16,7 +16,7 @@ pub(crate) struct Program {
     pub(crate) takes_input: bool,
     /// The time after which the program is interrupted as if by Ctrl-C (`timeout`).
     pub(crate) timeout_us: Option<Micros>,
-    /// The branch to follow after `rounds`, if those are the condition of an `if`, `while` or `until`.
+    /// The branch to follow after `iterations`, if those are the condition of an `if`, `while` or `until`.
     pub(crate) branch: Option<Branch>,
 }
 
@@ -31,7 +31,7 @@ pub(crate) struct Branch {
 
 /// One iteration of a program: its commands, and the variables that are set before they run.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Round {
+pub(crate) struct Iteration {
     pub(crate) variables: Vec<(String, String)>,
     pub(crate) text: Rc<str>,
 }
@@ -39,12 +39,12 @@ pub(crate) struct Round {
 impl Program {
     /// Creates a program that runs each command line once.
     pub(crate) fn from_texts(texts: impl IntoIterator<Item = String>) -> Self {
-        let round = |text: String| Round {
+        let round = |text: String| Iteration {
             variables: Vec::new(),
             text: text.into(),
         };
         Self {
-            rounds: texts.into_iter().map(round).collect(),
+            iterations: texts.into_iter().map(round).collect(),
             ..Self::default()
         }
     }
@@ -89,13 +89,13 @@ impl Program {
             let words = value
                 .splitn(names.len(), char::is_whitespace)
                 .chain(std::iter::repeat(""));
-            Round {
+            Iteration {
                 variables: names.iter().cloned().zip(words.map(str::to_owned)).collect(),
                 text: text.clone(),
             }
         };
         Self {
-            rounds: values.map(round).collect(),
+            iterations: values.map(round).collect(),
             ..Self::default()
         }
     }
@@ -109,7 +109,7 @@ impl Program {
 
     /// Returns this program with the iterations that `while read` makes of this input.
     pub(crate) fn reading(self, input: &str) -> Self {
-        match self.rounds.front() {
+        match self.iterations.front() {
             Some(round) if !self.reads.is_empty() => Self::for_each(&self.reads, input.lines(), &round.text),
             _ => self,
         }

@@ -7,16 +7,16 @@ use crate::screen::{Screen, Stream};
 use std::collections::BTreeMap;
 
 /// A map from names to contents, used for files, variables and aliases.
-pub(crate) type Files = BTreeMap<String, String>;
+pub(crate) type StringMap = BTreeMap<String, String>;
 
 /// The simulated installation directory of Kafka.
 const HOME: &str = "/opt/kafka";
 
 #[derive(Debug)]
 pub(crate) struct Session {
-    pub(crate) files: Files,
-    pub(crate) variables: Files,
-    pub(crate) aliases: Files,
+    pub(crate) files: StringMap,
+    pub(crate) variables: StringMap,
+    pub(crate) aliases: StringMap,
     /// The container that the user entered with `docker exec -it NAME bash`.
     pub(crate) container: Option<String>,
     pub(crate) names: BrokerNames,
@@ -27,11 +27,11 @@ pub(crate) struct Session {
 impl Default for Session {
     fn default() -> Self {
         Self {
-            files: Files::new(),
+            files: StringMap::new(),
             variables: ["KAFKA_HOME", "PWD"]
                 .map(|name| (name.to_owned(), HOME.to_owned()))
                 .into(),
-            aliases: Files::new(),
+            aliases: StringMap::new(),
             container: None,
             names: BrokerNames::default(),
             pipelines: 0,
@@ -40,7 +40,7 @@ impl Default for Session {
 }
 
 /// Returns the contents of a file. There are no directories, so any file with the same base name matches.
-pub(crate) fn find_file<'f>(files: &'f Files, name: &str) -> Option<&'f str> {
+pub(crate) fn find_file<'f>(files: &'f StringMap, name: &str) -> Option<&'f str> {
     fn last(path: &str) -> Option<&str> {
         path.rsplit(['/', '\\']).next()
     }
@@ -63,7 +63,7 @@ fn shipped_file(path: &str) -> Option<&'static str> {
     }
 }
 
-fn set(texts: &mut Files, name: &str, value: &str) {
+fn set(texts: &mut StringMap, name: &str, value: &str) {
     if texts.len() < MAX_FILES || texts.contains_key(name) {
         texts.insert(name.to_owned(), value.to_owned());
     }

@@ -8,7 +8,7 @@ use crate::hosts::TAKEN_FOR;
 use crate::prompt::Prompt;
 use crate::run::Run;
 use crate::screen::{Screen, Stream};
-use crate::shell::{MAX_FILES, Session, Unparsed, first_pipeline, joined_lines, without_prompt};
+use crate::shell::{MAX_FILES, Session, ShellParseError, first_pipeline, joined_lines, without_prompt};
 use partitura_engine::sim::World;
 use process::Process;
 use script::Script;
@@ -26,11 +26,11 @@ pub struct Terminal {
     /// Lines that were typed ahead; `None` is Ctrl-D.
     typed: VecDeque<Option<String>>,
     /// The lines so far of an incomplete multi-line command.
-    begun: Option<String>,
+    incomplete_command: Option<String>,
     /// The commands of the line that is being executed.
     script: Option<Script>,
     /// The hints already shown on which broker an address stands for, so that they are not repeated.
-    said: BTreeSet<String>,
+    shown_hints: BTreeSet<String>,
     status: i32,
 }
 
@@ -49,7 +49,7 @@ impl Terminal {
     pub fn interrupt(&mut self, run: &mut dyn Run) {
         self.screen.line(Stream::Echo, "^C");
         self.typed.clear();
-        self.begun = None;
+        self.incomplete_command = None;
         if let Some(script) = &mut self.script {
             script.interrupt(run, &self.session);
         }
@@ -95,7 +95,7 @@ impl Terminal {
         match &self.script {
             Some(_) if self.process().is_some_and(Process::reads_input) => Prompt::Record,
             Some(_) => Prompt::Running,
-            None if self.begun.is_some() => Prompt::Continuation,
+            None if self.incomplete_command.is_some() => Prompt::Continuation,
             None => Prompt::Command,
         }
     }
@@ -170,10 +170,10 @@ impl Terminal {
             return self.screen.write(stream, text);
         }
         for line in text.lines() {
-            if self.said.len() > MAX_FILES {
-                self.said.clear();
+            if self.shown_hints.len() > MAX_FILES {
+                self.shown_hints.clear();
             }
-            if !line.contains(TAKEN_FOR) || self.said.insert(line.to_owned()) {
+            if !line.contains(TAKEN_FOR) || self.shown_hints.insert(line.to_owned()) {
                 self.screen.line(stream, line);
             }
         }
@@ -181,7 +181,7 @@ impl Terminal {
 
     fn take_line(&mut self, prompt: &str, line: &str) {
         self.screen.line(Stream::Echo, &format!("{prompt}{line}"));
-        let text = match self.begun.take() {
+        let text = match self.incomplete_command.take() {
             Some(before) => joined_lines(&before, line),
             None => without_prompt(line),
         };
@@ -189,7 +189,7 @@ impl Terminal {
         while !rest.is_empty() {
             match first_pipeline(&rest, &self.session.variables, None) {
                 Ok((_, _, after)) => rest = after,
-                Err(Unparsed::Incomplete) => return self.begun = Some(text),
+                Err(ShellParseError::Incomplete) => return self.incomplete_command = Some(text),
                 Err(_) => break,
             }
         }

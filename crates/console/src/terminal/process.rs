@@ -6,10 +6,10 @@ use crate::job::Job;
 use crate::options::Options;
 use crate::run::Run;
 use crate::screen::{Screen, Stream};
-use crate::shell::{Files, advice, builtin};
-use crate::thrown::{Outcome, Stop, Thrown};
+use crate::shell::{StringMap, advice, builtin};
+use crate::thrown::{JavaException, Outcome, Stop};
 use crate::tools::Tool;
-use crate::{old_posts, tools};
+use crate::{obsolete, tools};
 use partitura_engine::base::{BrokerId, ErrorCode, Micros, Offset};
 
 /// `default.api.timeout.ms` of the admin client.
@@ -97,7 +97,7 @@ impl Process {
         }
     }
 
-    pub(super) fn interrupt(&mut self, run: &mut dyn Run, files: &Files) {
+    pub(super) fn interrupt(&mut self, run: &mut dyn Run, files: &StringMap) {
         if self.job().is_some() {
             self.step(run, files, true);
         } else {
@@ -107,7 +107,7 @@ impl Process {
     }
 
     /// Returns the exit status, once the command has ended.
-    pub(super) fn poll(&mut self, run: &mut dyn Run, files: &Files) -> Option<i32> {
+    pub(super) fn poll(&mut self, run: &mut dyn Run, files: &StringMap) -> Option<i32> {
         if matches!(self.state, State::Due(at) if at <= run.world().now()) {
             self.step(run, files, false);
         }
@@ -121,7 +121,7 @@ impl Process {
         }
     }
 
-    fn step(&mut self, run: &mut dyn Run, files: &Files, is_interrupted: bool) {
+    fn step(&mut self, run: &mut dyn Run, files: &StringMap, is_interrupted: bool) {
         let (now, refusals) = (run.world().now(), run.world().refused_requests());
         let waited_us = now.saturating_sub(*self.started_us.get_or_insert(now));
         let mut call = Call {
@@ -144,11 +144,11 @@ impl Process {
                 status,
                 offset,
                 refusals,
-            } => answer(&call, *offset, *refusals).and(Err(Stop::Exit(*status))),
+            } => await_commit(&call, *offset, *refusals).and(Err(Stop::Exit(*status))),
             _ => start(self.tool, &mut call).and(Err(Stop::Exit(0))),
         };
         (self.broker, self.user) = (call.broker, call.user.clone());
-        let report = |call: &Call, thrown: &Thrown| self.tool.map_or(1, |tool| (tool.report)(call, thrown));
+        let report = |call: &Call, thrown: &JavaException| self.tool.map_or(1, |tool| (tool.report)(call, thrown));
         let status = match outcome {
             Ok(()) => return self.release(),
             Err(Stop::Runs(job)) => {
@@ -175,7 +175,7 @@ impl Process {
             Err(Stop::Wait { call: name, .. }) => {
                 self.held.take();
                 let message = format!("Timed out waiting for a node assignment. Call: {name}");
-                report(&call, &Thrown::api("Timeout", &message).in_future())
+                report(&call, &JavaException::api("Timeout", &message).in_future())
             }
             Err(Stop::Exit(status)) => status,
             Err(Stop::Threw(thrown)) => report(&call, &thrown),
@@ -185,7 +185,7 @@ impl Process {
                     .write(Stream::Usage, &self.tool.map(Tool::help).unwrap_or_default());
                 1
             }
-            Err(Stop::Ours(line)) => {
+            Err(Stop::Unsupported(line)) => {
                 call.note(&line);
                 1
             }
@@ -213,7 +213,7 @@ impl Process {
             .for_each(|(stream, text)| self.shown.write(*stream, text));
         let errors = output.iter().filter(|(stream, _)| *stream == Stream::Err);
         let errors: String = errors.map(|(_, text)| text.as_str()).collect();
-        if let Some(line) = old_posts::replacement(&self.words, &errors) {
+        if let Some(line) = obsolete::replacement(&self.words, &errors) {
             self.shown.line(Stream::Note, line);
         }
     }
@@ -230,7 +230,7 @@ fn start(tool: Option<&'static Tool>, call: &mut Call) -> Outcome {
         }
         _ => {
             call.err(&format!("{name}: command not found"));
-            if old_posts::replacement(call.words, name).is_none() {
+            if obsolete::replacement(call.words, name).is_none() {
                 call.note("Type help to see the commands of this terminal.");
             }
             Err(Stop::Exit(127))
@@ -240,13 +240,15 @@ fn start(tool: Option<&'static Tool>, call: &mut Call) -> Outcome {
 
 /// Checks that a tool's changes are committed and known to its broker. Returns `Stop::Wait` until then, or the
 /// exception if a request was rejected.
-fn answer(call: &Call, offset: Offset, refusals: u64) -> Outcome {
+fn await_commit(call: &Call, offset: Offset, refusals: u64) -> Outcome {
     let world = call.world();
     if let Some(last) = world.last_not_done().filter(|_| world.refused_requests() > refusals) {
         call.screen.take();
-        return Err(Thrown::from_error(last.error.unwrap_or(ErrorCode::UnknownServerError))
-            .in_future()
-            .into());
+        return Err(
+            JavaException::from_error(last.error.unwrap_or(ErrorCode::UnknownServerError))
+                .in_future()
+                .into(),
+        );
     }
     if world.is_admin_busy() || call.image().offset < offset.min(world.metadata().offset) {
         let why = "The cluster has not confirmed the change yet.".to_owned();

@@ -5,7 +5,8 @@ use crate::call::Call;
 use crate::run::Run;
 use crate::screen::{Screen, Stream};
 use crate::shell::{
-    Branch, Flags, Launch, MAX_BYTES, Program, Session, Stage, Then, Unparsed, find_file, first_pipeline, launch,
+    Branch, Flags, Launch, ListOperator, MAX_BYTES, Program, Session, ShellParseError, Stage, find_file,
+    first_pipeline, launch,
 };
 use partitura_engine::base::{BrokerId, Micros, Random};
 use partitura_engine::sim::World;
@@ -15,7 +16,7 @@ use std::collections::VecDeque;
 /// The maximum nesting depth of scripts.
 const MAX_DEPTH: usize = 16;
 /// The maximum number of iterations of `while` and `until`. A script must end even if its condition never changes.
-const MAX_ROUNDS: u32 = 1_000;
+const MAX_ITERATIONS: u32 = 1_000;
 /// This much output counts as one pipeline in the budget of a poll.
 const BYTES_PER_PIPELINE: usize = 1_000;
 
@@ -23,7 +24,7 @@ const BYTES_PER_PIPELINE: usize = 1_000;
 pub(super) struct Script {
     program: Program,
     /// The condition for running the next pipeline, and the text of all remaining pipelines.
-    rest: Option<(Then, String)>,
+    rest: Option<(ListOperator, String)>,
     /// The outputs collected so far for the `$(…)` substitutions of the next pipeline.
     outputs: Vec<String>,
     /// The exit status of the last `$(…)` substitution. An assignment exits with this status.
@@ -143,14 +144,14 @@ impl Script {
             } else if self.rest.is_some() {
                 *budget = budget.checked_sub(1)?;
                 self.start_pipeline(session, run.world());
-            } else if let Some(round) = self.program.rounds.pop_front() {
-                self.rest = Some((Then::Always, round.text.to_string()));
+            } else if let Some(round) = self.program.iterations.pop_front() {
+                self.rest = Some((ListOperator::Always, round.text.to_string()));
                 round
                     .variables
                     .iter()
                     .for_each(|(name, value)| session.set_variable(name, value));
                 if self.program.repeats {
-                    self.program.rounds.push_back(round);
+                    self.program.iterations.push_back(round);
                     // Yield, so that simulated time can advance during an endless loop.
                     if std::mem::replace(&mut has_repeated, true) {
                         return None;
@@ -169,7 +170,7 @@ impl Script {
         self.choices += 1;
         if !self.program.choose(branch, self.status) {
             self.status = 0;
-        } else if self.choices > MAX_ROUNDS {
+        } else if self.choices > MAX_ITERATIONS {
             self.program = Program::default();
             self.fail(Stream::Note, "This loop has had 1,000 rounds, so it ends here.");
         }
@@ -186,7 +187,7 @@ impl Script {
             .or_insert_with(|| joined(brokers, ","));
         variables.insert("?".to_owned(), self.status.to_string());
         variables.insert("RANDOM".to_owned(), random.to_string());
-        let is_due = then == Then::Always || (then == Then::IfSuccess) == (self.status == 0);
+        let is_due = then == ListOperator::Always || (then == ListOperator::IfSuccess) == (self.status == 0);
         match first_pipeline(&text, variables, is_due.then_some(&self.outputs)) {
             Ok((stages, next, rest)) => {
                 if std::mem::take(&mut self.outputs).is_empty() {
@@ -199,14 +200,14 @@ impl Script {
                     self.start_stage(self.input.clone(), session, world);
                 }
             }
-            Err(Unparsed::Needs(commands)) => {
+            Err(ShellParseError::NeedsSubstitution(commands)) => {
                 (self.rest, self.stage) = (Some((then, text)), Stage::default());
                 self.running = self
                     .inner(Program::once(&commands), None, world)
                     .map(Running::Substitution);
             }
-            Err(Unparsed::Wrong(why)) => self.fail(Stream::Note, why),
-            Err(Unparsed::Incomplete) => self.fail(Stream::Note, "The command is not complete."),
+            Err(ShellParseError::Invalid(why)) => self.fail(Stream::Note, why),
+            Err(ShellParseError::Incomplete) => self.fail(Stream::Note, "The command is not complete."),
         }
     }
 
@@ -250,7 +251,7 @@ impl Script {
             Some(name) if name == "/dev/null" => Some(String::new()),
             Some(name) if find_file(&session.files, &name).is_none() => {
                 self.fail(Stream::Err, &format!("{name}: No such file or directory"));
-                return self.screen.line(Stream::Note, crate::old_posts::NO_FILE);
+                return self.screen.line(Stream::Note, crate::obsolete::NO_FILE);
             }
             from => from.and_then(|name| find_file(&session.files, &name).map(str::to_owned)),
         };

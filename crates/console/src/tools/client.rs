@@ -3,7 +3,7 @@
 
 use crate::access::USER;
 use crate::call::Call;
-use crate::thrown::{Outcome, Stop, Thrown, usage};
+use crate::thrown::{JavaException, Outcome, Stop, usage};
 use partitura_engine::base::ErrorCode;
 use partitura_engine::setup::Setting;
 use partitura_engine::trace::{AdminCall, Fields};
@@ -34,7 +34,7 @@ pub(super) fn properties(call: &Call, [name, old, file, old_file]: [&str; 4], wa
 
 /// Returns the properties that are simulated, validated against their [definitions](ConfigDefinition). All others are
 /// dropped, so that no password ends up in a run's link.
-pub(super) fn simulated(call: &Call, properties: &Fields, table: &'static str) -> Result<Fields, Thrown> {
+pub(super) fn simulated(call: &Call, properties: &Fields, table: &'static str) -> Result<Fields, JavaException> {
     let (mut fields, mut others) = (Fields::default(), Vec::new());
     let user = call.user_in(properties);
     user.iter().for_each(|user| fields.set(USER, user));
@@ -43,7 +43,7 @@ pub(super) fn simulated(call: &Call, properties: &Fields, table: &'static str) -
             None if user.is_some() && (name.starts_with("sasl.") || name == Setting::SECURITY_PROTOCOL.name) => {}
             Some(definition) => {
                 let checked = definition.check(name, value.unwrap_or_default().trim());
-                fields.set(name, &checked.map_err(|message| Thrown::config(&message))?);
+                fields.set(name, &checked.map_err(|message| JavaException::config(&message))?);
             }
             None => others.push(name),
         }
@@ -72,8 +72,8 @@ pub(super) fn warn_of_topic(call: &Call, client: &str, topic: &str, error: &str)
 }
 
 /// `TopicAuthorizationException`, as a producer or a consumer throws it.
-pub(super) fn not_authorized(topic: &str) -> Thrown {
-    Thrown::api(
+pub(super) fn not_authorized(topic: &str) -> JavaException {
+    JavaException::api(
         "TopicAuthorization",
         &format!("Not authorized to access topics: [{topic}]"),
     )
@@ -81,7 +81,7 @@ pub(super) fn not_authorized(topic: &str) -> Thrown {
 
 /// Checks that the client may fetch a topic's metadata. If the brokers would auto-create the topic, the client also
 /// needs permission to create it.
-pub(super) fn authorize_metadata(call: &Call, client: &str, topic: &str) -> Result<(), Thrown> {
+pub(super) fn authorize_metadata(call: &Call, client: &str, topic: &str) -> Result<(), JavaException> {
     let is_created = call.world().setup().broker.auto_create_topics && call.partitions(topic).is_empty();
     let is_allowed = |api| call.authorize(api, topic).is_ok();
     if is_allowed(AdminApi::DescribeTopics) && (!is_created || is_allowed(AdminApi::CreateTopics)) {
@@ -94,11 +94,11 @@ pub(super) fn authorize_metadata(call: &Call, client: &str, topic: &str) -> Resu
 }
 
 /// Fails as `send()` does for a user without write permission. With `acks=0` there is no error, and the record is lost.
-pub(super) fn authorize_send(call: &Call, client: &str, topic: &str, properties: &Fields) -> Result<(), Thrown> {
+pub(super) fn authorize_send(call: &Call, client: &str, topic: &str, properties: &Fields) -> Result<(), JavaException> {
     if let Some(id) = properties.get(Setting::TRANSACTIONAL_ID)
         && !call.has_permission(AclOperation::Write, ResourceType::TransactionalId, id)
     {
-        return Err(Thrown::from_error(ErrorCode::TransactionalIdAuthorizationFailed));
+        return Err(JavaException::from_error(ErrorCode::TransactionalIdAuthorizationFailed));
     }
     let may_write = call.has_permission(AclOperation::Write, ResourceType::Topic, topic);
     authorize_metadata(call, client, topic)?;
@@ -114,7 +114,7 @@ pub(super) fn authorize_send(call: &Call, client: &str, topic: &str, properties:
     if gets_id || !is_idempotent(properties) || properties.get(Setting::TRANSACTIONAL_ID).is_some() {
         return Err(not_authorized(topic));
     }
-    let thrown = Thrown::from_error(ErrorCode::ClusterAuthorizationFailed);
+    let thrown = JavaException::from_error(ErrorCode::ClusterAuthorizationFailed);
     let line = format!("[{client}] Aborting producer batches due to fatal error");
     call.log("ERROR", &line, "clients.producer.internals.Sender");
     call.err(&thrown.to_string());

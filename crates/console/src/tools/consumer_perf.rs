@@ -2,7 +2,7 @@
 
 use super::client::{properties, simulated};
 use super::consumer::subscribe;
-use super::{Tool, message_and_trace, misread_with_help};
+use super::{Tool, message_and_trace, option_error_with_help};
 use crate::call::Call;
 use crate::clock;
 use crate::job::Job;
@@ -33,7 +33,7 @@ pub(super) static TOOL: Tool = Tool {
 --date-format PATTERN
 --print-metrics",
     syntax: None,
-    misread: misread_with_help,
+    report_option_error: option_error_with_help,
     report: message_and_trace,
     run,
 };
@@ -99,7 +99,7 @@ fn run(call: &mut Call) -> Outcome {
     if !call.options.has("hide-header") {
         call.out(HEADER);
     }
-    Err(Stop::Runs(Box::new(Reading {
+    Err(Stop::Runs(Box::new(ConsumerPerfJob {
         group,
         fields,
         wanted,
@@ -111,7 +111,7 @@ fn run(call: &mut Call) -> Outcome {
     })))
 }
 
-struct Reading {
+struct ConsumerPerfJob {
     group: String,
     fields: Fields,
     wanted: u64,
@@ -123,7 +123,7 @@ struct Reading {
     joined_us: Option<Micros>,
 }
 
-impl Reading {
+impl ConsumerPerfJob {
     fn stop(&self, call: &mut Call, status: i32) -> Outcome {
         if let Some(node) = self
             .consumer
@@ -153,7 +153,7 @@ impl Reading {
     }
 }
 
-impl Job for Reading {
+impl Job for ConsumerPerfJob {
     fn poll(&mut self, call: &mut Call) -> Outcome {
         let topic = self
             .fields

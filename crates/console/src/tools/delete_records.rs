@@ -1,9 +1,9 @@
 //! `kafka-delete-records` (`DeleteRecordsCommand`, KIP-107).
 
-use super::{Tool, json, message_and_trace, misread_with_trace};
+use super::{Tool, json, message_and_trace, option_error_with_trace};
 use crate::call::Call;
-use crate::hash_order::{TopicPartition, partitions_by_hash, twice};
-use crate::thrown::{Outcome, Stop, Thrown};
+use crate::hash_order::{TopicPartition, first_duplicate, partitions_by_hash};
+use crate::thrown::{JavaException, Outcome, Stop};
 use partitura_engine::base::{ErrorCode, Offset};
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::AdminApi;
@@ -17,7 +17,7 @@ pub(super) static TOOL: Tool = Tool {
 The offset -1 deletes all records.
 --offset-json-file FILE  the partitions and their offsets"#,
     syntax: None,
-    misread: misread_with_trace,
+    report_option_error: option_error_with_trace,
     report: message_and_trace,
     run,
 };
@@ -26,11 +26,11 @@ fn run(call: &mut Call) -> Outcome {
     call.options.require("bootstrap-server offset-json-file")?;
     let offsets = offsets(&call.read_text(&call.options.text("offset-json-file")?)?)?;
     let mut partitions: Vec<TopicPartition> = offsets.iter().map(|(partition, _)| partition.clone()).collect();
-    if twice(&partitions).is_some() {
+    if first_duplicate(&partitions).is_some() {
         let mut repeated = partitions.clone();
         repeated.retain(|one| partitions.iter().filter(|other| *other == one).count() > 1);
         let repeated = joined(crate::hash_order::sorted(repeated), ",");
-        return Err(Thrown::failed(&format!(
+        return Err(JavaException::failed(&format!(
             "Offset json file contains duplicate topic partitions: {repeated}"
         ))
         .into());
@@ -69,7 +69,7 @@ fn run(call: &mut Call) -> Outcome {
     Ok(())
 }
 
-fn offsets(text: &str) -> Result<Vec<(TopicPartition, i64)>, Thrown> {
+fn offsets(text: &str) -> Result<Vec<(TopicPartition, i64)>, JavaException> {
     if serde_json::from_str::<Value>(text).is_err() {
         return Err(json::operation("The input string is not a valid JSON"));
     }
@@ -123,7 +123,10 @@ fn report(call: &Call, partition: &TopicPartition, error: ErrorCode) {
         error.name()
     );
     call.log_of_admin(&message, "DeleteRecordsHandler");
-    call.out(&format!("partition: {partition}\terror: {}", Thrown::from_error(error)));
+    call.out(&format!(
+        "partition: {partition}\terror: {}",
+        JavaException::from_error(error)
+    ));
     call.screen
         .note_once("The exit status is 0, although not all records were deleted.");
     if error == ErrorCode::PolicyViolation {

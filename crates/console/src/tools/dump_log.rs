@@ -1,11 +1,11 @@
 //! `kafka-dump-log` (`DumpLogSegments`): prints the batches of a segment, and its indexes.
 
-use super::consumer::Shown;
+use super::consumer::FormattedRecord;
 use super::{Tool, uncaught};
 use crate::call::Call;
 use crate::clock::START_MS;
 use crate::options::not_a_number;
-use crate::thrown::{Outcome, Stop, Thrown};
+use crate::thrown::{JavaException, Outcome, Stop};
 use partitura_engine::log::{Log, LogEntry, Timestamp};
 use partitura_engine::server::broker::log_dir;
 use partitura_format::joined;
@@ -30,7 +30,7 @@ pub(super) static TOOL: Tool = Tool {
 --share-group-state-decoder
 --remote-log-metadata-decoder",
     syntax: None,
-    misread: uncaught,
+    report_option_error: uncaught,
     report: |call, thrown| {
         uncaught(call, thrown);
         1
@@ -45,14 +45,14 @@ fn run(call: &mut Call) -> Outcome {
     if let Some(name) = call.options.among("bootstrap-server command-config").first() {
         call.note("This tool reads files, and asks no broker.");
         let message = format!("{name} is not a recognized option");
-        return Err(Thrown::new("joptsimple.UnrecognizedOptionException", &message).into());
+        return Err(JavaException::new("joptsimple.UnrecognizedOptionException", &message).into());
     }
     call.options.require("files")?;
     let others =
         "cluster-metadata-decoder transaction-log-decoder share-group-state-decoder remote-log-metadata-decoder";
     if let Some(decoder) = call.options.among(others).first() {
         let instead = "kafka-metadata-quorum, kafka-transactions and kafka-share-groups show that state.";
-        return Err(Stop::Ours(format!("--{decoder} is not simulated. {instead}")));
+        return Err(Stop::Unsupported(format!("--{decoder} is not simulated. {instead}")));
     }
     call.options
         .text("files")?
@@ -68,7 +68,7 @@ fn dump(call: &Call, path: &str) -> Outcome {
     if matches!(ending, "snapshot" | "txnindex" | "checkpoint") {
         let line = "Only .log, .index and .timeindex are simulated. kafka-transactions describe-producers shows the \
         producers.";
-        return Err(Stop::Ours(line.to_owned()));
+        return Err(Stop::Unsupported(line.to_owned()));
     } else if !matches!(ending, "log" | "index" | "timeindex") {
         call.err(&format!("Ignoring unknown file {path}"));
         return Ok(());
@@ -92,7 +92,7 @@ fn dump(call: &Call, path: &str) -> Outcome {
             }
         });
         let path = format!("{}.log", path.trim_end_matches(ending).trim_end_matches('.'));
-        return Err(Thrown::new("java.nio.file.NoSuchFileException", &path).into());
+        return Err(JavaException::new("java.nio.file.NoSuchFileException", &path).into());
     };
     let id = call.id(broker);
     if !folder.starts_with(&format!("{}/", log_dir(id))) {
@@ -244,7 +244,7 @@ fn records(call: &Call, entry: &LogEntry, kind: &str, has_data: bool) {
         ));
     }
     for (index, record) in batch.records().iter().enumerate() {
-        let (shown, mut line) = (Shown::from_entry(call, None, entry, index), "|".to_owned());
+        let (shown, mut line) = (FormattedRecord::from_entry(call, None, entry, index), "|".to_owned());
         if has_metadata {
             let names = shown.headers.iter().filter_map(|header| header.split(':').next());
             line += &format!(

@@ -1,9 +1,9 @@
 //! `kafka-features` (`FeatureCommand`).
 
-use super::{Tool, message_and_trace, misread_with_trace};
+use super::{Tool, message_and_trace, option_error_with_trace};
 use crate::call::Call;
 use crate::subcommands::Syntax;
-use crate::thrown::{Outcome, Stop, Thrown};
+use crate::thrown::{JavaException, Outcome, Stop};
 use partitura_engine::server::controller::Controller;
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::{
@@ -20,7 +20,7 @@ downgrade --feature NAME=LEVEL       lowers a level, if no metadata is lost
 disable --feature NAME               switches a feature off
 version-mapping --release-version 4.0  the levels of a release",
     syntax: Some(&SYNTAX),
-    misread: misread_with_trace,
+    report_option_error: option_error_with_trace,
     report: message_and_trace,
     run,
 };
@@ -86,7 +86,7 @@ fn named_levels(call: &Call, has_level: bool) -> Outcome<Levels> {
             None => None,
         };
         let Some((name, level)) = named else {
-            return Err(Stop::Ours(format!(
+            return Err(Stop::Unsupported(format!(
                 "A feature is a name and a level of 0 to 255, such as group.version=1, and not {text}."
             )));
         };
@@ -110,7 +110,7 @@ fn dependencies(call: &Call) -> Outcome {
     for (name, level) in named_levels(call, true)? {
         let known = Feature::named(&name).filter(|feature| KafkaVersion::V4_4.supported(*feature).contains(&level));
         call.out(&match known.map(|feature| feature.required_metadata_level(level)) {
-            None => return Err(Stop::Ours(format!("Kafka 4.4 has no level {level} of {name}."))),
+            None => return Err(Stop::Unsupported(format!("Kafka 4.4 has no level {level} of {name}."))),
             Some(None) => format!("{name}={level} has no dependencies."),
             Some(Some(needed)) => {
                 let release = metadata_name(needed).unwrap_or_default();
@@ -171,7 +171,7 @@ fn wanted_levels(call: &Call, command: &str) -> Outcome<Levels> {
             let is_named = |(_, level): &(String, u8)| *level > 0 || command != "upgrade";
             Ok(all.into_iter().filter(is_named).collect())
         }
-        None if levels.is_empty() => Err(Thrown::illegal("Feature updates can not be null or empty.").into()),
+        None if levels.is_empty() => Err(JavaException::illegal("Feature updates can not be null or empty.").into()),
         None => Ok(levels),
     }
 }

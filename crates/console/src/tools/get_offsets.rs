@@ -4,7 +4,7 @@ use super::{Tool, is_internal, topic_filter};
 use crate::call::Call;
 use crate::clock;
 use crate::hash_order::{TopicPartition, sorted};
-use crate::thrown::{Outcome, Stop, Thrown};
+use crate::thrown::{JavaException, Outcome, Stop};
 use partitura_engine::wire::OffsetSpec;
 use regex_lite::Regex;
 use std::ops::Range;
@@ -19,14 +19,14 @@ pub(super) static TOOL: Tool = Tool {
 --time earliest-local|latest-tiered|earliest-pending-upload  the offsets of tiered storage
 --exclude-internal-topics  leaves out Kafka's own topics",
     syntax: None,
-    misread: |call, thrown| Stop::Exit(report(call, thrown)),
+    report_option_error: |call, thrown| Stop::Exit(report(call, thrown)),
     report,
     run,
 };
 
-fn report(call: &Call, thrown: &Thrown) -> i32 {
+fn report(call: &Call, thrown: &JavaException) -> i32 {
     call.err(&format!("Error occurred: {}", thrown.message));
-    if thrown.class.starts_with("java.") && thrown.class != Thrown::illegal("").class {
+    if thrown.class.starts_with("java.") && thrown.class != JavaException::illegal("").class {
         call.err(&format!("{}\n", thrown.trace()));
     }
     1
@@ -46,7 +46,7 @@ fn run(call: &mut Call) -> Outcome {
             .any(|(topic, range)| topic.is_match(&one.topic) && range.contains(&one.index))
     });
     if partitions.is_empty() {
-        return Err(Thrown::illegal("Could not match any topic-partitions with the specified filters").into());
+        return Err(JavaException::illegal("Could not match any topic-partitions with the specified filters").into());
     }
     // The real tool sorts by name as a string, so partition 10 comes before 2.
     for (_, partition) in sorted(partitions.into_iter().map(|one| (one.to_string(), one)).collect()) {
@@ -66,7 +66,7 @@ fn spec(time: &str) -> Outcome<OffsetSpec> {
         "-5" | "latest-tiered" => OffsetSpec::LatestTiered,
         "-6" | "earliest-pending-upload" => OffsetSpec::EarliestPendingUpload,
         _ => OffsetSpec::Since(clock::timestamp(time.parse().map_err(|_| {
-            Thrown::illegal(&format!(
+            JavaException::illegal(&format!(
                 "Malformed time argument {time}. Please use -1 or latest / -2 or earliest / -3 or max-timestamp / -4 or earliest-local / -5 or latest-tiered / -6 or earliest-pending-upload, or a specified long format timestamp"
             ))
         })?)),
@@ -78,7 +78,9 @@ fn filters(call: &Call) -> Outcome<Vec<(Regex, Range<i64>)>> {
     let mut filters = Vec::new();
     if let Some(rules) = call.options.value("topic-partitions")? {
         if !call.options.among("topic partitions").is_empty() {
-            return Err(Thrown::illegal("--topic-partitions cannot be used with --topic or --partitions").into());
+            return Err(
+                JavaException::illegal("--topic-partitions cannot be used with --topic or --partitions").into(),
+            );
         }
         for rule in rules.split(',') {
             let (topic, partitions) = rule.split_once(':').unwrap_or((rule, ""));
@@ -93,7 +95,8 @@ fn filters(call: &Call) -> Outcome<Vec<(Regex, Range<i64>)>> {
                 Some((from, to)) => bound(from, 0).zip(bound(to, i64::MAX)),
                 None => bound(partitions, 0).zip(bound(partitions, i64::MAX - 1).map(|last| last + 1)),
             };
-            let (from, to) = range.ok_or_else(|| Thrown::illegal(&format!("Invalid rule specification: {rule}")))?;
+            let (from, to) =
+                range.ok_or_else(|| JavaException::illegal(&format!("Invalid rule specification: {rule}")))?;
             filters.push((topic_filter(if topic.is_empty() { ".*" } else { topic })?, from..to));
         }
         return Ok(filters);
@@ -103,7 +106,7 @@ fn filters(call: &Call) -> Outcome<Vec<(Regex, Range<i64>)>> {
     for number in listed.split_terminator(',') {
         let wrong =
             format!("--partitions expects a comma separated list of numeric partition ids, but received: {listed}");
-        let index = i64::from(number.parse::<i32>().map_err(|_| Thrown::illegal(&wrong))?);
+        let index = i64::from(number.parse::<i32>().map_err(|_| JavaException::illegal(&wrong))?);
         filters.push((topic.clone(), index..index + 1));
     }
     Ok(if filters.is_empty() {

@@ -1,16 +1,16 @@
 //! The JSON files of `kafka-reassign-partitions`, `kafka-leader-election` and `kafka-delete-records`.
 
 use crate::hash_order::TopicPartition;
-use crate::thrown::Thrown;
+use crate::thrown::JavaException;
 use serde_json::Value;
 
-pub(super) fn operation(message: &str) -> Thrown {
-    Thrown::new("org.apache.kafka.tools.AdminOperationException", message)
+pub(super) fn operation(message: &str) -> JavaException {
+    JavaException::new("org.apache.kafka.tools.AdminOperationException", message)
 }
 
 /// Parses the text of a JSON file and checks its `version`. Of the syntax errors, only an unrecognized token gets
 /// Jackson's wording.
-pub(super) fn parse(text: &str) -> Result<Value, Thrown> {
+pub(super) fn parse(text: &str) -> Result<Value, JavaException> {
     let json: Value = serde_json::from_str(text).map_err(|error| {
         let line = text.lines().nth(error.line().saturating_sub(1)).unwrap_or_default();
         let rest = line.get(error.column().saturating_sub(1)..).unwrap_or_default();
@@ -22,7 +22,7 @@ pub(super) fn parse(text: &str) -> Result<Value, Thrown> {
         };
         let source = "REDACTED (`StreamReadFeature.INCLUDE_SOURCE_IN_LOCATION` disabled)";
         let message = format!("{problem}\n at [Source: {source}; line: {}, column: {}]", error.line(), error.column());
-        Thrown::new("com.fasterxml.jackson.core.JsonParseException", &message).inside(&operation("").class, Some(&message))
+        JavaException::new("com.fasterxml.jackson.core.JsonParseException", &message).wrapped_in(&operation("").class, Some(&message))
     })?;
     match json["version"].as_i64() {
         None | Some(1) => Ok(json),
@@ -35,17 +35,17 @@ pub(super) fn items<'j>(json: &'j Value, field: &str) -> &'j [Value] {
     json[field].as_array().map_or(&[], Vec::as_slice)
 }
 
-pub(super) fn missing(field: &str) -> Thrown {
+pub(super) fn missing(field: &str) -> JavaException {
     let message = format!("No such field exists: `{field}`");
-    Thrown::new("com.fasterxml.jackson.databind.JsonMappingException", &message)
+    JavaException::new("com.fasterxml.jackson.databind.JsonMappingException", &message)
 }
 
-pub(super) fn unexpected(what: &str, found: &Value) -> Thrown {
-    Thrown::new(&missing("").class, &format!("Expected {what}, received {found}"))
+pub(super) fn unexpected(what: &str, found: &Value) -> JavaException {
+    JavaException::new(&missing("").class, &format!("Expected {what}, received {found}"))
 }
 
 /// Reads `{"topic": "orders"}`.
-pub(super) fn topic(item: &Value) -> Result<&str, Thrown> {
+pub(super) fn topic(item: &Value) -> Result<&str, JavaException> {
     match &item["topic"] {
         _ if !item.is_object() => Err(unexpected("JSON object", item)),
         Value::Null => Err(missing("topic")),
@@ -54,7 +54,7 @@ pub(super) fn topic(item: &Value) -> Result<&str, Thrown> {
 }
 
 /// Reads `{"topic": "orders", "partition": 0}`.
-pub(super) fn partition(item: &Value) -> Result<TopicPartition, Thrown> {
+pub(super) fn partition(item: &Value) -> Result<TopicPartition, JavaException> {
     let (topic, index) = (topic(item)?, &item["partition"]);
     let wrong = || {
         if index.is_null() {

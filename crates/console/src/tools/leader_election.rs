@@ -1,10 +1,10 @@
 //! `kafka-leader-election` (`LeaderElectionCommand`).
 
-use super::{Tool, json, message_and_trace, misread_with_trace};
+use super::{Tool, json, message_and_trace, option_error_with_trace};
 use crate::call::Call;
-use crate::hash_order::{TopicPartition, partitions_by_hash, sorted, twice};
-use crate::options::unconverted;
-use crate::thrown::{Outcome, Stop, Thrown};
+use crate::hash_order::{TopicPartition, first_duplicate, partitions_by_hash, sorted};
+use crate::options::conversion_error;
+use crate::thrown::{JavaException, Outcome, Stop};
 use partitura_engine::base::ErrorCode;
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::{AdminApi, PartitionState};
@@ -20,7 +20,7 @@ pub(super) static TOOL: Tool = Tool {
 --path-to-json-file FILE  {\"partitions\": [{\"topic\": \"orders\", \"partition\": 0}]}
 --admin.config FILE",
     syntax: None,
-    misread: misread_with_trace,
+    report_option_error: option_error_with_trace,
     report: message_and_trace,
     run,
 };
@@ -32,7 +32,7 @@ fn run(call: &mut Call) -> Outcome {
     if call.authorize(AdminApi::ElectLeaders, "").is_err() {
         let message = "Not authorized to perform leader election";
         call.out(message);
-        return Err(Thrown::failed(message).into());
+        return Err(JavaException::failed(message).into());
     }
     // No election is needed if the partition has any leader (unclean), or if its first replica leads (preferred).
     let is_right = |state: &PartitionState| match kind {
@@ -72,10 +72,10 @@ fn run(call: &mut Call) -> Outcome {
     }
     let mut suppressed = String::new();
     for partition in &failed {
-        let unknown = |what: &str| Thrown::api("UnknownTopicOrPartition", what);
+        let unknown = |what: &str| JavaException::api("UnknownTopicOrPartition", what);
         let why = match call.state(partition) {
-            Some(_) if kind == "UNCLEAN" => Thrown::from_error(ErrorCode::EligibleLeadersNotAvailable),
-            Some(_) => Thrown::from_error(ErrorCode::PreferredLeaderNotAvailable),
+            Some(_) if kind == "UNCLEAN" => JavaException::from_error(ErrorCode::EligibleLeadersNotAvailable),
+            Some(_) => JavaException::from_error(ErrorCode::PreferredLeaderNotAvailable),
             None if call.partitions(&partition.topic).is_empty() => {
                 unknown(&format!("No such topic as {}", partition.topic))
             }
@@ -89,14 +89,17 @@ fn run(call: &mut Call) -> Outcome {
     if failed.is_empty() {
         return Ok(());
     }
-    let thrown = Thrown::failed(&format!("{} replica(s) could not be elected", failed.len()));
+    let thrown = JavaException::failed(&format!("{} replica(s) could not be elected", failed.len()));
     call.err(&format!("{}\n{thrown}{suppressed}\n", thrown.message));
     Err(Stop::Exit(1))
 }
 
 /// Validates the options. Returns the election type and the partitions, where `None` means all partitions.
 fn check(call: &Call) -> Outcome<(&'static str, Option<Vec<TopicPartition>>)> {
-    let (options, fail) = (&call.options, |message: &str| Err(Thrown::failed(message).into()));
+    let (options, fail) = (
+        &call.options,
+        |message: &str| Err(JavaException::failed(message).into()),
+    );
     let missing: Vec<&str> = ["bootstrap-server", "election-type"]
         .into_iter()
         .filter(|name| !options.has(name))
@@ -120,8 +123,8 @@ fn check(call: &Call) -> Outcome<(&'static str, Option<Vec<TopicPartition>>)> {
         .find(|kind| kind.eq_ignore_ascii_case(&given))
         .ok_or_else(|| {
             let message = format!("Value [{given}] is not one of [[PREFERRED,UNCLEAN]]");
-            unconverted(
-                Thrown::new("joptsimple.ValueConversionException", &message),
+            conversion_error(
+                JavaException::new("joptsimple.ValueConversionException", &message),
                 "election-type",
                 &given,
             )
@@ -130,7 +133,7 @@ fn check(call: &Call) -> Outcome<(&'static str, Option<Vec<TopicPartition>>)> {
         call.out("Option --admin.config has been deprecated and will be removed in a future version. Use --command-config instead.");
     }
     if let Some(file) = options.value("path-to-json-file")? {
-        let text = call.read_text(&file).map_err(Thrown::in_runtime)?;
+        let text = call.read_text(&file).map_err(JavaException::in_runtime)?;
         let file = json::parse(&text).map_err(|_| json::operation("Replica election data is empty"))?;
         if !file["partitions"].is_array() {
             return Err(json::operation("Replica election data is missing \"partitions\" field").into());
@@ -139,7 +142,7 @@ fn check(call: &Call) -> Outcome<(&'static str, Option<Vec<TopicPartition>>)> {
             .iter()
             .map(json::partition)
             .collect::<Result<Vec<_>, _>>()?;
-        if let Some(partition) = twice(&partitions) {
+        if let Some(partition) = first_duplicate(&partitions) {
             let message = format!("Replica election data contains duplicate partitions: [{partition}]");
             return Err(json::operation(&message).into());
         }

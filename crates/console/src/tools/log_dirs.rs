@@ -1,6 +1,6 @@
 //! `kafka-log-dirs` (`LogDirsCommand`, KIP-113).
 
-use super::{Tool, message_and_trace, misread_with_trace};
+use super::{Tool, message_and_trace, option_error_with_trace};
 use crate::call::Call;
 use crate::hash_order::{TopicPartition, partitions_by_hash, sorted};
 use crate::options::not_a_number;
@@ -17,7 +17,7 @@ pub(super) static TOOL: Tool = Tool {
 --topic-list NAMES  only these topics, with commas between them
 --broker-list IDS  only these brokers, such as 1,2",
     syntax: None,
-    misread: misread_with_trace,
+    report_option_error: option_error_with_trace,
     report: message_and_trace,
     run,
 };

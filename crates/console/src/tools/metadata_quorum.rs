@@ -1,12 +1,12 @@
 //! `kafka-metadata-quorum` (`MetadataQuorumCommand`). Voters have directory ids if `kraft.version` is at least 1.
 
-use super::{Tool, message_and_trace, misread_with_trace};
+use super::{Tool, message_and_trace, option_error_with_trace};
 use crate::call::Call;
 use crate::clock;
 use crate::hosts::CONTROLLER_PORT;
 use crate::subcommands::Syntax;
 use crate::table::{row, tabbed};
-use crate::thrown::{Outcome, Stop, Thrown};
+use crate::thrown::{JavaException, Outcome, Stop};
 use partitura_engine::observe::QuorumReplica;
 use partitura_engine::wire::{AdminApi, Feature};
 use partitura_format::joined;
@@ -17,7 +17,7 @@ pub(super) static TOOL: Tool = Tool {
     options: "describe --status                    the active controller, its epoch and the voters
 describe --replication               how far each replica of the metadata log is; also with --human-readable",
     syntax: Some(&SYNTAX),
-    misread: misread_with_trace,
+    report_option_error: option_error_with_trace,
     report: message_and_trace,
     run,
 };
@@ -56,7 +56,7 @@ fn run(call: &mut Call) -> Outcome {
     if call.options.text("bootstrap-controller")?.contains(":9092") {
         let message =
             "The request was sent to an endpoint of type BROKER, but we wanted an endpoint of type CONTROLLER";
-        let thrown = Thrown::api("MismatchedEndpointType", message);
+        let thrown = JavaException::api("MismatchedEndpointType", message);
         call.log_fatal(&thrown);
         call.note(&format!("The first controller is at localhost:{CONTROLLER_PORT}."));
         return Err(thrown.in_future().into());
@@ -79,7 +79,7 @@ fn run(call: &mut Call) -> Outcome {
             ));
             Ok(())
         }
-        ("remove-controller", _) => Err(Thrown::api(
+        ("remove-controller", _) => Err(JavaException::api(
             "InvalidRequest",
             "Remove voter request didn't include a valid voter",
         )

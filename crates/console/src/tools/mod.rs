@@ -27,7 +27,7 @@ pub(crate) use groups::group_names;
 use crate::call::Call;
 use crate::options::{Options, specs};
 use crate::subcommands::Syntax;
-use crate::thrown::{Outcome, Stop, Thrown, usage};
+use crate::thrown::{JavaException, Outcome, Stop, usage};
 use regex_lite::Regex;
 
 pub(crate) struct Tool {
@@ -40,9 +40,9 @@ pub(crate) struct Tool {
     /// parsed against `options`.
     pub(crate) syntax: Option<&'static Syntax>,
     /// Reports an exception from parsing the options.
-    pub(crate) misread: fn(&Call, &Thrown) -> Stop,
+    pub(crate) report_option_error: fn(&Call, &JavaException) -> Stop,
     /// Prints an exception from running the tool, and returns the exit status.
-    pub(crate) report: fn(&Call, &Thrown) -> i32,
+    pub(crate) report: fn(&Call, &JavaException) -> i32,
     pub(crate) run: fn(&mut Call) -> Outcome,
 }
 
@@ -115,7 +115,7 @@ impl Tool {
                 return usage(&format!("{}: {}", self.name, self.about));
             }
             let options = Options::parse(self.options, &call.words[1..], self.name == "kafka-get-offsets");
-            call.options = options.map_err(|thrown| (self.misread)(call, &thrown))?;
+            call.options = options.map_err(|thrown| (self.report_option_error)(call, &thrown))?;
         }
         (self.run)(call)
     }
@@ -139,24 +139,24 @@ impl Tool {
 }
 
 /// Prints an exception's message and its stack trace, as most tools do.
-fn message_and_trace(call: &Call, thrown: &Thrown) -> i32 {
+fn message_and_trace(call: &Call, thrown: &JavaException) -> i32 {
     call.err(&format!("{}\n{}\n", thrown.message, thrown.trace()));
     1
 }
 
 /// Reports an option parsing error like any other exception, with its message and stack trace.
-fn misread_with_trace(call: &Call, thrown: &Thrown) -> Stop {
+fn option_error_with_trace(call: &Call, thrown: &JavaException) -> Stop {
     Stop::Exit(message_and_trace(call, thrown))
 }
 
 /// Prints an uncaught exception as the JVM does, and exits with status 1.
-fn uncaught(call: &Call, thrown: &Thrown) -> Stop {
+fn uncaught(call: &Call, thrown: &JavaException) -> Stop {
     call.err(&format!("Exception in thread \"main\" {}", thrown.trace()));
     Stop::Exit(1)
 }
 
 /// Reports an option parsing error with its message, followed by the tool's help.
-fn misread_with_help(_: &Call, thrown: &Thrown) -> Stop {
+fn option_error_with_help(_: &Call, thrown: &JavaException) -> Stop {
     Stop::Usage(thrown.message.clone())
 }
 
@@ -171,7 +171,7 @@ fn topic_filter(pattern: &str) -> Outcome<Regex> {
     let regex = pattern.replace(',', "|").replace(' ', "");
     let regex = regex.trim_matches(['"', '\'']);
     let message = format!("{regex} is an invalid regex.");
-    whole_match(regex).map_err(|_| Thrown::new("java.lang.RuntimeException", &message).into())
+    whole_match(regex).map_err(|_| JavaException::new("java.lang.RuntimeException", &message).into())
 }
 
 /// Whether `topic` is one of Kafka's internal topics (`Topic.isInternal`).

@@ -1,13 +1,13 @@
 //! `kafka-transactions` (`TransactionsCommand`, KIP-664).
 
-use super::{Tool, misread_with_trace, whole_match};
+use super::{Tool, option_error_with_trace, whole_match};
 use crate::call::Call;
 use crate::clock::millis;
 use crate::hash_order::{TopicPartition, names_by_hash, partitions_by_hash};
 use crate::job::Job;
 use crate::subcommands::Syntax;
 use crate::table::{row, tabbed};
-use crate::thrown::{Outcome, Stop, Thrown};
+use crate::thrown::{JavaException, Outcome, Stop};
 use partitura_engine::base::ProducerId;
 use partitura_engine::log::{ProducerState, TransactionMetadata, TransactionState};
 use partitura_engine::trace::{AdminCall, Fields};
@@ -25,7 +25,7 @@ find-hanging --topic NAME            open transactions that no coordinator knows
 abort --topic NAME --partition N --start-offset N
 forceTerminateTransaction --transactionalId ID",
     syntax: Some(&SYNTAX),
-    misread: misread_with_trace,
+    report_option_error: option_error_with_trace,
     report: |call, thrown| {
         call.err(&thrown.message);
         1
@@ -60,7 +60,7 @@ static SYNTAX: Syntax = Syntax {
 };
 
 fn fail<T>(message: &str) -> Outcome<T> {
-    Err(Thrown::failed(message).into())
+    Err(JavaException::failed(message).into())
 }
 
 fn fail_to<T>(what: &str, why: &str) -> Outcome<T> {
@@ -207,7 +207,7 @@ fn producers(call: &Call, partition: &TopicPartition) -> Outcome<Vec<(ProducerId
             .and_then(|((id, _), broker)| call.world().running_broker(broker)?.replica(id)),
     };
     let missing = || {
-        Thrown::failed(&format!(
+        JavaException::failed(&format!(
             "Failed to describe producers for partition {partition}: there is no such replica."
         ))
     };

@@ -1,11 +1,11 @@
 //! Compares the records of the source with the writes to one database.
 
-use super::deliveries::{Deliveries, Sent, Write};
+use super::deliveries::{DatabaseWrite, Deliveries, SentRecord};
 use partitura_engine::apps::application::StreamConfig;
 use partitura_engine::apps::consumer_app::Windows;
 use partitura_engine::base::Micros;
 use partitura_engine::log::Timestamp;
-use partitura_lesson::challenge::{DatabaseNeed, Flaw};
+use partitura_lesson::challenge::{DatabaseNeed, ViolationKind};
 use std::collections::BTreeMap;
 use tiny_sort::stable::sort;
 
@@ -15,7 +15,7 @@ pub(super) struct Arrivals {
     /// The send time and the database write time of each record that arrived.
     pub(super) waits: Vec<(Micros, Micros)>,
     /// The time of each violation, for all kinds except latency. A lost record has its send time.
-    cases: BTreeMap<Flaw, Vec<Micros>>,
+    cases: BTreeMap<ViolationKind, Vec<Micros>>,
     /// Whether counts arrived for rows that the database should not have, such as the row of a salted key.
     pub(super) has_other_rows: bool,
 }
@@ -52,7 +52,7 @@ impl Arrivals {
         arrivals
     }
 
-    pub(super) fn note(&mut self, flaw: Flaw, at_us: Micros, times: usize) {
+    pub(super) fn note(&mut self, flaw: ViolationKind, at_us: Micros, times: usize) {
         self.cases
             .entry(flaw)
             .or_default()
@@ -61,22 +61,22 @@ impl Arrivals {
 
     /// Matches each write to a sent record by subject and sequence number, and notes invented, duplicate, out-of-order
     /// and lost records.
-    fn follow_records(&mut self, deliveries: &Deliveries, writes: &[Write], dedup: bool) {
+    fn follow_records(&mut self, deliveries: &Deliveries, writes: &[DatabaseWrite], dedup: bool) {
         let mut is_there: Vec<Vec<bool>> = deliveries.sent.iter().map(|own| vec![false; own.len()]).collect();
         let mut latest = vec![0; deliveries.sent.len()];
         for write in writes.iter().filter(|write| write.count_time.is_none()) {
             let (subject, index) = (write.subject.index(), write.sequence.saturating_sub(1) as usize);
             let Some(sent) = deliveries.sent.get(subject).and_then(|own| *own.get(index)?) else {
-                self.note(Flaw::Invented, write.at_us, 1);
+                self.note(ViolationKind::Invented, write.at_us, 1);
                 continue;
             };
             if std::mem::replace(&mut is_there[subject][index], true) {
-                self.note(Flaw::Twice, write.at_us, usize::from(!dedup));
+                self.note(ViolationKind::Twice, write.at_us, usize::from(!dedup));
                 continue;
             }
             self.waits.push((sent.at_us, write.at_us));
             self.note(
-                Flaw::OutOfOrder,
+                ViolationKind::OutOfOrder,
                 write.at_us,
                 usize::from(write.sequence < latest[subject]),
             );
@@ -84,7 +84,7 @@ impl Arrivals {
         }
         for (sent, is_there) in deliveries.sent.iter().flatten().zip(is_there.into_iter().flatten()) {
             if let Some(sent) = sent.filter(|_| !is_there) {
-                self.note(Flaw::Lost, sent.at_us, 1);
+                self.note(ViolationKind::Lost, sent.at_us, 1);
             }
         }
     }
@@ -94,7 +94,7 @@ impl Arrivals {
     fn follow_counts(
         &mut self,
         deliveries: &Deliveries,
-        writes: &[Write],
+        writes: &[DatabaseWrite],
         (size_us, until_us): (Micros, Micros),
         dedup: bool,
     ) {
@@ -105,7 +105,7 @@ impl Arrivals {
         let is_judged = |start: Timestamp| size_us == 0 || windows.closes_at(start) <= until_us.cast_signed();
         let mut rows: BTreeMap<(usize, Timestamp), Row> = BTreeMap::new();
         for (subject, own) in deliveries.sent.iter().enumerate() {
-            for Sent { at_us, timestamp } in own.iter().flatten() {
+            for SentRecord { at_us, timestamp } in own.iter().flatten() {
                 let start = windows.start_of(*timestamp);
                 if is_judged(start) {
                     rows.entry((subject, start)).or_default().sent_us.push(*at_us);
@@ -120,22 +120,22 @@ impl Arrivals {
             };
             let count = write.count_time.map_or(row.count + 1, |_| write.sequence as usize);
             let is_again = size_us > 0 && row.written_us.is_some() && !(dedup && count == row.count);
-            self.note(Flaw::Twice, write.at_us, usize::from(is_again));
+            self.note(ViolationKind::Twice, write.at_us, usize::from(is_again));
             let new = row.sent_us.iter().take(count).skip(row.reached);
             self.waits.extend(new.map(|sent_us| (*sent_us, write.at_us)));
             (row.count, row.reached, row.written_us) = (count, row.reached.max(count), Some(write.at_us));
         }
         for row in rows.into_values() {
             let surplus = row.count.saturating_sub(row.sent_us.len());
-            self.note(Flaw::Twice, row.written_us.unwrap_or_default(), surplus);
-            (row.sent_us.iter().skip(row.count)).for_each(|sent_us| self.note(Flaw::Lost, *sent_us, 1));
+            self.note(ViolationKind::Twice, row.written_us.unwrap_or_default(), surplus);
+            (row.sent_us.iter().skip(row.count)).for_each(|sent_us| self.note(ViolationKind::Lost, *sent_us, 1));
         }
     }
 
-    /// Returns the number of violations of a kind, or for `Flaw::Late` the maximum latency in microseconds.
-    pub(super) fn amount(&self, flaw: Flaw) -> u64 {
+    /// Returns the number of violations of a kind, or for `ViolationKind::Late` the maximum latency in microseconds.
+    pub(super) fn amount(&self, flaw: ViolationKind) -> u64 {
         match flaw {
-            Flaw::Late => self
+            ViolationKind::Late => self
                 .longest_wait()
                 .map_or(0, |(sent_us, at_us)| at_us.saturating_sub(sent_us)),
             _ => self.cases.get(&flaw).map_or(0, |cases| cases.len() as u64),
@@ -148,15 +148,16 @@ impl Arrivals {
         waits.max_by_key(|(sent_us, at_us)| at_us.saturating_sub(*sent_us))
     }
 
-    /// Returns the time of the first violation of a kind. `None` if there is none, and always for `Flaw::Late`.
-    pub(super) fn first(&self, flaw: Flaw) -> Option<Micros> {
+    /// Returns the time of the first violation of a kind. `None` if there is none, and always for
+    /// `ViolationKind::Late`.
+    pub(super) fn first(&self, flaw: ViolationKind) -> Option<Micros> {
         self.cases.get(&flaw)?.iter().copied().min()
     }
 
     /// Samples a kind of violation at the ascending times `moments`. Each value is the count so far, or for
-    /// `Flaw::Late` the age of the oldest record in flight, in microseconds.
-    pub(super) fn course(&self, flaw: Flaw, moments: impl Iterator<Item = Micros>) -> Vec<u64> {
-        if flaw != Flaw::Late {
+    /// `ViolationKind::Late` the age of the oldest record in flight, in microseconds.
+    pub(super) fn time_series(&self, flaw: ViolationKind, moments: impl Iterator<Item = Micros>) -> Vec<u64> {
+        if flaw != ViolationKind::Late {
             let mut cases = self.cases.get(&flaw).cloned().unwrap_or_default();
             sort(&mut cases);
             return moments

@@ -2,31 +2,31 @@
 //! [`waits`](super::waits).
 
 use super::arrivals::Arrivals;
+use super::delivery_path::{DeliveryPath, read, the_group, the_topic};
 use super::hint::{Cause, Hint};
 use super::losses;
-use super::playing::Playing;
-use super::way::{Way, read, the_group, the_topic};
+use super::playing::RunningTest;
 use partitura_engine::apps::application::{Emit, FailurePolicy, Restore, StreamOperation, WorkerOrder};
 use partitura_engine::apps::systems::ServiceWrites;
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::observe::Measure;
 use partitura_engine::sim::Focus;
 use partitura_engine::wire::IsolationLevel;
-use partitura_lesson::challenge::{DatabaseNeed, Flaw};
+use partitura_lesson::challenge::{DatabaseNeed, ViolationKind};
 
 /// Determines the cause of a violation from the state at the end of the run. Returns `None` if the records are only
 /// delayed.
-pub(super) fn of(flaw: Flaw, way: &Way, end: &Playing, arrivals: &Arrivals) -> Option<Cause> {
+pub(super) fn of(flaw: ViolationKind, way: &DeliveryPath, end: &RunningTest, arrivals: &Arrivals) -> Option<Cause> {
     let setup = &way.design.setup;
     match flaw {
-        Flaw::Lost => losses::cause(way, end, arrivals),
-        Flaw::Invented => Some(match setup.systems.service_writes {
+        ViolationKind::Lost => losses::cause(way, end, arrivals),
+        ViolationKind::Invented => Some(match setup.systems.service_writes {
             ServiceWrites::KafkaOnly => Hint::Outbox.because("the service writes only events, and stores nothing"),
             _ => Hint::Outbox.because("the service has written the event, and has died before it wrote the row"),
         }),
-        Flaw::Twice => Some(of_updates(way).unwrap_or_else(|| of_repeats(way))),
-        Flaw::OutOfOrder => Some(of_disorder(way)),
-        Flaw::Discarded => {
+        ViolationKind::Twice => Some(of_updates(way).unwrap_or_else(|| of_repeats(way))),
+        ViolationKind::OutOfOrder => Some(of_disorder(way)),
+        ViolationKind::Discarded => {
             let has_discarded =
                 |focus: &&Focus| end.deliveries.discarded.iter().any(|(_, group)| *group == focus.group);
             let own = way.groups.iter().find(has_discarded)?.group();
@@ -38,12 +38,12 @@ pub(super) fn of(flaw: Flaw, way: &Way, end: &Playing, arrivals: &Arrivals) -> O
             };
             Some(hint.because(format!("the group {group} skips a record that fails, and has no DLQ")))
         }
-        Flaw::Late => None,
+        ViolationKind::Late => None,
     }
 }
 
 /// Returns the cause of duplicates if a stream step emits window counts before they are final.
-fn of_updates(way: &Way) -> Option<Cause> {
+fn of_updates(way: &DeliveryPath) -> Option<Cause> {
     let is_final = matches!(way.database.needs, DatabaseNeed::FinalCounts(_));
     let mut steps = way.groups.iter();
     let step = steps.rfind(|step| is_final && step.group().application.stream.has_counts())?;
@@ -56,7 +56,7 @@ fn of_updates(way: &Way) -> Option<Cause> {
     })
 }
 
-fn of_repeats(way: &Way) -> Cause {
+fn of_repeats(way: &DeliveryPath) -> Cause {
     let setup = &way.design.setup;
     let is_count = |step: &Focus| step.group().application.stream.operation == StreamOperation::Count;
     let count = way.groups.iter().position(is_count);
@@ -128,7 +128,7 @@ fn counts_again(step: &Focus) -> bool {
     has_changelog && !application.has_transactions() && read(*step, Measure::MISCOUNTED) > 0
 }
 
-fn of_disorder(way: &Way) -> Cause {
+fn of_disorder(way: &DeliveryPath) -> Cause {
     let (subject, records) = (&way.design.challenge.subject, way.records());
     let overtakes = |group: &&Focus| {
         let application = &group.group().application;

@@ -8,7 +8,7 @@ use partitura_engine::trace::{Event, Fact};
 
 /// A record that the source has sent.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Sent {
+pub(super) struct SentRecord {
     /// The time of the `send()` call, or for a service the time when its row was committed.
     pub(super) at_us: Micros,
     /// The record's event time, which is read from the log once a leader has appended it.
@@ -17,7 +17,7 @@ pub(super) struct Sent {
 
 /// A write to a database.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Write {
+pub(super) struct DatabaseWrite {
     pub(super) at_us: Micros,
     pub(super) subject: KeyId,
     /// The record's sequence number within its subject, or the value of a count.
@@ -31,9 +31,9 @@ pub(super) struct Write {
 pub(super) struct Deliveries {
     /// The sent records, by subject and then by sequence number, which starts at 1. A service request that committed no
     /// row leaves a gap.
-    pub(super) sent: Vec<Vec<Option<Sent>>>,
+    pub(super) sent: Vec<Vec<Option<SentRecord>>>,
     /// The writes to each database, in chronological order.
-    pub(super) writes: Vec<Vec<Write>>,
+    pub(super) writes: Vec<Vec<DatabaseWrite>>,
     /// The time and the group index for each poison pill that was skipped without a dead letter.
     pub(super) discarded: Vec<(Micros, usize)>,
     /// The number of records that each consumer has processed, by consumer number.
@@ -80,7 +80,7 @@ impl Deliveries {
             match (event.fact, event.node) {
                 (Fact::RecordSent { subject, sequence, .. }, NodeId::Producer(_))
                 | (Fact::RowCommitted { subject, sequence }, _) => {
-                    *self.sent_slot(subject, sequence) = Some(Sent {
+                    *self.sent_slot(subject, sequence) = Some(SentRecord {
                         at_us: event.at,
                         timestamp: event.at.cast_signed(),
                     });
@@ -125,7 +125,7 @@ impl Deliveries {
         self.absorbed = world.trace().count();
     }
 
-    fn sent_slot(&mut self, subject: KeyId, sequence: u32) -> &mut Option<Sent> {
+    fn sent_slot(&mut self, subject: KeyId, sequence: u32) -> &mut Option<SentRecord> {
         grown(
             grown(&mut self.sent, subject.index()),
             sequence.saturating_sub(1) as usize,
@@ -163,7 +163,7 @@ impl Deliveries {
         };
         let topic = world.names().topics.get(usize::from(partition.topic.0));
         let is_count = topic.is_some_and(|topic| self.count_topics.iter().any(|name| **name == **topic));
-        self.writes[database].push(Write {
+        self.writes[database].push(DatabaseWrite {
             at_us: event.at,
             subject: world.dictionary().original(subject),
             sequence,

@@ -1,20 +1,20 @@
 //! Simulates a design in one fault scenario on one seed, and checks the result against the requirements.
 
 use super::arrivals::Arrivals;
-use super::overload::Overload;
-use super::playing::{PATIENCE_US, Playing, TICK_US};
-use super::way::{Way, has_broken_record};
+use super::delivery_path::{DeliveryPath, has_broken_record};
+use super::overload::OverloadTracker;
+use super::playing::{ARRIVAL_TIMEOUT_US, RunningTest, TICK_US};
 use super::{Cause, Design, causes, waits};
 use partitura_engine::base::Micros;
 use partitura_engine::trace::OutcomeCounts;
-use partitura_lesson::challenge::{Flaw, FlawLimits};
+use partitura_lesson::challenge::{ViolationKind, ViolationLimits};
 use partitura_run::Action;
 use partitura_run::link::write_action;
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 
 /// The maximum number of intervals at which a fault scenario is sampled to find the cause of a delay.
-const LOOKS: u64 = 24;
+const MAX_SAMPLES: u64 = 24;
 
 /// One simulation run in the test of a design: a seed and a fault scenario.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -43,7 +43,7 @@ pub struct Finding {
     /// The index of the requirement, or `None` for a follow-up question.
     pub demand: Option<usize>,
     /// The amount of each kind of violation that the requirement limits, as the maximum over the databases.
-    pub amounts: Vec<(Flaw, u64)>,
+    pub amounts: Vec<(ViolationKind, u64)>,
     /// The worst violation that exceeds its limit. `None` if the requirement held.
     pub failure: Option<FlawReport>,
 }
@@ -52,8 +52,8 @@ pub struct Finding {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FlawReport {
     /// The kind of violation.
-    pub flaw: Flaw,
-    /// The number of affected records, or for `Flaw::Late` the maximum latency in microseconds.
+    pub flaw: ViolationKind,
+    /// The number of affected records, or for `ViolationKind::Late` the maximum latency in microseconds.
     pub amount: u64,
     /// The largest allowed `amount`, in the same unit.
     pub limit: u64,
@@ -71,7 +71,7 @@ pub struct FlawReport {
 /// Executes the test runs of one design. The fault scenarios of a seed share one cached, fault-free beginning.
 pub struct Examiner {
     design: Design,
-    healthy: Option<Playing>,
+    healthy: Option<RunningTest>,
 }
 
 impl Examiner {
@@ -93,7 +93,9 @@ impl Examiner {
             .get(run.fault_scenario)
             .ok_or("the challenge has no such trouble")?;
         self.healthy.take_if(|healthy| healthy.world.setup().seed != run.seed);
-        let healthy = self.healthy.get_or_insert_with(|| Playing::healthy(design, run.seed));
+        let healthy = self
+            .healthy
+            .get_or_insert_with(|| RunningTest::healthy(design, run.seed));
         let mut playing = healthy.clone();
         let arrivals = playing.play_fault_scenario(design, fault_scenario);
         let arrivals =
@@ -126,8 +128,8 @@ impl Examiner {
 /// A run that is over.
 struct FinishedRun<'a> {
     design: &'a Design,
-    healthy: &'a Playing,
-    end: &'a Playing,
+    healthy: &'a RunningTest,
+    end: &'a RunningTest,
     /// The arrivals at each database, by database index.
     arrivals: Vec<Arrivals>,
     /// The end of the fault scenario.
@@ -137,9 +139,10 @@ struct FinishedRun<'a> {
 impl FinishedRun<'_> {
     /// Checks the run against one requirement. `limits_for` returns the limits for the database at an index, if it has
     /// any.
-    fn finding(&self, requirement: Option<usize>, limits_for: impl Fn(usize) -> Option<FlawLimits>) -> Finding {
-        let (mut amounts, mut excesses) = (FlawLimits::new(), Vec::new());
-        let can_be = |(flaw, _): &(Flaw, u64)| *flaw != Flaw::Discarded || has_broken_record(&self.end.world);
+    fn finding(&self, requirement: Option<usize>, limits_for: impl Fn(usize) -> Option<ViolationLimits>) -> Finding {
+        let (mut amounts, mut excesses) = (ViolationLimits::new(), Vec::new());
+        let can_be =
+            |(flaw, _): &(ViolationKind, u64)| *flaw != ViolationKind::Discarded || has_broken_record(&self.end.world);
         for (database, arrivals) in self.arrivals.iter().enumerate() {
             for (flaw, limit) in limits_for(database).into_iter().flatten().filter(can_be) {
                 let (amount, max) = (arrivals.amount(flaw), amounts.entry(flaw).or_default());
@@ -155,13 +158,13 @@ impl FinishedRun<'_> {
         }
     }
 
-    fn report(&self, database: usize, flaw: Flaw, limit: u64) -> FlawReport {
+    fn report(&self, database: usize, flaw: ViolationKind, limit: u64) -> FlawReport {
         let (arrivals, now) = (&self.arrivals[database], self.end.world.now());
-        let way = Way::new(self.design, &self.design.challenge.databases[database], &self.end.world);
+        let way = DeliveryPath::new(self.design, &self.design.challenge.databases[database], &self.end.world);
         let cause = causes::of(flaw, &way, self.end, arrivals);
         let waited = || match flaw {
-            Flaw::Late => self.cause_of_wait(&way, arrivals.longest_wait()?, limit),
-            _ => self.cause_of_wait(&way, (arrivals.first(flaw)?, now), PATIENCE_US),
+            ViolationKind::Late => self.cause_of_wait(&way, arrivals.longest_wait()?, limit),
+            _ => self.cause_of_wait(&way, (arrivals.first(flaw)?, now), ARRIVAL_TIMEOUT_US),
         };
         let unknown = || Cause::without_hint(format!("they are held up on the way to {}", way.database.name));
         FlawReport {
@@ -169,25 +172,32 @@ impl FinishedRun<'_> {
             amount: arrivals.amount(flaw),
             limit,
             outcomes: way.outcomes(),
-            still_waits: flaw == Flaw::Lost && cause.is_none(),
+            still_waits: flaw == ViolationKind::Lost && cause.is_none(),
             cause: cause.or_else(waited).unwrap_or_else(unknown),
-            course: arrivals.course(flaw, (0..=now).step_by(TICK_US as usize)),
+            course: arrivals.time_series(flaw, (0..=now).step_by(TICK_US as usize)),
         }
     }
 
     /// Replays the run to find why a record was delayed between `sent_us` and `at_us`.
-    fn cause_of_wait(&self, way: &Way, (sent_us, at_us): (Micros, Micros), allowed_us: Micros) -> Option<Cause> {
+    fn cause_of_wait(
+        &self,
+        way: &DeliveryPath,
+        (sent_us, at_us): (Micros, Micros),
+        allowed_us: Micros,
+    ) -> Option<Cause> {
         let (design, start_us) = (self.design, self.healthy.world.now());
-        let step_us = (self.until_us - start_us).div_ceil(LOOKS).next_multiple_of(2 * TICK_US);
-        let moments = (0..=LOOKS).map(|look| start_us + look * step_us);
+        let step_us = (self.until_us - start_us)
+            .div_ceil(MAX_SAMPLES)
+            .next_multiple_of(2 * TICK_US);
+        let moments = (0..=MAX_SAMPLES).map(|look| start_us + look * step_us);
         let last_us = self.until_us.min(at_us);
         let moments: Vec<Micros> = moments.take_while(|moment| *moment <= last_us).collect();
-        let mut overload = Overload::default();
-        (self.healthy).replay(self.end, &moments, |world| overload.look(design, way.database, world));
+        let mut overload = OverloadTracker::default();
+        (self.healthy).replay(self.end, &moments, |world| overload.sample(design, way.database, world));
         let middle = (self.healthy).replay(self.end, &[sent_us.midpoint(at_us).max(start_us)], |_| ());
         let has_crashed = way.groups.iter().any(|focus| self.end.has_restarted(focus.group));
         waits::cause(
-            &Way::new(design, way.database, &middle),
+            &DeliveryPath::new(design, way.database, &middle),
             overload,
             allowed_us,
             has_crashed,

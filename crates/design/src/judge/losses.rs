@@ -2,10 +2,10 @@
 //! settings of that component give the explanation.
 
 use super::arrivals::Arrivals;
+use super::delivery_path::{DeliveryPath, has_broken_record, read, the_group, the_topic};
 use super::hint::{Cause, Hint};
-use super::playing::Playing;
+use super::playing::RunningTest;
 use super::retry_backoff::retry_waits;
-use super::way::{Way, has_broken_record, read, the_group, the_topic};
 use partitura_board::{PartId, PartKind};
 use partitura_engine::apps::application::{CommitStrategy, Emit, FailurePolicy, Restore, StreamOperation};
 use partitura_engine::apps::workload::KeyRule;
@@ -16,7 +16,7 @@ use partitura_format::{counted, time_exact};
 use partitura_lesson::challenge::DatabaseNeed;
 
 /// Returns why records did not reach the database, or `None` if they are only delayed.
-pub(super) fn cause(way: &Way, end: &Playing, arrivals: &Arrivals) -> Option<Cause> {
+pub(super) fn cause(way: &DeliveryPath, end: &RunningTest, arrivals: &Arrivals) -> Option<Cause> {
     (of_shape(way, arrivals))
         .or_else(|| of_service(*way.topics.first()?))
         .or_else(|| way.topics.iter().find_map(|topic| of_replication(way, *topic)))
@@ -27,7 +27,7 @@ pub(super) fn cause(way: &Way, end: &Playing, arrivals: &Arrivals) -> Option<Cau
 }
 
 /// Returns the cause of the loss if the design's topology cannot give the database what it needs.
-fn of_shape(way: &Way, arrivals: &Arrivals) -> Option<Cause> {
+fn of_shape(way: &DeliveryPath, arrivals: &Arrivals) -> Option<Cause> {
     let (design, database) = (way.design, way.database);
     let (name, needs) = (&database.name, database.needs.description(&design.challenge));
     let (record, subject) = (&design.challenge.record, &design.challenge.subject);
@@ -93,7 +93,7 @@ fn of_service(source: Focus) -> Option<Cause> {
 }
 
 /// Returns the cause if a broker failure has made the topic lose records or stop accepting writes.
-fn of_replication(way: &Way, focus: Focus) -> Option<Cause> {
+fn of_replication(way: &DeliveryPath, focus: Focus) -> Option<Cause> {
     let (topic, setup, view) = (the_topic(focus), focus.topic(), focus.view());
     let offline = view.partitions.iter().find(|row| row.offline);
     let (min_insync, acks) = (way.design.min_replicas(focus.topic), way.design.acks(focus.topic));
@@ -136,7 +136,7 @@ fn of_refusals(focus: Focus) -> Option<Cause> {
 }
 
 /// Returns the cause of the loss if the group has given up on records that failed.
-fn of_failures(focus: Focus, end: &Playing) -> Option<Cause> {
+fn of_failures(focus: Focus, end: &RunningTest) -> Option<Cause> {
     let (group, broken) = (the_group(focus), u64::from(has_broken_record(focus.world())));
     let application = &focus.group().application;
     let waits_us: u64 = retry_waits(application).iter().sum();
@@ -173,7 +173,7 @@ fn of_failures(focus: Focus, end: &Playing) -> Option<Cause> {
 }
 
 /// Returns the cause of the loss if the group never received the records, or never finished processing them.
-fn of_reading(way: &Way, focus: Focus, end: &Playing) -> Option<Cause> {
+fn of_reading(way: &DeliveryPath, focus: Focus, end: &RunningTest) -> Option<Cause> {
     let (group, topic, setup) = (the_group(focus), the_topic(focus), focus.group());
     let is_compacted = focus.topic().log.cleanup.compact && !way.design.has_counts(focus.topic);
     if read(focus, Measure::DELETED_UNREAD) + read(focus, Measure::SKIPPED_BY_RESET) > 0 {
@@ -215,7 +215,7 @@ fn of_reading(way: &Way, focus: Focus, end: &Playing) -> Option<Cause> {
 }
 
 /// Returns the cause of the loss if a stream step received the records but left them out of its counts.
-fn of_counts(way: &Way, focus: Focus) -> Option<Cause> {
+fn of_counts(way: &DeliveryPath, focus: Focus) -> Option<Cause> {
     let (group, stream) = (the_group(focus), &focus.group().application.stream);
     let workload = &way.design.setup.topics[way.design.source()].workload;
     let (late, grace) = (time_exact(workload.late_us), time_exact(stream.grace_us));

@@ -8,12 +8,13 @@
 //! design.
 
 mod arrivals;
-mod cast;
 mod causes;
 mod cost;
 mod deliveries;
+mod delivery_path;
 mod examination;
 mod examiner;
+mod fault_targets;
 mod follow_up;
 mod hint;
 mod losses;
@@ -28,7 +29,6 @@ mod tests;
 mod trade_offs;
 mod verdict;
 mod waits;
-mod way;
 mod what_if;
 
 pub use cost::{Cost, dollars};
@@ -45,7 +45,7 @@ use partitura_board::{Board, PartId, PartKind};
 use partitura_engine::apps::systems::ServiceWrites;
 use partitura_engine::setup::Setup;
 use partitura_engine::wire::Acks;
-use partitura_lesson::challenge::{Challenge, ChallengeDatabase, Flaw};
+use partitura_lesson::challenge::{Challenge, ChallengeDatabase, ViolationKind};
 use partitura_run::Plan;
 use std::sync::Arc;
 use tiny_sort::stable::sort_by_key;
@@ -99,7 +99,8 @@ impl Design {
             .for_each(|group| group.application.keep_order = false);
         for (index, database) in self.challenge.databases.iter().enumerate() {
             let limits = self.challenge.laxest_limits(index, true);
-            let needs_all_in_order = limits.contains_key(&Flaw::OutOfOrder) && limits.get(&Flaw::Lost) == Some(&0);
+            let needs_all_in_order =
+                limits.contains_key(&ViolationKind::OutOfOrder) && limits.get(&ViolationKind::Lost) == Some(&0);
             if let Some(writer) = self.writer_of(database) {
                 setup.groups[writer].application.keep_order = needs_all_in_order;
             }
@@ -119,7 +120,7 @@ impl Design {
 
     /// Returns the indexes of the topics or groups, selected by `is_wanted`, on the path from the source to `database`.
     /// Empty if there is no path.
-    fn way_to(&self, database: &ChallengeDatabase, is_wanted: fn(&PartId) -> bool) -> Vec<usize> {
+    fn path_to(&self, database: &ChallengeDatabase, is_wanted: fn(&PartId) -> bool) -> Vec<usize> {
         let source = PartId::new(PartKind::Topic, &self.setup.topics[self.source()].name);
         let goal = PartId::new(PartKind::Database, &database.name);
         let parts = self.board.parts.iter().filter(|part| is_wanted(&part.id));
@@ -133,16 +134,16 @@ impl Design {
     }
 
     fn groups_to(&self, database: &ChallengeDatabase) -> Vec<usize> {
-        self.way_to(database, PartId::is_group)
+        self.path_to(database, PartId::is_group)
     }
 
     fn topics_to(&self, database: &ChallengeDatabase) -> Vec<usize> {
-        self.way_to(database, |id| id.kind == PartKind::Topic)
+        self.path_to(database, |id| id.kind == PartKind::Topic)
     }
 
     /// Returns the topics or groups on the path to any database, without duplicates, in the order of
-    /// [`Design::way_to`].
-    fn on_all_ways(&self, parts_to: fn(&Self, &ChallengeDatabase) -> Vec<usize>) -> Vec<usize> {
+    /// [`Design::path_to`].
+    fn on_all_paths(&self, parts_to: fn(&Self, &ChallengeDatabase) -> Vec<usize>) -> Vec<usize> {
         let mut all = Vec::new();
         for part in (self.challenge.databases.iter()).flat_map(|database| parts_to(self, database)) {
             all.extend((!all.contains(&part)).then_some(part));
@@ -184,7 +185,7 @@ impl Design {
                 replication_factor,
             )
         };
-        let topics = self.on_all_ways(Self::topics_to).into_iter();
+        let topics = self.on_all_paths(Self::topics_to).into_iter();
         topics.min_by_key(strength).unwrap_or_else(|| self.source())
     }
 

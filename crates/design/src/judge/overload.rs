@@ -1,8 +1,8 @@
 //! Finds the consumer group or broker that was too slow for the traffic of a fault scenario.
 
 use super::Design;
+use super::delivery_path::{DeliveryPath, the_group};
 use super::hint::{Cause, Hint};
-use super::way::{Way, the_group};
 use partitura_engine::apps::application::{CommitStrategy, StreamOperation};
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{BrokerId, KeyId, Micros};
@@ -18,7 +18,7 @@ const COMMITS: &str = "commits";
 
 /// Samples a run at several times, and keeps the worst overload of a group and of a broker.
 #[derive(Default)]
-pub(super) struct Overload {
+pub(super) struct OverloadTracker {
     /// The largest backlog of an overloaded group, in microseconds of work, with its cause.
     of_group: Option<(Micros, Cause)>,
     /// The largest backlog with any cause other than an overloaded group, as microseconds of work, and that cause.
@@ -35,10 +35,10 @@ pub(super) struct Overload {
 /// The number of records that a broker has appended for a topic, as leader and as follower.
 type StoredRecords = BTreeMap<(BrokerId, String), u64>;
 
-impl Overload {
+impl OverloadTracker {
     /// Takes a sample of `world`, which must be later than the previous one.
-    pub(super) fn look(&mut self, design: &Design, database: &ChallengeDatabase, world: &World) {
-        let way = Way::new(design, database, world);
+    pub(super) fn sample(&mut self, design: &Design, database: &ChallengeDatabase, world: &World) {
+        let way = DeliveryPath::new(design, database, world);
         for &focus in &way.groups {
             let rates = self.rates_of(focus);
             let backlogs = focus.view().partitions.into_iter().map(|row| row.unprocessed);
@@ -133,7 +133,7 @@ fn stored_records(world: &World) -> StoredRecords {
 }
 
 /// Returns whether a group is overloaded, and why its lag grows. `None` if it has no significant backlog.
-fn of_group(way: &Way, focus: Focus, rates: &[f64]) -> Option<(bool, Cause)> {
+fn of_group(way: &DeliveryPath, focus: Focus, rates: &[f64]) -> Option<(bool, Cause)> {
     let (setup, rows) = (focus.group(), focus.view().partitions);
     let each_us = setup.application.processing_us.max(1);
     let row = rows.iter().max_by_key(|row| row.unprocessed)?;
@@ -157,7 +157,11 @@ fn of_group(way: &Way, focus: Focus, rates: &[f64]) -> Option<(bool, Cause)> {
     let is_uneven = rates.iter().sum::<f64>() * each_us as f64
         <= 1e6 * f64::from(setup.consumers) * f64::from(setup.application.workers);
     let (hint, remark) = remark(way.design, focus, is_uneven).unwrap_or((hint, String::new()));
-    let hint = if way.is_detour(focus) { Hint::OwnGroup } else { hint };
+    let hint = if way.writes_other_database(focus) {
+        Hint::OwnGroup
+    } else {
+        hint
+    };
     Some((
         is_overloaded,
         hint.because(format!("in {}, {cause}{remark}", the_group(focus))),
@@ -168,7 +172,7 @@ fn of_group(way: &Way, focus: Focus, rates: &[f64]) -> Option<(bool, Cause)> {
 ///
 /// `rates` are the records per second of each partition since the fault scenario began. A [`Bottleneck`] has only the
 /// rates of the last seconds, which chance can double.
-fn excess(way: &Way, focus: Focus, partition: u16, rates: &[f64]) -> Option<(Hint, String)> {
+fn excess(way: &DeliveryPath, focus: Focus, partition: u16, rates: &[f64]) -> Option<(Hint, String)> {
     let (view, setup) = (focus.view(), focus.group());
     let mut members = view.consumers.iter().filter(|one| *one.group == *view.group.id);
     let consumer = members.find(|one| one.owned.iter().any(|own| own.partition == partition))?;
@@ -197,7 +201,7 @@ fn excess(way: &Way, focus: Focus, partition: u16, rates: &[f64]) -> Option<(Hin
 
 /// Names the subjects that the hash has put into one partition: `; concert-1 and concert-7 share that partition`. It is empty for
 /// one subject, and for more than a sentence can list.
-fn shared_by(way: &Way, focus: Focus, partition: u16) -> String {
+fn shared_by(way: &DeliveryPath, focus: Focus, partition: u16) -> String {
     const SAMPLE: u64 = 200;
     let end = focus.leader_of(partition).map_or(0, |leader| leader.log().end());
     let records = (end.saturating_sub(SAMPLE)..end).filter_map(|offset| focus.record_at(partition, offset));

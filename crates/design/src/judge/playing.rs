@@ -2,15 +2,15 @@
 
 use super::Design;
 use super::arrivals::Arrivals;
-use super::cast::Cast;
 use super::deliveries::Deliveries;
-use super::way::{members_and_consumers, read};
+use super::delivery_path::{members_and_consumers, read};
+use super::fault_targets::FaultTargets;
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::{Scope, check_nodes};
 use partitura_engine::sim::{Command, ProcessState, World};
 use partitura_engine::trace::ProcessFault;
-use partitura_lesson::challenge::{FaultAction, FaultScenario, FaultStep, Flaw};
+use partitura_lesson::challenge::{FaultAction, FaultScenario, FaultStep, ViolationKind};
 use partitura_run::{Action, Plan};
 
 /// The interval at which the run checks for crashed consumers, and at which violations are sampled.
@@ -19,7 +19,7 @@ pub(super) const TICK_US: Micros = 250_000;
 const RESTART_US: Micros = 2_000_000;
 /// A record that has not arrived this long after the fault scenario counts as lost. It is more than
 /// `delivery.timeout.ms`.
-pub(super) const PATIENCE_US: Micros = 130_000_000;
+pub(super) const ARRIVAL_TIMEOUT_US: Micros = 130_000_000;
 /// The time for which the run continues after the last record has arrived, plus one database write, because a duplicate
 /// may follow.
 const AFTERMATH_US: Micros = 2_000_000;
@@ -28,7 +28,7 @@ const SLICE: u32 = 256;
 
 /// A test run of a design in progress.
 #[derive(Clone)]
-pub(super) struct Playing {
+pub(super) struct RunningTest {
     pub(super) world: World,
     pub(super) deliveries: Deliveries,
     pub(super) actions: Vec<Action>,
@@ -36,7 +36,7 @@ pub(super) struct Playing {
     restarts: Vec<(u8, Micros)>,
 }
 
-impl Playing {
+impl RunningTest {
     /// Simulates the design without faults, up to the time at which the fault scenarios begin.
     pub(super) fn healthy(design: &Design, seed: u64) -> Self {
         let mut setup = design.setup.clone();
@@ -93,14 +93,17 @@ impl Playing {
         fault_scenario: &FaultScenario,
     ) -> Result<Vec<Arrivals>, String> {
         let start_us = self.world.now();
-        let cast = Cast::new(design, &self.world, &self.deliveries);
+        let cast = FaultTargets::new(design, &self.world, &self.deliveries);
         // An extended fault delays all later steps by its extension.
         let (mut delay_us, mut extension) = (0, None);
         for step in fault_scenario.steps.iter().chain(&ending(design, fault_scenario)) {
             if let Some((_, longer_us)) = extension.take_if(|(at_us, _)| *at_us < step.at_us) {
                 delay_us += longer_us;
             }
-            extension = extension.max(Some((step.at_us, Cast::extension_us(step, fault_scenario, design))));
+            extension = extension.max(Some((
+                step.at_us,
+                FaultTargets::extension_us(step, fault_scenario, design),
+            )));
             self.advance(start_us + delay_us + step.at_us);
             for command in cast.commands_of(step, design, &self.world)? {
                 match (check_nodes(&command, &design.setup), &command) {
@@ -133,8 +136,8 @@ impl Playing {
     }
 
     fn wait_for_records(&mut self, design: &Design, end_us: Micros) {
-        let (mut pause_us, give_up_us) = (2 * TICK_US, self.world.now() + PATIENCE_US);
-        let is_complete = |arrivals: &Arrivals| arrivals.amount(Flaw::Lost) == 0;
+        let (mut pause_us, give_up_us) = (2 * TICK_US, self.world.now() + ARRIVAL_TIMEOUT_US);
+        let is_complete = |arrivals: &Arrivals| arrivals.amount(ViolationKind::Lost) == 0;
         while self.world.now() < give_up_us {
             if self.has_recovered(design) && self.arrivals(design, end_us).iter().all(is_complete) {
                 break;
@@ -165,7 +168,7 @@ impl Playing {
             let mut arrivals = Arrivals::new(&self.deliveries, index, database.needs, dedup, end_us);
             for (at_us, group) in &self.deliveries.discarded {
                 arrivals.note(
-                    Flaw::Discarded,
+                    ViolationKind::Discarded,
                     *at_us,
                     design.groups_to(database).contains(group).into(),
                 );

@@ -56,8 +56,8 @@ impl Replay {
         Ok(plan)
     }
 
-    /// Returns the amount of the violation at `now`: a number of records, or microseconds for `Flaw::Late`. Returns 0
-    /// if the run has no violation.
+    /// Returns the amount of the violation at `now`: a number of records, or microseconds for `ViolationKind::Late`.
+    /// Returns 0 if the run has no violation.
     #[must_use]
     pub fn amount_at(&self, now: Micros) -> u64 {
         let course = self.report.as_ref().map_or(&[][..], |report| &report.course);

@@ -84,7 +84,7 @@ impl Design {
 
     /// Describes what each group on the path to a database does.
     pub(super) fn work(&self) -> String {
-        let groups = self.on_all_ways(Self::groups_to).into_iter();
+        let groups = self.on_all_paths(Self::groups_to).into_iter();
         let work = joined(groups.map(|group| self.work_of(&self.setup.groups[group])), " ");
         match self.challenge.databases.len() {
             1 => work,
@@ -227,7 +227,7 @@ impl Design {
 
     /// Describes the weakest processing guarantee among the stream steps. `None` if the design has no stream step.
     fn processing_guarantee(&self) -> Option<String> {
-        let groups = self.on_all_ways(Self::groups_to).into_iter();
+        let groups = self.on_all_paths(Self::groups_to).into_iter();
         let groups = groups.map(|group| &self.setup.groups[group]);
         let steps = groups.filter(|group| group.downstream.name.is_empty());
         let guarantee = match steps.map(|step| step.application.has_transactions()).min()? {
@@ -261,7 +261,7 @@ impl Design {
     /// Describes what happens to a record that a consumer cannot process. Groups are named only if they differ.
     pub(super) fn failures(&self) -> String {
         let is_ordered = matches!(self.effective_key(), KeyRule::Subject | KeyRule::Compound { .. });
-        let groups = self.on_all_ways(Self::groups_to).into_iter();
+        let groups = self.on_all_paths(Self::groups_to).into_iter();
         let handling = |index: usize| {
             let group = &self.setup.groups[index];
             let gets_counts = self

@@ -2,7 +2,7 @@
 
 use super::dollars;
 use partitura_format::{capitalised, grouped, time_exact};
-use partitura_lesson::challenge::{Challenge, Flaw, Requirement, RequirementTest};
+use partitura_lesson::challenge::{Challenge, Requirement, RequirementTest, ViolationKind};
 
 /// Describes the fault scenarios and limits of a requirement: `One ad goes viral. None missing, at most 3 s late.` For
 /// a cost requirement, lists the prices.
@@ -21,15 +21,15 @@ pub fn requirement_terms(challenge: &Challenge, requirement: &Requirement) -> St
     let has_broken = fault_scenarios
         .iter()
         .any(|index| challenge.fault_scenarios[*index].has_broken_record());
-    let limit = |(flaw, limit): (&Flaw, &u64)| {
+    let limit = |(flaw, limit): (&ViolationKind, &u64)| {
         let word = match flaw {
-            Flaw::Late => return Some(format!("at most {} late", time_exact(*limit))),
-            Flaw::Invented => return None,
-            Flaw::Discarded if !has_broken => return None,
-            Flaw::Lost => "missing",
-            Flaw::Twice => "twice",
-            Flaw::OutOfOrder => "out of order",
-            Flaw::Discarded => "thrown away",
+            ViolationKind::Late => return Some(format!("at most {} late", time_exact(*limit))),
+            ViolationKind::Invented => return None,
+            ViolationKind::Discarded if !has_broken => return None,
+            ViolationKind::Lost => "missing",
+            ViolationKind::Twice => "twice",
+            ViolationKind::OutOfOrder => "out of order",
+            ViolationKind::Discarded => "thrown away",
         };
         Some(match limit {
             0 => format!("none {word}"),

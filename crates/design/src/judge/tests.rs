@@ -1,7 +1,7 @@
 use super::*;
 use partitura_engine::setup::ScopedSetting;
 use partitura_engine::trace::OutcomeCounts;
-use partitura_lesson::challenge::Flaw;
+use partitura_lesson::challenge::ViolationKind;
 use partitura_run::Run;
 use partitura_run::link::Link;
 
@@ -41,7 +41,10 @@ fn the_run_that_is_watched_has_the_flaw_of_the_verdict() {
         .find_map(|verdict| verdict.replay)
         .unwrap();
     let report = replay.report.as_ref().unwrap();
-    assert_eq!((report.flaw, replay.amount_at(replay.from_us)), (Flaw::Twice, 0));
+    assert_eq!(
+        (report.flaw, replay.amount_at(replay.from_us)),
+        (ViolationKind::Twice, 0)
+    );
     assert_eq!(replay.demand.as_deref(), Some("Notifies no user twice"));
     // The group waits 45 s for the crashed consumer. The duplicate comes within two seconds after that wait.
     let [wait] = &replay.waits()[..] else {
@@ -119,7 +122,7 @@ fn retry_topics_and_their_consumers_have_a_price() {
 }
 
 /// The flaw that a run of a fault scenario has, and its cause.
-fn failure_in(plan: &Plan, run: TestRun) -> Option<(Flaw, String)> {
+fn failure_in(plan: &Plan, run: TestRun) -> Option<(ViolationKind, String)> {
     let outcome = Examiner::new(Design::new(plan).unwrap()).play(run).unwrap();
     let mut failures = outcome.findings.into_iter().filter_map(|finding| finding.failure);
     failures.next().map(|report| (report.flaw, report.cause.words))
@@ -150,7 +153,7 @@ fn a_broken_record_meets_other_records_with_any_number_of_partitions() {
     // The key of the broken record has a partition for itself here.
     let plan = plan("ticket-sale;partitions=11;group.id=sellers;consumers=5;sink.name=seats");
     let (flaw, cause) = failure_in(&plan, run_of(&plan, "broken")).unwrap();
-    assert_eq!(flaw, Flaw::Lost);
+    assert_eq!(flaw, ViolationKind::Lost);
     assert!(cause.contains("tries the broken request again for ever"), "{cause}");
 }
 
@@ -162,7 +165,7 @@ fn a_follow_up_question_has_the_limits_of_each_database() {
     );
     // The archive may be a minute late, and the viewers may not.
     let (flaw, cause) = failure_in(&plan, run_of(&plan, "final")).unwrap();
-    assert_eq!(flaw, Flaw::Late);
+    assert_eq!(flaw, ViolationKind::Late);
     assert!(cause.starts_with("in the group pushers, stream-1 sends"), "{cause}");
 }
 

@@ -65,7 +65,7 @@ impl Design {
     /// Returns the first group on the path to any database for which `has` is true.
     fn group_with(&self, has: impl Fn(&GroupSetup, &ApplicationConfig) -> bool) -> Option<&GroupSetup> {
         let mut groups = self
-            .on_all_ways(Self::groups_to)
+            .on_all_paths(Self::groups_to)
             .into_iter()
             .map(|index| &self.setup.groups[index]);
         groups.find(|group| has(group, &group.application))

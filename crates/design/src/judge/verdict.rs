@@ -1,10 +1,10 @@
 //! The verdict on each requirement of a challenge, as text and metrics.
 
-use super::playing::PATIENCE_US;
+use super::playing::ARRIVAL_TIMEOUT_US;
 use super::{Examination, Finding, FlawReport, Hint, Replay, TestOutcome, dollars};
 use partitura_engine::trace::{DeliveryOutcome, OutcomeCounts};
 use partitura_format::{counted, grouped, listed, time_down, time_exact};
-use partitura_lesson::challenge::{Challenge, Flaw, FlawLimits, Requirement, RequirementTest};
+use partitura_lesson::challenge::{Challenge, Requirement, RequirementTest, ViolationKind, ViolationLimits};
 use partitura_lesson::{Glossary, Span, Text};
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
@@ -38,7 +38,7 @@ pub struct RequirementVerdict {
     /// The worst measured amount of each kind of violation that the requirement limits. A Web Worker does not send this
     /// field.
     #[serde(skip)]
-    pub amounts: FlawLimits,
+    pub amounts: ViolationLimits,
     /// The remedy for the cause that the verdict names.
     pub hint: Option<Hint>,
     /// The replay of the worst run, or `None` if no run has failed.
@@ -80,13 +80,13 @@ impl RequirementVerdict {
 #[must_use]
 pub fn flaw_metric(report: &FlawReport, amount: u64) -> (&'static str, String) {
     let label = match report.flaw {
-        Flaw::Late => return ("Late by", time_down(amount)),
-        Flaw::Lost if report.still_waits => "Stuck on the way",
-        Flaw::Lost => "Will never arrive",
-        Flaw::Invented => "Without a row",
-        Flaw::Twice => "Written twice",
-        Flaw::OutOfOrder => "Out of order",
-        Flaw::Discarded => "Thrown away",
+        ViolationKind::Late => return ("Late by", time_down(amount)),
+        ViolationKind::Lost if report.still_waits => "Stuck on the way",
+        ViolationKind::Lost => "Will never arrive",
+        ViolationKind::Invented => "Without a row",
+        ViolationKind::Twice => "Written twice",
+        ViolationKind::OutOfOrder => "Out of order",
+        ViolationKind::Discarded => "Thrown away",
     };
     (label, grouped(amount))
 }
@@ -152,7 +152,7 @@ impl Examination {
             rest,
             runs: 0,
             failed_runs: 0,
-            amounts: FlawLimits::new(),
+            amounts: ViolationLimits::new(),
             hint: (state == RequirementState::Failed).then_some(Hint::Cheaper),
             replay: None,
         }
@@ -164,7 +164,7 @@ pub(super) fn on_runs(
     findings: &[(&TestOutcome, &Finding)],
     wanted: usize,
 ) -> RequirementVerdict {
-    let mut amounts = FlawLimits::new();
+    let mut amounts = ViolationLimits::new();
     for (flaw, amount) in findings.iter().flat_map(|(_, finding)| &finding.amounts) {
         let max = amounts.entry(*flaw).or_default();
         *max = (*max).max(*amount);
@@ -206,21 +206,25 @@ pub(super) fn on_runs(
 fn metric(challenge: &Challenge, report: &FlawReport) -> String {
     let records = counted(report.amount, &challenge.record);
     match report.flaw {
-        Flaw::Lost if report.still_waits => format!("{records} still missing after {}", time_exact(PATIENCE_US)),
-        Flaw::Lost => format!("{records} {}", how_missing(report.amount, report.outcomes)),
-        Flaw::Invented => format!("{records} without a row"),
-        Flaw::Twice if challenge.window_us() > 0 => format!("{} written again", counted(report.amount, "count")),
-        Flaw::Twice => {
+        ViolationKind::Lost if report.still_waits => {
+            format!("{records} still missing after {}", time_exact(ARRIVAL_TIMEOUT_US))
+        }
+        ViolationKind::Lost => format!("{records} {}", how_missing(report.amount, report.outcomes)),
+        ViolationKind::Invented => format!("{records} without a row"),
+        ViolationKind::Twice if challenge.window_us() > 0 => {
+            format!("{} written again", counted(report.amount, "count"))
+        }
+        ViolationKind::Twice => {
             let mut outcomes = [DeliveryOutcome::StoredTwice, DeliveryOutcome::ProcessedTwice].into_iter();
             let outcome = outcomes.find(|outcome| report.outcomes[*outcome] >= report.amount);
             format!("{records} {}", outcome.map_or("twice", DeliveryOutcome::label))
         }
-        Flaw::OutOfOrder => format!("{records} out of order"),
-        Flaw::Discarded => format!(
+        ViolationKind::OutOfOrder => format!("{records} out of order"),
+        ViolationKind::Discarded => format!(
             "{} thrown away",
             counted(report.amount, &format!("broken {}", challenge.record))
         ),
-        Flaw::Late => format!("{} late", time_down(report.amount)),
+        ViolationKind::Late => format!("{} late", time_down(report.amount)),
     }
 }
 
@@ -243,31 +247,31 @@ pub(super) fn how_missing(records: u64, counts: OutcomeCounts) -> String {
 
 fn allowed(report: &FlawReport) -> String {
     match (report.flaw, report.limit) {
-        (Flaw::Late, limit_us) => format!(", {} allowed", time_exact(limit_us)),
+        (ViolationKind::Late, limit_us) => format!(", {} allowed", time_exact(limit_us)),
         (_, 0) => String::new(),
         (_, limit) => format!(", {} allowed", grouped(limit)),
     }
 }
 
 /// Returns a sentence with the metrics of a requirement that is met.
-fn met(challenge: &Challenge, amounts: &FlawLimits, runs: usize) -> String {
+fn met(challenge: &Challenge, amounts: &ViolationLimits, runs: usize) -> String {
     let amount = |flaw| amounts.get(&flaw).copied().unwrap_or(0);
     let counts = [
-        (Flaw::Twice, "twice"),
-        (Flaw::OutOfOrder, "out of order"),
-        (Flaw::Discarded, "thrown away"),
+        (ViolationKind::Twice, "twice"),
+        (ViolationKind::OutOfOrder, "out of order"),
+        (ViolationKind::Discarded, "thrown away"),
     ];
     let counts = counts.into_iter().filter(|(flaw, _)| amounts.contains_key(flaw));
-    let counts = [(Flaw::Lost, "missing")].into_iter().chain(counts);
+    let counts = [(ViolationKind::Lost, "missing")].into_iter().chain(counts);
     let counts: Vec<String> = counts
         .map(|(flaw, word)| format!("{} {word}", grouped(amount(flaw))))
         .collect();
     let mut sentence = format!("{} in {}", counts.join(", "), counted(runs as u64, "run"));
-    if amounts.contains_key(&Flaw::Late) {
+    if amounts.contains_key(&ViolationKind::Late) {
         sentence += &format!(
             ", and the slowest {} took {}",
             challenge.record,
-            time_down(amount(Flaw::Late))
+            time_down(amount(ViolationKind::Late))
         );
     }
     sentence + "."

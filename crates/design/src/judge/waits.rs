@@ -1,10 +1,10 @@
 //! Finds out why records are delayed. The end of a run no longer shows the cause, so the run is replayed up to the
 //! delay.
 
+use super::delivery_path::{DeliveryPath, has_broken_record, members_and_consumers, read, the_group, the_topic};
 use super::hint::{Cause, Hint};
-use super::overload::Overload;
+use super::overload::OverloadTracker;
 use super::retry_backoff::{retry_waits, retry_waits_text};
-use super::way::{Way, has_broken_record, members_and_consumers, read, the_group, the_topic};
 use partitura_engine::apps::application::{Emit, FailurePolicy};
 use partitura_engine::base::{Micros, NodeId, System};
 use partitura_engine::client::consumer::Protocol;
@@ -14,17 +14,22 @@ use partitura_engine::sim::Focus;
 use partitura_format::{counted, time_exact};
 
 /// A delay that the design's own settings cause: its approximate length and its description.
-type Hold = (Micros, Cause);
+type ConfiguredDelay = (Micros, Cause);
 
-/// Returns the main cause of a delay. `way` must show the run in the middle of that delay.
+/// Returns the main cause of a delay. `path` must show the run in the middle of that delay.
 ///
 /// A stalled topic or group takes priority, followed by a configured delay that alone reaches `allowed_us`.
-pub(super) fn cause(way: &Way, overload: Overload, allowed_us: Micros, has_crashed: bool) -> Option<Cause> {
-    let holds = way.groups.iter().flat_map(|group| {
-        let holds = [of_retries(way, *group), of_counts(*group), of_fetches(*group)];
+pub(super) fn cause(
+    path: &DeliveryPath,
+    overload: OverloadTracker,
+    allowed_us: Micros,
+    has_crashed: bool,
+) -> Option<Cause> {
+    let holds = path.groups.iter().flat_map(|group| {
+        let holds = [of_retries(path, *group), of_counts(*group), of_fetches(*group)];
         holds.into_iter().flatten()
     });
-    let holds = holds.chain(way.topics.first().and_then(|source| of_linger(*source)));
+    let holds = holds.chain(path.topics.first().and_then(|source| of_linger(*source)));
     let (long, short) = match holds.max_by_key(|(hold_us, _)| *hold_us) {
         Some((hold_us, cause)) if hold_us >= allowed_us => (Some(cause), None),
         Some((hold_us, cause)) if hold_us >= allowed_us / 4 => (None, Some(cause)),
@@ -33,13 +38,13 @@ pub(super) fn cause(way: &Way, overload: Overload, allowed_us: Micros, has_crash
     // Lingering batches arrive in a burst, which saturates a broker only for a moment.
     let is_lingering = short.as_ref().is_some_and(|cause| cause.hint == Some(Hint::SendAtOnce));
     let is_burst = |cause: &Cause| is_lingering && cause.hint == Some(Hint::MoreBrokers);
-    (way.topics.iter().copied().chain(way.outputs()).find_map(of_writes))
-        .or_else(|| way.groups.iter().find_map(|group| of_commits(*group)))
-        .or_else(|| way.groups.iter().find_map(|group| of_members(*group, has_crashed)))
+    (path.topics.iter().copied().chain(path.outputs()).find_map(of_writes))
+        .or_else(|| path.groups.iter().find_map(|group| of_commits(*group)))
+        .or_else(|| path.groups.iter().find_map(|group| of_members(*group, has_crashed)))
         .or(long)
-        .or_else(|| overload.cause(way.design, allowed_us).filter(|cause| !is_burst(cause)))
+        .or_else(|| overload.cause(path.design, allowed_us).filter(|cause| !is_burst(cause)))
         .or(short)
-        .or_else(|| way.groups.iter().find_map(|group| of_transactions(*group)))
+        .or_else(|| path.groups.iter().find_map(|group| of_transactions(*group)))
         .or_else(|| overload.backlog())
 }
 
@@ -147,21 +152,21 @@ fn of_members(focus: Focus, has_crashed: bool) -> Option<Cause> {
     }
 }
 
-fn of_retries(way: &Way, focus: Focus) -> Option<Hold> {
+fn of_retries(path: &DeliveryPath, focus: Focus) -> Option<ConfiguredDelay> {
     let (group, application) = (the_group(focus), &focus.group().application);
     let (waits, waits_text) = (retry_waits(application), retry_waits_text(application));
     let (failures, all_us) = (read(focus, Measure::FAILED_ATTEMPTS), waits.iter().sum::<Micros>());
-    let behind = format!("the {} behind it wait", way.records());
+    let behind = format!("the {} behind it wait", path.records());
     let is_broken = has_broken_record(focus.world());
     let hint = match is_broken {
         true => Hint::TellPoison,
-        false if way.is_detour(focus) => Hint::OwnGroup,
+        false if path.writes_other_database(focus) => Hint::OwnGroup,
         false => Hint::ShorterWaits,
     };
     match application.policy {
         _ if is_broken && !application.retries_poison => None,
         FailurePolicy::RetryTopics if is_broken && application.keep_order => {
-            let (record, subject) = (&way.design.challenge.record, &way.design.challenge.subject);
+            let (record, subject) = (&path.design.challenge.record, &path.design.challenge.subject);
             let cause =
                 format!("they follow the broken {record} of their {subject} through the retry topics of {group}");
             Some((all_us, hint.because(cause)))
@@ -174,7 +179,7 @@ fn of_retries(way: &Way, focus: Focus) -> Option<Hold> {
         }),
         _ if failures == 0 || waits.is_empty() => None,
         FailurePolicy::Stop if is_broken => {
-            let record = &way.design.challenge.record;
+            let record = &path.design.challenge.record;
             Some((
                 Micros::MAX,
                 hint.because(format!(
@@ -193,7 +198,7 @@ fn of_retries(way: &Way, focus: Focus) -> Option<Hold> {
 
 /// Returns how long a Kafka Streams aggregation holds back its counts (window, grace period and commit interval), or
 /// `None` if the group has no such aggregation.
-fn of_counts(focus: Focus) -> Option<Hold> {
+fn of_counts(focus: Focus) -> Option<ConfiguredDelay> {
     let (group, stream) = (the_group(focus), focus.setup().stream_of(focus.group));
     if !stream.has_counts() || !stream.is_kafka_streams() {
         return None;
@@ -218,7 +223,7 @@ fn of_counts(focus: Focus) -> Option<Hold> {
     Some((window_us + grace_us + interval_us, cause))
 }
 
-fn of_fetches(focus: Focus) -> Option<Hold> {
+fn of_fetches(focus: Focus) -> Option<ConfiguredDelay> {
     let consumer = &focus.group().consumer;
     let (group, wait_us) = (the_group(focus), consumer.fetch_max_wait_us);
     let cause = Hint::FetchAtOnce.because(format!(
@@ -228,7 +233,7 @@ fn of_fetches(focus: Focus) -> Option<Hold> {
     (consumer.fetch_min_bytes > 1).then_some((wait_us, cause))
 }
 
-fn of_linger(source: Focus) -> Option<Hold> {
+fn of_linger(source: Focus) -> Option<ConfiguredDelay> {
     let linger_us = source.topic().producer.linger_us;
     let cause = Hint::SendAtOnce.because(format!(
         "the producers wait {} for a batch to fill (linger.ms)",

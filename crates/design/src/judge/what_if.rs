@@ -9,7 +9,7 @@ use partitura_engine::base::{Micros, Random};
 use partitura_engine::trace::DeliveryOutcome;
 use partitura_engine::wire::Acks;
 use partitura_format::{counted, listed, time_exact};
-use partitura_lesson::challenge::{FaultScenario, Flaw};
+use partitura_lesson::challenge::{FaultScenario, ViolationKind};
 
 const CHOICES: usize = 4;
 
@@ -18,8 +18,8 @@ const CHOICES: usize = 4;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Effect {
     None,
-    /// Any violation other than [`Flaw::Lost`].
-    Flaw(Flaw),
+    /// Any violation other than [`ViolationKind::Lost`].
+    Flaw(ViolationKind),
     /// Good records are in the DLQ.
     GivenUp,
     /// The topic rejects writes, which is a loss of availability and not of durability.
@@ -35,10 +35,10 @@ impl Effect {
         // The records of a leaderless partition are not counted as lost, even though its disks are gone.
         let is_gone = matches!(report.cause.hint, Some(Hint::MoreReplicas | Hint::HigherMinimum));
         match report.flaw {
-            Flaw::Lost if is_gone || report.outcomes[DeliveryOutcome::Lost] > 0 => Self::Lost,
-            Flaw::Lost if is_unavailable => Self::Refused,
-            Flaw::Lost if report.outcomes[DeliveryOutcome::InDeadLetters] > 0 => Self::GivenUp,
-            Flaw::Lost => Self::Undelivered,
+            ViolationKind::Lost if is_gone || report.outcomes[DeliveryOutcome::Lost] > 0 => Self::Lost,
+            ViolationKind::Lost if is_unavailable => Self::Refused,
+            ViolationKind::Lost if report.outcomes[DeliveryOutcome::InDeadLetters] > 0 => Self::GivenUp,
+            ViolationKind::Lost => Self::Undelivered,
             flaw => Self::Flaw(flaw),
         }
     }
@@ -71,7 +71,7 @@ impl Design {
         let is_load = !fault_scenario.has_faults() && !self.is_outage(fault_scenario);
         let effect = match report {
             // The run ends before the consumers have worked off their lag.
-            Some(report) if report.still_waits && is_load => Effect::Flaw(Flaw::Late),
+            Some(report) if report.still_waits && is_load => Effect::Flaw(ViolationKind::Late),
             Some(report) => Effect::of(report),
             None => Effect::None,
         };
@@ -100,7 +100,7 @@ impl Design {
         let databases = self.challenge.databases.iter().enumerate();
         let limits = databases.filter_map(|(index, database)| {
             let limits = self.challenge.laxest_limits(index, fault_scenario.takes_down(index));
-            Some((*limits.get(&Flaw::Late)?, database.name.as_str()))
+            Some((*limits.get(&ViolationKind::Late)?, database.name.as_str()))
         });
         limits.collect()
     }
@@ -108,9 +108,9 @@ impl Design {
     /// Whether the latency is within a factor of two of its limit, which is too close to predict without a run.
     fn is_close(&self, fault_scenario: &FaultScenario, finding: &Finding) -> bool {
         match &finding.failure {
-            Some(report) => report.flaw == Flaw::Late && report.amount < 2 * report.limit,
+            Some(report) => report.flaw == ViolationKind::Late && report.amount < 2 * report.limit,
             None => {
-                let slowest = finding.amounts.iter().find(|(flaw, _)| *flaw == Flaw::Late);
+                let slowest = finding.amounts.iter().find(|(flaw, _)| *flaw == ViolationKind::Late);
                 let laxest = self.latency_limits(fault_scenario).into_iter().max();
                 slowest
                     .zip(laxest)
@@ -169,19 +169,19 @@ impl Design {
 
     /// Returns the choices of the question, the mildest first: the correct effect and up to three others. The effects
     /// that an engineer would consider are always included.
-    fn choices(&self, fault_scenario: &FaultScenario, right: Effect, random: &mut Random) -> Vec<Effect> {
-        let late = Effect::Flaw(Flaw::Late);
+    fn choices(&self, fault_scenario: &FaultScenario, correct: Effect, random: &mut Random) -> Vec<Effect> {
+        let late = Effect::Flaw(ViolationKind::Late);
         let mut chosen = match (fault_scenario.has_faults(), self.is_outage(fault_scenario)) {
             (true, _) => vec![Effect::None, Effect::Refused, Effect::Lost],
             (false, true) => vec![Effect::None, Effect::GivenUp, Effect::Lost],
             (false, false) if self.latency_limits(fault_scenario).is_empty() => vec![Effect::None, Effect::Lost],
             (false, false) => vec![Effect::None, late, Effect::Lost],
         };
-        if !chosen.contains(&right) {
-            chosen.push(right);
+        if !chosen.contains(&correct) {
+            chosen.push(correct);
         }
         // A violation that the challenge permits may really happen, so it cannot serve as a wrong answer.
-        let is_forbidden = |flaw: &Flaw| {
+        let is_forbidden = |flaw: &ViolationKind| {
             let mut databases = 0..self.challenge.databases.len();
             databases.all(|index| {
                 self.challenge
@@ -189,7 +189,9 @@ impl Design {
                     .contains_key(flaw)
             })
         };
-        let forbidden = [Flaw::OutOfOrder, Flaw::Twice].into_iter().filter(is_forbidden);
+        let forbidden = [ViolationKind::OutOfOrder, ViolationKind::Twice]
+            .into_iter()
+            .filter(is_forbidden);
         let mut others = Vec::from_iter(forbidden.map(Effect::Flaw).chain([Effect::GivenUp, Effect::Refused]));
         others.retain(|other| !chosen.contains(other));
         while chosen.len() < CHOICES
@@ -197,7 +199,7 @@ impl Design {
         {
             chosen.push(other);
         }
-        let flaws = Flaw::ALL.into_iter().rev().map(Effect::Flaw);
+        let flaws = ViolationKind::ALL.into_iter().rev().map(Effect::Flaw);
         let missing = [Effect::GivenUp, Effect::Refused, Effect::Undelivered, Effect::Lost];
         let all = [Effect::None].into_iter().chain(flaws).chain(missing);
         all.filter(|effect| chosen.contains(effect)).collect()
@@ -207,15 +209,15 @@ impl Design {
         match effect {
             Effect::None if self.is_outage(fault_scenario) => "They wait in the topic, and then all arrive",
             Effect::None => "All arrive in time",
-            Effect::Flaw(Flaw::Late) => "All arrive, but some too late",
-            Effect::Flaw(Flaw::Discarded) => "A poison pill is thrown away",
-            Effect::Flaw(Flaw::OutOfOrder) => "Some arrive out of order",
-            Effect::Flaw(Flaw::Twice) => "Some take effect twice",
-            Effect::Flaw(Flaw::Invented) => "Some arrive that were never stored",
+            Effect::Flaw(ViolationKind::Late) => "All arrive, but some too late",
+            Effect::Flaw(ViolationKind::Discarded) => "A poison pill is thrown away",
+            Effect::Flaw(ViolationKind::OutOfOrder) => "Some arrive out of order",
+            Effect::Flaw(ViolationKind::Twice) => "Some take effect twice",
+            Effect::Flaw(ViolationKind::Invented) => "Some arrive that were never stored",
             Effect::GivenUp => "Good ones end in the DLQ",
             Effect::Refused => "Writes are refused, and nothing acknowledged is lost",
             Effect::Undelivered => "The brokers lose none, but some never reach the sink",
-            Effect::Lost | Effect::Flaw(Flaw::Lost) => "The brokers lose some that they have acknowledged",
+            Effect::Lost | Effect::Flaw(ViolationKind::Lost) => "The brokers lose some that they have acknowledged",
         }
         .to_owned()
     }

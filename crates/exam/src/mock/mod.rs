@@ -13,7 +13,7 @@ pub use estimate::Estimate;
 pub use report::{MockReport, ReportLine};
 pub use requirements::{Clarification, brief};
 pub use rubric::{Criterion, RUBRIC};
-pub use runs::{MockRuns, Submission};
+pub use runs::{MockRuns, MockSubmission};
 
 use partitura_lesson::Scenario;
 use partitura_lesson::challenge::CHALLENGES;

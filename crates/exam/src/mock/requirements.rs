@@ -4,7 +4,7 @@ use crate::plan_of;
 use partitura_design::judge::{Design, requirement_terms};
 use partitura_engine::setup::Setting;
 use partitura_format::{grouped, joined};
-use partitura_lesson::challenge::{Challenge, FaultAction, FaultScenario, Flaw, Requirement, RequirementTest};
+use partitura_lesson::challenge::{Challenge, FaultAction, FaultScenario, Requirement, RequirementTest, ViolationKind};
 use serde::{Deserialize, Serialize};
 
 partitura_format::table! {
@@ -73,14 +73,16 @@ impl Clarification {
         let is_outage = sets(&[Setting::DOWNSTREAM, Setting::FAILURE_PERCENT]);
         let is_peak = sets(&[Setting::RATE, Setting::KEYS, Setting::SERVICE_RATE]);
         let is_poison_pill = any(&FaultScenario::has_broken_record);
-        let limits_any = |flaws: &[Flaw]| flaws.iter().any(|flaw| limits.contains_key(flaw));
+        let limits_any = |flaws: &[ViolationKind]| flaws.iter().any(|flaw| limits.contains_key(flaw));
         match self {
             Self::Traffic => is_peak,
             // After an outage or a poison pill, latency is only a part of the requirement.
-            Self::Latency => limits_any(&[Flaw::Late]) && (is_peak || !is_outage && !is_poison_pill),
-            Self::Durability => any(&FaultScenario::has_faults) && !limits_any(&[Flaw::Twice, Flaw::Late]),
-            Self::Duplicates => limits_any(&[Flaw::Twice]) && !is_outage,
-            Self::Ordering => limits_any(&[Flaw::OutOfOrder]),
+            Self::Latency => limits_any(&[ViolationKind::Late]) && (is_peak || !is_outage && !is_poison_pill),
+            Self::Durability => {
+                any(&FaultScenario::has_faults) && !limits_any(&[ViolationKind::Twice, ViolationKind::Late])
+            }
+            Self::Duplicates => limits_any(&[ViolationKind::Twice]) && !is_outage,
+            Self::Ordering => limits_any(&[ViolationKind::OutOfOrder]),
             Self::Outage => is_outage,
             Self::PoisonPill => is_poison_pill,
             Self::Budget | Self::Version | Self::Partitions | Self::Language | Self::Dashboards => false,

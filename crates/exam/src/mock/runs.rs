@@ -6,14 +6,14 @@ use serde::{Deserialize, Serialize};
 
 /// The inputs for the simulation runs of a mock interview: the challenge, the designs and the seed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Submission {
+pub struct MockSubmission {
     challenge: String,
     design: String,
     first_design: Option<String>,
     seed: u64,
 }
 
-impl Submission {
+impl MockSubmission {
     /// Takes the challenge, the designs and the seed from an interview.
     #[must_use]
     pub fn new(interview: &MockInterview) -> Self {
@@ -26,7 +26,7 @@ impl Submission {
     }
 }
 
-/// The simulation results for a [`Submission`]: verdicts, follow-up questions, and sentences to present the design.
+/// The simulation results for a [`MockSubmission`]: verdicts, follow-up questions, and sentences to present the design.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MockRuns {
     /// The verdicts and the objections for the final design.
@@ -46,8 +46,8 @@ impl MockRuns {
     ///
     /// # Errors
     /// Fails if [`DesignMarks::new`] fails.
-    pub fn new(submission: &Submission) -> Result<Self, String> {
-        let Submission {
+    pub fn new(submission: &MockSubmission) -> Result<Self, String> {
+        let MockSubmission {
             challenge,
             design: file,
             ..

@@ -132,7 +132,7 @@ fn the_report_ranks_candidates_by_their_first_test_and_their_hints() {
         }
     }
     strong.estimate = Some("3".to_owned());
-    let runs = MockRuns::new(&Submission::new(&strong)).unwrap();
+    let runs = MockRuns::new(&MockSubmission::new(&strong)).unwrap();
     strong.choices = runs.follow_ups.iter().map(|one| one.right).collect();
     let report = MockReport::new(&strong, &runs, &bank).unwrap();
     assert_eq!(
@@ -155,7 +155,7 @@ fn the_report_ranks_candidates_by_their_first_test_and_their_hints() {
     lucky.note_test(String::new());
     lucky.note_test(GOOD.to_owned());
     (0..4).for_each(|requirement| lucky.note_hint(requirement));
-    let report = MockReport::new(&lucky, &MockRuns::new(&Submission::new(&lucky)).unwrap(), &bank).unwrap();
+    let report = MockReport::new(&lucky, &MockRuns::new(&MockSubmission::new(&lucky)).unwrap(), &bank).unwrap();
     assert_eq!(report.level, Some(Level::Junior));
     assert_eq!(
         report.sections[2].1[0].title,
@@ -171,7 +171,7 @@ fn the_report_ranks_candidates_by_their_first_test_and_their_hints() {
 
     let mut empty = interview("payments", "", 0);
     empty.points = vec![MadePoints([true; 3]); 2];
-    let runs = MockRuns::new(&Submission::new(&empty)).unwrap();
+    let runs = MockRuns::new(&MockSubmission::new(&empty)).unwrap();
     assert_eq!(MockReport::new(&empty, &runs, &bank).unwrap().level, None);
     assert_eq!(runs.sentences, best_design("payments").unwrap().sentences());
 }
@@ -181,6 +181,6 @@ fn an_interview_of_an_earlier_version_still_opens_as_a_report() {
     let json = r#"{"level":"junior","questions":["acks"],"points":[],"challenge":"comments","design":"","choices":[0],
         "stage":"Tasks","used_ms":5,"is_paused":false}"#;
     let old: MockInterview = serde_json::from_str(json).unwrap();
-    let report = MockReport::new(&old, &MockRuns::new(&Submission::new(&old)).unwrap(), &bank()).unwrap();
+    let report = MockReport::new(&old, &MockRuns::new(&MockSubmission::new(&old)).unwrap(), &bank()).unwrap();
     assert_eq!((old.is_over(), report.sections.len()), (true, 2));
 }

@@ -19,7 +19,7 @@ pub(super) struct Column {
     /// The name in the header, or the JSON path. Without a name it is `column 3`, and `key` in a list.
     pub(super) name: String,
     /// The kind of field, if a tool's pattern tells it.
-    pub(super) what: Option<FieldKind>,
+    pub(super) kind: Option<FieldKind>,
     /// The values by row. `None` for a row in which the field is missing or null.
     pub(super) cells: Vec<Option<String>>,
 }
@@ -80,13 +80,13 @@ pub(super) fn columns(start: &Start, format: &Format, has_header: Option<bool>) 
     let widest = rows.iter().map(Vec::len).chain([header.len()]).max().unwrap_or(0);
     let column = |index: usize| {
         let named = header.get(index).filter(|name| !name.is_empty()).cloned();
-        let what = names.get(index).copied();
+        let kind = names.get(index).copied();
         Column {
             field: Field::Column(index),
             name: named
-                .or(what.map(|what| what.name().to_owned()))
+                .or(kind.map(|kind| kind.name().to_owned()))
                 .unwrap_or_else(|| ["column ", &(index + 1).to_string()].concat()),
-            what,
+            kind,
             cells: rows.iter().map(|row| row.get(index).cloned()).collect(),
         }
     };
@@ -131,7 +131,7 @@ fn of_json<'a>(values: impl Iterator<Item = &'a str>) -> Vec<Column> {
                 columns.push(Column {
                     field,
                     name: if path.is_empty() { "key".to_owned() } else { path },
-                    what: None,
+                    kind: None,
                     cells: Vec::new(),
                 });
             }

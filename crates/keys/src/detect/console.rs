@@ -1,6 +1,6 @@
 //! The output of `kafka-console-consumer`. Its fields have names and always the same order (`DefaultMessageFormatter`).
 
-use super::skeleton::{JSON, is_mark, marks_in_front};
+use super::skeleton::{JSON, is_separator_char, marks_in_front};
 use crate::pattern::{FieldKind, NO_HEADERS, Pattern};
 use tiny_sort::stable::sort;
 
@@ -95,7 +95,7 @@ fn separator_after(fields: usize, separator: &str) -> String {
 /// Finds the separator at the start of `text`. A key may begin with punctuation too, so only punctuation that occurs
 /// again later counts as the separator.
 fn first_marks(text: &str) -> &str {
-    let (marks, rest) = text.split_at(text.find(|char| !is_mark(char)).unwrap_or(text.len()));
+    let (marks, rest) = text.split_at(text.find(|char| !is_separator_char(char)).unwrap_or(text.len()));
     let ends = marks.char_indices().map(|(at, char)| at + char.len_utf8()).rev();
     let again = ends.map(|end| &marks[..end]).find(|marks| rest.contains(marks));
     let in_front = Some(&text[..marks_in_front(text)]).filter(|marks| !marks.is_empty());

@@ -1,6 +1,6 @@
 //! How the keys of a column are written: missing keys, quotes and encoding.
 
-use super::Doubt;
+use super::Ambiguity;
 use super::column::Column;
 use crate::distinct::distinct;
 use crate::import::key_of;
@@ -19,11 +19,11 @@ pub(super) fn is_null(text: &str) -> bool {
 }
 
 /// The keys at the start of a file, with their partitions if the file has them.
-pub(super) struct Written<'a> {
+pub(super) struct KeySample<'a> {
     rows: Vec<(&'a str, Option<u32>)>,
 }
 
-impl<'a> Written<'a> {
+impl<'a> KeySample<'a> {
     pub(super) fn new(keys: &'a Column, partitions: Option<&Column>) -> Self {
         let partition = |row: usize| partitions?.cells.get(row)?.as_deref()?.trim().parse().ok();
         let cells = keys.cells.iter().enumerate();
@@ -35,7 +35,7 @@ impl<'a> Written<'a> {
     }
 
     /// Detects how the keys are written and updates `layout` accordingly. Returns the most important ambiguity.
-    pub(super) fn read_into(&self, layout: &mut Layout) -> Option<Doubt> {
+    pub(super) fn read_into(&self, layout: &mut Layout) -> Option<Ambiguity> {
         let missing = self.missing(layout);
         let quotes = self.quotes(layout);
         let encoding = self.encoding(layout);
@@ -74,7 +74,7 @@ impl<'a> Written<'a> {
     }
 
     /// Finds the text that stands for a missing key.
-    fn missing(&self, layout: &mut Layout) -> Option<Doubt> {
+    fn missing(&self, layout: &mut Layout) -> Option<Ambiguity> {
         let has = |wanted: &str| self.rows.iter().any(|(text, _)| *text == wanted);
         let known = NULLS
             .into_iter()
@@ -106,8 +106,8 @@ impl<'a> Written<'a> {
             (with, without, missing, key)
         };
         layout.key_form = chosen;
-        Some(Doubt {
-            ask: is_key.then_some("is an empty field the empty key, or no key?"),
+        Some(Ambiguity {
+            question: is_key.then_some("is an empty field the empty key, or no key?"),
             assumed,
             otherwise,
             layout: Layout {
@@ -138,7 +138,7 @@ impl<'a> Written<'a> {
     }
 
     /// Finds out whether quotes around the keys are part of the keys.
-    fn quotes(&self, layout: &mut Layout) -> Option<Doubt> {
+    fn quotes(&self, layout: &mut Layout) -> Option<Ambiguity> {
         let is_quoted = |text: &str| text.len() > 1 && text.starts_with('"') && text.ends_with('"');
         if !self.is_mostly(&layout.key_form, is_quoted) {
             return None;
@@ -156,8 +156,8 @@ impl<'a> Written<'a> {
             (kept, dropped, belong, do_not)
         };
         layout.key_form = chosen;
-        Some(Doubt {
-            ask: (!only_without).then_some("are the quotes part of the key?"),
+        Some(Ambiguity {
+            question: (!only_without).then_some("are the quotes part of the key?"),
             assumed: assumed.to_owned(),
             otherwise: otherwise.to_owned(),
             layout: Layout {
@@ -168,7 +168,7 @@ impl<'a> Written<'a> {
     }
 
     /// Finds out whether the keys are encoded bytes, such as hexadecimal.
-    fn encoding(&self, layout: &mut Layout) -> Option<Doubt> {
+    fn encoding(&self, layout: &mut Layout) -> Option<Ambiguity> {
         let text = layout.key_form.clone();
         let by = |encoding: KeyEncoding| KeyForm {
             encoding,
@@ -202,8 +202,8 @@ impl<'a> Written<'a> {
         } else {
             ""
         };
-        Some(Doubt {
-            ask: (!is_certain).then_some("are the keys encoded bytes?"),
+        Some(Ambiguity {
+            question: (!is_certain).then_some("are the keys encoded bytes?"),
             assumed: format!("the keys are {is}{why}"),
             otherwise: "the keys are plain text".to_owned(),
             layout: Layout {

@@ -12,56 +12,56 @@ use crate::pattern::Pattern;
 const MAX_RECORDS: usize = 200;
 
 /// The format that a file seems to have.
-pub(super) struct Found {
+pub(super) struct DetectedFormat {
     pub(super) format: Format,
     /// `None` if the contents of the columns decide.
     pub(super) has_header: Option<bool>,
-    pub(super) doubt: Option<FormatDoubt>,
+    pub(super) ambiguity: Option<FormatAmbiguity>,
 }
 
 /// The other format that the file could have.
-pub(super) struct FormatDoubt {
+pub(super) struct FormatAmbiguity {
     /// The question to ask if both formats are about equally likely.
-    pub(super) ask: Option<&'static str>,
+    pub(super) question: Option<&'static str>,
     pub(super) assumed: String,
     pub(super) otherwise: String,
     pub(super) format: Format,
 }
 
-impl From<Format> for Found {
+impl From<Format> for DetectedFormat {
     fn from(format: Format) -> Self {
         Self {
             format,
             has_header: None,
-            doubt: None,
+            ambiguity: None,
         }
     }
 }
 
 /// Returns an ambiguity whose alternative reading is that each whole line is a key.
-fn or_a_list(assumed: String) -> Option<FormatDoubt> {
-    Some(FormatDoubt {
-        ask: None,
+fn or_a_list(assumed: String) -> Option<FormatAmbiguity> {
+    Some(FormatAmbiguity {
+        question: None,
         assumed,
         otherwise: "each line is a key".to_owned(),
         format: Format::List,
     })
 }
 
-impl Found {
+impl DetectedFormat {
     pub(super) fn in_start(start: &Start) -> Self {
         match start.separator.map(Format::Delimited).or_else(|| json::format(start)) {
             Some(format @ (Format::JsonLines | Format::Json(1)))
                 if json::are_lists(start) || format == Format::JsonLines && json::are_keys(start) =>
             {
-                let doubt = FormatDoubt {
-                    ask: Some("is the whole line the key, or a field of it?"),
+                let ambiguity = FormatAmbiguity {
+                    question: Some("is the whole line the key, or a field of it?"),
                     assumed: "the whole line is the key".to_owned(),
                     otherwise: "a field of it is the key".to_owned(),
                     format,
                 };
                 return Self {
-                    doubt: Some(doubt),
+                    ambiguity: Some(ambiguity),
                     ..Format::List.into()
                 };
             }
@@ -69,8 +69,11 @@ impl Found {
             None => {}
         }
         if let Some(format) = counted::format(start) {
-            let doubt = or_a_list("the number beside each key is its count".to_owned());
-            return Self { doubt, ..format.into() };
+            let ambiguity = or_a_list("the number beside each key is its count".to_owned());
+            return Self {
+                ambiguity,
+                ..format.into()
+            };
         }
         let text = skeleton::skeleton(&start.text);
         let end = template::record_end(&text).unwrap_or_else(|| skeleton::record_end(&text));
@@ -83,7 +86,7 @@ impl Found {
         let records = &records[usize::from(has_header)..];
         let by_pattern = |pattern: Pattern| Self {
             has_header: Some(has_header),
-            doubt: or_a_list(format!("each record looks like {pattern}, with the key at %k")),
+            ambiguity: or_a_list(format!("each record looks like {pattern}, with the key at %k")),
             format: Format::Pattern(pattern),
         };
         template::pattern(records, &end)
@@ -93,12 +96,12 @@ impl Found {
             .unwrap_or_else(|| Self {
                 format: Format::List,
                 has_header: Some(is_name_of_list(records)),
-                doubt: text::unclear(records),
+                ambiguity: text::unclear(records),
             })
     }
 }
 
-impl Found {
+impl DetectedFormat {
     /// Chooses between columns and a list of keys that contain the separator, such as `eu|42`. Such keys repeat as
     /// whole lines.
     fn or_the_lines(start: &Start, format: Format, lines: &[&str]) -> Self {
@@ -123,8 +126,8 @@ impl Found {
             (format, Format::List)
         };
         Self {
-            doubt: Some(FormatDoubt {
-                ask: Some("is the whole line the key, or one of its columns?"),
+            ambiguity: Some(FormatAmbiguity {
+                question: Some("is the whole line the key, or one of its columns?"),
                 assumed,
                 otherwise,
                 format: other,

@@ -8,7 +8,7 @@ use crate::placed::is_placed;
 /// Infers the kind of each unnamed numeric column. The entry is `None` for other columns, and where the kind is
 /// unclear.
 pub(super) fn columns(columns: &[Column]) -> Vec<Option<FieldKind>> {
-    let is_unnamed = |column: &Column| match column.what {
+    let is_unnamed = |column: &Column| match column.kind {
         None => column.name.starts_with("column "),
         what => what == Some(FieldKind::Other),
     };

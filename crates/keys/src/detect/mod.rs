@@ -1,9 +1,9 @@
 //! Guesses the layout of a file from its first bytes.
 
+mod ambiguity;
 mod column;
 mod console;
 mod counted;
-mod doubt;
 mod form;
 mod format;
 mod json;
@@ -20,14 +20,14 @@ mod text;
 
 use crate::layout::{DecimalMark, Field, Format, KeyForm, Layout};
 use crate::pattern::FieldKind;
+use ambiguity::{no_key, of_weight};
 use column::{Column, columns};
-use doubt::{no_key, of_weight};
-use form::Written;
-use format::{FormatDoubt, Found};
+use form::KeySample;
+use format::{DetectedFormat, FormatAmbiguity};
 use roles::Roles;
 use start::Start;
 
-pub use doubt::Doubt;
+pub use ambiguity::Ambiguity;
 
 /// The number of samples per field.
 const MAX_SAMPLES: usize = 5;
@@ -53,32 +53,32 @@ pub struct Guess {
     /// The fields to choose from.
     pub fields: Vec<FieldGuess>,
     /// The most important ambiguity in the layout; `None` if there is none.
-    pub doubt: Option<Doubt>,
+    pub ambiguity: Option<Ambiguity>,
 }
 
 /// Guesses the layout from the start of a file; 64 KB are enough.
 #[must_use]
 pub fn detect(start: &[u8]) -> Guess {
     let start = Start::from_bytes(start);
-    let Found {
+    let DetectedFormat {
         format,
         has_header,
-        doubt,
-    } = Found::in_start(&start);
+        ambiguity,
+    } = DetectedFormat::in_start(&start);
     let mut guess = guess(&start, format, has_header);
     // An ambiguity that needs a question to the user outranks one that only states an assumption.
-    let is_open = |doubt: &FormatDoubt| {
+    let is_open = |ambiguity: &FormatAmbiguity| {
         guess
-            .doubt
+            .ambiguity
             .as_ref()
-            .is_none_or(|known| known.ask.is_none() && doubt.ask.is_some())
+            .is_none_or(|known| known.question.is_none() && ambiguity.question.is_some())
     };
-    if let Some(doubt) = doubt.filter(is_open) {
-        guess.doubt = Some(Doubt {
-            ask: doubt.ask,
-            assumed: doubt.assumed,
-            otherwise: doubt.otherwise,
-            layout: self::guess(&start, doubt.format, None).layout,
+    if let Some(ambiguity) = ambiguity.filter(is_open) {
+        guess.ambiguity = Some(Ambiguity {
+            question: ambiguity.question,
+            assumed: ambiguity.assumed,
+            otherwise: ambiguity.otherwise,
+            layout: self::guess(&start, ambiguity.format, None).layout,
         });
     }
     guess
@@ -134,14 +134,14 @@ fn guess(start: &Start, format: Format, has_header: Option<bool>) -> Guess {
         partition: field(roles.partition),
     };
     let mut guess = written(&columns, layout);
-    if let (None, Some(key), Some(other)) = (&guess.doubt, roles.key, roles.other_key) {
+    if let (None, Some(key), Some(other)) = (&guess.ambiguity, roles.key, roles.other_key) {
         let named = |index: usize| format!("{} is the key", columns[index].name.trim());
         let with_other = Layout {
             key: columns[other].field.clone(),
             ..guess.layout.clone()
         };
-        guess.doubt = Some(Doubt {
-            ask: None,
+        guess.ambiguity = Some(Ambiguity {
+            question: None,
             assumed: named(key),
             otherwise: named(other),
             layout: written(&columns, with_other).layout,
@@ -155,17 +155,17 @@ fn written(columns: &[Column], mut layout: Layout) -> Guess {
     let column = |field: &Field| columns.iter().find(|column| column.field == *field);
     let (key, partition) = (column(&layout.key), layout.partition.as_ref().and_then(column));
     layout.key_form = KeyForm::default();
-    let of_key = key.and_then(|key| Written::new(key, partition).read_into(&mut layout));
+    let of_key = key.and_then(|key| KeySample::new(key, partition).read_into(&mut layout));
     // Values seldom repeat, so a text that repeats is the key.
     let is_value = |column: &&Column| {
         let (distinct, all) = column.distinct();
-        matches!(column.what, Some(FieldKind::Value | FieldKind::JsonValue)) && 2 * distinct > all
+        matches!(column.kind, Some(FieldKind::Value | FieldKind::JsonValue)) && 2 * distinct > all
     };
     let of_value = key.filter(is_value).map(|_| no_key(&layout));
     let of_numbers = of_weight(columns, &mut layout);
     Guess {
         fields: columns.iter().map(FieldGuess::from_column).collect(),
-        doubt: of_value.or(of_key).or(of_numbers),
+        ambiguity: of_value.or(of_key).or(of_numbers),
         layout,
     }
 }

@@ -19,7 +19,7 @@ pub(super) struct Roles {
 
 impl Roles {
     pub(super) fn from_columns(columns: &[Column]) -> Self {
-        if columns.iter().any(|column| column.what.is_some()) {
+        if columns.iter().any(|column| column.kind.is_some()) {
             Self::by_pattern(columns)
         } else {
             Self::by_names_and_contents(columns)
@@ -31,7 +31,7 @@ impl Roles {
     }
 
     fn by_pattern(columns: &[Column]) -> Self {
-        let what = |wanted: FieldKind| columns.iter().position(|column| column.what == Some(wanted));
+        let what = |wanted: FieldKind| columns.iter().position(|column| column.kind == Some(wanted));
         // A tool that did not write the key may have written the value.
         let value = || what(FieldKind::Value).or_else(|| what(FieldKind::JsonValue));
         Self {

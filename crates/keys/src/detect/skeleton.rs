@@ -36,7 +36,7 @@ fn is_json(value: &str) -> bool {
 }
 
 /// Returns whether a character can separate fields. Letters, digits, quotes and `{` cannot.
-pub(super) fn is_mark(char: char) -> bool {
+pub(super) fn is_separator_char(char: char) -> bool {
     !char.is_alphanumeric() && !matches!(char, '"' | '\'' | '{')
 }
 
@@ -52,21 +52,21 @@ pub(super) fn record_end(skeleton: &str) -> String {
     let common = behind.iter().fold(*first, |common, text| common_start(common, text));
     if let Some(lines) = common.strip_prefix('\n') {
         // A line of punctuation that is the same after each record is part of the record terminator.
-        let of_marks = |line: &&str| line.ends_with('\n') && line.chars().all(is_mark);
+        let of_marks = |line: &&str| line.ends_with('\n') && line.chars().all(is_separator_char);
         let length: usize = lines.split_inclusive('\n').take_while(of_marks).map(str::len).sum();
         return common[..1 + length].to_owned();
     }
     if body.contains('\n') {
         return "\n".to_owned();
     }
-    let marks = &common[..common.find(|char| !is_mark(char)).unwrap_or(common.len())];
+    let marks = &common[..common.find(|char| !is_separator_char(char)).unwrap_or(common.len())];
     if marks.is_empty() { "\n" } else { marks }.to_owned()
 }
 
 /// Returns the length of the separator at the start of `text`, in bytes. Characters that can begin a key, such as `/`
 /// or `#`, are not part of it.
 pub(super) fn marks_in_front(text: &str) -> usize {
-    let is_between = |char: char| is_mark(char) && !"/#@_-.$&+*\\".contains(char);
+    let is_between = |char: char| is_separator_char(char) && !"/#@_-.$&+*\\".contains(char);
     let rest = text.trim_start_matches(is_between);
     // An arrow begins with a dash.
     let rest = rest

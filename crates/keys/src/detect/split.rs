@@ -1,7 +1,7 @@
 //! Numbers without a name beside a key, such as `1765900000000 4 0 cart-2`.
 
 use super::metadata;
-use super::skeleton::{common_start, is_mark};
+use super::skeleton::{common_start, is_separator_char};
 use crate::pattern::FieldKind;
 
 /// The maximum number of numeric fields on one side of a key.
@@ -30,7 +30,7 @@ pub(super) fn key_and_numbers(texts: &[String], partitions: Option<&[i64]>) -> (
     let mut parts = Vec::new();
     let (mut rests, mut before) = (texts.to_vec(), String::new());
     let front = peel(texts);
-    if let Some(whats) = front.whats(partitions) {
+    if let Some(whats) = front.field_kinds(partitions) {
         before = front.lead;
         for (what, marks) in whats.into_iter().zip(front.marks) {
             parts.push((std::mem::replace(&mut before, marks), what));
@@ -48,7 +48,7 @@ pub(super) fn key_and_numbers(texts: &[String], partitions: Option<&[i64]>) -> (
     // Numbers that only go up may be a part of the keys: `user 1`, `user 2`.
     let is_telling =
         |whats: &Vec<FieldKind>| whats.contains(&FieldKind::Partition) || whats.contains(&FieldKind::Timestamp);
-    let Some(whats) = back.whats(partitions).filter(is_telling) else {
+    let Some(whats) = back.field_kinds(partitions).filter(is_telling) else {
         return (parts, String::new());
     };
     parts.extend(back.marks.iter().map(|marks| mirror(marks)).zip(whats).rev());
@@ -106,7 +106,7 @@ pub(super) fn only_numbers(texts: &[String], keys: &[String]) -> Option<Parts> {
 
 impl Peeled {
     /// Infers the kind of each numeric column; `None` if no column is record metadata.
-    fn whats(&self, partitions: Option<&[i64]>) -> Option<Vec<FieldKind>> {
+    fn field_kinds(&self, partitions: Option<&[i64]>) -> Option<Vec<FieldKind>> {
         let known = partitions.into_iter().map(<[i64]>::to_vec);
         let columns: Vec<Vec<i64>> = known.chain(parsed(&self.numbers)).collect();
         let found = &metadata::of_numbers(&columns, &self.rests)[usize::from(partitions.is_some())..];
@@ -137,7 +137,7 @@ fn peel(texts: &[String]) -> Peeled {
     while numbers.len() < MAX {
         let cut: Vec<(&str, &str)> = rests.iter().map(|rest| rest.split_at(number(rest))).collect();
         let behind = common(cut.iter().map(|(_, behind)| *behind));
-        let between = &behind[..behind.find(|char| !is_mark(char)).unwrap_or(behind.len())];
+        let between = &behind[..behind.find(|char| !is_separator_char(char)).unwrap_or(behind.len())];
         // A dash or a dot can be a part of a key.
         let parts = between.len() > 1 || !between.is_empty() && !"-_./@#+".contains(between);
         // Some records may have no key behind the numbers, but most have one.
@@ -164,7 +164,7 @@ fn lead(texts: &[String]) -> &str {
         .find(|char: char| char.is_whitespace() || ":,;|[(".contains(char))
         .unwrap_or(0);
     let marks = common[word..]
-        .find(|char| !is_mark(char))
+        .find(|char| !is_separator_char(char))
         .unwrap_or(common.len() - word);
     let lead = &common[..word + marks];
     let is_lead = texts.len() > 1 && number(common) == 0 && texts.iter().all(|text| number(&text[lead.len()..]) > 0);

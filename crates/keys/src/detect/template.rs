@@ -1,7 +1,7 @@
 //! Output of a tool with a custom format, such as kcat with `-f 'Topic %t [%p] at offset %o: key %k: %s\n'`.
 
 use super::metadata;
-use super::skeleton::{JSON, closing_brackets, is_mark, marks_in_front};
+use super::skeleton::{JSON, closing_brackets, is_separator_char, marks_in_front};
 use super::split::{Parts, headers_key_and_numbers, only_numbers};
 use super::text::separator;
 use crate::pattern::{FieldKind, Pattern};
@@ -31,7 +31,7 @@ const LABELS: [(&str, FieldKind); 16] = [
 
 /// A field found in an example record. Its positions are byte offsets.
 #[derive(Clone, Copy, Debug)]
-struct Found {
+struct FieldMatch {
     /// The start of the label in front of the field.
     label: usize,
     start: usize,
@@ -122,12 +122,12 @@ pub(super) fn record_end(skeleton: &str) -> Option<String> {
 
 /// Returns whether the fields are evidence of a template: a JSON value, or several fields. A single label could just be
 /// part of a key.
-fn is_telling(found: &[Found]) -> bool {
+fn is_telling(found: &[FieldMatch]) -> bool {
     found.iter().any(|found| found.what == FieldKind::JsonValue) || found.len() > 1
 }
 
 /// Finds the fields of an example that can be recognised alone: with a label, in brackets, or JSON.
-fn found_in(example: &str) -> Vec<Found> {
+fn found_in(example: &str) -> Vec<FieldMatch> {
     let (mut found, mut at, mut before) = (Vec::new(), 0, ' ');
     while let Some(char) = example[at..].chars().next() {
         let rest = &example[at..];
@@ -136,7 +136,7 @@ fn found_in(example: &str) -> Vec<Found> {
             let end = Some(at + JSON.len());
             match found.last_mut() {
                 // `value: {…}`
-                Some(Found {
+                Some(FieldMatch {
                     start,
                     end: open @ None,
                     what,
@@ -149,7 +149,7 @@ fn found_in(example: &str) -> Vec<Found> {
                         FieldKind::JsonValue
                     };
                 }
-                _ => found.push(Found {
+                _ => found.push(FieldMatch {
                     label: at,
                     start: at,
                     end,
@@ -158,7 +158,7 @@ fn found_in(example: &str) -> Vec<Found> {
             }
             at += JSON.len();
         } else if number > 0 && rest[1 + number..].starts_with(']') {
-            found.push(Found {
+            found.push(FieldMatch {
                 label: at,
                 start: at + 1,
                 end: Some(at + 1 + number),
@@ -189,7 +189,7 @@ fn label(rest: &str) -> Option<(usize, FieldKind)> {
 }
 
 /// Adds the field that follows a label to `found`. Returns the byte offset at which the search continues.
-fn labelled(example: &str, at: usize, length: usize, what: FieldKind, found: &mut Vec<Found>) -> usize {
+fn labelled(example: &str, at: usize, length: usize, what: FieldKind, found: &mut Vec<FieldMatch>) -> usize {
     let start = at + length;
     let number = digits(&example[start..]);
     let is_length = example[at..start].ends_with('(') && number > 0;
@@ -201,7 +201,7 @@ fn labelled(example: &str, at: usize, length: usize, what: FieldKind, found: &mu
             FieldKind::ValueLength
         };
         let end = start + number;
-        found.push(Found {
+        found.push(FieldMatch {
             label: at,
             start,
             end: Some(end),
@@ -210,7 +210,7 @@ fn labelled(example: &str, at: usize, length: usize, what: FieldKind, found: &mu
         let rest = &example[end..];
         let Some(close) = rest.find(')') else { return end };
         let marks = marks_in_front(&rest[close..]);
-        found.push(Found {
+        found.push(FieldMatch {
             label: end,
             start: end + close + marks,
             end: None,
@@ -219,7 +219,7 @@ fn labelled(example: &str, at: usize, length: usize, what: FieldKind, found: &mu
         return end + close + marks;
     }
     let is_number = matches!(what, FieldKind::Partition | FieldKind::Offset | FieldKind::Timestamp) && number > 0;
-    found.push(Found {
+    found.push(FieldMatch {
         label: at,
         start,
         end: is_number.then_some(start + number),
@@ -235,7 +235,7 @@ fn digits(text: &str) -> usize {
 /// Returns the fields of the example, each with the text in front of it, and the text behind the last field. Words
 /// between fields are fixed text if all records have them. Otherwise they are a field without a label, which may be the
 /// key.
-fn parts(example: &str, found: &[Found], records: &[&str], words_are_text: bool) -> Option<(Parts, String)> {
+fn parts(example: &str, found: &[FieldMatch], records: &[&str], words_are_text: bool) -> Option<(Parts, String)> {
     let (mut parts, mut end, mut open) = (Vec::new(), 0, false);
     let is_everywhere =
         |text: &str| records.iter().filter(|record| record.contains(text)).count() * 10 >= records.len() * 9;
@@ -245,7 +245,7 @@ fn parts(example: &str, found: &[Found], records: &[&str], words_are_text: bool)
         // field's start.
         let gap = &example[end..next.map_or(example.len(), |next| next.label)];
         let marks_behind = if next.is_some() {
-            let (field, marks) = gap.split_at(gap.trim_end_matches(is_mark).len());
+            let (field, marks) = gap.split_at(gap.trim_end_matches(is_separator_char).len());
             let start = if open || end == 0 { 0 } else { marks_in_front(field) };
             marks.len() - closing_brackets(&field[start..], marks)
         } else {

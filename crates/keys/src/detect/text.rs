@@ -1,7 +1,7 @@
 //! Lines with a key and a value that can be any text.
 
-use super::format::FormatDoubt;
-use super::skeleton::{closing_brackets, is_mark};
+use super::format::FormatAmbiguity;
+use super::skeleton::{closing_brackets, is_separator_char};
 use super::split::{Parts, key_and_numbers};
 use crate::distinct::distinct;
 use crate::layout::Format;
@@ -58,9 +58,9 @@ fn behind_key(parts: &Parts, pattern: &Pattern, records: &[&str]) -> Option<Stri
 pub(super) fn separator<'a>(texts: &[&'a str]) -> Option<&'a str> {
     let first = texts.first()?;
     let mut at = 0;
-    while let Some(start) = first[at..].find(is_mark).map(|start| at + start) {
+    while let Some(start) = first[at..].find(is_separator_char).map(|start| at + start) {
         let length = first[start..]
-            .find(|char| !is_mark(char))
+            .find(|char| !is_separator_char(char))
             .unwrap_or(first.len() - start);
         at = start + length;
         let marks = &first[start + closing_brackets(&first[..start], &first[start..at])..at];
@@ -87,7 +87,7 @@ pub(super) fn separator<'a>(texts: &[&'a str]) -> Option<&'a str> {
 
 /// Returns an ambiguity if lines that look like keys may contain a value after a common character: `cart-1:hello`. In
 /// that case the text before the character repeats, but the whole line does not.
-pub(super) fn unclear(records: &[&str]) -> Option<FormatDoubt> {
+pub(super) fn unclear(records: &[&str]) -> Option<FormatAmbiguity> {
     let count = records.len();
     let between = [":", "=", ",", ";", " "].into_iter().find(|between| {
         let keys = records.iter().filter_map(|record| Some(record.split_once(between)?.0));
@@ -97,8 +97,8 @@ pub(super) fn unclear(records: &[&str]) -> Option<FormatDoubt> {
         vec![(String::new(), FieldKind::Key), (between.to_owned(), FieldKind::Value)],
         "",
     );
-    (distinct(records.iter().copied()).len() * 10 >= count * 9).then(|| FormatDoubt {
-        ask: Some("is the whole line the key, or only its start?"),
+    (distinct(records.iter().copied()).len() * 10 >= count * 9).then(|| FormatAmbiguity {
+        question: Some("is the whole line the key, or only its start?"),
         assumed: "the whole line is the key".to_owned(),
         otherwise: format!("the key ends at the first “{between}”"),
         format: Format::Pattern(pattern),
@@ -145,7 +145,7 @@ mod tests {
         let records: Vec<String> = (0..20).map(|i| format!("cart-{}:order {i}", i % 4)).collect();
         let records: Vec<&str> = records.iter().map(String::as_str).collect();
         let doubt = unclear(&records).unwrap();
-        assert!(doubt.ask.is_some() && doubt.otherwise.ends_with("“:”"));
+        assert!(doubt.question.is_some() && doubt.otherwise.ends_with("“:”"));
         let users: Vec<String> = (0..20).map(|i| format!("user:{i}")).collect();
         assert!(unclear(&users.iter().map(String::as_str).collect::<Vec<_>>()).is_none());
         assert!(unclear(&["eu:1", "us:2", "eu:1", "us:2", "eu:1", "us:2", "eu:1", "us:2"]).is_none());

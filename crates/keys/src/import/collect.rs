@@ -2,11 +2,11 @@
 
 use super::bad::{BadKind, BadRows};
 use super::pattern_rows::{NoRecord, PatternRows};
-use super::row::{Picked, Written};
+use super::row::{RawKey, RowFields};
 use super::{Import, Progress, TimeSpan, json};
 use crate::key_encoding::KeyEncoding;
 use crate::key_partitions::KeyPartitions;
-use crate::keys::{KeyAt, Keys, Tally, hash_of};
+use crate::keys::{KeyIndex, Keys, Tally, hash_of};
 use crate::layout::{Format, KeyForm, Layout};
 use hashbrown::HashTable;
 use hashbrown::hash_table::Entry;
@@ -25,7 +25,7 @@ pub(super) struct Collector {
     pattern: Option<PatternRows>,
     keys: Keys,
     /// Maps the hash of a key to its index. The table is never iterated, so its order has no effect.
-    table: HashTable<KeyAt>,
+    table: HashTable<KeyIndex>,
     key_partitions: KeyPartitions,
     without_key: Tally,
     bad: BadRows,
@@ -43,7 +43,7 @@ impl Collector {
                 Format::Pattern(pattern) => Some(PatternRows::new(pattern.clone())),
                 _ => None,
             },
-            keys: Keys::written(layout.key_form.encoding),
+            keys: Keys::with_encoding(layout.key_form.encoding),
             layout,
             table: HashTable::new(),
             key_partitions: KeyPartitions::default(),
@@ -61,7 +61,7 @@ impl Collector {
     pub(super) fn line(&mut self, line: u64, row: &[u8]) {
         if let Some(pattern) = &mut self.pattern {
             let picked = match pattern.line(row) {
-                Ok(cells) => Picked::from_columns(&self.layout, true, |column| cells.get(column).copied()),
+                Ok(cells) => RowFields::from_columns(&self.layout, true, |column| cells.get(column).copied()),
                 Err(NoRecord::More) => return self.more_lines += 1,
                 Err(NoRecord::Notice) => return self.notice(),
                 Err(NoRecord::Unknown) => Err(BadKind::MissingField),
@@ -73,7 +73,7 @@ impl Collector {
             let text = std::str::from_utf8(row).map_or_else(|_| String::from_utf8_lossy(row), Cow::Borrowed);
             let is_lossy = matches!(text, Cow::Owned(_));
             let picked = json::pick(&text, &self.layout).and_then(|picked| match &picked.key {
-                Some(Written::Text(key)) if is_lossy && key.contains(char::REPLACEMENT_CHARACTER) => {
+                Some(RawKey::Text(key)) if is_lossy && key.contains(char::REPLACEMENT_CHARACTER) => {
                     Err(BadKind::NotUtf8)
                 }
                 _ => Ok(picked),
@@ -82,9 +82,9 @@ impl Collector {
         }
         let picked = match std::str::from_utf8(row) {
             Err(_) => Err(BadKind::NotUtf8),
-            Ok(text) => Ok(Picked {
-                key: Some(Written::Text(Cow::Borrowed(text))),
-                ..Picked::default()
+            Ok(text) => Ok(RowFields {
+                key: Some(RawKey::Text(Cow::Borrowed(text))),
+                ..RowFields::default()
             }),
         };
         self.row(line, row, picked);
@@ -92,7 +92,7 @@ impl Collector {
 
     /// Counts a row with columns. `row` has the bytes of the whole row, as in the file.
     pub(super) fn columns(&mut self, line: u64, row: &[u8], columns: &Columns<'_>) {
-        let picked = Picked::from_columns(&self.layout, false, |number| columns.column(number));
+        let picked = RowFields::from_columns(&self.layout, false, |number| columns.column(number));
         self.row(line, row, picked);
     }
 
@@ -110,7 +110,7 @@ impl Collector {
         self.notices += 1;
     }
 
-    fn row(&mut self, line: u64, row: &[u8], picked: Result<Picked<'_>, BadKind>) {
+    fn row(&mut self, line: u64, row: &[u8], picked: Result<RowFields<'_>, BadKind>) {
         self.rows += 1;
         if let Err(kind) = picked.and_then(|picked| self.count(&picked)) {
             self.bad.add(line, kind, row);
@@ -118,13 +118,13 @@ impl Collector {
     }
 
     /// Counts a row, or returns an error and counts nothing.
-    fn count(&mut self, picked: &Picked<'_>) -> Result<(), BadKind> {
+    fn count(&mut self, picked: &RowFields<'_>) -> Result<(), BadKind> {
         let (weight, at_us) = (picked.weight(self.layout.decimal_mark)?, picked.at_us()?);
         let key = match &picked.key {
-            Some(Written::Text(text)) => key_of(text, &self.layout.key_form)
+            Some(RawKey::Text(text)) => key_of(text, &self.layout.key_form)
                 .map(|text| self.intern(&text))
                 .transpose()?,
-            Some(Written::Bytes(bytes)) => Some(self.intern_bytes(bytes)?),
+            Some(RawKey::Bytes(bytes)) => Some(self.intern_bytes(bytes)?),
             None => None,
         };
         match key {
@@ -132,7 +132,7 @@ impl Collector {
             None => self.without_key.add(weight),
         }
         if let Some(partition) = picked.partition() {
-            self.key_partitions.note(key, partition, weight);
+            self.key_partitions.count_row(key, partition, weight);
         }
         if let Some(at_us) = at_us {
             let times = self.times.get_or_insert(TimeSpan {
@@ -149,7 +149,7 @@ impl Collector {
 
     /// Returns the index of a key, adding the key if it is new. Fails if the text is invalid in the key encoding, or a
     /// limit on keys is reached.
-    fn intern(&mut self, text: &str) -> Result<KeyAt, BadKind> {
+    fn intern(&mut self, text: &str) -> Result<KeyIndex, BadKind> {
         let encoding = self.layout.key_form.encoding;
         let key = encoding.bytes(text).map_err(|_| BadKind::from(encoding))?;
         self.intern_with(&key, text.len(), |keys, hash| keys.insert(text, hash))
@@ -157,7 +157,7 @@ impl Collector {
 
     /// Returns the index of a binary key, adding the key if it is new. Fails if the layout expects encoded keys, or a
     /// limit on keys is reached.
-    fn intern_bytes(&mut self, key: &[u8]) -> Result<KeyAt, BadKind> {
+    fn intern_bytes(&mut self, key: &[u8]) -> Result<KeyIndex, BadKind> {
         if self.layout.key_form.encoding != KeyEncoding::Text {
             return Err(BadKind::NotUtf8);
         }
@@ -169,17 +169,17 @@ impl Collector {
         &mut self,
         key: &[u8],
         text_bytes: usize,
-        insert: impl FnOnce(&mut Keys, u32) -> KeyAt,
-    ) -> Result<KeyAt, BadKind> {
+        insert: impl FnOnce(&mut Keys, u32) -> KeyIndex,
+    ) -> Result<KeyIndex, BadKind> {
         let (keys, hash) = (&self.keys, hash_of(key));
-        let same = |at: &KeyAt| keys.hash(*at) == hash && keys.is(*at, key);
+        let same = |at: &KeyIndex| keys.hash(*at) == hash && keys.is(*at, key);
         match self.table.entry(spread(hash), same, |at| spread(keys.hash(*at))) {
             Entry::Occupied(entry) => Ok(*entry.get()),
             Entry::Vacant(entry) => {
                 if keys.len() >= MAX_DISTINCT_KEYS || keys.text_bytes() + text_bytes > MAX_ARENA_BYTES {
                     return Err(BadKind::TooManyKeys);
                 }
-                entry.insert(keys.len() as KeyAt);
+                entry.insert(keys.len() as KeyIndex);
                 Ok(insert(&mut self.keys, hash))
             }
         }

@@ -9,7 +9,7 @@ use memchr::{memchr, memchr_iter};
 
 /// The maximum number of times that the reader backtracks to the line after an unclosed quote. A file that needs more
 /// is not CSV. Its further rows are read as over-long rows, so that the time stays linear in the size of the file.
-const MAX_RETURNS: u32 = 16;
+const MAX_BACKTRACKS: u32 = 16;
 
 /// Cuts bytes into rows and columns, with the quotes of RFC 4180: a quoted field may contain separators and line ends.
 ///
@@ -36,7 +36,7 @@ pub(super) struct Delimited {
     after_cr: bool,
     /// Whether the reader is skipping the rest of an over-long line.
     skipping: bool,
-    returns: u32,
+    backtracks: u32,
 }
 
 /// The next step after a row.
@@ -62,7 +62,7 @@ impl Delimited {
             ends_used: 0,
             after_cr: false,
             skipping: false,
-            returns: 0,
+            backtracks: 0,
         }
     }
 
@@ -148,8 +148,8 @@ impl Delimited {
         self.parser = parser(self.separator);
         self.forget_row();
         let first_line = memchr(b'\n', &rest[..rest.len().min(MAX_ROW_BYTES)]);
-        if let Some(end) = first_line.filter(|_| self.returns < MAX_RETURNS) {
-            self.returns += 1;
+        if let Some(end) = first_line.filter(|_| self.backtracks < MAX_BACKTRACKS) {
+            self.backtracks += 1;
             collector.bad(self.line, BadKind::UnfinishedQuote, &rest[..end]);
             self.line += 1;
             return Next::Row(end + 1);

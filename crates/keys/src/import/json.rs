@@ -1,7 +1,7 @@
 //! Reads the fields of the layout from a row of JSON, without parsing the rest.
 
 use super::bad::BadKind;
-use super::row::{Picked, Written};
+use super::row::{RawKey, RowFields};
 use crate::layout::{Field, Layout};
 use serde::de::{DeserializeSeed, Deserializer as _, Error as _, IgnoredAny, MapAccess, Visitor};
 use serde_json::Deserializer;
@@ -16,10 +16,10 @@ const MAX_STEPS: usize = 16;
 const FIELDS: usize = 4;
 
 /// The raw JSON of the key, weight, timestamp and partition, each if it was found.
-type Found<'a> = [Option<&'a str>; FIELDS];
+type RawFields<'a> = [Option<&'a str>; FIELDS];
 
 /// Reads the fields of the layout from a row.
-pub(super) fn pick<'a>(line: &'a str, layout: &Layout) -> Result<Picked<'a>, BadKind> {
+pub(super) fn pick<'a>(line: &'a str, layout: &Layout) -> Result<RowFields<'a>, BadKind> {
     let fields = [
         Some(&layout.key),
         layout.weight.as_ref(),
@@ -39,10 +39,10 @@ pub(super) fn pick<'a>(line: &'a str, layout: &Layout) -> Result<Picked<'a>, Bad
     let timestamp = timestamp
         .filter(is_there)
         .map(|written| text(written, BadKind::BadTimestamp));
-    Ok(Picked {
+    Ok(RowFields {
         key: key
             .filter(is_there)
-            .map(|key| text(key, BadKind::NotAKey).map(Written::Text))
+            .map(|key| text(key, BadKind::NotAKey).map(RawKey::Text))
             .transpose()?,
         weight,
         timestamp: timestamp.transpose()?,
@@ -51,7 +51,7 @@ pub(super) fn pick<'a>(line: &'a str, layout: &Layout) -> Result<Picked<'a>, Bad
 }
 
 /// Finds the values at these paths. The line must be an object, unless the path of the key is empty.
-fn find<'a>(line: &'a str, paths: &[Option<&str>; FIELDS]) -> Result<Found<'a>, BadKind> {
+fn find<'a>(line: &'a str, paths: &[Option<&str>; FIELDS]) -> Result<RawFields<'a>, BadKind> {
     if paths[0] == Some("") {
         let whole: &RawValue = serde_json::from_str(line).map_err(|_| BadKind::NotJson)?;
         return Ok([Some(whole.get()), None, None, None]);
@@ -74,7 +74,7 @@ fn find<'a>(line: &'a str, paths: &[Option<&str>; FIELDS]) -> Result<Found<'a>, 
     .map_err(|_| BadKind::NotJson)
 }
 
-fn find_in<'a>(object: &'a str, wanted: Wanted<'_>) -> serde_json::Result<Found<'a>> {
+fn find_in<'a>(object: &'a str, wanted: Wanted<'_>) -> serde_json::Result<RawFields<'a>> {
     let mut deserializer = Deserializer::from_str(object);
     let found = deserializer.deserialize_map(wanted)?;
     deserializer.end()?;
@@ -128,13 +128,13 @@ impl<'p> Step<'p> {
 }
 
 impl<'de> Visitor<'de> for Wanted<'_> {
-    type Value = Found<'de>;
+    type Value = RawFields<'de>;
 
     fn expecting(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         out.write_str("an object")
     }
 
-    fn visit_map<A: MapAccess<'de>>(self, mut object: A) -> Result<Found<'de>, A::Error> {
+    fn visit_map<A: MapAccess<'de>>(self, mut object: A) -> Result<RawFields<'de>, A::Error> {
         let mut found = [None; FIELDS];
         while let Some(steps) = object.next_key_seed(Name(self.paths))? {
             if steps.iter().all(|step| matches!(step, Step::Aside)) {
@@ -273,8 +273,8 @@ mod tests {
 
     fn key(line: &str, path: &str) -> Result<Option<String>, BadKind> {
         let text = |key| match key {
-            Written::Text(text) => text.into_owned(),
-            Written::Bytes(_) => unreachable!("JSON is text"),
+            RawKey::Text(text) => text.into_owned(),
+            RawKey::Bytes(_) => unreachable!("JSON is text"),
         };
         pick(line, &layout(path)).map(|picked| picked.key.map(text))
     }

@@ -9,7 +9,7 @@ use memchr::{memchr, memchr_iter};
 
 /// The maximum number of times that the reader backtracks into an unterminated value. After that it skips the bytes
 /// that it has scanned, so that the time stays linear in the size of the file.
-const MAX_RETURNS: u32 = 16;
+const MAX_BACKTRACKS: u32 = 16;
 
 /// Finds the JSON values that are rows.
 ///
@@ -26,7 +26,7 @@ pub(super) struct JsonValues {
     line: u64,
     indent: usize,
     state: State,
-    returns: u32,
+    backtracks: u32,
 }
 
 #[derive(Debug)]
@@ -59,7 +59,7 @@ impl JsonValues {
             line: 1,
             indent: 0,
             state: State::Between,
-            returns: 0,
+            backtracks: 0,
         }
     }
 
@@ -203,8 +203,8 @@ impl JsonValues {
         };
         collector.bad(self.line, kind, rest);
         self.state = State::Lost(self.indent);
-        self.returns += 1;
-        Step::Done(if self.returns > MAX_RETURNS {
+        self.backtracks += 1;
+        Step::Done(if self.backtracks > MAX_BACKTRACKS {
             rest.len().min(MAX_ROW_BYTES)
         } else {
             1

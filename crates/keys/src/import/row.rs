@@ -10,9 +10,9 @@ use std::borrow::Cow;
 
 /// The fields of a row that the layout names.
 #[derive(Debug, Default)]
-pub(super) struct Picked<'a> {
+pub(super) struct RowFields<'a> {
     /// The key as written in the file, or `None` for a row without a key.
-    pub(super) key: Option<Written<'a>>,
+    pub(super) key: Option<RawKey<'a>>,
     /// The text of the weight, or `None` if the layout has no weight.
     pub(super) weight: Option<Cow<'a, str>>,
     /// The text of the timestamp, or `None` if the layout or the row has none.
@@ -23,13 +23,13 @@ pub(super) struct Picked<'a> {
 
 /// A key as written in the file.
 #[derive(Debug)]
-pub(super) enum Written<'a> {
+pub(super) enum RawKey<'a> {
     Text(Cow<'a, str>),
     /// The bytes of a key that is not text.
     Bytes(&'a [u8]),
 }
 
-impl<'a> Picked<'a> {
+impl<'a> RowFields<'a> {
     /// Reads the fields from a row with columns; `column` returns the bytes of each. `holds_bytes` tells whether a key
     /// that is not text is written as raw bytes. Kafka's tools do that; a spreadsheet does not.
     pub(super) fn from_columns(
@@ -44,8 +44,8 @@ impl<'a> Picked<'a> {
         let text = |field: &Field| text(bytes(field)?);
         let optional = |field: &Option<Field>| field.as_ref().map(text).transpose();
         let key = match text(&layout.key) {
-            Err(BadKind::NotUtf8) if holds_bytes => Written::Bytes(bytes(&layout.key)?),
-            key => Written::Text(key?),
+            Err(BadKind::NotUtf8) if holds_bytes => RawKey::Bytes(bytes(&layout.key)?),
+            key => RawKey::Text(key?),
         };
         Ok(Self {
             key: Some(key),

@@ -1,10 +1,10 @@
 //! A design as a file: `[settings]`, `[[topic]]` and `[[group]]`, as in a scenario, on top of its challenge.
 
 use super::Challenge;
-use crate::file::doubts::Doubts;
+use crate::file::doubts::UncertainSettings;
 use crate::file::parse::read_setup;
 use crate::file::reader::read_file;
-use crate::file::settings::{locate_problem, named, tell_problems};
+use crate::file::settings::{locate_problem, named, report_problems};
 use crate::file::write::insert;
 use crate::{Scenario, ScenarioErrors};
 use partitura_engine::setup::decimal::shorten;
@@ -34,7 +34,7 @@ impl Scenario {
                 other => Err(id.error(format!("this design is for {}, not for {}", shorten(other), self.id))),
             });
             id?;
-            let (mut setup, mut doubts) = (self.setup.clone(), Doubts::default());
+            let (mut setup, mut doubts) = (self.setup.clone(), UncertainSettings::default());
             let values = read_setup(&mut root, &mut setup, &mut doubts, faults);
             for value in &values {
                 if let Ok(Err(message)) = named(value).map(|scoped| Challenge::check_choice(scoped.setting)) {
@@ -43,7 +43,7 @@ impl Scenario {
             }
             self.challenge.iter().for_each(|challenge| challenge.impose(&mut setup));
             let locate = |problem: &SetupProblem| locate_problem(&root, &values, problem);
-            tell_problems(&setup, &mut doubts, faults, locate);
+            report_problems(&setup, &mut doubts, faults, locate);
             Ok(setup)
         })
     }

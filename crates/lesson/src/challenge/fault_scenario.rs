@@ -2,7 +2,7 @@
 
 use super::requirement::index_of;
 use crate::file::error::FieldResult;
-use crate::file::faults::{Faults, Told};
+use crate::file::error_collector::{ErrorCollector, ErrorReported};
 use crate::file::reader::{Table, Value};
 use crate::file::settings::{named, text_of};
 use partitura_engine::base::{Micros, NodeId};
@@ -130,8 +130,8 @@ pub(super) fn read(
     mut table: Table,
     databases: &[&str],
     setup: &Setup,
-    faults: &mut Faults,
-) -> Result<FaultScenario, Told> {
+    faults: &mut ErrorCollector,
+) -> Result<FaultScenario, ErrorReported> {
     table.only(&["id", "title", "lasts", "actions"], faults);
     let [id, title] = ["id", "title"].map(|name| table.read(name, faults, |text| text.line().map(str::to_owned)));
     let lasts_us = table.read("lasts", faults, |lasts| match lasts.seconds()? {
@@ -160,8 +160,8 @@ fn read_steps(
     mut table: Table,
     (databases, setup): (&[&str], &Setup),
     until_us: Micros,
-    faults: &mut Faults,
-) -> Result<Vec<FaultStep>, Told> {
+    faults: &mut ErrorCollector,
+) -> Result<Vec<FaultStep>, ErrorReported> {
     table.only(&["at", "do", "set", "database"], faults);
     let at_us = table.read("at", faults, |at| match at.seconds()? {
         at_us if at_us > until_us => Err(at.error("at must not be later than lasts".to_owned())),

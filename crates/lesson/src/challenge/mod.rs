@@ -18,7 +18,7 @@ pub(crate) use built_in::built_in;
 pub use design_file::challenge_of_design;
 pub use fault_scenario::{BROKEN_KEY, FaultAction, FaultRole, FaultScenario, FaultStep};
 pub(crate) use read::read;
-pub use requirement::{Flaw, FlawLimits, Requirement, RequirementTest};
+pub use requirement::{Requirement, RequirementTest, ViolationKind, ViolationLimits};
 
 use crate::practice::Level;
 use partitura_engine::base::Micros;
@@ -117,8 +117,8 @@ impl Challenge {
     /// `database`. Follow-up questions are judged by these limits. An allowance for an outage of the database applies
     /// only if `in_outage` is set, and latency is then not limited.
     #[must_use]
-    pub fn laxest_limits(&self, database: usize, in_outage: bool) -> FlawLimits {
-        let mut laxest = FlawLimits::new();
+    pub fn laxest_limits(&self, database: usize, in_outage: bool) -> ViolationLimits {
+        let mut laxest = ViolationLimits::new();
         for requirement in &self.requirements {
             let is_for_outage = requirement
                 .fault_scenarios()
@@ -126,7 +126,7 @@ impl Challenge {
                 .all(|index| self.fault_scenarios[*index].takes_down(database));
             for (flaw, limit) in requirement.limits_for(database).into_iter().flatten() {
                 let is_meant = in_outage || !is_for_outage;
-                if *flaw != Flaw::Late || is_meant && !in_outage {
+                if *flaw != ViolationKind::Late || is_meant && !in_outage {
                     let known = laxest.entry(*flaw).or_default();
                     *known = (*known).max(if is_meant { *limit } else { 0 });
                 }

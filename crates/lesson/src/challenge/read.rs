@@ -4,7 +4,7 @@ use super::requirement::{self, Names};
 use super::{Challenge, ChallengeDatabase, DatabaseNeed, Prices, fault_scenario};
 use crate::Glossary;
 use crate::file::error::FieldResult;
-use crate::file::faults::{Faults, Told};
+use crate::file::error_collector::{ErrorCollector, ErrorReported};
 use crate::file::reader::{Table, Value};
 use crate::practice::Level;
 use partitura_engine::base::Micros;
@@ -25,8 +25,8 @@ pub(crate) fn read(
     root: &Table,
     setup: &Setup,
     glossary: &Glossary,
-    faults: &mut Faults,
-) -> Result<Option<Challenge>, Told> {
+    faults: &mut ErrorCollector,
+) -> Result<Option<Challenge>, ErrorReported> {
     let Some(value) = root.get("challenge") else {
         return Ok(None);
     };
@@ -134,7 +134,7 @@ fn tables<'a>(value: &Value<'a>, what: &'static str, count: RangeInclusive<usize
 
 /// Returns the name of each table, so that others can refer to it even if the table has a mistake. Reports duplicate
 /// names.
-fn names_in<'a>(tables: &[Table<'a>], field: &str, faults: &mut Faults) -> Vec<&'a str> {
+fn names_in<'a>(tables: &[Table<'a>], field: &str, faults: &mut ErrorCollector) -> Vec<&'a str> {
     let mut names = Vec::new();
     for value in tables.iter().map(|table| table.get(field)) {
         let name = value.as_ref().and_then(|value| value.line().ok()).unwrap_or_default();
@@ -157,7 +157,7 @@ fn read_millis(value: &Value) -> FieldResult<Micros> {
     us.ok_or_else(|| value.error(format!("{} must be 0 to 600 000 milliseconds", value.name())))
 }
 
-fn read_prices(table: &Table, faults: &mut Faults) -> Result<Prices, Told> {
+fn read_prices(table: &Table, faults: &mut ErrorCollector) -> Result<Prices, ErrorReported> {
     let Some(mut prices) = table.read_if_there("prices", faults, |prices| prices.table("prices"))? else {
         return Ok(USUAL_PRICES);
     };
@@ -172,7 +172,7 @@ fn read_prices(table: &Table, faults: &mut Faults) -> Result<Prices, Told> {
     })
 }
 
-fn read_database(mut table: Table, faults: &mut Faults) -> Result<ChallengeDatabase, Told> {
+fn read_database(mut table: Table, faults: &mut ErrorCollector) -> Result<ChallengeDatabase, ErrorReported> {
     table.only(&["name", "needs", "window_ms", "write_ms", "dedup_ms"], faults);
     let name = table.read("name", faults, |value| {
         let text = value.line()?;

@@ -1,7 +1,7 @@
 //! A requirement of a challenge: the numeric limits that must hold, and the fault scenarios in which they must hold.
 
 use crate::file::error::FieldResult;
-use crate::file::faults::{Faults, Told};
+use crate::file::error_collector::{ErrorCollector, ErrorReported};
 use crate::file::reader::{Table, Value};
 use crate::{BUILT_IN, Glossary, Text};
 use partitura_engine::setup::decimal::shorten;
@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 
 /// A kind of violation that a requirement can limit. The worst kind comes first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum Flaw {
+pub enum ViolationKind {
     /// Records that do not reach a database.
     Lost,
     /// Records that reach a database, although the service has no row for them.
@@ -26,7 +26,7 @@ pub enum Flaw {
     Late,
 }
 
-impl Flaw {
+impl ViolationKind {
     /// All kinds of violation, worst first.
     pub const ALL: [Self; 6] = [
         Self::Lost,
@@ -52,7 +52,7 @@ impl Flaw {
 }
 
 /// The maximum allowed for each kind of violation. A kind without an entry has no limit.
-pub type FlawLimits = BTreeMap<Flaw, u64>;
+pub type ViolationLimits = BTreeMap<ViolationKind, u64>;
 
 /// A requirement that a design must meet to pass a challenge.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -78,9 +78,9 @@ pub enum RequirementTest {
         fault_scenarios: Vec<usize>,
         /// The index of the database that the requirement applies to, or `None` for all databases.
         database: Option<usize>,
-        /// The limits on violations. They always include [`Flaw::Lost`], [`Flaw::Invented`] and [`Flaw::Discarded`], so
-        /// a design that does nothing meets no requirement.
-        limits: FlawLimits,
+        /// The limits on violations. They always include [`ViolationKind::Lost`], [`ViolationKind::Invented`] and
+        /// [`ViolationKind::Discarded`], so a design that does nothing meets no requirement.
+        limits: ViolationLimits,
     },
 }
 
@@ -96,7 +96,7 @@ impl Requirement {
 
     /// Returns the requirement's limits for the database at `index`, or `None` if the requirement does not apply to it.
     #[must_use]
-    pub fn limits_for(&self, index: usize) -> Option<&FlawLimits> {
+    pub fn limits_for(&self, index: usize) -> Option<&ViolationLimits> {
         match &self.test {
             RequirementTest::Played { database, limits, .. } if database.is_none_or(|own| own == index) => Some(limits),
             _ => None,
@@ -114,8 +114,8 @@ pub(super) fn read(
     mut table: Table,
     names: &Names,
     glossary: &Glossary,
-    faults: &mut Faults,
-) -> Result<Requirement, Told> {
+    faults: &mut ErrorCollector,
+) -> Result<Requirement, ErrorReported> {
     table.only(&["title", "troubles", "database", "at_most", "hint", "lesson"], faults);
     let title = table.read("title", faults, |title| title.line().map(str::to_owned));
     let hint = table
@@ -133,9 +133,13 @@ pub(super) fn read(
     })
 }
 
-fn read_test(table: &Table, names: &Names, faults: &mut Faults) -> Result<RequirementTest, Told> {
+fn read_test(table: &Table, names: &Names, faults: &mut ErrorCollector) -> Result<RequirementTest, ErrorReported> {
     let mut at_most = table.read("at_most", faults, |value| value.table("at_most"))?;
-    let known: Vec<&'static str> = Flaw::ALL.map(Flaw::name).into_iter().chain(["cost"]).collect();
+    let known: Vec<&'static str> = ViolationKind::ALL
+        .map(ViolationKind::name)
+        .into_iter()
+        .chain(["cost"])
+        .collect();
     at_most.only(&known, faults);
     if let Some(cost) = at_most.get("cost") {
         if at_most.fields().len() > 1 || table.get("troubles").or(table.get("database")).is_some() {
@@ -152,10 +156,14 @@ fn read_test(table: &Table, names: &Names, faults: &mut Faults) -> Result<Requir
             .collect(),
     });
     let database = table.read_if_there("database", faults, |name| index_of(name, "database", names.databases));
-    let mut limits = FlawLimits::from([(Flaw::Lost, 0), (Flaw::Invented, 0), (Flaw::Discarded, 0)]);
-    for flaw in Flaw::ALL {
+    let mut limits = ViolationLimits::from([
+        (ViolationKind::Lost, 0),
+        (ViolationKind::Invented, 0),
+        (ViolationKind::Discarded, 0),
+    ]);
+    for flaw in ViolationKind::ALL {
         let limit = at_most.read_if_there(flaw.name(), faults, |limit| match flaw {
-            Flaw::Late => limit.seconds(),
+            ViolationKind::Late => limit.seconds(),
             _ => limit.integer(0..=1_000_000_000),
         });
         limits.extend(limit?.map(|limit| (flaw, limit)));

@@ -1,6 +1,6 @@
 //! What a control does to the run: `keys:hot:40`, `acks:1`, `crash:b{leader of 0}`.
 
-use crate::target::Known;
+use crate::target::ReferenceScope;
 use partitura_engine::base::BrokerId;
 use partitura_engine::observe::{Measure, Readings, Unit};
 use partitura_engine::setup::{ScopedSetting, Setup, check_command, check_nodes, decimal, parse_action_for, validate};
@@ -78,7 +78,7 @@ impl ControlChange {
 
 impl ControlEffect {
     /// Reads an action or a setting with its value, and checks it against the run.
-    pub(super) fn read(text: &str, known: &Known) -> Result<Self, String> {
+    pub(super) fn read(text: &str, known: &ReferenceScope) -> Result<Self, String> {
         let setup = known.setup();
         let Some((before, rest)) = text.split_once('{') else {
             let change = ControlChange::parse(text, setup)?;
@@ -113,7 +113,7 @@ impl ControlEffect {
 
 impl MeasuredChange {
     /// Reads what is inside the braces: a measure, then perhaps `of` and a partition or a key, then perhaps `+ 1`.
-    fn read(inside: &str, around: [&str; 2], known: &Known) -> Result<Self, String> {
+    fn read(inside: &str, around: [&str; 2], known: &ReferenceScope) -> Result<Self, String> {
         let words: Vec<&str> = inside.split_whitespace().collect();
         let (words, plus) = match words[..] {
             [ref words @ .., sign @ ("+" | "-"), number] => (words, format!("{sign}{number}").parse().ok()),

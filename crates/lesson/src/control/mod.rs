@@ -28,7 +28,7 @@ pub struct Control {
     /// The metric to show after a use, instead of the step's metric.
     pub metric: Option<Metric>,
     /// The possible results of a use. The page shows the one whose conditions hold.
-    pub outcomes: Vec<Outcome>,
+    pub outcomes: Vec<ControlOutcome>,
     /// How long a change needs to show its outcome, in virtual time.
     pub after_us: Micros,
 }
@@ -57,7 +57,7 @@ pub struct ControlValue {
 
 /// A short sentence about the run after a use of the control.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Outcome {
+pub struct ControlOutcome {
     /// The sentence: `The pile grows.`
     pub text: Text,
     /// The conditions that must all hold for the outcome to be true. Those with `since` count from the last use of the
@@ -87,7 +87,7 @@ impl Control {
     /// Returns the current values of all measures that the control's metric and outcomes depend on.
     #[must_use]
     pub fn counts(&self, world: &World) -> ControlCounts {
-        let of_outcome = |outcome: &Outcome| outcome.when.iter().map(|when| when.observe(world)).collect();
+        let of_outcome = |outcome: &ControlOutcome| outcome.when.iter().map(|when| when.observe(world)).collect();
         ControlCounts {
             metric: self.metric.as_ref().map(|metric| metric.observe.observe(world)),
             outcomes: self.outcomes.iter().map(of_outcome).collect(),
@@ -96,7 +96,7 @@ impl Control {
 
     /// The outcomes that hold now. `before` has the [`counts`](Self::counts) at the last use.
     #[must_use]
-    pub fn true_outcomes(&self, before: &ControlCounts, world: &World) -> Vec<&Outcome> {
+    pub fn true_outcomes(&self, before: &ControlCounts, world: &World) -> Vec<&ControlOutcome> {
         let holds = |(when, before): (&Checkpoint, &u64)| {
             let start = when.since.map_or(0, |_| *before);
             when.holds(when.observe(world).saturating_sub(start))

@@ -1,12 +1,12 @@
 //! Reads `[step.control]`.
 
-use super::{Control, ControlEffect, ControlKind, ControlValue, Outcome};
+use super::{Control, ControlEffect, ControlKind, ControlOutcome, ControlValue};
 use crate::ask::read_when;
 use crate::file::error::FieldResult;
-use crate::file::faults::{Faults, Told};
+use crate::file::error_collector::{ErrorCollector, ErrorReported};
 use crate::file::reader::{Table, Value};
 use crate::glossary::Glossary;
-use crate::target::Known;
+use crate::target::ReferenceScope;
 use crate::{Metric, Speed};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::check_key;
@@ -36,10 +36,10 @@ impl Control {
     pub(crate) fn read(
         table: &mut Table,
         (step, clip): (usize, &Range<Micros>),
-        known: &Known,
+        known: &ReferenceScope,
         glossary: &Glossary,
-        faults: &mut Faults,
-    ) -> Result<Self, Told> {
+        faults: &mut ErrorCollector,
+    ) -> Result<Self, ErrorReported> {
         table.only(&FIELDS, faults);
         let kind = read_kind(table, known, faults);
         let label = if table.get("button").is_some() {
@@ -71,7 +71,7 @@ impl Control {
                     .need("text", faults)
                     .and_then(|text| glossary.paragraph(&text, faults));
                 let when = read_when(&table, "outcome true", step, known, faults)?;
-                Ok(Outcome { text: text?, when })
+                Ok(ControlOutcome { text: text?, when })
             })
         });
         let permille = permille?.unwrap_or(1_000);
@@ -79,7 +79,7 @@ impl Control {
         let is_key = matches!(kind, Ok(ControlKind::Key(_)));
         let watched_ms = if is_key { KEY_WATCHED_MS } else { WATCHED_MS };
         let run_us = run_us?.unwrap_or((watched_ms * u64::from(permille)).max(after_us));
-        let outcomes: Vec<Outcome> = outcomes.transpose()?.unwrap_or_default();
+        let outcomes: Vec<ControlOutcome> = outcomes.transpose()?.unwrap_or_default();
         if run_us < after_us && !outcomes.is_empty() {
             let message = "run is shorter than after, so the run would pause before it has an outcome";
             return Err(faults.add(table.position().error(message.to_owned())));
@@ -105,7 +105,7 @@ fn read_permille(speed: &Value) -> FieldResult<u32> {
     }
 }
 
-fn read_kind(table: &Table, known: &Known, faults: &mut Faults) -> Result<ControlKind, Told> {
+fn read_kind(table: &Table, known: &ReferenceScope, faults: &mut ErrorCollector) -> Result<ControlKind, ErrorReported> {
     let given: Vec<Value> = KINDS.iter().filter_map(|kind| table.get(kind)).collect();
     let [value] = &given[..] else {
         let misnamed = KINDS.iter().find_map(|kind| table.misnamed(kind));
@@ -134,9 +134,9 @@ fn read_values(
     control: &Table,
     list: &Value,
     max_values: usize,
-    known: &Known,
-    faults: &mut Faults,
-) -> Result<Vec<ControlValue>, Told> {
+    known: &ReferenceScope,
+    faults: &mut ErrorCollector,
+) -> Result<Vec<ControlValue>, ErrorReported> {
     let entries: Vec<(String, Option<Table>)> = if list.is_table() {
         let numbers = read_range(list, faults)?.take(max_values + 1);
         numbers.map(|number| (number.to_string(), None)).collect()
@@ -166,7 +166,7 @@ fn read_values(
         let label = label.unwrap_or(VALUE).replace(VALUE, value);
         Ok(ControlValue { label, effects })
     };
-    let values: Vec<ControlValue> = entries.iter().map(read).collect::<Result<_, Told>>()?;
+    let values: Vec<ControlValue> = entries.iter().map(read).collect::<Result<_, ErrorReported>>()?;
     if let Some([one, other]) = values.windows(2).find(|pair| pair[0].effects == pair[1].effects) {
         let (one, other) = (&one.label, &other.label);
         let message = format!("\"{one}\" and \"{other}\" do the same: write {VALUE} in do, where the value belongs");
@@ -175,7 +175,7 @@ fn read_values(
     Ok(values)
 }
 
-fn read_range(value: &Value, faults: &mut Faults) -> Result<impl Iterator<Item = u64> + use<>, Told> {
+fn read_range(value: &Value, faults: &mut ErrorCollector) -> Result<impl Iterator<Item = u64> + use<>, ErrorReported> {
     let mut range = faults.take(value.table("a range of values"))?;
     range.only(&["from", "to", "by"], faults);
     let [from, to] = ["from", "to"].map(|name| range.read(name, faults, |end| end.integer(0..=u64::MAX)));
@@ -184,7 +184,7 @@ fn read_range(value: &Value, faults: &mut Faults) -> Result<impl Iterator<Item =
 }
 
 /// Reads `do`, which is one effect or a list of them, with `value` substituted for `{}`.
-fn read_effects(effects: &Value, value: &str, known: &Known) -> FieldResult<Vec<ControlEffect>> {
+fn read_effects(effects: &Value, value: &str, known: &ReferenceScope) -> FieldResult<Vec<ControlEffect>> {
     let items = if effects.is_list() {
         effects.list()?
     } else {

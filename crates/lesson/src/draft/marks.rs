@@ -7,7 +7,7 @@ use toml_edit::{InlineTable, Item};
 
 /// An entry of a step's `highlight`.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct DraftMark {
+pub struct DraftHighlight {
     /// The path of the entry, which is a string or a table.
     pub path: FieldPath,
     /// The highlighted target as written in the file, such as `broker 3`.
@@ -19,13 +19,13 @@ pub struct DraftMark {
 impl Draft {
     /// Returns the highlights of a step, except the entry that older files use to name the step's view.
     #[must_use]
-    pub fn marks(&self, step: usize) -> Vec<DraftMark> {
-        let mark = |path: FieldPath| DraftMark {
+    pub fn marks(&self, step: usize) -> Vec<DraftHighlight> {
+        let mark = |path: FieldPath| DraftHighlight {
             target: self.text(&path) + &self.text(&path.key("target")),
             label: self.text(&path.key("label")),
             path,
         };
-        let is_view = |mark: &DraftMark| {
+        let is_view = |mark: &DraftHighlight| {
             mark.target
                 .parse::<Target>()
                 .is_ok_and(|target| target.view().is_some())

@@ -1,6 +1,6 @@
 //! The metric of a step in a draft.
 
-use super::{Counted, Draft, FieldPath};
+use super::{Draft, FieldPath, ObservedMeasure};
 use crate::Metric;
 use toml_edit::InlineTable;
 
@@ -25,7 +25,7 @@ impl Draft {
 
     /// Updates the name of a step's metric to match `counted`, unless the author has chosen the name. Call it before
     /// changing what the checkpoint counts.
-    pub(super) fn rename_metric(&mut self, checkpoint: &FieldPath, counted: &Counted) {
+    pub(super) fn rename_metric(&mut self, checkpoint: &FieldPath, counted: &ObservedMeasure) {
         let name = checkpoint.key("name");
         if checkpoint.ends_with("figure") && self.text(&name) == usual_name(&self.counted(checkpoint).observe) {
             self.set_text(&name, &usual_name(&counted.observe));

@@ -20,17 +20,17 @@ mod store;
 mod stored_json;
 
 pub use control::ControlExample;
-pub use marks::DraftMark;
+pub use marks::DraftHighlight;
 pub use mistake::DraftMistake;
 pub use path::FieldPath;
-pub use question::Counted;
+pub use question::ObservedMeasure;
 pub use run::ScriptEntry;
 pub use steps::StepRecording;
 pub use store::{DraftStorage, DraftStore, StoredDraft};
 
 use crate::Scenario;
 use crate::file::parse::SCRIPT;
-use crate::file::write::escape_marks;
+use crate::file::write::escape_markup;
 use keys::KeySpellings;
 use partitura_engine::base::Micros;
 use std::fmt;
@@ -148,7 +148,7 @@ impl Draft {
         let mut draft = self.clone();
         draft.remove_empty_fields();
         let title = self.title();
-        for (name, text) in [("id", self.id()), ("summary", escape_marks(&title)), ("title", title)] {
+        for (name, text) in [("id", self.id()), ("summary", escape_markup(&title)), ("title", title)] {
             let path = FieldPath::new(name);
             if draft.text(&path).trim().is_empty() {
                 draft.set_text(&path, &text);

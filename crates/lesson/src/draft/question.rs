@@ -11,7 +11,7 @@ const BOUNDS: [&str; 2] = ["at_least", "at_most"];
 /// The measure that a checkpoint (an assertion about a run) observes, and its scope. Each field is the text from the
 /// file, or empty if absent.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Counted {
+pub struct ObservedMeasure {
     /// The name of the measure.
     pub observe: String,
     /// The name of the topic.
@@ -26,7 +26,7 @@ pub struct Counted {
     pub since: String,
 }
 
-impl Counted {
+impl ObservedMeasure {
     /// Looks up the measure. Returns `None` if `observe` names no known measure.
     #[must_use]
     pub fn measure(&self) -> Option<&'static Measure> {
@@ -138,7 +138,7 @@ impl Draft {
     /// differ.
     #[must_use]
     pub fn choices_count_the_same(&self, step: usize) -> bool {
-        let counted: Vec<Counted> = self.conditions(step).iter().map(|path| self.counted(path)).collect();
+        let counted: Vec<ObservedMeasure> = self.conditions(step).iter().map(|path| self.counted(path)).collect();
         counted
             .first()
             .is_some_and(|first| counted.iter().all(|other| other == first))
@@ -146,9 +146,9 @@ impl Draft {
 
     /// Returns the measure and scope that the checkpoint at this path observes.
     #[must_use]
-    pub fn counted(&self, checkpoint: &FieldPath) -> Counted {
+    pub fn counted(&self, checkpoint: &FieldPath) -> ObservedMeasure {
         let text = |name| self.text(&checkpoint.key(name));
-        Counted {
+        ObservedMeasure {
             observe: text("observe"),
             topic: text("topic"),
             group: text("group"),
@@ -159,7 +159,7 @@ impl Draft {
     }
 
     /// Sets the measure and scope that a checkpoint observes. Its bounds are kept.
-    pub fn set_counted(&mut self, checkpoint: &FieldPath, counted: &Counted) {
+    pub fn set_counted(&mut self, checkpoint: &FieldPath, counted: &ObservedMeasure) {
         self.rename_metric(checkpoint, counted);
         self.set_text(&checkpoint.key("observe"), &counted.observe);
         self.set_text(&checkpoint.key("topic"), &counted.topic);
@@ -214,13 +214,13 @@ impl Draft {
     /// Returns a lesson file whose only step plays the clip of `step`, with a question whose answer is the value of
     /// `counted`.
     #[must_use]
-    pub fn file_asking_for(&self, step: usize, counted: &Counted) -> String {
+    pub fn file_asking_for(&self, step: usize, counted: &ObservedMeasure) -> String {
         let mut draft = self.only_clip(step);
         draft.ask_for_number(0);
         let ask = FieldPath::step(0).key("ask");
         draft.set_text(&ask.key("question"), "?");
         draft.set_text(&ask.key("why"), "?");
-        let counted = Counted {
+        let counted = ObservedMeasure {
             since: if counted.since.is_empty() { "" } else { "1" }.to_owned(),
             ..counted.clone()
         };

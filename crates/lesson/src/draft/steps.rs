@@ -3,7 +3,7 @@
 use super::path::{FieldPath, walk};
 use super::{Draft, comments};
 use crate::Speed;
-use crate::file::write::escape_marks;
+use crate::file::write::escape_markup;
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
 use tiny_sort::stable::sort_by_key;
@@ -68,7 +68,7 @@ impl Draft {
         } else {
             now_us
         };
-        let last = self.push_step(at_us, "Your task", &escape_marks(task));
+        let last = self.push_step(at_us, "Your task", &escape_markup(task));
         self.set_text(&FieldPath::step(last).key("speed"), "1×");
         self.arrange_steps(&[last].into_iter().chain(0..last).collect::<Vec<_>>());
     }

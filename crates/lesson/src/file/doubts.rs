@@ -5,12 +5,12 @@ use partitura_engine::setup::{Setting, suggest_action};
 
 /// The settings whose intended value is unknown because of an earlier mistake in the file.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Doubts {
+pub(crate) struct UncertainSettings {
     settings: Vec<&'static str>,
     all: bool,
 }
 
-impl Doubts {
+impl UncertainSettings {
     /// Adds a setting whose value could not be read.
     pub(crate) fn add(&mut self, setting: &'static str) {
         self.settings.push(setting);
@@ -34,7 +34,7 @@ impl Doubts {
     }
 
     /// Whether the intended value of `setting` is unknown because of an earlier mistake.
-    pub(crate) fn cover(&self, setting: impl AsRef<str>) -> bool {
+    pub(crate) fn contains(&self, setting: impl AsRef<str>) -> bool {
         self.all || self.settings.contains(&setting.as_ref())
     }
 }
@@ -46,9 +46,9 @@ mod tests {
     #[test]
     fn an_unreadable_action_may_add_partitions_unless_it_resembles_another_action() {
         let covers = |action: &str| {
-            let mut doubts = Doubts::default();
+            let mut doubts = UncertainSettings::default();
             doubts.add_action(action);
-            doubts.cover("partitions")
+            doubts.contains("partitions")
         };
         assert!(covers("add-partition:48") && covers("partitions-added:48") && covers("enlarge"));
         assert!(!covers("crush:b1"));

@@ -1,7 +1,7 @@
 //! Reads the tables `[[topic]]` and `[[group]]` of a scenario's file.
 
-use super::doubts::Doubts;
-use super::faults::{Faults, Told};
+use super::doubts::UncertainSettings;
+use super::error_collector::{ErrorCollector, ErrorReported};
 use super::reader::{Table, Value};
 use partitura_engine::setup::{GroupSetup, Limits, Scope, Setting, Setup, find_named};
 
@@ -14,7 +14,7 @@ pub(crate) fn read<'a>(
     scope: Scope,
     settings: &[Value],
     setup: &mut Setup,
-    (doubts, faults): (&mut Doubts, &mut Faults),
+    (doubts, faults): (&mut UncertainSettings, &mut ErrorCollector),
 ) -> Vec<Value<'a>> {
     let (what, first, list, max_count) = match scope {
         Scope::Topic => ("a topic", Setting::TOPIC, Setting::MORE_TOPICS, Limits::MAX_TOPICS),
@@ -31,7 +31,7 @@ pub(crate) fn read<'a>(
     };
     let mut is_first = settings.iter().all(|value| value.name() != first.name);
     let mut seen: Vec<String> = Vec::new();
-    for table in tables.iter().take(Faults::MAX) {
+    for table in tables.iter().take(ErrorCollector::MAX) {
         let name = table.read("name", faults, |value| {
             let name = first.canonical(value.line()?).map_err(|message| value.error(message))?;
             let names = setup.names(scope);
@@ -90,9 +90,9 @@ pub(crate) fn read_name(
     table: &Table,
     scope: Scope,
     names: &[&str],
-    doubts: &Doubts,
-    faults: &mut Faults,
-) -> Result<Option<String>, Told> {
+    doubts: &UncertainSettings,
+    faults: &mut ErrorCollector,
+) -> Result<Option<String>, ErrorReported> {
     let is_in_doubt = [
         Setting::TOPIC,
         Setting::MORE_TOPICS,
@@ -100,7 +100,7 @@ pub(crate) fn read_name(
         Setting::MORE_GROUPS,
     ]
     .iter()
-    .any(|setting| doubts.cover(setting));
+    .any(|setting| doubts.contains(setting));
     table.read_if_there(scope.name(), faults, |value| {
         match find_named(scope, value.line()?, names) {
             Err(message) if !is_in_doubt => Err(value.error(message)),

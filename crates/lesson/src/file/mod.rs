@@ -2,7 +2,7 @@
 
 pub(crate) mod doubts;
 pub(crate) mod error;
-pub(crate) mod faults;
+pub(crate) mod error_collector;
 pub(crate) mod lists;
 pub(crate) mod parse;
 pub(crate) mod reader;

@@ -1,12 +1,12 @@
 //! Converts a scenario's file to a [`Scenario`].
 
-use super::doubts::Doubts;
+use super::doubts::UncertainSettings;
 use super::error::{FieldResult, ScenarioErrors};
-use super::faults::{Faults, Told};
+use super::error_collector::{ErrorCollector, ErrorReported};
 use super::reader::{Table, Value, read_file};
 use super::{lists, script, settings, step};
 use crate::glossary::Glossary;
-use crate::target::Known;
+use crate::target::ReferenceScope;
 use crate::text::Text;
 use crate::{IntendedSymptoms, Scenario, basis, challenge, variant, view};
 use partitura_engine::base::Micros;
@@ -54,12 +54,12 @@ impl Scenario {
 }
 
 /// Reads all parts of the file, also after a mistake, so that all mistakes are reported.
-fn read(mut root: Table, faults: &mut Faults) -> Result<Scenario, Told> {
+fn read(mut root: Table, faults: &mut ErrorCollector) -> Result<Scenario, ErrorReported> {
     if let Some(format) = root.get("format") {
         check_format(&format, faults)?;
     }
     root.only(&FIELDS, faults);
-    let mut doubts = Doubts::default();
+    let mut doubts = UncertainSettings::default();
     let mut setup = Setup::new(0, "events");
     let settings = read_setup(&mut root, &mut setup, &mut doubts, faults);
     let seed = root.read_if_there("seed", faults, |seed| seed.integer(0..=u64::MAX));
@@ -70,7 +70,7 @@ fn read(mut root: Table, faults: &mut Faults) -> Result<Scenario, Told> {
         script::read_events(script, &mut setup, &mut doubts, faults);
     }
     let locate = |problem: &SetupProblem| settings::locate_problem(&root, &settings, problem);
-    settings::tell_problems(&setup, &mut doubts, faults, locate);
+    settings::report_problems(&setup, &mut doubts, faults, locate);
     if let Some(script) = &script {
         setup.commands = script::read_actions(script, &setup, &mut doubts, faults);
         if let Err(problem) = check_group_count(&setup) {
@@ -85,7 +85,7 @@ fn read(mut root: Table, faults: &mut Faults) -> Result<Scenario, Told> {
     let context = Context {
         intended: intended.ok().flatten().unwrap_or_default(),
         view: view.ok().flatten(),
-        known: Known::new(&setup, &doubts),
+        known: ReferenceScope::new(&setup, &doubts),
         glossary: &glossary,
         // If the end is unknown, no time is reported as too late.
         until_us: until_us.unwrap_or(Micros::MAX),
@@ -128,8 +128,8 @@ fn read(mut root: Table, faults: &mut Faults) -> Result<Scenario, Told> {
 pub(crate) fn read_setup<'a>(
     root: &mut Table<'a>,
     setup: &mut Setup,
-    doubts: &mut Doubts,
-    faults: &mut Faults,
+    doubts: &mut UncertainSettings,
+    faults: &mut ErrorCollector,
 ) -> Vec<Value<'a>> {
     let all = read_settings(root, doubts, faults).into_iter();
     let (mut own, mut settings): (Vec<Value>, Vec<Value>) = all.partition(|value| value.name().contains('/'));
@@ -144,7 +144,7 @@ pub(crate) fn read_setup<'a>(
 }
 
 /// Reads `remember`: exactly three sentences, few enough to learn by heart.
-fn read_remember(root: &Table, glossary: &Glossary, faults: &mut Faults) -> Result<Vec<Text>, Told> {
+fn read_remember(root: &Table, glossary: &Glossary, faults: &mut ErrorCollector) -> Result<Vec<Text>, ErrorReported> {
     const SENTENCES: usize = 3;
     let Some(value) = root.get("remember") else {
         return Ok(Vec::new());
@@ -159,7 +159,7 @@ fn read_remember(root: &Table, glossary: &Glossary, faults: &mut Faults) -> Resu
 
 /// The parts of a scenario that are needed to read its steps and variants.
 pub(crate) struct Context<'a> {
-    pub(crate) known: Known<'a>,
+    pub(crate) known: ReferenceScope<'a>,
     pub(crate) glossary: &'a Glossary,
     /// The view of the lesson.
     pub(crate) view: Option<&'static str>,
@@ -170,7 +170,7 @@ pub(crate) struct Context<'a> {
 }
 
 /// Rejects a file of another format before the rest is read, because its rules may differ.
-fn check_format(format: &Value, faults: &mut Faults) -> Result<(), Told> {
+fn check_format(format: &Value, faults: &mut ErrorCollector) -> Result<(), ErrorReported> {
     match faults.take(format.integer(0..=u64::MAX)) {
         Ok(FORMAT) | Err(_) => Ok(()),
         Ok(_) => {
@@ -180,7 +180,11 @@ fn check_format(format: &Value, faults: &mut Faults) -> Result<(), Told> {
     }
 }
 
-fn read_settings<'a>(root: &mut Table<'a>, doubts: &mut Doubts, faults: &mut Faults) -> Vec<Value<'a>> {
+fn read_settings<'a>(
+    root: &mut Table<'a>,
+    doubts: &mut UncertainSettings,
+    faults: &mut ErrorCollector,
+) -> Vec<Value<'a>> {
     let Some(value) = root.get("settings") else {
         return Vec::new();
     };
@@ -189,8 +193,8 @@ fn read_settings<'a>(root: &mut Table<'a>, doubts: &mut Doubts, faults: &mut Fau
         return Vec::new();
     };
     let mut settings = table.dotted_fields();
-    for (name, told) in settings::take_misplaced(&mut settings, faults) {
-        root.is_elsewhere(name, told);
+    for (name, reported) in settings::take_misplaced(&mut settings, faults) {
+        root.mark_misplaced(name, reported);
         if SCRIPT.contains(&name) {
             doubts.add_script();
         }
@@ -198,7 +202,7 @@ fn read_settings<'a>(root: &mut Table<'a>, doubts: &mut Doubts, faults: &mut Fau
     settings
 }
 
-fn read_glossary(root: &Table, faults: &mut Faults) -> Glossary {
+fn read_glossary(root: &Table, faults: &mut ErrorCollector) -> Glossary {
     let own = root.get("terms").map(|terms| faults.take(terms.table("a glossary")));
     match own {
         Some(Ok(terms)) => Glossary::built_in().with(&terms, faults),

@@ -2,7 +2,7 @@
 //! that every message can name the field, its position and the allowed values, and so that no float is ever created.
 
 use super::error::{FieldResult, FilePosition, ScenarioError, ScenarioErrors, error_at};
-use super::faults::{Faults, Told};
+use super::error_collector::{ErrorCollector, ErrorReported};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{decimal, nearest, suggestion_suffix};
 use partitura_format::grouped_ascii;
@@ -22,7 +22,7 @@ pub(crate) struct Table<'a> {
     what: &'static str,
     fields: &'a DeTable<'a>,
     /// Missing fields that were already reported as misplaced or misspelled.
-    misnamed: Vec<(&'static str, Told)>,
+    misnamed: Vec<(&'static str, ErrorReported)>,
 }
 
 /// A value of the file.
@@ -41,18 +41,18 @@ pub(crate) struct Value<'a> {
 pub(crate) fn read_file<T>(
     source: &str,
     what: &'static str,
-    read: impl FnOnce(Table, &mut Faults) -> Result<T, Told>,
+    read: impl FnOnce(Table, &mut ErrorCollector) -> Result<T, ErrorReported>,
 ) -> Result<T, ScenarioErrors> {
-    let mut faults = Faults::default();
+    let mut faults = ErrorCollector::default();
     if source.len() > MAX_FILE_BYTES {
         let max_bytes = grouped_ascii(MAX_FILE_BYTES as u64);
-        let told =
+        let reported =
             faults.add(FilePosition { line: 1, column: 1 }.error(format!("the file is larger than {max_bytes} bytes")));
-        return faults.end(Err(told));
+        return faults.end(Err(reported));
     }
     let (root, errors) = DeTable::parse_recoverable(source);
-    if let Some(told) = tell_syntax(source, &errors, &mut faults) {
-        return faults.end(Err(told));
+    if let Some(reported) = report_syntax_errors(source, &errors, &mut faults) {
+        return faults.end(Err(reported));
     }
     let root = Table {
         source,
@@ -66,11 +66,15 @@ pub(crate) fn read_file<T>(
 }
 
 /// Reports syntax errors, but only the first of each line: others in the same line may follow from it.
-fn tell_syntax(source: &str, errors: &[toml::de::Error], faults: &mut Faults) -> Option<Told> {
+fn report_syntax_errors(
+    source: &str,
+    errors: &[toml::de::Error],
+    faults: &mut ErrorCollector,
+) -> Option<ErrorReported> {
     let why = "the rest was not looked at: the file must be TOML first";
-    let mut told = None;
+    let mut reported = None;
     let mut lines: Vec<usize> = Vec::new();
-    for error in errors.iter().take(Faults::MAX) {
+    for error in errors.iter().take(ErrorCollector::MAX) {
         let span = error.span().unwrap_or(0..0);
         let mut message = error.message().replace('\n', ", ");
         if message.contains("dotted key") || message.contains("duplicate key") {
@@ -79,10 +83,10 @@ fn tell_syntax(source: &str, errors: &[toml::de::Error], faults: &mut Faults) ->
         let mistake = error_at(source, &span, message);
         if !lines.contains(&mistake.line) {
             lines.push(mistake.line);
-            told = Some(faults.stop(mistake, why));
+            reported = Some(faults.stop(mistake, why));
         }
     }
-    told
+    reported
 }
 
 /// Returns a hint to quote the key, if the line at `byte` has a setting that clashes with another: in TOML, `a = 1` and
@@ -108,31 +112,33 @@ impl<'a> Table<'a> {
     }
 
     /// Reports every field whose name is not in `known`.
-    pub(crate) fn only(&mut self, known: &[&'static str], faults: &mut Faults) {
+    pub(crate) fn only(&mut self, known: &[&'static str], faults: &mut ErrorCollector) {
         let unknown = self.in_any_order().filter(|value| !known.contains(&value.name()));
-        let unknown: Vec<Value> = unknown.take(Faults::MAX + 1).collect();
+        let unknown: Vec<Value> = unknown.take(ErrorCollector::MAX + 1).collect();
         for value in unknown {
             let name = value.name();
             let meant = nearest(name, known.iter().copied());
-            let told = faults.add(value.name_error(format!(
+            let reported = faults.add(value.name_error(format!(
                 "{} has no field \"{}\"{}",
                 self.what,
                 decimal::shorten(name),
                 suggestion_suffix(meant)
             )));
-            self.misnamed.extend(meant.map(|meant| (meant, told)));
+            self.misnamed.extend(meant.map(|meant| (meant, reported)));
         }
     }
 
     /// Records that the field `name` was already reported as misplaced, so that it is not also reported as missing.
-    pub(crate) fn is_elsewhere(&mut self, name: &'static str, told: Told) {
-        self.misnamed.push((name, told));
+    pub(crate) fn mark_misplaced(&mut self, name: &'static str, reported: ErrorReported) {
+        self.misnamed.push((name, reported));
     }
 
     /// Returns `Some` if the missing field `name` was already reported as misplaced or misspelled.
-    pub(crate) fn misnamed(&self, name: &str) -> Option<Told> {
+    pub(crate) fn misnamed(&self, name: &str) -> Option<ErrorReported> {
         let mut misnamed = self.misnamed.iter();
-        misnamed.find(|(meant, _)| *meant == name).map(|(_, told)| *told)
+        misnamed
+            .find(|(meant, _)| *meant == name)
+            .map(|(_, reported)| *reported)
     }
 
     /// Returns an optional field.
@@ -141,11 +147,11 @@ impl<'a> Table<'a> {
     }
 
     /// Returns a required field, or reports that it is missing.
-    pub(crate) fn need(&self, name: &str, faults: &mut Faults) -> Result<Value<'a>, Told> {
+    pub(crate) fn need(&self, name: &str, faults: &mut ErrorCollector) -> Result<Value<'a>, ErrorReported> {
         let missing = || self.position().error(format!("{} needs \"{name}\"", self.what));
         match (self.get(name), self.misnamed(name)) {
             (Some(value), _) => Ok(value),
-            (None, Some(told)) => Err(told),
+            (None, Some(reported)) => Err(reported),
             (None, None) => Err(faults.add(missing())),
         }
     }
@@ -154,9 +160,9 @@ impl<'a> Table<'a> {
     pub(crate) fn read<T>(
         &self,
         name: &str,
-        faults: &mut Faults,
+        faults: &mut ErrorCollector,
         read: impl FnOnce(&Value<'a>) -> FieldResult<T>,
-    ) -> Result<T, Told> {
+    ) -> Result<T, ErrorReported> {
         let value = self.need(name, faults)?;
         faults.take(read(&value))
     }
@@ -165,9 +171,9 @@ impl<'a> Table<'a> {
     pub(crate) fn read_if_there<T>(
         &self,
         name: &str,
-        faults: &mut Faults,
+        faults: &mut ErrorCollector,
         read: impl FnOnce(&Value<'a>) -> FieldResult<T>,
-    ) -> Result<Option<T>, Told> {
+    ) -> Result<Option<T>, ErrorReported> {
         match self.get(name) {
             Some(value) => faults.take(read(&value)).map(Some),
             None => Ok(None),

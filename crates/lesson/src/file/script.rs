@@ -1,8 +1,8 @@
 //! Reads the events of a scenario: bursts, listed records and actions.
 
-use super::doubts::Doubts;
+use super::doubts::UncertainSettings;
 use super::error::FieldResult;
-use super::faults::{Faults, Told};
+use super::error_collector::{ErrorCollector, ErrorReported};
 use super::lists::read_name;
 use super::parse::SCRIPT;
 use super::reader::{Table, Value};
@@ -20,7 +20,11 @@ const MAX_ACTIONS: usize = 1_000;
 const MAX_BURSTS: usize = 1_000;
 
 /// Opens `[script]`. If it cannot be read, the scenario's keys and partitions are unknown.
-pub(crate) fn open<'a>(root: &Table<'a>, doubts: &mut Doubts, faults: &mut Faults) -> Option<Table<'a>> {
+pub(crate) fn open<'a>(
+    root: &Table<'a>,
+    doubts: &mut UncertainSettings,
+    faults: &mut ErrorCollector,
+) -> Option<Table<'a>> {
     let Ok(mut script) = faults.take(root.get("script")?.table("the script")) else {
         doubts.add_script();
         return None;
@@ -37,8 +41,8 @@ fn tables<'a>(
     script: &Table<'a>,
     name: &str,
     (what, max_entries): (&'static str, usize),
-    faults: &mut Faults,
-) -> Result<Vec<Table<'a>>, Told> {
+    faults: &mut ErrorCollector,
+) -> Result<Vec<Table<'a>>, ErrorReported> {
     let Some(value) = script.get(name) else {
         return Ok(Vec::new());
     };
@@ -53,7 +57,7 @@ fn tables<'a>(
     Ok(tables)
 }
 
-pub(crate) fn read_bursts(script: &Table, setup: &mut Setup, doubts: &Doubts, faults: &mut Faults) {
+pub(crate) fn read_bursts(script: &Table, setup: &mut Setup, doubts: &UncertainSettings, faults: &mut ErrorCollector) {
     for mut table in tables(script, "bursts", ("a burst", MAX_BURSTS), faults).unwrap_or_default() {
         table.only(&["from", "until", "rate", "topic"], faults);
         let Some(workload) = workload_of(&table, setup, doubts, faults) else {
@@ -86,7 +90,12 @@ pub(crate) fn read_bursts(script: &Table, setup: &mut Setup, doubts: &Doubts, fa
     }
 }
 
-pub(crate) fn read_events(script: &Table, setup: &mut Setup, doubts: &mut Doubts, faults: &mut Faults) {
+pub(crate) fn read_events(
+    script: &Table,
+    setup: &mut Setup,
+    doubts: &mut UncertainSettings,
+    faults: &mut ErrorCollector,
+) {
     let Ok(tables) = tables(script, "events", ("an event", MAX_EVENTS), faults) else {
         doubts.add_script();
         return;
@@ -124,8 +133,8 @@ pub(crate) fn read_events(script: &Table, setup: &mut Setup, doubts: &mut Doubts
 fn workload_of<'s>(
     table: &Table,
     setup: &'s mut Setup,
-    doubts: &Doubts,
-    faults: &mut Faults,
+    doubts: &UncertainSettings,
+    faults: &mut ErrorCollector,
 ) -> Option<&'s mut Workload> {
     let name = read_name(table, Scope::Topic, &setup.names(Scope::Topic), doubts, faults).ok()?;
     let topic = name.map_or(Some(0), |name| setup.find_topic(&name))?;
@@ -154,8 +163,8 @@ fn read_text(value: &Value) -> FieldResult<String> {
 pub(crate) fn read_actions(
     script: &Table,
     setup: &Setup,
-    doubts: &mut Doubts,
-    faults: &mut Faults,
+    doubts: &mut UncertainSettings,
+    faults: &mut ErrorCollector,
 ) -> Vec<(Micros, Command)> {
     let (mut commands, mut values) = (Vec::new(), Vec::new());
     let Ok(tables) = tables(script, "actions", ("an action", MAX_ACTIONS), faults) else {
@@ -216,7 +225,11 @@ fn read_action<'a>(value: Value<'a>, setup: &Setup) -> ReadAction<'a> {
 }
 
 /// Reads `set = { rate = 500 }`.
-fn read_set<'a>(set: Option<Value<'a>>, doubts: &mut Doubts, faults: &mut Faults) -> Vec<ReadAction<'a>> {
+fn read_set<'a>(
+    set: Option<Value<'a>>,
+    doubts: &mut UncertainSettings,
+    faults: &mut ErrorCollector,
+) -> Vec<ReadAction<'a>> {
     let Some(set) = set else { return Vec::new() };
     let Ok(set) = faults.take(set.table("a set of settings")) else {
         doubts.add_script();
@@ -230,14 +243,18 @@ fn read_set<'a>(set: Option<Value<'a>>, doubts: &mut Doubts, faults: &mut Faults
         (value, command)
     };
     // There are fewer settings than this, so any further entries must be mistakes.
-    set.dotted_fields().into_iter().take(Faults::MAX).map(read).collect()
+    set.dotted_fields()
+        .into_iter()
+        .take(ErrorCollector::MAX)
+        .map(read)
+        .collect()
 }
 
 /// Reports a command that is impossible in that setup.
-fn check(command: &Command, value: &Value, (setup, doubts): (&Setup, &Doubts), faults: &mut Faults) {
+fn check(command: &Command, value: &Value, (setup, doubts): (&Setup, &UncertainSettings), faults: &mut ErrorCollector) {
     let checked = check_command(command).and_then(|()| check_nodes(command, setup));
     if let Err(problem) = checked.and_then(|()| check_group(command, setup))
-        && !problem.settings.iter().any(|name| doubts.cover(name))
+        && !problem.settings.iter().any(|name| doubts.contains(name))
     {
         faults.add(value.error(problem.message));
     }

@@ -1,8 +1,8 @@
 //! Reads the settings of a scenario's file, of its variants and of its script.
 
-use super::doubts::Doubts;
+use super::doubts::UncertainSettings;
 use super::error::{FieldResult, FilePosition, ScenarioError};
-use super::faults::{Faults, Told};
+use super::error_collector::{ErrorCollector, ErrorReported};
 use super::parse::{FIELDS, SCRIPT};
 use super::reader::{Table, Value};
 use partitura_engine::setup::decimal::shorten;
@@ -14,7 +14,12 @@ use partitura_engine::setup::{
 pub(crate) type Settings = Vec<(ScopedSetting, String)>;
 
 /// Applies and returns the settings that can be read. The others are added to `doubts`.
-pub(crate) fn apply(values: &[Value], setup: &mut Setup, doubts: &mut Doubts, faults: &mut Faults) -> Settings {
+pub(crate) fn apply(
+    values: &[Value],
+    setup: &mut Setup,
+    doubts: &mut UncertainSettings,
+    faults: &mut ErrorCollector,
+) -> Settings {
     let mut settings = Settings::new();
     for value in values {
         if faults.is_full() {
@@ -48,13 +53,16 @@ pub(crate) fn named(value: &Value) -> FieldResult<ScopedSetting> {
 
 /// Removes the fields under `[settings]` that belong elsewhere, and reports one mistake for each section where they
 /// belong. In TOML a field belongs to the table above it, even after an empty line.
-pub(crate) fn take_misplaced(values: &mut Vec<Value>, faults: &mut Faults) -> Vec<(&'static str, Told)> {
-    let mut misplaced: Vec<(&'static str, Told)> = Vec::new();
+pub(crate) fn take_misplaced(
+    values: &mut Vec<Value>,
+    faults: &mut ErrorCollector,
+) -> Vec<(&'static str, ErrorReported)> {
+    let mut misplaced: Vec<(&'static str, ErrorReported)> = Vec::new();
     for (home, fields) in [
         ("below a line [script]", &SCRIPT[..]),
         ("above the first line in [brackets]", &FIELDS[..]),
     ] {
-        let mut told = None;
+        let mut reported = None;
         values.retain(|value| {
             let names = fields.iter().copied();
             let mut misplaced_names = names.filter(|name| *name == value.name() && Setting::find(name).is_none());
@@ -62,8 +70,8 @@ pub(crate) fn take_misplaced(values: &mut Vec<Value>, faults: &mut Faults) -> Ve
                 return true;
             };
             let mistake = || value.name_error(format!("{name} is no setting: write it {home}"));
-            let told = *told.get_or_insert_with(|| faults.add(mistake()));
-            misplaced.push((name, told));
+            let reported = *reported.get_or_insert_with(|| faults.add(mistake()));
+            misplaced.push((name, reported));
             false
         });
     }
@@ -104,14 +112,14 @@ fn keys_of(setting: &Setting, value: &Value) -> FieldResult<String> {
 /// Reports settings that contradict each other, unless one of them is already in `doubts`. The first setting of a
 /// problem is most likely the wrong one, so it is added to `doubts`. `locate` turns a problem into an error with a
 /// location in the file.
-pub(crate) fn tell_problems(
+pub(crate) fn report_problems(
     setup: &Setup,
-    doubts: &mut Doubts,
-    faults: &mut Faults,
+    doubts: &mut UncertainSettings,
+    faults: &mut ErrorCollector,
     locate: impl Fn(&SetupProblem) -> Box<ScenarioError>,
 ) {
     for problem in problems(setup) {
-        if !problem.settings.iter().any(|name| doubts.cover(name)) {
+        if !problem.settings.iter().any(|name| doubts.contains(name)) {
             faults.add(locate(&problem));
             problem.settings.iter().take(1).for_each(|name| doubts.add(name));
         }

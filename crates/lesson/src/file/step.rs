@@ -1,14 +1,14 @@
 //! Reads the steps of a scenario's file.
 
 use super::error::FieldResult;
-use super::faults::{Faults, Told};
+use super::error_collector::{ErrorCollector, ErrorReported};
 use super::parse::Context;
 use super::reader::{Table, Value};
 use crate::ask::Ask;
 use crate::checkpoint::Checkpoint;
 use crate::metric::Metric;
 use crate::shown_event::ShownEvent;
-use crate::target::{Known, Target};
+use crate::target::{ReferenceScope, Target};
 use crate::{Control, Details, IntendedSymptoms, Pointer, Step, clip, view};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::decimal::format_seconds;
@@ -38,7 +38,12 @@ const FIELDS: [&str; 21] = [
     "expect",
 ];
 
-pub(crate) fn read(root: &Table, max_steps: usize, context: &Context, faults: &mut Faults) -> Result<Vec<Step>, Told> {
+pub(crate) fn read(
+    root: &Table,
+    max_steps: usize,
+    context: &Context,
+    faults: &mut ErrorCollector,
+) -> Result<Vec<Step>, ErrorReported> {
     let Some(value) = root.get("step") else {
         return Ok(Vec::new());
     };
@@ -85,10 +90,10 @@ fn read_clip_moment(moment: &Value, name: &str, clip: &Range<Micros>) -> FieldRe
 fn read_step(
     table: &mut Table,
     number: usize,
-    (at_us, details): (Result<Micros, Told>, Details),
+    (at_us, details): (Result<Micros, ErrorReported>, Details),
     context: &Context,
-    faults: &mut Faults,
-) -> Result<Step, Told> {
+    faults: &mut ErrorCollector,
+) -> Result<Step, ErrorReported> {
     table.only(&FIELDS, faults);
     let known = context.known.within(table, faults).at(at_us.unwrap_or(Micros::MAX));
     let title = table.read("title", faults, |title| title.line().map(str::to_owned));
@@ -155,10 +160,10 @@ fn read_step(
 
 fn read_highlight(
     table: &Table,
-    known: &Known,
+    known: &ReferenceScope,
     clip: &Range<Micros>,
-    faults: &mut Faults,
-) -> Result<Vec<Pointer>, Told> {
+    faults: &mut ErrorCollector,
+) -> Result<Vec<Pointer>, ErrorReported> {
     let Some(value) = table.get("highlight") else {
         return Ok(Vec::new());
     };
@@ -167,7 +172,12 @@ fn read_highlight(
 }
 
 /// Reads `"broker 3"`, or `{ target = "record match-7:1", label = "the goal", from = 8.5, until = 9 }`.
-fn read_pointer(item: &Value, known: &Known, clip: &Range<Micros>, faults: &mut Faults) -> Result<Pointer, Told> {
+fn read_pointer(
+    item: &Value,
+    known: &ReferenceScope,
+    clip: &Range<Micros>,
+    faults: &mut ErrorCollector,
+) -> Result<Pointer, ErrorReported> {
     /// The time range of a highlight without `from` and `until`.
     const ALWAYS: Range<Micros> = 0..Micros::MAX;
     let read = |item: &Value| -> FieldResult<Target> {
@@ -206,9 +216,9 @@ fn read_pointer(item: &Value, known: &Known, clip: &Range<Micros>, faults: &mut 
 pub(crate) fn read_checkpoints(
     table: &Table,
     step: usize,
-    known: &Known,
-    faults: &mut Faults,
-) -> Result<Vec<Checkpoint>, Told> {
+    known: &ReferenceScope,
+    faults: &mut ErrorCollector,
+) -> Result<Vec<Checkpoint>, ErrorReported> {
     let Some(value) = table.get("expect") else {
         return Ok(Vec::new());
     };

@@ -172,7 +172,7 @@ fn marked(text: &Text) -> String {
     let mut marked = String::new();
     for span in &text.0 {
         let _ = match span {
-            Span::Text(content) => marked.write_str(&escape_marks(content)),
+            Span::Text(content) => marked.write_str(&escape_markup(content)),
             Span::Code(content) => write!(marked, "`{content}`"),
             Span::Emphasis(content) => write!(marked, "*{content}*"),
             Span::Term { term, shown } => write!(marked, "[{shown}]({term})"),
@@ -182,7 +182,7 @@ fn marked(text: &Text) -> String {
 }
 
 /// Escapes the characters that are markup in a lesson's text.
-pub(crate) fn escape_marks(text: &str) -> String {
+pub(crate) fn escape_markup(text: &str) -> String {
     let mut escaped = String::new();
     for letter in text.chars() {
         if matches!(letter, '`' | '*' | '[' | '\\') {

@@ -116,7 +116,7 @@ impl PracticeAddress {
     pub fn page(&self) -> PracticePage {
         match self {
             Self::Page(page) => page.clone(),
-            Self::Show(proof) => proof.way_back(),
+            Self::Show(proof) => proof.return_page(),
         }
     }
 }

@@ -19,7 +19,7 @@ pub struct Proof {
 impl Proof {
     /// Returns the page from which the run was opened.
     #[must_use]
-    pub fn way_back(&self) -> PracticePage {
+    pub fn return_page(&self) -> PracticePage {
         match self.section {
             PracticeSection::CheatSheet => PracticePage::CheatSheet(Some(self.id.clone())),
             PracticeSection::Practice if self.in_round => PracticePage::Round,

@@ -7,4 +7,4 @@ mod moments;
 
 pub use address::HandbookAddress;
 pub use chapter::{Chapter, Section};
-pub use moments::{Moment, Moments};
+pub use moments::{HandbookStep, HandbookSteps};

@@ -5,7 +5,7 @@ use toml::de::DeTable;
 
 /// A step of a built-in lesson, listed below a heading of the handbook.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Moment {
+pub struct HandbookStep {
     /// The id of the chapter.
     pub chapter: String,
     /// The anchor of the heading. Empty for the text below the title.
@@ -18,9 +18,9 @@ pub struct Moment {
 
 /// All lesson steps that are listed in the handbook. No step is listed twice below one heading.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Moments(pub Vec<Moment>);
+pub struct HandbookSteps(pub Vec<HandbookStep>);
 
-impl Moments {
+impl HandbookSteps {
     /// The path on the site of the file that lists the steps.
     pub const PATH: &str = "handbook/moments.toml";
 
@@ -51,13 +51,13 @@ impl Moments {
     }
 }
 
-fn moment(location: &str, step: &str) -> Option<Moment> {
+fn moment(location: &str, step: &str) -> Option<HandbookStep> {
     let (chapter, heading) = location.split_once('#').unwrap_or((location, ""));
     let (lesson, step) = step.split_once(':')?;
     let step = step.parse().ok()?;
     let moved = MOVED.iter().find(|moved| moved.id == lesson);
     let (lesson, step) = moved.map_or(Some((lesson, step)), |moved| moved.successor(step))?;
-    Some(Moment {
+    Some(HandbookStep {
         chapter: chapter.to_owned(),
         heading: heading.to_owned(),
         lesson: lesson.to_owned(),
@@ -71,11 +71,11 @@ mod tests {
 
     #[test]
     fn a_mistake_names_the_file_and_the_heading() {
-        let problem = Moments::parse(r#""log#end" = ["retention"]"#).unwrap_err();
+        let problem = HandbookSteps::parse(r#""log#end" = ["retention"]"#).unwrap_err();
         assert!(
             problem.starts_with("handbook/moments.toml is damaged: log#end must be"),
             "{problem}"
         );
-        assert!(Moments::parse("<!doctype html>").is_err());
+        assert!(HandbookSteps::parse("<!doctype html>").is_err());
     }
 }

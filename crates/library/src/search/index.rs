@@ -16,7 +16,7 @@ const IS_NAME: u32 = 200;
 const IS_ALIAS: u32 = 150;
 
 /// Relevance scores by document index.
-pub(super) type Points = BTreeMap<usize, u32>;
+pub(super) type Scores = BTreeMap<usize, u32>;
 
 /// An inverted index of all searchable documents.
 #[derive(Default)]
@@ -24,9 +24,9 @@ pub struct SearchIndex {
     pub(super) documents: Vec<Document>,
     /// Maps each word that occurs in a document to its stem.
     pub(super) stems: BTreeMap<String, String>,
-    pub(super) by_stem: BTreeMap<String, Points>,
+    pub(super) by_stem: BTreeMap<String, Scores>,
     /// The scores for matches of a whole name or alias, keyed by [`name_key`].
-    pub(super) by_name: BTreeMap<String, Points>,
+    pub(super) by_name: BTreeMap<String, Scores>,
 }
 
 impl SearchIndex {

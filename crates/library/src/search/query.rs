@@ -1,8 +1,8 @@
 //! Answers a query: corrects its typos, and ranks the documents that have its words.
 
 use super::document::{Document, HitKind};
-use super::index::{IN_TITLE, Points, SearchIndex};
-use super::words::{name_key, stem, without_fillers, words};
+use super::index::{IN_TITLE, Scores, SearchIndex};
+use super::words::{name_key, stem, without_stop_words, words};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use tiny_sort::stable::sort_by_key;
@@ -55,7 +55,7 @@ impl SearchIndex {
         let is_name = self.by_name.contains_key(&name_key(&typed));
         let mend = |word: &String| self.correction(word).filter(|_| !is_name).unwrap_or(word).clone();
         let meant: Vec<String> = typed.iter().map(mend).collect();
-        let wanted = without_fillers(meant.clone());
+        let wanted = without_stop_words(meant.clone());
         let scores = self.scores(&meant, &wanted);
         let max_matched = scores.values().map(|score| score.words).max().unwrap_or(0);
         let is_good = |(_, score): &(usize, Score)| score.words == max_matched && 2 * max_matched > wanted.len();
@@ -101,8 +101,8 @@ impl SearchIndex {
         scores
     }
 
-    fn points_for(&self, word: &str) -> Points {
-        let mut found = Points::new();
+    fn points_for(&self, word: &str) -> Scores {
+        let mut found = Scores::new();
         for (stem, percent) in self.stems_for(word) {
             for (document, points) in &self.by_stem[stem] {
                 let best = found.entry(*document).or_default();

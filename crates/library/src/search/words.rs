@@ -3,7 +3,7 @@
 use rust_stemmers::{Algorithm, Stemmer};
 
 /// Stop words, which say nothing about the subject of a query.
-const FILLERS: [&str; 31] = [
+const STOP_WORDS: [&str; 31] = [
     "a", "an", "and", "are", "at", "can", "do", "does", "explain", "for", "happens", "how", "i", "if", "in", "is",
     "it", "kafka", "my", "of", "on", "or", "the", "to", "versus", "vs", "what", "when", "why", "with", "work",
 ];
@@ -20,8 +20,8 @@ pub(super) fn stem(word: &str) -> String {
 }
 
 /// Removes the stop words, unless there are no other words.
-pub(super) fn without_fillers(mut words: Vec<String>) -> Vec<String> {
-    let is_filler = |word: &String| FILLERS.contains(&word.as_str());
+pub(super) fn without_stop_words(mut words: Vec<String>) -> Vec<String> {
+    let is_filler = |word: &String| STOP_WORDS.contains(&word.as_str());
     if !words.iter().all(is_filler) {
         words.retain(|word| !is_filler(word));
     }

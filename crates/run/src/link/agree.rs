@@ -1,7 +1,7 @@
 //! Checks settings that are valid one by one but may not work together, such as three replicas on two brokers.
 
 use super::LinkProblem;
-use super::read::Chosen;
+use super::read::LinkSetting;
 use crate::plan::{configured, is_set_by_preset, unscoped};
 use partitura_engine::setup::{ScopedSetting, validate};
 use partitura_lesson::Scenario;
@@ -11,9 +11,9 @@ type Settings = Vec<(ScopedSetting, String)>;
 
 /// Returns the settings of `chosen` that can be combined with those of `base`, in catalogue order, and the problems of
 /// the others. Values that equal the ones in `base` or in the scenario are left out. `base` must be valid by itself.
-pub(super) fn agreeing(
+pub(super) fn compatible_settings(
     base: &Settings,
-    chosen: Vec<Chosen>,
+    chosen: Vec<LinkSetting>,
     scenario: &Scenario,
     seed: u64,
 ) -> (Settings, Vec<LinkProblem>) {
@@ -21,7 +21,7 @@ pub(super) fn agreeing(
         .iter()
         .map(|chosen| (chosen.setting.clone(), chosen.value.clone()));
     let presets: Settings = base.iter().cloned().chain(named).collect();
-    let is_other = |chosen: &Chosen| {
+    let is_other = |chosen: &LinkSetting| {
         if is_set_by_preset(&presets, &chosen.setting) {
             return true;
         }
@@ -35,7 +35,7 @@ pub(super) fn agreeing(
             |(_, value)| chosen.value != *value,
         )
     };
-    let mut chosen: Vec<Chosen> = chosen.into_iter().filter(is_other).collect();
+    let mut chosen: Vec<LinkSetting> = chosen.into_iter().filter(is_other).collect();
     sort_by_key(&mut chosen, |chosen| chosen.setting.sort_key());
     let all: Settings = chosen
         .iter()
@@ -45,7 +45,7 @@ pub(super) fn agreeing(
         return (all, Vec::new());
     }
     let (mut kept, mut problems) = (Settings::new(), Vec::new());
-    for Chosen {
+    for LinkSetting {
         setting,
         value,
         number,

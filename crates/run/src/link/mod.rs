@@ -176,7 +176,7 @@ impl Link {
     }
 
     /// Returns the id of the scenario that a fragment refers to. In a browser, that scenario must be loaded before the
-    /// fragment can be parsed ([`Scenario::take_in`]).
+    /// fragment can be parsed ([`Scenario::load_built_in`]).
     #[must_use]
     pub fn scenario_of(fragment: &str) -> &'static str {
         read::scenario_of(fragment)

@@ -87,11 +87,11 @@ pub(super) fn added(left: &[Action], right: &[Action]) -> Option<Vec<Action>> {
     let mut common = left.iter().peekable();
     let more = right.iter().filter(|action| common.next_if_eq(action).is_none());
     let more: Vec<Action> = more.cloned().collect();
-    (together(left, &more) == right).then_some(more)
+    (merge_actions(left, &more) == right).then_some(more)
 }
 
 /// Merges the shared actions with those of the right run only, by time. At the same time, shared actions come first.
-pub(super) fn together(common: &[Action], more: &[Action]) -> Vec<Action> {
+pub(super) fn merge_actions(common: &[Action], more: &[Action]) -> Vec<Action> {
     let mut all = [common, more].concat();
     sort_by_key(&mut all, |action| action.at_us);
     all

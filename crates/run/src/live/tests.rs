@@ -1,7 +1,7 @@
 use super::*;
 use crate::intent::Intent;
 use crate::journal::JournalHeader;
-use crate::playback::{Answer, Playback};
+use crate::playback::{IntentOutcome, Playback};
 use partitura_engine::base::BrokerId;
 use partitura_engine::setup::{Setting, parse_action};
 use partitura_engine::sim::World;
@@ -97,7 +97,10 @@ fn an_action_goes_to_the_server_and_nothing_else_changes_the_run() {
         Intent::Set(Setting::BROKERS, "5".into()),
         Intent::Forget,
     ] {
-        assert_eq!(playback.execute(intent), Answer::Refused(Run::ONLY_ONCE.to_owned()));
+        assert_eq!(
+            playback.execute(intent),
+            IntentOutcome::Refused(Run::ONLY_ONCE.to_owned())
+        );
     }
     assert_eq!(playback.take_outgoing(), ["crash:b1"]);
     assert_eq!(playback.run().world().trace().digest(), digest);

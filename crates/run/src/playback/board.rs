@@ -1,6 +1,6 @@
 //! Plays designs that were edited on the board, and the runs that a challenge's verdict offers to show.
 
-use super::{Answer, Playback};
+use super::{IntentOutcome, Playback};
 use crate::Plan;
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
@@ -25,23 +25,23 @@ impl Playback {
 
     /// Replays the run with the edited design. `what` names the change in the resulting message; a challenge shows no
     /// message.
-    pub(super) fn edit(&mut self, mut plan: Plan, what: &str) -> Answer {
+    pub(super) fn edit(&mut self, mut plan: Plan, what: &str) -> IntentOutcome {
         let now = self.moment();
         let done = plan.actions.partition_point(|action| action.at_us <= now);
         if let Err(problem) = plan.hold_script(done, now) {
-            return Answer::Refused(problem);
+            return IntentOutcome::Refused(problem);
         }
         // A run in which nothing has happened looks the same at any time, so a long replay would be in vain.
         let is_uneventful = plan.actions.is_empty() && plan.scenario.steps.is_empty();
         let ready_us = (plan.scenario.challenge.as_ref()).map_or(READY_US, |challenge| challenge.healthy_until_us);
         let (is_playing, is_challenge) = (self.is_playing(), plan.scenario.challenge.is_some());
         match self.continue_with(plan, if is_uneventful { now.min(ready_us) } else { now }, is_playing) {
-            Answer::Done if !is_challenge => Answer::Said(format!("Replayed from 00:00 with {what}.")),
+            IntentOutcome::Done if !is_challenge => IntentOutcome::Said(format!("Replayed from 00:00 with {what}.")),
             answer => answer,
         }
     }
 
-    pub(super) fn watch(&mut self, plan: Plan, from_us: Micros) -> Answer {
+    pub(super) fn watch(&mut self, plan: Plan, from_us: Micros) -> IntentOutcome {
         self.player.set_speed(Speed::Permille(1_000));
         self.continue_with(plan, from_us, true)
     }
@@ -53,9 +53,9 @@ impl Playback {
     }
 
     /// Replaces the run with one of `plan`, ends any comparison, and seeks to `at_us`.
-    fn continue_with(&mut self, plan: Plan, at_us: Micros, is_playing: bool) -> Answer {
+    fn continue_with(&mut self, plan: Plan, at_us: Micros, is_playing: bool) -> IntentOutcome {
         if let Err(problem) = self.runs.left.play(plan) {
-            return Answer::Refused(problem);
+            return IntentOutcome::Refused(problem);
         }
         self.runs.right = None;
         let (setup, shown) = (self.run().setup(), self.run().selection());
@@ -78,6 +78,6 @@ impl Playback {
         (self.pause_at, self.ahead, self.outlook, self.seen) = (None, None, None, None);
         self.go_to(at_us, is_playing);
         self.arrive_soon();
-        Answer::Done
+        IntentOutcome::Done
     }
 }

@@ -1,7 +1,7 @@
 //! Branches. A change in the past starts a new future, and the old one stays on the timeline.
 
-use super::time::Seen;
-use super::{Answer, Playback};
+use super::time::SeenTimeline;
+use super::{IntentOutcome, Playback};
 use crate::history::Mark;
 use crate::{Action, Plan, Run, Sides};
 use partitura_engine::base::Micros;
@@ -15,7 +15,7 @@ const MAX: usize = 3;
 #[derive(Clone)]
 pub(super) struct Branch {
     pub(super) plans: Sides<Plan>,
-    pub(super) seen: Rc<Seen>,
+    pub(super) seen: Rc<SeenTimeline>,
 }
 
 /// A branch as the timeline shows it: an alternative future that the user has left.
@@ -37,7 +37,7 @@ impl Playback {
         let own = self.run().plan();
         let lane = |branch: &Branch| {
             let (other, until_us) = (&branch.plans.left, branch.seen.until_us);
-            let from_us = self.parts_from(branch).unwrap_or(0).min(until_us);
+            let from_us = self.diverges_at(branch).unwrap_or(0).min(until_us);
             let only_in = |one: &Plan, other: &Plan| {
                 let is_own =
                     |action: &&Action| action.command != Command::HoldScript && !other.actions.contains(action);
@@ -62,15 +62,15 @@ impl Playback {
 
     /// Returns the earliest time at which one of the runs diverges from its counterpart in `branch`, or `None` if none
     /// does.
-    pub(super) fn parts_from(&self, branch: &Branch) -> Option<Micros> {
-        let parts = |(side, run): (_, &Run)| run.plan().parts_from(branch.plans.get(side)?);
+    pub(super) fn diverges_at(&self, branch: &Branch) -> Option<Micros> {
+        let parts = |(side, run): (_, &Run)| run.plan().diverges_at(branch.plans.get(side)?);
         self.runs.iter().filter_map(parts).min()
     }
 
     /// Goes to the end of a branch.
-    pub(super) fn return_to(&mut self, branch: usize) -> Answer {
+    pub(super) fn return_to(&mut self, branch: usize) -> IntentOutcome {
         let Some(Branch { plans, seen }) = self.branches.get(branch).cloned() else {
-            return Answer::Done;
+            return IntentOutcome::Done;
         };
         self.play_plans(&plans, seen.until_us)
     }

@@ -1,11 +1,11 @@
 //! Plays a lesson: each step asks its question, plays its clip, and pauses.
 
-use super::{Answer, Playback, Seek};
-use crate::guess::{Given, Guess};
+use super::{IntentOutcome, Playback, Seek};
+use crate::guess::{GivenAnswer, Guess};
 use crate::headline::Headline;
 use crate::outlook::Outlook;
 use crate::units::natural_text;
-use crate::{On, Run};
+use crate::{Run, TargetSides};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Command;
 use partitura_format::counted;
@@ -14,16 +14,16 @@ use std::ops::Range;
 
 /// A wait that the playback skips, and announces as `8 seconds later`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Later {
+pub struct SkippedWait {
     /// The wait's length, in virtual time.
     pub us: Micros,
     /// The wall-clock time since which the skip has been announced.
     since_us: Option<u64>,
 }
 
-impl Later {
+impl SkippedWait {
     /// How long a skip is announced, in wall-clock time.
-    const TOLD_US: u64 = 1_200_000;
+    const ANNOUNCED_US: u64 = 1_200_000;
     /// Shorter waits are not announced.
     const MIN_US: Micros = 1_000_000;
 
@@ -113,7 +113,7 @@ impl Playback {
     }
 
     /// The skipped wait that is currently announced, if any.
-    pub fn later(&self) -> Option<Later> {
+    pub fn later(&self) -> Option<SkippedWait> {
         self.later
     }
 
@@ -137,7 +137,7 @@ impl Playback {
         if self
             .guesses
             .iter()
-            .any(|guess| guess.given != Given::Pass && guess.solution.is_none())
+            .any(|guess| guess.given != GivenAnswer::Pass && guess.solution.is_none())
         {
             let solutions = self.run().scenario().solutions();
             for guess in &mut self.guesses {
@@ -152,7 +152,7 @@ impl Playback {
     }
 
     /// Whether a step can be revealed without spoiling an answer: it has no question, or the user has responded to it.
-    pub fn is_told(&self, step: usize) -> bool {
+    pub fn is_revealed(&self, step: usize) -> bool {
         let asks = |step: &Step| step.ask.is_some();
         let guessed = self.guesses.iter().any(|guess| guess.step == step);
         guessed || !self.run().scenario().steps.get(step).is_some_and(asks)
@@ -279,7 +279,7 @@ impl Playback {
 
     /// Seeks to the end of a wait, and announces the skip.
     pub(super) fn skip(&mut self, skip: &Range<Micros>) {
-        self.later = Later::new(skip.end - skip.start);
+        self.later = SkippedWait::new(skip.end - skip.start);
         self.player.set_playing(false);
         self.seek = Some(Seek {
             from: self.now(),
@@ -289,17 +289,17 @@ impl Playback {
     }
 
     /// In a lesson, announces that the time up to `to` is skipped.
-    pub(super) fn tell_of_waiting(&mut self, to: Micros) {
+    pub(super) fn announce_skip(&mut self, to: Micros) {
         let now = self.now();
-        self.later = Later::new(to.saturating_sub(now)).filter(|_| self.is_lesson && now > 0);
+        self.later = SkippedWait::new(to.saturating_sub(now)).filter(|_| self.is_lesson && now > 0);
     }
 
     /// Returns whether a skipped wait is still being announced at `wall_us`, and ends the announcement once it has
     /// expired.
-    pub(super) fn tells_of_waiting(&mut self, wall_us: u64) -> bool {
+    pub(super) fn is_announcing_skip(&mut self, wall_us: u64) -> bool {
         let Some(later) = &mut self.later else { return false };
         let since_us = *later.since_us.get_or_insert(wall_us);
-        if wall_us < since_us + Later::TOLD_US {
+        if wall_us < since_us + SkippedWait::ANNOUNCED_US {
             return true;
         }
         self.later = None;
@@ -339,7 +339,7 @@ impl Playback {
         }
     }
 
-    pub(super) fn answer(&mut self, given: Given) {
+    pub(super) fn answer(&mut self, given: GivenAnswer) {
         if self.is_asking() {
             self.guesses.push(Guess::new(self.step, given));
             self.go_to_step(self.step);
@@ -355,11 +355,13 @@ impl Playback {
     }
 
     /// Play and pause in a lesson. Play repeats a clip that is over.
-    pub(super) fn toggle_clip(&mut self) -> Answer {
-        let Some(step) = self.step() else { return Answer::Done };
+    pub(super) fn toggle_clip(&mut self) -> IntentOutcome {
+        let Some(step) = self.step() else {
+            return IntentOutcome::Done;
+        };
         let (until, has_clip) = (step.until_us(), step.run_us.is_some());
         if self.is_asking() {
-            return Answer::Said("Answer the question first, or press Show me.".to_owned());
+            return IntentOutcome::Said("Answer the question first, or press Show me.".to_owned());
         }
         if self.is_playing() {
             self.set_playing(false);
@@ -371,17 +373,17 @@ impl Playback {
             self.pause_at = has_clip.then_some(until);
             self.set_playing(true);
         }
-        Answer::Done
+        IntentOutcome::Done
     }
 
-    pub(super) fn back_to_lesson(&mut self) -> Answer {
+    pub(super) fn back_to_lesson(&mut self) -> IntentOutcome {
         let step = self.step;
         self.take_control_back();
-        let answer = self.change(On::Both, Run::forget, "without your changes");
+        let answer = self.change(TargetSides::Both, Run::forget, "without your changes");
         self.go_to_step(step);
         match answer {
-            Answer::Refused(problem) => Answer::Refused(problem),
-            _ => Answer::Done,
+            IntentOutcome::Refused(problem) => IntentOutcome::Refused(problem),
+            _ => IntentOutcome::Done,
         }
     }
 
@@ -416,7 +418,7 @@ impl Playback {
             self.player.set_speed(Speed::Permille(100));
             self.pause_at = Some(at_us + AROUND_US);
         }
-        self.later = Later::new(from - now);
+        self.later = SkippedWait::new(from - now);
         self.go_to(from, true);
     }
 }

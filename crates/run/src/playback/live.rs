@@ -1,6 +1,6 @@
 //! The playback of a run with real clients: it follows the present, and sends actions to the server.
 
-use super::{Answer, Playback};
+use super::{IntentOutcome, Playback};
 use crate::Run;
 use crate::intent::Intent;
 use partitura_engine::base::{EventId, Micros};
@@ -81,7 +81,7 @@ impl Playback {
     }
 
     /// Carries out an intent for a run that follows a server.
-    pub(super) fn carry_out_live(&mut self, intent: Intent) -> Answer {
+    pub(super) fn carry_out_live(&mut self, intent: Intent) -> IntentOutcome {
         match intent {
             Intent::GoToPresent => self.go_to_present(),
             Intent::Act(command) => return self.send(command),
@@ -105,22 +105,24 @@ impl Playback {
                 return self.carry_out(intent);
             }
             Intent::Next(_) | Intent::RunUntil(_) => {
-                return Answer::Refused("A run with real clients cannot look ahead. Use the timeline.".to_owned());
+                return IntentOutcome::Refused(
+                    "A run with real clients cannot look ahead. Use the timeline.".to_owned(),
+                );
             }
-            _ => return Answer::Refused(Run::ONLY_ONCE.to_owned()),
+            _ => return IntentOutcome::Refused(Run::ONLY_ONCE.to_owned()),
         }
-        Answer::Done
+        IntentOutcome::Done
     }
 
     /// Queues an action for the server, and returns the picture to the present, where the action will happen.
-    fn send(&mut self, command: Command) -> Answer {
+    fn send(&mut self, command: Command) -> IntentOutcome {
         let Some(text) = write_action(&self.run().addressed(command)) else {
-            return Answer::Refused("The server cannot take this action.".to_owned());
+            return IntentOutcome::Refused("The server cannot take this action.".to_owned());
         };
         self.following.outgoing.push(text);
         if !self.following.is_at_present {
             self.go_to_present();
         }
-        Answer::Done
+        IntentOutcome::Done
     }
 }

@@ -15,8 +15,8 @@ mod undo;
 mod verdict;
 
 pub use branch::BranchLane;
-pub use lesson::{DraftedStep, Later};
-pub use preset::Tried;
+pub use lesson::{DraftedStep, SkippedWait};
+pub use preset::PlayedPreset;
 
 use crate::guess::Guess;
 use crate::headline::Headline;
@@ -24,7 +24,7 @@ use crate::intent::Intent;
 use crate::link::{Link, LinkedPage};
 use crate::outlook::Outlook;
 use crate::player::Player;
-use crate::{On, Run, RunChange, Sides, pair};
+use crate::{Run, RunChange, Sides, TargetSides, pair};
 use partitura_engine::base::{Micros, ShortMap};
 use partitura_lesson::{Speed, Step, ViewId};
 use std::rc::Rc;
@@ -36,7 +36,7 @@ pub struct Playback {
     /// The left run, and a right one while two are compared. Both are always at the same virtual time.
     runs: Sides<Run>,
     /// The runs that a changed setting applies to.
-    on: On,
+    on: TargetSides,
     player: Player,
     /// The index of the open lesson step.
     step: usize,
@@ -54,7 +54,7 @@ pub struct Playback {
     /// Whether the lesson's summary is shown, after its last step.
     is_at_summary: bool,
     /// The skipped wait that is currently announced, as in `8 seconds later`.
-    later: Option<Later>,
+    later: Option<SkippedWait>,
     /// The spans of virtual time that a run outside of a lesson skips, in ascending order.
     waits: Vec<std::ops::Range<Micros>>,
     /// Looks ahead for the result of the last change.
@@ -67,7 +67,7 @@ pub struct Playback {
     run_number: u64,
     jumps: u64,
     /// The furthest time reached and the timeline up to it, kept after a jump back.
-    seen: Option<Rc<time::Seen>>,
+    seen: Option<Rc<time::SeenTimeline>>,
     /// The alternative futures that the user has left, the oldest first.
     branches: Vec<branch::Branch>,
     /// The undo and redo stacks, indexed by [`UndoDirection`](crate::intent::UndoDirection). The next version is last.
@@ -82,7 +82,7 @@ pub struct Playback {
     touched_us: Option<u64>,
     following: live::Following,
     /// The last preset that was played. It applies only while the run is still the one that it set up.
-    tried: Option<Tried>,
+    tried: Option<PlayedPreset>,
 }
 
 /// A seek in progress: the run advances to a target time as fast as it can, over several frames.
@@ -98,7 +98,7 @@ pub struct Seek {
 
 /// The outcome of an [`Intent`].
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Answer {
+pub enum IntentOutcome {
     /// Done, with no message: the effect is visible on the page.
     Done,
     /// Done, with a message.
@@ -147,7 +147,7 @@ impl Playback {
     fn empty(run: Run) -> Self {
         Self {
             runs: Sides::alone(run),
-            on: On::Both,
+            on: TargetSides::Both,
             player: Player::new(Speed::Permille(50)),
             step: 0,
             pause_at: None,
@@ -199,8 +199,12 @@ impl Playback {
     }
 
     /// The runs that a changed setting applies to.
-    pub fn on(&self) -> On {
-        if self.is_comparing() { self.on } else { On::Left }
+    pub fn on(&self) -> TargetSides {
+        if self.is_comparing() {
+            self.on
+        } else {
+            TargetSides::Left
+        }
     }
 
     /// The chosen speed. A pause and a seek do not change it.
@@ -244,7 +248,7 @@ impl Playback {
         if self.control_frame(wall_us, &mut may_go_on) {
             return true;
         }
-        let is_telling = self.tells_of_waiting(wall_us);
+        let is_telling = self.is_announcing_skip(wall_us);
         if let Some(seek) = self.seek {
             if let Some(search) = self.search.take() {
                 self.search_on(search, seek.to, &mut may_go_on);
@@ -277,7 +281,7 @@ impl Playback {
     }
 
     /// Carries out an intent, or refuses it with a reason.
-    pub fn execute(&mut self, intent: Intent) -> Answer {
+    pub fn execute(&mut self, intent: Intent) -> IntentOutcome {
         self.touched_us = None;
         if !matches!(intent, Intent::Speed(_) | Intent::On(_)) && self.search.take().is_some() {
             self.seek = None;
@@ -291,7 +295,7 @@ impl Playback {
         self.carry_out_and_keep(intent)
     }
 
-    fn carry_out(&mut self, intent: Intent) -> Answer {
+    fn carry_out(&mut self, intent: Intent) -> IntentOutcome {
         match intent {
             Intent::TogglePlay if self.is_lesson => return self.toggle_clip(),
             Intent::TogglePlay => {
@@ -309,7 +313,7 @@ impl Playback {
                         true => "The server has told nothing later yet.",
                         false => "The run has ended: no events are left.",
                     };
-                    return Answer::Said(why.to_owned());
+                    return IntentOutcome::Said(why.to_owned());
                 }
                 self.settle();
             }
@@ -322,14 +326,14 @@ impl Playback {
             }
             Intent::Speed(speed) => self.player.set_speed(speed),
             Intent::NextStep | Intent::PreviousStep | Intent::GoToStep(_) if self.has_left_lesson() => {
-                return Answer::Said("You changed the run. Press Back to the lesson to continue.".to_owned());
+                return IntentOutcome::Said("You changed the run. Press Back to the lesson to continue.".to_owned());
             }
             Intent::Answer(given) => self.answer(given),
             Intent::FinishClip => self.finish_clip(),
             Intent::Control(input) => return self.operate(input),
             Intent::BackToLesson => return self.back_to_lesson(),
             Intent::ReleaseScript => {
-                return self.change(On::Both, Run::release_script, "with all events of the lesson");
+                return self.change(TargetSides::Both, Run::release_script, "with all events of the lesson");
             }
             Intent::GoToOutlook => self.go_to_outlook(),
             Intent::NextStep if self.has_summary_next() => self.open_summary(),
@@ -339,7 +343,7 @@ impl Playback {
             Intent::GoToStep(step) => self.turn_to(step),
             Intent::Set(setting, value) => {
                 let answer = self.set(Some(setting), &value, self.on());
-                if let (Answer::Done, Ok(command)) = (&answer, setting.command(&value)) {
+                if let (IntentOutcome::Done, Ok(command)) = (&answer, setting.command(&value)) {
                     self.await_result(&command);
                 }
                 return answer;
@@ -350,8 +354,8 @@ impl Playback {
                 // link, stay.
                 let seen_us = self.furthest();
                 let act = |run: &mut Run| run.act_instead(command.clone(), seen_us).map(|()| RunChange::Live);
-                let answer = self.change(On::Both, act, "");
-                if !matches!(answer, Answer::Refused(_)) {
+                let answer = self.change(TargetSides::Both, act, "");
+                if !matches!(answer, IntentOutcome::Refused(_)) {
                     self.await_result(&command);
                 }
                 return answer;
@@ -379,7 +383,7 @@ impl Playback {
             Intent::Revert(way) => return self.revert(way),
             Intent::Play(plan, what) => {
                 let play = |run: &mut Run| run.play((*plan).clone());
-                return self.change(On::Left, play, &format!("with {what}"));
+                return self.change(TargetSides::Left, play, &format!("with {what}"));
             }
             Intent::Compare(plan) => return self.compare(plan.map(|plan| *plan)),
             Intent::Keep(side) => self.keep(side),
@@ -392,7 +396,7 @@ impl Playback {
                 self.player.set_playing(false);
             }
         }
-        Answer::Done
+        IntentOutcome::Done
     }
 
     fn turn_to(&mut self, step: usize) {
@@ -410,7 +414,7 @@ impl Playback {
         };
         // The speed that the person has chosen stays when a clip is played again.
         let speed = Some(self.speed()).filter(|_| step == self.step && self.now() > at);
-        self.tell_of_waiting(at);
+        self.announce_skip(at);
         self.enter_step(step);
         speed.into_iter().for_each(|speed| self.player.set_speed(speed));
         // Nothing is shown before the question is answered.

@@ -1,20 +1,20 @@
 //! Plays a [`Preset`] from the present moment on.
 
-use super::{Answer, Playback};
+use super::{IntentOutcome, Playback};
 use crate::preset::{Preset, PresetPlans};
-use crate::{On, Sides};
+use crate::{Sides, TargetSides};
 use partitura_engine::base::BrokerId;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Selection;
 
 /// A preset that was played.
 #[allow(missing_docs)] // Plain data.
-pub struct Tried {
+pub struct PlayedPreset {
     pub preset: Preset,
     plans: PresetPlans,
 }
 
-impl Tried {
+impl PlayedPreset {
     /// Returns a sentence that lists the settings that the preset has changed.
     pub fn changes(&self) -> String {
         match &self.plans.changes[..] {
@@ -33,13 +33,13 @@ impl Tried {
 
 impl Playback {
     /// The last preset that was played; `None` once the run differs from the one that it set up.
-    pub fn tried(&self) -> Option<&Tried> {
+    pub fn tried(&self) -> Option<&PlayedPreset> {
         self.tried
             .as_ref()
             .filter(|tried| tried.plans.left == *self.run().plan())
     }
 
-    pub(super) fn try_out(&mut self, preset: Preset) -> Answer {
+    pub(super) fn try_out(&mut self, preset: Preset) -> IntentOutcome {
         self.show(&Selection::default());
         self.arrive_soon();
         let plans = preset.plans(self.run(), self.moment());
@@ -47,9 +47,9 @@ impl Playback {
     }
 
     /// Plays the last crash again from the same moment, with `acks=all`.
-    pub(super) fn crash_again_with_acks_all(&mut self) -> Answer {
-        let Some(Tried { preset, plans }) = self.tried() else {
-            return Answer::Refused("The run has changed since that crash.".to_owned());
+    pub(super) fn crash_again_with_acks_all(&mut self) -> IntentOutcome {
+        let Some(PlayedPreset { preset, plans }) = self.tried() else {
+            return IntentOutcome::Refused("The run has changed since that crash.".to_owned());
         };
         let (preset, mut plans) = (*preset, plans.clone());
         plans.changes = vec![Setting::ACKS.label_with("all")];
@@ -58,14 +58,14 @@ impl Playback {
         self.play_preset(plans, Some(preset), said)
     }
 
-    pub(super) fn crash_at_worst_moment(&mut self, broker: BrokerId) -> Answer {
+    pub(super) fn crash_at_worst_moment(&mut self, broker: BrokerId) -> IntentOutcome {
         let plans = PresetPlans::for_crash(self.run(), self.moment(), broker);
         let said = "The broker takes writes for a second while it is cut off from its followers. Then it dies.";
         self.play_preset(plans, None, said)
     }
 
     /// Loads and plays the plans of a preset, with `said` as the message. On an error, nothing has changed.
-    fn play_preset(&mut self, plans: Result<PresetPlans, String>, preset: Option<Preset>, said: &str) -> Answer {
+    fn play_preset(&mut self, plans: Result<PresetPlans, String>, preset: Option<Preset>, said: &str) -> IntentOutcome {
         let checked = plans.and_then(|plans| {
             for plan in plans.right.iter().chain([&plans.left]) {
                 plan.setup()?;
@@ -74,18 +74,18 @@ impl Playback {
         });
         let plans = match checked {
             Ok(plans) => plans,
-            Err(problem) => return Answer::Refused(problem),
+            Err(problem) => return IntentOutcome::Refused(problem),
         };
         self.load(&Sides {
             left: plans.left.clone(),
             right: plans.right.clone(),
         });
-        (self.on, self.seen, self.pause_at) = (On::Right, None, plans.until_us);
+        (self.on, self.seen, self.pause_at) = (TargetSides::Right, None, plans.until_us);
         self.player.set_speed(plans.speed);
         self.go_to(plans.from_us, true);
         self.arrive_soon();
-        self.tried = preset.map(|preset| Tried { preset, plans });
-        Answer::Said(said.to_owned())
+        self.tried = preset.map(|preset| PlayedPreset { preset, plans });
+        IntentOutcome::Said(said.to_owned())
     }
 }
 
@@ -132,7 +132,7 @@ mod tests {
         fn shows(&mut self, preset: Preset) -> bool {
             assert_eq!(
                 self.0.execute(Intent::Try(preset)),
-                Answer::Said(preset.row()[1].to_owned())
+                IntentOutcome::Said(preset.row()[1].to_owned())
             );
             self.watch(1);
             let (pile, lost, dead) = (

@@ -1,6 +1,6 @@
 //! Goes to the next or the previous landmark, or to the first moment at which a condition holds.
 
-use super::{Answer, Playback, Seek};
+use super::{IntentOutcome, Playback, Seek};
 use crate::Run;
 use crate::landmark::Landmark;
 use partitura_engine::base::Micros;
@@ -35,33 +35,33 @@ impl Search {
 }
 
 impl Playback {
-    pub(super) fn go_to_previous(&mut self, landmark: Landmark) -> Answer {
+    pub(super) fn go_to_previous(&mut self, landmark: Landmark) -> IntentOutcome {
         let before = |(_, run): (_, &Run)| run.projections().landmarks.before(landmark, run.now());
         let Some(at_us) = self.runs.iter().filter_map(before).max() else {
-            return Answer::Said(format!("There is no {} before this moment.", landmark.row()));
+            return IntentOutcome::Said(format!("There is no {} before this moment.", landmark.row()));
         };
         self.jump(at_us);
-        Answer::Done
+        IntentOutcome::Done
     }
 
     pub(super) fn go_to_next(&mut self, landmark: Landmark) {
         self.start_search(Goal::Next(landmark), format!("the next {}", landmark.row()));
         let quiet = self.runs.iter().map(|(_, run)| run.quiet_until(landmark));
-        self.leap(quiet.min().unwrap_or(0));
+        self.jump_to_keyframe(quiet.min().unwrap_or(0));
     }
 
-    pub(super) fn run_until(&mut self, text: &str) -> Answer {
+    pub(super) fn run_until(&mut self, text: &str) -> IntentOutcome {
         let (world, text) = (self.run().focus(), text.trim());
         let condition = match Condition::parse(text, world.topic().partitions.max(world.partition_count())) {
             Ok(condition) => condition,
-            Err(problem) => return Answer::Refused(format!("This condition cannot be read: {problem}.")),
+            Err(problem) => return IntentOutcome::Refused(format!("This condition cannot be read: {problem}.")),
         };
         if let Some((_, run)) = self.runs.iter().find(|(_, run)| condition.holds(run.focus())) {
             let value = condition.value(run.focus());
-            return Answer::Said(format!("“{text}” is true already. The value is {value}."));
+            return IntentOutcome::Said(format!("“{text}” is true already. The value is {value}."));
         }
         self.start_search(Goal::Holds(condition), text.to_owned());
-        Answer::Done
+        IntentOutcome::Done
     }
 
     /// A description of the goal of the search in progress, if any.
@@ -101,7 +101,7 @@ impl Playback {
             if is_met(self) {
                 // Replay the last stride event by event, to find the exact time.
                 let latest = self.now();
-                self.leap(before);
+                self.jump_to_keyframe(before);
                 self.advance_to(before, || true);
                 while !is_met(self) && self.now() < latest {
                     let next = self.runs.iter().filter_map(|(_, run)| run.next_at());
@@ -120,7 +120,7 @@ impl Playback {
             Goal::Next(landmark) => format!("There is no {} from here to {until}.", landmark.row()),
             Goal::Holds(_) => format!("From here to {until}, “{}” is never true.", search.description),
         });
-        self.leap(search.from_us);
+        self.jump_to_keyframe(search.from_us);
         self.go_to(search.from_us, false);
         self.arrive_soon();
     }

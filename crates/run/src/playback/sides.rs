@@ -1,23 +1,23 @@
 //! Starts and ends the comparison of two runs, and applies changes to one of them or to both.
 
-use super::{Answer, Playback};
+use super::{IntentOutcome, Playback};
 use crate::plan::SEED;
-use crate::{On, Plan, Run, RunChange, Side};
+use crate::{Plan, Run, RunChange, Side, TargetSides};
 use partitura_engine::setup::Setting;
 
 impl Playback {
-    pub(super) fn alike(&mut self, name: &'static str, side: Side) -> Answer {
+    pub(super) fn alike(&mut self, name: &'static str, side: Side) -> IntentOutcome {
         let run = self.runs.or_left(side);
         let setting = Setting::find(name);
         let value = match setting {
             Some(setting) => run.value(setting),
             None => run.plan().seed.to_string(),
         };
-        self.set(setting, &value, On::from(side.other()))
+        self.set(setting, &value, TargetSides::from(side.other()))
     }
 
     /// Changes a setting, or the seed if `setting` is `None`.
-    pub(super) fn set(&mut self, setting: Option<&'static Setting>, value: &str, on: On) -> Answer {
+    pub(super) fn set(&mut self, setting: Option<&'static Setting>, value: &str, on: TargetSides) -> IntentOutcome {
         let name = setting.map_or(SEED, |setting| setting.name);
         self.problems.remove(name);
         let said = format!("with {name} {}", value.trim());
@@ -25,7 +25,7 @@ impl Playback {
             None => self.change(on, |run| run.set_seed(value), &said),
             Some(setting) => self.change(on, |run| run.set(setting, value), &said),
         };
-        if let Answer::Refused(problem) = &answer {
+        if let IntentOutcome::Refused(problem) = &answer {
             self.problems.insert(name, problem.clone());
         }
         answer
@@ -35,10 +35,10 @@ impl Playback {
     /// time. If only one run refuses the change, the other keeps it, and a message says so.
     pub(super) fn change(
         &mut self,
-        on: On,
+        on: TargetSides,
         change: impl Fn(&mut Run) -> Result<RunChange, String>,
         said: &str,
-    ) -> Answer {
+    ) -> IntentOutcome {
         let (now, playing) = (self.moment(), self.is_playing());
         let comparing = self.is_comparing();
         let (mut restarted, mut done) = (false, false);
@@ -59,33 +59,33 @@ impl Playback {
             self.go_to(now, playing);
         }
         match refusal {
-            Some((_, problem)) if !done => Answer::Refused(problem),
+            Some((_, problem)) if !done => IntentOutcome::Refused(problem),
             Some((side, problem)) => {
                 let other = side.other().word();
-                Answer::Said(format!("Done on the {other} only. {}: {problem}", side.name()))
+                IntentOutcome::Said(format!("Done on the {other} only. {}: {problem}", side.name()))
             }
             None if restarted && comparing => {
-                Answer::Said(format!("Both replayed from 00:00, {}{said}.", where_of(on)))
+                IntentOutcome::Said(format!("Both replayed from 00:00, {}{said}.", where_of(on)))
             }
-            None if restarted => Answer::Said(format!("Replayed from 00:00 {said}.")),
-            None => Answer::Done,
+            None if restarted => IntentOutcome::Said(format!("Replayed from 00:00 {said}.")),
+            None => IntentOutcome::Done,
         }
     }
 
     /// Opens a second run for comparison, of `plan` or else of the same plan. Both are replayed from the start, so that
     /// they are in step.
-    pub(super) fn compare(&mut self, plan: Option<Plan>) -> Answer {
+    pub(super) fn compare(&mut self, plan: Option<Plan>) -> IntentOutcome {
         let right = self.open_beside(plan.unwrap_or_else(|| self.run().plan().clone()));
         match right {
-            Err(problem) => Answer::Refused(problem),
+            Err(problem) => IntentOutcome::Refused(problem),
             Ok(right) => {
                 let (now, playing) = (self.moment(), self.is_playing());
                 self.runs.right = Some(right);
-                self.on = On::Right;
+                self.on = TargetSides::Right;
                 self.pause_at = None;
                 self.restart();
                 self.go_to(now, playing);
-                Answer::Done
+                IntentOutcome::Done
             }
         }
     }
@@ -103,16 +103,16 @@ impl Playback {
     /// Adds a right run before anything is played, as when a link is opened. Later changes apply to both runs.
     pub fn with_right(mut self, plan: Plan) -> Result<Self, String> {
         self.runs.right = Some(self.open_beside(plan)?);
-        self.on = On::Both;
+        self.on = TargetSides::Both;
         Ok(self)
     }
 }
 
 /// The side that a message names.
-fn where_of(on: On) -> &'static str {
+fn where_of(on: TargetSides) -> &'static str {
     match on {
-        On::Left => "the left one ",
-        On::Right => "the right one ",
-        On::Both => "",
+        TargetSides::Left => "the left one ",
+        TargetSides::Right => "the right one ",
+        TargetSides::Both => "",
     }
 }

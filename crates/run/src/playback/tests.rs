@@ -1,7 +1,7 @@
 //! Jumps, searches, branches and undo. Each result is compared with the same plan, played straight from its start.
 
-use super::{Answer, Playback};
-use crate::guess::Given;
+use super::{IntentOutcome, Playback};
+use crate::guess::GivenAnswer;
 use crate::intent::{Intent, UndoDirection};
 use crate::keyframes::Keyframes;
 use crate::landmark::Landmark;
@@ -42,7 +42,7 @@ fn arrive(playback: &mut Playback) {
     }
 }
 
-fn does(playback: &mut Playback, intent: Intent) -> Answer {
+fn does(playback: &mut Playback, intent: Intent) -> IntentOutcome {
     let answer = playback.execute(intent);
     arrive(playback);
     answer
@@ -50,7 +50,10 @@ fn does(playback: &mut Playback, intent: Intent) -> Answer {
 
 fn act(playback: &mut Playback, at_us: Micros, action: &str) {
     does(playback, Intent::GoTo(at_us));
-    assert_eq!(does(playback, Intent::Act(parse_action(action).unwrap())), Answer::Done);
+    assert_eq!(
+        does(playback, Intent::Act(parse_action(action).unwrap())),
+        IntentOutcome::Done
+    );
 }
 
 /// Leaves the playback alone until its scouts are done.
@@ -182,7 +185,7 @@ fn a_run_that_plays_through_keyframes_stays_the_same() {
 #[test]
 fn one_event_back_undoes_one_event_forward() {
     let mut playback = open(BUSY);
-    assert!(matches!(does(&mut playback, Intent::StepBack), Answer::Said(_)));
+    assert!(matches!(does(&mut playback, Intent::StepBack), IntentOutcome::Said(_)));
     does(&mut playback, Intent::GoTo(5 * SECOND));
     let mut states = Vec::new();
     for _ in 0..10 {
@@ -228,7 +231,10 @@ fn next_and_previous_visit_each_election_and_each_commit() {
         assert_eq!(playback.moment(), *at);
     }
     let answer = does(&mut playback, Intent::Previous(Landmark::Election));
-    assert_eq!(answer, Answer::Said("There is no election before this moment.".into()));
+    assert_eq!(
+        answer,
+        IntentOutcome::Said("There is no election before this moment.".into())
+    );
 
     does(&mut playback, Intent::GoTo(0));
     let is_commit = |event: &Event| matches!(event.fact, Fact::OffsetCommitted { .. });
@@ -260,12 +266,12 @@ fn a_rebalance_and_a_loss_are_found() {
 fn the_run_stops_at_the_first_event_that_makes_a_condition_true() {
     let mut playback = open(BUSY);
     let until = |playback: &mut Playback, text: &str| does(playback, Intent::RunUntil(text.to_owned()));
-    assert_eq!(until(&mut playback, "sent >= 777"), Answer::Done);
+    assert_eq!(until(&mut playback, "sent >= 777"), IntentOutcome::Done);
     assert_eq!(playback.run().focus().writes().sent, 777);
     assert_as_if_straight(&playback);
     let said = "“sent > 5” is true already. The value is 777.";
-    assert_eq!(until(&mut playback, "sent > 5"), Answer::Said(said.into()));
-    assert!(matches!(until(&mut playback, "sent"), Answer::Refused(_)));
+    assert_eq!(until(&mut playback, "sent > 5"), IntentOutcome::Said(said.into()));
+    assert!(matches!(until(&mut playback, "sent"), IntentOutcome::Refused(_)));
 
     let from = playback.moment();
     playback.execute(Intent::RunUntil("lost > 0".into()));
@@ -335,7 +341,7 @@ fn each_kind_of_change_can_be_undone_and_redone() {
     }
     assert!(matches!(
         does(&mut playback, Intent::Set(Setting::RATE, "x".into())),
-        Answer::Refused(_)
+        IntentOutcome::Refused(_)
     ));
     assert_eq!(playback.next_change(UndoDirection::Undo), Some("Reset all"));
     for expected in versions.iter().rev().skip(1) {
@@ -347,7 +353,7 @@ fn each_kind_of_change_can_be_undone_and_redone() {
         );
     }
     let answer = does(&mut playback, Intent::Revert(UndoDirection::Undo));
-    assert_eq!(answer, Answer::Said("There is nothing to undo.".into()));
+    assert_eq!(answer, IntentOutcome::Said("There is nothing to undo.".into()));
     for expected in &versions[1..] {
         does(&mut playback, Intent::Revert(UndoDirection::Redo));
         assert!(
@@ -382,7 +388,7 @@ fn in_a_lesson_the_text_follows_the_timeline_and_an_answer_can_be_taken_back() {
     assert!(playback.is_asking(), "the question stops the way");
     assert_eq!((playback.step_number(), playback.moment()), (1, 6_500_000));
 
-    does(&mut playback, Intent::Answer(Given::Choice(0)));
+    does(&mut playback, Intent::Answer(GivenAnswer::Choice(0)));
     does(&mut playback, Intent::Scrub(0.25));
     let metric = playback.metric().map(|(_, value)| value);
     assert!(metric.is_some() && playback.moment() == 10 * SECOND);
@@ -405,7 +411,7 @@ fn a_guess_gets_its_verdict_when_the_clip_is_skipped() {
     let has_a_gap = |two: &[Step]| two[0].ask.is_some() && two[0].until_us() < two[1].at_us;
     let step = steps.windows(2).position(has_a_gap).unwrap();
     does(&mut playback, Intent::GoToStep(step));
-    does(&mut playback, Intent::Answer(Given::Choice(0)));
+    does(&mut playback, Intent::Answer(GivenAnswer::Choice(0)));
     does(&mut playback, Intent::GoToMark(steps[step + 1].at_us - 1));
     assert!(matches!(
         playback.guess().unwrap().solution,
@@ -421,7 +427,7 @@ fn a_fast_wait_is_played_in_many_frames_and_the_clip_is_slow_again_after_it() {
     let steps = &playback.run().scenario().clone().steps;
     let step = steps.iter().position(|step| !step.fast.is_empty()).unwrap();
     does(&mut playback, Intent::GoToStep(step));
-    playback.execute(Intent::Answer(Given::Pass));
+    playback.execute(Intent::Answer(GivenAnswer::Pass));
     let (wait, mut fast_frames, mut frames_after) = (&steps[step].fast[0], 0, 0);
     for frame in 0..2_000 {
         playback.frame(frame * FRAME_US, || true);

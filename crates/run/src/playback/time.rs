@@ -1,6 +1,6 @@
 //! Seeking: to a given time, or one event back or forward, and the idle-time work that speeds it up.
 
-use super::{Answer, Playback, Seek};
+use super::{IntentOutcome, Playback, Seek};
 use crate::history::History;
 use crate::{Run, Side, Sides, span};
 use partitura_engine::base::Micros;
@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 /// The furthest time that the user has reached, with the timeline up to there. Excludes what only a scout has played,
 /// which would give answers away.
-pub(crate) struct Seen {
+pub(crate) struct SeenTimeline {
     /// The furthest virtual time that the user has reached.
     pub until_us: Micros,
     pub(super) histories: Sides<History>,
@@ -24,7 +24,7 @@ impl Playback {
         if to < self.now() {
             self.seen = Some(self.seen_so_far());
         }
-        self.leap(to);
+        self.jump_to_keyframe(to);
         self.player.set_playing(false);
         self.seek = Some(Seek {
             from: self.now(),
@@ -34,15 +34,15 @@ impl Playback {
     }
 
     /// Jumps to the nearest keyframe before `to`, without recording how far the user had got.
-    pub(super) fn leap(&mut self, to: Micros) {
+    pub(super) fn jump_to_keyframe(&mut self, to: Micros) {
         self.jumps += 1;
         self.run_number += u64::from(to < self.now());
-        self.runs.iter_mut().for_each(|(_, run)| run.leap(to));
+        self.runs.iter_mut().for_each(|(_, run)| run.jump_to_keyframe(to));
         // Two runs have their keyframes at different moments.
         let both = self.runs.iter().map(|(_, run)| run.now()).min();
         for (_, run) in self.runs.iter_mut() {
             if let Some(both) = both.filter(|both| *both < run.now()) {
-                run.leap(both);
+                run.jump_to_keyframe(both);
                 run.advance_to(both, || true);
             }
         }
@@ -81,7 +81,7 @@ impl Playback {
         if self.is_lesson && !self.has_left_lesson() && self.control_use().is_none() {
             let last = self.run().step_at(to);
             let step = (self.step.min(last)..last)
-                .find(|step| !self.is_told(*step))
+                .find(|step| !self.is_revealed(*step))
                 .unwrap_or(last);
             if step != self.step {
                 self.enter_step(step);
@@ -123,7 +123,7 @@ impl Playback {
     }
 
     /// Steps back to the time of the events before the newest ones.
-    pub(super) fn step_back(&mut self) -> Answer {
+    pub(super) fn step_back(&mut self) -> IntentOutcome {
         let last_before = |limit: Micros| {
             let of = |run: &Run| {
                 run.world()
@@ -135,11 +135,11 @@ impl Playback {
             self.runs.iter().filter_map(|(_, run)| of(run)).max()
         };
         let Some(newest) = last_before(Micros::MAX).filter(|newest| *newest > 0) else {
-            return Answer::Said("This is the start of the run.".to_owned());
+            return IntentOutcome::Said("This is the start of the run.".to_owned());
         };
         // Just after a jump, the trace may have only the events of one moment.
         self.scrub(last_before(newest).unwrap_or(newest - 1));
-        Answer::Done
+        IntentOutcome::Done
     }
 
     /// The moment that the run is at, or is going to.
@@ -157,7 +157,8 @@ impl Playback {
     /// Returns the timeline data of a side, up to the furthest time reached, or only up to now while a question is
     /// open. `None` if that side has no run.
     pub fn history(&self, side: Side) -> Option<&History> {
-        let is_shown = |seen: &&Rc<Seen>| seen.until_us > self.now() && seen.selection == *self.run().selection();
+        let is_shown =
+            |seen: &&Rc<SeenTimeline>| seen.until_us > self.now() && seen.selection == *self.run().selection();
         match self
             .seen
             .as_ref()
@@ -169,10 +170,10 @@ impl Playback {
         }
     }
 
-    pub(super) fn seen_so_far(&self) -> Rc<Seen> {
+    pub(super) fn seen_so_far(&self) -> Rc<SeenTimeline> {
         let further = self.seen.clone().filter(|seen| seen.until_us >= self.now());
         further.unwrap_or_else(|| {
-            Rc::new(Seen {
+            Rc::new(SeenTimeline {
                 until_us: self.now(),
                 histories: self.runs.map(|run| run.projections().history.clone()),
                 selection: self.run().selection().clone(),
@@ -237,7 +238,7 @@ impl Playback {
         self.keep_keyframes();
         for (_, run) in self.runs.iter_mut() {
             while run.lacks_events() && may_go_on() {
-                run.recall();
+                run.replay_skipped_events();
                 has_recalled |= !run.lacks_events();
             }
             while may_scout && slices.next().is_some() && may_go_on() && run.scout(span) {}

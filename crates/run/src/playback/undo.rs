@@ -3,7 +3,7 @@
 
 use super::branch::Branch;
 use super::control::CountedUse;
-use super::{Answer, Playback};
+use super::{IntentOutcome, Playback};
 use crate::guess::Guess;
 use crate::intent::{Intent, UndoDirection};
 use crate::{Plan, Sides};
@@ -41,7 +41,7 @@ impl Playback {
     }
 
     /// Carries out an intent, and records it for undo if it changes the run or answers a question.
-    pub(super) fn carry_out_and_keep(&mut self, intent: Intent) -> Answer {
+    pub(super) fn carry_out_and_keep(&mut self, intent: Intent) -> IntentOutcome {
         let Some(change) = self.text_for(&intent) else {
             return self.carry_out(intent);
         };
@@ -52,7 +52,7 @@ impl Playback {
         if self.plans() != before.run.plans {
             // The control no longer explains all changes.
             self.control.used = None;
-            let parts_us = self.parts_from(&before.run);
+            let parts_us = self.diverges_at(&before.run);
             let is_in_the_past = parts_us.is_some_and(|at| (now..before.run.seen.until_us).contains(&at));
             self.branch_off((is_return || is_in_the_past).then(|| before.run.clone()));
             if is_reset {
@@ -92,13 +92,13 @@ impl Playback {
     }
 
     /// Goes to the version before the last change, or back to the one after it.
-    pub(super) fn revert(&mut self, way: UndoDirection) -> Answer {
+    pub(super) fn revert(&mut self, way: UndoDirection) -> IntentOutcome {
         let (verb, done, other) = match way {
             UndoDirection::Undo => ("undo", "Undone", UndoDirection::Redo),
             UndoDirection::Redo => ("redo", "Redone", UndoDirection::Undo),
         };
         let Some(version) = self.versions[way as usize].pop() else {
-            return Answer::Said(format!("There is nothing to {verb}."));
+            return IntentOutcome::Said(format!("There is nothing to {verb}."));
         };
         let said = format!("{done}: {}.", version.change);
         let left = Version {
@@ -115,15 +115,15 @@ impl Playback {
         self.seen = Some(version.run.seen);
         self.go_to(version.at_us, false);
         self.arrive_soon();
-        Answer::Said(said)
+        IntentOutcome::Said(said)
     }
 
     /// Plays plans that were on the screen before, and pauses at that moment.
-    pub(super) fn play_plans(&mut self, plans: &Sides<Plan>, at_us: Micros) -> Answer {
+    pub(super) fn play_plans(&mut self, plans: &Sides<Plan>, at_us: Micros) -> IntentOutcome {
         self.load(plans);
         self.go_to(at_us, false);
         self.arrive_soon();
-        Answer::Done
+        IntentOutcome::Done
     }
 
     /// Replaces the runs with those of `plans`, at their start. Panics if a plan cannot be played.

@@ -1,7 +1,7 @@
 //! The time between a guess and its verdict. The reader watches the clip, and the explanation comes after it.
 
 use super::Playback;
-use crate::guess::{Given, Guess};
+use crate::guess::{GivenAnswer, Guess};
 use partitura_lesson::Step;
 
 impl Playback {
@@ -20,7 +20,7 @@ impl Playback {
 
     /// Returns the title of the step with that index, or `None` if it would give an answer away.
     pub fn title_of(&self, step: usize) -> Option<&str> {
-        let is_secret = !self.is_told(step) || step == self.step && self.awaits_verdict();
+        let is_secret = !self.is_revealed(step) || step == self.step && self.awaits_verdict();
         let step = self.run().scenario().steps.get(step).filter(|_| !is_secret)?;
         Some(&step.title)
     }
@@ -28,7 +28,7 @@ impl Playback {
     /// Closes an open question without a guess, and without a wait for its clip.
     pub(super) fn pass_question(&mut self) {
         if self.is_asking() {
-            let mut passed = Guess::new(self.step, Given::Pass);
+            let mut passed = Guess::new(self.step, GivenAnswer::Pass);
             passed.is_watched = false;
             self.guesses.push(passed);
         }

@@ -55,14 +55,14 @@ pub struct BlockingRecord {
 /// The last period during which a consumer or partition was blocked. Records sent before its end and processed after it
 /// were delayed.
 #[derive(Debug, Clone, Copy)]
-struct Ended {
+struct BlockedPeriod {
     from_us: Micros,
     to_us: Micros,
 }
 
 /// A failed record that the application has skipped.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct PassedOver {
+pub struct SkippedRecord {
     /// The partition that still holds the record.
     pub partition: PartitionId,
     /// The record's offset in that partition.
@@ -79,16 +79,16 @@ pub struct PassedOver {
 #[derive(Debug, Clone, Default)]
 pub struct FailedRecords {
     /// The counts of each topic, indexed by topic id.
-    ways: Vec<FailureCounts>,
+    counts: Vec<FailureCounts>,
     /// For each paused partition, the time at which its next record is due.
     pauses: ShortMap<PartitionId, Micros>,
-    stands: Vec<BlockingRecord>,
+    blocking: Vec<BlockingRecord>,
     /// The last record of each partition that was forwarded after a failure. It blocks again if its retry record or
     /// dead letter cannot be written.
     leaving: ShortMap<PartitionId, BlockingRecord>,
     /// The last blocked period of each consumer, keyed also by partition if only that partition was blocked.
-    ended: ShortMap<(NodeId, Option<PartitionId>), Ended>,
-    skipped: VecDeque<PassedOver>,
+    ended: ShortMap<(NodeId, Option<PartitionId>), BlockedPeriod>,
+    skipped: VecDeque<SkippedRecord>,
     waited: u64,
     longest_wait_us: Micros,
 }
@@ -98,8 +98,8 @@ impl FailedRecords {
     pub const SKIPPED: usize = 20;
 
     /// The counts of a topic. All are 0 if the group has not read it.
-    pub fn ways(&self, topic: TopicId) -> FailureCounts {
-        self.ways.get(usize::from(topic.0)).copied().unwrap_or_default()
+    pub fn counts(&self, topic: TopicId) -> FailureCounts {
+        self.counts.get(usize::from(topic.0)).copied().unwrap_or_default()
     }
 
     /// The end of the pause, if that partition is paused at that moment.
@@ -108,12 +108,12 @@ impl FailedRecords {
     }
 
     /// The records that block now: at most one for each partition and consumer.
-    pub fn stands(&self) -> &[BlockingRecord] {
-        &self.stands
+    pub fn blocking(&self) -> &[BlockingRecord] {
+        &self.blocking
     }
 
     /// The most recently skipped records, the oldest first.
-    pub fn skipped(&self) -> impl DoubleEndedIterator<Item = &PassedOver> {
+    pub fn skipped(&self) -> impl DoubleEndedIterator<Item = &SkippedRecord> {
         self.skipped.iter()
     }
 
@@ -145,7 +145,7 @@ impl FailedRecords {
             }
             Fact::AttemptFailed { partition, .. } => {
                 self.at(partition).failed += 1;
-                self.stand(event);
+                self.note_failure(event);
             }
             Fact::RecordSentOn {
                 partition,
@@ -182,7 +182,7 @@ impl FailedRecords {
                 if self.skipped.len() == Self::SKIPPED {
                     self.skipped.pop_front();
                 }
-                self.skipped.push_back(PassedOver {
+                self.skipped.push_back(SkippedRecord {
                     partition,
                     offset,
                     subject,
@@ -199,7 +199,7 @@ impl FailedRecords {
                 PauseWhy::Stopped | PauseWhy::CopyFailed => {
                     let here =
                         |stands: &&mut BlockingRecord| (stands.partition, stands.node) == (partition, event.node);
-                    if let Some(stands) = self.stands.iter_mut().find(here) {
+                    if let Some(stands) = self.blocking.iter_mut().find(here) {
                         stands.paused_until_us = Some(until_us);
                     }
                 }
@@ -212,14 +212,14 @@ impl FailedRecords {
     #[inline]
     fn at(&mut self, partition: PartitionId) -> &mut FailureCounts {
         let index = usize::from(partition.topic.0);
-        if index >= self.ways.len() {
-            self.ways.resize(index + 1, FailureCounts::default());
+        if index >= self.counts.len() {
+            self.counts.resize(index + 1, FailureCounts::default());
         }
-        &mut self.ways[index]
+        &mut self.counts[index]
     }
 
     /// Records a failed attempt. Until the record is processed, forwarded or skipped, it blocks the records behind it.
-    fn stand(&mut self, event: &Event) {
+    fn note_failure(&mut self, event: &Event) {
         let Fact::AttemptFailed {
             partition,
             offset,
@@ -232,13 +232,13 @@ impl FailedRecords {
             return;
         };
         let same = self
-            .stands
+            .blocking
             .iter()
             .filter(|s| (s.partition, s.offset) == (partition, offset));
         let since_us = same.map(|stands| stands.since_us).min().unwrap_or(event.at);
         let before = |stands: &BlockingRecord| (stands.partition, stands.node) == (partition, event.node);
-        self.stands.retain(|stands| !before(stands));
-        self.stands.push(BlockingRecord {
+        self.blocking.retain(|stands| !before(stands));
+        self.blocking.push(BlockingRecord {
             partition,
             offset,
             subject,
@@ -263,9 +263,9 @@ impl FailedRecords {
         };
         *sent = sent.saturating_sub(1);
         if let Some(stood) = stood {
-            self.stands
+            self.blocking
                 .retain(|other| (other.partition, other.node) != (partition, stood.node));
-            self.stands.push(stood);
+            self.blocking.push(stood);
         }
     }
 
@@ -273,12 +273,12 @@ impl FailedRecords {
     /// partition, if any.
     fn moves_past(&mut self, partition: PartitionId, offset: Offset, event: &Event) -> Option<BlockingRecord> {
         let here = |stands: &BlockingRecord| (stands.partition, stands.node) == (partition, event.node);
-        let index = self.stands.iter().position(|s| here(s) && s.offset <= offset)?;
-        let stood = self.stands.remove(index);
+        let index = self.blocking.iter().position(|s| here(s) && s.offset <= offset)?;
+        let stood = self.blocking.remove(index);
         // A record that is sent on or skipped at once has blocked nothing.
         if stood.since_us < event.at {
             let held = stood.paused_until_us.map(|_| partition);
-            let ended = Ended {
+            let ended = BlockedPeriod {
                 from_us: stood.since_us,
                 to_us: event.at,
             };
@@ -371,10 +371,10 @@ mod tests {
         let mut fixture = Fixture::new();
         fixture.failed(100, 7, 1);
         fixture.failed(200, 7, 2);
-        let stands = fixture.records.stands()[0];
+        let stands = fixture.records.blocking()[0];
         assert_eq!((stands.since_us, stands.attempts, stands.offset), (100, 2, 7));
         fixture.processed(300, MAIN, 7, 250);
-        assert!(fixture.records.stands().is_empty());
+        assert!(fixture.records.blocking().is_empty());
         assert_eq!(fixture.records.waited(), 0, "the failed record itself");
         fixture.processed(310, MAIN, 8, 260);
         fixture.processed(320, MAIN, 9, 100);
@@ -400,10 +400,10 @@ mod tests {
         fixture.tell(150, sent_on(FailureWhy::Follows, 8));
         fixture.processed(200, MAIN, 9, 150);
         fixture.processed(1_100, RETRY, 0, 1_050);
-        assert!(fixture.records.stands().is_empty() && fixture.records.waited() == 0);
-        let main = fixture.records.ways(MAIN);
+        assert!(fixture.records.blocking().is_empty() && fixture.records.waited() == 0);
+        let main = fixture.records.counts(MAIN);
         assert_eq!((main.failed, main.sent_on, main.followed, main.processed), (1, 1, 1, 1));
-        assert_eq!(fixture.records.ways(RETRY).processed, 1);
+        assert_eq!(fixture.records.counts(RETRY).processed, 1);
     }
 
     #[test]
@@ -437,6 +437,6 @@ mod tests {
             );
         }
         assert_eq!(fixture.records.skipped().next().unwrap().offset, 5);
-        assert_eq!(fixture.records.ways(MAIN).skipped, 25);
+        assert_eq!(fixture.records.counts(MAIN).skipped, 25);
     }
 }

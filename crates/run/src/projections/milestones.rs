@@ -23,7 +23,7 @@ impl Milestones {
 
     /// Keeps the event if it is a milestone. If `topic` is given, events on the partitions of other topics are ignored.
     pub fn absorb(&mut self, event: &Event, topic: Option<TopicId>) {
-        if !event.fact.is_milestone() || !is_of_rows(&event.fact, topic) {
+        if !event.fact.is_milestone() || !concerns_topic(&event.fact, topic) {
             return;
         }
         if self.last.len() == Self::KEPT {
@@ -36,7 +36,7 @@ impl Milestones {
 /// Returns whether the fact concerns a partition of `topic`, or no partition at all. Without this filter, the fifty
 /// partitions of `__consumer_offsets` would displace everything else. A coordinator load counts only if it loaded
 /// groups.
-fn is_of_rows(fact: &Fact, topic: Option<TopicId>) -> bool {
+fn concerns_topic(fact: &Fact, topic: Option<TopicId>) -> bool {
     match fact {
         Fact::CoordinatorLoaded { groups, .. } => *groups > 0,
         _ => fact
@@ -53,7 +53,7 @@ pub fn mark_of(event: &Event, labels: &Labels, yours: bool) -> Option<Mark> {
         Fact::Commanded(CommandFact::HoldScript | CommandFact::For { .. }) => return None,
         Fact::Commanded(command) => of_command(command, yours, labels),
         fact => {
-            let (kind, label) = fact.mark().filter(|_| is_of_rows(&fact, labels.topic))?;
+            let (kind, label) = fact.mark().filter(|_| concerns_topic(&fact, labels.topic))?;
             let label = fill(label, labels, &mut |name| match name {
                 "node" => Some(FieldValue::Node(event.node)),
                 _ => fact.field(name),

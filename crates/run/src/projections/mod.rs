@@ -39,8 +39,8 @@ use partitura_engine::trace::{Event, Fact, MarkKind, Region};
 use partitura_format::counted;
 use partitura_lesson::Step;
 use reading::ProcessedRecords;
-use reason::Reasons;
-use requests::Requests;
+use reason::RebalanceReasons;
+use requests::ServiceRequests;
 use round_trips::RoundTrips;
 use streams::StreamActivity;
 use system::SystemTraffic;
@@ -75,7 +75,7 @@ pub struct Projections {
     /// The distances between the brokers, and the waits of the last writes, for the picture *Regions*.
     pub round_trips: RoundTrips,
     /// The last requests to the service, for the views *Outbox* and *Schemas*.
-    pub requests: Requests,
+    pub requests: ServiceRequests,
     /// The outcomes of the last messages of RabbitMQ, SQS and Pulsar, for the view *Other brokers*.
     pub other_brokers: OtherBrokerHistories,
     /// What the stream applications did with their last records, for the views *Windows* and *Join*.
@@ -83,7 +83,7 @@ pub struct Projections {
     /// How records move between all parts of the run, for the view *System*.
     pub system: SystemTraffic,
     /// Why each rebalance began, for the view *Groups*.
-    pub reasons: Reasons,
+    pub reasons: RebalanceReasons,
     /// The moments that *Previous* jumps back to.
     pub landmarks: Landmarks,
     /// The history that symptom detection needs, for all topics and groups.

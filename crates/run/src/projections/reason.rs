@@ -13,7 +13,7 @@ pub struct Reason(&'static str, Option<NodeId>, &'static str);
 
 /// The reasons of all rebalances. They are kept because a long run forgets its oldest events.
 #[derive(Debug, Clone, Default)]
-pub struct Reasons {
+pub struct RebalanceReasons {
     kept: VecDeque<(EventId, Reason)>,
 }
 
@@ -22,7 +22,7 @@ const KEPT: usize = 1_024;
 /// The maximum number of events searched back along the chain of causes for the trigger of a rebalance.
 const NEAR: usize = 24;
 
-impl Reasons {
+impl RebalanceReasons {
     /// Stores the reason for a rebalance if the event starts one.
     pub fn absorb(&mut self, event: &Event, trace: &Trace) {
         use GroupStateName::{Dead, Empty, Stable};

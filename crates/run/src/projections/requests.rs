@@ -11,7 +11,7 @@ use std::collections::VecDeque;
 
 /// A request to the simulated service, with the progress of its database row and its Kafka event.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Request {
+pub struct ServiceRequest {
     /// The subject and sequence number shared by the request's row and event.
     pub id: RecordId,
     /// When the service accepted the request.
@@ -28,7 +28,7 @@ pub struct Request {
     processed: Vec<u32>,
 }
 
-impl Request {
+impl ServiceRequest {
     /// Returns how many times the group with index `group` has processed the request's event.
     pub fn processed_by(&self, group: usize) -> u32 {
         self.processed.get(group).copied().unwrap_or(0)
@@ -37,8 +37,8 @@ impl Request {
 
 /// The service's most recent requests, and the responses of the schema registry.
 #[derive(Debug, Clone, Default)]
-pub struct Requests {
-    last: VecDeque<Request>,
+pub struct ServiceRequests {
+    last: VecDeque<ServiceRequest>,
     /// The schemas that the registry has stored. The id of a schema is its index plus 1. They survive a crash.
     pub versions: Vec<Schema>,
     /// Whether the registry has rejected the service's current schema.
@@ -51,12 +51,12 @@ pub struct Requests {
     pub captured_us: Option<Micros>,
 }
 
-impl Requests {
+impl ServiceRequests {
     /// The maximum number of requests kept.
     pub const KEPT: usize = 256;
 
     /// The last requests, the oldest first.
-    pub fn last(&self) -> impl DoubleEndedIterator<Item = &Request> {
+    pub fn last(&self) -> impl DoubleEndedIterator<Item = &ServiceRequest> {
         self.last.iter()
     }
 
@@ -118,7 +118,7 @@ impl Requests {
         if self.last.len() == Self::KEPT {
             self.last.pop_front();
         }
-        self.last.push_back(Request {
+        self.last.push_back(ServiceRequest {
             id,
             taken_us,
             has_row: false,
@@ -129,7 +129,7 @@ impl Requests {
         });
     }
 
-    fn change(&mut self, id: RecordId, change: impl FnOnce(&mut Request)) {
+    fn change(&mut self, id: RecordId, change: impl FnOnce(&mut ServiceRequest)) {
         if let Some(request) = self.last.iter_mut().rfind(|request| request.id == id) {
             change(request);
         }

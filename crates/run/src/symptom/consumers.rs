@@ -98,7 +98,7 @@ fn failed_retry_writes(observed: &Observed) -> Vec<Symptom> {
 }
 
 fn blocked_partitions(observed: &Observed, known: &[Symptom], list: &mut Vec<Symptom>) {
-    let blocking = observed.projections.retries.stands().iter().filter(|record| {
+    let blocking = observed.projections.retries.blocking().iter().filter(|record| {
         observed.is_shown
             && Some(record.partition.topic) == observed.world.topic_id()
             && observed.view.now_us >= record.since_us + RETRY_US

@@ -11,13 +11,13 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
         let symptom = Symptom::new(SymptomKind::Refused, Severity::Fault, &sentence);
         list.push(symptom.at_nodes([client]));
     };
-    for client in refusals.shut_out(observed.view.now_us).filter(is_shown) {
+    for client in refusals.unauthenticated(observed.view.now_us).filter(is_shown) {
         add(client, format!("{} cannot authenticate", observed.name(client)));
     }
     for (client, denied) in refusals.denied().filter(|(client, _)| is_shown(client)) {
-        let right = PermissionStatus::for_denied(denied, world.world());
-        if !right.is_held {
-            add(client, right.sentence());
+        let permission = PermissionStatus::for_denied(denied, world.world());
+        if !permission.is_held {
+            add(client, permission.sentence());
         }
     }
 }

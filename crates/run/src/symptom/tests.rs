@@ -157,7 +157,7 @@ fn the_symptoms_of_a_moment_do_not_depend_on_the_way_to_it() {
     for step in 1..400 {
         at(&mut run, step * 77_777);
     }
-    run.leap(moment);
+    run.jump_to_keyframe(moment);
     assert!((1..=moment).contains(&run.now()), "it is at a keyframe");
     assert_eq!(at(&mut run, moment), straight);
 }

@@ -4,12 +4,12 @@
 mod reading;
 mod script;
 
-pub use reading::{PartitionReading, Reading, Writes};
+pub use reading::{PartitionReading, Reading, WriteAvailability};
 pub use script::Script;
 
 use partitura_engine::base::Micros;
 use partitura_engine::sim::World;
-use reading::Stops;
+use reading::WriteOutages;
 use serde::{Deserialize, Serialize};
 
 /// The interval at which a trial checks for unwritable partitions.
@@ -36,7 +36,7 @@ impl Trial {
         let mut world = World::new(&self.script.plan()?.scripted()?.setup);
         let mut readings = Vec::new();
         for &moment in &self.moments_us {
-            let mut stops = Stops::new(world.now());
+            let mut stops = WriteOutages::new(world.now());
             // The time before the first reading is preparation, so its outages do not count.
             while !readings.is_empty() && world.now() + SAMPLE_US < moment {
                 world.run_until(world.now() + SAMPLE_US);

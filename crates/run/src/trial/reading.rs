@@ -27,7 +27,7 @@ pub struct PartitionReading {
     /// The replicas that may lead although they are not in sync (KIP-966).
     pub elr: Vec<u32>,
     /// What happens to a write with `acks=all`.
-    pub writes: Writes,
+    pub writes: WriteAvailability,
     /// The partition's longest write outage since the previous reading.
     pub stopped_us: Micros,
     /// The high watermark of the partition's leader.
@@ -38,7 +38,7 @@ pub struct PartitionReading {
 
 /// What happens to a write with `acks=all`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Writes {
+pub enum WriteAvailability {
     /// The write is acknowledged.
     Accepted,
     /// The leader rejects the write, or waits for a dead follower that is still in the ISR.
@@ -48,7 +48,7 @@ pub enum Writes {
 }
 
 impl Reading {
-    pub(super) fn from_world(world: &World, mut stops: Stops) -> Self {
+    pub(super) fn from_world(world: &World, mut stops: WriteOutages) -> Self {
         let (focus, ids) = (world.first(), &world.setup().broker_ids);
         let view = focus.view();
         stops.note(&view);
@@ -67,9 +67,9 @@ impl Reading {
                 isr: numbers(&partition.isr),
                 elr: numbers(&partition.elr),
                 writes: match leader {
-                    None => Writes::Offline,
-                    Some(_) if partition.under_min_isr || !partition.isr.iter().all(runs) => Writes::Refused,
-                    Some(_) => Writes::Accepted,
+                    None => WriteAvailability::Offline,
+                    Some(_) if partition.under_min_isr || !partition.isr.iter().all(runs) => WriteAvailability::Refused,
+                    Some(_) => WriteAvailability::Accepted,
                 },
                 stopped_us: sampled_us.max(longest.map_or(0, |outage| outage.lasted_us)),
                 high_watermark: metric(Measure::HIGH_WATERMARK),
@@ -104,12 +104,12 @@ impl Reading {
 }
 
 /// The longest write outage of each partition since `from_us`, found by sampling.
-pub(super) struct Stops {
+pub(super) struct WriteOutages {
     from_us: Micros,
     longest_us: Vec<Micros>,
 }
 
-impl Stops {
+impl WriteOutages {
     pub(super) fn new(from_us: Micros) -> Self {
         Self {
             from_us,

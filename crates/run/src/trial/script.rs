@@ -97,7 +97,7 @@ impl Script {
 }
 
 fn scenario() -> Result<Rc<Scenario>, String> {
-    let taken_in = || Scenario::take_in(EMPTY, SCENARIO_FILE).then(|| Scenario::built_in(EMPTY))?;
+    let taken_in = || Scenario::load_built_in(EMPTY, SCENARIO_FILE).then(|| Scenario::built_in(EMPTY))?;
     let scenario = Scenario::built_in(EMPTY).or_else(taken_in);
     scenario
         .map(Rc::new)

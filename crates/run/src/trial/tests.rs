@@ -23,10 +23,15 @@ fn a_stop_counts_only_between_its_two_readings() {
     }
     .play()
     .unwrap();
-    let writes: Vec<Writes> = readings.iter().map(|reading| reading.partitions[0].writes).collect();
+    let writes: Vec<WriteAvailability> = readings.iter().map(|reading| reading.partitions[0].writes).collect();
     assert_eq!(
         writes,
-        [Writes::Accepted, Writes::Refused, Writes::Accepted, Writes::Accepted]
+        [
+            WriteAvailability::Accepted,
+            WriteAvailability::Refused,
+            WriteAvailability::Accepted,
+            WriteAvailability::Accepted
+        ]
     );
     assert!(!readings[1].partitions[0].isr.contains(&12));
     assert!((1_800_000..=2_000_000).contains(&readings[1].stopped_us()));

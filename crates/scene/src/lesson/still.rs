@@ -6,7 +6,7 @@ use crate::shown::ShownRun;
 use crate::views::DrawnView;
 use partitura_draw::{Motion, Still};
 use partitura_lesson::{ControlKind, Scenario, ViewId};
-use partitura_run::guess::Given;
+use partitura_run::guess::GivenAnswer;
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
 use partitura_run::{Plan, Run, Side};
@@ -41,7 +41,7 @@ impl StepPictures {
         self.playback.execute(Intent::GoToStep(step));
         if self.playback.is_asking() {
             self.play_frames(&mut |_| {});
-            self.playback.execute(Intent::Answer(Given::Pass));
+            self.playback.execute(Intent::Answer(GivenAnswer::Pass));
         }
         self.play_frames(&mut on_frame);
     }

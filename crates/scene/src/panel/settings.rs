@@ -46,8 +46,8 @@ impl Values {
             seed: run.plan().seed,
             original_seed: run.scenario().setup.seed,
             changes: run.plan().changes() - unchanged.changes(),
-            topic: run.name_in_front(Scope::Topic).map(str::to_owned),
-            group: run.name_in_front(Scope::Group).map(str::to_owned),
+            topic: run.scope_prefix(Scope::Topic).map(str::to_owned),
+            group: run.scope_prefix(Scope::Group).map(str::to_owned),
             is_design: run.scenario().challenge.is_some(),
             notes: notes(run.world().setup()),
         }

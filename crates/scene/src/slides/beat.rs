@@ -2,7 +2,7 @@
 //! shows its takeaway.
 
 use partitura_engine::base::Micros;
-use partitura_run::guess::Given;
+use partitura_run::guess::GivenAnswer;
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
 
@@ -45,7 +45,7 @@ impl Beat {
             self
         };
         match beat {
-            _ if playback.is_asking() => Move::Do(Intent::Answer(Given::Pass)),
+            _ if playback.is_asking() => Move::Do(Intent::Answer(GivenAnswer::Pass)),
             // The answer is counted from the start of the clip, so the run has to get there first.
             Self::Watch if playback.seek().is_some_and(|seek| seek.to == step.at_us) => Move::Show(self),
             Self::Watch if !playback.is_clip_over() => Move::Finish(step.until_us()),

@@ -6,7 +6,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::sim::Command;
 use partitura_lesson::{IntendedSymptom, ViewId};
 use partitura_run::headline::{Headline, HeadlineTone};
-use partitura_run::playback::{Playback, Tried};
+use partitura_run::playback::{Playback, PlayedPreset};
 use partitura_run::preset::Preset;
 use partitura_run::symptom::{BottleneckCause, Symptom, SymptomArea, SymptomKind, Symptoms};
 use partitura_run::{Action, Side};
@@ -83,7 +83,7 @@ impl StatusLine {
         let beside = beside.filter(|_| symptom.kind.area() != SymptomArea::Reading);
         let line = Self::from_symptom(symptom, symptoms, beside);
         // The point of the crash preset with `acks=all` is that nothing is lost, so the line says so.
-        let is_safe_crash = |tried: &Tried| tried.preset == Preset::Crash && !tried.can_be_made_safe(playback);
+        let is_safe_crash = |tried: &PlayedPreset| tried.preset == Preset::Crash && !tried.can_be_made_safe(playback);
         let has_lost = symptoms.of_kind(SymptomKind::RecordsLost).is_some();
         match playback.tried().is_some_and(is_safe_crash) && !has_lost {
             true => Some(line.without_loss()),

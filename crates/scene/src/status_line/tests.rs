@@ -2,7 +2,7 @@ use super::*;
 use partitura_engine::setup::parse_action;
 use partitura_format::grouped;
 use partitura_run::Run;
-use partitura_run::guess::Given;
+use partitura_run::guess::GivenAnswer;
 use partitura_run::intent::Intent;
 use partitura_run::link::Link;
 
@@ -82,7 +82,7 @@ fn it_is_amber_for_a_warning_and_green_in_a_healthy_run() {
 #[test]
 fn a_step_keeps_its_own_caption_until_the_run_is_changed() {
     let mut playback = open("v1;scenario=broker-dies", Some(2), None);
-    playback.execute(Intent::Answer(Given::Pass));
+    playback.execute(Intent::Answer(GivenAnswer::Pass));
     arrive(&mut playback);
     let step = playback.step().unwrap();
     let (end_us, own) = (

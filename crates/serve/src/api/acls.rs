@@ -1,9 +1,9 @@
 //! DescribeAcls, CreateAcls and DeleteAcls.
 
 use super::context::{shared, text};
-use super::form::{Outcome, forward_all, invalid, refusal};
-use super::operations::{needing, operation_code};
-use super::{Call, Context};
+use super::operations::{missing_permission_message, operation_code};
+use super::validation::{AdminOutcome, forward_all, invalid, refusal};
+use super::{Context, TranslatedRequest};
 use kafka_protocol::ResponseError;
 use kafka_protocol::messages::create_acls_request::AclCreation;
 use kafka_protocol::messages::create_acls_response::AclCreationResult;
@@ -43,7 +43,7 @@ fn permission_code(acl: &Acl) -> i8 {
 }
 
 /// Checks that the cluster has an authorizer, and that the client is authorized for `api`.
-fn admit(api: AdminApi, cx: &Context) -> Result<(), Outcome> {
+fn admit(api: AdminApi, cx: &Context) -> Result<(), AdminOutcome> {
     if cx.permissions().is_none() {
         return Err(refusal(
             ResponseError::SecurityDisabled,
@@ -51,7 +51,12 @@ fn admit(api: AdminApi, cx: &Context) -> Result<(), Outcome> {
         ));
     }
     let operation = api.permission().0.name().to_ascii_uppercase();
-    (cx.authorize(api, "")).map_err(|_| refusal(ResponseError::ClusterAuthorizationFailed, &needing(&operation)))
+    (cx.authorize(api, "")).map_err(|_| {
+        refusal(
+            ResponseError::ClusterAuthorizationFailed,
+            &missing_permission_message(&operation),
+        )
+    })
 }
 
 /// Whether the filter matches the ACL (`AclBindingFilter.matches`).
@@ -76,7 +81,7 @@ fn altering(acl: &Acl, is_added: bool) -> ForwardedRequest {
 }
 
 /// Checks that each code in the filter is between 1 and its entry in `highest`.
-fn check_filter(filter: &DeleteAclsFilter, highest: [i8; 4]) -> Result<(), Outcome> {
+fn check_filter(filter: &DeleteAclsFilter, highest: [i8; 4]) -> Result<(), AdminOutcome> {
     let numbers = [
         filter.resource_type_filter,
         filter.pattern_type_filter,
@@ -89,7 +94,7 @@ fn check_filter(filter: &DeleteAclsFilter, highest: [i8; 4]) -> Result<(), Outco
         .ok_or_else(|| invalid("The filter has an unknown type or operation."))
 }
 
-pub(super) fn describe(request: DescribeAclsRequest, _: &mut Context) -> Call<DescribeAclsResponse> {
+pub(super) fn describe(request: DescribeAclsRequest, _: &mut Context) -> TranslatedRequest<DescribeAclsResponse> {
     let filter = DeleteAclsFilter::default()
         .with_resource_type_filter(request.resource_type_filter)
         .with_resource_name_filter(request.resource_name_filter)
@@ -98,7 +103,7 @@ pub(super) fn describe(request: DescribeAclsRequest, _: &mut Context) -> Call<De
         .with_host_filter(request.host_filter)
         .with_operation(request.operation)
         .with_permission_type(request.permission_type);
-    Call::new([], move |_, cx| {
+    TranslatedRequest::new([], move |_, cx| {
         let response = DescribeAclsResponse::default();
         if let Err((error, message)) = admit(AdminApi::DescribeAcls, cx).and(check_filter(&filter, [i8::MAX; 4])) {
             return Ok(response.with_error_code(error).with_error_message(message));
@@ -150,7 +155,7 @@ fn new_acl(wanted: &AclCreation) -> Option<Acl> {
     is_valid.then_some(acl)
 }
 
-pub(super) fn create(request: CreateAclsRequest, cx: &mut Context) -> Call<CreateAclsResponse> {
+pub(super) fn create(request: CreateAclsRequest, cx: &mut Context) -> TranslatedRequest<CreateAclsResponse> {
     let admitted = admit(AdminApi::AlterAcls, cx);
     let wrong = || invalid("An ACL has an invalid field.");
     // A code that is only valid in a filter fails the whole request.
@@ -173,7 +178,7 @@ pub(super) fn create(request: CreateAclsRequest, cx: &mut Context) -> Call<Creat
     })
 }
 
-pub(super) fn delete(request: DeleteAclsRequest, cx: &mut Context) -> Call<DeleteAclsResponse> {
+pub(super) fn delete(request: DeleteAclsRequest, cx: &mut Context) -> TranslatedRequest<DeleteAclsResponse> {
     let admitted = admit(AdminApi::AlterAcls, cx);
     // Each ACL is reported only under the first filter that matches, so the response never lists more ACLs than exist.
     let mut left = cx.world.authorizer().acls.to_vec();
@@ -181,7 +186,7 @@ pub(super) fn delete(request: DeleteAclsRequest, cx: &mut Context) -> Call<Delet
         admitted.clone().and(check_filter(filter, HIGHEST))?;
         Ok(Vec::from_iter(left.extract_if(.., |acl| fits(filter, acl))))
     };
-    let found: Vec<Result<_, Outcome>> = request.filters.iter().map(found).collect();
+    let found: Vec<Result<_, AdminOutcome>> = request.filters.iter().map(found).collect();
     let changes = Vec::from_iter(found.iter().flatten().flatten().map(|acl| Ok(altering(acl, false))));
     forward_all(changes, false, move |mut outcomes, _| {
         let mut response = DeleteAclsResponse::default();

@@ -1,7 +1,7 @@
 //! All configs of a broker of Kafka 4.4.0 (`KafkaConfig`), and the checks of a change (`DynamicBrokerConfig`).
 
 use super::Context;
-use super::form::{Outcome, invalid, outcome_of};
+use super::validation::{AdminOutcome, invalid, outcome_of};
 use partitura_engine::observe::{ConfigSources, DescribedConfig};
 use partitura_engine::server::broker::log_dir;
 use partitura_engine::setup::{Scope, Setting};
@@ -16,18 +16,18 @@ const UNLISTED: [&str; 3] = [".throttled.rate", ".offload.enable", ".dirs.io.max
 /// A broker config from `broker_configs.txt`, which lists those that [`ConfigDefinition::of_brokers`] lacks, as
 /// DescribeConfigs shows them. A line has the name, the type, the default (`_` if empty), and `dynamic` if the config
 /// can change at runtime.
-struct Listed {
+struct BrokerConfigEntry {
     name: &'static str,
     kind: &'static str,
     default: &'static str,
     is_dynamic: bool,
 }
 
-fn table() -> impl Iterator<Item = Listed> {
+fn table() -> impl Iterator<Item = BrokerConfigEntry> {
     include_str!("broker_configs.txt").lines().map(|line| {
         let mut fields = line.split(' ').map(|field| if field == "_" { "" } else { field });
         let [name, kind, default, dynamic] = [(); 4].map(|()| fields.next().unwrap_or_default());
-        Listed {
+        BrokerConfigEntry {
             name,
             kind,
             default,
@@ -128,7 +128,7 @@ pub(super) fn all(id: &str, image: &MetadataImage, cx: &Context) -> Vec<Describe
 
 /// Validates config changes for the responding broker, or for the cluster-wide defaults if `id` is empty. The
 /// controller does the remaining checks.
-pub(super) fn check(id: &str, changes: &[(Arc<str>, ConfigChange)], cx: &Context) -> Result<(), Outcome> {
+pub(super) fn check(id: &str, changes: &[(Arc<str>, ConfigChange)], cx: &Context) -> Result<(), AdminOutcome> {
     let set = changes.iter().filter(|(_, change)| *change != ConfigChange::Delete);
     let those = |is_wrong: &dyn Fn(&str) -> bool| {
         let names = Vec::from_iter(set.clone().map(|(name, _)| &**name).filter(|name| is_wrong(name)));

@@ -2,7 +2,7 @@
 
 use super::consumer_protocol::{assignment, assignment_bytes, subscription, subscription_bytes};
 use super::context::{micros, shared, text};
-use super::{Call, Context};
+use super::{Context, TranslatedRequest};
 use kafka_protocol::messages::join_group_response::JoinGroupResponseMember;
 use kafka_protocol::messages::leave_group_request::MemberIdentity;
 use kafka_protocol::messages::leave_group_response::MemberResponse;
@@ -13,7 +13,7 @@ use kafka_protocol::messages::{
 use partitura_engine::base::{CONSUMER_PROTOCOL_TYPE, ErrorCode};
 use partitura_engine::wire::{self, ExternalRequest, GroupProtocol, MemberAssignment};
 
-pub(super) fn join(request: JoinGroupRequest, cx: &mut Context) -> Call<JoinGroupResponse> {
+pub(super) fn join(request: JoinGroupRequest, cx: &mut Context) -> TranslatedRequest<JoinGroupResponse> {
     let is_consumer = request.protocol_type == *CONSUMER_PROTOCOL_TYPE;
     let protocols = request.protocols.iter().map(|protocol| GroupProtocol {
         name: shared(&protocol.name),
@@ -34,7 +34,7 @@ pub(super) fn join(request: JoinGroupRequest, cx: &mut Context) -> Call<JoinGrou
         protocol_type: shared(&request.protocol_type),
         requires_known_member_id: cx.version >= 4,
     };
-    Call::new(
+    TranslatedRequest::new(
         [ExternalRequest::JoinGroup(Box::new(join))],
         move |mut responses, cx| {
             let joined = next!(responses, JoinGroup);
@@ -66,7 +66,7 @@ pub(super) fn join(request: JoinGroupRequest, cx: &mut Context) -> Call<JoinGrou
     )
 }
 
-pub(super) fn sync(request: SyncGroupRequest, cx: &mut Context) -> Call<SyncGroupResponse> {
+pub(super) fn sync(request: SyncGroupRequest, cx: &mut Context) -> TranslatedRequest<SyncGroupResponse> {
     let is_inconsistent = match (&request.protocol_type, &request.protocol_name) {
         (Some(kind), Some(name)) => cx.group(&request.group_id).is_some_and(|group| {
             group.has_other_protocol(&request.member_id, request.generation_id.cast_unsigned(), kind, name)
@@ -75,7 +75,7 @@ pub(super) fn sync(request: SyncGroupRequest, cx: &mut Context) -> Call<SyncGrou
     };
     if is_inconsistent {
         let error = ErrorCode::InconsistentGroupProtocol as i16;
-        return Call::answered(SyncGroupResponse::default().with_error_code(error));
+        return TranslatedRequest::answered(SyncGroupResponse::default().with_error_code(error));
     }
     let assignments = request.assignments.iter().map(|own| MemberAssignment {
         member: shared(&own.member_id),
@@ -88,7 +88,7 @@ pub(super) fn sync(request: SyncGroupRequest, cx: &mut Context) -> Call<SyncGrou
         generation: request.generation_id.cast_unsigned(),
         assignments: assignments.collect(),
     };
-    Call::new([ExternalRequest::SyncGroup(sync)], move |mut responses, cx| {
+    TranslatedRequest::new([ExternalRequest::SyncGroup(sync)], move |mut responses, cx| {
         let (synced, response) = (next!(responses, SyncGroup), SyncGroupResponse::default());
         Ok(match synced.error {
             ErrorCode::None => response
@@ -100,19 +100,19 @@ pub(super) fn sync(request: SyncGroupRequest, cx: &mut Context) -> Call<SyncGrou
     })
 }
 
-pub(super) fn heartbeat(request: HeartbeatRequest, _: &mut Context) -> Call<HeartbeatResponse> {
+pub(super) fn heartbeat(request: HeartbeatRequest, _: &mut Context) -> TranslatedRequest<HeartbeatResponse> {
     let heartbeat = wire::HeartbeatRequest {
         group: shared(&request.group_id),
         member: shared(&request.member_id),
         instance: request.group_instance_id.map(|id| shared(&id)),
         generation: request.generation_id.cast_unsigned(),
     };
-    Call::new([ExternalRequest::Heartbeat(heartbeat)], |mut responses, _| {
+    TranslatedRequest::new([ExternalRequest::Heartbeat(heartbeat)], |mut responses, _| {
         Ok(HeartbeatResponse::default().with_error_code(next!(responses, Heartbeat) as i16))
     })
 }
 
-pub(super) fn leave(request: LeaveGroupRequest, cx: &mut Context) -> Call<LeaveGroupResponse> {
+pub(super) fn leave(request: LeaveGroupRequest, cx: &mut Context) -> TranslatedRequest<LeaveGroupResponse> {
     let members = if cx.version < 3 {
         vec![MemberIdentity::default().with_member_id(request.member_id)]
     } else {
@@ -125,7 +125,7 @@ pub(super) fn leave(request: LeaveGroupRequest, cx: &mut Context) -> Call<LeaveG
             instance: member.group_instance_id.as_deref().map(shared),
         })
     };
-    Call::new(Vec::from_iter(members.iter().map(leave)), move |mut responses, cx| {
+    TranslatedRequest::new(Vec::from_iter(members.iter().map(leave)), move |mut responses, cx| {
         let mut response = LeaveGroupResponse::default();
         for member in members {
             let error = next!(responses, LeaveGroup);

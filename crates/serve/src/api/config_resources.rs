@@ -1,7 +1,7 @@
 //! ListConfigResources (KIP-1142).
 
 use super::context::text;
-use super::{Call, Context};
+use super::{Context, TranslatedRequest};
 use kafka_protocol::messages::list_config_resources_response::ConfigResource;
 use kafka_protocol::messages::{ListConfigResourcesRequest, ListConfigResourcesResponse};
 use partitura_engine::base::ErrorCode;
@@ -17,8 +17,11 @@ const CLIENT_METRICS: i8 = 16;
 pub(super) const GROUP: i8 = 32;
 pub(super) const ALL_TYPES: [i8; 5] = [TOPIC, BROKER, BROKER_LOGGER, CLIENT_METRICS, GROUP];
 
-pub(super) fn list(request: ListConfigResourcesRequest, _: &mut Context) -> Call<ListConfigResourcesResponse> {
-    Call::from_image(move |image, cx| {
+pub(super) fn list(
+    request: ListConfigResourcesRequest,
+    _: &mut Context,
+) -> TranslatedRequest<ListConfigResourcesResponse> {
+    TranslatedRequest::from_image(move |image, cx| {
         let (response, types) = (ListConfigResourcesResponse::default(), &request.resource_types);
         if let Err(error) = cx.authorize(AdminApi::DescribeClusterConfigs, "") {
             return response.with_error_code(error as i16);

@@ -2,8 +2,8 @@
 
 use super::config_resources::{ALL_TYPES, BROKER, GROUP, TOPIC};
 use super::context::{shared, text};
-use super::form::{Change, Outcome, forward_all, invalid, refusal, repeated};
-use super::{Call, Context, broker_configs};
+use super::validation::{AdminChange, AdminOutcome, forward_all, invalid, refusal, repeated};
+use super::{Context, TranslatedRequest, broker_configs};
 use crate::ServeLimits;
 use kafka_protocol::ResponseError;
 use kafka_protocol::messages::describe_configs_request::DescribeConfigsResource;
@@ -57,7 +57,7 @@ pub(super) fn topic_configs(topic: &str, image: &MetadataImage, cx: &Context) ->
 
 /// Checks that `name` is the id of the responding broker, or empty for all brokers. `subject` and `expected` go into
 /// the error messages.
-fn check_broker_id(name: &str, (subject, expected): (&str, &str), cx: &Context) -> Result<(), Outcome> {
+fn check_broker_id(name: &str, (subject, expected): (&str, &str), cx: &Context) -> Result<(), AdminOutcome> {
     let own = cx.node_id(cx.state.endpoint.broker).0;
     match name.parse::<i32>() {
         _ if name.is_empty() || name == own.to_string() => Ok(()),
@@ -68,7 +68,7 @@ fn check_broker_id(name: &str, (subject, expected): (&str, &str), cx: &Context) 
     }
 }
 
-fn configs_of(kind: i8, name: &str, image: &MetadataImage, cx: &Context) -> Result<Vec<DescribedConfig>, Outcome> {
+fn configs_of(kind: i8, name: &str, image: &MetadataImage, cx: &Context) -> Result<Vec<DescribedConfig>, AdminOutcome> {
     let (api, ..) = AdminApi::for_configs(&resource(kind, name));
     cx.authorize(api, name).map_err(|error| (error as i16, None))?;
     match kind {
@@ -98,7 +98,10 @@ fn configs_of(kind: i8, name: &str, image: &MetadataImage, cx: &Context) -> Resu
     }
 }
 
-pub(super) fn describe(mut request: DescribeConfigsRequest, _: &mut Context) -> Call<DescribeConfigsResponse> {
+pub(super) fn describe(
+    mut request: DescribeConfigsRequest,
+    _: &mut Context,
+) -> TranslatedRequest<DescribeConfigsResponse> {
     request.resources.truncate(ServeLimits::PARTS_OF_REQUEST);
     // A broker has many configs, so one request may describe at most 16 broker resources.
     let mut brokers = 0;
@@ -106,7 +109,7 @@ pub(super) fn describe(mut request: DescribeConfigsRequest, _: &mut Context) -> 
         brokers += usize::from(own.resource_type == BROKER);
         own.resource_type != BROKER || brokers <= 16
     });
-    Call::from_image(move |image, cx| {
+    TranslatedRequest::from_image(move |image, cx| {
         let has_unknown_type = request
             .resources
             .iter()
@@ -192,11 +195,11 @@ fn documentation(name: &str) -> StrBytes {
 }
 
 /// The requested changes to one resource: its type, its name, and the name, operation and value of each config.
-type Wanted<'r> = (i8, &'r str, Vec<(&'r str, i8, Option<&'r str>)>);
+type ResourceChanges<'r> = (i8, &'r str, Vec<(&'r str, i8, Option<&'r str>)>);
 
 /// Validates the changes to one resource as the receiving broker does (`ConfigAdminManager.preprocess`), and builds the
 /// request for the controller.
-fn alteration((kind, name, configs): &Wanted, replaces_all: bool, cx: &Context) -> Change {
+fn alteration((kind, name, configs): &ResourceChanges, replaces_all: bool, cx: &Context) -> AdminChange {
     let mut changes = Vec::new();
     if !repeated(configs.iter().map(|(name, ..)| name)).is_empty() {
         return Err(invalid("Error due to duplicate config keys"));
@@ -243,16 +246,16 @@ fn alteration((kind, name, configs): &Wanted, replaces_all: bool, cx: &Context) 
     })
 }
 
-fn alterations(wanted: &[Wanted], replaces_all: bool, cx: &Context) -> Vec<Change> {
+fn alterations(wanted: &[ResourceChanges], replaces_all: bool, cx: &Context) -> Vec<AdminChange> {
     let twice = repeated(wanted.iter().map(|(kind, name, _)| (*kind, *name)));
-    let change = |own: &Wanted| match twice.contains(&(own.0, own.1)) {
+    let change = |own: &ResourceChanges| match twice.contains(&(own.0, own.1)) {
         true => Err(invalid("Each resource must appear at most once.")),
         false => alteration(own, replaces_all, cx),
     };
     wanted.iter().map(change).collect()
 }
 
-pub(super) fn alter(request: AlterConfigsRequest, cx: &mut Context) -> Call<AlterConfigsResponse> {
+pub(super) fn alter(request: AlterConfigsRequest, cx: &mut Context) -> TranslatedRequest<AlterConfigsResponse> {
     let wanted = request.resources.iter().map(|own| {
         let configs = own
             .configs
@@ -280,7 +283,7 @@ pub(super) fn alter(request: AlterConfigsRequest, cx: &mut Context) -> Call<Alte
 pub(super) fn alter_incrementally(
     request: IncrementalAlterConfigsRequest,
     cx: &mut Context,
-) -> Call<IncrementalAlterConfigsResponse> {
+) -> TranslatedRequest<IncrementalAlterConfigsResponse> {
     let wanted = request.resources.iter().map(|own| {
         let configs =
             (own.configs.iter()).map(|config| (&*config.name, config.config_operation, config.value.as_deref()));

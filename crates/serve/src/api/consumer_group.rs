@@ -1,7 +1,7 @@
 //! ConsumerGroupHeartbeat (KIP-848).
 
 use super::context::{by_topic, micros, shared, text};
-use super::{Call, Context};
+use super::{Context, TranslatedRequest};
 use kafka_protocol::ResponseError;
 use kafka_protocol::messages::consumer_group_heartbeat_response::{Assignment, TopicPartitions};
 use kafka_protocol::messages::{ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse};
@@ -23,7 +23,7 @@ pub(super) struct Subscriptions(BTreeMap<String, Subscribed>);
 struct Subscribed {
     names: BTreeSet<String>,
     pattern: Option<Regex>,
-    told: Arc<[TopicId]>,
+    last_sent_ids: Arc<[TopicId]>,
 }
 
 /// Compiles a regex that must match a whole name. Returns `None` for an empty pattern.
@@ -68,13 +68,13 @@ fn subscription(
         .iter()
         .filter(|(_, topic)| own.names.contains(&*topic.name) || fits(&topic.name));
     let ids: Arc<[TopicId]> = topics.map(|(id, _)| *id).collect();
-    let has_changed = std::mem::replace(&mut own.told, ids.clone()) != ids;
+    let has_changed = std::mem::replace(&mut own.last_sent_ids, ids.clone()) != ids;
     Ok((is_said || has_changed).then_some(ids))
 }
 
 /// Returns the error message for a malformed heartbeat, or `None` if it is valid
 /// (`throwIfConsumerGroupHeartbeatRequestIsInvalid`).
-fn mistake(request: &ConsumerGroupHeartbeatRequest) -> Option<&'static str> {
+fn validation_error(request: &ConsumerGroupHeartbeatRequest) -> Option<&'static str> {
     let is_blank = |text: Option<&str>| text.is_some_and(|text| text.trim().is_empty());
     let has_subscription = request.subscribed_topic_names.is_some() || request.subscribed_topic_regex.is_some();
     Some(match request.member_epoch {
@@ -102,15 +102,15 @@ const IS_CLASSIC: &str = "The group has members of the classic protocol, and Par
 pub(super) fn heartbeat(
     request: ConsumerGroupHeartbeatRequest,
     cx: &mut Context,
-) -> Call<ConsumerGroupHeartbeatResponse> {
+) -> TranslatedRequest<ConsumerGroupHeartbeatResponse> {
     let refused = |error: ResponseError, message: String| {
-        Call::answered(
+        TranslatedRequest::answered(
             ConsumerGroupHeartbeatResponse::default()
                 .with_error_code(error.code())
                 .with_error_message(Some(message.into())),
         )
     };
-    if let Some(message) = mistake(&request) {
+    if let Some(message) = validation_error(&request) {
         return refused(ResponseError::InvalidRequest, message.to_owned());
     }
     let subscription = match subscription(&request, cx) {
@@ -133,9 +133,13 @@ pub(super) fn heartbeat(
             ),
         );
     }
-    let owned = request
-        .topic_partitions
-        .map(|topics| cx.partitions(topics.iter().map(|own| (cx.topic_with(own.topic_id), &own.partitions))));
+    let owned = request.topic_partitions.map(|topics| {
+        cx.partitions(
+            topics
+                .iter()
+                .map(|own| (cx.topic_by_uuid(own.topic_id), &own.partitions)),
+        )
+    });
     let joins = request.member_epoch == wire::JOIN_EPOCH;
     let heartbeat = wire::ConsumerGroupHeartbeatRequest {
         group: shared(&request.group_id),
@@ -148,7 +152,7 @@ pub(super) fn heartbeat(
         owned: owned.map(Into::into),
         is_streams: false,
     };
-    Call::new(
+    TranslatedRequest::new(
         [ExternalRequest::ConsumerGroupHeartbeat(Box::new(heartbeat))],
         move |mut responses, cx| {
             let beat = next!(responses, ConsumerGroupHeartbeat);

@@ -73,7 +73,7 @@ impl<'a> Context<'a> {
     }
 
     /// Returns the topic with this UUID, even if it was deleted. `None` if the UUID is not one of this run.
-    pub(super) fn topic_with(&self, uuid: Uuid) -> Option<TopicId> {
+    pub(super) fn topic_by_uuid(&self, uuid: Uuid) -> Option<TopicId> {
         let id = TopicId(uuid.as_u64_pair().1.checked_sub(1)?.try_into().ok()?);
         (self.uuid(id) == uuid).then_some(id)
     }

@@ -2,8 +2,8 @@
 
 use super::consumer_protocol::{assignment_bytes, subscription_bytes};
 use super::context::{by_topic, shared, text};
-use super::form::keep_last;
-use super::{Call, Context};
+use super::validation::keep_last;
+use super::{Context, TranslatedRequest};
 use kafka_protocol::messages::delete_groups_response::DeletableGroupResult;
 use kafka_protocol::messages::describe_groups_response::{DescribedGroup, DescribedGroupMember};
 use kafka_protocol::messages::list_groups_response::ListedGroup;
@@ -19,8 +19,8 @@ use partitura_engine::wire::{AdminApi, ExternalRequest, GroupDescription, Member
 /// The host reported for every group member, because the simulated brokers do not know client addresses.
 pub(super) const CLIENT_HOST: &str = "/127.0.0.1";
 
-pub(super) fn list(request: ListGroupsRequest, _: &mut Context) -> Call<ListGroupsResponse> {
-    Call::new([ExternalRequest::ListGroups], move |mut responses, _| {
+pub(super) fn list(request: ListGroupsRequest, _: &mut Context) -> TranslatedRequest<ListGroupsResponse> {
+    TranslatedRequest::new([ExternalRequest::ListGroups], move |mut responses, _| {
         let passes = |filter: &[StrBytes], value: &str| {
             filter.is_empty() || filter.iter().any(|one| one.trim().eq_ignore_ascii_case(value))
         };
@@ -71,8 +71,11 @@ fn not_found(group: &str, kind: &str, exists: bool) -> StrBytes {
     }
 }
 
-pub(super) fn describe_classic(request: DescribeGroupsRequest, _: &mut Context) -> Call<DescribeGroupsResponse> {
-    Call::new(describing(&request.groups), move |mut responses, cx| {
+pub(super) fn describe_classic(
+    request: DescribeGroupsRequest,
+    _: &mut Context,
+) -> TranslatedRequest<DescribeGroupsResponse> {
+    TranslatedRequest::new(describing(&request.groups), move |mut responses, cx| {
         let mut response = DescribeGroupsResponse::default();
         for id in request.groups {
             let found = next!(responses, DescribeGroups);
@@ -158,8 +161,8 @@ pub(super) fn visible(
 pub(super) fn describe_consumer(
     request: ConsumerGroupDescribeRequest,
     _: &mut Context,
-) -> Call<ConsumerGroupDescribeResponse> {
-    Call::new(describing(&request.group_ids), move |mut responses, cx| {
+) -> TranslatedRequest<ConsumerGroupDescribeResponse> {
+    TranslatedRequest::new(describing(&request.group_ids), move |mut responses, cx| {
         let mut response = ConsumerGroupDescribeResponse::default();
         for id in request.group_ids {
             let found = visible(next!(responses, DescribeGroups), &id, "consumer", cx);
@@ -210,7 +213,7 @@ fn consumer_member(member: &MemberDescription, cx: &Context) -> consumer::Member
         .with_member_type(1)
 }
 
-pub(super) fn delete(mut request: DeleteGroupsRequest, _: &mut Context) -> Call<DeleteGroupsResponse> {
+pub(super) fn delete(mut request: DeleteGroupsRequest, _: &mut Context) -> TranslatedRequest<DeleteGroupsResponse> {
     keep_last(&mut request.groups_names, GroupId::clone);
     let deletions = Vec::from_iter(
         request
@@ -218,7 +221,7 @@ pub(super) fn delete(mut request: DeleteGroupsRequest, _: &mut Context) -> Call<
             .iter()
             .map(|id| ExternalRequest::DeleteGroups(shared(id))),
     );
-    Call::new(deletions, move |mut responses, _| {
+    TranslatedRequest::new(deletions, move |mut responses, _| {
         let result = |id| {
             Ok(DeletableGroupResult::default()
                 .with_group_id(id)

@@ -2,7 +2,7 @@
 //! DescribeTransactions, ListTransactions and WriteTxnMarkers.
 
 use super::context::{by_topic, code, or_minus_one, text};
-use super::{Call, Context};
+use super::{Context, TranslatedRequest};
 use kafka_protocol::messages::write_txn_markers_response::{
     WritableTxnMarkerPartitionResult, WritableTxnMarkerResult, WritableTxnMarkerTopicResult,
 };
@@ -37,8 +37,8 @@ fn producers_of(topic: &str, index: i32, cx: &Context) -> Result<Vec<producers::
 pub(super) fn describe_producers(
     request: DescribeProducersRequest,
     _: &mut Context,
-) -> Call<DescribeProducersResponse> {
-    Call::new([], move |_, cx| {
+) -> TranslatedRequest<DescribeProducersResponse> {
+    TranslatedRequest::new([], move |_, cx| {
         let topics = request.topics.into_iter().map(|topic| {
             let partitions = topic.partition_indexes.iter().map(|&index| {
                 let found = producers_of(&topic.name, index, cx);
@@ -89,8 +89,11 @@ fn transaction(id: &str, cx: &Context) -> Result<described::TransactionState, Er
         .with_topics(topics.collect()))
 }
 
-pub(super) fn describe(request: DescribeTransactionsRequest, _: &mut Context) -> Call<DescribeTransactionsResponse> {
-    Call::new([], move |_, cx| {
+pub(super) fn describe(
+    request: DescribeTransactionsRequest,
+    _: &mut Context,
+) -> TranslatedRequest<DescribeTransactionsResponse> {
+    TranslatedRequest::new([], move |_, cx| {
         let states = request.transactional_ids.into_iter().map(|id| {
             let refused = |error| described::TransactionState::default().with_error_code(error as i16);
             transaction(&id, cx).unwrap_or_else(refused).with_transactional_id(id)
@@ -99,8 +102,8 @@ pub(super) fn describe(request: DescribeTransactionsRequest, _: &mut Context) ->
     })
 }
 
-pub(super) fn list(request: ListTransactionsRequest, _: &mut Context) -> Call<ListTransactionsResponse> {
-    Call::new([], move |_, cx| {
+pub(super) fn list(request: ListTransactionsRequest, _: &mut Context) -> TranslatedRequest<ListTransactionsResponse> {
+    TranslatedRequest::new([], move |_, cx| {
         let (response, states, ids) = (
             ListTransactionsResponse::default(),
             &request.state_filters,
@@ -132,7 +135,10 @@ pub(super) fn list(request: ListTransactionsRequest, _: &mut Context) -> Call<Li
     })
 }
 
-pub(super) fn write_markers(request: WriteTxnMarkersRequest, cx: &mut Context) -> Call<WriteTxnMarkersResponse> {
+pub(super) fn write_markers(
+    request: WriteTxnMarkersRequest,
+    cx: &mut Context,
+) -> TranslatedRequest<WriteTxnMarkersResponse> {
     let allowed = cx.authorize(AdminApi::AbortTransaction, "");
     let requests = request.markers.iter().map(|own| {
         let marker = Marker {
@@ -148,7 +154,7 @@ pub(super) fn write_markers(request: WriteTxnMarkersRequest, cx: &mut Context) -
             partitions: cx.partitions(topics.map(|topic| (cx.topic(&topic.name), &topic.partition_indexes))),
         })
     });
-    Call::new(Vec::from_iter(requests), move |mut responses, cx| {
+    TranslatedRequest::new(Vec::from_iter(requests), move |mut responses, cx| {
         let mut response = WriteTxnMarkersResponse::default();
         for own in request.markers {
             let written = next!(responses, WriteTxnMarkers);

@@ -1,7 +1,7 @@
 //! ApiVersions and UpdateFeatures (KIP-584).
 
 use super::topics::{forwarded, on_wire, outcome};
-use super::{Call, Context, offered_versions};
+use super::{Context, TranslatedRequest, offered_versions};
 use kafka_protocol::messages::api_versions_response::{ApiVersion, FinalizedFeatureKey, SupportedFeatureKey};
 use kafka_protocol::messages::update_features_response::UpdatableFeatureResult;
 use kafka_protocol::messages::{
@@ -28,15 +28,17 @@ pub(super) fn versions() -> ApiVersionsResponse {
 
 /// Whether `text` is a valid client software name or version (KIP-511).
 fn is_label(text: &str) -> bool {
-    let is_plain = |sign: char| sign.is_ascii_alphanumeric();
+    let is_plain = |character: char| character.is_ascii_alphanumeric();
     text.starts_with(is_plain) && text.ends_with(is_plain) && text.chars().all(|c| is_plain(c) || "-.".contains(c))
 }
 
-pub(super) fn api_versions(request: ApiVersionsRequest, cx: &mut Context) -> Call<ApiVersionsResponse> {
+pub(super) fn api_versions(request: ApiVersionsRequest, cx: &mut Context) -> TranslatedRequest<ApiVersionsResponse> {
     if cx.version >= 3 && !(is_label(&request.client_software_name) && is_label(&request.client_software_version)) {
-        return Call::answered(ApiVersionsResponse::default().with_error_code(ErrorCode::InvalidRequest as i16));
+        return TranslatedRequest::answered(
+            ApiVersionsResponse::default().with_error_code(ErrorCode::InvalidRequest as i16),
+        );
     }
-    Call::new([ExternalRequest::ApiVersions], |mut responses, cx| {
+    TranslatedRequest::new([ExternalRequest::ApiVersions], |mut responses, cx| {
         let ((epoch, levels), mut response) = (next!(responses, ApiVersions), versions());
         let version = cx.world.broker_of(cx.state.endpoint.broker).map(Broker::version);
         response.finalized_features_epoch = epoch.cast_signed();
@@ -101,7 +103,7 @@ fn updates(request: &UpdateFeaturesRequest, cx: &Context) -> Result<Vec<External
     by_type.into_iter().map(update).collect()
 }
 
-pub(super) fn update(request: UpdateFeaturesRequest, cx: &mut Context) -> Call<UpdateFeaturesResponse> {
+pub(super) fn update(request: UpdateFeaturesRequest, cx: &mut Context) -> TranslatedRequest<UpdateFeaturesResponse> {
     let refused = |(error, message)| {
         UpdateFeaturesResponse::default()
             .with_error_code(error)
@@ -109,10 +111,10 @@ pub(super) fn update(request: UpdateFeaturesRequest, cx: &mut Context) -> Call<U
     };
     let updates = match updates(&request, cx) {
         Ok(updates) => updates,
-        Err(refusal) => return Call::answered(refused(on_wire(Err(refusal)))),
+        Err(refusal) => return TranslatedRequest::answered(refused(on_wire(Err(refusal)))),
     };
     let count = updates.len();
-    Call::new(updates, move |mut responses, cx| {
+    TranslatedRequest::new(updates, move |mut responses, cx| {
         for _ in 0..count {
             let (error, message) = outcome(&mut responses)?;
             if error != 0 {

@@ -1,8 +1,8 @@
 //! Fetch, ListOffsets and OffsetForLeaderEpoch.
 
 use super::context::{code, micros, optional, or_minus_one, shared};
-use super::form::keep_last_of_all;
-use super::{Call, Context};
+use super::validation::keep_last_of_all;
+use super::{Context, TranslatedRequest};
 use crate::ServeLimits;
 use crate::records::write_entry;
 use kafka_protocol::ResponseError;
@@ -29,14 +29,14 @@ fn isolation(level: i8) -> Result<IsolationLevel, String> {
     }
 }
 
-pub(super) fn fetch(mut request: FetchRequest, cx: &mut Context) -> Call<FetchResponse> {
+pub(super) fn fetch(mut request: FetchRequest, cx: &mut Context) -> TranslatedRequest<FetchResponse> {
     let mut wanted = request.topics.iter().flat_map(|topic| &topic.partitions);
     let isolation = match isolation(request.isolation_level) {
         Ok(_) if request.max_bytes < 0 || wanted.any(|own| own.partition_max_bytes < 0) => {
-            return Call::closing("a fetch asks for a negative number of bytes".to_owned());
+            return TranslatedRequest::closing("a fetch asks for a negative number of bytes".to_owned());
         }
         Ok(isolation) => isolation,
-        Err(why) => return Call::closing(why),
+        Err(why) => return TranslatedRequest::closing(why),
     };
     let lists = request
         .topics
@@ -47,15 +47,15 @@ pub(super) fn fetch(mut request: FetchRequest, cx: &mut Context) -> Call<FetchRe
     let is_replica = request.replica_id.0 >= 0 || request.replica_state.replica_id.0 >= 0;
     // Derive the id from the time, so that it is unlikely to match a session of an earlier connection.
     let fresh_id = (cx.world.now() % i32::MAX as u64) as i32;
-    let session = match cx.state.fetch_sessions.complete(&mut request, fresh_id) {
+    let session = match cx.state.fetch_sessions.expand_request(&mut request, fresh_id) {
         Ok(id) => id,
-        Err(error) => return Call::answered(FetchResponse::default().with_error_code(error.code())),
+        Err(error) => return TranslatedRequest::answered(FetchResponse::default().with_error_code(error.code())),
     };
     let (has_ids, bytes) = (cx.version >= 13, |bytes: i32| optional(bytes).unwrap_or(0));
     let mut partitions = Vec::new();
     for topic in &request.topics {
         let id = if has_ids {
-            cx.topic_with(topic.topic_id)
+            cx.topic_by_uuid(topic.topic_id)
         } else {
             cx.topic(&topic.topic)
         };
@@ -80,7 +80,7 @@ pub(super) fn fetch(mut request: FetchRequest, cx: &mut Context) -> Call<FetchRe
         partitions: partitions.into(),
         is_incremental: false,
     };
-    Call::new([ExternalRequest::Fetch(fetch)], move |mut responses, cx| {
+    TranslatedRequest::new([ExternalRequest::Fetch(fetch)], move |mut responses, cx| {
         let fetched = next!(responses, Fetch);
         let mut response =
             FetchResponse::default().with_throttle_time_ms(fetched.throttle_ms.try_into().unwrap_or(i32::MAX));
@@ -88,7 +88,7 @@ pub(super) fn fetch(mut request: FetchRequest, cx: &mut Context) -> Call<FetchRe
         for topic in request.topics.into_iter().filter(|_| !fetched.partitions.is_empty()) {
             let is_gone = has_ids
                 && cx
-                    .topic_with(topic.topic_id)
+                    .topic_by_uuid(topic.topic_id)
                     .is_none_or(|id| cx.world.metadata().is_deleted(id));
             let own = topic.partitions.iter().zip(&mut results);
             let own = own.map(|(wanted, fetched)| {
@@ -104,7 +104,7 @@ pub(super) fn fetch(mut request: FetchRequest, cx: &mut Context) -> Call<FetchRe
         }
         cx.state
             .fetch_sessions
-            .shorten(session, request.session_epoch == 0, &mut response);
+            .trim_response(session, request.session_epoch == 0, &mut response);
         Ok(response)
     })
 }
@@ -166,10 +166,13 @@ fn first_version_with(timestamp: i64) -> i16 {
     }
 }
 
-pub(super) fn list_offsets(mut request: ListOffsetsRequest, cx: &mut Context) -> Call<ListOffsetsResponse> {
+pub(super) fn list_offsets(
+    mut request: ListOffsetsRequest,
+    cx: &mut Context,
+) -> TranslatedRequest<ListOffsetsResponse> {
     let isolation = match isolation(request.isolation_level) {
         Ok(isolation) => isolation,
-        Err(why) => return Call::closing(why),
+        Err(why) => return TranslatedRequest::closing(why),
     };
     let lists = request
         .topics
@@ -195,7 +198,7 @@ pub(super) fn list_offsets(mut request: ListOffsetsRequest, cx: &mut Context) ->
         }));
     }
     let list = wire::ListOffsetsRequest { isolation, partitions };
-    Call::new([ExternalRequest::ListOffsets(list)], move |mut responses, cx| {
+    TranslatedRequest::new([ExternalRequest::ListOffsets(list)], move |mut responses, cx| {
         let mut results = next!(responses, ListOffsets).partitions.into_iter();
         let topics = request.topics.into_iter().map(|topic| {
             let partitions = topic.partitions.iter().zip(&mut results).map(|(wanted, listed)| {
@@ -229,7 +232,7 @@ pub(super) fn list_offsets(mut request: ListOffsetsRequest, cx: &mut Context) ->
 pub(super) fn offset_for_leader_epoch(
     request: OffsetForLeaderEpochRequest,
     cx: &mut Context,
-) -> Call<OffsetForLeaderEpochResponse> {
+) -> TranslatedRequest<OffsetForLeaderEpochResponse> {
     let mut queries = Vec::new();
     for topic in &request.topics {
         let id = cx.topic(&topic.topic);
@@ -239,7 +242,7 @@ pub(super) fn offset_for_leader_epoch(
             leader_epoch: optional(wanted.leader_epoch),
         }));
     }
-    Call::new(
+    TranslatedRequest::new(
         [ExternalRequest::OffsetForLeaderEpoch(queries)],
         move |mut responses, _| {
             let mut results = next!(responses, OffsetForLeaderEpoch).into_iter();

@@ -37,10 +37,10 @@ struct Session {
 struct Cached {
     wanted: FetchPartition,
     /// The high watermark and the log start offset last sent to the client.
-    told: Option<(i64, i64)>,
+    sent_offsets: Option<(i64, i64)>,
     /// The partition's sort key in the fetch order. A partition that returned records moves to the end, so that none
     /// starves.
-    turn: u64,
+    fetch_order: u64,
 }
 
 impl FetchSessions {
@@ -49,7 +49,7 @@ impl FetchSessions {
     ///
     /// # Errors
     /// Kafka's error for an unknown session or a wrong epoch.
-    pub(super) fn complete(&mut self, request: &mut FetchRequest, fresh_id: i32) -> Result<i32, ResponseError> {
+    pub(super) fn expand_request(&mut self, request: &mut FetchRequest, fresh_id: i32) -> Result<i32, ResponseError> {
         let earlier = self.0.remove(&request.session_id);
         let (id, mut session) = match (request.session_epoch, earlier) {
             (FINAL_EPOCH, _) => return Ok(0),
@@ -94,7 +94,7 @@ impl FetchSessions {
 
     /// Caches the offsets in a fetch response, and removes the unchanged partitions from it unless it is the first
     /// response of the session.
-    pub(super) fn shorten(&mut self, id: i32, is_first: bool, response: &mut FetchResponse) {
+    pub(super) fn trim_response(&mut self, id: i32, is_first: bool, response: &mut FetchResponse) {
         let Some(session) = self.0.get_mut(&id) else {
             // The client has closed the session while this fetch waited, and wants nothing more.
             if id != 0 && !is_first {
@@ -111,9 +111,9 @@ impl FetchSessions {
         response.session_id = id;
         for topic in &mut response.responses {
             let (name, topic_id) = (&topic.topic, topic.topic_id);
-            topic
-                .partitions
-                .retain(|data| session.tell(&(name.clone(), topic_id, data.partition_index), data) || is_first);
+            topic.partitions.retain(|data| {
+                session.maybe_update_response_data(&(name.clone(), topic_id, data.partition_index), data) || is_first
+            });
         }
         response.responses.retain(|topic| !topic.partitions.is_empty());
     }
@@ -130,7 +130,7 @@ impl Session {
                 let cached = self.partitions.entry(key).or_insert_with(|| {
                     self.last_turn += 1;
                     Cached {
-                        turn: self.last_turn,
+                        fetch_order: self.last_turn,
                         ..Cached::default()
                     }
                 });
@@ -147,7 +147,7 @@ impl Session {
     /// Returns all partitions of the session in fetch order, grouped into topics.
     fn topics(&self) -> Vec<FetchTopic> {
         let mut all = Vec::from_iter(&self.partitions);
-        all.sort_by_key(|(_, cached)| cached.turn);
+        all.sort_by_key(|(_, cached)| cached.fetch_order);
         let topics = all.chunk_by(|(a, _), (b, _)| (&a.0, a.1) == (&b.0, b.1)).map(|own| {
             let (name, id, _) = own[0].0;
             FetchTopic::default()
@@ -160,17 +160,17 @@ impl Session {
 
     /// Updates the cached offsets of a partition, and returns whether the response must include it
     /// (`CachedPartition.maybeUpdateResponseData`).
-    fn tell(&mut self, key: &Key, data: &PartitionData) -> bool {
+    fn maybe_update_response_data(&mut self, key: &Key, data: &PartitionData) -> bool {
         let Some(cached) = self.partitions.get_mut(key) else {
             return true;
         };
         let has_records = data.records.as_ref().is_some_and(|records| !records.is_empty());
         if has_records {
             self.last_turn += 1;
-            cached.turn = self.last_turn;
+            cached.fetch_order = self.last_turn;
         }
         let told = (data.error_code == 0).then_some((data.high_watermark, data.log_start_offset));
-        let has_changed = std::mem::replace(&mut cached.told, told) != told;
+        let has_changed = std::mem::replace(&mut cached.sent_offsets, told) != told;
         has_records
             || has_changed
             || told.is_none()

@@ -1,8 +1,8 @@
 //! DescribeLogDirs and AlterReplicaLogDirs. `kafka-reassign-partitions` asks for the first before it moves anything.
 
 use super::context::{code, text};
-use super::form::keep_last_of_all;
-use super::{Call, Context};
+use super::validation::keep_last_of_all;
+use super::{Context, TranslatedRequest};
 use kafka_protocol::messages::alter_replica_log_dirs_response::{
     AlterReplicaLogDirPartitionResult, AlterReplicaLogDirTopicResult,
 };
@@ -17,8 +17,8 @@ use partitura_engine::server::broker::{Broker, log_dir};
 use partitura_engine::wire::AdminApi;
 use std::collections::BTreeMap;
 
-pub(super) fn describe(request: DescribeLogDirsRequest, _: &mut Context) -> Call<DescribeLogDirsResponse> {
-    Call::new([], move |_, cx| {
+pub(super) fn describe(request: DescribeLogDirsRequest, _: &mut Context) -> TranslatedRequest<DescribeLogDirsResponse> {
+    TranslatedRequest::new([], move |_, cx| {
         if let Err(error) = cx.authorize(AdminApi::DescribeLogDirs, "") {
             return Ok(DescribeLogDirsResponse::default().with_error_code(error as i16));
         }
@@ -50,10 +50,13 @@ pub(super) fn describe(request: DescribeLogDirsRequest, _: &mut Context) -> Call
 
 /// Handles AlterReplicaLogDirs. A broker has one log directory, so nothing moves: naming it succeeds, and any other
 /// path fails.
-pub(super) fn alter(mut request: AlterReplicaLogDirsRequest, _: &mut Context) -> Call<AlterReplicaLogDirsResponse> {
+pub(super) fn alter(
+    mut request: AlterReplicaLogDirsRequest,
+    _: &mut Context,
+) -> TranslatedRequest<AlterReplicaLogDirsResponse> {
     let topics = request.dirs.iter_mut().flat_map(|dir| &mut dir.topics);
     keep_last_of_all(topics.map(|own| (&own.name, &mut own.partitions)), |index| *index);
-    Call::new([], move |_, cx| {
+    TranslatedRequest::new([], move |_, cx| {
         let check = |path: &str, topic: &str, index| {
             cx.authorize(AdminApi::AlterReplicaLogDirs, "")?;
             match cx.replica(topic, index) {

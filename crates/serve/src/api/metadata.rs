@@ -1,7 +1,7 @@
 //! Metadata, DescribeCluster, DescribeTopicPartitions and FindCoordinator.
 
 use super::context::{shared, text};
-use super::{Call, Context};
+use super::{Context, TranslatedRequest};
 use base64::Engine as _;
 use kafka_protocol::ResponseError;
 use kafka_protocol::messages::describe_cluster_response::DescribeClusterBroker;
@@ -27,7 +27,7 @@ use partitura_engine::wire::{
 };
 use std::collections::BTreeSet;
 
-pub(super) fn metadata(request: MetadataRequest, cx: &mut Context) -> Call<MetadataResponse> {
+pub(super) fn metadata(request: MetadataRequest, cx: &mut Context) -> TranslatedRequest<MetadataResponse> {
     // In version 0, an empty list asks for all topics.
     let mut wanted = request.topics.filter(|topics| cx.version > 0 || !topics.is_empty());
     let has_id = |topic: &MetadataRequestTopic| !topic.topic_id.is_nil();
@@ -40,7 +40,7 @@ pub(super) fn metadata(request: MetadataRequest, cx: &mut Context) -> Call<Metad
                 .with_topic_id(own.topic_id)
                 .with_name(Some(own.name.unwrap_or_default()))
         });
-        return Call::answered(MetadataResponse::default().with_topics(refused.collect()));
+        return TranslatedRequest::answered(MetadataResponse::default().with_topics(refused.collect()));
     }
     // If any topic in the request has an id, Kafka ignores the topics that have only a name.
     let has_ids = wanted.iter().flatten().any(has_id);
@@ -61,7 +61,7 @@ pub(super) fn metadata(request: MetadataRequest, cx: &mut Context) -> Call<Metad
     let is_for = |error: &InjectedError| error.topic.as_deref().map_or(names_topics, is_asked);
     let injected = cx.errors.take(messages::ApiKey::Metadata, &cx.state.client_id, is_for);
     let error = injected.clone();
-    let call = Call::new([asked], move |mut responses, cx| {
+    let call = TranslatedRequest::new([asked], move |mut responses, cx| {
         let image = next!(responses, TopicMetadata);
         let broker = |id: BrokerId| {
             let rack = image.brokers.get(&id).and_then(|state| state.rack.as_deref()).map(text);
@@ -95,7 +95,7 @@ pub(super) fn metadata(request: MetadataRequest, cx: &mut Context) -> Call<Metad
             .with_controller_id(controller_id(&image, cx))
             .with_topics(topics))
     });
-    Call { injected, ..call }
+    TranslatedRequest { injected, ..call }
 }
 
 fn inject(error: &InjectedError, topic: &mut MetadataResponseTopic) {
@@ -155,7 +155,7 @@ fn missing_topic(name: &str, image: &MetadataImage, cx: &Context) -> i16 {
 fn wanted_topic(wanted: MetadataRequestTopic, image: &MetadataImage, cx: &Context) -> MetadataResponseTopic {
     let missing = MetadataResponseTopic::default();
     if !wanted.topic_id.is_nil() {
-        let id = cx.topic_with(wanted.topic_id);
+        let id = cx.topic_by_uuid(wanted.topic_id);
         let error = if id.is_some() && image.unauthorized.iter().any(|(_, hidden)| *hidden == id) {
             ResponseError::TopicAuthorizationFailed
         } else {
@@ -214,8 +214,8 @@ const MAX_DESCRIBED: i32 = 2_000;
 pub(super) fn describe_topic_partitions(
     request: DescribeTopicPartitionsRequest,
     _: &mut Context,
-) -> Call<DescribeTopicPartitionsResponse> {
-    Call::from_image(move |image, cx| {
+) -> TranslatedRequest<DescribeTopicPartitionsResponse> {
+    TranslatedRequest::from_image(move |image, cx| {
         let mut names: BTreeSet<&str> = request.topics.iter().map(|topic| topic.name.as_str()).collect();
         let (first, start) =
             (request.cursor.as_ref()).map_or(("", 0), |own| (own.topic_name.as_str(), own.partition_index));
@@ -270,8 +270,11 @@ pub(super) fn describe_topic_partitions(
     })
 }
 
-pub(super) fn describe_cluster(request: DescribeClusterRequest, _: &mut Context) -> Call<DescribeClusterResponse> {
-    Call::from_image(move |image, cx| {
+pub(super) fn describe_cluster(
+    request: DescribeClusterRequest,
+    _: &mut Context,
+) -> TranslatedRequest<DescribeClusterResponse> {
+    TranslatedRequest::from_image(move |image, cx| {
         if request.endpoint_type != 1 {
             let error = match request.endpoint_type {
                 2 => ResponseError::MismatchedEndpointType,
@@ -300,7 +303,10 @@ pub(super) fn describe_cluster(request: DescribeClusterRequest, _: &mut Context)
     })
 }
 
-pub(super) fn find_coordinator(request: FindCoordinatorRequest, cx: &mut Context) -> Call<FindCoordinatorResponse> {
+pub(super) fn find_coordinator(
+    request: FindCoordinatorRequest,
+    cx: &mut Context,
+) -> TranslatedRequest<FindCoordinatorResponse> {
     let keys = if cx.version < 4 {
         vec![request.key]
     } else {
@@ -311,7 +317,7 @@ pub(super) fn find_coordinator(request: FindCoordinatorRequest, cx: &mut Context
         1 => Some(ExternalRequest::FindTransactionCoordinator(shared(key))),
         _ => None,
     };
-    Call::new(Vec::from_iter(keys.iter().filter_map(ask)), move |mut responses, cx| {
+    TranslatedRequest::new(Vec::from_iter(keys.iter().filter_map(ask)), move |mut responses, cx| {
         let mut all = keys.into_iter().map(|key| {
             let (error, broker) = match responses.next() {
                 Some(ResponseBody::FindCoordinator(found) | ResponseBody::FindTransactionCoordinator(found)) => {

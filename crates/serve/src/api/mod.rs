@@ -26,7 +26,6 @@ mod describe_transactions;
 mod features;
 mod fetch;
 mod fetch_session;
-mod form;
 mod log_dirs;
 mod metadata;
 mod offsets;
@@ -43,6 +42,7 @@ mod share_session;
 mod share_version_2;
 mod topics;
 mod transactions;
+mod validation;
 
 pub(crate) use context::{ConnectionState, Context};
 
@@ -59,12 +59,12 @@ use std::ops::RangeInclusive;
 pub(crate) type Responses = std::vec::IntoIter<ResponseBody>;
 /// A callback that builds the client's response from the broker's responses. By default the result is the encoded
 /// frame.
-pub(crate) type Answer<R = Bytes> = Box<dyn FnOnce(Responses, &mut Context) -> Result<R, String>>;
+pub(crate) type ResponseBuilder<R = Bytes> = Box<dyn FnOnce(Responses, &mut Context) -> Result<R, String>>;
 
 /// A translated client request: the requests for the simulated broker, and the callback that builds the response.
-pub(crate) struct Call<R = Bytes> {
+pub(crate) struct TranslatedRequest<R = Bytes> {
     pub(crate) requests: Vec<ExternalRequest>,
-    pub(crate) answer: Answer<R>,
+    pub(crate) answer: ResponseBuilder<R>,
     /// The reason to close the connection after the requests are sent, as when an `acks=0` write has no response to
     /// carry its error.
     pub(crate) then_close: Option<String>,
@@ -72,7 +72,7 @@ pub(crate) struct Call<R = Bytes> {
     pub(crate) injected: Option<InjectedError>,
 }
 
-impl<R> Call<R> {
+impl<R> TranslatedRequest<R> {
     fn new(
         requests: impl IntoIterator<Item = ExternalRequest>,
         answer: impl FnOnce(Responses, &mut Context) -> Result<R, String> + 'static,
@@ -124,7 +124,7 @@ macro_rules! apis {
             vec![$((ApiKey::$key, $versions),)*]
         }
 
-        fn dispatch(key: ApiKey, body: Bytes, correlation_id: i32, cx: &mut Context) -> Option<Result<Call, String>> {
+        fn dispatch(key: ApiKey, body: Bytes, correlation_id: i32, cx: &mut Context) -> Option<Result<TranslatedRequest, String>> {
             match key {
                 $(ApiKey::$key if $versions.contains(&cx.version) => Some(framed($translate, body, correlation_id, cx)),)*
                 _ => None,
@@ -201,7 +201,7 @@ apis! {
 ///
 /// # Errors
 /// The reason why the server does not accept the frame.
-pub(crate) fn translate(mut frame: Bytes, cx: &mut Context) -> Result<Call, String> {
+pub(crate) fn translate(mut frame: Bytes, cx: &mut Context) -> Result<TranslatedRequest, String> {
     if cx.state.authentication.awaits_bare_message() {
         (cx.state.authentication).admit(ApiKey::SaslAuthenticate, frame.len(), cx.world.now())?;
         return Ok(sasl::bare(&frame, cx));
@@ -236,21 +236,21 @@ pub(crate) fn translate(mut frame: Bytes, cx: &mut Context) -> Result<Call, Stri
         // A newer client learns the versions from this answer, and asks again (KIP-511).
         None if key == ApiKey::ApiVersions => {
             let response = features::versions().with_error_code(ResponseError::UnsupportedVersion.code());
-            Ok(Call::answered(frame_of(&response, correlation_id, 0)?))
+            Ok(TranslatedRequest::answered(frame_of(&response, correlation_id, 0)?))
         }
         None => Err(format!("Partitura does not offer {key:?} version {version}")),
     }
 }
 
 fn framed<Q: Request<Response: 'static>>(
-    translate: fn(Q, &mut Context) -> Call<Q::Response>,
+    translate: fn(Q, &mut Context) -> TranslatedRequest<Q::Response>,
     mut body: Bytes,
     correlation_id: i32,
     cx: &mut Context,
-) -> Result<Call, String> {
+) -> Result<TranslatedRequest, String> {
     let version = cx.version;
     let request = guard::decode(&mut body, version, Q::header_version(version) >= 2)?;
-    let Call {
+    let TranslatedRequest {
         requests,
         answer,
         then_close,
@@ -263,7 +263,7 @@ fn framed<Q: Request<Response: 'static>>(
         cx.version = version;
         frame_of(&answer(responses, cx)?, correlation_id, version)
     });
-    Ok(Call {
+    Ok(TranslatedRequest {
         requests,
         answer,
         then_close,

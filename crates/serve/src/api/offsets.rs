@@ -1,7 +1,7 @@
 //! OffsetCommit, OffsetFetch and OffsetDelete.
 
 use super::context::{UNKNOWN, by_topic, optional, or_minus_one, shared, text};
-use super::{Call, Context};
+use super::{Context, TranslatedRequest};
 use kafka_protocol::ResponseError;
 use kafka_protocol::messages::offset_commit_response::{OffsetCommitResponsePartition, OffsetCommitResponseTopic};
 use kafka_protocol::messages::offset_delete_response::{OffsetDeleteResponsePartition, OffsetDeleteResponseTopic};
@@ -17,7 +17,7 @@ use partitura_engine::base::{ErrorCode, OffsetAndMetadata, PartitionId};
 use partitura_engine::wire::{self, AdminApi, ExternalRequest};
 
 /// Collects the valid offsets of a client's commit into requests for the coordinator.
-pub(super) struct Committing {
+pub(super) struct OffsetCommitBuilder {
     /// The offsets of each request. A broker answers with one error for all of them.
     requests: Vec<Vec<(PartitionId, OffsetAndMetadata)>>,
     /// Whether each topic gets its own request. With an authorizer it must, because a client may have READ on only some
@@ -25,7 +25,7 @@ pub(super) struct Committing {
     is_by_topic: bool,
 }
 
-impl Committing {
+impl OffsetCommitBuilder {
     pub(super) fn new(cx: &Context) -> Self {
         let is_by_topic = cx.permissions().is_some();
         let requests = if is_by_topic { Vec::new() } else { vec![Vec::new()] };
@@ -70,8 +70,8 @@ impl Committing {
     }
 }
 
-pub(super) fn commit(request: OffsetCommitRequest, cx: &mut Context) -> Call<OffsetCommitResponse> {
-    let (mut response, mut offsets) = (OffsetCommitResponse::default(), Committing::new(cx));
+pub(super) fn commit(request: OffsetCommitRequest, cx: &mut Context) -> TranslatedRequest<OffsetCommitResponse> {
+    let (mut response, mut offsets) = (OffsetCommitResponse::default(), OffsetCommitBuilder::new(cx));
     for topic in request.topics {
         let id = cx.topic(&topic.name);
         offsets.begin_topic();
@@ -105,7 +105,7 @@ pub(super) fn commit(request: OffsetCommitRequest, cx: &mut Context) -> Call<Off
             group.uses_consumer_protocol() && group.members().any(|(_, id, _)| *id == commit.member)
         });
     let requests = offsets.into_requests(commit).filter(|_| !is_too_old);
-    Call::new(requests.map(ExternalRequest::OffsetCommit), move |mut responses, cx| {
+    TranslatedRequest::new(requests.map(ExternalRequest::OffsetCommit), move |mut responses, cx| {
         let mut error = if is_too_old {
             ErrorCode::UnsupportedVersion as i16
         } else {
@@ -128,10 +128,10 @@ pub(super) fn commit(request: OffsetCommitRequest, cx: &mut Context) -> Call<Off
 }
 
 /// The requested partitions by topic; `None` for all that have an offset.
-type Wanted = Option<Vec<(TopicName, Vec<i32>)>>;
+type RequestedPartitions = Option<Vec<(TopicName, Vec<i32>)>>;
 
-pub(super) fn fetch(request: OffsetFetchRequest, cx: &mut Context) -> Call<OffsetFetchResponse> {
-    let groups: Vec<(GroupId, ErrorCode, Wanted)> = if cx.version < 8 {
+pub(super) fn fetch(request: OffsetFetchRequest, cx: &mut Context) -> TranslatedRequest<OffsetFetchResponse> {
+    let groups: Vec<(GroupId, ErrorCode, RequestedPartitions)> = if cx.version < 8 {
         vec![(
             request.group_id,
             ErrorCode::None,
@@ -161,7 +161,7 @@ pub(super) fn fetch(request: OffsetFetchRequest, cx: &mut Context) -> Call<Offse
             .collect()
     };
     let requests = Vec::from_iter(groups.iter().map(|(id, ..)| ExternalRequest::OffsetFetch(shared(id))));
-    Call::new(requests, move |mut responses, cx| {
+    TranslatedRequest::new(requests, move |mut responses, cx| {
         let mut response = OffsetFetchResponse::default();
         for (id, of_member, wanted) in groups {
             let mut found = next!(responses, OffsetFetch);
@@ -192,7 +192,11 @@ pub(super) fn fetch(request: OffsetFetchRequest, cx: &mut Context) -> Call<Offse
     })
 }
 
-fn offsets_of(found: &wire::OffsetFetchResponse, wanted: Wanted, cx: &Context) -> Vec<OffsetFetchResponseTopics> {
+fn offsets_of(
+    found: &wire::OffsetFetchResponse,
+    wanted: RequestedPartitions,
+    cx: &Context,
+) -> Vec<OffsetFetchResponseTopics> {
     let wanted = wanted.unwrap_or_else(|| {
         let committed: Vec<PartitionId> = found.offsets.iter().map(|(id, _)| *id).collect();
         let existing = by_topic(&committed)
@@ -246,7 +250,7 @@ fn in_old_form(topic: OffsetFetchResponseTopics) -> OffsetFetchResponseTopic {
 
 /// Handles OffsetDelete. Each topic goes to the coordinator in its own request, because the group may be subscribed to
 /// only some of them.
-pub(super) fn delete(request: OffsetDeleteRequest, cx: &mut Context) -> Call<OffsetDeleteResponse> {
+pub(super) fn delete(request: OffsetDeleteRequest, cx: &mut Context) -> TranslatedRequest<OffsetDeleteResponse> {
     let ids: Vec<Vec<PartitionId>> = request
         .topics
         .iter()
@@ -264,7 +268,7 @@ pub(super) fn delete(request: OffsetDeleteRequest, cx: &mut Context) -> Call<Off
         ids.iter()
             .map(|ids| ExternalRequest::OffsetDelete(Box::new((shared(&request.group_id), ids.clone())))),
     );
-    Call::new(deletions, move |mut responses, _| {
+    TranslatedRequest::new(deletions, move |mut responses, _| {
         let mut response = OffsetDeleteResponse::default();
         let mut topics = request.topics.into_iter();
         for ids in ids {

@@ -37,6 +37,6 @@ impl Context<'_> {
 }
 
 /// Returns the error message for a missing permission on the cluster. Kafka's message also quotes the whole request.
-pub(super) fn needing(operation: &str) -> String {
+pub(super) fn missing_permission_message(operation: &str) -> String {
     format!("Request needs {operation} permission.")
 }

@@ -1,8 +1,8 @@
 //! Translates Produce requests.
 
 use super::context::{UNKNOWN, micros, shared};
-use super::{Call, Context};
-use crate::records::{BatchRefusal, Unpacking};
+use super::{Context, TranslatedRequest};
+use crate::records::{BatchRefusal, DecompressionBudget};
 use kafka_protocol::ResponseError;
 use kafka_protocol::messages::produce_response::{
     BatchIndexAndErrorMessage, PartitionProduceResponse, TopicProduceResponse,
@@ -18,7 +18,7 @@ use partitura_engine::wire::{
 /// From this version on, a request has topic ids instead of names.
 const WITH_TOPIC_IDS: i16 = 13;
 
-pub(super) fn produce(request: ProduceRequest, cx: &mut Context) -> Call<ProduceResponse> {
+pub(super) fn produce(request: ProduceRequest, cx: &mut Context) -> TranslatedRequest<ProduceResponse> {
     let acks = match request.acks {
         0 => Some(Acks::None),
         1 => Some(Acks::Leader),
@@ -31,12 +31,12 @@ pub(super) fn produce(request: ProduceRequest, cx: &mut Context) -> Call<Produce
         transaction: None,
         batches: Vec::new(),
     };
-    let (mut response, mut unpacking, mut refused) = (ProduceResponse::default(), Unpacking::default(), None);
+    let (mut response, mut unpacking, mut refused) = (ProduceResponse::default(), DecompressionBudget::default(), None);
     let transactional_id = request.transactional_id.as_ref().map(|id| id.as_str());
     for topic in &request.topic_data {
         let has_id = cx.version >= WITH_TOPIC_IDS;
         let id = if has_id {
-            cx.topic_with(topic.topic_id)
+            cx.topic_by_uuid(topic.topic_id)
         } else {
             cx.topic(&topic.name)
         };
@@ -77,7 +77,7 @@ pub(super) fn produce(request: ProduceRequest, cx: &mut Context) -> Call<Produce
         }
         response.responses.push(results);
     }
-    let mut call = Call::new([ExternalRequest::Produce(produce)], move |mut responses, cx| {
+    let mut call = TranslatedRequest::new([ExternalRequest::Produce(produce)], move |mut responses, cx| {
         let produced = next!(responses, Produce);
         let all = response
             .responses
@@ -154,7 +154,7 @@ fn add(
 }
 
 fn fill(result: &mut PartitionProduceResponse, own: &ProducedPartition, cx: &Context) {
-    result.error_code = super::transactions::code_in(own.error, cx.version >= 11, true);
+    result.error_code = super::transactions::compatible_error_code(own.error, cx.version >= 11, true);
     let replica = cx
         .world
         .broker_of(cx.state.endpoint.broker)

@@ -1,6 +1,6 @@
 //! DescribeQuorum (KIP-595).
 
-use super::{Call, Context};
+use super::{Context, TranslatedRequest};
 use kafka_protocol::messages::describe_quorum_response::{PartitionData, ReplicaState, TopicData};
 use kafka_protocol::messages::{DescribeQuorumRequest, DescribeQuorumResponse};
 use partitura_engine::base::ErrorCode;
@@ -10,8 +10,8 @@ use partitura_engine::wire::AdminApi;
 const METADATA_TOPIC: &str = "__cluster_metadata";
 
 /// Handles DescribeQuorum. No client can reach a controller, so the response lists no listeners.
-pub(super) fn describe(request: DescribeQuorumRequest, _: &mut Context) -> Call<DescribeQuorumResponse> {
-    Call::new([], move |_, cx| {
+pub(super) fn describe(request: DescribeQuorumRequest, _: &mut Context) -> TranslatedRequest<DescribeQuorumResponse> {
+    TranslatedRequest::new([], move |_, cx| {
         let response = DescribeQuorumResponse::default();
         if let Err(error) = cx.authorize(AdminApi::DescribeMetadataQuorum, "") {
             return Ok(response.with_error_code(error as i16));

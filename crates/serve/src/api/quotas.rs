@@ -1,9 +1,9 @@
 //! DescribeClientQuotas and AlterClientQuotas (KIP-546). The engine keeps a quota as a config of `users/a/clients/b`.
 
 use super::context::{shared, text};
-use super::form::{forward_all, keep_last, outcome_of};
 use super::topics::on_wire;
-use super::{Call, Context};
+use super::validation::{forward_all, keep_last, outcome_of};
+use super::{Context, TranslatedRequest};
 use kafka_protocol::messages::{
     AlterClientQuotasRequest, AlterClientQuotasResponse, DescribeClientQuotasRequest, DescribeClientQuotasResponse,
     alter_client_quotas_request as asked, alter_client_quotas_response as altered,
@@ -99,8 +99,11 @@ fn matching(
     Ok(entries.collect())
 }
 
-pub(super) fn describe(request: DescribeClientQuotasRequest, _: &mut Context) -> Call<DescribeClientQuotasResponse> {
-    Call::from_image(move |image, cx| {
+pub(super) fn describe(
+    request: DescribeClientQuotasRequest,
+    _: &mut Context,
+) -> TranslatedRequest<DescribeClientQuotasResponse> {
+    TranslatedRequest::from_image(move |image, cx| {
         let entries = matching(&request, image, cx);
         let (error, message) = on_wire(entries.as_ref().map(drop).map_err(Clone::clone));
         DescribeClientQuotasResponse::default()
@@ -161,7 +164,10 @@ fn change(entry: &asked::EntryData, cx: &Context) -> Result<ForwardedRequest, Ad
     })
 }
 
-pub(super) fn alter(mut request: AlterClientQuotasRequest, cx: &mut Context) -> Call<AlterClientQuotasResponse> {
+pub(super) fn alter(
+    mut request: AlterClientQuotasRequest,
+    cx: &mut Context,
+) -> TranslatedRequest<AlterClientQuotasResponse> {
     for entry in &mut request.entries {
         keep_last(&mut entry.entity, |own| own.entity_type.clone());
     }

@@ -1,6 +1,6 @@
 //! SaslHandshake and SaslAuthenticate.
 
-use super::{Call, Context};
+use super::{Context, TranslatedRequest};
 use crate::security::Authentication;
 use bytes::Bytes;
 use kafka_protocol::messages::{
@@ -8,13 +8,13 @@ use kafka_protocol::messages::{
 };
 use partitura_engine::base::{ErrorCode, Micros};
 
-pub(super) fn handshake(request: SaslHandshakeRequest, cx: &mut Context) -> Call<SaslHandshakeResponse> {
+pub(super) fn handshake(request: SaslHandshakeRequest, cx: &mut Context) -> TranslatedRequest<SaslHandshakeResponse> {
     let begun = match cx.users.must_authenticate() {
         true => cx.state.authentication.begin(&request.mechanism, cx.version == 0),
         false => Err(ErrorCode::IllegalSaslState),
     };
     let mechanisms = Authentication::mechanisms().filter(|_| begun != Err(ErrorCode::IllegalSaslState));
-    Call::answered(
+    TranslatedRequest::answered(
         SaslHandshakeResponse::default()
             .with_error_code(super::context::code(&begun))
             .with_mechanisms(mechanisms.map(Into::into).collect()),
@@ -31,7 +31,10 @@ fn step(message: &[u8], cx: &mut Context) -> Result<String, String> {
     cx.state.authentication.step(message, cx.users, ends_us)
 }
 
-pub(super) fn authenticate(request: SaslAuthenticateRequest, cx: &mut Context) -> Call<SaslAuthenticateResponse> {
+pub(super) fn authenticate(
+    request: SaslAuthenticateRequest,
+    cx: &mut Context,
+) -> TranslatedRequest<SaslAuthenticateResponse> {
     let response = SaslAuthenticateResponse::default();
     let answer = if cx.state.authentication.awaits_message() {
         step(&request.auth_bytes, cx).map_err(|why| (ErrorCode::SaslAuthenticationFailed, why))
@@ -39,7 +42,7 @@ pub(super) fn authenticate(request: SaslAuthenticateRequest, cx: &mut Context) -
         let why = "SaslAuthenticate request received after successful authentication";
         Err((ErrorCode::IllegalSaslState, why.to_owned()))
     };
-    Call::answered(match answer {
+    TranslatedRequest::answered(match answer {
         Ok(answer) if cx.state.authentication.awaits_message() => response.with_auth_bytes(answer.into()),
         Ok(answer) => response
             .with_auth_bytes(answer.into())
@@ -52,14 +55,14 @@ pub(super) fn authenticate(request: SaslAuthenticateRequest, cx: &mut Context) -
 
 /// Handles a raw SASL token, sent without a Kafka request header. The response cannot carry an error, so a failure just
 /// closes the connection.
-pub(super) fn bare(message: &[u8], cx: &mut Context) -> Call {
+pub(super) fn bare(message: &[u8], cx: &mut Context) -> TranslatedRequest {
     match step(message, cx) {
-        Ok(answer) => Call::answered(Bytes::from(
+        Ok(answer) => TranslatedRequest::answered(Bytes::from(
             [&(answer.len() as u32).to_be_bytes(), answer.as_bytes()].concat(),
         )),
-        Err(why) => Call {
+        Err(why) => TranslatedRequest {
             then_close: Some(why),
-            ..Call::answered(Bytes::new())
+            ..TranslatedRequest::answered(Bytes::new())
         },
     }
 }

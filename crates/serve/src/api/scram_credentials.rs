@@ -1,7 +1,7 @@
 //! DescribeUserScramCredentials and AlterUserScramCredentials (KIP-554, `ScramControlManager`).
 
 use super::context::text;
-use super::{Call, Context};
+use super::{Context, TranslatedRequest};
 use crate::security::{Credential, Scram};
 use kafka_protocol::messages::alter_user_scram_credentials_request::ScramCredentialUpsertion;
 use kafka_protocol::messages::alter_user_scram_credentials_response::AlterUserScramCredentialsResult;
@@ -25,8 +25,8 @@ const LONGEST: usize = 1_000;
 pub(super) fn describe(
     request: DescribeUserScramCredentialsRequest,
     _: &mut Context,
-) -> Call<DescribeUserScramCredentialsResponse> {
-    Call::new([], move |_, cx| {
+) -> TranslatedRequest<DescribeUserScramCredentialsResponse> {
+    TranslatedRequest::new([], move |_, cx| {
         let mut response = DescribeUserScramCredentialsResponse::default().with_error_message(None);
         if let Err(error) = cx.authorize(AdminApi::DescribeUserScramCredentials, "") {
             return Ok(response.with_error_code(error as i16));
@@ -71,8 +71,8 @@ type Change<'r> = (i8, Option<&'r ScramCredentialUpsertion>);
 pub(super) fn alter(
     request: AlterUserScramCredentialsRequest,
     _: &mut Context,
-) -> Call<AlterUserScramCredentialsResponse> {
-    Call::new([], move |_, cx| {
+) -> TranslatedRequest<AlterUserScramCredentialsResponse> {
+    TranslatedRequest::new([], move |_, cx| {
         let deletions = request.deletions.iter().map(|one| (&one.name, (one.mechanism, None)));
         let upsertions = (request.upsertions.iter()).map(|one| (&one.name, (one.mechanism, Some(one))));
         let mut by_user: BTreeMap<&str, Vec<Change>> = BTreeMap::new();

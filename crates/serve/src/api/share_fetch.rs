@@ -4,7 +4,7 @@
 use super::context::{UNKNOWN, micros, optional, shared};
 use super::share_group::member;
 use super::share_session::{FINAL_EPOCH, INITIAL_EPOCH, Key};
-use super::{Call, Context};
+use super::{Context, TranslatedRequest};
 use crate::ServeLimits;
 use crate::records::write_entry;
 use kafka_protocol::ResponseError;
@@ -18,11 +18,14 @@ use partitura_engine::base::{ErrorCode, PartitionId};
 use partitura_engine::wire::{self, AcknowledgeType, AcquireMode, ExternalRequest, SharePartitionResponse};
 use std::collections::BTreeMap;
 
-pub(super) fn fetch(request: ShareFetchRequest, cx: &mut Context) -> Call<ShareFetchResponse> {
+pub(super) fn fetch(request: ShareFetchRequest, cx: &mut Context) -> TranslatedRequest<ShareFetchResponse> {
     exchange(&request, true, cx, |response| response)
 }
 
-pub(super) fn acknowledge(request: ShareAcknowledgeRequest, cx: &mut Context) -> Call<ShareAcknowledgeResponse> {
+pub(super) fn acknowledge(
+    request: ShareAcknowledgeRequest,
+    cx: &mut Context,
+) -> TranslatedRequest<ShareAcknowledgeResponse> {
     let topics = request.topics.into_iter().map(|topic| {
         let partitions = topic.partitions.into_iter().map(|own| {
             let batches = own.acknowledgement_batches.into_iter().map(|batch| {
@@ -73,14 +76,14 @@ fn exchange<R: 'static>(
     is_fetch: bool,
     cx: &mut Context,
     finish: fn(ShareFetchResponse) -> R,
-) -> Call<R> {
+) -> TranslatedRequest<R> {
     let refusal = move |error: i16| finish(ShareFetchResponse::default().with_error_code(error));
     let (fetch, mut results) = match for_broker(request, is_fetch, cx) {
         Ok(both) => both,
-        Err(error) => return Call::answered(refusal(error.code())),
+        Err(error) => return TranslatedRequest::answered(refusal(error.code())),
     };
     let group = fetch.group.clone();
-    Call::new([ExternalRequest::ShareFetch(fetch)], move |mut responses, cx| {
+    TranslatedRequest::new([ExternalRequest::ShareFetch(fetch)], move |mut responses, cx| {
         for fetched in next!(responses, ShareFetch).partitions {
             if fetched.error == ErrorCode::GroupAuthorizationFailed {
                 return Ok(refusal(fetched.error as i16));
@@ -171,7 +174,7 @@ fn for_broker(
 
 fn find((topic, index): Key, cx: &Context) -> Result<PartitionId, ResponseError> {
     let exists = |id: &_| cx.world.metadata().topics.contains_key(id);
-    let topic = cx.topic_with(topic).filter(exists);
+    let topic = cx.topic_by_uuid(topic).filter(exists);
     match cx.partition(topic, index) {
         _ if topic.is_none() => Err(ResponseError::UnknownTopicId),
         UNKNOWN => Err(ResponseError::UnknownTopicOrPartition),

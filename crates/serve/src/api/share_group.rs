@@ -2,7 +2,7 @@
 
 use super::context::{by_topic, shared, text};
 use super::describe_groups::{CLIENT_HOST, client_id, describing, visible};
-use super::{Call, Context};
+use super::{Context, TranslatedRequest};
 use kafka_protocol::messages::share_group_describe_response::{self as described, DescribedGroup};
 use kafka_protocol::messages::share_group_heartbeat_response::{Assignment, TopicPartitions};
 use kafka_protocol::messages::{
@@ -20,7 +20,7 @@ pub(super) fn member(group: &str, id: &str) -> ShareMember {
 
 /// Returns Kafka's error message for a malformed heartbeat, or `None` if it is valid
 /// (`GroupCoordinatorService.throwIfShareGroupHeartbeatRequestIsInvalid`).
-fn mistake(request: &ShareGroupHeartbeatRequest) -> Option<&'static str> {
+fn validation_error(request: &ShareGroupHeartbeatRequest) -> Option<&'static str> {
     let has_no_topic = request.subscribed_topic_names.as_ref().is_none_or(Vec::is_empty);
     Some(match request.member_epoch {
         _ if request.member_id.trim().is_empty() => "MemberId can't be empty.",
@@ -32,11 +32,14 @@ fn mistake(request: &ShareGroupHeartbeatRequest) -> Option<&'static str> {
     })
 }
 
-pub(super) fn heartbeat(request: ShareGroupHeartbeatRequest, _: &mut Context) -> Call<ShareGroupHeartbeatResponse> {
+pub(super) fn heartbeat(
+    request: ShareGroupHeartbeatRequest,
+    _: &mut Context,
+) -> TranslatedRequest<ShareGroupHeartbeatResponse> {
     let response = ShareGroupHeartbeatResponse::default();
-    if let Some(message) = mistake(&request) {
+    if let Some(message) = validation_error(&request) {
         let refusal = response.with_error_code(ErrorCode::InvalidRequest as i16);
-        return Call::answered(refusal.with_error_message(Some(message.into())));
+        return TranslatedRequest::answered(refusal.with_error_message(Some(message.into())));
     }
     let names = request.subscribed_topic_names.as_ref();
     let heartbeat = wire::ShareGroupHeartbeatRequest {
@@ -46,7 +49,7 @@ pub(super) fn heartbeat(request: ShareGroupHeartbeatRequest, _: &mut Context) ->
         epoch: request.member_epoch,
         topics: names.map(|names| names.iter().map(|name| shared(name)).collect()),
     };
-    Call::new(
+    TranslatedRequest::new(
         [ExternalRequest::ShareGroupHeartbeat(heartbeat)],
         move |mut responses, cx| {
             let beat = next!(responses, ShareGroupHeartbeat);
@@ -72,8 +75,11 @@ pub(super) fn heartbeat(request: ShareGroupHeartbeatRequest, _: &mut Context) ->
     )
 }
 
-pub(super) fn describe(request: ShareGroupDescribeRequest, _: &mut Context) -> Call<ShareGroupDescribeResponse> {
-    Call::new(describing(&request.group_ids), move |mut responses, cx| {
+pub(super) fn describe(
+    request: ShareGroupDescribeRequest,
+    _: &mut Context,
+) -> TranslatedRequest<ShareGroupDescribeResponse> {
+    TranslatedRequest::new(describing(&request.group_ids), move |mut responses, cx| {
         let mut response = ShareGroupDescribeResponse::default();
         for id in request.group_ids {
             let described = match visible(next!(responses, DescribeGroups), &id, "share", cx) {

@@ -1,7 +1,7 @@
 //! DescribeShareGroupOffsets, AlterShareGroupOffsets and DeleteShareGroupOffsets (KIP-932).
 
 use super::context::{UNKNOWN, by_topic, code, shared};
-use super::{Call, Context};
+use super::{Context, TranslatedRequest};
 use kafka_protocol::messages::alter_share_group_offsets_response::{
     AlterShareGroupOffsetsResponsePartition, AlterShareGroupOffsetsResponseTopic,
 };
@@ -27,11 +27,11 @@ fn allowed_topic(api: AdminApi, name: &str, cx: &Context) -> Result<TopicId, Err
 pub(super) fn describe(
     request: DescribeShareGroupOffsetsRequest,
     _: &mut Context,
-) -> Call<DescribeShareGroupOffsetsResponse> {
+) -> TranslatedRequest<DescribeShareGroupOffsetsResponse> {
     // The broker only checks the permission and that it is the coordinator. The simulator keeps share group state
     // outside the brokers.
     let checks = (request.groups.iter()).map(|group| ExternalRequest::DescribeGroups(shared(&group.group_id)));
-    Call::new(Vec::from_iter(checks), move |mut responses, cx| {
+    TranslatedRequest::new(Vec::from_iter(checks), move |mut responses, cx| {
         let mut response = DescribeShareGroupOffsetsResponse::default();
         for wanted in request.groups {
             let group = DescribeShareGroupOffsetsResponseGroup::default().with_group_id(wanted.group_id.clone());
@@ -76,7 +76,10 @@ fn start_offsets(
     described.collect()
 }
 
-pub(super) fn alter(request: AlterShareGroupOffsetsRequest, cx: &mut Context) -> Call<AlterShareGroupOffsetsResponse> {
+pub(super) fn alter(
+    request: AlterShareGroupOffsetsRequest,
+    cx: &mut Context,
+) -> TranslatedRequest<AlterShareGroupOffsetsResponse> {
     let (mut offsets, mut results) = (Vec::new(), Vec::new());
     for own in request.topics {
         let topic = allowed_topic(AdminApi::AlterOffsetsOfTopic, &own.topic_name, cx);
@@ -99,7 +102,7 @@ pub(super) fn alter(request: AlterShareGroupOffsetsRequest, cx: &mut Context) ->
     }
     let group = shared(&request.group_id);
     let alter = ExternalRequest::AlterShareGroupOffsets(ShareOffsetsRequest { group, offsets });
-    Call::new([alter], move |mut responses, _| {
+    TranslatedRequest::new([alter], move |mut responses, _| {
         let response = AlterShareGroupOffsetsResponse::default();
         Ok(match next!(responses, AlterShareGroupOffsets) {
             ErrorCode::None => response.with_responses(results),
@@ -111,7 +114,7 @@ pub(super) fn alter(request: AlterShareGroupOffsetsRequest, cx: &mut Context) ->
 pub(super) fn delete(
     request: DeleteShareGroupOffsetsRequest,
     cx: &mut Context,
-) -> Call<DeleteShareGroupOffsetsResponse> {
+) -> TranslatedRequest<DeleteShareGroupOffsetsResponse> {
     let (group, mut offsets, mut results) = (shared(&request.group_id), Vec::new(), Vec::new());
     let mut stored = by_topic(&Vec::from_iter(cx.world.share_states().partitions_of(&group)));
     for own in request.topics {
@@ -130,7 +133,7 @@ pub(super) fn delete(
         results.push(result.with_topic_name(own.topic_name));
     }
     let delete = ExternalRequest::DeleteShareGroupOffsets(ShareOffsetsRequest { group, offsets });
-    Call::new([delete], move |mut responses, _| {
+    TranslatedRequest::new([delete], move |mut responses, _| {
         let response = DeleteShareGroupOffsetsResponse::default();
         Ok(match next!(responses, DeleteShareGroupOffsets) {
             ErrorCode::None => response.with_responses(results),

@@ -1,7 +1,7 @@
 //! Version 2 of ShareFetch and ShareAcknowledge (KIP-1206, KIP-1222), which the crate `kafka-protocol` lacks. It is
 //! version 1 with a few more bytes at known positions. A client needs it to renew a lock, and for `share.acquire.mode`.
 
-use super::{Call, Context};
+use super::{Context, TranslatedRequest};
 use bytes::{BufMut, Bytes};
 use integer_encoding::VarInt;
 use kafka_protocol::messages::ApiKey;
@@ -16,8 +16,8 @@ pub(super) fn translate(
     key: ApiKey,
     body: &[u8],
     cx: &mut Context,
-    as_version_1: impl FnOnce(Bytes, &mut Context) -> Option<Result<Call, String>>,
-) -> Option<Result<Call, String>> {
+    as_version_1: impl FnOnce(Bytes, &mut Context) -> Option<Result<TranslatedRequest, String>>,
+) -> Option<Result<TranslatedRequest, String>> {
     // After two strings and some integers, a fetch has `ShareAcquireMode`, and both APIs have `IsRenewAck`. That flag
     // is redundant: such a request has renew acknowledgements and requests no records.
     let is_fetch = key == ApiKey::ShareFetch;

@@ -2,11 +2,11 @@
 
 use super::configs::{source_code, topic_configs};
 use super::context::{by_topic, code, shared};
-use super::form::{
-    Change, Outcome, check_timeout, forward_all, invalid, keep_last, keep_last_of_all, outcome_of, refusal,
+use super::operations::missing_permission_message;
+use super::validation::{
+    AdminChange, AdminOutcome, check_timeout, forward_all, invalid, keep_last, keep_last_of_all, outcome_of, refusal,
 };
-use super::operations::needing;
-use super::{Call, Context, Responses};
+use super::{Context, Responses, TranslatedRequest};
 use kafka_protocol::ResponseError;
 use kafka_protocol::messages::alter_partition_reassignments_response::{
     ReassignablePartitionResponse, ReassignableTopicResponse,
@@ -39,18 +39,18 @@ pub(super) fn forwarded(request: ForwardedRequest, validate_only: bool) -> Exter
 }
 
 /// Takes the broker's response to the next forwarded request, and returns its error code and message.
-pub(super) fn outcome(responses: &mut Responses) -> Result<Outcome, String> {
+pub(super) fn outcome(responses: &mut Responses) -> Result<AdminOutcome, String> {
     Ok(on_wire(next!(responses, Envelope)))
 }
 
 /// The error code and the message of a result.
-pub(super) fn on_wire(result: Result<(), AdminRefusal>) -> Outcome {
+pub(super) fn on_wire(result: Result<(), AdminRefusal>) -> AdminOutcome {
     result.err().map_or((0, None), outcome_of)
 }
 
 const NAME_TWICE: &str = "Duplicate topic name.";
 
-fn creation(topic: &mut WantedTopic, cx: &Context) -> Change {
+fn creation(topic: &mut WantedTopic, cx: &Context) -> AdminChange {
     let misplaced = |message: &str| Err(refusal(ResponseError::InvalidReplicaAssignment, message));
     if let Some(index) = keep_last(&mut topic.assignments, |own| own.partition_index).first() {
         return misplaced(&format!(
@@ -73,11 +73,11 @@ fn creation(topic: &mut WantedTopic, cx: &Context) -> Change {
         replication_factor: (topic.replication_factor != -1)
             .then(|| topic.replication_factor.clamp(0, u8::MAX.into()) as u8),
         replicas: Vec::from_iter(topic.assignments.iter().map(|own| cx.brokers(&own.broker_ids))),
-        configs: configs.collect::<Result<_, Outcome>>()?,
+        configs: configs.collect::<Result<_, AdminOutcome>>()?,
     }))
 }
 
-pub(super) fn create(mut request: CreateTopicsRequest, cx: &mut Context) -> Call<CreateTopicsResponse> {
+pub(super) fn create(mut request: CreateTopicsRequest, cx: &mut Context) -> TranslatedRequest<CreateTopicsResponse> {
     let twice = keep_last(&mut request.topics, |topic| topic.name.clone());
     let creations = request
         .topics
@@ -147,7 +147,7 @@ fn with_details(result: CreatableTopicResult, wanted: &WantedTopic, cx: &Context
         .with_configs(Some(configs.collect()))
 }
 
-pub(super) fn delete(request: DeleteTopicsRequest, cx: &mut Context) -> Call<DeleteTopicsResponse> {
+pub(super) fn delete(request: DeleteTopicsRequest, cx: &mut Context) -> TranslatedRequest<DeleteTopicsResponse> {
     let named = request.topic_names.into_iter();
     let mut topics = request.topics;
     topics.extend(named.map(|name| DeleteTopicState::default().with_name(Some(name))));
@@ -157,7 +157,7 @@ pub(super) fn delete(request: DeleteTopicsRequest, cx: &mut Context) -> Call<Del
         let is_twice = twice.contains(&(topic.name.clone(), topic.topic_id));
         let id = match &topic.name {
             Some(name) => cx.topic(name),
-            None => (cx.topic_with(topic.topic_id)).filter(|id| cx.world.metadata().topics.contains_key(id)),
+            None => (cx.topic_by_uuid(topic.topic_id)).filter(|id| cx.world.metadata().topics.contains_key(id)),
         };
         let name = topic.name.clone().or(id.map(|id| cx.topic_name(id)));
         let deletion = match (&topic.name, topic.topic_id.is_nil()) {
@@ -193,7 +193,7 @@ pub(super) fn delete(request: DeleteTopicsRequest, cx: &mut Context) -> Call<Del
 pub(super) fn create_partitions(
     mut request: CreatePartitionsRequest,
     cx: &mut Context,
-) -> Call<CreatePartitionsResponse> {
+) -> TranslatedRequest<CreatePartitionsResponse> {
     let twice = keep_last(&mut request.topics, |topic| topic.name.clone());
     let changes = request.topics.iter().map(|topic| {
         if twice.contains(&topic.name) {
@@ -229,7 +229,10 @@ pub(super) fn create_partitions(
     })
 }
 
-pub(super) fn delete_records(mut request: DeleteRecordsRequest, cx: &mut Context) -> Call<DeleteRecordsResponse> {
+pub(super) fn delete_records(
+    mut request: DeleteRecordsRequest,
+    cx: &mut Context,
+) -> TranslatedRequest<DeleteRecordsResponse> {
     let lists = request.topics.iter_mut().map(|own| (&own.name, &mut own.partitions));
     keep_last_of_all(lists, |own| own.partition_index);
     let all = request
@@ -240,7 +243,7 @@ pub(super) fn delete_records(mut request: DeleteRecordsRequest, cx: &mut Context
         let before = (own.offset != -1).then_some(own.offset.cast_unsigned());
         ExternalRequest::DeleteRecords((cx.partition(cx.topic(&topic.name), own.partition_index), before))
     });
-    Call::new(Vec::from_iter(deletions), move |mut responses, _| {
+    TranslatedRequest::new(Vec::from_iter(deletions), move |mut responses, _| {
         let mut response = DeleteRecordsResponse::default();
         for topic in request.topics {
             let mut result = DeleteRecordsTopicResult::default().with_name(topic.name);
@@ -259,7 +262,7 @@ pub(super) fn delete_records(mut request: DeleteRecordsRequest, cx: &mut Context
     })
 }
 
-pub(super) fn elect_leaders(request: ElectLeadersRequest, cx: &mut Context) -> Call<ElectLeadersResponse> {
+pub(super) fn elect_leaders(request: ElectLeadersRequest, cx: &mut Context) -> TranslatedRequest<ElectLeadersResponse> {
     let (is_for_all, unclean) = (request.topic_partitions.is_none(), request.election_type == 1);
     let topics: Vec<(TopicName, Vec<i32>)> = match request.topic_partitions {
         Some(topics) => topics.into_iter().map(|own| (own.topic, own.partitions)).collect(),
@@ -316,7 +319,7 @@ pub(super) fn elect_leaders(request: ElectLeadersRequest, cx: &mut Context) -> C
 pub(super) fn reassign(
     request: AlterPartitionReassignmentsRequest,
     cx: &mut Context,
-) -> Call<AlterPartitionReassignmentsResponse> {
+) -> TranslatedRequest<AlterPartitionReassignmentsResponse> {
     let all = request
         .topics
         .iter()
@@ -333,7 +336,8 @@ pub(super) fn reassign(
             .with_allow_replication_factor_change(request.allow_replication_factor_change);
         (response.error_code, response.error_message) = check_timeout(request.timeout_ms).err().unwrap_or_default();
         if let Err(error) = cx.authorize(AdminApi::AlterPartitionReassignments, "") {
-            (response.error_code, response.error_message) = (error as i16, Some(needing("ALTER").into()));
+            (response.error_code, response.error_message) =
+                (error as i16, Some(missing_permission_message("ALTER").into()));
         }
         for topic in request.topics {
             let mut result = ReassignableTopicResponse::default().with_name(topic.name);
@@ -354,12 +358,12 @@ pub(super) fn reassign(
 pub(super) fn list_reassignments(
     request: ListPartitionReassignmentsRequest,
     _: &mut Context,
-) -> Call<ListPartitionReassignmentsResponse> {
-    Call::from_image(move |image, cx| {
+) -> TranslatedRequest<ListPartitionReassignmentsResponse> {
+    TranslatedRequest::from_image(move |image, cx| {
         if let Err(error) = cx.authorize(AdminApi::ListPartitionReassignments, "") {
             return ListPartitionReassignmentsResponse::default()
                 .with_error_code(error as i16)
-                .with_error_message(Some(needing("DESCRIBE").into()));
+                .with_error_message(Some(missing_permission_message("DESCRIBE").into()));
         }
         let wanted = request
             .topics

@@ -1,8 +1,8 @@
 //! InitProducerId, AddPartitionsToTxn, AddOffsetsToTxn, TxnOffsetCommit and EndTxn.
 
 use super::context::{UNKNOWN, micros, optional, shared};
-use super::offsets::Committing;
-use super::{Call, Context};
+use super::offsets::OffsetCommitBuilder;
+use super::{Context, TranslatedRequest};
 use kafka_protocol::ResponseError;
 use kafka_protocol::messages::add_partitions_to_txn_response::{
     AddPartitionsToTxnPartitionResult, AddPartitionsToTxnTopicResult,
@@ -24,7 +24,7 @@ const BUMPS_EPOCH: i16 = 5;
 
 /// Returns the wire code of an error. `TRANSACTION_ABORTABLE` and `PRODUCER_FENCED` become older errors for a client
 /// that does not know them.
-pub(super) fn code_in(error: ErrorCode, knows_abortable: bool, knows_fenced: bool) -> i16 {
+pub(super) fn compatible_error_code(error: ErrorCode, knows_abortable: bool, knows_fenced: bool) -> i16 {
     (match error {
         ErrorCode::TransactionAbortable if !knows_abortable => ErrorCode::InvalidTxnState,
         ErrorCode::ProducerFenced if !knows_fenced => ErrorCode::InvalidProducerEpoch,
@@ -50,19 +50,22 @@ fn numbers(error: ErrorCode, producer_id: u64, epoch: u16) -> (ProducerId, i16) 
     }
 }
 
-pub(super) fn init_producer_id(request: InitProducerIdRequest, cx: &mut Context) -> Call<InitProducerIdResponse> {
+pub(super) fn init_producer_id(
+    request: InitProducerIdRequest,
+    cx: &mut Context,
+) -> TranslatedRequest<InitProducerIdResponse> {
     let answer = |error, producer_id, epoch, cx: &Context| {
         let (producer_id, epoch) = numbers(error, producer_id, epoch);
         InitProducerIdResponse::default()
-            .with_error_code(code_in(error, cx.version >= 5, cx.version >= 4))
+            .with_error_code(compatible_error_code(error, cx.version >= 5, cx.version >= 4))
             .with_producer_id(producer_id)
             .with_producer_epoch(epoch)
     };
     if (request.producer_id.0 == -1) != (request.producer_epoch == -1) {
-        return Call::answered(answer(ErrorCode::InvalidRequest, 0, 0, cx));
+        return TranslatedRequest::answered(answer(ErrorCode::InvalidRequest, 0, 0, cx));
     }
     let Some(id) = request.transactional_id else {
-        return Call::new([ExternalRequest::InitProducerId], move |mut responses, cx| {
+        return TranslatedRequest::new([ExternalRequest::InitProducerId], move |mut responses, cx| {
             let given = next!(responses, InitProducerId);
             Ok(answer(given.error, given.producer_id, given.epoch, cx))
         });
@@ -78,7 +81,7 @@ pub(super) fn init_producer_id(request: InitProducerIdRequest, cx: &mut Context)
         timeout_us: micros(request.transaction_timeout_ms),
         current,
     };
-    Call::new([ExternalRequest::InitTransactions(init)], move |mut responses, cx| {
+    TranslatedRequest::new([ExternalRequest::InitTransactions(init)], move |mut responses, cx| {
         let given = next!(responses, InitTransactions);
         Ok(answer(given.error, given.producer_id, given.epoch, cx))
     })
@@ -89,7 +92,10 @@ fn may_write(topic: &str, cx: &Context) -> bool {
 }
 
 /// Handles AddPartitionsToTxn. If one partition is unknown or not authorized, none is added.
-pub(super) fn add_partitions(request: AddPartitionsToTxnRequest, cx: &mut Context) -> Call<AddPartitionsToTxnResponse> {
+pub(super) fn add_partitions(
+    request: AddPartitionsToTxnRequest,
+    cx: &mut Context,
+) -> TranslatedRequest<AddPartitionsToTxnResponse> {
     let topics = request.v3_and_below_topics;
     let partitions = Vec::from_iter(topics.iter().flat_map(|topic| {
         topic
@@ -109,11 +115,11 @@ pub(super) fn add_partitions(request: AddPartitionsToTxnRequest, cx: &mut Contex
         partitions: partitions.clone(),
         verify_only: false,
     };
-    Call::new(
+    TranslatedRequest::new(
         are_known.then_some(ExternalRequest::AddPartitionsToTxn(add)),
         move |mut responses, cx| {
             let error = if are_known {
-                code_in(next!(responses, AddPartitionsToTxn), false, cx.version >= 2)
+                compatible_error_code(next!(responses, AddPartitionsToTxn), false, cx.version >= 2)
             } else {
                 ResponseError::OperationNotAttempted.code()
             };
@@ -142,7 +148,10 @@ pub(super) fn add_partitions(request: AddPartitionsToTxnRequest, cx: &mut Contex
     )
 }
 
-pub(super) fn add_offsets(request: AddOffsetsToTxnRequest, _: &mut Context) -> Call<AddOffsetsToTxnResponse> {
+pub(super) fn add_offsets(
+    request: AddOffsetsToTxnRequest,
+    _: &mut Context,
+) -> TranslatedRequest<AddOffsetsToTxnResponse> {
     let AddOffsetsToTxnRequest {
         transactional_id,
         producer_id,
@@ -154,17 +163,22 @@ pub(super) fn add_offsets(request: AddOffsetsToTxnRequest, _: &mut Context) -> C
         producer: producer(&transactional_id, producer_id, producer_epoch, false),
         group: shared(&group_id),
     };
-    Call::new([ExternalRequest::AddOffsetsToTxn(add)], |mut responses, cx| {
-        Ok(AddOffsetsToTxnResponse::default().with_error_code(code_in(
-            next!(responses, AddOffsetsToTxn),
-            cx.version >= 4,
-            cx.version >= 2,
-        )))
+    TranslatedRequest::new([ExternalRequest::AddOffsetsToTxn(add)], |mut responses, cx| {
+        Ok(
+            AddOffsetsToTxnResponse::default().with_error_code(compatible_error_code(
+                next!(responses, AddOffsetsToTxn),
+                cx.version >= 4,
+                cx.version >= 2,
+            )),
+        )
     })
 }
 
-pub(super) fn commit_offsets(request: TxnOffsetCommitRequest, cx: &mut Context) -> Call<TxnOffsetCommitResponse> {
-    let (mut response, mut offsets) = (TxnOffsetCommitResponse::default(), Committing::new(cx));
+pub(super) fn commit_offsets(
+    request: TxnOffsetCommitRequest,
+    cx: &mut Context,
+) -> TranslatedRequest<TxnOffsetCommitResponse> {
+    let (mut response, mut offsets) = (TxnOffsetCommitResponse::default(), OffsetCommitBuilder::new(cx));
     for topic in request.topics {
         let id = cx.topic(&topic.name);
         offsets.begin_topic();
@@ -202,14 +216,14 @@ pub(super) fn commit_offsets(request: TxnOffsetCommitRequest, cx: &mut Context) 
         let producer = producer.clone();
         ExternalRequest::TxnOffsetCommit(Box::new(wire::TransactionalCommitRequest { producer, commit }))
     });
-    Call::new(requests, move |mut responses, cx| {
+    TranslatedRequest::new(requests, move |mut responses, cx| {
         let mut error = 0;
         for topic in &mut response.topics {
             if responses.len() > 0 {
                 error = match next!(responses, TxnOffsetCommit) {
                     // A producer does not know the errors of KIP-848.
                     ErrorCode::StaleMemberEpoch => ErrorCode::IllegalGeneration as i16,
-                    error => code_in(error, cx.version >= 4, false),
+                    error => compatible_error_code(error, cx.version >= 4, false),
                 };
             }
             let passed = topic.partitions.iter_mut().filter(|own| own.error_code == 0);
@@ -219,7 +233,7 @@ pub(super) fn commit_offsets(request: TxnOffsetCommitRequest, cx: &mut Context) 
     })
 }
 
-pub(super) fn end(request: EndTxnRequest, cx: &mut Context) -> Call<EndTxnResponse> {
+pub(super) fn end(request: EndTxnRequest, cx: &mut Context) -> TranslatedRequest<EndTxnResponse> {
     let EndTxnRequest {
         transactional_id,
         producer_id,
@@ -236,11 +250,11 @@ pub(super) fn end(request: EndTxnRequest, cx: &mut Context) -> Call<EndTxnRespon
         ),
         commit: committed,
     };
-    Call::new([ExternalRequest::EndTxn(end)], |mut responses, cx| {
+    TranslatedRequest::new([ExternalRequest::EndTxn(end)], |mut responses, cx| {
         let ended = next!(responses, EndTxn);
         let (producer_id, epoch) = numbers(ended.error, ended.producer_id, ended.epoch);
         Ok(EndTxnResponse::default()
-            .with_error_code(code_in(ended.error, cx.version >= 4, cx.version >= 2))
+            .with_error_code(compatible_error_code(ended.error, cx.version >= 4, cx.version >= 2))
             .with_producer_id(producer_id)
             .with_producer_epoch(epoch))
     })

@@ -1,6 +1,6 @@
 //! A connection of a real client, as the gateway knows it.
 
-use crate::api::{Answer, ConnectionState};
+use crate::api::{ConnectionState, ResponseBuilder};
 use partitura_engine::base::BrokerId;
 use partitura_engine::wire::ResponseBody;
 use std::collections::VecDeque;
@@ -23,18 +23,18 @@ pub(super) struct Connection {
     /// `client.id`.
     pub(super) is_in_world: bool,
     /// The in-flight requests, oldest first.
-    pub(super) calls: VecDeque<OpenCall>,
+    pub(super) calls: VecDeque<InFlightCall>,
 }
 
 /// An in-flight client request, which waits for one or more responses of the simulated broker.
-pub(super) struct OpenCall {
+pub(super) struct InFlightCall {
     awaited: usize,
     responses: Vec<ResponseBody>,
-    answer: Answer,
+    answer: ResponseBuilder,
 }
 
-impl OpenCall {
-    pub(super) fn new(awaited: usize, answer: Answer) -> Self {
+impl InFlightCall {
+    pub(super) fn new(awaited: usize, answer: ResponseBuilder) -> Self {
         Self {
             awaited,
             responses: Vec::with_capacity(awaited),
@@ -43,7 +43,7 @@ impl OpenCall {
     }
 }
 
-impl std::fmt::Debug for OpenCall {
+impl std::fmt::Debug for InFlightCall {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(f, "a call with {} of {} responses", self.responses.len(), self.awaited)
     }
@@ -60,7 +60,7 @@ impl Connection {
 
     /// Adds a broker response to the oldest in-flight call. Once the call has all its responses, removes it and returns
     /// them with its callback.
-    pub(super) fn take_response(&mut self, body: ResponseBody) -> Option<(Answer, Vec<ResponseBody>)> {
+    pub(super) fn take_response(&mut self, body: ResponseBody) -> Option<(ResponseBuilder, Vec<ResponseBody>)> {
         self.calls.front_mut()?.responses.push(body);
         let call = self.calls.pop_front_if(|call| call.responses.len() == call.awaited)?;
         Some((call.answer, call.responses))

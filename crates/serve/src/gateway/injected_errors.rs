@@ -50,7 +50,7 @@ const MAX_WAITING: usize = 1_000;
 /// broker.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct ErrorOrder {
+pub struct ErrorInjection {
     /// Kafka's name of the request, such as `Produce`.
     pub request: String,
     /// Kafka's name of the error, such as `NOT_ENOUGH_REPLICAS`.
@@ -70,7 +70,7 @@ fn once() -> u32 {
     1
 }
 
-impl ErrorOrder {
+impl ErrorInjection {
     /// Creates an injection that fails the next request of the API `request` with `error`, for any client and topic.
     pub fn new(request: &str, error: &str) -> Self {
         Self {
@@ -115,10 +115,10 @@ impl ErrorOrder {
 
 /// The pending error injections, oldest first.
 #[derive(Debug, Default)]
-pub(crate) struct InjectedErrors(Vec<(ErrorOrder, ApiKey, InjectedError)>);
+pub(crate) struct InjectedErrors(Vec<(ErrorInjection, ApiKey, InjectedError)>);
 
 impl InjectedErrors {
-    pub(super) fn add(&mut self, order: ErrorOrder) -> Result<(), String> {
+    pub(super) fn add(&mut self, order: ErrorInjection) -> Result<(), String> {
         let (key, injected) = order.check()?;
         if self.0.len() >= MAX_WAITING {
             return Err(format!("{MAX_WAITING} errors wait already"));
@@ -144,7 +144,7 @@ impl InjectedErrors {
         Some(injected)
     }
 
-    pub(crate) fn waiting(&self) -> Vec<ErrorOrder> {
+    pub(crate) fn waiting(&self) -> Vec<ErrorInjection> {
         self.0.iter().map(|(order, ..)| order.clone()).collect()
     }
 }

@@ -12,7 +12,7 @@ mod storage;
 
 pub use condition::Condition;
 pub use connection::Endpoint;
-pub use injected_errors::ErrorOrder;
+pub use injected_errors::ErrorInjection;
 pub(crate) use injected_errors::InjectedErrors;
 pub(crate) use storage::Storage;
 
@@ -21,7 +21,7 @@ use crate::records::Payloads;
 use crate::security::Scram;
 use crate::{ServeLimits, ServeVerdict, Users};
 use bytes::Bytes;
-use connection::{Connection, OpenCall};
+use connection::{Connection, InFlightCall};
 use journal_file::JournalFile;
 use partitura_engine::base::Micros;
 use partitura_engine::server::broker::Broker;
@@ -164,7 +164,7 @@ impl Gateway {
     ///
     /// # Errors
     /// If a field is invalid (the message begins with its name), or too many injections are pending.
-    pub fn inject_error(&mut self, order: ErrorOrder) -> Result<(), String> {
+    pub fn inject_error(&mut self, order: ErrorInjection) -> Result<(), String> {
         self.errors.add(order)
     }
 
@@ -216,7 +216,9 @@ impl Gateway {
         let (broker, client_id) = (connection.state.endpoint.broker, connection.state.client_id.clone());
         let is_first = !std::mem::replace(&mut connection.is_in_world, true);
         let authentication = &mut connection.state.authentication;
-        let authenticated = authentication.take_news().then(|| authentication.user().cloned());
+        let authenticated = authentication
+            .take_unreported_result()
+            .then(|| authentication.user().cloned());
         let awaited = translated
             .requests
             .iter()
@@ -225,7 +227,9 @@ impl Gateway {
         match awaited {
             // A request without a response, such as an `acks=0` write, must still release its in-flight permit.
             0 => self.outgoing.push((socket, Outgoing::Nothing)),
-            _ => connection.calls.push_back(OpenCall::new(awaited, translated.answer)),
+            _ => connection
+                .calls
+                .push_back(InFlightCall::new(awaited, translated.answer)),
         }
         if is_first {
             self.inject(ExternalInput::Open {

@@ -38,12 +38,12 @@ impl BatchRefusal {
 
 /// The remaining budget of decompressed bytes and records for the batches of one Produce request.
 #[derive(Debug)]
-pub(crate) struct Unpacking {
+pub(crate) struct DecompressionBudget {
     bytes: usize,
     records: usize,
 }
 
-impl Default for Unpacking {
+impl Default for DecompressionBudget {
     fn default() -> Self {
         Self {
             bytes: ServeLimits::UNPACKED_BYTES,
@@ -52,7 +52,7 @@ impl Default for Unpacking {
     }
 }
 
-impl Unpacking {
+impl DecompressionBudget {
     /// Validates and decodes one batch, and charges it to the budget. The payload is not stored yet.
     pub(crate) fn read(&mut self, batch: &[u8]) -> Result<ExternalBatch, BatchRefusal> {
         let header = BatchHeader::read(batch).map_err(|error| match error {

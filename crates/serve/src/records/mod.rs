@@ -10,6 +10,6 @@ mod outgoing;
 mod payloads;
 mod record;
 
-pub(crate) use incoming::{BatchRefusal, Unpacking};
+pub(crate) use incoming::{BatchRefusal, DecompressionBudget};
 pub(crate) use outgoing::write_entry;
 pub(crate) use payloads::Payloads;

@@ -17,7 +17,7 @@ pub(crate) struct Authentication {
     /// Whether SASL tokens arrive without a Kafka request header, as they do after a version 0 handshake.
     is_bare: bool,
     /// Whether an exchange has succeeded or failed, and the engine has not been told yet.
-    has_news: bool,
+    has_unreported_result: bool,
 }
 
 #[derive(Default)]
@@ -52,8 +52,8 @@ impl Authentication {
     }
 
     /// Returns whether a SASL exchange has ended since the last call, and clears that flag.
-    pub(crate) fn take_news(&mut self) -> bool {
-        std::mem::take(&mut self.has_news)
+    pub(crate) fn take_unreported_result(&mut self) -> bool {
+        std::mem::take(&mut self.has_unreported_result)
     }
 
     pub(crate) fn awaits_message(&self) -> bool {
@@ -110,13 +110,13 @@ impl Authentication {
             .inspect_err(|why| self.fail(why))?;
         self.stage = stage;
         if user.is_some() {
-            (self.user, self.has_news) = (user, true);
+            (self.user, self.has_unreported_result) = (user, true);
         }
         Ok(answer)
     }
 
     fn fail(&mut self, why: &str) {
-        (self.stage, self.user, self.has_news) = (Stage::Failed(why.to_owned()), None, true);
+        (self.stage, self.user, self.has_unreported_result) = (Stage::Failed(why.to_owned()), None, true);
     }
 }
 

@@ -15,7 +15,7 @@ use tokio::sync::mpsc::Receiver;
 const LOOKAHEAD_US: Micros = 2_000;
 /// The maximum virtual time simulated in one step, so that the server stays responsive while it catches up after a
 /// sleep.
-const LONGEST_LEAP_US: Micros = 10_000_000;
+const MAX_STEP_US: Micros = 10_000_000;
 /// The interval between memory checks. At most ten notices are printed per interval.
 const ROUND_US: Micros = 100_000;
 /// How long the server keeps reading after it is told to stop, to receive the command's last requests.
@@ -30,7 +30,7 @@ pub(super) fn now_us() -> Micros {
 type ApiCall = Box<dyn FnOnce(&mut Gateway, &Ports) + Send>;
 
 /// A message from a task of the server to the cluster's event loop.
-pub(super) enum Order {
+pub(super) enum ClusterMessage {
     Connected(SocketId, Endpoint, SocketHandle),
     Frame(SocketId, Bytes),
     /// The connection has ended. Has a reason if an error caused that.
@@ -65,7 +65,7 @@ impl Cluster {
         now_us().saturating_sub(self.gateway.world().setup().start_ms.cast_unsigned() * 1_000)
     }
 
-    pub(super) async fn run(mut self, mut inbox: Receiver<Order>) -> ServeVerdict {
+    pub(super) async fn run(mut self, mut inbox: Receiver<ClusterMessage>) -> ServeVerdict {
         let mut end_us = None;
         while end_us.is_none_or(|end_us| now_us() < end_us && !(self.sockets.is_empty() && inbox.is_empty())) {
             let next_us = self
@@ -76,31 +76,33 @@ impl Cluster {
                 .saturating_sub(LOOKAHEAD_US / 2);
             let wait = Duration::from_micros(next_us.saturating_sub(self.wall_us()).min(ROUND_US));
             let order = tokio::time::timeout(wait, inbox.recv()).await.ok().flatten();
-            let target_us = self.wall_us().min(self.gateway.world().now() + LONGEST_LEAP_US);
+            let target_us = self.wall_us().min(self.gateway.world().now() + MAX_STEP_US);
             self.gateway.advance_to(target_us);
             match order {
-                Some(Order::Connected(id, endpoint, handle)) if self.sockets.len() < ServeLimits::CONNECTIONS => {
+                Some(ClusterMessage::Connected(id, endpoint, handle))
+                    if self.sockets.len() < ServeLimits::CONNECTIONS =>
+                {
                     self.sockets.insert(id, handle);
                     self.gateway.connect(id, endpoint);
                 }
-                Some(Order::Connected(..)) => self.tell(&format!(
+                Some(ClusterMessage::Connected(..)) => self.print_notice(&format!(
                     "a connection is refused, because {} are open",
                     self.sockets.len()
                 )),
-                Some(Order::Frame(id, frame)) => self.gateway.receive(id, frame),
-                Some(Order::Ended(id, why)) => self.gateway.close(id, why),
-                Some(Order::Call(call)) => call(&mut self.gateway, &self.ports),
-                Some(Order::Stop) => end_us = Some(now_us() + DRAIN_US),
+                Some(ClusterMessage::Frame(id, frame)) => self.gateway.receive(id, frame),
+                Some(ClusterMessage::Ended(id, why)) => self.gateway.close(id, why),
+                Some(ClusterMessage::Call(call)) => call(&mut self.gateway, &self.ports),
+                Some(ClusterMessage::Stop) => end_us = Some(now_us() + DRAIN_US),
                 None => {}
             }
             // A reset restarts virtual time, so `target_us` may be stale.
             self.gateway
                 .play_events_until(target_us.min(self.wall_us()) + LOOKAHEAD_US);
             for notice in self.ports.follow(&mut self.gateway).await {
-                self.tell(&notice);
+                self.print_notice(&notice);
             }
             self.send();
-            self.look_around();
+            self.check_limits();
         }
         self.gateway.finish()
     }
@@ -109,7 +111,7 @@ impl Cluster {
         for (id, outgoing) in self.gateway.take_outgoing() {
             let Some(handle) = self.sockets.get(&id) else { continue };
             match outgoing {
-                Outgoing::Nothing => handle.read_on(),
+                Outgoing::Nothing => handle.release_permit(),
                 Outgoing::Response(frame) => {
                     if let Err(why) = handle.send(frame) {
                         self.gateway.close(id, Some(why));
@@ -119,17 +121,17 @@ impl Cluster {
                     let peer = handle.peer;
                     self.sockets.remove(&id);
                     if let Some(why) = why {
-                        self.tell(&format!("closed the connection of {peer}: {why}"));
+                        self.print_notice(&format!("closed the connection of {peer}: {why}"));
                     }
                 }
             }
         }
     }
 
-    fn look_around(&mut self) {
+    fn check_limits(&mut self) {
         if self.gateway.refusal() != self.told_refusal.as_deref() {
             self.told_refusal = self.gateway.refusal().map(str::to_owned);
-            self.tell(self.told_refusal.clone().as_deref().unwrap_or("writes are taken again"));
+            self.print_notice(self.told_refusal.clone().as_deref().unwrap_or("writes are taken again"));
         }
         if now_us() >= self.next_round_us {
             (self.next_round_us, self.notices) = (now_us() + ROUND_US, 0);
@@ -142,7 +144,7 @@ impl Cluster {
         }
     }
 
-    fn tell(&mut self, notice: &str) {
+    fn print_notice(&mut self, notice: &str) {
         use std::io::Write as _;
         self.notices += 1;
         if self.notices <= 10 {

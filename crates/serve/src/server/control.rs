@@ -1,7 +1,7 @@
 //! The operations with which a test controls a running server. The HTTP API and the in-process test cluster both use
 //! them.
 
-use super::cluster::{Order, now_us};
+use super::cluster::{ClusterMessage, now_us};
 use super::ports::Ports;
 use crate::{Condition, Gateway, ServeVerdict};
 use std::time::Duration;
@@ -9,11 +9,11 @@ use tokio::sync::{mpsc, oneshot};
 use tokio::time::Instant;
 
 /// The interval at which a condition is polled.
-const LOOK_INTERVAL: Duration = Duration::from_millis(5);
+const POLL_INTERVAL: Duration = Duration::from_millis(5);
 
 /// A handle for running calls in the cluster's event loop. Each method returns `None` if the server has stopped.
 #[derive(Debug, Clone)]
-pub(super) struct Control(pub(super) mpsc::Sender<Order>);
+pub(super) struct Control(pub(super) mpsc::Sender<ClusterMessage>);
 
 impl Control {
     /// Runs `call` in the loop of the cluster.
@@ -22,7 +22,7 @@ impl Control {
         call: impl FnOnce(&mut Gateway, &Ports) -> R + Send + 'static,
     ) -> Option<R> {
         let (reply, answer) = oneshot::channel();
-        let order = Order::Call(Box::new(|gateway, ports| _ = reply.send(call(gateway, ports))));
+        let order = ClusterMessage::Call(Box::new(|gateway, ports| _ = reply.send(call(gateway, ports))));
         self.0.send(order).await.ok()?;
         answer.await.ok()
     }
@@ -49,7 +49,7 @@ impl Control {
         loop {
             let own = condition.clone();
             match self.ask(move |gateway, _| gateway.check(&own)).await? {
-                Err(_) if began.elapsed() < limit => tokio::time::sleep(LOOK_INTERVAL).await,
+                Err(_) if began.elapsed() < limit => tokio::time::sleep(POLL_INTERVAL).await,
                 result => return Some(result.map_err(|instead| format!("after {} ms, {instead}", limit.as_millis()))),
             }
         }

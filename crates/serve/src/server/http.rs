@@ -1,9 +1,9 @@
 //! The page and the HTTP API. `docs/reference/serve.md` describes each path.
 
+use super::api_access::ApiAccess;
 use super::control::Control;
 use super::ports::Ports;
-use super::visitors::Visitors;
-use crate::{ActionError, Condition, ErrorOrder, Gateway};
+use crate::{ActionError, Condition, ErrorInjection, Gateway};
 use axum::extract::{ConnectInfo, DefaultBodyLimit, Path, Query, Request, State};
 use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use axum::middleware::{self, Next};
@@ -27,7 +27,7 @@ const WAIT_MS: u64 = 60_000;
 
 struct Api {
     control: Control,
-    visitors: Visitors,
+    visitors: ApiAccess,
 }
 
 impl Api {
@@ -62,7 +62,7 @@ fn failure(status: StatusCode, message: &str) -> Response {
     (status, Json(json!({ "error": message }))).into_response()
 }
 
-pub(super) fn router(control: Control, visitors: Visitors, page: Option<PathBuf>) -> Router {
+pub(super) fn router(control: Control, visitors: ApiAccess, page: Option<PathBuf>) -> Router {
     let api = Arc::new(Api { control, visitors });
     let router = Router::new()
         .route("/api/actions", post(act))
@@ -149,7 +149,7 @@ async fn act(State(api): State<Arc<Api>>, action: String) -> Response {
 
 async fn inject_error(State(api): State<Arc<Api>>, body: String) -> Response {
     let inject = move |gateway: &mut Gateway, _: &Ports| {
-        let taken = read(&body).and_then(|order: ErrorOrder| gateway.inject_error(order.clone()).map(|()| order));
+        let taken = read(&body).and_then(|order: ErrorInjection| gateway.inject_error(order.clone()).map(|()| order));
         or_failure(StatusCode::BAD_REQUEST, taken)
     };
     api.ask(inject).await

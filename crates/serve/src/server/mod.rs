@@ -1,5 +1,6 @@
 //! The server: ports, the wall clock, the HTTP API, and the command under test. All of it runs on one thread.
 
+mod api_access;
 mod cluster;
 mod control;
 mod http;
@@ -10,13 +11,12 @@ mod socket;
 mod status;
 mod test_cluster;
 mod tls;
-mod visitors;
 
 pub use test_cluster::TestCluster;
 pub use tls::Certificate;
 
 use crate::{Gateway, ServeLimits, ServeVerdict, Users, scenario};
-use cluster::{Cluster, Order};
+use cluster::{Cluster, ClusterMessage};
 use control::Control;
 use interruption::Interruption;
 use ports::Ports;
@@ -92,7 +92,7 @@ impl ServeOptions {
 
 /// The addresses of a server that takes requests.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Ready {
+pub struct ServerAddresses {
     /// The value for `bootstrap.servers`.
     pub bootstrap: String,
     /// The base URL of the HTTP API, without a path.
@@ -105,7 +105,7 @@ pub struct Ready {
 
 /// The result of a server that has stopped.
 #[derive(Debug, Clone)]
-pub struct Served {
+pub struct ServeOutcome {
     /// The final verdict of the run.
     pub verdict: ServeVerdict,
     /// The exit status of the command, if there was one.
@@ -116,7 +116,7 @@ pub struct Served {
 ///
 /// # Errors
 /// A mistake in the scenario, a port in use, a certificate that cannot be used, or a command that cannot be started.
-pub fn serve(mut options: ServeOptions, on_ready: impl FnOnce(&Ready)) -> Result<Served, String> {
+pub fn serve(mut options: ServeOptions, on_ready: impl FnOnce(&ServerAddresses)) -> Result<ServeOutcome, String> {
     let command = std::mem::take(&mut options.command);
     runtime()?.block_on(async {
         let server = Server::open(options).await?;
@@ -124,7 +124,7 @@ pub fn serve(mut options: ServeOptions, on_ready: impl FnOnce(&Ready)) -> Result
         on_ready(&server.ready);
         let child = start(&command, &server.ready)?;
         let (verdict, status) = server.run_until(wait(child, interrupted)).await;
-        Ok(Served { verdict, status })
+        Ok(ServeOutcome { verdict, status })
     })
 }
 
@@ -135,10 +135,10 @@ fn runtime() -> Result<Runtime, String> {
 
 /// A server whose ports are open.
 struct Server {
-    ready: Ready,
+    ready: ServerAddresses,
     control: Control,
     cluster: Cluster,
-    inbox: mpsc::Receiver<Order>,
+    inbox: mpsc::Receiver<ClusterMessage>,
     /// Keeps the temporary CA certificate file alive. It is deleted when the server is dropped.
     _authority: Option<NamedTempFile>,
 }
@@ -158,12 +158,12 @@ impl Server {
         let (brokers, control) = (gateway.world().setup().brokers, Control(orders.clone()));
         let (hosts, shared) = (
             (options.host, options.advertised_host.clone()),
-            socket::Shared::new(orders, tls),
+            socket::SharedSocketState::new(orders, tls),
         );
         let ports = Ports::open(hosts, options.port, brokers, shared).await?;
         let listener = ports.open_for_http(options.http_port).await?;
         let http_port = listener.local_addr().map_err(|error| error.to_string())?.port();
-        let visitors = visitors::Visitors::new(options.advertised_host)?;
+        let visitors = api_access::ApiAccess::new(options.advertised_host)?;
         let url = format!("http://{}", ports.address(http_port));
         let token = if options.host.is_loopback() {
             String::new()
@@ -171,7 +171,7 @@ impl Server {
             format!(";token={}", visitors.token())
         };
         let authority = authority.flatten();
-        let ready = Ready {
+        let ready = ServerAddresses {
             bootstrap: ports.bootstrap(brokers),
             page: format!("{url}/#live{token}"),
             url,
@@ -191,14 +191,14 @@ impl Server {
     async fn run_until<T>(self, end: impl Future<Output = T>) -> (ServeVerdict, T) {
         let end = async {
             let outcome = end.await;
-            _ = self.control.0.send(Order::Stop).await;
+            _ = self.control.0.send(ClusterMessage::Stop).await;
             outcome
         };
         tokio::join!(self.cluster.run(self.inbox), end)
     }
 }
 
-fn start(command: &[OsString], ready: &Ready) -> Result<Option<Child>, String> {
+fn start(command: &[OsString], ready: &ServerAddresses) -> Result<Option<Child>, String> {
     let Some((program, arguments)) = command.split_first() else {
         return Ok(None);
     };

@@ -1,7 +1,7 @@
 //! One listening port per broker. It is open while the broker's process exists, and also while its machine is powered
 //! off, so that clients get silence instead of a refused connection.
 
-use super::socket::{self, Shared};
+use super::socket::{self, SharedSocketState};
 use crate::{Endpoint, Gateway};
 use partitura_engine::base::BrokerId;
 use partitura_engine::setup::Limits;
@@ -20,7 +20,7 @@ pub(super) struct Ports {
     first: u16,
     /// The port of each broker, in broker order.
     ports: Vec<Port>,
-    shared: Arc<Shared>,
+    shared: Arc<SharedSocketState>,
 }
 
 enum Port {
@@ -61,7 +61,7 @@ impl Ports {
         (host, advertised): (IpAddr, Option<String>),
         first: u16,
         brokers: u8,
-        shared: Shared,
+        shared: SharedSocketState,
     ) -> Result<Self, String> {
         if first > u16::MAX - u16::from(Limits::MAX_BROKERS) {
             return Err(format!(

@@ -1,6 +1,6 @@
 //! One TCP connection of a Kafka client: frames in, frames out.
 
-use super::cluster::Order;
+use super::cluster::ClusterMessage;
 use crate::{Endpoint, ServeLimits};
 use bytes::Bytes;
 use partitura_engine::wire::SocketId;
@@ -23,15 +23,15 @@ const HANG_UP_INTERVAL: Duration = Duration::from_millis(20);
 const WRITE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The state that all connection tasks share.
-pub(super) struct Shared {
-    orders: Sender<Order>,
+pub(super) struct SharedSocketState {
+    orders: Sender<ClusterMessage>,
     tls: Option<TlsAcceptor>,
     last_id: AtomicU32,
     pub(super) is_short_of_memory: AtomicBool,
 }
 
-impl Shared {
-    pub(super) fn new(orders: Sender<Order>, tls: Option<TlsAcceptor>) -> Self {
+impl SharedSocketState {
+    pub(super) fn new(orders: Sender<ClusterMessage>, tls: Option<TlsAcceptor>) -> Self {
         Self {
             orders,
             tls,
@@ -56,7 +56,7 @@ struct Flow {
 
 impl SocketHandle {
     /// Releases the in-flight permit of a request that has no response.
-    pub(super) fn read_on(&self) {
+    pub(super) fn release_permit(&self) {
         self.flow.requests.add_permits(1);
     }
 
@@ -70,17 +70,17 @@ impl SocketHandle {
     }
 }
 
-pub(super) async fn serve(stream: TcpStream, peer: SocketAddr, endpoint: Endpoint, shared: Arc<Shared>) {
+pub(super) async fn serve(stream: TcpStream, peer: SocketAddr, endpoint: Endpoint, shared: Arc<SharedSocketState>) {
     _ = stream.set_nodelay(true);
     let id = SocketId(shared.last_id.fetch_add(1, Ordering::Relaxed));
     let flow = Arc::new(Flow {
-        requests: Semaphore::new(ServeLimits::OPEN_REQUESTS),
+        requests: Semaphore::new(ServeLimits::IN_FLIGHT_REQUESTS),
         unwritten_bytes: AtomicUsize::new(0),
     });
     let (responses, mut queue) = mpsc::unbounded_channel();
     _ = shared
         .orders
-        .send(Order::Connected(
+        .send(ClusterMessage::Connected(
             id,
             endpoint,
             SocketHandle {
@@ -102,7 +102,7 @@ pub(super) async fn serve(stream: TcpStream, peer: SocketAddr, endpoint: Endpoin
             _ = queue.recv() => None,
         },
     };
-    _ = shared.orders.send(Order::Ended(id, why)).await;
+    _ = shared.orders.send(ClusterMessage::Ended(id, why)).await;
 }
 
 /// Returns the stream with a second handle to its socket. That handle detects a hang-up while the stream is not being
@@ -118,7 +118,7 @@ async fn talk(
     id: SocketId,
     queue: UnboundedReceiver<Bytes>,
     flow: &Flow,
-    shared: &Shared,
+    shared: &SharedSocketState,
 ) -> Option<String> {
     let (reading, writing) = tokio::io::split(stream);
     tokio::select! {
@@ -133,7 +133,7 @@ async fn read(
     probe: &std::net::TcpStream,
     id: SocketId,
     flow: &Flow,
-    shared: &Shared,
+    shared: &SharedSocketState,
 ) -> Option<String> {
     let mut hint = match shared.tls {
         None => ". This port speaks Kafka's protocol without TLS: see --tls",
@@ -164,7 +164,7 @@ async fn read(
         if (&mut stream).take(size as u64).read_to_end(&mut frame).await.ok()? < size {
             return None;
         }
-        shared.orders.send(Order::Frame(id, frame.into())).await.ok()?;
+        shared.orders.send(ClusterMessage::Frame(id, frame.into())).await.ok()?;
     }
 }
 

@@ -1,8 +1,8 @@
 //! A cluster in the process of a Rust test.
 
 use super::control::Control;
-use super::{Ready, ServeOptions, Server};
-use crate::{Condition, ErrorOrder, ServeVerdict};
+use super::{ServeOptions, Server, ServerAddresses};
+use crate::{Condition, ErrorInjection, ServeVerdict};
 use std::sync::mpsc;
 use std::thread::JoinHandle;
 use std::time::Duration;
@@ -21,7 +21,7 @@ const ENDED: &str = "the cluster has ended";
 /// ```
 #[derive(Debug)]
 pub struct TestCluster {
-    ready: Ready,
+    ready: ServerAddresses,
     control: Control,
     runtime: Handle,
     running: Option<(oneshot::Sender<()>, JoinHandle<()>)>,
@@ -70,7 +70,7 @@ impl TestCluster {
     }
 
     /// The addresses of the cluster, and the file with its CA certificate.
-    pub fn ready(&self) -> &Ready {
+    pub fn ready(&self) -> &ServerAddresses {
         &self.ready
     }
 
@@ -88,7 +88,7 @@ impl TestCluster {
     ///
     /// # Errors
     /// If the injection is invalid, or too many are pending.
-    pub fn inject_error(&self, order: ErrorOrder) -> Result<(), String> {
+    pub fn inject_error(&self, order: ErrorInjection) -> Result<(), String> {
         let control = self.control.clone();
         self.call(async move { control.ask(|gateway, _| gateway.inject_error(order)).await })?
     }

@@ -5,7 +5,7 @@ use crate::samples::{Known, sample, with};
 use crate::share;
 use kafka_protocol::messages::{self as m, ApiKey};
 use kafka_protocol::protocol::StrBytes;
-use partitura_serve::{Condition, ErrorOrder, Outgoing, offered_versions};
+use partitura_serve::{Condition, ErrorInjection, Outgoing, offered_versions};
 use serde_json::json;
 
 fn inject(cluster: &mut Cluster, order: serde_json::Value) -> Result<(), String> {
@@ -53,7 +53,7 @@ fn each_request_that_takes_an_error_carries_it() {
     cluster.call_on(socket, &share::fetch("m", 0, topic, &[]), 1);
     for (key, versions) in offered_versions() {
         // No sample has the bytes of this error, which is 43.
-        let order = ErrorOrder::new(&format!("{key:?}"), "UNSUPPORTED_FOR_MESSAGE_FORMAT");
+        let order = ErrorInjection::new(&format!("{key:?}"), "UNSUPPORTED_FOR_MESSAGE_FORMAT");
         if cluster.gateway.inject_error(order).is_err() {
             continue;
         }
@@ -175,7 +175,7 @@ fn a_reset_returns_the_old_verdict_and_leaves_an_empty_cluster() {
     cluster.gateway.act("crash:b1").unwrap();
     cluster
         .gateway
-        .inject_error(ErrorOrder::new("Fetch", "CORRUPT_MESSAGE"))
+        .inject_error(ErrorInjection::new("Fetch", "CORRUPT_MESSAGE"))
         .unwrap();
     assert_eq!(cluster.gateway.reset(START_MS).unwrap().report.metrics.acknowledged, 1);
     assert!(

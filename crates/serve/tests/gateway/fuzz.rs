@@ -7,7 +7,7 @@ use crate::share;
 use kafka_protocol::messages::{ApiKey, InitProducerIdResponse, JoinGroupResponse, ResponseHeader};
 use kafka_protocol::protocol::Decodable;
 use partitura_engine::base::Random;
-use partitura_serve::{ErrorOrder, Outgoing, offered_versions};
+use partitura_serve::{ErrorInjection, Outgoing, offered_versions};
 use rand::RngExt;
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
@@ -118,7 +118,7 @@ fn play(seed: u64) {
             8..12 => {
                 _ = cluster
                     .gateway
-                    .inject_error(ErrorOrder::new(&format!("{key:?}"), "REQUEST_TIMED_OUT"));
+                    .inject_error(ErrorInjection::new(&format!("{key:?}"), "REQUEST_TIMED_OUT"));
             }
             1..5 => _ = cluster.gateway.act("recover"),
             5..8 => cluster.wait_ms(5_000),

@@ -7,7 +7,7 @@ use kafka_protocol::messages::{self as m, JoinGroupResponse};
 use kafka_protocol::protocol::StrBytes;
 use partitura_engine::trace::Region;
 use partitura_run::projections::Projections;
-use partitura_run::projections::system::{Party, Passage};
+use partitura_run::projections::system::{Party, RecordFlow};
 
 /// A cluster with five records, and what the picture knows of it.
 struct Watched {
@@ -89,8 +89,8 @@ impl Watched {
         let own = members.iter().find(|own| **own.at_coordinator.id() == *member.group);
         let (own, traffic) = (own.unwrap(), self.projections.system.of(Region::East));
         let partition = own.partitions.iter().next().unwrap();
-        let passage = traffic.passage(Party::Group(own.group), *partition);
-        passage.map_or(0, Passage::reached)
+        let passage = traffic.flow(Party::Group(own.group), *partition);
+        passage.map_or(0, RecordFlow::reached)
     }
 }
 

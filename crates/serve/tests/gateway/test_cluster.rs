@@ -2,7 +2,7 @@
 
 use crate::client::frame;
 use kafka_protocol::messages::{MetadataRequest, SaslHandshakeRequest};
-use partitura_serve::{Certificate, Condition, ErrorOrder, ServeOptions, TestCluster};
+use partitura_serve::{Certificate, Condition, ErrorInjection, ServeOptions, TestCluster};
 use std::io::{Read, Write};
 use std::net::TcpStream;
 use std::path::Path;
@@ -44,7 +44,7 @@ async fn it_takes_faults_and_is_as_new_after_a_reset() {
     cluster.act("crash:b1").unwrap();
     assert!(connect(&cluster).is_err() && cluster.act("crash:b9").is_err());
     cluster
-        .inject_error(ErrorOrder::new("Fetch", "CORRUPT_MESSAGE"))
+        .inject_error(ErrorInjection::new("Fetch", "CORRUPT_MESSAGE"))
         .unwrap();
     let waited = cluster.wait(Condition::FaultHit {}, Duration::from_millis(20));
     assert_eq!(waited.unwrap_err(), "after 20 ms, Fetch has yet to get CORRUPT_MESSAGE");

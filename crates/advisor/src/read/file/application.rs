@@ -5,7 +5,7 @@ use super::client_facts::ClientFacts;
 use super::key_path::{KeyPath, is_plain_name, relaxed};
 use super::pair::Pair;
 use super::placeholder;
-use super::reading::{Reading, hash};
+use super::reading::{ConfigFileReader, hash};
 use crate::cluster::Syntax;
 use crate::cluster::client_file::FilePart;
 use crate::cluster::profile::{DEFAULT_PROFILE, ProfileExpression};
@@ -30,7 +30,7 @@ pub(super) struct ApplicationFile {
 }
 
 /// The profile in a name such as `application-prod.yml` or `appsettings.Production.json`.
-fn profile_of_file(reading: &Reading) -> Option<ProfileExpression> {
+fn profile_of_file(reading: &ConfigFileReader) -> Option<ProfileExpression> {
     let (stem, _) = reading.file_name()?.rsplit_once('.')?;
     let profile = stem
         .strip_prefix("application-")
@@ -39,7 +39,7 @@ fn profile_of_file(reading: &Reading) -> Option<ProfileExpression> {
 }
 
 impl ApplicationFile {
-    pub(super) fn new(mut documents: Vec<ProfileDocument>, reading: &mut Reading) -> Self {
+    pub(super) fn new(mut documents: Vec<ProfileDocument>, reading: &mut ConfigFileReader) -> Self {
         if documents.len() > MAX_DOCUMENTS {
             documents.truncate(MAX_DOCUMENTS);
             reading.caution(format!("Only the first {MAX_DOCUMENTS} documents were read."));
@@ -80,7 +80,12 @@ impl ApplicationFile {
     }
 
     /// Starts collecting this file's client settings. `name_key` is the key that holds the application's name.
-    pub(super) fn begin<'r>(&self, name_key: &str, syntax: Syntax, reading: &'r mut Reading) -> ClientFacts<'r> {
+    pub(super) fn begin<'r>(
+        &self,
+        name_key: &str,
+        syntax: Syntax,
+        reading: &'r mut ConfigFileReader,
+    ) -> ClientFacts<'r> {
         let mut facts = ClientFacts::new(syntax, reading);
         let name = self.pairs().find(|pair| KeyPath::new(&pair.key).is(name_key));
         facts.file.origin.application = name.map(|pair| hash(&pair.value));

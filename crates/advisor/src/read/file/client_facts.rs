@@ -2,14 +2,14 @@
 
 use super::key_path::{is_plain_key, is_plain_name, is_variable, relaxed};
 use super::pair::Pair;
-use super::reading::{Reading, hash, in_line, kept_name};
+use super::reading::{ConfigFileReader, hash, in_line, supported_name};
 use crate::cluster::client_file::{ClientFact, ClientFile, ClientStatement};
 use crate::cluster::profile::ProfileExpression;
 use crate::cluster::{Notation, Role, Syntax, ValueOrigin};
 
 pub(super) const CLIENT_ROLES: [Role; 2] = [Role::Producer, Role::Consumer];
 /// Producer settings that a consumer and an admin client have too, so they do not show that there is a producer.
-pub(super) const OF_ALL_CLIENTS: [&str; 3] = ["request.timeout.ms", "retry.backoff.ms", "retries"];
+pub(super) const COMMON_CLIENT_SETTINGS: [&str; 3] = ["request.timeout.ms", "retry.backoff.ms", "retries"];
 const MAX_FACTS: usize = 2_000;
 const MAX_CONSUMERS: u32 = 10_000;
 
@@ -70,7 +70,7 @@ pub(super) fn meant_name(role: Role, spelling: &str) -> Option<&'static str> {
 
 /// A builder for a [`ClientFile`].
 pub(super) struct ClientFacts<'r> {
-    pub reading: &'r mut Reading,
+    pub reading: &'r mut ConfigFileReader,
     pub file: ClientFile,
     /// The profile conditions under which the facts added next apply.
     pub conditions: Vec<ProfileExpression>,
@@ -80,7 +80,7 @@ pub(super) struct ClientFacts<'r> {
 }
 
 impl<'r> ClientFacts<'r> {
-    pub(super) fn new(syntax: Syntax, reading: &'r mut Reading) -> Self {
+    pub(super) fn new(syntax: Syntax, reading: &'r mut ConfigFileReader) -> Self {
         let file = ClientFile {
             origin: reading.origin(),
             ..ClientFile::default()
@@ -154,7 +154,7 @@ impl<'r> ClientFacts<'r> {
                 "{name} is set again{location}, and that value counts. If these are two files, paste them one by one."
             ));
         }
-        let shows_client = !(scope.is_for_both && OF_ALL_CLIENTS.contains(&name));
+        let shows_client = !(scope.is_for_both && COMMON_CLIENT_SETTINGS.contains(&name));
         self.is_taken = true;
         self.push(
             scope,
@@ -174,7 +174,7 @@ impl<'r> ClientFacts<'r> {
     /// Records a key of a map that the framework passes to Kafka unchanged. Warns if the key misspells a supported
     /// setting.
     pub(super) fn pass_on(&mut self, scope: &ClientScope, name: &str, pair: &Pair) {
-        if let Some(name) = kept_name(scope.role, name) {
+        if let Some(name) = supported_name(scope.role, name) {
             self.set(scope, name, pair);
         } else if let Some(meant) = meant_name(scope.role, name) {
             self.ignored(

@@ -3,16 +3,16 @@
 use super::container::Container;
 use super::pair::Pair;
 use super::placeholder::{interpolate, interpolate_text};
-use super::reading::{Reading, in_line};
+use super::reading::{ConfigFileReader, in_line};
 use super::tree::Tree;
-use super::{Verdict, server};
+use super::{FormatMatch, server};
 use crate::cluster::Syntax;
 use crate::read::Refusal;
 
 /// The maximum depth of `extends`, because services can extend each other in a cycle.
 const MAX_EXTENSIONS: usize = 5;
 
-pub(super) fn read(documents: &[Tree], reading: &mut Reading) -> Verdict {
+pub(super) fn read(documents: &[Tree], reading: &mut ConfigFileReader) -> FormatMatch {
     let services = documents.iter().find_map(services)?;
     let (mut servers, mut has_redpanda) = (Vec::new(), false);
     let entries = services.entries().filter(|(name, _)| !name.starts_with("x-"));

@@ -3,7 +3,7 @@
 
 use super::key_path::is_variable;
 use super::pair::Pair;
-use super::reading::{Reading, in_line, kept_name};
+use super::reading::{ConfigFileReader, in_line, supported_name};
 use super::server::{self, Server};
 use super::{plain, quarkus, script, spring, streams, topic};
 use crate::cluster::{KafkaVersion, Notation, Role, Syntax};
@@ -32,7 +32,7 @@ const OTHER_PROGRAMS: [&str; 11] = [
     "console",
 ];
 /// A command that contains one of these strings starts a broker.
-const STARTS: [&str; 6] = [
+const START_COMMANDS: [&str; 6] = [
     "kafka-server-start",
     "docker/run",
     "docker/launch",
@@ -41,7 +41,7 @@ const STARTS: [&str; 6] = [
     "kafka_run.sh",
 ];
 /// Settings that only a broker has.
-const OF_BROKERS: [&str; 5] = [
+const BROKER_ONLY_SETTINGS: [&str; 5] = [
     "process.roles",
     "advertised.listeners",
     "advertised.host.name",
@@ -49,7 +49,7 @@ const OF_BROKERS: [&str; 5] = [
     "listeners",
 ];
 /// The settings that Kafka's sample `server.properties` sets to 1. Some images start from that file.
-pub(super) const OF_SAMPLE_FILE: [&str; 3] = [
+pub(super) const SAMPLE_FILE_SETTINGS: [&str; 3] = [
     "offsets.topic.replication.factor",
     "transaction.state.log.replication.factor",
     "transaction.state.log.min.isr",
@@ -59,9 +59,9 @@ pub(super) const OF_SAMPLE_FILE: [&str; 3] = [
 const BITNAMI_ALIASES: [&str; 5] = [
     "default.replication.factor",
     "num.partitions",
-    OF_SAMPLE_FILE[0],
-    OF_SAMPLE_FILE[1],
-    OF_SAMPLE_FILE[2],
+    SAMPLE_FILE_SETTINGS[0],
+    SAMPLE_FILE_SETTINGS[1],
+    SAMPLE_FILE_SETTINGS[2],
 ];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -157,14 +157,14 @@ impl Container {
     fn has_broker_variable(&self) -> bool {
         // Containers for tools often set such a variable to `ignored`, because the image requires it.
         self.settings()
-            .any(|(name, pair)| OF_BROKERS.contains(&name.as_str()) && pair.value != "ignored")
+            .any(|(name, pair)| BROKER_ONLY_SETTINGS.contains(&name.as_str()) && pair.value != "ignored")
     }
 
     pub(super) fn has_broker_settings(&self) -> bool {
         self.has_broker_variable()
             || self
                 .settings()
-                .any(|(name, _)| kept_name(Role::Broker, &name).is_some())
+                .any(|(name, _)| supported_name(Role::Broker, &name).is_some())
     }
 
     pub(super) fn is_kafka(&self) -> bool {
@@ -173,8 +173,8 @@ impl Container {
         if name.split(['-', '_']).any(|word| OTHER_PROGRAMS.contains(&word)) {
             return false;
         }
-        if runs(&STARTS) {
-            return self.has_broker_variable() || KAFKA_IMAGES.contains(&name) || runs(&STARTS[..1]);
+        if runs(&START_COMMANDS) {
+            return self.has_broker_variable() || KAFKA_IMAGES.contains(&name) || runs(&START_COMMANDS[..1]);
         }
         // Kafka's images are also used to run its tools. A custom script can start either a tool or a broker.
         let runs_tool = runs(&[
@@ -207,7 +207,7 @@ impl Container {
     }
 
     /// Returns the broker or controller that the container starts, with its settings.
-    pub(super) fn server(&self, reading: &mut Reading) -> Server {
+    pub(super) fn server(&self, reading: &mut ConfigFileReader) -> Server {
         let vendor = self.vendor();
         let has_cfg = self.variables.iter().any(|pair| pair.key.starts_with("KAFKA_CFG_"));
         let prefix = if vendor == Vendor::Bitnami || (vendor == Vendor::Other && has_cfg) {
@@ -227,10 +227,13 @@ impl Container {
                 (Vendor::Other, _) => false,
                 (_, has_cfg) => has_cfg,
             };
-            match kept_name(Role::Broker, &name).filter(|_| is_ignored) {
+            match supported_name(Role::Broker, &name).filter(|_| is_ignored) {
                 Some(name) => {
-                    let (location, right) = (in_line(pair.line), server.settings.notation.key(name));
-                    reading.caution(format!("This image ignores {}{location}. Write {right}.", pair.key));
+                    let (location, correct_key) = (in_line(pair.line), server.settings.notation.key(name));
+                    reading.caution(format!(
+                        "This image ignores {}{location}. Write {correct_key}.",
+                        pair.key
+                    ));
                 }
                 None => server.set(&name, pair, reading),
             }
@@ -253,7 +256,7 @@ impl Container {
         server
     }
 
-    fn add_defaults(&self, server: &mut Server, reading: &mut Reading) {
+    fn add_defaults(&self, server: &mut Server, reading: &mut ConfigFileReader) {
         let is_untouched = match self.vendor() {
             // Apache's image drops its own file as soon as one variable sets something.
             Vendor::Apache => self.settings().all(|(name, _)| name.ends_with(".opts")),
@@ -267,7 +270,7 @@ impl Container {
         if is_untouched {
             (server.id, server.is_controller) = (Some(1), true);
         }
-        for name in OF_SAMPLE_FILE {
+        for name in SAMPLE_FILE_SETTINGS {
             server.set(
                 name,
                 &Pair::from_default(&server.settings.notation.key(name), "1"),
@@ -301,7 +304,7 @@ impl Container {
     }
 
     /// Reads the topics that the container creates, with its command or with `KAFKA_CREATE_TOPICS`.
-    pub(super) fn read_topics(&self, reading: &mut Reading) {
+    pub(super) fn read_topics(&self, reading: &mut ConfigFileReader) {
         // Compose writes `$$` for the shell's `$`.
         let command = self.command.replace("$$", "$");
         script::read_topics(&command, &self.variables, |_| self.command_line, reading);
@@ -326,7 +329,7 @@ impl Container {
     }
 
     /// Reads the Kafka clients that the container's environment variables configure. `name` is the name of its service.
-    pub(super) fn read_clients(&self, name: &str, reading: &mut Reading) {
+    pub(super) fn read_clients(&self, name: &str, reading: &mut ConfigFileReader) {
         let documents = std::slice::from_ref(&self.variables);
         reading.within(name, |reading| {
             let mut verdict = spring::read(documents, self.syntax, reading)

@@ -3,12 +3,12 @@
 //! Each section is bound to one client by the application's code. So a section inherits nothing from the one above.
 
 use super::application::{self, ApplicationFile, ProfileDocument};
-use super::client_facts::{CLIENT_ROLES, ClientScope, OF_ALL_CLIENTS};
+use super::client_facts::{CLIENT_ROLES, COMMON_CLIENT_SETTINGS, ClientScope};
 use super::key_path::relaxed;
 use super::pair::Pair;
-use super::reading::Reading;
+use super::reading::ConfigFileReader;
 use super::tree::{Tree, TreeContent};
-use super::{Verdict, librdkafka, yaml};
+use super::{FormatMatch, librdkafka, yaml};
 use crate::cluster::{Notation, Role, Syntax};
 use regex_lite::{Captures, Regex};
 use std::collections::BTreeMap;
@@ -63,7 +63,7 @@ static NAMES: LazyLock<BTreeMap<String, (Role, &str)>> = LazyLock::new(|| {
         .collect()
 });
 
-pub(super) fn read(text: &str, reading: &mut Reading) -> Verdict {
+pub(super) fn read(text: &str, reading: &mut ConfigFileReader) -> FormatMatch {
     let has_word = |word| text.contains(word);
     let is_other = ["\"apiVersion\"", "\"bootstrap.servers\""].into_iter().any(has_word);
     if is_other || !["Kafka", "BootstrapServers"].into_iter().any(has_word) {
@@ -182,7 +182,7 @@ fn named_role(section: &str) -> Option<Role> {
 /// Returns the roles (producer, consumer) of the clients that a section configures.
 fn roles(section: &str, names: &[&str]) -> Vec<Role> {
     let shown = |name: &&str| match NAMES.get(&relaxed(name)) {
-        Some((role, name)) => (!OF_ALL_CLIENTS.contains(name) || *name == "retries").then_some(*role),
+        Some((role, name)) => (!COMMON_CLIENT_SETTINGS.contains(name) || *name == "retries").then_some(*role),
         None => (*name == "GroupId").then_some(Role::Consumer),
     };
     let is_client = names

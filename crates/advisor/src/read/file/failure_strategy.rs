@@ -3,13 +3,13 @@
 //! The retry topics were run with SmallRye 4.36.0 on Kafka 4.4.0.
 
 use super::pair::Pair;
-use super::reading::{Reading, in_line};
+use super::reading::{ConfigFileReader, in_line};
 
 /// The default of `delayed-retry-topic.timeout`.
 const TIMEOUT_MS: u64 = 120_000;
 
 /// Warns if a channel's settings can lose records. `setting` looks up one of the channel's settings by name.
-pub(super) fn check<'p>(setting: impl Fn(&str) -> Option<&'p Pair>, reading: &mut Reading) {
+pub(super) fn check<'p>(setting: impl Fn(&str) -> Option<&'p Pair>, reading: &mut ConfigFileReader) {
     let Some(strategy) = setting("failure-strategy").filter(|pair| pair.value == "delayed-retry-topic") else {
         return;
     };

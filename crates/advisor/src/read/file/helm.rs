@@ -1,19 +1,19 @@
 //! Values for the Helm charts of Bitnami and Confluent.
 
-use super::container::{Container, OF_SAMPLE_FILE};
+use super::container::{Container, SAMPLE_FILE_SETTINGS};
 use super::key_path::relaxed;
 use super::pair::{Pair, from_inner_properties};
-use super::reading::{Reading, in_line};
+use super::reading::{ConfigFileReader, in_line};
 use super::server::{self, Server};
 use super::topic::DeclaredTopic;
 use super::tree::Tree;
-use super::{Verdict, kubernetes, storage};
+use super::{FormatMatch, kubernetes, storage};
 use crate::cluster::{Notation, Role, Syntax};
 
 /// Keys with settings of the brokers, from the lowest precedence to the highest.
 const CONFIGURATIONS: [&str; 4] = ["config", "extraConfig", "extraConfigYaml", "overrideConfiguration"];
 /// Keys that identify Bitnami's chart from version 24 on, which configures controllers and brokers separately.
-const OF_NEW_CHART: [&str; 8] = [
+const SINCE_24: [&str; 8] = [
     "controller.replicaCount",
     "broker.replicaCount",
     "controller.controllerOnly",
@@ -24,7 +24,7 @@ const OF_NEW_CHART: [&str; 8] = [
     "overrideConfiguration",
 ];
 /// Keys that identify a chart as Kafka's. Many other charts have `controller.replicaCount` too.
-const OF_KAFKA: [&str; 9] = [
+const KAFKA_CHART_KEYS: [&str; 9] = [
     "kraft",
     "listeners.client",
     "listeners.interbroker",
@@ -78,7 +78,7 @@ impl Chart {
         let parts = [values.clone(), values.get("controller"), values.get("broker")];
         let [before, since] = [&BEFORE_32[..], &SINCE_32].map(|keys| parts.iter().any(|part| has_any(part, keys)));
         match (kafka, before, since) {
-            _ if is_old && !has_any(values, &OF_NEW_CHART) => Self::Before24,
+            _ if is_old && !has_any(values, &SINCE_24) => Self::Before24,
             (Some((4.., _)), ..) | (None, false, true) => Self::Since32,
             (Some(_), true, _) | (Some(_), _, false) | (None, true, false) => Self::From24To31,
             _ => Self::NotKnown,
@@ -97,7 +97,7 @@ impl Chart {
     }
 }
 
-pub(super) fn read(documents: &[Tree], reading: &mut Reading) -> Verdict {
+pub(super) fn read(documents: &[Tree], reading: &mut ConfigFileReader) -> FormatMatch {
     let candidates = documents
         .iter()
         .flat_map(|document| ["kafka.", "cp-kafka.", ""].map(|root| (root, document.at(root))));
@@ -160,10 +160,10 @@ fn is_bitnami(values: &Tree, is_named: bool) -> bool {
         .iter()
         .any(|pair| pair.key.starts_with("KAFKA_CFG_"));
     let is_kafka =
-        has_any(values, &OF_KAFKA) || camel_case_keys(values).next().is_some() || has_variables || has_settings;
-    let is_chart = has_counts || has_any(values, &OF_NEW_CHART) || has_any(values, &["provisioning.topics", "kraft"]);
+        has_any(values, &KAFKA_CHART_KEYS) || camel_case_keys(values).next().is_some() || has_variables || has_settings;
+    let is_chart = has_counts || has_any(values, &SINCE_24) || has_any(values, &["provisioning.topics", "kraft"]);
     // An application's own chart can have a name with "kafka", and a `replicaCount`.
-    let is_other = image.exists() && !is_kafka_image && !has_settings && !has_any(values, &OF_NEW_CHART);
+    let is_other = image.exists() && !is_kafka_image && !has_settings && !has_any(values, &SINCE_24);
     is_chart && !is_other && (is_kafka || is_kafka_image || has_both || (is_named && has_counts))
 }
 
@@ -176,7 +176,7 @@ fn configuration(tree: &Tree) -> Vec<Pair> {
     }
 }
 
-fn read_bitnami(values: &Tree, root: &str, reading: &mut Reading) {
+fn read_bitnami(values: &Tree, root: &str, reading: &mut ConfigFileReader) {
     let chart = Chart::from_values(values);
     let mut servers = if chart == Chart::Before24 {
         vec![old_chart(values, root, reading)]
@@ -234,20 +234,20 @@ fn read_bitnami(values: &Tree, root: &str, reading: &mut Reading) {
 
 /// Reads the values of Bitnami's chart before version 24, in which all nodes are alike and each common setting has its
 /// own key.
-fn old_chart(values: &Tree, root: &str, reading: &mut Reading) -> Server {
+fn old_chart(values: &Tree, root: &str, reading: &mut ConfigFileReader) -> Server {
     let mut server = Server::new(Notation::new(Syntax::NestedYaml, root));
     server.set_replicas(&values.get("replicaCount"), reading);
     storage::check_chart(values, reading);
     server.is_controller = values.at("kraft.enabled").is("true");
     // Other charts also have a `replicaCount`, but not these defaults.
-    let is_certain = camel_case_keys(values).next().is_some() || has_any(values, &OF_KAFKA);
+    let is_certain = camel_case_keys(values).next().is_some() || has_any(values, &KAFKA_CHART_KEYS);
     if is_certain && configuration(&values.get("config")).is_empty() {
         let keys = [
             "offsetsTopicReplicationFactor",
             "transactionStateLogReplicationFactor",
             "transactionStateLogMinIsr",
         ];
-        for (name, key) in OF_SAMPLE_FILE.iter().zip(keys) {
+        for (name, key) in SAMPLE_FILE_SETTINGS.iter().zip(keys) {
             server.set(name, &Pair::from_default(&format!("{root}{key}"), "1"), reading);
         }
     }
@@ -270,7 +270,7 @@ fn old_chart(values: &Tree, root: &str, reading: &mut Reading) -> Server {
     server
 }
 
-fn new_chart(chart: Chart, values: &Tree, root: &str, reading: &mut Reading) -> Vec<Server> {
+fn new_chart(chart: Chart, values: &Tree, root: &str, reading: &mut ConfigFileReader) -> Vec<Server> {
     let has_kraft = chart == Chart::Since32 || !values.at("kraft.enabled").is("false");
     let mut servers = Vec::new();
     for (part, default_count) in [("controller", 3), ("broker", 0)] {
@@ -312,7 +312,7 @@ fn new_chart(chart: Chart, values: &Tree, root: &str, reading: &mut Reading) -> 
     servers
 }
 
-fn configure(server: &mut Server, chart: Chart, values: &Tree, root: &str, reading: &mut Reading) {
+fn configure(server: &mut Server, chart: Chart, values: &Tree, root: &str, reading: &mut ConfigFileReader) {
     for key in CONFIGURATIONS {
         let tree = values.get(key);
         let syntax = if tree.text().is_empty() {
@@ -343,7 +343,7 @@ fn configure(server: &mut Server, chart: Chart, values: &Tree, root: &str, readi
 }
 
 /// Reads the values of Confluent's chart `cp-kafka`, or of an older chart with the same keys.
-fn read_confluent(values: &Tree, root: &str, reading: &mut Reading) {
+fn read_confluent(values: &Tree, root: &str, reading: &mut ConfigFileReader) {
     let mut server = Server::new(Notation::default());
     server.replicas = Some(3);
     storage::check_chart(values, reading);

@@ -3,11 +3,11 @@
 
 use super::container::Container;
 use super::pair::Pair;
-use super::reading::Reading;
+use super::reading::ConfigFileReader;
 use super::server::{self, Server};
 use super::topic::DeclaredTopic;
 use super::tree::Tree;
-use super::{Verdict, compose, helm, storage, strimzi};
+use super::{FormatMatch, compose, helm, storage, strimzi};
 use crate::cluster::{Notation, Syntax};
 use crate::read::{Refusal, commands};
 use std::collections::BTreeMap;
@@ -20,7 +20,7 @@ const MAX_VARIABLES: usize = 500;
 /// The `data` of each ConfigMap, by its name.
 type ConfigMaps = BTreeMap<String, Tree>;
 
-pub(super) fn read(documents: &[Tree], reading: &mut Reading) -> Verdict {
+pub(super) fn read(documents: &[Tree], reading: &mut ConfigFileReader) -> FormatMatch {
     let resources: Vec<Tree> = documents.iter().flat_map(resources).collect();
     // A file in a ConfigMap could have further ConfigMaps, without end.
     if resources.is_empty() || reading.is_within_part() {
@@ -102,7 +102,7 @@ fn resources(document: &Tree) -> Vec<Tree> {
 }
 
 /// Reads the files in ConfigMaps, such as an `application.yml`.
-fn read_config_maps(config_maps: &ConfigMaps, reading: &mut Reading) {
+fn read_config_maps(config_maps: &ConfigMaps, reading: &mut ConfigFileReader) {
     let mut files = Vec::new();
     for (map, data) in config_maps {
         for (name, file) in data.entries() {
@@ -168,7 +168,7 @@ fn container(tree: &Tree, config_maps: &ConfigMaps) -> Container {
 }
 
 /// Reads a resource of Confluent for Kubernetes.
-fn read_confluent(resource: &Tree, reading: &mut Reading) -> Option<Server> {
+fn read_confluent(resource: &Tree, reading: &mut ConfigFileReader) -> Option<Server> {
     let (kind, spec) = (resource.get("kind"), resource.get("spec"));
     if kind.is("KafkaTopic") {
         let name = spec.get("name").or(resource.at("metadata.name"));

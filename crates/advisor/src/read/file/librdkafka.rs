@@ -23,7 +23,7 @@ const OWN_NAMES: &str = "sasl.mechanisms sasl.username ssl.ca.location ssl.certi
     builtin.features message.copy.max.bytes";
 /// A setting that only appears in a full dump of librdkafka's configuration. A dump lists producer and consumer
 /// settings, whatever the client is.
-pub(super) const OF_DUMP: &str = "builtin.features";
+pub(super) const DUMP_MARKER: &str = "builtin.features";
 /// Names that only the Java client has.
 const JAVA_NAMES: &str = "sasl.jaas.config key.serializer value.serializer key.deserializer value.deserializer \
     ssl.truststore.location buffer.memory max.block.ms";

@@ -1,8 +1,8 @@
 //! The settings that Kafka's Java programs print when they start (`AbstractConfig.logAll`).
 
-use super::Verdict;
+use super::FormatMatch;
 use super::pair::Pair;
-use super::reading::{Reading, kept_name};
+use super::reading::{ConfigFileReader, supported_name};
 use super::server::{self, Server};
 use crate::cluster::{Client, Notation, Role, Syntax, ValueOrigin};
 use crate::read::Refusal;
@@ -13,7 +13,7 @@ const HEADING: &str = "Config values:";
 /// The maximum number of clients and brokers read from one log.
 const MAX_BLOCKS: usize = 50;
 
-pub(super) fn read(text: &str, reading: &mut Reading) -> Verdict {
+pub(super) fn read(text: &str, reading: &mut ConfigFileReader) -> FormatMatch {
     if !text.contains(HEADING) {
         return None;
     }
@@ -102,14 +102,16 @@ pub(super) fn without_list_marks(pair: &Pair) -> Pair {
     }
 }
 
-fn read_client(role: Role, pairs: &[Pair], reading: &mut Reading) -> Client {
+fn read_client(role: Role, pairs: &[Pair], reading: &mut ConfigFileReader) -> Client {
     let mut client = Client::new("", role, Notation::new(Syntax::Output, ""));
     pairs
         .iter()
         .for_each(|pair| reading.keep(&mut client.settings, &pair.key, pair));
     // With the new protocol, the log still prints the defaults of the classic one.
     if client.settings.value("group.protocol") == Some("consumer") {
-        let unused = OF_CLASSIC_GROUPS.iter().filter_map(|(name, _)| kept_name(role, name));
+        let unused = OF_CLASSIC_GROUPS
+            .iter()
+            .filter_map(|(name, _)| supported_name(role, name));
         unused.for_each(|name| client.settings.put(name, None));
     }
     client

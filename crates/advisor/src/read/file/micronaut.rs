@@ -1,15 +1,15 @@
 //! Micronaut Kafka. A named client has the settings of `kafka.*`, but not those of the client `default`
 //! (`KafkaProducerConfiguration`, 5.4).
 
-use super::Verdict;
+use super::FormatMatch;
 use super::application::{self, ApplicationFile, ProfileDocument};
-use super::client_facts::{CLIENT_ROLES, ClientFacts, ClientScope, OF_ALL_CLIENTS};
+use super::client_facts::{CLIENT_ROLES, COMMON_CLIENT_SETTINGS, ClientFacts, ClientScope};
 use super::key_path::KeyPath;
 use super::pair::Pair;
-use super::reading::{Reading, kept_name};
+use super::reading::{ConfigFileReader, supported_name};
 use crate::cluster::Syntax;
 
-pub(super) fn read(documents: &[Vec<Pair>], syntax: Syntax, reading: &mut Reading) -> Verdict {
+pub(super) fn read(documents: &[Vec<Pair>], syntax: Syntax, reading: &mut ConfigFileReader) -> FormatMatch {
     let has = |words: &str| {
         documents
             .iter()
@@ -53,7 +53,7 @@ fn read_key(facts: &mut ClientFacts, pair: &Pair) {
                 &path.map_key(),
                 pair,
             );
-            if kept_name(role, &path.map_key()).is_some_and(|name| !OF_ALL_CLIENTS.contains(&name)) {
+            if supported_name(role, &path.map_key()).is_some_and(|name| !COMMON_CLIENT_SETTINGS.contains(&name)) {
                 facts.exists(&scope("default"), pair);
             }
         }

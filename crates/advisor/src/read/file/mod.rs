@@ -1,7 +1,7 @@
 //! Reads configuration files, and files that declare a cluster.
 //!
 //! Parsing the syntax gives a tree ([`tree`]) or key-value pairs ([`pair`]). The reader of each format takes those, and
-//! writes into a [`Reading`].
+//! writes into a [`ConfigFileReader`].
 //!
 //! **Invariant:** nothing is kept from a file except values that [`crate::cluster::Settings`] has validated, numbers,
 //! and plain names.
@@ -41,19 +41,19 @@ mod yaml;
 use super::{Paste, Refusal};
 use crate::cluster::Syntax;
 use pair::Pair;
+use reading::ConfigFileReader;
 pub(super) use reading::NOTHING_CHECKED;
-use reading::Reading;
 use tree::Tree;
 
 /// The result of one format's reader: `None` if the text has another format, otherwise the name of the format or a
 /// refusal.
-type Verdict = Option<Result<&'static str, Refusal>>;
+type FormatMatch = Option<Result<&'static str, Refusal>>;
 
 /// Reads a configuration file, or a file that declares a cluster. Returns `None` if the text is not recognised as
 /// either.
 pub(super) fn read(text: &str, file_name: Option<&str>) -> Option<Result<Paste, Refusal>> {
     let text = without_fences(text.trim_start_matches('\u{feff}'));
-    let mut reading = Reading::new(file_name);
+    let mut reading = ConfigFileReader::new(file_name);
     let format = log::read(&text, &mut reading)
         .or_else(|| terraform::read(&text, &mut reading))
         .or_else(|| dotnet::read(&text, &mut reading))
@@ -73,7 +73,7 @@ fn without_fences(text: &str) -> String {
 
 /// Tries both the configuration reader and the script reader, because a script has lines that look like properties, and
 /// a compose file has commands.
-fn read_text_or_script(text: &str, file_name: Option<&str>, reading: &mut Reading) -> Verdict {
+fn read_text_or_script(text: &str, file_name: Option<&str>, reading: &mut ConfigFileReader) -> FormatMatch {
     let verdict = read_text(text, reading);
     if verdict.is_some() && yaml::form(text) == yaml::Form::Nested {
         return verdict;
@@ -89,7 +89,7 @@ fn read_text_or_script(text: &str, file_name: Option<&str>, reading: &mut Readin
         }
         return verdict;
     }
-    let mut of_script = Reading::new(file_name);
+    let mut of_script = ConfigFileReader::new(file_name);
     let script = script::read(text, &mut of_script);
     if script.is_some() {
         *reading = of_script;
@@ -98,7 +98,7 @@ fn read_text_or_script(text: &str, file_name: Option<&str>, reading: &mut Readin
 }
 
 /// Reads JSON, YAML or properties.
-fn read_text(text: &str, reading: &mut Reading) -> Verdict {
+fn read_text(text: &str, reading: &mut ConfigFileReader) -> FormatMatch {
     if text.trim_start().starts_with('{')
         && let Some(document) = Tree::from_json(text)
     {
@@ -138,14 +138,14 @@ fn read_text(text: &str, reading: &mut Reading) -> Verdict {
     }
 }
 
-fn read_documents(documents: &[Tree], syntax: Syntax, reading: &mut Reading) -> Verdict {
+fn read_documents(documents: &[Tree], syntax: Syntax, reading: &mut ConfigFileReader) -> FormatMatch {
     kubernetes::read(documents, reading)
         .or_else(|| compose::read(documents, reading))
         .or_else(|| helm::read(documents, reading))
         .or_else(|| read_pairs(&documents.iter().map(Tree::pairs).collect::<Vec<_>>(), syntax, reading))
 }
 
-fn read_pairs(documents: &[Vec<Pair>], syntax: Syntax, reading: &mut Reading) -> Verdict {
+fn read_pairs(documents: &[Vec<Pair>], syntax: Syntax, reading: &mut ConfigFileReader) -> FormatMatch {
     let verdict = spring::read(documents, syntax, reading)
         .or_else(|| quarkus::read(documents, syntax, reading))
         .or_else(|| micronaut::read(documents, syntax, reading))

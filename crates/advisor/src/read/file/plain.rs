@@ -2,13 +2,13 @@
 //! environment variables.
 
 use super::application::{self, ApplicationFile, ProfileDocument};
-use super::client_facts::{CLIENT_ROLES, ClientFacts, ClientScope, OF_ALL_CLIENTS};
+use super::client_facts::{CLIENT_ROLES, COMMON_CLIENT_SETTINGS, ClientFacts, ClientScope};
 use super::container::Container;
 use super::key_path::{KeyPath, is_variable, relaxed};
 use super::pair::{Pair, is_known_key};
-use super::reading::{Reading, in_line, kept_name};
+use super::reading::{ConfigFileReader, in_line, supported_name};
 use super::server::{self, Server};
-use super::{Verdict, librdkafka, placeholder};
+use super::{FormatMatch, librdkafka, placeholder};
 use crate::cluster::client_file::FilePart;
 use crate::cluster::{Notation, Role, Syntax};
 use crate::read::Refusal;
@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 /// Settings that only appear in a broker's file.
-const OF_BROKERS: [&str; 7] = [
+const BROKER_ONLY_SETTINGS: [&str; 7] = [
     "node.id",
     "broker.id",
     "process.roles",
@@ -101,7 +101,7 @@ pub(super) fn is_client_setting(pair: &Pair) -> bool {
     ClientKey::parse(&pair.key).is_some()
 }
 
-pub(super) fn read(documents: &[Vec<Pair>], syntax: Syntax, reading: &mut Reading) -> Verdict {
+pub(super) fn read(documents: &[Vec<Pair>], syntax: Syntax, reading: &mut ConfigFileReader) -> FormatMatch {
     let pairs: Vec<Pair> = documents
         .iter()
         .flatten()
@@ -122,7 +122,9 @@ pub(super) fn read(documents: &[Vec<Pair>], syntax: Syntax, reading: &mut Readin
         return Some(Ok("the variables of a broker"));
     }
     let is_client = has("bootstrap.servers") || has("group.id");
-    if OF_BROKERS.iter().any(|name| has(name)) || (!is_client && (has("listeners") || has("zookeeper.connect"))) {
+    if BROKER_ONLY_SETTINGS.iter().any(|name| has(name))
+        || (!is_client && (has("listeners") || has("zookeeper.connect")))
+    {
         server::describe_one(
             &Server::from_properties(&pairs, Notation::new(syntax, ""), reading),
             reading,
@@ -131,10 +133,10 @@ pub(super) fn read(documents: &[Vec<Pair>], syntax: Syntax, reading: &mut Readin
     }
     // `retries: 3` alone could be from any YAML.
     let is_evidence = |pair: &Pair| {
-        let is_setting = is_client_setting(pair) || kept_name(Role::Broker, &pair.key).is_some();
+        let is_setting = is_client_setting(pair) || supported_name(Role::Broker, &pair.key).is_some();
         let is_kafka = pair.key.ends_with("bootstrap.servers")
             || (syntax == Syntax::Properties && is_kafka_key(&pair.key))
-            || pair.key == librdkafka::OF_DUMP;
+            || pair.key == librdkafka::DUMP_MARKER;
         (is_setting && (syntax == Syntax::Properties || pair.key != "retries")) || is_kafka
     };
     if !pairs.iter().any(is_evidence) {
@@ -147,7 +149,7 @@ pub(super) fn read(documents: &[Vec<Pair>], syntax: Syntax, reading: &mut Readin
     }
     let (of_brokers, of_clients): (Vec<Pair>, Vec<Pair>) = pairs
         .into_iter()
-        .partition(|pair| kept_name(Role::Broker, &pair.key).is_some());
+        .partition(|pair| supported_name(Role::Broker, &pair.key).is_some());
     if is_client {
         for pair in &of_brokers {
             let location = in_line(pair.line);
@@ -179,7 +181,7 @@ fn is_kafka_key(key: &str) -> bool {
 }
 
 /// Reads the settings of clients, and returns the name of the format.
-pub(super) fn read_clients(pairs: Vec<Pair>, syntax: Syntax, reading: &mut Reading) -> &'static str {
+pub(super) fn read_clients(pairs: Vec<Pair>, syntax: Syntax, reading: &mut ConfigFileReader) -> &'static str {
     let keys: Vec<ClientKey> = pairs.iter().filter_map(|pair| ClientKey::parse(&pair.key)).collect();
     let any_name = |test: &dyn Fn(&str, &str) -> bool| {
         pairs.iter().any(|pair| {
@@ -191,9 +193,9 @@ pub(super) fn read_clients(pairs: Vec<Pair>, syntax: Syntax, reading: &mut Readi
     let is_librdkafka = any_name(&librdkafka::is_own) && !any_name(&|name, _| librdkafka::is_of_java(name));
     let shows = |role: Role| {
         keys.iter()
-            .any(|key| key.role == role && (key.has_role || !OF_ALL_CLIENTS.contains(&key.name)))
+            .any(|key| key.role == role && (key.has_role || !COMMON_CLIENT_SETTINGS.contains(&key.name)))
     };
-    let is_dump = has(&[librdkafka::OF_DUMP]);
+    let is_dump = has(&[librdkafka::DUMP_MARKER]);
     if is_dump {
         reading.remark("librdkafka lists the settings of both roles. A client with a group.id counts as a consumer.");
     }

@@ -1,12 +1,12 @@
 //! The channels of SmallRye Reactive Messaging, as Quarkus has them.
 
-use super::Verdict;
+use super::FormatMatch;
 use super::application::{self, ApplicationFile, ProfileDocument};
 use super::client_facts::{CLIENT_ROLES, ClientFacts, ClientScope};
 use super::failure_strategy;
 use super::key_path::{KeyPath, is_plain_name, is_variable};
 use super::pair::Pair;
-use super::reading::Reading;
+use super::reading::ConfigFileReader;
 use crate::cluster::client_file::FilePart;
 use crate::cluster::profile::ProfileExpression;
 use crate::cluster::{Role, Syntax};
@@ -17,9 +17,9 @@ const KAFKA: u8 = 1;
 const CONNECTOR: u8 = 2;
 const CHANNEL: u8 = 3;
 
-const OF_CONNECTOR: &str = "mp.messaging.connector.smallrye-kafka";
+const CONNECTOR_PREFIX: &str = "mp.messaging.connector.smallrye-kafka";
 
-pub(super) fn read(documents: &[Vec<Pair>], syntax: Syntax, reading: &mut Reading) -> Verdict {
+pub(super) fn read(documents: &[Vec<Pair>], syntax: Syntax, reading: &mut ConfigFileReader) -> FormatMatch {
     let documents = profile_documents(documents);
     let pairs = || documents.iter().flat_map(|document| &document.pairs);
     let has = |words: &str| pairs().any(|pair| KeyPath::new(&pair.key).after(words).is_some());
@@ -57,7 +57,7 @@ pub(super) fn read(documents: &[Vec<Pair>], syntax: Syntax, reading: &mut Readin
 }
 
 /// Checks each incoming channel, with the settings that hold in production.
-fn check_failure_strategies(documents: &[ProfileDocument], reading: &mut Reading) {
+fn check_failure_strategies(documents: &[ProfileDocument], reading: &mut ConfigFileReader) {
     let is_production = |document: &&ProfileDocument| {
         let mut conditions = document.conditions.iter();
         conditions.all(|condition| condition.names().iter().any(|name| *name == "prod"))
@@ -80,7 +80,7 @@ fn check_failure_strategies(documents: &[ProfileDocument], reading: &mut Reading
                 |prefix| pairs().find(|pair| KeyPath::new(&pair.key).after(prefix).is_some_and(|rest| rest.is(words)));
             pairs()
                 .find(is_own)
-                .or_else(|| shared(OF_CONNECTOR))
+                .or_else(|| shared(CONNECTOR_PREFIX))
                 .or_else(|| shared("kafka"))
         };
         failure_strategy::check(setting, reading);
@@ -165,9 +165,9 @@ fn read_channel_key(role: Role, name: &str, rest: KeyPath, pair: &Pair, facts: &
 
 fn read_shared_key(pair: &Pair, facts: &mut ClientFacts) {
     let path = KeyPath::new(&pair.key);
-    let (name, rank, words) = match (path.after("kafka"), path.after(OF_CONNECTOR)) {
+    let (name, rank, words) = match (path.after("kafka"), path.after(CONNECTOR_PREFIX)) {
         (Some(rest), _) => (rest.map_key().replace('-', "."), KAFKA, "kafka"),
-        (_, Some(rest)) => (rest.map_key(), CONNECTOR, OF_CONNECTOR),
+        (_, Some(rest)) => (rest.map_key(), CONNECTOR, CONNECTOR_PREFIX),
         _ => return,
     };
     let profile = profile_prefix(facts);

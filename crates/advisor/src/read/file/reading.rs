@@ -18,7 +18,7 @@ pub(in crate::read) const NOTHING_CHECKED: &str =
 
 /// A builder for a [`Paste`], which the readers of the file formats write into.
 #[derive(Default)]
-pub(super) struct Reading {
+pub(super) struct ConfigFileReader {
     pub cluster: Cluster,
     pub unread_lines: Vec<usize>,
     /// The number of Kafka settings in the file that the advisor does not support.
@@ -48,7 +48,7 @@ pub(super) fn in_line(line: usize) -> String {
 }
 
 /// Returns the entry for `name` in [`Role::settings`], or `None` if the setting is not supported for that role.
-pub(super) fn kept_name(role: Role, name: &str) -> Option<&'static str> {
+pub(super) fn supported_name(role: Role, name: &str) -> Option<&'static str> {
     role.settings().iter().copied().find(|known| *known == name)
 }
 
@@ -58,7 +58,7 @@ fn add_sentence(sentences: &mut Vec<String>, sentence: String) {
     }
 }
 
-impl Reading {
+impl ConfigFileReader {
     pub(super) fn new(file_name: Option<&str>) -> Self {
         Self {
             path: file_name.map(|name| name.replace('\\', "/")),
@@ -157,7 +157,7 @@ impl Reading {
 
     /// Stores `pair` in `settings` if `name` is supported for their role. Otherwise counts it as unknown.
     pub(super) fn keep(&mut self, settings: &mut Settings, name: &str, pair: &Pair) {
-        match kept_name(settings.role, name) {
+        match supported_name(settings.role, name) {
             Some(name) => settings.put(name, self.value(settings.role, name, pair, &settings.notation)),
             None => self.unknown_settings += 1,
         }

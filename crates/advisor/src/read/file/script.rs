@@ -1,15 +1,15 @@
 //! The topics that a script creates with `kafka-topics`, as a file of its own or as the command of a container.
 
 use super::pair::Pair;
-use super::reading::Reading;
+use super::reading::ConfigFileReader;
 use super::topic::DeclaredTopic;
-use super::{Verdict, shell};
+use super::{FormatMatch, shell};
 use crate::cluster::Syntax;
 use crate::read::{Refusal, commands};
 use std::collections::BTreeMap;
 
 /// Reads a whole script. `None` if it creates no topic.
-pub(super) fn read(text: &str, reading: &mut Reading) -> Verdict {
+pub(super) fn read(text: &str, reading: &mut ConfigFileReader) -> FormatMatch {
     // The error of the tool shows that the topic was not created.
     if text.contains("Error while executing") || !read_topics(text, &[], |line| line, reading) {
         return None;
@@ -28,7 +28,7 @@ pub(super) fn read_topics(
     script: &str,
     environment: &[Pair],
     line_in_file: impl Fn(usize) -> usize,
-    reading: &mut Reading,
+    reading: &mut ConfigFileReader,
 ) -> bool {
     if !script.contains("--create") {
         return false;

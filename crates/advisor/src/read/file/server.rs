@@ -3,7 +3,7 @@
 use super::key_path::is_plain_name;
 use super::pair::Pair;
 use super::placeholder::interpolate;
-use super::reading::{Reading, in_line};
+use super::reading::{ConfigFileReader, in_line};
 use super::tree::Tree;
 use crate::cluster::{
     Broker, Controllers, KafkaVersion, NodeNumber, Notation, Role, SettingValue, Settings, Syntax, ValueOrigin,
@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 /// The maximum number of nodes of one kind that a file may declare.
 pub(super) const MAX_NODES: u32 = 1_000;
 /// The settings that the controllers act on. All other settings are taken from the brokers.
-const OF_CONTROLLERS: [&str; 2] = ["broker.session.timeout.ms", "unclean.leader.election.enable"];
+const CONTROLLER_SETTINGS: [&str; 2] = ["broker.session.timeout.ms", "unclean.leader.election.enable"];
 
 /// A broker or controller process that a file configures, or several identical ones.
 #[derive(Debug, Clone)]
@@ -69,14 +69,14 @@ impl Server {
         }
     }
 
-    pub(super) fn from_properties(pairs: &[Pair], notation: Notation, reading: &mut Reading) -> Self {
+    pub(super) fn from_properties(pairs: &[Pair], notation: Notation, reading: &mut ConfigFileReader) -> Self {
         let mut server = Self::new(notation);
         pairs.iter().for_each(|pair| server.set(&pair.key, pair, reading));
         server
     }
 
     /// Applies the value of `pair` to the Kafka setting `name`.
-    pub(super) fn set(&mut self, name: &str, pair: &Pair, reading: &mut Reading) {
+    pub(super) fn set(&mut self, name: &str, pair: &Pair, reading: &mut ConfigFileReader) {
         let items = || pair.value.split(',').map(str::trim).filter(|item| !item.is_empty());
         match name {
             "node.id" | "broker.id" => self.id = pair.value.parse().ok().or(self.id),
@@ -103,7 +103,7 @@ impl Server {
     }
 
     /// Applies settings that the file writes in `notation`, and remembers that notation so that a remedy uses it too.
-    pub(super) fn set_all(&mut self, pairs: &[Pair], notation: Notation, reading: &mut Reading) {
+    pub(super) fn set_all(&mut self, pairs: &[Pair], notation: Notation, reading: &mut ConfigFileReader) {
         self.settings.notation = notation;
         for pair in pairs {
             let key = match self.settings.notation.syntax {
@@ -115,7 +115,7 @@ impl Server {
     }
 
     /// Sets the number of identical processes from `count`. Leaves it unchanged if `count` is absent.
-    pub(super) fn set_replicas(&mut self, count: &Tree, reading: &mut Reading) {
+    pub(super) fn set_replicas(&mut self, count: &Tree, reading: &mut ConfigFileReader) {
         if count.exists() {
             let pair = interpolate(&Pair::new("", count.text(), count.line));
             self.replicas = reading.count("The number of replicas", &pair, MAX_NODES);
@@ -124,12 +124,12 @@ impl Server {
 }
 
 /// Records the configuration of a single process, from a file that does not declare the whole cluster.
-pub(super) fn describe_one(server: &Server, reading: &mut Reading) {
+pub(super) fn describe_one(server: &Server, reading: &mut ConfigFileReader) {
     describe_some(std::slice::from_ref(server), reading);
 }
 
 /// Records the configuration of some of a cluster's processes, from a file that does not declare the whole cluster.
-pub(super) fn describe_some(servers: &[Server], reading: &mut Reading) {
+pub(super) fn describe_some(servers: &[Server], reading: &mut ConfigFileReader) {
     let Some(first) = servers.first() else { return };
     reading.cluster.brokers.settings = common_settings(servers, reading);
     name_brokers(servers, reading);
@@ -154,7 +154,7 @@ pub(super) fn describe_some(servers: &[Server], reading: &mut Reading) {
 }
 
 /// Records a whole cluster from all the processes that a file declares.
-pub(super) fn declare(mut servers: Vec<Server>, reading: &mut Reading) {
+pub(super) fn declare(mut servers: Vec<Server>, reading: &mut ConfigFileReader) {
     servers.retain(|server| server.replicas != Some(0));
     if servers.len() > MAX_NODES as usize {
         servers.truncate(MAX_NODES as usize);
@@ -228,7 +228,7 @@ pub(super) fn declare(mut servers: Vec<Server>, reading: &mut Reading) {
         .filter(|_| servers.iter().all(|server| server.version == first.version));
 }
 
-fn name_brokers(servers: &[Server], reading: &mut Reading) {
+fn name_brokers(servers: &[Server], reading: &mut ConfigFileReader) {
     let brokers = servers.iter().filter(|server| server.is_broker);
     let named = brokers.filter_map(|server| {
         Some((
@@ -244,7 +244,7 @@ fn name_brokers(servers: &[Server], reading: &mut Reading) {
 
 /// Returns the nodes of the cluster with the most brokers. Nodes belong to one cluster if they share a voter or a
 /// ZooKeeper server.
-fn largest_cluster(servers: Vec<Server>, reading: &mut Reading) -> Vec<Server> {
+fn largest_cluster(servers: Vec<Server>, reading: &mut ConfigFileReader) -> Vec<Server> {
     let mut clusters: Vec<Vec<Server>> = Vec::new();
     for server in servers {
         let is_with = |other: &Server| {
@@ -274,12 +274,12 @@ fn largest_cluster(servers: Vec<Server>, reading: &mut Reading) -> Vec<Server> {
     clusters.into_iter().rev().max_by_key(size).unwrap_or_default()
 }
 
-fn common_settings(servers: &[Server], reading: &mut Reading) -> Settings {
+fn common_settings(servers: &[Server], reading: &mut ConfigFileReader) -> Settings {
     for server in servers {
         if server.settings.number("min.insync.replicas") > Some(1) {
             // Strimzi gives its settings to the controllers, too.
             let is_shared = server.is_controller || server.settings.notation.syntax == Syntax::StrimziKafka;
-            reading.cluster.brokers.note_minimum(!is_shared);
+            reading.cluster.brokers.record_min_isr_source(!is_shared);
         }
     }
     let has_brokers = servers.iter().any(|server| server.is_broker);
@@ -289,7 +289,7 @@ fn common_settings(servers: &[Server], reading: &mut Reading) -> Settings {
     let mut common = Settings::new(Role::Broker, notation.unwrap_or_default());
     for name in Role::Broker.settings() {
         let is_decided =
-            OF_CONTROLLERS.contains(name) && controllers.iter().any(|one| one.settings.get(name).is_some());
+            CONTROLLER_SETTINGS.contains(name) && controllers.iter().any(|one| one.settings.get(name).is_some());
         let values: Vec<_> = (if is_decided { &controllers } else { &brokers })
             .iter()
             .map(|one| one.settings.get(name))
@@ -328,7 +328,7 @@ fn risk(name: &str, value: &str) -> i64 {
 }
 
 /// Warns that `what`, which was not read, can contain more broker settings.
-pub(super) fn caution_unread(what: &str, line: usize, reading: &mut Reading) {
+pub(super) fn caution_unread(what: &str, line: usize, reading: &mut ConfigFileReader) {
     reading.caution(format!(
         "{what}{} can set more for a broker. It was not read.",
         in_line(line)

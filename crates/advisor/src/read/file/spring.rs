@@ -1,11 +1,11 @@
 //! Spring Boot's `spring.kafka.*`, with its profiles and its relaxed binding.
 
-use super::Verdict;
+use super::FormatMatch;
 use super::application::{self, ApplicationFile, ProfileDocument};
 use super::client_facts::{CLIENT_ROLES, ClientFacts, ClientScope, meant_name};
 use super::key_path::{KeyPath, is_plain_name, relaxed};
 use super::pair::Pair;
-use super::reading::{Reading, in_line};
+use super::reading::{ConfigFileReader, in_line};
 use super::spring_stream::StreamBindings;
 use crate::cluster::client_file::ClientStatement;
 use crate::cluster::profile::{ProfileExpression, ProfileRules};
@@ -81,7 +81,7 @@ const ACK_MODES: [&str; 7] = [
     "manualimmediate",
 ];
 
-pub(super) fn read(documents: &[Vec<Pair>], syntax: Syntax, reading: &mut Reading) -> Verdict {
+pub(super) fn read(documents: &[Vec<Pair>], syntax: Syntax, reading: &mut ConfigFileReader) -> FormatMatch {
     let is_kafka = |path: KeyPath| path.after("spring.kafka").is_some();
     let is_stream = |path: KeyPath| path.after("spring.cloud.stream").is_some();
     let paths = || documents.iter().flatten().map(|pair| KeyPath::new(&pair.key));
@@ -161,7 +161,7 @@ fn is_list(path: KeyPath, words: &str) -> bool {
         .is_some_and(|rest| rest.map_key().bytes().all(|byte| byte.is_ascii_digit()))
 }
 
-fn profile_documents(documents: &[Vec<Pair>], reading: &mut Reading) -> Vec<ProfileDocument> {
+fn profile_documents(documents: &[Vec<Pair>], reading: &mut ConfigFileReader) -> Vec<ProfileDocument> {
     let mut read = Vec::new();
     for pairs in documents {
         let is_condition = |pair: &&Pair| {

@@ -20,7 +20,7 @@ const BINDER_PROPERTIES: u8 = 25;
 const DEFAULT_BINDING: u8 = 30;
 const BINDING: u8 = 35;
 /// The amount added to the rank of a setting in the environment of a named binder.
-const OF_NAMED_BINDER: u8 = 3;
+const NAMED_BINDER_BONUS: u8 = 3;
 const STREAM: &str = "spring.cloud.stream";
 
 /// The bindings and binders that a file names.
@@ -55,7 +55,7 @@ fn role_by_name(binding: &str) -> Option<Role> {
 fn binder_scope(role: Role, binder: Option<(&str, &str)>, rank: u8) -> ClientScope {
     let prefix = format!("{STREAM}.kafka.binder.{}-properties.", role.name());
     match binder {
-        Some((name, outer)) => ClientScope::named(role, name, rank + OF_NAMED_BINDER, format!("{outer}{prefix}")),
+        Some((name, outer)) => ClientScope::named(role, name, rank + NAMED_BINDER_BONUS, format!("{outer}{prefix}")),
         None => ClientScope::shared(role, rank, prefix),
     }
 }
@@ -124,7 +124,7 @@ impl StreamBindings {
         } else if let Some((binder, path)) = path.after("binders").and_then(KeyPath::split) {
             let outer = format!("{STREAM}.binders.{binder}.environment.");
             if let Some(path) = path.after("environment.spring.kafka") {
-                read_kafka_key(path, pair, Some((binder, &outer)), OF_NAMED_BINDER, facts);
+                read_kafka_key(path, pair, Some((binder, &outer)), NAMED_BINDER_BONUS, facts);
             } else if let Some(path) = path.after("environment.spring.cloud.stream.kafka.binder") {
                 read_binder_key(path, pair, Some((binder, &outer)), facts);
             }

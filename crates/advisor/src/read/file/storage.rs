@@ -1,10 +1,10 @@
 //! Warns about Kubernetes storage that does not outlive its pod.
 
 use super::container::Container;
-use super::reading::{Reading, in_line};
+use super::reading::{ConfigFileReader, in_line};
 use super::tree::Tree;
 
-fn caution(what: &str, line: usize, reading: &mut Reading) {
+fn caution(what: &str, line: usize, reading: &mut ConfigFileReader) {
     reading.caution(format!(
         "With {what}{}, a pod that is restarted has lost its data. The answers here take a node to come back with \
          its disk.",
@@ -13,7 +13,7 @@ fn caution(what: &str, line: usize, reading: &mut Reading) {
 }
 
 /// Checks the `storage` of a resource of Strimzi. JBOD has a type for each volume.
-pub(super) fn check_strimzi(storage: &Tree, reading: &mut Reading) {
+pub(super) fn check_strimzi(storage: &Tree, reading: &mut ConfigFileReader) {
     let volumes = storage.get("volumes");
     let mut kinds = std::iter::once(storage)
         .chain(volumes.items())
@@ -24,7 +24,7 @@ pub(super) fn check_strimzi(storage: &Tree, reading: &mut Reading) {
 }
 
 /// Warns if the Helm values for one kind of node disable persistence.
-pub(super) fn check_chart(values: &Tree, reading: &mut Reading) {
+pub(super) fn check_chart(values: &Tree, reading: &mut ConfigFileReader) {
     let enabled = values.at("persistence.enabled");
     if enabled.is("false") {
         caution("persistence.enabled: false", enabled.line, reading);
@@ -32,7 +32,7 @@ pub(super) fn check_chart(values: &Tree, reading: &mut Reading) {
 }
 
 /// Warns if a broker's log directory is on an `emptyDir` volume. `tree` is the entry of `container` in the `pod`.
-pub(super) fn check_pod(pod: &Tree, tree: &Tree, container: &Container, reading: &mut Reading) {
+pub(super) fn check_pod(pod: &Tree, tree: &Tree, container: &Container, reading: &mut ConfigFileReader) {
     let mut variables = container.variables.iter();
     let folders = variables.rfind(|pair| pair.key.ends_with("_LOG_DIRS") && !pair.is_unresolved());
     let has_logs = |path: &str| match folders {

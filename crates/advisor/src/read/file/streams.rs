@@ -3,15 +3,15 @@
 
 use super::key_path::relaxed;
 use super::pair::Pair;
-use super::reading::{Reading, in_line};
-use super::{Verdict, placeholder};
+use super::reading::{ConfigFileReader, in_line};
+use super::{FormatMatch, placeholder};
 
 /// Setting names that only Kafka Streams has, in lower case and without separators.
 const OWN_NAMES: [&str; 3] = ["applicationid", "numstreamthreads", "processingguarantee"];
 
 /// Adds the remarks and cautions about Kafka Streams if the file configures it. `verdict` is the result of the readers
 /// of client settings.
-pub(super) fn read(documents: &[Vec<Pair>], verdict: Verdict, reading: &mut Reading) -> Verdict {
+pub(super) fn read(documents: &[Vec<Pair>], verdict: FormatMatch, reading: &mut ConfigFileReader) -> FormatMatch {
     let keys: Vec<(String, &Pair)> = documents
         .iter()
         .flatten()

@@ -2,14 +2,14 @@
 
 use super::client_facts::client_name;
 use super::pair::Pair;
-use super::reading::Reading;
+use super::reading::ConfigFileReader;
 use super::server::{self, MAX_NODES, Server};
 use super::storage;
 use super::topic::DeclaredTopic;
 use super::tree::Tree;
 use crate::cluster::{NodePool, Notation, Syntax};
 
-pub(super) fn read(resources: &[&Tree], reading: &mut Reading) {
+pub(super) fn read(resources: &[&Tree], reading: &mut ConfigFileReader) {
     let of_kind = |kind: &'static str| {
         resources
             .iter()
@@ -48,7 +48,7 @@ pub(super) fn read(resources: &[&Tree], reading: &mut Reading) {
     }
 }
 
-fn read_kafka(resource: &Tree, has_pools: bool, reading: &mut Reading) {
+fn read_kafka(resource: &Tree, has_pools: bool, reading: &mut ConfigFileReader) {
     let kafka = resource.at("spec.kafka");
     let mut server = Server::new(Notation::default());
     server.replicas = None;
@@ -77,7 +77,7 @@ fn read_kafka(resource: &Tree, has_pools: bool, reading: &mut Reading) {
     server::declare(vec![server], reading);
 }
 
-fn read_pool(pool: &Tree, reading: &mut Reading) {
+fn read_pool(pool: &Tree, reading: &mut ConfigFileReader) {
     let (replicas, roles) = (pool.at("spec.replicas"), pool.at("spec.roles"));
     let has_role = |role: &str| roles.items().iter().any(|known| known.is(role));
     let replicas = Pair::new("", replicas.text(), replicas.line.max(pool.line));

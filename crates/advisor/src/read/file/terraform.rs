@@ -1,9 +1,9 @@
 //! Terraform's resources for topics, and for a cluster of Amazon MSK. Of expressions, only the names of
 //! variables and locals are evaluated.
 
-use super::Verdict;
+use super::FormatMatch;
 use super::pair::{Pair, from_inner_properties};
-use super::reading::{Reading, in_line};
+use super::reading::{ConfigFileReader, in_line};
 use super::server::{self, Server};
 use super::topic::DeclaredTopic;
 use super::tree::{Tree, TreeContent};
@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 /// The placeholder for a value that is not a literal.
 const EXPRESSION: &str = "${}";
 
-pub(super) fn read(text: &str, reading: &mut Reading) -> Verdict {
+pub(super) fn read(text: &str, reading: &mut ConfigFileReader) -> FormatMatch {
     let opens_block = |line: &str| {
         ["resource \"", "module \""]
             .iter()
@@ -89,7 +89,7 @@ pub(super) fn read(text: &str, reading: &mut Reading) -> Verdict {
     }))
 }
 
-fn read_topic(kind: &str, resource: &Tree, reading: &mut Reading) {
+fn read_topic(kind: &str, resource: &Tree, reading: &mut ConfigFileReader) {
     let first = |keys: &[&str]| {
         keys.iter()
             .fold(Tree::default(), |found, key| found.or(resource.get(key)))

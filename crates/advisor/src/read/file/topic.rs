@@ -1,7 +1,7 @@
 //! Topics that a file declares.
 
 use super::pair::Pair;
-use super::reading::{Reading, in_line};
+use super::reading::{ConfigFileReader, in_line};
 use super::server::MAX_NODES;
 use super::tree::Tree;
 use crate::cluster::{Notation, Syntax, Topic};
@@ -28,11 +28,11 @@ impl DeclaredTopic {
         }
     }
 
-    pub(super) fn add(&self, syntax: Syntax, reading: &mut Reading) {
+    pub(super) fn add(&self, syntax: Syntax, reading: &mut ConfigFileReader) {
         self.add_with(Notation::new(syntax, ""), reading);
     }
 
-    pub(super) fn add_with(&self, notation: Notation, reading: &mut Reading) {
+    pub(super) fn add_with(&self, notation: Notation, reading: &mut ConfigFileReader) {
         let syntax = notation.syntax;
         if check_topic_name(&self.name.value).is_err() {
             let why = if self.name.is_unresolved() {
@@ -69,7 +69,7 @@ impl DeclaredTopic {
 }
 
 /// Reads the topics in `KAFKA_CREATE_TOPICS`, written as `name:partitions:replicas,…`.
-pub(super) fn read_list(list: &Pair, reading: &mut Reading) {
+pub(super) fn read_list(list: &Pair, reading: &mut ConfigFileReader) {
     for item in list
         .value
         .split([',', ' ', '\n'])

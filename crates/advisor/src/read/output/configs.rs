@@ -1,8 +1,8 @@
 //! `kafka-configs --describe`: the settings of topics and brokers, and quotas.
 
-use super::found::Found;
+use super::found::PasteBuilder;
 use super::lines::Line;
-use super::{Reader, Section, values};
+use super::{OutputReader, Section, values};
 use crate::cluster::{Controllers, NodeNumber, Notation, Quota, Role, Settings, Topic, ValueOrigin};
 
 const TOOL: &str = "kafka-configs";
@@ -40,7 +40,7 @@ impl ConfigList {
     }
 
     /// Reads `name=value sensitive=false synonyms={SOURCE:name=value, …}`. The first synonym is the one that counts.
-    fn add(&mut self, text: &str, found: &mut Found) {
+    fn add(&mut self, text: &str, found: &mut PasteBuilder) {
         let Some((name, rest)) = text.trim_ascii().split_once('=') else {
             return;
         };
@@ -63,7 +63,10 @@ impl ConfigList {
             && name == "min.insync.replicas"
             && value != "1"
         {
-            found.cluster.brokers.note_minimum(source == "STATIC_BROKER_CONFIG");
+            found
+                .cluster
+                .brokers
+                .record_min_isr_source(source == "STATIC_BROKER_CONFIG");
         }
         match &mut self.owner {
             Owner::Topic(topic) => _ = found.set(&mut topic.settings, name, value, origin),
@@ -80,7 +83,7 @@ impl ConfigList {
         }
     }
 
-    pub(super) fn close(self, found: &mut Found) {
+    pub(super) fn close(self, found: &mut PasteBuilder) {
         match self.owner {
             Owner::Topic(mut topic) => {
                 // Users often paste only some lines of the long list.
@@ -93,7 +96,7 @@ impl ConfigList {
     }
 }
 
-impl<'a> Reader<'a> {
+impl<'a> OutputReader<'a> {
     pub(super) fn read_configs(&mut self, line: &'a Line<'a>, body: &'a str) -> bool {
         if self.read_configs_title(line) {
             return true;
@@ -105,7 +108,7 @@ impl<'a> Reader<'a> {
                 Some(name) => Owner::Topic(Topic::new(name, Notation::default())),
                 None if self.command.is_about_brokers() => Owner::brokers(None),
                 None => {
-                    self.found.damaged(TOOL, line.number);
+                    self.found.mark_unreadable(TOOL, line.number);
                     self.found
                         .caution("A line of kafka-configs counts only below the title that says whose it is.");
                     return true;
@@ -164,7 +167,7 @@ impl<'a> Reader<'a> {
         let has_defaults = start.ends_with("All c");
         let owner = match kind {
             "topic" | "topics" if values::topic_name(name).is_none() => {
-                self.found.damaged(TOOL, line.number);
+                self.found.mark_unreadable(TOOL, line.number);
                 self.begin(front, Section::Configs(ConfigList::new(Owner::Other, false)));
                 return true;
             }
@@ -192,7 +195,7 @@ impl<'a> Reader<'a> {
 }
 
 /// Records the producer and consumer byte-rate quotas of `entity`. Returns whether there were any.
-fn add_quotas(entity: &str, quotas: &str, found: &mut Found) -> bool {
+fn add_quotas(entity: &str, quotas: &str, found: &mut PasteBuilder) -> bool {
     let quota = |pair: &str| {
         let (role, rate) = match pair.trim().split_once('=')? {
             ("producer_byte_rate", rate) => (Role::Producer, rate),

@@ -3,9 +3,9 @@
 //! A large paste has 20,000 of these lines, so each line is scanned once and only its lists are allocated. A value ends
 //! where the next label begins, so it does not matter whether the tabs survived the paste.
 
-use super::found::Found;
+use super::found::PasteBuilder;
 use super::lines::{Line, Prefix};
-use super::{Reader, Section, values};
+use super::{OutputReader, Section, values};
 use crate::cluster::{KafkaVersion, NodeNumber, Notation, Partition, Topic, ValueOrigin};
 use partitura_engine::setup::Setting;
 
@@ -178,7 +178,7 @@ fn is_end_of_partition(line: &str) -> bool {
     !line.trim_ascii().is_empty() && words.all(is_piece)
 }
 
-impl<'a> Reader<'a> {
+impl<'a> OutputReader<'a> {
     /// Reads a line of `kafka-topics --describe` with its continuation lines, if a terminal has wrapped it. Returns
     /// whether the line is from that tool.
     pub(super) fn read_describe(&mut self, line: &'a Line<'a>) -> bool {
@@ -218,7 +218,7 @@ impl<'a> Reader<'a> {
                 add_topic(&entry, self.is_from_zookeeper(&entry), &mut self.found)
             };
             if is_read.is_none() {
-                self.found.damaged(TOOL, line.number);
+                self.found.mark_unreadable(TOOL, line.number);
             }
             if let (Some("true"), Some(name)) = (entry.get(Label::Deletion), entry.get(Label::Topic))
                 && is_read.is_some()
@@ -323,7 +323,7 @@ impl<'a> Reader<'a> {
     }
 }
 
-fn add_topic(entry: &Entry, is_from_zookeeper: bool, found: &mut Found) -> Option<()> {
+fn add_topic(entry: &Entry, is_from_zookeeper: bool, found: &mut PasteBuilder) -> Option<()> {
     let mut topic = Topic::new(entry.get(Label::Topic)?, Notation::default());
     let number = |label| Some(values::first_word(entry.get(label)?).0);
     topic.partition_count = Some(values::partition_count(number(Label::PartitionCount)?)?);
@@ -358,7 +358,7 @@ fn add_topic(entry: &Entry, is_from_zookeeper: bool, found: &mut Found) -> Optio
 
 /// Reads `a=1,b=x,y`, in which a value can have commas. Returns whether the list is complete and its values are
 /// readable.
-fn read_settings(list: &str, origin: ValueOrigin, topic: &mut Topic, found: &mut Found) -> bool {
+fn read_settings(list: &str, origin: ValueOrigin, topic: &mut Topic, found: &mut PasteBuilder) -> bool {
     let mut is_whole = !list.ends_with([',', '.', '…', '>', '$']);
     for piece in list.split([',', ' ', '\t']) {
         if let Some((name, value)) = piece.split_once('=') {

@@ -5,7 +5,7 @@ use super::group_readings::GroupReadings;
 use super::json::Plans;
 use super::topic_drafts::TopicDrafts;
 use crate::cluster::{Cluster, KafkaVersion, Leader, NodeNumber, NotKept, Partition, Role, Settings, ValueOrigin};
-use crate::load::USUAL_SECONDS;
+use crate::load::DEFAULT_INTERVAL_SECONDS;
 use crate::read::{Paste, Refusal, commands};
 use partitura_format::listed;
 use std::collections::BTreeSet;
@@ -17,7 +17,7 @@ const MAX_NAMED_LINES: usize = 5;
 
 /// The data parsed so far from the tool outputs in a paste.
 #[derive(Default)]
-pub(super) struct Found {
+pub(super) struct PasteBuilder {
     /// The cluster without its topics and groups, which `finish` adds.
     pub(super) cluster: Cluster,
     pub(super) topics: TopicDrafts,
@@ -25,7 +25,7 @@ pub(super) struct Found {
     pub(super) plans: Plans,
     pub(super) widths: LineWidths,
     /// The duration of the last `sleep` command in the paste.
-    pub(super) seconds: Option<u32>,
+    pub(super) sleep_seconds: Option<u32>,
     /// The brokers with a replica that a tool calls offline.
     pub(super) offline: BTreeSet<NodeNumber>,
     /// The brokers that run, if a tool has listed all of them.
@@ -46,7 +46,7 @@ pub(super) struct Found {
     lines_without_isr: Vec<usize>,
 }
 
-impl Found {
+impl PasteBuilder {
     /// Records that output of `tool` was read successfully.
     pub(super) fn read_from(&mut self, tool: &'static str) {
         if !self.tools.contains(&tool) {
@@ -55,15 +55,15 @@ impl Found {
     }
 
     /// Records that the text comes from `tool`, even if none of it can be read.
-    pub(super) fn saw(&mut self, tool: &'static str) {
+    pub(super) fn mark_seen(&mut self, tool: &'static str) {
         if !self.is_in_comment {
             self.seen_tool.get_or_insert(tool);
         }
     }
 
     /// Records that line number `line` comes from `tool` but cannot be read.
-    pub(super) fn damaged(&mut self, tool: &'static str, line: usize) {
-        self.saw(tool);
+    pub(super) fn mark_unreadable(&mut self, tool: &'static str, line: usize) {
+        self.mark_seen(tool);
         self.unread_lines.push(line);
     }
 
@@ -103,7 +103,7 @@ impl Found {
             .to_owned()
     }
 
-    /// Adds a remark for the user if `topic` is the placeholder name from [`Found::topic_name`].
+    /// Adds a remark for the user if `topic` is the placeholder name from [`PasteBuilder::topic_name`].
     pub(super) fn remark_if_nameless(&mut self, topic: &str) {
         if topic == NAMELESS_TOPIC {
             self.remark("The output does not name its topic, so it is called “topic”. Paste its command, too.");
@@ -140,7 +140,7 @@ impl Found {
         if is_added {
             self.read_from(tool);
         } else {
-            self.damaged(tool, line);
+            self.mark_unreadable(tool, line);
             if is_offline {
                 self.caution("A line that could not be read shows a partition without a leader. It is offline.");
             }
@@ -164,7 +164,7 @@ impl Found {
         self.mark_stopped_brokers();
         self.name_brokers_without_replicas(&proposed_brokers);
         if !self.cluster.groups.is_empty() {
-            self.cluster.seconds_between_readings = self.seconds;
+            self.cluster.seconds_between_readings = self.sleep_seconds;
         }
         self.add_last_remarks();
         Some(Ok(Paste {
@@ -243,9 +243,9 @@ impl Found {
                  the lag of those topics, come from the fuller reading. Those topics have no rates.",
             );
         }
-        if has_two && self.seconds.is_none() {
+        if has_two && self.sleep_seconds.is_none() {
             self.remark(&format!(
-                "The text has two readings of a group and no sleep, so {USUAL_SECONDS} s between them are assumed \
+                "The text has two readings of a group and no sleep, so {DEFAULT_INTERVAL_SECONDS} s between them are assumed \
                  unless you give the time."
             ));
         }

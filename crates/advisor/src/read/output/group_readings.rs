@@ -1,7 +1,7 @@
 //! Collects the readings of consumer groups in a paste, row by row. A reading is what one run of a tool reports about
 //! one group.
 
-use super::found::Found;
+use super::found::PasteBuilder;
 use crate::cluster::{Group, GroupState, PartitionOffsets};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -97,12 +97,12 @@ impl GroupReadings {
         self.last_named = None;
     }
 
-    pub(super) fn add_to(mut self, found: &mut Found) {
+    pub(super) fn add_to(mut self, found: &mut PasteBuilder) {
         self.close();
         for reading in self.closed {
             let group = reading.finish(found);
             match found.cluster.groups.get_mut(&group.name) {
-                Some(known) if found.seconds.is_some() => known.merge_after_sleep(group),
+                Some(known) if found.sleep_seconds.is_some() => known.merge_after_sleep(group),
                 Some(known) => known.merge(group),
                 None => _ = found.cluster.groups.insert(group.name.clone(), group),
             }
@@ -137,7 +137,7 @@ impl GroupReading {
         }
     }
 
-    fn finish(self, found: &mut Found) -> Group {
+    fn finish(self, found: &mut PasteBuilder) -> Group {
         let (named, busy) = (self.numbers.len() as u32, self.busy.len() as u32);
         let counted = self.member_count.map(|count| count.max(named));
         let members = counted.or((!self.lacks_owners).then_some(named));

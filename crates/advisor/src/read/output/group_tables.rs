@@ -1,10 +1,10 @@
 //! What `kafka-consumer-groups` of all versions, rpk and kafkactl print about consumer groups.
 
 use super::command::Command;
-use super::found::Found;
+use super::found::PasteBuilder;
 use super::lines::{Line, Prefix};
 use super::table::{Header, cells};
-use super::{Reader, Section, values};
+use super::{OutputReader, Section, values};
 use crate::cluster::{GroupState, PartitionOffsets};
 use std::collections::BTreeMap;
 
@@ -44,7 +44,7 @@ struct OffsetRow<'a> {
     owner: &'a [&'a str],
 }
 
-impl<'a> Reader<'a> {
+impl<'a> OutputReader<'a> {
     pub(super) fn group_table(&mut self, header: &Header) -> Option<Section> {
         if let Some(name) = left_out_table(header, &self.command) {
             self.found.left_out.get_or_insert(name);
@@ -64,7 +64,8 @@ impl<'a> Reader<'a> {
         } else {
             return None;
         };
-        self.found.saw(if tool == KAFKA { KAFKA } else { "a tool for groups" });
+        self.found
+            .mark_seen(if tool == KAFKA { KAFKA } else { "a tool for groups" });
         let groups = &mut self.found.groups;
         if !matches!(rows, Rows::Assignments(_)) {
             groups.close_tables();
@@ -137,7 +138,7 @@ impl<'a> Reader<'a> {
         self.begin(front, Section::None);
         self.found.groups.close();
         let (Some(name), Some(state)) = (values::group_name(name), value("STATE").and_then(group_state)) else {
-            self.found.damaged("rpk group describe", line.number);
+            self.found.mark_unreadable("rpk group describe", line.number);
             return true;
         };
         let reading = self.found.groups.reading(name);
@@ -196,7 +197,7 @@ fn group_state(word: &str) -> Option<GroupState> {
 
 /// Reads a row of `kafka-consumer-groups` whose header `grep` has removed. Returns `false` unless its offsets and lag
 /// are consistent.
-pub(super) fn read_row_without_header(row: &str, command: &Command, found: &mut Found) -> bool {
+pub(super) fn read_row_without_header(row: &str, command: &Command, found: &mut PasteBuilder) -> bool {
     const COLUMNS: [&str; 9] = [
         "GROUP",
         "TOPIC",
@@ -246,7 +247,7 @@ fn adds_up(committed: &str, end: &str, lag: &str) -> bool {
 }
 
 impl GroupTable {
-    pub(super) fn read_row(&mut self, row: &str, found: &mut Found) -> bool {
+    pub(super) fn read_row(&mut self, row: &str, found: &mut PasteBuilder) -> bool {
         // Kafka 0.9 has commas between its cells.
         let cells: Vec<&str> = cells(row).into_iter().map(|cell| cell.trim_end_matches(',')).collect();
         let read = match &mut self.rows {
@@ -311,7 +312,7 @@ impl GroupTable {
         })
     }
 
-    fn read_offsets(&self, cells: &[&str], found: &mut Found) -> Option<()> {
+    fn read_offsets(&self, cells: &[&str], found: &mut PasteBuilder) -> Option<()> {
         let has_group = self.header.column_index("GROUP") == Some(0);
         if self.header.has("GROUP") && !has_group {
             return None;
@@ -343,7 +344,7 @@ impl GroupTable {
         Some(())
     }
 
-    fn read_touching_offsets(&self, row: &str, found: &mut Found) -> Option<()> {
+    fn read_touching_offsets(&self, row: &str, found: &mut PasteBuilder) -> Option<()> {
         let cells = self.header.cells_by_position(row)?;
         let cell = |name| cells.get(self.header.column_index(name)?).copied();
         adds_up(cell("CURRENT-OFFSET")?, cell("LOG-END-OFFSET")?, cell("LAG")?)
@@ -352,7 +353,7 @@ impl GroupTable {
 
     /// Reads a row of `--members`. The instance id and the client id can be empty, so cells are located relative to the
     /// host.
-    fn read_member(&self, row: &str, cells: &[&str], found: &mut Found) -> Option<()> {
+    fn read_member(&self, row: &str, cells: &[&str], found: &mut PasteBuilder) -> Option<()> {
         let has_group = self.header.has("GROUP");
         let with_slash = cells
             .iter()
@@ -384,7 +385,7 @@ impl GroupTable {
     }
 
     /// Reads a row of `--state`: `billing localhost:9094 (3) range Stable 2`. An empty group has no strategy.
-    fn read_state(&self, cells: &[&str], found: &mut Found) -> Option<()> {
+    fn read_state(&self, cells: &[&str], found: &mut PasteBuilder) -> Option<()> {
         let id = cells
             .iter()
             .position(|cell| cell.ends_with(')') && cell.contains('('))?;
@@ -408,7 +409,12 @@ impl GroupTable {
 
 /// Reads a row of kafkactl's member table. The table has no member ids, so two rows with the same client and topic
 /// count as two members.
-fn read_assignment(group: &str, cells: &[&str], seen: &mut BTreeMap<String, u32>, found: &mut Found) -> Option<()> {
+fn read_assignment(
+    group: &str,
+    cells: &[&str],
+    seen: &mut BTreeMap<String, u32>,
+    found: &mut PasteBuilder,
+) -> Option<()> {
     let [client @ .., topic, partitions] = cells else {
         return None;
     };

@@ -1,8 +1,8 @@
 //! Outputs in JSON: plans for a reassignment, and `kcat -L -J`.
 
-use super::found::Found;
+use super::found::PasteBuilder;
 use super::lines::{Line, Prefix};
-use super::{Reader, Section, kcat, values};
+use super::{OutputReader, Section, kcat, values};
 use crate::cluster::{Leader, NodeNumber, Partition};
 use serde::Deserialize;
 use std::cell::OnceCell;
@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 const TOOL: &str = "kafka-reassign-partitions";
 
 /// The state of the search for JSON objects in a paste, which avoids scanning a line twice.
-pub(super) struct Search<'a> {
+pub(super) struct JsonSearch<'a> {
     text: &'a str,
     has_partitions: OnceCell<bool>,
     /// The last line number of the latest object that was not recognised. The search skips all lines up to this one.
@@ -20,7 +20,7 @@ pub(super) struct Search<'a> {
     title: PlanKind,
 }
 
-impl<'a> Search<'a> {
+impl<'a> JsonSearch<'a> {
     pub(super) fn new(text: &'a str) -> Self {
         Self {
             text,
@@ -96,7 +96,7 @@ impl Plans {
     }
 
     /// Adds the current replica assignment to `found` if the paste has it, and otherwise the planned one.
-    pub(super) fn add_to(self, found: &mut Found) {
+    pub(super) fn add_to(self, found: &mut PasteBuilder) {
         let Some(best) = self.plans.iter().map(|(kind, ..)| *kind).max() else {
             return;
         };
@@ -130,7 +130,7 @@ impl Plans {
     }
 }
 
-impl<'a> Reader<'a> {
+impl<'a> OutputReader<'a> {
     /// Reads a JSON object that begins in `line`, or the title of a reassignment plan. Returns whether either was
     /// recognised.
     pub(super) fn read_json(&mut self, line: &'a Line<'a>) -> bool {
@@ -144,7 +144,7 @@ impl<'a> Reader<'a> {
             .find_map(|(title, kind)| Some((front.trim_end_matches([' ', ':']).strip_suffix(title)?, *kind)));
         if let Some((front, kind)) = title {
             self.begin(front, Section::None);
-            self.found.saw(TOOL);
+            self.found.mark_seen(TOOL);
             self.json_search.title = kind;
         }
         let search = &self.json_search;
@@ -158,7 +158,7 @@ impl<'a> Reader<'a> {
         }
         let (json, line_count) = self.object_text(object, Prefix::new(front));
         if let Ok(plan) = serde_json::from_str::<Plan>(&json) {
-            self.found.saw(TOOL);
+            self.found.mark_seen(TOOL);
             self.found
                 .plans
                 .plans
@@ -168,7 +168,7 @@ impl<'a> Reader<'a> {
         } else {
             let start: String = json.split_ascii_whitespace().take(20).collect();
             if start.contains("\"partitions\":[{\"topic\":") {
-                self.found.damaged(TOOL, line.number);
+                self.found.mark_unreadable(TOOL, line.number);
             }
             self.json_search.searched_until = self.ahead[..line_count].last().unwrap_or(line).number;
             return title.is_some();
@@ -197,7 +197,7 @@ impl<'a> Reader<'a> {
     }
 }
 
-fn add_metadata(metadata: &KcatMetadata, line: usize, found: &mut Found) {
+fn add_metadata(metadata: &KcatMetadata, line: usize, found: &mut PasteBuilder) {
     let ids = |nodes: &[KcatNode]| nodes.iter().map(|node| node.id).collect::<Vec<_>>();
     for topic in &metadata.topics {
         let count = values::partition_count(&topic.partitions.len().to_string());

@@ -1,8 +1,8 @@
 //! `kcat -L`, which lists the brokers that run, and the partitions of each topic.
 
-use super::found::Found;
+use super::found::PasteBuilder;
 use super::lines::Line;
-use super::{Reader, Section, values};
+use super::{OutputReader, Section, values};
 use crate::cluster::{NodeNumber, Notation, Partition, Topic};
 use std::collections::BTreeSet;
 
@@ -19,7 +19,7 @@ pub(super) struct Metadata {
 }
 
 impl Metadata {
-    pub(super) fn close(self, found: &mut Found) {
+    pub(super) fn close(self, found: &mut PasteBuilder) {
         for broker in &self.brokers {
             found.cluster.brokers.named.entry(*broker).or_default().is_up = Some(true);
             found.read_from(TOOL);
@@ -81,7 +81,7 @@ fn parse(line: &str) -> Option<(&str, KcatLine<'_>)> {
     ))
 }
 
-impl<'a> Reader<'a> {
+impl<'a> OutputReader<'a> {
     pub(super) fn read_kcat(&mut self, line: &'a Line<'a>) -> bool {
         let Some((front, kind)) = parse(&line.text) else {
             return false;
@@ -98,7 +98,7 @@ impl<'a> Reader<'a> {
             return false;
         };
         match kind {
-            KcatLine::Title => found.saw(TOOL),
+            KcatLine::Title => found.mark_seen(TOOL),
             KcatLine::TopicCount => {}
             KcatLine::BrokerCount(count) => metadata.broker_count = Some(count),
             KcatLine::Broker(id) => _ = metadata.brokers.insert(id),
@@ -128,7 +128,7 @@ impl<'a> Reader<'a> {
                 caution_about_error(text, found);
                 match partition(&[text, rest.unwrap_or_default()].concat()) {
                     Some(partition) => found.add_partition(TOOL, line.number, topic, partition),
-                    None => found.damaged(TOOL, line.number),
+                    None => found.mark_unreadable(TOOL, line.number),
                 }
             }
         }
@@ -138,7 +138,7 @@ impl<'a> Reader<'a> {
 
 /// Adds a topic from kcat's output. `partition_count` is `None` for a topic with an error, which is reported as
 /// unreadable.
-pub(super) fn add_topic(name: &str, partition_count: Option<u32>, line: usize, found: &mut Found) {
+pub(super) fn add_topic(name: &str, partition_count: Option<u32>, line: usize, found: &mut PasteBuilder) {
     let topic = Topic {
         partition_count,
         ..Topic::new(name, Notation::default())
@@ -149,11 +149,11 @@ pub(super) fn add_topic(name: &str, partition_count: Option<u32>, line: usize, f
     if partition_count.is_some() && found.topics.add_topic(topic) {
         found.read_from(TOOL);
     } else {
-        found.damaged(TOOL, line);
+        found.mark_unreadable(TOOL, line);
     }
 }
 
-pub(super) fn caution_about_error(error: &str, found: &mut Found) {
+pub(super) fn caution_about_error(error: &str, found: &mut PasteBuilder) {
     if error.contains("Replica not available") {
         found.caution(
             "The broker says that a replica is not available. It may have left that replica out of the list, so a \

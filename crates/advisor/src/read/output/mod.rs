@@ -22,7 +22,7 @@ mod values;
 use super::{Paste, Refusal, file};
 use crate::cluster::Cluster;
 use command::Command;
-use found::Found;
+use found::PasteBuilder;
 use lines::{Line, Prefix};
 use std::cell::OnceCell;
 use table::Header;
@@ -31,15 +31,15 @@ use tiny_sort::stable::sort;
 /// Reads all tool outputs in a text, and the settings between them. Returns `None` if the text has no tool output.
 pub(super) fn read(text: &str) -> Option<Result<Paste, Refusal>> {
     let lines = lines::split(text)?;
-    let mut reader = Reader {
+    let mut reader = OutputReader {
         text,
         names_zookeeper: OnceCell::new(),
         ahead: &lines,
         prefix: Prefix::default(),
         section: Section::None,
         command: Command::default(),
-        found: Found::default(),
-        json_search: json::Search::new(text),
+        found: PasteBuilder::default(),
+        json_search: json::JsonSearch::new(text),
         other_lines: Vec::new(),
     };
     let mut last_read = 0;
@@ -65,7 +65,7 @@ pub(super) fn read(text: &str) -> Option<Result<Paste, Refusal>> {
 }
 
 /// The state of reading one text.
-struct Reader<'a> {
+struct OutputReader<'a> {
     text: &'a str,
     /// Whether the text has `--zookeeper` anywhere.
     names_zookeeper: OnceCell<bool>,
@@ -75,8 +75,8 @@ struct Reader<'a> {
     section: Section,
     /// The most recent command line in the text, to which the following output belongs.
     command: Command,
-    found: Found,
-    json_search: json::Search<'a>,
+    found: PasteBuilder,
+    json_search: json::JsonSearch<'a>,
     /// The lines that belong to no tool output, each with its text after the prefix.
     other_lines: Vec<(&'a Line<'a>, &'a str)>,
 }
@@ -93,7 +93,7 @@ enum Section {
     LeftOut,
 }
 
-impl<'a> Reader<'a> {
+impl<'a> OutputReader<'a> {
     /// Reads one line, and returns whether it belongs to a tool's output.
     fn read_line(&mut self, line: &'a Line<'a>) -> bool {
         self.found.is_in_comment = line.text.trim_ascii_start().starts_with('#');
@@ -131,7 +131,7 @@ impl<'a> Reader<'a> {
     }
 
     fn read_command(&mut self, body: &str) -> bool {
-        self.found.seconds = command::sleep_seconds(body).or(self.found.seconds);
+        self.found.sleep_seconds = command::sleep_seconds(body).or(self.found.sleep_seconds);
         let Some(command) = Command::parse(body) else {
             return false;
         };

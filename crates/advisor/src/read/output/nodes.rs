@@ -1,10 +1,10 @@
 //! Lists of controllers and brokers: `kafka-metadata-quorum`, `kafka-cluster`, `kafka-broker-api-versions`, and the
 //! tables of rpk and kafkactl.
 
-use super::found::Found;
+use super::found::PasteBuilder;
 use super::lines::{Line, Prefix};
 use super::table::{Header, cells};
-use super::{Reader, Section, values};
+use super::{OutputReader, Section, values};
 use crate::cluster::{Controllers, NodeNumber};
 use tiny_sort::stable::sort;
 
@@ -73,7 +73,7 @@ pub(super) fn table(header: &Header) -> Option<Section> {
 }
 
 impl NodeTable {
-    pub(super) fn read_row(&mut self, row: &str, found: &mut Found) -> bool {
+    pub(super) fn read_row(&mut self, row: &str, found: &mut PasteBuilder) -> bool {
         let cells = cells(row);
         // rpk marks the controller with a star.
         let Some(id) = cells.first().and_then(|id| values::node(id.trim_end_matches('*'))) else {
@@ -120,7 +120,7 @@ impl NodeTable {
         true
     }
 
-    pub(super) fn close(self, found: &mut Found) {
+    pub(super) fn close(self, found: &mut PasteBuilder) {
         if let Some(latest) = self.fetches.iter().map(|(_, fetched)| *fetched).max() {
             let silent = self
                 .fetches
@@ -132,13 +132,13 @@ impl NodeTable {
     }
 }
 
-fn add_broker(id: NodeNumber, rack: &str, is_up: bool, found: &mut Found) {
+fn add_broker(id: NodeNumber, rack: &str, is_up: bool, found: &mut PasteBuilder) {
     let broker = found.cluster.brokers.named.entry(id).or_default();
     broker.rack = values::rack(rack).or(broker.rack.take());
     broker.is_up = Some(is_up);
 }
 
-impl<'a> Reader<'a> {
+impl<'a> OutputReader<'a> {
     pub(super) fn read_nodes(&mut self, line: &'a Line<'a>) -> bool {
         let text = &*line.text;
         if let Some((front, list)) = text.split_once("CurrentVoters:") {
@@ -147,7 +147,7 @@ impl<'a> Reader<'a> {
                     self.found.cluster.controllers = Some(voters);
                     self.found.read_from(QUORUM);
                 }
-                None => self.found.damaged(QUORUM, line.number),
+                None => self.found.mark_unreadable(QUORUM, line.number),
             }
             return true;
         }

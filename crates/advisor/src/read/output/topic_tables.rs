@@ -1,9 +1,9 @@
 //! Parses what rpk and kafkactl print about topics. Their partition and config tables do not name the topic.
 
-use super::found::Found;
+use super::found::PasteBuilder;
 use super::lines::{Line, Prefix};
 use super::table::{Header, cells};
-use super::{Reader, Section, values};
+use super::{OutputReader, Section, values};
 use crate::cluster::{Leader, NodeNumber, Notation, Partition, Role, Topic, ValueOrigin};
 
 const RPK: &str = "rpk";
@@ -25,7 +25,7 @@ enum Rows {
     Partitions(String, Vec<(usize, Partition)>),
 }
 
-impl<'a> Reader<'a> {
+impl<'a> OutputReader<'a> {
     pub(super) fn topic_table(&mut self, header: &Header) -> Option<Section> {
         let has_partitions = header.column_index("PARTITION") == Some(0) && header.has_all(&["LEADER", "REPLICAS"]);
         let is_kafkactl_settings = header.is(&["CONFIG", "VALUE"]);
@@ -65,7 +65,7 @@ impl<'a> Reader<'a> {
             self.found.read_from(RPK);
         } else {
             self.found.topics.current = None;
-            self.found.damaged(RPK, line.number);
+            self.found.mark_unreadable(RPK, line.number);
         }
         true
     }
@@ -102,7 +102,7 @@ fn list_title(line: &str) -> Option<(&str, Topic)> {
 }
 
 impl TopicTable {
-    pub(super) fn read_row(&mut self, line: usize, row: &str, found: &mut Found) -> bool {
+    pub(super) fn read_row(&mut self, line: usize, row: &str, found: &mut PasteBuilder) -> bool {
         let cells = cells(row);
         match (&mut self.rows, cells.as_slice()) {
             (Rows::Topics, [name, partitions, replicas]) => {
@@ -131,7 +131,7 @@ impl TopicTable {
             (Rows::Partitions(_, partitions), [index, ..]) if index.parse::<u64>().is_ok() => {
                 match partition(&self.header, &cells, found) {
                     Some(partition) => partitions.push((line, partition)),
-                    None => found.damaged(self.tool, line),
+                    None => found.mark_unreadable(self.tool, line),
                 }
                 true
             }
@@ -139,7 +139,7 @@ impl TopicTable {
         }
     }
 
-    pub(super) fn close(self, found: &mut Found) {
+    pub(super) fn close(self, found: &mut PasteBuilder) {
         match self.rows {
             Rows::Settings(mut topic, true) => {
                 // kafkactl prints each value that is not the default. rpk prints only those that the broker has, and
@@ -183,7 +183,7 @@ fn is_setting_name(word: &str) -> bool {
             .all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit() || b"._".contains(&byte))
 }
 
-fn partition(header: &Header, cells: &[&str], found: &mut Found) -> Option<Partition> {
+fn partition(header: &Header, cells: &[&str], found: &mut PasteBuilder) -> Option<Partition> {
     let index = values::partition_index(cells[0])?;
     let leader_column = header.column_index("LEADER")?;
     if header.has("OLDEST-OFFSET") {

@@ -4,7 +4,7 @@ mod lessons;
 mod properties;
 
 use super::*;
-use partitura_format::{THIN, bytes_rounded, dollars_rounded, four_digits_rounded, round_to_digits};
+use partitura_format::{THIN_SPACE, bytes_rounded, dollars_rounded, four_digits_rounded, round_to_digits};
 
 /// The example of `docs/handbook/sizing.md`.
 fn clicks() -> SizingInputs {
@@ -24,7 +24,7 @@ fn size(change: impl FnOnce(&mut SizingInputs)) -> ClusterSize {
 }
 
 fn plain(text: &str) -> String {
-    text.replace(THIN, " ")
+    text.replace(THIN_SPACE, " ")
 }
 
 #[test]
@@ -124,7 +124,7 @@ fn many_small_records_need_more_than_one_broker() {
         ) = (5e6, 20.0, 0.5, 0.0);
     });
     // 10 000 000 records/s at peak ÷ 500 000
-    assert_eq!((size.brokers, size.tightest), (21, BrokerResource::Records));
+    assert_eq!((size.brokers, size.bottleneck), (21, BrokerResource::Records));
     assert!(size.verdict().starts_with("One broker is not enough."));
 }
 

@@ -3,10 +3,10 @@
 mod text;
 
 use super::reading::Reading;
-use super::{Args, USUAL_PARTITIONS};
+use super::{Args, DEFAULT_PARTITIONS};
 use partitura_keys::{
-    BadRow, ClientHash, Import, KeyAt, ONE, Partitioner, Placed, SaltWhich, Shares, Tally, Weight, about_schema_id,
-    disagreement, moved, salted, schema_ids, shares,
+    BadRow, ClientHash, Import, InferredPartitioning, KeyIndex, ONE, Partitioner, SaltWhich, Shares, Tally, Weight,
+    about_schema_id, disagreement, moved, salted, schema_ids, shares,
 };
 use serde::{Serialize, Serializer, ser::Error as _};
 use serde_json::value::RawValue;
@@ -25,7 +25,7 @@ pub(super) struct Report {
     records_per_second: Option<String>,
     bad_rows: u64,
     bad: Vec<Bad>,
-    bad_shown: Vec<Shown>,
+    bad_shown: Vec<BadRowSample>,
     keys: usize,
     partitions: u32,
     top: Vec<Key>,
@@ -43,7 +43,7 @@ pub(super) struct Report {
     about_partitioner: String,
     computed: Spread,
     hottest: Option<Hottest>,
-    then: Option<Then>,
+    then: Option<RepartitionReport>,
     salted: Option<Salt>,
     clients: Vec<Client>,
 }
@@ -55,7 +55,7 @@ struct Bad {
 }
 
 #[derive(Debug, Serialize)]
-struct Shown {
+struct BadRowSample {
     line: u64,
     reason: &'static str,
     excerpt: String,
@@ -104,7 +104,7 @@ struct Hottest {
 }
 
 #[derive(Debug, Serialize)]
-struct Then {
+struct RepartitionReport {
     spread: Spread,
     moved_keys: u64,
     moved_rows: u64,
@@ -144,7 +144,7 @@ struct Client {
 
 /// The parameters of the report: the current partition count, the new count if any, and the number of keys to list.
 #[derive(Clone, Copy, Debug)]
-struct For {
+struct ReportParams {
     now: u32,
     then: Option<u32>,
     max_keys: usize,
@@ -155,19 +155,19 @@ impl Report {
         args: &Args,
         reading: Reading,
         import: &Import,
-        placed: Option<&Placed>,
+        placed: Option<&InferredPartitioning>,
         partitioner: Partitioner,
     ) -> Self {
         let keys = &import.keys;
         let of_file = placed.map(|placed| placed.partitions);
-        let numbers = For {
+        let numbers = ReportParams {
             now: args
                 .partitions
-                .map_or(of_file.unwrap_or(USUAL_PARTITIONS), |asked| asked.now),
+                .map_or(of_file.unwrap_or(DEFAULT_PARTITIONS), |asked| asked.now),
             then: args.partitions.and_then(|asked| asked.then),
             max_keys: args.max_keys(),
         };
-        let name = |at: KeyAt| keys.key(at).to_owned();
+        let name = |at: KeyIndex| keys.key(at).to_owned();
         let computed = shares(keys, numbers.now);
         let in_file = import.key_partitions.shares(keys, numbers.now);
         let whole = keys.total().weight;
@@ -184,7 +184,7 @@ impl Report {
             }
         });
         let schema_ids = schema_ids(keys);
-        let bad_row = |row: &BadRow| Shown {
+        let bad_row = |row: &BadRow| BadRowSample {
             line: row.line,
             reason: row.kind.reason(),
             excerpt: row.excerpt.clone(),
@@ -213,9 +213,9 @@ impl Report {
             keys: keys.len(),
             partitions: numbers.now,
             top: top.collect(),
-            placed_by: placed.and_then(Placed::client).map(ClientHash::name),
+            placed_by: placed.and_then(InferredPartitioning::client).map(ClientHash::name),
             placed_partitions: of_file,
-            placed: placed.map(Placed::sentence),
+            placed: placed.map(InferredPartitioning::sentence),
             schema: schema_ids.first().map(|id| about_schema_id(*id)),
             schema_ids,
             hottest: computed.hottest.map(|hot| Hottest {
@@ -230,7 +230,7 @@ impl Report {
             partitioner_source: partitioner.source.name(),
             about_partitioner: partitioner.sentence(keys),
             computed: Spread::of(&computed),
-            then: numbers.then.map(|then| Then::of(import, numbers, then)),
+            then: numbers.then.map(|then| RepartitionReport::of(import, numbers, then)),
             salted: args.salt.map(|shards| Salt::of(import, args, numbers.now, shards)),
             clients: clients(import, numbers.now),
         }
@@ -255,8 +255,8 @@ impl Spread {
     }
 }
 
-impl Then {
-    fn of(import: &Import, numbers: For, to: u32) -> Self {
+impl RepartitionReport {
+    fn of(import: &Import, numbers: ReportParams, to: u32) -> Self {
         let (keys, from) = (&import.keys, numbers.now);
         let moved = moved(keys, from, to);
         let key_partitions = keys

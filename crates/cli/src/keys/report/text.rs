@@ -1,6 +1,6 @@
 //! The report on the keys of a file, as text.
 
-use super::{Hottest, Move, Report, Salt, Spread, Then};
+use super::{Hottest, Move, RepartitionReport, Report, Salt, Spread};
 use crate::table;
 use partitura_format::{percent_exact, ratio_rounded};
 use std::fmt::Write as _;
@@ -126,7 +126,7 @@ impl Hottest {
     }
 }
 
-impl Then {
+impl RepartitionReport {
     fn table(&self) -> String {
         let mut text = format!(
             "\nwith {} partitions\n{}",

@@ -1,16 +1,16 @@
 //! Parses loops, `if` and commands in brackets. Their bodies are kept as text, because variables must be expanded each
 //! time they run.
 
-use super::{Parser, Unparsed};
+use super::{Parser, ShellParseError};
 use crate::shell::arithmetic::expand_range;
 use crate::shell::{Branch, MAX_NUMBERS, Program};
 
-const LOOPS: Unparsed = Unparsed::Wrong(
+const LOOPS: ShellParseError = ShellParseError::Invalid(
     "This terminal has three loops: for NAME in WORDS, while COMMAND, and until COMMAND. Each has do … done after it.",
 );
 
 /// Returns the first byte index outside quotes at which `is_end(before, rest)` holds, or `Incomplete` if there is none.
-fn find_unquoted(text: &str, mut is_end: impl FnMut(&str, &str) -> bool) -> Result<usize, Unparsed> {
+fn find_unquoted(text: &str, mut is_end: impl FnMut(&str, &str) -> bool) -> Result<usize, ShellParseError> {
     let (mut quote, mut characters) = (None, text.char_indices());
     while let Some((at, next)) = characters.next() {
         match (quote, next) {
@@ -22,7 +22,7 @@ fn find_unquoted(text: &str, mut is_end: impl FnMut(&str, &str) -> bool) -> Resu
             _ => {}
         }
     }
-    Err(Unparsed::Incomplete)
+    Err(ShellParseError::Incomplete)
 }
 
 fn starts_with_word(text: &str, word: &str) -> bool {
@@ -56,8 +56,8 @@ fn split_at_keyword<'t>(text: &'t str, words: &[&str]) -> Option<(&'t str, &'t s
 }
 
 /// Parses an `if` statement, given the text between `if` and `fi`.
-fn if_program(text: &str) -> Result<Program, Unparsed> {
-    let wrong = Unparsed::Wrong("Write if COMMAND; then COMMANDS; else COMMANDS; fi.");
+fn if_program(text: &str) -> Result<Program, ShellParseError> {
+    let wrong = ShellParseError::Invalid("Write if COMMAND; then COMMANDS; else COMMANDS; fi.");
     let (condition, rest) = split_at_keyword(text, &["then"]).ok_or(wrong)?;
     // The `;` makes an `if` right after `then` count as a keyword.
     let rest = format!(";{}", &rest["then".len()..]);
@@ -77,7 +77,12 @@ fn if_program(text: &str) -> Result<Program, Unparsed> {
 impl Parser<'_> {
     /// Consumes the text up to the `close` that matches an already consumed `open`, and returns it without that
     /// `close`. `counts` recognises both delimiters.
-    fn balanced(&mut self, open: &str, close: &str, counts: fn(&str, &str, &str) -> bool) -> Result<String, Unparsed> {
+    fn balanced(
+        &mut self,
+        open: &str,
+        close: &str,
+        counts: fn(&str, &str, &str) -> bool,
+    ) -> Result<String, ShellParseError> {
         let (text, mut depth) = (self.ahead().collect::<String>(), 1);
         let at = find_unquoted(&text, |before, rest| {
             depth += i32::from(counts(before, rest, open)) - i32::from(counts(before, rest, close));
@@ -88,12 +93,12 @@ impl Parser<'_> {
     }
 
     /// Consumes and returns the text up to the `)` that matches an already consumed `(`.
-    pub(super) fn until_bracket(&mut self) -> Result<String, Unparsed> {
+    pub(super) fn until_bracket(&mut self) -> Result<String, ShellParseError> {
         self.balanced("(", ")", |_, rest, bracket| rest.starts_with(bracket))
     }
 
     /// The text up to the keyword that closes a block. A keyword counts only in the position of a command.
-    fn until_keyword(&mut self, open: &str, close: &str) -> Result<String, Unparsed> {
+    fn until_keyword(&mut self, open: &str, close: &str) -> Result<String, ShellParseError> {
         self.balanced(open, close, is_keyword)
     }
 
@@ -102,7 +107,7 @@ impl Parser<'_> {
     }
 
     /// Parses a loop, an `if` or commands in brackets, if one of them comes next.
-    pub(super) fn block(&mut self) -> Result<Option<Program>, Unparsed> {
+    pub(super) fn block(&mut self) -> Result<Option<Program>, ShellParseError> {
         if self.take("(") {
             return Ok(Some(Program::once(&self.until_bracket()?)));
         }
@@ -132,7 +137,7 @@ impl Parser<'_> {
             .collect();
         Ok(Some(match (kind, &words[..]) {
             ("for", [_, "in", values @ ..]) if values.len() > MAX_NUMBERS => {
-                return Err(Unparsed::Wrong(
+                return Err(ShellParseError::Invalid(
                     "A loop can have 10,000 rounds. kafka-producer-perf-test sends more.",
                 ));
             }
@@ -148,7 +153,7 @@ impl Parser<'_> {
 
     /// Parses the rest of a `while COMMAND` or `until COMMAND` loop. Returns `None` for `while read` and `while true`,
     /// which the caller handles.
-    fn loop_with_condition(&mut self, is_while: bool) -> Result<Option<Program>, Unparsed> {
+    fn loop_with_condition(&mut self, is_while: bool) -> Result<Option<Program>, ShellParseError> {
         let text: String = self.ahead().collect();
         let condition = &text[..find_unquoted(&text, |before, rest| is_keyword(before, rest, "do"))?];
         let start = condition.trim().trim_end_matches(';').trim_end();
@@ -166,11 +171,11 @@ impl Parser<'_> {
     }
 
     /// Parses the words of a loop header, up to `do`. Returns an empty list if the header contains an operator.
-    fn loop_head(&mut self) -> Result<Vec<String>, Unparsed> {
+    fn loop_head(&mut self) -> Result<Vec<String>, ShellParseError> {
         let (mut words, mut is_plain, mut has_ended) = (Vec::new(), true, false);
         loop {
             self.skip_spaces()?;
-            let next = *self.rest.last().ok_or(Unparsed::Incomplete)?;
+            let next = *self.rest.last().ok_or(ShellParseError::Incomplete)?;
             match next {
                 ';' | '\n' => (has_ended, _) = (true, self.rest.pop()),
                 '|' | '&' | '<' | '>' => (is_plain, _) = (false, self.rest.pop()),

@@ -4,7 +4,7 @@
 mod blocks;
 mod words;
 
-use super::{Files, Program};
+use super::{Program, StringMap};
 
 /// One command of a pipeline.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -36,25 +36,25 @@ impl Stage {
 
 /// The condition for running the next pipeline: `;`, `&&` or `||`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Then {
+pub(crate) enum ListOperator {
     Always,
     IfSuccess,
     IfFailure,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Unparsed {
+pub(crate) enum ShellParseError {
     /// A quote, a here-document, a loop or a `\` continues on the next line.
     Incomplete,
     /// These commands in a `$(…)` must run first, because parsing needs their output.
-    Needs(String),
-    Wrong(&'static str),
+    NeedsSubstitution(String),
+    Invalid(&'static str),
 }
 
 struct Parser<'v> {
     /// The unparsed text in reverse order, so that `pop` gives the next character.
     rest: Vec<char>,
-    variables: &'v Files,
+    variables: &'v StringMap,
     /// The outputs for the remaining `$(…)` substitutions. With `None`, each one expands to nothing.
     outputs: Option<&'v [String]>,
     /// The completed words. The word being read is in `word`.
@@ -72,9 +72,9 @@ const OPERATORS: [&str; 18] = [
 /// syntax is checked.
 pub(crate) fn first_pipeline(
     text: &str,
-    variables: &Files,
+    variables: &StringMap,
     outputs: Option<&[String]>,
-) -> Result<(Vec<Stage>, Then, String), Unparsed> {
+) -> Result<(Vec<Stage>, ListOperator, String), ShellParseError> {
     let mut parser = Parser {
         rest: text.chars().rev().collect(),
         variables,
@@ -89,16 +89,16 @@ pub(crate) fn first_pipeline(
         parser.refuse_process_substitution()?;
         let is_word = parser.placeholder_length().is_some();
         match OPERATORS.into_iter().find(|operator| !is_word && parser.take(operator)) {
-            Some("&&") => break Then::IfSuccess,
-            Some("||") => break Then::IfFailure,
+            Some("&&") => break ListOperator::IfSuccess,
+            Some("||") => break ListOperator::IfFailure,
             Some("\n") if stage.is_empty() && !stages.is_empty() => {}
-            Some(";" | "\n") => break Then::Always,
+            Some(";" | "\n") => break ListOperator::Always,
             Some("#") => while parser.rest.pop_if(|next| *next != '\n').is_some() {},
             // PowerShell has an `&` before a path in quotes.
             Some("&") if stage.is_empty() => {}
             Some("&") => {
                 stage.is_background = true;
-                break Then::Always;
+                break ListOperator::Always;
             }
             Some("|") => stages.push(std::mem::take(&mut stage)),
             Some("<<<") => stage.here = Some(parser.one_word()? + "\n"),
@@ -110,9 +110,9 @@ pub(crate) fn first_pipeline(
             Some("&>") => (stage.to, stage.errors_to) = (Some((parser.one_word()?, false)), Some("&1".to_owned())),
             Some(arrow) => stage.to = Some((parser.one_word()?, arrow == ">>")),
             None if parser.rest.is_empty() && stage.is_empty() && !stages.is_empty() => {
-                return Err(Unparsed::Incomplete);
+                return Err(ShellParseError::Incomplete);
             }
-            None if parser.rest.is_empty() => break Then::Always,
+            None if parser.rest.is_empty() => break ListOperator::Always,
             None if stage.is_empty() && stages.is_empty() && parser.take_keyword("!") => stage.is_negated ^= true,
             None if stage.is_empty()
                 && let Some(block) = parser.block()? =>
@@ -123,8 +123,8 @@ pub(crate) fn first_pipeline(
         }
     };
     let rest: String = parser.rest.into_iter().rev().collect();
-    if then != Then::Always && rest.trim().is_empty() {
-        return Err(Unparsed::Incomplete);
+    if then != ListOperator::Always && rest.trim().is_empty() {
+        return Err(ShellParseError::Incomplete);
     }
     stages.push(stage);
     // The line break after `&&` ends no command.
@@ -152,7 +152,7 @@ impl Parser<'_> {
     }
 
     /// Skips spaces and line continuations: `\`, the `^` of cmd.exe, and the backtick of PowerShell.
-    fn skip_spaces(&mut self) -> Result<(), Unparsed> {
+    fn skip_spaces(&mut self) -> Result<(), ShellParseError> {
         let is_space = |next: &char| *next != '\n' && next.is_whitespace();
         loop {
             while self.rest.pop_if(|next| is_space(next)).is_some() {}
@@ -162,7 +162,7 @@ impl Parser<'_> {
             let spaces = self.ahead().skip(1).take_while(is_space).count();
             let after = self.ahead().nth(1 + spaces);
             match after {
-                None => return Err(Unparsed::Incomplete),
+                None => return Err(ShellParseError::Incomplete),
                 Some('\n') => self.skip(spaces + 2),
                 // A web page has joined the lines and left the backslash in.
                 Some(_) if mark == '\\' && spaces > 0 => self.skip(1),
@@ -171,24 +171,24 @@ impl Parser<'_> {
         }
     }
 
-    fn refuse_process_substitution(&mut self) -> Result<(), Unparsed> {
+    fn refuse_process_substitution(&mut self) -> Result<(), ShellParseError> {
         if self.take("<(") || self.take(">(") {
             self.until_bracket()?;
-            return Err(Unparsed::Wrong(
+            return Err(ShellParseError::Invalid(
                 "This terminal has no <(…) or >(…). Write the output to a file with COMMAND > FILE, and name that file.",
             ));
         }
         Ok(())
     }
 
-    fn one_word(&mut self) -> Result<String, Unparsed> {
+    fn one_word(&mut self) -> Result<String, ShellParseError> {
         self.skip_spaces()?;
         self.refuse_process_substitution()?;
         let word = self.read_words(false)?.pop();
-        word.ok_or(Unparsed::Wrong("A name is missing after < or >."))
+        word.ok_or(ShellParseError::Invalid("A name is missing after < or >."))
     }
 
-    fn add_words_to(&mut self, stage: &mut Stage) -> Result<(), Unparsed> {
+    fn add_words_to(&mut self, stage: &mut Stage) -> Result<(), ShellParseError> {
         let raw: String = self
             .ahead()
             .take_while(|next| !next.is_whitespace())
@@ -216,18 +216,21 @@ impl Parser<'_> {
     }
 
     /// Takes the lines of a here-document out of the text. They begin after the line of the command.
-    fn here_document(&mut self) -> Result<String, Unparsed> {
+    fn here_document(&mut self) -> Result<String, ShellParseError> {
         self.take("-");
         self.skip_spaces()?;
         let is_literal = matches!(self.rest.last(), Some('\'' | '"' | '\\'));
         let end = self.one_word()?;
         let rest: String = self.ahead().collect();
         let ends_line = |(at, _): &(usize, &str)| !rest[..*at].ends_with('\\');
-        let (at, _) = rest.match_indices('\n').find(ends_line).ok_or(Unparsed::Incomplete)?;
+        let (at, _) = rest
+            .match_indices('\n')
+            .find(ends_line)
+            .ok_or(ShellParseError::Incomplete)?;
         let mut lines = rest[at + 1..].split_inclusive('\n');
         let mut text = String::new();
         loop {
-            match lines.next().ok_or(Unparsed::Incomplete)? {
+            match lines.next().ok_or(ShellParseError::Incomplete)? {
                 last if last.trim() == end => break,
                 next => text.push_str(next),
             }
@@ -242,8 +245,8 @@ impl Parser<'_> {
 mod tests {
     use super::*;
 
-    fn parsed(text: &str) -> Result<(Vec<Stage>, Then, String), Unparsed> {
-        let mut variables = Files::new();
+    fn parsed(text: &str) -> Result<(Vec<Stage>, ListOperator, String), ShellParseError> {
+        let mut variables = StringMap::new();
         variables.insert("K".to_owned(), "--server b:1".to_owned());
         first_pipeline(text, &variables, Some(&[]))
     }
@@ -276,7 +279,7 @@ mod tests {
         );
         assert_eq!(
             (&stages[1].to, then, &*rest),
-            (&Some(("out".to_owned(), true)), Then::IfSuccess, "c")
+            (&Some(("out".to_owned(), true)), ListOperator::IfSuccess, "c")
         );
     }
 
@@ -298,7 +301,7 @@ mod tests {
             "echo a `",
             "for a in b; do c",
         ] {
-            assert_eq!(parsed(text), Err(Unparsed::Incomplete), "{text}");
+            assert_eq!(parsed(text), Err(ShellParseError::Incomplete), "{text}");
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Reads one word: its quotes, its variables and its `$(…)`.
 
-use super::{Parser, Unparsed};
+use super::{Parser, ShellParseError};
 use crate::shell::MAX_BYTES;
 use crate::shell::arithmetic::evaluate;
 use crate::shell::pasted::is_windows_path;
@@ -10,11 +10,13 @@ fn is_in_name(next: char) -> bool {
 }
 
 impl Parser<'_> {
-    fn add(&mut self, text: &str) -> Result<(), Unparsed> {
+    fn add(&mut self, text: &str) -> Result<(), ShellParseError> {
         let word = self.word.get_or_insert_default();
         word.push_str(text);
         let is_short = word.len() <= MAX_BYTES;
-        is_short.then_some(()).ok_or(Unparsed::Wrong("A word can have 2 MB."))
+        is_short
+            .then_some(())
+            .ok_or(ShellParseError::Invalid("A word can have 2 MB."))
     }
 
     /// Returns the length in characters of a placeholder such as `<broker-host>`, if one comes next. A placeholder is
@@ -32,7 +34,7 @@ impl Parser<'_> {
 
     /// Reads up to the next space or operator. With `splits`, an unquoted variable can expand to several words, or to
     /// none.
-    pub(super) fn read_words(&mut self, splits: bool) -> Result<Vec<String>, Unparsed> {
+    pub(super) fn read_words(&mut self, splits: bool) -> Result<Vec<String>, ShellParseError> {
         let raw: String = self
             .ahead()
             .take_while(|next| !next.is_whitespace())
@@ -62,7 +64,7 @@ impl Parser<'_> {
                     self.add("")?;
                 }
                 _ if quote.is_some_and(|(_, ends)| ends.contains(next)) => quote = None,
-                (None | Some('"'), '\\') if has_escapes => match self.rest.pop().ok_or(Unparsed::Incomplete)? {
+                (None | Some('"'), '\\') if has_escapes => match self.rest.pop().ok_or(ShellParseError::Incomplete)? {
                     '\n' => {}
                     kept if quote.is_some() && !"\"$\\`".contains(kept) => self.add(&format!("\\{kept}"))?,
                     escaped => self.add(&escaped.to_string())?,
@@ -88,18 +90,22 @@ impl Parser<'_> {
             }
         }
         self.words.extend(self.word.take());
-        quote.map_or(Ok(std::mem::take(&mut self.words)), |_| Err(Unparsed::Incomplete))
+        quote.map_or(Ok(std::mem::take(&mut self.words)), |_| {
+            Err(ShellParseError::Incomplete)
+        })
     }
 
     /// Expands the variables in a here-document. Discards the parser's remaining input.
-    pub(super) fn expand(&mut self, text: &str) -> Result<String, Unparsed> {
+    pub(super) fn expand(&mut self, text: &str) -> Result<String, ShellParseError> {
         self.rest = text.chars().rev().collect();
         self.word = Some(String::new());
         while let Some(next) = self.rest.pop() {
             let part = match next {
                 '\\' if self.take("$") => "$".to_owned(),
                 '$' => self.value_after(next).map_err(|why| match why {
-                    Unparsed::Incomplete => Unparsed::Wrong("A bracket is not closed in the here-document."),
+                    ShellParseError::Incomplete => {
+                        ShellParseError::Invalid("A bracket is not closed in the here-document.")
+                    }
                     other => other,
                 })?,
                 _ => next.to_string(),
@@ -109,15 +115,18 @@ impl Parser<'_> {
         Ok(self.word.take().unwrap_or_default())
     }
 
-    fn take_until(&mut self, end: char) -> Result<String, Unparsed> {
-        let length = self.ahead().position(|next| next == end).ok_or(Unparsed::Incomplete)?;
+    fn take_until(&mut self, end: char) -> Result<String, ShellParseError> {
+        let length = self
+            .ahead()
+            .position(|next| next == end)
+            .ok_or(ShellParseError::Incomplete)?;
         let text = self.ahead().take(length).collect();
         self.skip(length + 1);
         Ok(text)
     }
 
     /// Parses the expansion that starts with `mark` (`$`, a backtick, or the `%` of cmd.exe), and returns its value.
-    fn value_after(&mut self, mark: char) -> Result<String, Unparsed> {
+    fn value_after(&mut self, mark: char) -> Result<String, ShellParseError> {
         if mark == '`' {
             let commands = self.take_until('`')?;
             return self.output_of(commands);
@@ -130,7 +139,8 @@ impl Parser<'_> {
         if self.take("((") {
             let sum = self.until_bracket()?;
             let value = evaluate(&sum, self.variables).filter(|_| self.take(")"));
-            let wrong = Unparsed::Wrong("$((…)) takes whole numbers and variables, with + - * / % between them.");
+            let wrong =
+                ShellParseError::Invalid("$((…)) takes whole numbers and variables, with + - * / % between them.");
             return value.map(|value| value.to_string()).ok_or(wrong);
         }
         if self.take("(") {
@@ -140,14 +150,17 @@ impl Parser<'_> {
         self.variable()
     }
 
-    fn output_of(&mut self, commands: String) -> Result<String, Unparsed> {
+    fn output_of(&mut self, commands: String) -> Result<String, ShellParseError> {
         match &mut self.outputs {
             None => Ok(String::new()),
-            Some(outputs) => outputs.split_off_first().cloned().ok_or(Unparsed::Needs(commands)),
+            Some(outputs) => outputs
+                .split_off_first()
+                .cloned()
+                .ok_or(ShellParseError::NeedsSubstitution(commands)),
         }
     }
 
-    fn variable(&mut self) -> Result<String, Unparsed> {
+    fn variable(&mut self) -> Result<String, ShellParseError> {
         let has_braces = self.take("{");
         self.take("env:");
         let mut name: String = self.rest.pop_if(|next| *next == '?').into_iter().collect();
@@ -159,7 +172,7 @@ impl Parser<'_> {
             let default = self.take_until('}')?;
             value = value.filter(|value| !value.is_empty()).or(Some(default));
         } else if has_braces && !self.take("}") {
-            return Err(Unparsed::Wrong("A } is missing after the name of a variable."));
+            return Err(ShellParseError::Invalid("A } is missing after the name of a variable."));
         }
         if name.is_empty() {
             return Ok("$".to_owned());

@@ -2,14 +2,14 @@
 
 mod selection;
 
-use super::{Tool, misread_with_help};
+use super::{Tool, option_error_with_help};
 use crate::call::Call;
 
-use crate::thrown::{Outcome, Stop, Thrown, usage};
+use crate::thrown::{JavaException, Outcome, Stop, usage};
 use partitura_engine::sim::Command;
 use partitura_engine::wire::{Acl, AdminApi};
 use partitura_format::joined;
-use selection::{Pattern, constant, entries, patterns, principals};
+use selection::{ResourcePatternFilter, constant, entries, patterns, principals};
 
 pub(super) static TOOL: Tool = Tool {
     name: "kafka-acls",
@@ -36,7 +36,7 @@ pub(super) static TOOL: Tool = Tool {
 --user-principal NAME
 --bootstrap-controller HOST:PORT",
     syntax: None,
-    misread: misread_with_help,
+    report_option_error: option_error_with_help,
     report: |call, thrown| {
         call.out(&format!(
             "Error while executing ACL command: {}\n{}\n",
@@ -62,7 +62,7 @@ fn run(call: &mut Call) -> Outcome {
     call.connect()?;
     if !call.is_secured() {
         call.note("The setting security.protocol=SASL_SSL gives the cluster users and ACLs.");
-        let thrown = Thrown::api("SecurityDisabled", "No Authorizer is configured on the broker");
+        let thrown = JavaException::api("SecurityDisabled", "No Authorizer is configured on the broker");
         return Err(thrown.in_future().into());
     }
     if action == "list" {
@@ -125,13 +125,13 @@ fn lines(acls: &[Acl]) -> String {
     joined(acls.iter().map(|acl| format!("\t{}\n", entry(acl))), "")
 }
 
-fn list(call: &Call, patterns: &[Pattern]) -> Outcome {
+fn list(call: &Call, patterns: &[ResourcePatternFilter]) -> Outcome {
     let principals = principals(call, "principal")?;
     call.need_permission(AdminApi::DescribeAcls, "")?;
     let mut acls = call.world().authorizer().acls.to_vec();
     acls.retain(|acl| patterns.is_empty() || patterns.iter().any(|pattern| pattern.selects(acl)));
     let print = |mut acls: Vec<Acl>| {
-        while let Some(pattern) = acls.first().map(Pattern::of) {
+        while let Some(pattern) = acls.first().map(ResourcePatternFilter::of) {
             let own: Vec<Acl> = acls.extract_if(.., |acl| pattern.selects(acl)).collect();
             call.out(&format!("Current ACLs for resource `{pattern}`:\n{}", lines(&own)));
         }
@@ -151,7 +151,7 @@ fn list(call: &Call, patterns: &[Pattern]) -> Outcome {
     Ok(())
 }
 
-fn add(call: &mut Call, pattern: &Pattern, mut acls: Vec<Acl>) -> Outcome {
+fn add(call: &mut Call, pattern: &ResourcePatternFilter, mut acls: Vec<Acl>) -> Outcome {
     call.need_permission(AdminApi::DescribeAcls, "")?;
     for acl in acls.extract_if(.., |acl| call.world().authorizer().acls.contains(acl)) {
         call.out(&format!(
@@ -170,7 +170,7 @@ fn add(call: &mut Call, pattern: &Pattern, mut acls: Vec<Acl>) -> Outcome {
 }
 
 /// Removes the ACLs that match `pattern` and one of `entries`. If `entries` is empty, removes all that match `pattern`.
-fn remove(call: &mut Call, pattern: &Pattern, entries: &[Acl]) -> Outcome {
+fn remove(call: &mut Call, pattern: &ResourcePatternFilter, entries: &[Acl]) -> Outcome {
     if !call.options.has("force") {
         let what = match entries {
             [] => "delete all ACLs for".to_owned(),
@@ -180,7 +180,7 @@ fn remove(call: &mut Call, pattern: &Pattern, entries: &[Acl]) -> Outcome {
             "Are you sure you want to {what} resource filter `{pattern}`? (y/n)"
         ));
         if !call.input.is_some_and(|answer| answer.starts_with(['y', 'Y'])) {
-            return Err(Stop::Ours("This terminal cannot ask. Add --force.".to_owned()));
+            return Err(Stop::Unsupported("This terminal cannot ask. Add --force.".to_owned()));
         }
     }
     let mut acls = call.world().authorizer().acls.to_vec();
@@ -198,7 +198,7 @@ fn alter(call: &mut Call, acls: &[Acl], is_added: bool) -> Outcome {
     call.need_permission(AdminApi::AlterAcls, "")?;
     for acl in acls {
         let done = call.try_act(&Command::for_acl(acl, is_added))?;
-        done.map_err(|error| Thrown::from_error(error).in_future())?;
+        done.map_err(|error| JavaException::from_error(error).in_future())?;
     }
     Ok(())
 }

@@ -2,19 +2,19 @@
 
 use crate::call::Call;
 use crate::hash_order::sorted;
-use crate::options::unconverted;
-use crate::thrown::{Outcome, Thrown, usage};
+use crate::options::conversion_error;
+use crate::thrown::{JavaException, Outcome, usage};
 use partitura_engine::wire::{Acl, AclOperation, PatternType, ResourceType};
 use partitura_format::joined;
 
 /// A filter that selects ACLs by resource type, name and pattern type (`ResourcePatternFilter`).
-pub(super) struct Pattern {
+pub(super) struct ResourcePatternFilter {
     resource_type: ResourceType,
     pub(super) name: String,
     kind: PatternType,
 }
 
-impl Pattern {
+impl ResourcePatternFilter {
     pub(super) fn of(acl: &Acl) -> Self {
         Self {
             resource_type: acl.resource_type,
@@ -32,7 +32,7 @@ impl Pattern {
     }
 }
 
-impl std::fmt::Display for Pattern {
+impl std::fmt::Display for ResourcePatternFilter {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let (resource_type, name, kind) = (constant(self.resource_type.name()), &self.name, self.kind.name());
         write!(
@@ -67,7 +67,7 @@ fn trimmed(call: &Call, option: &str) -> Vec<String> {
 pub(super) fn principals(call: &Call, option: &str) -> Outcome<Vec<String>> {
     let all = trimmed(call, option);
     match all.iter().find(|principal| !principal.contains(':')) {
-        Some(wrong) => Err(Thrown::illegal(&format!(
+        Some(wrong) => Err(JavaException::illegal(&format!(
             "expected a string in format principalType:principalName but got {wrong}"
         ))
         .into()),
@@ -77,7 +77,7 @@ pub(super) fn principals(call: &Call, option: &str) -> Outcome<Vec<String>> {
 
 /// Returns the resource patterns that the options name. `--producer` and `--consumer` skip the resources on which they
 /// grant no permission.
-pub(super) fn patterns(call: &Call, action: &str) -> Outcome<Vec<Pattern>> {
+pub(super) fn patterns(call: &Call, action: &str) -> Outcome<Vec<ResourcePatternFilter>> {
     const OPTION: &str = "resource-pattern-type";
     let given = call.options.value(OPTION)?.unwrap_or("literal".to_owned());
     let Some(kind) = PatternType::ALL
@@ -85,8 +85,8 @@ pub(super) fn patterns(call: &Call, action: &str) -> Outcome<Vec<Pattern>> {
         .find(|kind| kind.name().eq_ignore_ascii_case(&given))
     else {
         let message = format!("Value [{given}] is not one of [ANY|MATCH|LITERAL|PREFIXED]");
-        let cause = Thrown::new("joptsimple.ValueConversionException", &message);
-        return Err(unconverted(cause, OPTION, &given).into());
+        let cause = JavaException::new("joptsimple.ValueConversionException", &message);
+        return Err(conversion_error(cause, OPTION, &given).into());
     };
     if action == "add" && matches!(kind, PatternType::Any | PatternType::Match) {
         return usage(&format!(
@@ -102,7 +102,7 @@ pub(super) fn patterns(call: &Call, action: &str) -> Outcome<Vec<Pattern>> {
             (names, kind) = (vec![Acl::CLUSTER.to_owned()], PatternType::Literal);
         }
         if !operations(call, resource_type).is_empty() {
-            patterns.extend(names.into_iter().map(|name| Pattern {
+            patterns.extend(names.into_iter().map(|name| ResourcePatternFilter {
                 resource_type,
                 name,
                 kind,
@@ -144,8 +144,8 @@ fn operations(call: &Call, resource_type: ResourceType) -> Vec<String> {
 }
 
 /// Builds the ACLs that the options describe for `pattern`: one for each principal, host and operation.
-pub(super) fn entries(call: &Call, pattern: &Pattern) -> Outcome<Vec<Acl>> {
-    let Pattern {
+pub(super) fn entries(call: &Call, pattern: &ResourcePatternFilter) -> Outcome<Vec<Acl>> {
+    let ResourcePatternFilter {
         resource_type,
         name,
         kind,

@@ -4,8 +4,8 @@ use super::listeners::is_for_security;
 use super::values::broker_configs;
 use super::{Entity, illegal, listeners, quotas, resource};
 use crate::call::Call;
-use crate::hash_order::twice;
-use crate::thrown::{Outcome, Stop, Thrown};
+use crate::hash_order::first_duplicate;
+use crate::thrown::{JavaException, Outcome, Stop};
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::World;
 use partitura_engine::trace::{AdminCall, Fields};
@@ -32,7 +32,7 @@ pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
     call.need_permission(api, name)?;
     match &*entity.kind {
         "topics" if call.partitions(name).is_empty() => {
-            return Err(Thrown::api(
+            return Err(JavaException::api(
                 "UnknownTopicOrPartition",
                 &format!("The topic '{name}' does not exist."),
             )
@@ -45,30 +45,36 @@ pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
                 joined(changes.iter().map(|(name, _)| name), ",")
             ));
         }
-        "client-metrics" => return Err(Stop::Ours("The simulated brokers have no client-metrics.".to_owned())),
+        "client-metrics" => {
+            return Err(Stop::Unsupported(
+                "The simulated brokers have no client-metrics.".to_owned(),
+            ));
+        }
         "brokers" => check_broker(call, name, &changes)?,
         _ if entity.has_quotas() => quotas::check_deleted(call, &resource, &changes)?,
         _ => {}
     }
-    if twice(&changes.iter().map(|(name, _)| name).collect::<Vec<_>>()).is_some() && !entity.has_quotas() {
-        return Err(Thrown::api("InvalidRequest", "Error due to duplicate config keys")
-            .in_future()
-            .into());
+    if first_duplicate(&changes.iter().map(|(name, _)| name).collect::<Vec<_>>()).is_some() && !entity.has_quotas() {
+        return Err(
+            JavaException::api("InvalidRequest", "Error due to duplicate config keys")
+                .in_future()
+                .into(),
+        );
     }
     for (config, value) in &mut changes.0 {
         let Some(text) = value else { continue };
-        let refused = |thrown: Thrown| Thrown::api("InvalidConfiguration", &thrown.message).in_future();
+        let refused = |thrown: JavaException| JavaException::api("InvalidConfiguration", &thrown.message).in_future();
         *text = match &*entity.kind {
             "topics" => check_topic_config(config, text).map_err(refused)?,
             "groups" => check_group_config(config, text).map_err(refused)?,
-            "brokers" => listeners::kept_value(config, text)
-                .map_err(|thrown| Thrown::api("InvalidRequest", &thrown.message).in_future())?,
-            _ if has_password => quotas::kept_password(config, text)?,
-            _ => quotas::kept_quota(config, text)?,
+            "brokers" => listeners::value_to_store(config, text)
+                .map_err(|thrown| JavaException::api("InvalidRequest", &thrown.message).in_future())?,
+            _ if has_password => quotas::credential_to_store(config, text)?,
+            _ => quotas::quota_to_store(config, text)?,
         };
     }
     if entity.kind == "topics" {
-        check_together(call, name, &changes).map_err(Thrown::in_future)?;
+        check_together(call, name, &changes).map_err(JavaException::in_future)?;
     }
     call.admin(AdminCall::AlterConfigs, &resource, changes.clone())?;
     // Given both a user and a client, the tool reports the first `--entity-type`. With the shorthand options it prefers
@@ -91,17 +97,17 @@ pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
 }
 
 /// Validates a topic config, and returns its value as Kafka displays it.
-pub(crate) fn check_topic_config(name: &str, value: &str) -> Result<String, Thrown> {
+pub(crate) fn check_topic_config(name: &str, value: &str) -> Result<String, JavaException> {
     let is_known = ConfigDefinition::of_topics().any(|definition| definition.name == name);
     wire::check_topic_config(name, value).map_err(|message| match is_known {
-        true => Thrown::config(&message),
-        false => Thrown::api("InvalidConfiguration", &message),
+        true => JavaException::config(&message),
+        false => JavaException::api("InvalidConfiguration", &message),
     })
 }
 
 /// Validates the configs of a topic in combination, as the controller does after checking their types. The topic need
 /// not exist.
-pub(crate) fn check_together(call: &Call, topic: &str, configs: &Fields) -> Result<(), Thrown> {
+pub(crate) fn check_together(call: &Call, topic: &str, configs: &Fields) -> Result<(), JavaException> {
     let set: Vec<_> = configs
         .iter()
         .filter_map(|(name, value)| Some((name, value?)))
@@ -110,7 +116,7 @@ pub(crate) fn check_together(call: &Call, topic: &str, configs: &Fields) -> Resu
     let has_store = call.world().setup().broker.has_remote_store;
     check_topic_configs_together(&set)
         .and_then(|()| log.unwrap_or_default().check_tiers_with(&mut configs.iter(), has_store))
-        .map_err(|message| Thrown::api("InvalidConfiguration", &message))
+        .map_err(|message| JavaException::api("InvalidConfiguration", &message))
 }
 
 /// Prints a hint about the changed configs that have no effect on the simulation.
@@ -171,8 +177,8 @@ fn changes(call: &Call) -> Outcome<Fields> {
     Ok(changes)
 }
 
-fn check_group_config(name: &str, value: &str) -> Result<String, Thrown> {
-    let unknown = || Thrown::config(&format!("Unknown group config name: {name}"));
+fn check_group_config(name: &str, value: &str) -> Result<String, JavaException> {
+    let unknown = || JavaException::config(&format!("Unknown group config name: {name}"));
     let definition = ConfigDefinition::of_groups()
         .find(|definition| definition.name == name)
         .ok_or_else(unknown)?;
@@ -187,14 +193,14 @@ fn check_group_config(name: &str, value: &str) -> Result<String, Thrown> {
     definition
         .check(name, value)
         .map_err(|message| match definition.bounds() {
-            _ if name == Setting::SHARE_AUTO_OFFSET_RESET.name => Thrown::config(&format!(
+            _ if name == Setting::SHARE_AUTO_OFFSET_RESET.name => JavaException::config(&format!(
                 "Invalid value {value} for configuration {name}: Invalid value `{value}` for configuration {name}. \
                  The value must be either 'earliest', 'latest' or of the format 'by_duration:<PnDTnHnMn.nS>'."
             )),
             Some((min, max)) if !max.is_empty() && value.parse::<u32>().is_ok() => {
-                Thrown::config(&format!("{name} must be in the range {min} to {max} inclusive."))
+                JavaException::config(&format!("{name} must be in the range {min} to {max} inclusive."))
             }
-            _ => Thrown::config(&message),
+            _ => JavaException::config(&message),
         })
 }
 
@@ -216,7 +222,7 @@ fn check_broker(call: &Call, id: &str, changes: &Fields) -> Outcome {
     let fixed = joined(fixed.map(|(name, _)| name), ", ");
     if !fixed.is_empty() {
         call.note("A real broker refuses only names that it knows. It stores a misspelt one, and says Completed.");
-        return Err(Thrown::from_refusal(AdminRefusal::of_static_configs(&fixed))
+        return Err(JavaException::from_refusal(AdminRefusal::of_static_configs(&fixed))
             .in_future()
             .into());
     }
@@ -224,12 +230,12 @@ fn check_broker(call: &Call, id: &str, changes: &Fields) -> Outcome {
     for config in broker_configs(call, id) {
         let wanted = changes.get(&config.name).unwrap_or_default();
         wire::check_thread_count(&config.name, wanted, &config.value)
-            .map_err(|refusal| Thrown::from_refusal(refusal).in_future())?;
+            .map_err(|refusal| JavaException::from_refusal(refusal).in_future())?;
     }
     let has_elr = call.world().features().has(Feature::EligibleLeaders);
     let minimum = changes
         .iter()
         .find(|(name, _)| *name == Setting::MIN_INSYNC_REPLICAS.name && has_elr);
     let checked = minimum.map_or(Ok(()), |(_, value)| check_min_isr_with_elr(id, value.is_none()));
-    Ok(checked.map_err(|refusal| Thrown::from_refusal(refusal).in_future())?)
+    Ok(checked.map_err(|refusal| JavaException::from_refusal(refusal).in_future())?)
 }

@@ -4,7 +4,7 @@ use super::values::{broker_configs, group_configs, topic_configs};
 use super::{Entity, quotas};
 use crate::call::Call;
 use crate::hash_order::{names_by_hash, sorted};
-use crate::thrown::{Outcome, Stop, Thrown};
+use crate::thrown::{JavaException, Outcome, Stop};
 use crate::tools::groups::group_names;
 use partitura_engine::wire::AdminApi;
 use partitura_format::joined;
@@ -34,7 +34,12 @@ pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
                 .collect(),
             "DYNAMIC_BROKER_CONFIG",
         ),
-        _ => return Err(Stop::Ours(format!("The simulated brokers have no {}.", entity.kind))),
+        _ => {
+            return Err(Stop::Unsupported(format!(
+                "The simulated brokers have no {}.",
+                entity.kind
+            )));
+        }
     };
     if entity.kind == "brokers" {
         names.push(String::new());
@@ -62,7 +67,7 @@ pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
         call.need_permission(AdminApi::for_configs(&format!("{kind}s/")).0, name)?;
         let mut configs = match kind {
             "topic" if call.partitions(name).is_empty() => {
-                return Err(Thrown::api("UnknownTopicOrPartition", "").in_future().into());
+                return Err(JavaException::api("UnknownTopicOrPartition", "").in_future().into());
             }
             "topic" => topic_configs(call, name),
             "group" => group_configs(call, name),

@@ -2,7 +2,7 @@
 //! but not simulated. Most values are masked, because actions are saved in the run's link.
 
 use crate::call::Call;
-use crate::thrown::Thrown;
+use crate::thrown::JavaException;
 use partitura_engine::observe::DescribedConfig;
 use partitura_engine::trace::Fields;
 use partitura_engine::wire::ConfigDefinition;
@@ -10,7 +10,7 @@ use partitura_format::joined;
 
 /// The name, type and default of each security config: `DynamicBrokerConfig.PER_BROKER_CONFIGS`, and those of a
 /// listener's SASL mechanism.
-const OF_SECURITY: &str = "listeners LIST PLAINTEXT://:9092
+const SECURITY_CONFIGS: &str = "listeners LIST PLAINTEXT://:9092
 listener.security.protocol.map STRING _
 principal.builder.class CLASS _
 connections.max.reauth.ms LONG 0
@@ -61,8 +61,8 @@ fn after_listener(name: &str) -> Option<&str> {
     Some(name.strip_prefix("listener.name.")?.split_once('.')?.1)
 }
 
-fn of_security(name: &str) -> Option<ConfigDefinition> {
-    let named = |name: &str| ConfigDefinition::all(OF_SECURITY).find(|definition| definition.name == name);
+fn security_definition(name: &str) -> Option<ConfigDefinition> {
+    let named = |name: &str| ConfigDefinition::all(SECURITY_CONFIGS).find(|definition| definition.name == name);
     let after_mechanism = || named(after_listener(name)?.split_once('.')?.1);
     named(after_listener(name).unwrap_or(name)).or_else(after_mechanism)
 }
@@ -71,28 +71,28 @@ fn of_security(name: &str) -> Option<ConfigDefinition> {
 /// unknown config.
 pub(super) fn definition(name: &str) -> Option<ConfigDefinition> {
     let base = after_listener(name).unwrap_or(name);
-    of_security(name).or_else(|| ConfigDefinition::of_brokers().find(|definition| definition.synonym() == base))
+    security_definition(name).or_else(|| ConfigDefinition::of_brokers().find(|definition| definition.synonym() == base))
 }
 
 pub(super) fn is_for_security(name: &str) -> bool {
-    of_security(name).is_some()
+    security_definition(name).is_some()
 }
 
 /// Returns the value to store for a broker config: a placeholder if it may be secret, and otherwise the validated
 /// value.
-pub(super) fn kept_value(name: &str, value: &str) -> Result<String, Thrown> {
+pub(super) fn value_to_store(name: &str, value: &str) -> Result<String, JavaException> {
     match definition(name) {
         Some(_) if is_for_security(name) => Ok(if PLAIN.contains(&value) { value } else { HIDDEN }.to_owned()),
         Some(definition) => definition
             .check(name, value)
-            .map_err(|message| Thrown::config(&message)),
+            .map_err(|message| JavaException::config(&message)),
         None => Ok(HIDDEN.to_owned()),
     }
 }
 
 /// Rejects configs that lack a required listener prefix or broker id (`DynamicBrokerConfig.validateConfigs`). `id` is
 /// empty for the cluster-wide default.
-pub(super) fn check_level(id: &str, changes: &Fields) -> Result<(), Thrown> {
+pub(super) fn check_level(id: &str, changes: &Fields) -> Result<(), JavaException> {
     let set = |is_wrong: fn(&str) -> bool| {
         let wrong = changes.iter().filter(|(name, value)| value.is_some() && is_wrong(name));
         Some(joined(wrong.map(|(name, _)| name), ", ")).filter(|names| !names.is_empty())
@@ -123,7 +123,7 @@ pub(super) fn check_level(id: &str, changes: &Fields) -> Result<(), Thrown> {
         }
         _ => return Ok(()),
     };
-    Err(Thrown::api("InvalidRequest", &message).in_future())
+    Err(JavaException::api("InvalidRequest", &message).in_future())
 }
 
 /// Returns the dynamic listener and security configs of broker `id`, or the cluster-wide defaults if `id` is empty.
@@ -158,5 +158,5 @@ pub(super) fn stored(call: &Call, id: &str) -> Vec<DescribedConfig> {
 }
 
 pub(super) fn is_sensitive(name: &str) -> bool {
-    of_security(name).is_some_and(|definition| definition.kind == "PASSWORD")
+    security_definition(name).is_some_and(|definition| definition.kind == "PASSWORD")
 }

@@ -11,8 +11,8 @@ pub(super) use values::topic_configs;
 
 use super::Tool;
 use crate::call::Call;
-use crate::hash_order::twice;
-use crate::thrown::{Outcome, Stop, Thrown};
+use crate::hash_order::first_duplicate;
+use crate::thrown::{JavaException, Outcome, Stop};
 use partitura_engine::wire::{ConfigDefinition, check_topic_name};
 use partitura_format::joined;
 use tiny_sort::stable::sort_by_key;
@@ -51,9 +51,9 @@ pub(super) static TOOL: Tool = Tool {
 --client-metrics NAME
 --bootstrap-controller HOST:PORT",
     syntax: None,
-    misread: |call, thrown| terse(call, &thrown.message),
+    report_option_error: |call, thrown| terse(call, &thrown.message),
     report: |call, thrown| {
-        if thrown.class != Thrown::illegal("").class && !thrown.class.starts_with("joptsimple") {
+        if thrown.class != JavaException::illegal("").class && !thrown.class.starts_with("joptsimple") {
             call.err(&format!(
                 "Error while executing config command with args '{}'",
                 call.words[1..].join(" ")
@@ -105,7 +105,7 @@ fn terse(call: &Call, line: &str) -> Stop {
 }
 
 fn illegal<T>(message: &str) -> Outcome<T> {
-    Err(Thrown::illegal(message).into())
+    Err(JavaException::illegal(message).into())
 }
 
 fn run(call: &mut Call) -> Outcome {
@@ -142,7 +142,7 @@ fn entities(call: &Call, action: &str) -> Outcome<Vec<Entity>> {
         }
     }
     let all: Vec<&String> = kinds.iter().chain(short.iter().map(|entity| &entity.kind)).collect();
-    if let Some(kind) = twice(&all) {
+    if let Some(kind) = first_duplicate(&all) {
         return illegal(&format!("Duplicate entity type(s) specified: {kind}"));
     }
     if let Some(kind) = kinds.iter().find(|kind| !TYPES.split(", ").any(|known| known == *kind)) {

@@ -1,10 +1,10 @@
 //! `kafka-configs` for users, clients and IP addresses: quotas and SCRAM credentials.
 
 use super::{Entity, illegal};
-use crate::access::hidden;
+use crate::access::password_hash;
 use crate::call::Call;
 use crate::hash_order::{bucket, sorted};
-use crate::thrown::{Outcome, Thrown};
+use crate::thrown::{JavaException, Outcome};
 use partitura_engine::server::coordinator::partition_for::java_hash;
 use partitura_engine::trace::Fields;
 use partitura_engine::wire::{AdminApi, as_double, is_quota_of, parse_rounded_away_from_zero};
@@ -25,7 +25,7 @@ const QUOTAS: [&str; 6] = [
 const ALL_IDS: &str = "clients/";
 
 fn refused<T>(exception: &str, message: &str) -> Outcome<T> {
-    Err(Thrown::api(exception, message).in_future().into())
+    Err(JavaException::api(exception, message).in_future().into())
 }
 
 /// Checks that the changed configs exist for this entity type, and that SCRAM credentials are changed on their own.
@@ -83,7 +83,7 @@ pub(super) fn check_deleted(call: &Call, resource: &str, changes: &Fields) -> Ou
 
 /// Validates a SCRAM credential such as `iterations=8192,password=…`, and returns the value to store, with a [hidden]
 /// password.
-pub(super) fn kept_password(mechanism: &str, value: &str) -> Outcome<String> {
+pub(super) fn credential_to_store(mechanism: &str, value: &str) -> Outcome<String> {
     let parts = value
         .split_once("password=")
         .and_then(|(before, password)| match before {
@@ -106,12 +106,12 @@ pub(super) fn kept_password(mechanism: &str, value: &str) -> Outcome<String> {
             "Iterations {few} is less than the minimum 4096 required for {mechanism}"
         )),
         Some((16_385.., _)) => refused("UnacceptableCredential", "Too many iterations"),
-        Some((4_096, password)) => Ok(hidden(password)),
-        Some((iterations, password)) => Ok(format!("iterations={iterations},password={}", hidden(password))),
+        Some((4_096, password)) => Ok(password_hash(password)),
+        Some((iterations, password)) => Ok(format!("iterations={iterations},password={}", password_hash(password))),
     }
 }
 
-pub(super) fn kept_quota(name: &str, value: &str) -> Outcome<String> {
+pub(super) fn quota_to_store(name: &str, value: &str) -> Outcome<String> {
     let is_fraction = value
         .split_once('.')
         .is_some_and(|(_, rest)| !rest.trim_matches('0').is_empty());

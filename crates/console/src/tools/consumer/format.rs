@@ -2,7 +2,7 @@
 
 use crate::call::Call;
 use crate::clock::{START_MS, millis};
-use crate::thrown::{Outcome, Thrown, usage};
+use crate::thrown::{JavaException, Outcome, usage};
 use crate::tools::client::is_on;
 use crate::tools::uuid;
 use partitura_engine::apps::consumer_app::PrintedRecords;
@@ -16,7 +16,7 @@ pub(in crate::tools) const MADE_UP: &str =
 
 /// A record with its parts converted to text, ready for printing.
 #[derive(Default)]
-pub(in crate::tools) struct Shown {
+pub(in crate::tools) struct FormattedRecord {
     /// The timestamp with its type, such as `CreateTime:1797530400000`.
     pub(in crate::tools) timestamp: String,
     partition: u16,
@@ -31,7 +31,7 @@ pub(in crate::tools) struct Shown {
     pub(in crate::tools) json: String,
 }
 
-impl Shown {
+impl FormattedRecord {
     pub(super) fn from_printed(call: &Call, part: &PrintedRecords, index: usize) -> Self {
         Self::from_entry(call, Some(part.partition), &part.entry, index)
     }
@@ -103,7 +103,7 @@ impl Shown {
         shown
     }
 
-    pub(super) fn of_letter(call: &Call, letter: &ShareDeadLetter, offset: Offset) -> Self {
+    pub(super) fn from_dead_letter(call: &Call, letter: &ShareDeadLetter, offset: Offset) -> Self {
         let topic = call
             .name_of(letter.partition)
             .map(|partition| partition.topic)
@@ -198,7 +198,7 @@ impl Formatter {
         })
     }
 
-    pub(super) fn print(&mut self, call: &Call, record: &Shown) -> Result<(), Thrown> {
+    pub(super) fn print(&mut self, call: &Call, record: &FormattedRecord) -> Result<(), JavaException> {
         match &*self.kind {
             "NoOp" => return Ok(()),
             "Offsets" => {
@@ -251,14 +251,14 @@ impl Formatter {
 }
 
 /// Decodes the bytes of `text` as the deserializer `class` would. Fails if a long or an integer has the wrong size.
-fn deserialized(text: &str, class: &str) -> Result<String, Thrown> {
+fn deserialized(text: &str, class: &str) -> Result<String, JavaException> {
     let size = match class {
         "LongDeserializer" => 8,
         "IntegerDeserializer" => 4,
         _ => return Ok(text.to_owned()),
     };
     if text.len() != size {
-        return Err(Thrown::api(
+        return Err(JavaException::api(
             "Serialization",
             &format!("Size of data received by {class} is not {size}"),
         ));

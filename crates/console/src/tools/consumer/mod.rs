@@ -4,11 +4,11 @@ mod format;
 mod reading;
 
 use super::client::{ask_for_topic, authorize_metadata, not_authorized, properties, simulated};
-use super::{Tool, is_internal, misread_with_help, whole_match};
+use super::{Tool, is_internal, option_error_with_help, whole_match};
 use crate::call::Call;
-use crate::thrown::{Outcome, Stop, Thrown, usage};
+use crate::thrown::{JavaException, Outcome, Stop, usage};
 use format::Formatter;
-pub(super) use format::{MADE_UP, Shown};
+pub(super) use format::{FormattedRecord, MADE_UP};
 use partitura_engine::base::{ErrorCode, Random};
 use partitura_engine::setup::{CONSUMER_PROPERTIES, Setting};
 use partitura_engine::trace::Fields;
@@ -40,7 +40,7 @@ pub(super) static TOOL: Tool = Tool {
 --consumer-property NAME=VALUE
 --consumer.config FILE",
     syntax: None,
-    misread: misread_with_help,
+    report_option_error: option_error_with_help,
     report: |call, thrown| {
         call.log("ERROR", "Unknown error when running consumer: ", LOGGER);
         call.err(&thrown.trace());
@@ -85,7 +85,7 @@ fn run(call: &mut Call) -> Outcome {
     ];
     let of_classic = joined(of_classic.iter().filter(|name| fields.get(name).is_some()), ", ");
     if fields.get(Setting::GROUP_PROTOCOL) == Some("consumer") && !of_classic.is_empty() {
-        return Err(Thrown::config(&format!("{of_classic} cannot be set when group.protocol=CONSUMER")).into());
+        return Err(JavaException::config(&format!("{of_classic} cannot be set when group.protocol=CONSUMER")).into());
     }
     let client = format!(
         "Consumer clientId={}, groupId={group}",
@@ -123,7 +123,7 @@ pub(super) fn subscribe(
     (client, group): (&str, &str),
     properties: &Fields,
     fields: &mut Fields,
-) -> Outcome<Result<(), Thrown>> {
+) -> Outcome<Result<(), JavaException>> {
     let authenticated = call.authenticate(properties, client);
     let named = call.options.value("topic")?;
     let seen = authenticated.and_then(|()| named.map_or(Ok(()), |topic| authorize_metadata(call, client, &topic)));
@@ -132,18 +132,18 @@ pub(super) fn subscribe(
     }
     let topics = topics(call, client)?;
     topics.iter().for_each(|topic| fields.set("topic", topic));
-    let log_join = |thrown: &Thrown| {
+    let log_join = |thrown: &JavaException| {
         let line = format!("[{client}] JoinGroup failed due to fatal error: {}", thrown.message);
         call.log("ERROR", &line, "clients.consumer.internals.ConsumerCoordinator");
     };
     if fields.get("partition").is_none() && !call.has_permission(AclOperation::Read, ResourceType::Group, group) {
-        let thrown = Thrown::from_error(ErrorCode::GroupAuthorizationFailed);
+        let thrown = JavaException::from_error(ErrorCode::GroupAuthorizationFailed);
         // Without the Describe permission, the consumer cannot even find its coordinator.
         if call.may(AdminApi::DescribeGroups, group) && fields.get(Setting::GROUP_PROTOCOL) != Some("consumer") {
             log_join(&thrown);
         }
         let message = format!("Not authorized to access group: {group}");
-        return Ok(Err(Thrown { message, ..thrown }));
+        return Ok(Err(JavaException { message, ..thrown }));
     }
     if let Some(thrown) = refusal(call, group, fields) {
         log_join(&thrown);
@@ -160,7 +160,7 @@ pub(super) fn subscribe(
 }
 
 /// Returns the exception with which the coordinator would reject the first JoinGroup, if any.
-fn refusal(call: &Call, group: &str, fields: &Fields) -> Option<Thrown> {
+fn refusal(call: &Call, group: &str, fields: &Fields) -> Option<JavaException> {
     let groups = &call.world().setup().broker.groups;
     let allowed = groups.min_session_timeout_us / 1_000..=groups.max_session_timeout_us / 1_000;
     if fields.get("partition").is_some() {
@@ -170,12 +170,12 @@ fn refusal(call: &Call, group: &str, fields: &Fields) -> Option<Thrown> {
         .is_some_and(|ms| !allowed.contains(&ms))
     {
         let message = "The session timeout is not within the range allowed by the broker (as configured by group.min.session.timeout.ms and group.max.session.timeout.ms).";
-        Some(Thrown::api("InvalidSessionTimeout", message))
+        Some(JavaException::api("InvalidSessionTimeout", message))
     } else {
         let message = "The group member's supported protocols are incompatible with those of existing members or first group member tried to join with empty protocol type or empty protocol list.";
         call.world()
             .is_share_group(group)
-            .then(|| Thrown::api("InconsistentGroupProtocol", message))
+            .then(|| JavaException::api("InconsistentGroupProtocol", message))
     }
 }
 
@@ -239,7 +239,7 @@ fn group(call: &Call, properties: &mut Fields) -> Outcome<String> {
         match value.as_deref().unwrap_or_default() {
             other if is_protocol && !matches!(&*other.to_ascii_lowercase(), "classic" | "consumer") => {
                 let why = "String must be one of (case insensitive): CONSUMER, CLASSIC";
-                return Err(Thrown::config(&format!(
+                return Err(JavaException::config(&format!(
                     "Invalid value {other} for configuration group.protocol: {why}"
                 ))
                 .into());
@@ -270,7 +270,7 @@ fn group(call: &Call, properties: &mut Fields) -> Outcome<String> {
         (Some(_), _) | (_, Some(_)) if call.options.has("partition") => {
             usage("Options group and partition cannot be specified together.")
         }
-        (Some(group), _) | (_, Some(group)) if group.is_empty() => Err(Thrown::api(
+        (Some(group), _) | (_, Some(group)) if group.is_empty() => Err(JavaException::api(
             "InvalidGroupId",
             "The configured group.id should not be an empty string or whitespace.",
         )
@@ -292,14 +292,16 @@ fn group(call: &Call, properties: &mut Fields) -> Outcome<String> {
 /// Returns the topics to subscribe to. An `--include` pattern is matched only once, at startup.
 fn topics(call: &mut Call, client: &str) -> Outcome<Vec<String>> {
     if let Some(topic) = call.options.value("topic")? {
-        check_topic_name(&topic).map_err(|_| Thrown::api("InvalidTopic", &format!("Invalid topics: [{topic}]")))?;
+        check_topic_name(&topic)
+            .map_err(|_| JavaException::api("InvalidTopic", &format!("Invalid topics: [{topic}]")))?;
         if call.partitions(&topic).is_empty() {
             ask_for_topic(call, client, &topic)?;
         }
         return Ok(vec![topic]);
     }
     let pattern = whole_match(&call.options.text("include")?);
-    let pattern = pattern.map_err(|error| Thrown::new("java.util.regex.PatternSyntaxException", &error.to_string()))?;
+    let pattern =
+        pattern.map_err(|error| JavaException::new("java.util.regex.PatternSyntaxException", &error.to_string()))?;
     Ok(call
         .topics()
         .into_iter()

@@ -1,17 +1,17 @@
 //! The running console consumer: it starts a simulated consumer, and prints what that one reads.
 
 use super::LOGGER;
-use super::format::{Formatter, Shown};
+use super::format::{FormattedRecord, Formatter};
 use crate::call::Call;
 use crate::job::Job;
-use crate::thrown::{Outcome, Stop, Thrown};
+use crate::thrown::{JavaException, Outcome, Stop};
 use partitura_engine::base::{EventId, Micros, NodeId};
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
 use partitura_engine::trace::{AdminCall, Fact, Fields, ProcessFault};
 
 /// The time without a record after which a hint explains what the consumer is waiting for.
-const PATIENCE_US: Micros = 6_000_000;
+const IDLE_HINT_US: Micros = 6_000_000;
 
 pub(super) const STATUS_MISLEADS: &str = "The exit status is 0 although the consumer has failed.";
 
@@ -32,9 +32,9 @@ pub(super) struct ConsoleReader {
     timeout_us: Option<Micros>,
     /// The number of the simulated consumer. `None` until its topic exists.
     consumer: Option<u8>,
-    /// The number of consumed records handled so far. `letters` counts the dead letters of share groups.
+    /// The number of consumed records handled so far. `dead_letters` counts the dead letters of share groups.
     count: u64,
-    letters: usize,
+    dead_letters: usize,
     last_us: Micros,
     first_event: EventId,
     skips_errors: bool,
@@ -58,7 +58,7 @@ impl ConsoleReader {
             timeout_us: timeout_ms.map(|ms| ms.saturating_mul(1_000)),
             consumer: None,
             count: 0,
-            letters: 0,
+            dead_letters: 0,
             last_us: call.world().now(),
             skips_errors: call.options.has("skip-message-on-error"),
             first_event: call.world().trace().count(),
@@ -80,17 +80,17 @@ impl ConsoleReader {
         call.run.show(topic, Some(&self.group));
         // The engine stores the dead letters of share groups outside the topic's log, so skip the old ones here.
         if self.fields.get(Setting::AUTO_OFFSET_RESET) != Some("earliest") {
-            self.letters = call.world().dead_letters(topic).len();
+            self.dead_letters = call.world().dead_letters(topic).len();
         }
         Ok(())
     }
 
-    fn print_news(&mut self, call: &Call) -> Result<(), Thrown> {
+    fn print_new_records(&mut self, call: &Call) -> Result<(), JavaException> {
         let world = call.world();
         let Some(app) = self.consumer.and_then(|number| world.consumer_app(number)) else {
             return Ok(());
         };
-        let (before, seen) = (self.count + self.letters as u64, self.count);
+        let (before, seen) = (self.count + self.dead_letters as u64, self.count);
         for part in app.printer().last.iter().filter(|part| part.before >= seen) {
             if part.before > self.count {
                 call.note(&format!(
@@ -101,7 +101,10 @@ impl ConsoleReader {
             self.count = part.before;
             for index in part.indexes.clone() {
                 self.count += 1;
-                match self.formatter.print(call, &Shown::from_printed(call, part, index)) {
+                match self
+                    .formatter
+                    .print(call, &FormattedRecord::from_printed(call, part, index))
+                {
                     Err(thrown) if self.skips_errors => {
                         call.log("ERROR", "Error processing message, skipping this message: ", LOGGER);
                         call.err(&thrown.trace());
@@ -113,13 +116,15 @@ impl ConsoleReader {
         for letter in world
             .dead_letters(self.fields.get("topic").unwrap_or_default())
             .iter()
-            .skip(self.letters)
+            .skip(self.dead_letters)
         {
-            self.formatter
-                .print(call, &Shown::of_letter(call, letter, self.letters as u64))?;
-            self.letters += 1;
+            self.formatter.print(
+                call,
+                &FormattedRecord::from_dead_letter(call, letter, self.dead_letters as u64),
+            )?;
+            self.dead_letters += 1;
         }
-        if self.count + self.letters as u64 > before {
+        if self.count + self.dead_letters as u64 > before {
             (self.last_us, self.has_explained) = (world.now(), true);
         }
         Ok(())
@@ -161,7 +166,7 @@ impl Job for ConsoleReader {
             if self.consumer.is_none() {
                 self.start(call)?;
             }
-            let printed = self.print_news(call);
+            let printed = self.print_new_records(call);
             let quiet_us = call.world().now().saturating_sub(self.last_us);
             match printed {
                 Err(thrown) => self.stop(call, thrown.into()),
@@ -171,7 +176,7 @@ impl Job for ConsoleReader {
                     call.note("This is no fault: --timeout-ms has passed without a record.");
                     self.stop(call, Stop::Exit(0));
                 }
-                Ok(()) if quiet_us >= PATIENCE_US => self.explain(call),
+                Ok(()) if quiet_us >= IDLE_HINT_US => self.explain(call),
                 Ok(()) => {}
             }
         }
@@ -190,13 +195,13 @@ impl Job for ConsoleReader {
             call.note(STATUS_MISLEADS);
             self.end = Some(Stop::Exit(0));
         }
-        let total = self.count + self.letters as u64;
+        let total = self.count + self.dead_letters as u64;
         call.err(&format!("Processed a total of {total} messages"));
         let has_all = self
             .fields
             .number("max.messages")
             .is_some_and(|max_messages| total >= max_messages);
-        let ended = || Stop::Ours("The consumer has ended. The timeline says why.".to_owned());
+        let ended = || Stop::Unsupported("The consumer has ended. The timeline says why.".to_owned());
         Err(self
             .end
             .take()

@@ -1,8 +1,8 @@
 //! Validates the options of `kafka-consumer-groups` and `kafka-share-groups` (`ConsumerGroupCommandOptions.checkArgs`).
 
-use super::lookup::Kind;
+use super::lookup::GroupKind;
 use crate::call::Call;
-use crate::thrown::{Outcome, Thrown, usage};
+use crate::thrown::{JavaException, Outcome, usage};
 use crate::tools::uncaught;
 use partitura_format::joined;
 
@@ -11,7 +11,7 @@ pub(super) const SCENARIOS: &str =
     "to-offset to-datetime by-duration to-earliest to-latest to-current shift-by from-file";
 
 /// Validates the options, and returns the action, such as `describe`.
-pub(super) fn check(call: &Call, kind: Kind) -> Outcome<&'static str> {
+pub(super) fn check(call: &Call, kind: GroupKind) -> Outcome<&'static str> {
     let options = &call.options;
     let unavailable = [
         ("members", "describe"),
@@ -28,19 +28,19 @@ pub(super) fn check(call: &Call, kind: Kind) -> Outcome<&'static str> {
         let message = format!("Option(s) [{unavailable}] are unavailable given other options on the command line");
         return Err(uncaught(
             call,
-            &Thrown::new("joptsimple.UnavailableOptionException", &message),
+            &JavaException::new("joptsimple.UnavailableOptionException", &message),
         ));
     }
     if !options.has("validate-regex") {
         options.require("bootstrap-server")?;
     }
     let listed = "--list, --describe, --delete, --reset-offsets, --delete-offsets, --validate-regex";
-    let listed = if kind == Kind::Share {
+    let listed = if kind == GroupKind::Share {
         listed.replace(", --validate-regex", ".")
     } else {
         listed.to_owned()
     };
-    if kind == Kind::Consumer && options.has("describe") && options.among("group all-groups").is_empty() {
+    if kind == GroupKind::Consumer && options.has("describe") && options.among("group all-groups").is_empty() {
         return usage("Option [describe] takes one of these options: [group], [all-groups]");
     }
     let action = options.action(
@@ -49,13 +49,13 @@ pub(super) fn check(call: &Call, kind: Kind) -> Outcome<&'static str> {
     )?;
     match (action, &options.among("dry-run execute")[..]) {
         ("reset-offsets", [_, _]) => return usage("Option [reset-offsets] only accepts one of [execute] and [dry-run]"),
-        ("reset-offsets", []) if kind == Kind::Share => return usage("Option [reset-offsets] takes the option: [execute] or [dry-run]"),
+        ("reset-offsets", []) if kind == GroupKind::Share => return usage("Option [reset-offsets] takes the option: [execute] or [dry-run]"),
         ("reset-offsets", []) => call.err(
             "WARN: No action will be performed as the --execute option is missing. In version 5.0, this command will require either --dry-run or --execute to be specified. You should add the --dry-run option explicitly if you are scripting this command and want to keep the current default behavior without prompting.",
         ),
         _ => {}
     }
-    if kind == Kind::Share {
+    if kind == GroupKind::Share {
         check_share(call, action)?;
     }
     if matches!(action, "delete" | "reset-offsets") && options.among("group all-groups").is_empty() {

@@ -2,12 +2,12 @@
 
 use super::describe_share::partitions;
 use super::error;
-use super::lookup::{Kind, consumer_group, state};
+use super::lookup::{GroupKind, consumer_group, state};
 use super::reset::listed_partitions;
 use crate::call::Call;
 use crate::hash_order::{names_by_hash, sorted};
 use crate::table::{row, spaced};
-use crate::thrown::{Outcome, Thrown};
+use crate::thrown::{JavaException, Outcome};
 use partitura_engine::base::ErrorCode;
 use partitura_engine::sim::Command;
 use partitura_engine::trace::{AdminCall, Fields};
@@ -15,29 +15,29 @@ use partitura_engine::wire::AdminApi;
 use partitura_format::joined;
 use tiny_sort::stable::sort_by_key;
 
-pub(super) fn delete_groups(call: &mut Call, mut names: Vec<String>, kind: Kind) -> Outcome {
+pub(super) fn delete_groups(call: &mut Call, mut names: Vec<String>, kind: GroupKind) -> Outcome {
     names_by_hash(&mut names);
     let (mut deleted, mut failures) = (Vec::new(), String::new());
     for name in names {
         let allowed = call.authorize(AdminApi::DescribeGroups, &name);
         let allowed = allowed.and_then(|()| call.authorize(AdminApi::DeleteGroups, &name));
         // `kafka-consumer-groups` also deletes share groups.
-        let why = match state(call.world(), &name, kind).or(state(call.world(), &name, Kind::Share)) {
+        let why = match state(call.world(), &name, kind).or(state(call.world(), &name, GroupKind::Share)) {
             _ if allowed.is_err() => allowed.err(),
             Some("Empty") => call
                 .try_act(&Command::DeleteGroup { group: name.clone() })?
                 .err()
-                .map(Thrown::from_error),
-            Some(_) if kind == Kind::Share => Some(Thrown::api(
+                .map(JavaException::from_error),
+            Some(_) if kind == GroupKind::Share => Some(JavaException::api(
                 "GroupNotEmpty",
                 &format!("Share group '{name}' is not EMPTY."),
             )),
-            Some(_) => Some(Thrown::from_error(ErrorCode::NonEmptyGroup)),
-            None if kind == Kind::Share => Some(Thrown::api(
+            Some(_) => Some(JavaException::from_error(ErrorCode::NonEmptyGroup)),
+            None if kind == GroupKind::Share => Some(JavaException::api(
                 "GroupIdNotFound",
                 &format!("Group '{name}' is not a share group."),
             )),
-            None => Some(Thrown::from_error(ErrorCode::GroupIdNotFound)),
+            None => Some(JavaException::from_error(ErrorCode::GroupIdNotFound)),
         };
         match why {
             Some(why) => failures += &format!("\n* Group '{name}' could not be deleted due to: {why}"),
@@ -58,9 +58,9 @@ pub(super) fn delete_groups(call: &mut Call, mut names: Vec<String>, kind: Kind)
     Ok(())
 }
 
-pub(super) fn delete_offsets(call: &mut Call, name: &str, kind: Kind) -> Outcome {
+pub(super) fn delete_offsets(call: &mut Call, name: &str, kind: GroupKind) -> Outcome {
     let refusal = call.authorize(AdminApi::DeleteGroups, name).err();
-    if kind == Kind::Share {
+    if kind == GroupKind::Share {
         refusal.map_or(Ok(()), Err)?;
         return delete_share_offsets(call, name);
     }
@@ -76,7 +76,10 @@ pub(super) fn delete_offsets(call: &mut Call, name: &str, kind: Kind) -> Outcome
             rows.push(row(&[
                 &topic,
                 &"-",
-                &format!("Error: {}", Thrown::from_error(ErrorCode::UnknownTopicOrPartition)),
+                &format!(
+                    "Error: {}",
+                    JavaException::from_error(ErrorCode::UnknownTopicOrPartition)
+                ),
             ]));
             call.screen.note_once(
                 "The request has not succeeded for a topic that does not exist. The exit status is still 0.",
@@ -99,14 +102,14 @@ pub(super) fn delete_offsets(call: &mut Call, name: &str, kind: Kind) -> Outcome
                 fields.add(&partition.to_string());
             }
             let status = why.map_or("Successful".to_owned(), |why| {
-                format!("Error: {}", Thrown::from_error(why))
+                format!("Error: {}", JavaException::from_error(why))
             });
             rows.push(row(&[&partition.topic, &partition.index, &status]));
         }
     }
     match group {
         _ if let Some(thrown) = refusal => error(call, &thrown.message),
-        None => error(call, &Thrown::from_error(ErrorCode::GroupIdNotFound).message),
+        None => error(call, &JavaException::from_error(ErrorCode::GroupIdNotFound).message),
         Some(_) if has_failed => error(
             call,
             "Encountered some partition-level error, see the follow-up details.",
@@ -124,14 +127,14 @@ pub(super) fn delete_offsets(call: &mut Call, name: &str, kind: Kind) -> Outcome
 }
 
 fn delete_share_offsets(call: &mut Call, name: &str) -> Outcome {
-    let why = match state(call.world(), name, Kind::Share) {
+    let why = match state(call.world(), name, GroupKind::Share) {
         Some("Empty") => None,
-        Some(_) => Some(Thrown::from_error(ErrorCode::NonEmptyGroup).message),
+        Some(_) => Some(JavaException::from_error(ErrorCode::NonEmptyGroup).message),
         None => Some(format!("Group {name} not found.")),
     };
     if let Some(why) = why {
         error(call, &why);
-        if state(call.world(), name, Kind::Share).is_none() {
+        if state(call.world(), name, GroupKind::Share).is_none() {
             let topics = sorted(call.options.values("topic"));
             let rows: Vec<_> = topics
                 .iter()

@@ -1,10 +1,10 @@
 //! `kafka-consumer-groups --describe`.
 
-use super::lookup::{Kind, consumer_group, coordinator_cell, not_found};
+use super::lookup::{GroupKind, consumer_group, coordinator_cell, not_found};
 use crate::call::Call;
 use crate::hash_order::{TopicPartition, sorted};
 use crate::table::{or_dash, row, spaced};
-use crate::thrown::{Outcome, Thrown};
+use crate::thrown::{JavaException, Outcome};
 use partitura_engine::base::{NodeId, PartitionId};
 use partitura_engine::server::coordinator::Group;
 use partitura_engine::wire::{AdminApi, OffsetSpec};
@@ -15,8 +15,9 @@ use tiny_sort::stable::sort_by_key;
 pub(super) const HOST: &str = "/127.0.0.1";
 
 pub(super) fn describe(call: &Call, names: &[String]) -> Outcome {
-    let find =
-        |name: &String| consumer_group(call.world(), name).ok_or_else(|| not_found(call.world(), name, Kind::Consumer));
+    let find = |name: &String| {
+        consumer_group(call.world(), name).ok_or_else(|| not_found(call.world(), name, GroupKind::Consumer))
+    };
     for group in names.iter().map(find).collect::<Outcome<Vec<_>>>()? {
         let (name, is_verbose) = (group.id(), call.options.has("verbose"));
         check_topics(call, group)?;
@@ -43,7 +44,7 @@ fn check_topics(call: &Call, group: &Group) -> Outcome {
     match refusal {
         Some(thrown) if group.uses_consumer_protocol() => {
             let message = "The group has described topic(s) that the client is not authorized to describe.".to_owned();
-            Err(Thrown { message, ..thrown }.in_future().into())
+            Err(JavaException { message, ..thrown }.in_future().into())
         }
         Some(thrown) if call.options.among("members state").is_empty() => Err(thrown.in_future().in_runtime().into()),
         _ => Ok(()),

@@ -1,7 +1,7 @@
 //! `kafka-share-groups --describe`.
 
 use super::describe::{HOST, assignment, named};
-use super::lookup::{Kind, coordinator_cell, not_found, share_group, state};
+use super::lookup::{GroupKind, coordinator_cell, not_found, share_group, state};
 use crate::call::Call;
 use crate::hash_order::TopicPartition;
 use crate::table::{or_dash, row, spaced};
@@ -12,7 +12,8 @@ use partitura_engine::wire::{AdminApi, OffsetSpec};
 
 pub(super) fn describe(call: &Call, names: &[String]) -> Outcome {
     for name in names {
-        let state = state(call.world(), name, Kind::Share).ok_or_else(|| not_found(call.world(), name, Kind::Share))?;
+        let state = state(call.world(), name, GroupKind::Share)
+            .ok_or_else(|| not_found(call.world(), name, GroupKind::Share))?;
         let (group, is_verbose) = (share_group(call.world(), name), call.options.has("verbose"));
         let members = group.map_or(&[][..], ShareGroup::members);
         let (epoch, assigned) = group.map_or((0, 0), |group| (group.epoch(), group.assignment_epoch()));

@@ -1,6 +1,6 @@
 //! `--list` for consumer groups and share groups.
 
-use super::lookup::{Kind, consumer_group, listed, state};
+use super::lookup::{GroupKind, consumer_group, listed, state};
 use crate::call::Call;
 use crate::hash_order::names_by_hash;
 use crate::table::{row, spaced};
@@ -9,8 +9,8 @@ use partitura_engine::server::coordinator::Group;
 
 const STATES: &str = "Dead, CompletingRebalance, Empty, Assigning, PreparingRebalance, Stable, Reconciling";
 
-pub(super) fn list(call: &Call, kind: Kind) -> Outcome {
-    let valid = if kind == Kind::Share {
+pub(super) fn list(call: &Call, kind: GroupKind) -> Outcome {
+    let valid = if kind == GroupKind::Share {
         "Stable, Dead, Empty"
     } else {
         STATES
@@ -40,7 +40,7 @@ pub(super) fn list(call: &Call, kind: Kind) -> Outcome {
     let width = rows.iter().map(|row| row[0].len()).fold(15, usize::max) + 10;
     match &call.options.among("type state")[..] {
         [] => rows.iter().for_each(|row| call.out(&row[0])),
-        _ if kind == Kind::Share => call.print(&spaced("GROUP:15|STATE", &rows)),
+        _ if kind == GroupKind::Share => call.print(&spaced("GROUP:15|STATE", &rows)),
         columns => call.print(&spaced(
             &format!("GROUP={width}|{}=20", columns.join("=20|").to_ascii_uppercase()),
             &rows,

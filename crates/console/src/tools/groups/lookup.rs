@@ -2,7 +2,7 @@
 
 use crate::call::Call;
 use crate::hash_order::sorted;
-use crate::thrown::{Outcome, Stop, Thrown};
+use crate::thrown::{JavaException, Outcome, Stop};
 use partitura_engine::base::BrokerId;
 use partitura_engine::server::broker::Broker;
 use partitura_engine::server::coordinator::{Group, OFFSETS_TOPIC, partition_of};
@@ -12,12 +12,12 @@ use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::AdminApi;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Kind {
+pub(super) enum GroupKind {
     Consumer,
     Share,
 }
 
-impl Kind {
+impl GroupKind {
     pub(super) fn word(self) -> &'static str {
         if self == Self::Share { "share" } else { "consumer" }
     }
@@ -41,7 +41,7 @@ pub(super) fn share_group<'w>(world: &'w World, name: &str) -> Option<&'w ShareG
 }
 
 /// Returns the sorted names of all groups of one kind.
-fn names_of(world: &World, kind: Kind) -> Vec<String> {
+fn names_of(world: &World, kind: GroupKind) -> Vec<String> {
     let mut names = Vec::new();
     for coordinator in brokers(world).map(Broker::coordinator) {
         names.extend(coordinator.groups().map(|group| group.id().to_string()));
@@ -53,7 +53,7 @@ fn names_of(world: &World, kind: Kind) -> Vec<String> {
 }
 
 /// The names of the groups of this kind that the user may see.
-pub(super) fn listed(call: &Call, kind: Kind) -> Vec<String> {
+pub(super) fn listed(call: &Call, kind: GroupKind) -> Vec<String> {
     let mut names = names_of(call.world(), kind);
     names.retain(|name| call.may(AdminApi::ListAllGroups, "") || call.may(AdminApi::DescribeGroups, name));
     names
@@ -61,25 +61,25 @@ pub(super) fn listed(call: &Call, kind: Kind) -> Vec<String> {
 
 /// Returns the names of all consumer groups and share groups.
 pub(crate) fn group_names(world: &World) -> Vec<String> {
-    [names_of(world, Kind::Consumer), names_of(world, Kind::Share)].concat()
+    [names_of(world, GroupKind::Consumer), names_of(world, GroupKind::Share)].concat()
 }
 
 /// Returns the state of a group, such as `Stable`, or `None` if no group of that kind has this name.
-pub(super) fn state(world: &World, name: &str, kind: Kind) -> Option<&'static str> {
+pub(super) fn state(world: &World, name: &str, kind: GroupKind) -> Option<&'static str> {
     match kind {
-        Kind::Consumer => Some(consumer_group(world, name)?.state().name()),
-        Kind::Share if share_group(world, name).is_some_and(|group| !group.members().is_empty()) => Some("Stable"),
-        Kind::Share => world.is_share_group(name).then_some("Empty"),
+        GroupKind::Consumer => Some(consumer_group(world, name)?.state().name()),
+        GroupKind::Share if share_group(world, name).is_some_and(|group| !group.members().is_empty()) => Some("Stable"),
+        GroupKind::Share => world.is_share_group(name).then_some("Empty"),
     }
 }
 
 /// Returns the `GroupIdNotFoundException` for a group that does not exist or is of the other kind.
-pub(super) fn not_found(world: &World, name: &str, kind: Kind) -> Stop {
+pub(super) fn not_found(world: &World, name: &str, kind: GroupKind) -> Stop {
     let message = match group_names(world).iter().any(|other| other == name) {
         true => format!("Group {name} is not a {} group.", kind.word()),
         false => format!("Group {name} not found."),
     };
-    Thrown::api("GroupIdNotFound", &message).in_future().into()
+    JavaException::api("GroupIdNotFound", &message).in_future().into()
 }
 
 /// Returns the broker that coordinates a group, or `None` if no running broker does.
@@ -90,11 +90,11 @@ pub(super) fn coordinator(call: &Call, name: &str) -> Option<BrokerId> {
 
 /// Returns the coordinator of a group, or waits for one. The first FindCoordinator request makes the cluster create
 /// `__consumer_offsets`.
-pub(super) fn find_coordinator(call: &mut Call, name: &str, kind: Kind) -> Outcome<BrokerId> {
+pub(super) fn find_coordinator(call: &mut Call, name: &str, kind: GroupKind) -> Outcome<BrokerId> {
     if name.is_empty() {
         let message = "`ConsumerGroupDescribe` request for group id  failed due to unexpected error INVALID_GROUP_ID.";
         call.log_of_admin(message, "DescribeConsumerGroupsHandler");
-        return Err(Thrown::api("InvalidGroupId", "The group id is invalid.")
+        return Err(JavaException::api("InvalidGroupId", "The group id is invalid.")
             .in_future()
             .into());
     }
@@ -104,8 +104,8 @@ pub(super) fn find_coordinator(call: &mut Call, name: &str, kind: Kind) -> Outco
     coordinator(call, name).ok_or_else(|| Stop::Wait {
         why: format!("The group {name} has no coordinator that runs."),
         call: match kind {
-            Kind::Consumer => "describeConsumerGroups(api=FIND_COORDINATOR)",
-            Kind::Share => "describeShareGroups(api=FIND_COORDINATOR)",
+            GroupKind::Consumer => "describeConsumerGroups(api=FIND_COORDINATOR)",
+            GroupKind::Share => "describeShareGroups(api=FIND_COORDINATOR)",
         },
     })
 }

@@ -14,8 +14,8 @@ pub(crate) use lookup::group_names;
 
 use super::{Tool, uncaught};
 use crate::call::Call;
-use crate::thrown::{Outcome, Thrown};
-use lookup::Kind;
+use crate::thrown::{JavaException, Outcome};
+use lookup::GroupKind;
 use partitura_engine::wire::AdminApi;
 
 macro_rules! options {
@@ -60,9 +60,9 @@ pub(super) static CONSUMER_GROUPS: Tool = Tool {
 --validate-regex PATTERN  checks a pattern for subscribe()"
     ),
     syntax: None,
-    misread: uncaught,
-    report: |call, thrown| report(call, thrown, Kind::Consumer),
-    run: |call| run(call, Kind::Consumer),
+    report_option_error: uncaught,
+    report: |call, thrown| report(call, thrown, GroupKind::Consumer),
+    run: |call| run(call, GroupKind::Consumer),
 };
 
 pub(super) static SHARE_GROUPS: Tool = Tool {
@@ -70,9 +70,9 @@ pub(super) static SHARE_GROUPS: Tool = Tool {
     about: "does the same for share groups",
     options: options!(""),
     syntax: None,
-    misread: uncaught,
-    report: |call, thrown| report(call, thrown, Kind::Share),
-    run: |call| run(call, Kind::Share),
+    report_option_error: uncaught,
+    report: |call, thrown| report(call, thrown, GroupKind::Share),
+    run: |call| run(call, GroupKind::Share),
 };
 
 /// Prints an error after which the tool still ends with status 0.
@@ -82,7 +82,7 @@ fn error(call: &Call, message: &str) {
         .note_once("The exit status is 0 although this has failed. A script has to look for \"Error\" in the output.");
 }
 
-fn report(call: &Call, thrown: &Thrown, kind: Kind) -> i32 {
+fn report(call: &Call, thrown: &JavaException, kind: GroupKind) -> i32 {
     error(
         call,
         &format!(
@@ -95,7 +95,7 @@ fn report(call: &Call, thrown: &Thrown, kind: Kind) -> i32 {
     0
 }
 
-fn run(call: &mut Call, kind: Kind) -> Outcome {
+fn run(call: &mut Call, kind: GroupKind) -> Outcome {
     let action = check::check(call, kind)?;
     if action == "validate-regex" {
         return check::validate_regex(call);
@@ -120,8 +120,8 @@ fn run(call: &mut Call, kind: Kind) -> Outcome {
         }
     }
     match (action, kind) {
-        ("describe", Kind::Consumer) => describe::describe(call, &groups),
-        ("describe", Kind::Share) => describe_share::describe(call, &groups),
+        ("describe", GroupKind::Consumer) => describe::describe(call, &groups),
+        ("describe", GroupKind::Share) => describe_share::describe(call, &groups),
         ("reset-offsets", _) => reset::reset(call, groups, kind),
         ("delete", _) => delete::delete_groups(call, groups, kind),
         _ => delete::delete_offsets(call, &call.options.text("group")?, kind),

@@ -2,20 +2,20 @@
 
 use super::check::SCENARIOS;
 use super::describe::named;
-use super::lookup::{Kind, consumer_group, state};
+use super::lookup::{GroupKind, consumer_group, state};
 use super::{describe_share, error};
 use crate::call::Call;
 use crate::clock;
 use crate::hash_order::{TopicPartition, names_by_hash, partitions_by_hash, sorted};
 use crate::table::{row, spaced};
-use crate::thrown::{Outcome, Stop, Thrown, usage};
+use crate::thrown::{JavaException, Outcome, Stop, usage};
 use partitura_engine::base::ErrorCode;
 use partitura_engine::server::coordinator::Group;
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::{AdminApi, OffsetSpec, check_topic_name};
 use partitura_format::joined;
 
-pub(super) fn reset(call: &mut Call, mut names: Vec<String>, kind: Kind) -> Outcome {
+pub(super) fn reset(call: &mut Call, mut names: Vec<String>, kind: GroupKind) -> Outcome {
     names_by_hash(&mut names);
     // Compute all offsets before committing any, because the tool is retried from the start if a leader is missing.
     let mut plans = Vec::new();
@@ -27,7 +27,7 @@ pub(super) fn reset(call: &mut Call, mut names: Vec<String>, kind: Kind) -> Outc
                 }
                 plan => plans.push((name, plan)),
             },
-            Some(_) if kind == Kind::Share => return usage(&format!("Share group '{name}' is not empty.")),
+            Some(_) if kind == GroupKind::Share => return usage(&format!("Share group '{name}' is not empty.")),
             Some(state) => error(
                 call,
                 &format!(
@@ -51,10 +51,10 @@ pub(super) fn reset(call: &mut Call, mut names: Vec<String>, kind: Kind) -> Outc
         if is_executed && !fields.0.is_empty() {
             if let Some(thrown) = refusal {
                 let message = not_altered(&fields);
-                return Err(Thrown { message, ..thrown }.into());
+                return Err(JavaException { message, ..thrown }.into());
             }
             refuse_other_kind(call, name, kind, &fields)?;
-            let what = if kind == Kind::Share {
+            let what = if kind == GroupKind::Share {
                 AdminCall::AlterShareOffsets
             } else {
                 AdminCall::CommitOffsets
@@ -80,15 +80,15 @@ pub(super) fn reset(call: &mut Call, mut names: Vec<String>, kind: Kind) -> Outc
 
 /// Fails if the name belongs to a group of the other kind. A consumer group and a share group cannot have the same
 /// name.
-fn refuse_other_kind(call: &Call, name: &str, kind: Kind, offsets: &Fields) -> Outcome {
+fn refuse_other_kind(call: &Call, name: &str, kind: GroupKind, offsets: &Fields) -> Outcome {
     let (other, start) = match kind {
-        Kind::Consumer => (Kind::Share, String::new()),
-        Kind::Share => (Kind::Consumer, format!("Group {name} is not a share group. ")),
+        GroupKind::Consumer => (GroupKind::Share, String::new()),
+        GroupKind::Share => (GroupKind::Consumer, format!("Group {name} is not a share group. ")),
     };
     if state(call.world(), name, other).is_none() {
         return Ok(());
     }
-    Err(Thrown::api("GroupIdNotFound", &(start + &not_altered(offsets))).into())
+    Err(JavaException::api("GroupIdNotFound", &(start + &not_altered(offsets))).into())
 }
 
 fn not_altered(offsets: &Fields) -> String {
@@ -122,7 +122,7 @@ pub(super) fn listed_partitions(call: &Call, topic: &str) -> Outcome<Vec<TopicPa
 fn from_file(call: &Call, group: &str) -> Outcome<Vec<(TopicPartition, i64)>> {
     let text = call
         .read_text(&call.options.text("from-file")?)
-        .map_err(Thrown::in_runtime)?;
+        .map_err(JavaException::in_runtime)?;
     let mut offsets = Vec::new();
     for (line, number) in text.lines().zip(1..).filter(|(line, _)| !line.trim().is_empty()) {
         let cells: Vec<&str> = line.split(',').map(|cell| cell.trim().trim_matches('"')).collect();
@@ -136,7 +136,7 @@ fn from_file(call: &Call, group: &str) -> Outcome<Vec<(TopicPartition, i64)>> {
                 offsets.push((TopicPartition::new(topic, index), offset));
             }
             _ => {
-                return Err(Thrown::in_runtime(Thrown::illegal(&format!(
+                return Err(JavaException::in_runtime(JavaException::illegal(&format!(
                     "Line {number} is not topic,partition,offset: {line}"
                 )))
                 .into());
@@ -148,12 +148,12 @@ fn from_file(call: &Call, group: &str) -> Outcome<Vec<(TopicPartition, i64)>> {
 
 /// Returns the partitions to reset, in the real tool's order. Fails if one is unknown, unauthorized or without a
 /// leader.
-fn scope(call: &Call, group: &str, kind: Kind, file: &[(TopicPartition, i64)]) -> Outcome<Vec<TopicPartition>> {
+fn scope(call: &Call, group: &str, kind: GroupKind, file: &[(TopicPartition, i64)]) -> Outcome<Vec<TopicPartition>> {
     let mut partitions: Vec<TopicPartition> = file.iter().map(|(partition, _)| partition.clone()).collect();
     match call.options.among("from-file all-topics topic").first() {
         None => return usage("One of the reset scopes should be defined: --all-topics, --topic."),
         Some(&"from-file") => {}
-        Some(&"all-topics") if kind == Kind::Share => partitions = describe_share::partitions(call, group),
+        Some(&"all-topics") if kind == GroupKind::Share => partitions = describe_share::partitions(call, group),
         Some(&"all-topics") => {
             let committed = consumer_group(call.world(), group).into_iter().flat_map(Group::offsets);
             partitions = named(call, &committed.map(|(id, _)| id).collect::<Vec<_>>());
@@ -163,13 +163,13 @@ fn scope(call: &Call, group: &str, kind: Kind, file: &[(TopicPartition, i64)]) -
             for topic in call.options.values("topic") {
                 if !topic.contains(':') && check_topic_name(&topic).is_err() {
                     let message = "The request attempted to perform an operation on an invalid topic.";
-                    return Err(Thrown::api("InvalidTopic", message).into());
+                    return Err(JavaException::api("InvalidTopic", message).into());
                 }
                 if !topic.contains(':') {
                     call.authorize(AdminApi::DescribeTopics, &topic)?;
                 }
                 let listed = Some(listed_partitions(call, &topic)?).filter(|listed| !listed.is_empty());
-                partitions.extend(listed.ok_or_else(|| Thrown::from_error(ErrorCode::UnknownTopicOrPartition))?);
+                partitions.extend(listed.ok_or_else(|| JavaException::from_error(ErrorCode::UnknownTopicOrPartition))?);
             }
         }
     }
@@ -178,14 +178,17 @@ fn scope(call: &Call, group: &str, kind: Kind, file: &[(TopicPartition, i64)]) -
         allowed.map_err(|thrown| thrown.in_future().in_runtime())?;
     }
     if partitions.iter().any(|one| call.partitions(&one.topic).is_empty()) {
-        return Err(Thrown::in_runtime(Thrown::from_error(ErrorCode::UnknownTopicOrPartition).in_future()).into());
+        return Err(JavaException::in_runtime(
+            JavaException::from_error(ErrorCode::UnknownTopicOrPartition).in_future(),
+        )
+        .into());
     }
     let missing = joined(
         partitions.iter().filter(|partition| call.state(partition).is_none()),
         ",",
     );
     if !missing.is_empty() {
-        return Err(Thrown::api(
+        return Err(JavaException::api(
             "UnknownTopicOrPartition",
             &format!("The partitions \"{missing}\" do not exist"),
         )
@@ -198,7 +201,7 @@ fn scope(call: &Call, group: &str, kind: Kind, file: &[(TopicPartition, i64)]) -
         ",",
     );
     if !offline.is_empty() {
-        return Err(Thrown::api(
+        return Err(JavaException::api(
             "LeaderNotAvailable",
             &format!("The partitions \"{offline}\" have no leader"),
         )
@@ -210,7 +213,7 @@ fn scope(call: &Call, group: &str, kind: Kind, file: &[(TopicPartition, i64)]) -
 }
 
 /// Computes the offset to which each selected partition of a group is reset.
-fn plan(call: &Call, group: &str, kind: Kind) -> Outcome<Vec<(TopicPartition, i64)>> {
+fn plan(call: &Call, group: &str, kind: GroupKind) -> Outcome<Vec<(TopicPartition, i64)>> {
     let file = if call.options.has("from-file") {
         from_file(call, group)?
     } else {
@@ -231,8 +234,8 @@ fn plan(call: &Call, group: &str, kind: Kind) -> Outcome<Vec<(TopicPartition, i6
             at(OffsetSpec::Latest)?.unwrap_or(0),
         );
         let current = match kind {
-            Kind::Share => describe_share::progress(call, group, &partition)?.map(|own| own.start),
-            Kind::Consumer => call
+            GroupKind::Share => describe_share::progress(call, group, &partition)?.map(|own| own.start),
+            GroupKind::Consumer => call
                 .state(&partition)
                 .and_then(|(id, _)| consumer_group(call.world(), group)?.committed(id)),
         };
@@ -292,10 +295,10 @@ fn since_ms(call: &Call, scenario: &str) -> Outcome<i64> {
     let text = call.options.text(scenario)?;
     if scenario == "to-datetime" {
         return Ok(clock::parse_date(&text)
-            .map_err(|message| Thrown::in_runtime(Thrown::new("java.text.ParseException", &message)))?);
+            .map_err(|message| JavaException::in_runtime(JavaException::new("java.text.ParseException", &message)))?);
     }
     let wrong = || {
-        Thrown::new(
+        JavaException::new(
             "java.time.format.DateTimeParseException",
             "Text cannot be parsed to a Duration",
         )

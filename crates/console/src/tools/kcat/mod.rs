@@ -4,8 +4,8 @@ mod metadata;
 mod reading;
 
 use super::client::not_authorized;
-use super::producer::Sending;
-use super::{Tool, message_and_trace, misread_with_trace};
+use super::producer::ConsoleProducerJob;
+use super::{Tool, message_and_trace, option_error_with_trace};
 use crate::access::USER;
 use crate::call::Call;
 use crate::hash_order::TopicPartition;
@@ -28,7 +28,7 @@ kcat -b HOST -C -t TOPIC [-e] [-c N]   prints records; -e ends at the end, -c af
      [-o beginning|end|N|-N] [-p N] [-K:] [-J] [-f '%t %p %o %T %k %s %h\\n']
 kcat -b HOST -Q -t TOPIC:N:TIME        the offset at a time; -1 is the end",
     syntax: Some(&Syntax::OWN),
-    misread: misread_with_trace,
+    report_option_error: option_error_with_trace,
     report: message_and_trace,
     run,
 };
@@ -39,11 +39,11 @@ fn run(call: &mut Call) -> Outcome {
         call.out("kcat - Apache Kafka producer and consumer tool\nVersion 1.7.1");
         return Ok(());
     } else if flags.has('G') {
-        return Err(Stop::Ours(
+        return Err(Stop::Unsupported(
             "This kcat joins no group. Use kafka-console-consumer --group NAME.".to_owned(),
         ));
     } else if flags.has('s') || flags.has('r') {
-        return Err(Stop::Ours(
+        return Err(Stop::Unsupported(
             "The console has no schema registry, and records are text. Leave out -s and -r.".to_owned(),
         ));
     }
@@ -99,7 +99,7 @@ fn unescaped(text: &str) -> String {
 }
 
 fn print_offset(call: &Call, query: &str) -> Outcome {
-    let wrong = || Stop::Ours("Write -t TOPIC:PARTITION:TIME for a partition that exists.".to_owned());
+    let wrong = || Stop::Unsupported("Write -t TOPIC:PARTITION:TIME for a partition that exists.".to_owned());
     let [topic, index, time] = query.split(':').collect::<Vec<_>>()[..] else {
         return Err(wrong());
     };
@@ -140,16 +140,16 @@ fn produce(call: &mut Call, topic: &str, flags: &Flags) -> Outcome {
     }
     if let Some(index @ 0..) = flags.number::<i64>('p')? {
         if index > 0 && call.state(&TopicPartition::new(topic, index)).is_none() {
-            return Err(Stop::Ours(format!("{topic} has no partition {index}.")));
+            return Err(Stop::Unsupported(format!("{topic} has no partition {index}.")));
         }
         each.set("partition", &index);
     }
     let name = property(flags, "partitioner").or(property(flags, "topic.partitioner"));
     let name = name.unwrap_or("consistent_random");
-    let unknown = || Stop::Ours(format!("The partitioner {name} is not simulated."));
+    let unknown = || Stop::Unsupported(format!("The partitioner {name} is not simulated."));
     let partitioner = PartitionerClass::parse(name).ok_or_else(unknown)?.by_key();
     call.options.0.push(("topic", Some(topic.to_owned())));
-    let mut sending = Sending::new(call, properties, reader)?;
+    let mut sending = ConsoleProducerJob::new(call, properties, reader)?;
     sending.add_to_each(each, partitioner);
     if !flags.rest.is_empty() {
         let texts: Vec<String> = flags

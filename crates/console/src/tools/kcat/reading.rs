@@ -7,7 +7,7 @@ use crate::hash_order::TopicPartition;
 use crate::job::Job;
 use crate::shell::Flags;
 use crate::thrown::{Outcome, Stop};
-use crate::tools::consumer::{MADE_UP, Shown};
+use crate::tools::consumer::{FormattedRecord, MADE_UP};
 use partitura_engine::base::Offset;
 use partitura_engine::log::{Log, LogEntry};
 use partitura_engine::wire::{IsolationLevel, OffsetSpec};
@@ -46,7 +46,7 @@ pub(super) fn start(call: &Call, topic: &str, flags: &Flags) -> Outcome {
         partitions.retain(|partition| partition.index == index);
         partitions
             .first()
-            .ok_or_else(|| Stop::Ours(format!("{topic} has no partition {index}.")))?;
+            .ok_or_else(|| Stop::Unsupported(format!("{topic} has no partition {index}.")))?;
     }
     let position = |partition: TopicPartition| {
         let next = first_offset(call, &partition, flags.value('o').unwrap_or("beginning"))?;
@@ -86,7 +86,7 @@ fn first_offset(call: &Call, partition: &TopicPartition, from: &str) -> Outcome<
             .filter(|at| (start..end).contains(at))
             .unwrap_or(end),
         _ => {
-            return Err(Stop::Ours(
+            return Err(Stop::Unsupported(
                 "This -o takes beginning, end, an offset, -N, or s@TIME.".to_owned(),
             ));
         }
@@ -109,7 +109,7 @@ fn is_aborted(log: &Log, entry: &LogEntry) -> bool {
 impl KcatReader {
     fn text(&self, call: &Call, partition: &TopicPartition, entry: &LogEntry, record_index: usize) -> (String, bool) {
         let state = call.state(partition);
-        let shown = Shown::from_entry(call, state.map(|(id, _)| id), entry, record_index);
+        let shown = FormattedRecord::from_entry(call, state.map(|(id, _)| id), entry, record_index);
         let (time, index, offset) = (
             START_MS + entry.batch.timestamp_at(record_index) / 1_000,
             partition.index,

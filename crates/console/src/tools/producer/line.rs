@@ -1,15 +1,16 @@
 //! Parses a line of console producer input into a record (`LineMessageReader`).
 
-use crate::thrown::Thrown;
+use crate::thrown::JavaException;
 use crate::tools::client::is_on;
 use partitura_engine::trace::Fields;
 
 /// Parses a line into the headers, key and value of a record, as the `reader` properties specify. `number` is the line
 /// number for error messages, from 1.
-pub(super) fn read(line: &str, number: usize, reader: &Fields) -> Result<Fields, Thrown> {
+pub(super) fn read(line: &str, number: usize, reader: &Fields) -> Result<Fields, JavaException> {
     let setting = |name: &str, default: &'static str| reader.get(name).unwrap_or(default);
     let is_null = |text: &str| reader.get("null.marker") == Some(text);
-    let missing = |what: &str, text: &str| Thrown::kafka(&format!("No {what} found on line number {number}: '{text}'"));
+    let missing =
+        |what: &str, text: &str| JavaException::kafka(&format!("No {what} found on line number {number}: '{text}'"));
     let (mut fields, mut rest) = (Fields::default(), line);
     for (field, switch, what, separator) in [
         (
@@ -32,7 +33,7 @@ pub(super) fn read(line: &str, number: usize, reader: &Fields) -> Result<Fields,
                         }
                         None if is_on(reader, "ignore.error") => headers.push(format!("{header}:null")),
                         None => {
-                            return Err(Thrown::kafka(&format!(
+                            return Err(JavaException::kafka(&format!(
                                 "No header key separator found in pair '{header}' on line number {number}"
                             )));
                         }

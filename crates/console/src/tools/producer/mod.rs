@@ -4,12 +4,12 @@ mod line;
 mod sending;
 
 use super::client::{fail, is_idempotent, properties, simulated};
-use super::{Tool, misread_with_help};
+use super::{Tool, option_error_with_help};
 use crate::call::Call;
-use crate::thrown::{Outcome, Stop, Thrown, usage};
+use crate::thrown::{JavaException, Outcome, Stop, usage};
 use partitura_engine::setup::{PRODUCER_PROPERTIES, Setting};
 use partitura_engine::trace::Fields;
-pub(super) use sending::Sending;
+pub(super) use sending::ConsoleProducerJob;
 
 pub(super) static TOOL: Tool = Tool {
     name: "kafka-console-producer",
@@ -36,7 +36,7 @@ pub(super) static TOOL: Tool = Tool {
 --producer-property NAME=VALUE
 --producer.config FILE",
     syntax: None,
-    misread: misread_with_help,
+    report_option_error: option_error_with_help,
     report: |call, thrown| {
         call.err(&thrown.trace());
         1
@@ -79,14 +79,14 @@ fn run(call: &mut Call) -> Outcome {
         .value("line-reader")?
         .filter(|class| !class.ends_with(".LineMessageReader"))
     {
-        return Err(Thrown::new("java.lang.ClassNotFoundException", &class).into());
+        return Err(JavaException::new("java.lang.ClassNotFoundException", &class).into());
     }
     if given.get(Setting::TRANSACTIONAL_ID).is_some() {
         call.note("The console producer never begins a transaction. Leave out transactional.id.");
         let partition = format!("{}-0", call.options.text("topic")?);
         let message =
             format!("Cannot add partition {partition} to transaction before completing a call to initTransactions");
-        return Err(Thrown::new("java.lang.IllegalStateException", &message).into());
+        return Err(JavaException::new("java.lang.IllegalStateException", &message).into());
     }
     for (option, name) in SHORT {
         if let (Err(Stop::Threw(thrown)), false) = (call.options.number(option), name == "acks") {
@@ -110,14 +110,14 @@ fn run(call: &mut Call) -> Outcome {
     let fields = simulated(call, &given, PRODUCER_PROPERTIES)?;
     check(call, &fields, [1_000, 1_500])?;
     call.connect_as(CLIENT, "Failed to construct kafka producer")?;
-    let mut sending = Sending::new(call, fields, reader)?;
+    let mut sending = ConsoleProducerJob::new(call, fields, reader)?;
     sending.refusal = call.authenticate(&given, CLIENT).err();
     Err(Stop::Runs(Box::new(sending)))
 }
 
 /// Returns the `RecordTooLargeException` that `send()` throws if a record with a value of this size exceeds
 /// `max.request.size`.
-pub(super) fn too_large(value_bytes: u64, properties: &Fields) -> Option<Thrown> {
+pub(super) fn too_large(value_bytes: u64, properties: &Fields) -> Option<JavaException> {
     let (bytes, max_bytes) = (
         value_bytes + 88,
         properties.number(Setting::MAX_REQUEST_SIZE).unwrap_or(1_048_576),
@@ -126,7 +126,7 @@ pub(super) fn too_large(value_bytes: u64, properties: &Fields) -> Option<Thrown>
         "The message is {bytes} bytes when serialized which is larger than {max_bytes}, which is the value of the \
         max.request.size configuration."
     );
-    (bytes > max_bytes).then(|| Thrown::api("RecordTooLarge", &message))
+    (bytes > max_bytes).then(|| JavaException::api("RecordTooLarge", &message))
 }
 
 /// Runs the checks of `ProducerConfig` and `KafkaProducer` that involve several properties. `linger_ms` and
@@ -135,7 +135,7 @@ pub(super) fn check(call: &Call, fields: &Fields, [linger_ms, timeout_ms]: [u64;
     if fields.get(Setting::ENABLE_IDEMPOTENCE) == Some("true") && matches!(fields.get(Setting::ACKS), Some("0" | "1")) {
         let message =
             "Must set acks to all in order to use the idempotent producer. Otherwise we cannot guarantee idempotence.";
-        return Err(Thrown::config(message).into());
+        return Err(JavaException::config(message).into());
     }
     if let Some(requests @ 6..) = fields
         .number(Setting::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION)
@@ -145,7 +145,7 @@ pub(super) fn check(call: &Call, fields: &Fields, [linger_ms, timeout_ms]: [u64;
             "To use the idempotent producer, max.in.flight.requests.per.connection must be set to at most 5. Current \
             value is {requests}."
         );
-        return Err(Thrown::config(&message).into());
+        return Err(JavaException::config(&message).into());
     }
     let min_delivery_timeout_ms = fields
         .number(Setting::LINGER_MS)
@@ -155,12 +155,16 @@ pub(super) fn check(call: &Call, fields: &Fields, [linger_ms, timeout_ms]: [u64;
         .number(Setting::DELIVERY_TIMEOUT_MS)
         .is_some_and(|timeout| timeout < min_delivery_timeout_ms)
     {
-        let cause =
-            Thrown::config("delivery.timeout.ms should be equal to or larger than linger.ms + request.timeout.ms");
+        let cause = JavaException::config(
+            "delivery.timeout.ms should be equal to or larger than linger.ms + request.timeout.ms",
+        );
         return Err(fail(
             call,
             &cause
-                .inside(&Thrown::kafka("").class, Some("Failed to construct kafka producer"))
+                .wrapped_in(
+                    &JavaException::kafka("").class,
+                    Some("Failed to construct kafka producer"),
+                )
                 .trace(),
         ));
     }

@@ -3,7 +3,7 @@
 use super::{CLIENT, line, too_large};
 use crate::call::Call;
 use crate::job::Job;
-use crate::thrown::{Outcome, Stop, Thrown};
+use crate::thrown::{JavaException, Outcome, Stop};
 use crate::tools::client::{ask_for_topic, authorize_send, not_authorized, warn_of_topic};
 use partitura_engine::apps::systems::ConsoleProducer;
 use partitura_engine::base::{ErrorCode, EventId, Micros, NodeId, System};
@@ -16,12 +16,12 @@ use std::collections::VecDeque;
 
 const LONG_LINGER_MS: u64 = 1_000;
 
-pub(in crate::tools) struct Sending {
+pub(in crate::tools) struct ConsoleProducerJob {
     topic: String,
     properties: Fields,
     reader: Fields,
     /// Default fields for every record, which the record's line can override.
-    of_each: Fields,
+    record_defaults: Fields,
     /// The partitioner for keyed records, or `None` for that of the Java producer.
     partitioner: Option<ByKey>,
     is_sync: bool,
@@ -45,16 +45,16 @@ pub(in crate::tools) struct Sending {
     correlation: u32,
     failures: usize,
     /// The authentication failure, if any. Every record then fails with this exception.
-    pub(super) refusal: Option<Thrown>,
+    pub(super) refusal: Option<JavaException>,
 }
 
-impl Sending {
+impl ConsoleProducerJob {
     pub(in crate::tools) fn new(call: &Call, properties: Fields, reader: Fields) -> Outcome<Self> {
         Ok(Self {
             topic: call.options.text("topic")?,
             properties,
             reader,
-            of_each: Fields::default(),
+            record_defaults: Fields::default(),
             partitioner: None,
             is_sync: call.options.has("sync"),
             lines: call.input.unwrap_or_default().lines().map(str::to_owned).collect(),
@@ -75,7 +75,7 @@ impl Sending {
 
     /// Sets default fields for every record, and the partitioner for keyed records.
     pub(in crate::tools) fn add_to_each(&mut self, fields: Fields, partitioner: ByKey) {
-        (self.of_each, self.partitioner) = (fields, Some(partitioner));
+        (self.record_defaults, self.partitioner) = (fields, Some(partitioner));
     }
 
     /// Sends `lines` instead of standard input, and then exits.
@@ -85,7 +85,7 @@ impl Sending {
 
     /// Fails if the producer cannot send to its topic at all: it is not authenticated or authorized, or the topic name
     /// is invalid.
-    fn check(&self, call: &Call) -> Result<(), Thrown> {
+    fn check(&self, call: &Call) -> Result<(), JavaException> {
         self.refusal.clone().map_or(Ok(()), Err)?;
         authorize_send(call, CLIENT, &self.topic, &self.properties)?;
         if check_topic_name(&self.topic).is_err() {
@@ -95,7 +95,7 @@ impl Sending {
                 &format!("[{CLIENT}] Metadata response reported invalid topics [{}]", self.topic),
                 "clients.Metadata",
             );
-            return Err(Thrown::api(
+            return Err(JavaException::api(
                 "InvalidTopic",
                 &format!("Invalid topics: [{}]", self.topic),
             ));
@@ -121,7 +121,10 @@ impl Sending {
             self.unsent.add("next");
         }
         let partitions = call.partitions(&self.topic).len() as u32;
-        let key = record.get("key").or(self.of_each.get("key")).filter(|_| partitions > 0);
+        let key = record
+            .get("key")
+            .or(self.record_defaults.get("key"))
+            .filter(|_| partitions > 0);
         if let Some(index) = self
             .partitioner
             .zip(key)
@@ -129,12 +132,14 @@ impl Sending {
         {
             self.unsent.set("partition", &index);
         }
-        self.unsent.0.extend(self.of_each.0.iter().cloned().chain(record.0));
+        self.unsent
+            .0
+            .extend(self.record_defaults.0.iter().cloned().chain(record.0));
         Ok(())
     }
 
     /// Submits the records collected in `unsent` as one produce action.
-    fn hand_over(&mut self, call: &mut Call) -> Outcome {
+    fn submit_unsent(&mut self, call: &mut Call) -> Outcome {
         if std::mem::replace(&mut self.is_first_unsent, true) {
             return Ok(());
         }
@@ -158,7 +163,7 @@ impl Sending {
         call.admin(AdminCall::Produce, &self.topic, fields)
     }
 
-    fn log_failure(&mut self, call: &Call, key: Option<usize>, value: Option<usize>, why: &Thrown) {
+    fn log_failure(&mut self, call: &Call, key: Option<usize>, value: Option<usize>, why: &JavaException) {
         let [key, value] = [key, value].map(|bytes| bytes.map_or("null".to_owned(), |bytes| format!("{bytes} bytes")));
         let message = format!(
             "Error when sending message to topic {} with key: {key}, value: {value} with error:",
@@ -170,7 +175,7 @@ impl Sending {
     }
 
     /// Logs the retries and failures since the previous call.
-    fn log_news(&mut self, call: &Call) {
+    fn log_new_errors(&mut self, call: &Call) {
         let world = call.world();
         let retries = self.properties.number(Setting::RETRIES).unwrap_or(3);
         for event in world
@@ -206,7 +211,7 @@ impl Sending {
         self.is_busy = producer.is_some_and(ConsoleProducer::is_busy);
     }
 
-    fn exception(&self, call: &Call, record: &Record, error: ErrorCode) -> Thrown {
+    fn exception(&self, call: &Call, record: &Record, error: ErrorCode) -> JavaException {
         let (partition, ms) = (&self.last.0, |name: &str, default: u64| {
             self.properties.number(name).unwrap_or(default)
         });
@@ -216,19 +221,19 @@ impl Sending {
             .map(|(_, state)| call.image().configs.log_config(state, None));
         let needs_key = record.key.is_none() && log.as_ref().is_some_and(|log| log.cleanup.compact);
         match error {
-            ErrorCode::InvalidRecord if !needs_key => Thrown::new(
+            ErrorCode::InvalidRecord if !needs_key => JavaException::new(
                 "org.apache.kafka.common.InvalidRecordException",
                 "This record has failed the validation on broker and hence will be rejected.",
             ),
-            ErrorCode::InvalidRecord => Thrown::new(
+            ErrorCode::InvalidRecord => JavaException::new(
                 "org.apache.kafka.common.InvalidRecordException",
                 &key_is_required(partition),
             ),
             ErrorCode::TopicAuthorizationFailed => not_authorized(&self.topic),
-            ErrorCode::UnknownServerError => Thrown::kafka(
+            ErrorCode::UnknownServerError => JavaException::kafka(
                 "Failed to append record because it was part of a batch which had one more more invalid records",
             ),
-            ErrorCode::RequestTimedOut if call.partitions(&self.topic).is_empty() => Thrown::api(
+            ErrorCode::RequestTimedOut if call.partitions(&self.topic).is_empty() => JavaException::api(
                 "Timeout",
                 &format!(
                     "Topic {} not present in metadata after {} ms.",
@@ -236,7 +241,7 @@ impl Sending {
                     ms(Setting::MAX_BLOCK_MS.name, 60_000)
                 ),
             ),
-            ErrorCode::RequestTimedOut if !self.last.1 => Thrown::api(
+            ErrorCode::RequestTimedOut if !self.last.1 => JavaException::api(
                 "Timeout",
                 &format!(
                     "Expiring 1 record(s) for {partition}:{} ms has passed since batch creation. The request has not \
@@ -245,7 +250,7 @@ impl Sending {
                 ),
             ),
             ErrorCode::MessageTooLarge if let Some(own) = too_large(record.value_bytes.into(), &self.properties) => own,
-            _ => Thrown::from_error(error),
+            _ => JavaException::from_error(error),
         }
     }
 
@@ -264,9 +269,9 @@ impl Sending {
     }
 }
 
-impl Job for Sending {
+impl Job for ConsoleProducerJob {
     fn poll(&mut self, call: &mut Call) -> Outcome {
-        self.log_news(call);
+        self.log_new_errors(call);
         if self.is_sync && self.failures > 0 {
             return self.close(call, 1);
         }
@@ -280,7 +285,7 @@ impl Job for Sending {
             {
                 Ok(()) => continue,
                 Err(Stop::Threw(thrown)) => call.err(&thrown.trace()),
-                Err(Stop::Ours(why)) => call.note(&format!(
+                Err(Stop::Unsupported(why)) => call.note(&format!(
                     "Line {} and those after it were not sent. {why}",
                     self.lines_read
                 )),
@@ -290,7 +295,7 @@ impl Job for Sending {
             self.lines.clear();
             self.status = Some(1);
         }
-        self.hand_over(call)?;
+        self.submit_unsent(call)?;
         match self.status {
             Some(status) if !self.is_busy && self.lines.is_empty() => self.close(call, status),
             Some(_) if self.lines.is_empty() => self.flush(call),

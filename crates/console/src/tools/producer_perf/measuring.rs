@@ -3,7 +3,7 @@
 
 use crate::call::Call;
 use crate::job::Job;
-use crate::thrown::{Outcome, Stop, Thrown};
+use crate::thrown::{JavaException, Outcome, Stop};
 use crate::tools::producer::too_large;
 use partitura_engine::apps::systems::{ConsoleProducer, PerfReport, PerfStats};
 use partitura_engine::base::ErrorCode;
@@ -12,7 +12,7 @@ use partitura_engine::trace::{AdminCall, Fields};
 /// The maximum number of exceptions printed per error code. The real tool prints one for every failed record.
 const MAX_EXCEPTIONS: u64 = 10;
 
-pub(super) struct Measuring {
+pub(super) struct PerfTestJob {
     topic: String,
     fields: Fields,
     /// The number of reporting intervals printed so far. `exceptions` counts the printed exceptions per error code.
@@ -20,7 +20,7 @@ pub(super) struct Measuring {
     exceptions: Vec<u64>,
 }
 
-impl Measuring {
+impl PerfTestJob {
     pub(super) fn new(topic: String, fields: Fields) -> Self {
         Self {
             topic,
@@ -47,10 +47,10 @@ impl Measuring {
         }
     }
 
-    fn exception(&self, error: ErrorCode) -> Thrown {
+    fn exception(&self, error: ErrorCode) -> JavaException {
         let own = too_large(self.fields.number("record.size").unwrap_or(0), &self.fields);
         own.filter(|_| error == ErrorCode::MessageTooLarge)
-            .unwrap_or_else(|| Thrown::from_error(error))
+            .unwrap_or_else(|| JavaException::from_error(error))
     }
 
     fn print_end(&self, call: &Call, report: &PerfReport) {
@@ -79,15 +79,17 @@ impl Measuring {
     }
 }
 
-impl Job for Measuring {
+impl Job for PerfTestJob {
     fn poll(&mut self, call: &mut Call) -> Outcome {
         let Some(test) = call.world().console_producer().and_then(ConsoleProducer::test) else {
-            return Err(Stop::Ours("The test has ended. The timeline says why.".to_owned()));
+            return Err(Stop::Unsupported(
+                "The test has ended. The timeline says why.".to_owned(),
+            ));
         };
         let report = test.report();
         self.print_news(call, report);
         let end = match report.thrown {
-            Some(exception) => Stop::Ours(format!(
+            Some(exception) => Stop::Unsupported(format!(
                 "A transaction of the test has failed with {}.",
                 exception.name()
             )),

@@ -9,8 +9,8 @@ use super::{Tool, uncaught};
 use crate::call::Call;
 use crate::hosts::BROKER_PORT;
 use crate::subcommands::Syntax;
-use crate::thrown::{Outcome, Stop, Thrown};
-use measuring::Measuring;
+use crate::thrown::{JavaException, Outcome, Stop};
+use measuring::PerfTestJob;
 use partitura_engine::apps::systems::PerfTest;
 use partitura_engine::base::Limits;
 use partitura_engine::setup::{PRODUCER_PROPERTIES, Setting};
@@ -39,7 +39,7 @@ pub(super) static TOOL: Tool = Tool {
 --print-metrics
 --random-seed N",
     syntax: Some(&Syntax::OWN),
-    misread: uncaught,
+    report_option_error: uncaught,
     report: |call, thrown| {
         uncaught(call, thrown);
         1
@@ -65,7 +65,8 @@ fn run(call: &mut Call) -> Outcome {
         &without(&given, "bootstrap.servers transactional.id"),
         PRODUCER_PROPERTIES,
     )?;
-    let missing = || Thrown::config("Missing required configuration \"bootstrap.servers\" which has no default value.");
+    let missing =
+        || JavaException::config("Missing required configuration \"bootstrap.servers\" which has no default value.");
     let servers = given.get("bootstrap.servers").ok_or_else(missing)?;
     check(call, &fields, [5, 30_000])?;
     let mut client = format!(
@@ -85,7 +86,7 @@ fn run(call: &mut Call) -> Outcome {
     fields.0.extend(payload.0);
     load(call, &mut fields)?;
     let topic = call.options.text("topic")?;
-    check_topic_name(&topic).map_err(|_| Thrown::api("InvalidTopic", &format!("Invalid topics: [{topic}]")))?;
+    check_topic_name(&topic).map_err(|_| JavaException::api("InvalidTopic", &format!("Invalid topics: [{topic}]")))?;
     call.authenticate(&given, &client)?;
     authorize_send(call, &client, &topic, &fields)?;
     if call.partitions(&topic).is_empty() {
@@ -104,7 +105,7 @@ fn run(call: &mut Call) -> Outcome {
     }
     call.admin(AdminCall::PerfTest, &topic, fields.clone())?;
     call.run.show(&topic, None);
-    Err(Stop::Runs(Box::new(Measuring::new(topic, fields))))
+    Err(Stop::Runs(Box::new(PerfTestJob::new(topic, fields))))
 }
 
 fn without(fields: &Fields, names: &str) -> Fields {
@@ -133,7 +134,7 @@ fn properties(call: &Call) -> Outcome<Fields> {
     ]
     .concat()
     {
-        let wrong = || Thrown::illegal(&format!("Invalid property: {property}"));
+        let wrong = || JavaException::illegal(&format!("Invalid property: {property}"));
         let (name, value) = property.split_once('=').ok_or_else(wrong)?;
         properties.set(name, &value);
     }
@@ -154,21 +155,21 @@ fn payload(call: &Call) -> Outcome<Fields> {
     let mut fields = Fields::default();
     if let Some(bytes) = call.options.number("record-size")? {
         if bytes > Limits::MAX_VALUE_BYTES.into() {
-            return Err(Stop::Ours("A simulated record has at most 30 MB.".to_owned()));
+            return Err(Stop::Unsupported("A simulated record has at most 30 MB.".to_owned()));
         }
         fields.set("record.size", &bytes);
     } else if let Some(name) = call.options.value("payload-file")? {
         call.out(&format!("Reading payloads from: {}", call.location.absolute(&name)));
         let text = call.read(&name).unwrap_or_default();
         if text.is_empty() {
-            call.note(crate::old_posts::NO_FILE);
-            return Err(Thrown::illegal("File does not exist or empty file provided.").into());
+            call.note(crate::obsolete::NO_FILE);
+            return Err(JavaException::illegal("File does not exist or empty file provided.").into());
         } else if text.len() > MAX_PAYLOAD_BYTES {
             let line = "The link holds the payloads, so their file can have 20 KB. --record-size has no such limit.";
-            return Err(Stop::Ours(line.to_owned()));
+            return Err(Stop::Unsupported(line.to_owned()));
         }
         let between = call.options.value("payload-delimiter")?.unwrap_or("\n".to_owned());
-        let between = regex_lite::Regex::new(&between).map_err(|error| Thrown::illegal(&error.to_string()))?;
+        let between = regex_lite::Regex::new(&between).map_err(|error| JavaException::illegal(&error.to_string()))?;
         between
             .split(&text)
             .filter(|value| !value.is_empty())
@@ -185,7 +186,7 @@ fn load(call: &Call, fields: &mut Fields) -> Outcome {
     let number = |name: &str| Ok::<_, Stop>(call.options.number(name)?.unwrap_or(0).max(0).cast_unsigned());
     let throughput: f64 = call.options.text("throughput")?.parse().unwrap_or(-1.0);
     if throughput == 0.0 {
-        return Err(Stop::Ours(
+        return Err(Stop::Unsupported(
             "With --throughput 0 the tool waits for ever. -1 is as fast as possible.".to_owned(),
         ));
     }
@@ -228,7 +229,9 @@ fn load(call: &Call, fields: &mut Fields) -> Outcome {
     fields.set("throughput", &throughput);
     if let Some(kind) = call.options.value("key-distribution")?.filter(|kind| kind != "none") {
         if number("record-key-range")? > PerfTest::MAX_TEXTS.into() {
-            return Err(Stop::Ours("A test in the console has at most 100,000 keys.".to_owned()));
+            return Err(Stop::Unsupported(
+                "A test in the console has at most 100,000 keys.".to_owned(),
+            ));
         }
         fields.set("key.distribution", &kind);
         fields.set("key.range", &number("record-key-range")?);

@@ -6,11 +6,11 @@ mod throttle;
 use super::{Tool, uncaught};
 use crate::call::Call;
 use crate::hash_order::TopicPartition;
-use crate::thrown::{Outcome, Stop, Thrown, usage};
+use crate::thrown::{JavaException, Outcome, Stop, usage};
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::AdminApi;
 use partitura_format::joined;
-use plan::Plan;
+use plan::ReassignmentPlan;
 
 pub(super) static TOOL: Tool = Tool {
     name: "kafka-reassign-partitions",
@@ -32,7 +32,7 @@ pub(super) static TOOL: Tool = Tool {
 --replica-alter-log-dirs-throttle N
 --timeout MS",
     syntax: None,
-    misread: uncaught,
+    report_option_error: uncaught,
     report: |call, thrown| {
         call.out(&format!("Error: {}\n{}\n", thrown.message, thrown.trace()));
         1
@@ -89,9 +89,9 @@ fn run(call: &mut Call) -> Outcome {
     call.need_permission(AdminApi::ListPartitionReassignments, "")?;
     match action {
         "list" => list(call),
-        "execute" => execute(call, &Plan::read(call)?)?,
-        "verify" => verify(call, &Plan::read(call)?)?,
-        _ => cancel(call, &Plan::read(call)?)?,
+        "execute" => execute(call, &ReassignmentPlan::read(call)?)?,
+        "verify" => verify(call, &ReassignmentPlan::read(call)?)?,
+        _ => cancel(call, &ReassignmentPlan::read(call)?)?,
     }
     Ok(())
 }
@@ -131,7 +131,7 @@ fn plural(count: usize) -> &'static str {
     if count == 1 { "" } else { "s" }
 }
 
-fn execute(call: &mut Call, plan: &Plan) -> Outcome {
+fn execute(call: &mut Call, plan: &ReassignmentPlan) -> Outcome {
     let (throttle, of_folders) = (
         call.options.number("throttle")?,
         call.options.number("replica-alter-log-dirs-throttle")?,
@@ -146,9 +146,9 @@ fn execute(call: &mut Call, plan: &Plan) -> Outcome {
         call.registered(**id)
             .is_none_or(|broker| !call.unfenced().contains(&broker))
     }) {
-        return Err(Thrown::failed(&format!("Unknown broker id {id}")).into());
+        return Err(JavaException::failed(&format!("Unknown broker id {id}")).into());
     }
-    let current = Plan::current(call, plan.partitions())?;
+    let current = ReassignmentPlan::current(call, plan.partitions())?;
     let json = current.json(Some(call));
     call.out(&format!("Current partition replica assignment\n\n{json}\n\nSave this to use as the --reassignment-json-file option during rollback"));
     if let Some(rate) = throttle.filter(|rate| *rate >= 0) {
@@ -190,7 +190,7 @@ fn execute(call: &mut Call, plan: &Plan) -> Outcome {
     Ok(())
 }
 
-fn verify(call: &mut Call, plan: &Plan) -> Outcome {
+fn verify(call: &mut Call, plan: &ReassignmentPlan) -> Outcome {
     let moving = moving(call);
     call.out("Status of partition reassignment:");
     for (partition, replicas) in &plan.0 {
@@ -215,7 +215,7 @@ fn verify(call: &mut Call, plan: &Plan) -> Outcome {
     }
 }
 
-fn cancel(call: &mut Call, plan: &Plan) -> Outcome {
+fn cancel(call: &mut Call, plan: &ReassignmentPlan) -> Outcome {
     let (listed, others): (Vec<_>, Vec<_>) = moving(call)
         .into_iter()
         .partition(|one| plan.partitions().contains(one));

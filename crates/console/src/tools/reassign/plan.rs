@@ -1,9 +1,9 @@
 //! The plan of a reassignment: read from a file, proposed, and written as JSON.
 
 use crate::call::Call;
-use crate::hash_order::{TopicPartition, sorted, twice};
+use crate::hash_order::{TopicPartition, first_duplicate, sorted};
 use crate::options::not_a_number;
-use crate::thrown::{Outcome, Thrown};
+use crate::thrown::{JavaException, Outcome};
 use crate::tools::json;
 use partitura_engine::server::broker::log_dir;
 use partitura_engine::server::controller::java_random::JavaRandom;
@@ -13,9 +13,9 @@ use partitura_format::joined;
 use tiny_sort::stable::sort_by;
 
 /// A replica assignment: the sorted partitions, each with the broker ids of its replicas.
-pub(super) struct Plan(pub(super) Vec<(TopicPartition, Vec<i64>)>);
+pub(super) struct ReassignmentPlan(pub(super) Vec<(TopicPartition, Vec<i64>)>);
 
-impl Plan {
+impl ReassignmentPlan {
     pub(super) fn read(call: &Call) -> Outcome<Self> {
         let file = json::parse(&call.read_text(&call.options.text("reassignment-json-file")?)?)?;
         let mut moves = Vec::new();
@@ -33,7 +33,7 @@ impl Plan {
             {
                 let folders = joined(folders.iter().filter_map(serde_json::Value::as_str), ", ");
                 let replicas = joined(replicas, ", ");
-                return Err(Thrown::failed(&format!(
+                return Err(JavaException::failed(&format!(
                     "Size of replicas list [{replicas}] is different from size of log dirs list [{folders}] for partition {partition}"
                 )).into());
             }
@@ -44,24 +44,24 @@ impl Plan {
     }
 
     /// Rejects an empty plan, empty replica lists and duplicates (`parseExecuteAssignmentArgs`).
-    pub(super) fn check(&self) -> Result<(), Thrown> {
+    pub(super) fn check(&self) -> Result<(), JavaException> {
         if self.0.is_empty() {
-            return Err(Thrown::failed("Partition reassignment list cannot be empty"));
+            return Err(JavaException::failed("Partition reassignment list cannot be empty"));
         }
         if self.0.iter().any(|(_, replicas)| replicas.is_empty()) {
-            return Err(Thrown::failed("Partition replica list cannot be empty"));
+            return Err(JavaException::failed("Partition replica list cannot be empty"));
         }
-        if let Some(partition) = twice(&self.partitions()) {
-            return Err(Thrown::failed(&format!(
+        if let Some(partition) = first_duplicate(&self.partitions()) {
+            return Err(JavaException::failed(&format!(
                 "Partition reassignment contains duplicate topic partitions: {partition}"
             )));
         }
         match self
             .0
             .iter()
-            .find_map(|(partition, replicas)| Some((partition, twice(replicas)?)))
+            .find_map(|(partition, replicas)| Some((partition, first_duplicate(replicas)?)))
         {
-            Some((partition, id)) => Err(Thrown::failed(&format!(
+            Some((partition, id)) => Err(JavaException::failed(&format!(
                 "Partition replica lists may not contain duplicate entries: {partition} contains multiple entries for {id}"
             ))),
             None => Ok(()),
@@ -82,7 +82,7 @@ impl Plan {
                 .state(&partition)
                 .ok_or_else(|| match call.partitions(&partition.topic).len() {
                     0 => not_found(&partition.topic),
-                    _ => Thrown::api(
+                    _ => JavaException::api(
                         "UnknownTopicOrPartition",
                         &format!("Unable to find partition: {partition}"),
                     )
@@ -118,8 +118,8 @@ impl Plan {
     }
 }
 
-fn not_found(topic: &str) -> Thrown {
-    Thrown::api("UnknownTopicOrPartition", &format!("Topic {topic} not found.")).in_future()
+fn not_found(topic: &str) -> JavaException {
+    JavaException::api("UnknownTopicOrPartition", &format!("Topic {topic} not found.")).in_future()
 }
 
 /// Runs `--generate`: proposes an assignment as if the topics were new. So most replicas move, even if few would have
@@ -131,8 +131,8 @@ pub(super) fn generate(call: &Call) -> Outcome {
         .split(',')
         .map(|id| id.parse().map_err(|_| not_a_number(id)))
         .collect::<Result<Vec<i64>, _>>()?;
-    if let Some(id) = twice(&ids) {
-        return Err(Thrown::failed(&format!("Broker list contains duplicate entries: [{id}]")).into());
+    if let Some(id) = first_duplicate(&ids) {
+        return Err(JavaException::failed(&format!("Broker list contains duplicate entries: [{id}]")).into());
     }
     let usable = |broker| UsableBroker {
         id: call.id(broker),
@@ -154,20 +154,20 @@ pub(super) fn generate(call: &Call) -> Outcome {
         .iter()
         .map(json::topic)
         .collect::<Result<Vec<&str>, _>>()?;
-    if let Some(topic) = twice(&topics) {
-        return Err(Thrown::failed(&format!(
+    if let Some(topic) = first_duplicate(&topics) {
+        return Err(JavaException::failed(&format!(
             "List of topics to reassign contains duplicate entries: [{topic}]"
         ))
         .into());
     }
-    let (mut current, mut proposed) = (Plan(Vec::new()), Plan(Vec::new()));
+    let (mut current, mut proposed) = (ReassignmentPlan(Vec::new()), ReassignmentPlan(Vec::new()));
     let mut random = JavaRandom::new(call.world().now().cast_signed());
     for topic in sorted(topics) {
-        let Plan(before) = Plan::current(call, call.partitions(topic))?;
+        let ReassignmentPlan(before) = ReassignmentPlan::current(call, call.partitions(topic))?;
         let replication_factor = before.first().ok_or_else(|| not_found(topic))?.1.len();
         let placed = place(&mut random, before.len() as u32, replication_factor as u32, &brokers);
         let placed = placed.map_err(|_| {
-            Thrown::api(
+            JavaException::api(
                 "InvalidReplicationFactor",
                 &too_few_brokers(replication_factor as i64, brokers.len()),
             )

@@ -1,10 +1,10 @@
 //! The throttle of a reassignment: configs of its topics and its brokers (KIP-73).
 
-use super::plan::Plan;
+use super::plan::ReassignmentPlan;
 use super::{moving, plural};
 use crate::call::Call;
 use crate::hash_order::{names_by_hash, sorted};
-use crate::thrown::{Outcome, Thrown};
+use crate::thrown::{JavaException, Outcome};
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::AdminApi;
 use partitura_format::joined;
@@ -27,7 +27,7 @@ pub(super) fn is_set(call: &Call) -> bool {
 }
 
 /// Throttles the moves of the plan, and those that are under way (`calculateProposedMoveMap`).
-pub(super) fn set(call: &mut Call, plan: &Plan, rate: i64) -> Outcome {
+pub(super) fn set(call: &mut Call, plan: &ReassignmentPlan, rate: i64) -> Outcome {
     // Each partition with its source brokers and its destination brokers.
     let mut moves = Vec::new();
     for partition in sorted([moving(call), plan.partitions()].concat()) {
@@ -68,7 +68,7 @@ pub(super) fn set(call: &mut Call, plan: &Plan, rate: i64) -> Outcome {
 
 /// Removes the throttle rates of all brokers and the throttled replicas of the plan's topics, unless
 /// `--preserve-throttles` is given.
-pub(super) fn clear(call: &mut Call, plan: &Plan) -> Outcome {
+pub(super) fn clear(call: &mut Call, plan: &ReassignmentPlan) -> Outcome {
     if call.options.has("preserve-throttles") {
         return Ok(());
     }
@@ -83,7 +83,7 @@ pub(super) fn clear(call: &mut Call, plan: &Plan) -> Outcome {
     names_by_hash(&mut topics);
     let unknown = topics.iter().find(|topic| call.partitions(topic).is_empty());
     let unknown = unknown.map(|topic| {
-        Thrown::api(
+        JavaException::api(
             "UnknownTopicOrPartition",
             &format!("The topic '{topic}' does not exist."),
         )

@@ -2,7 +2,7 @@
 
 use crate::call::Call;
 use crate::options::not_a_number;
-use crate::thrown::{Outcome, Thrown};
+use crate::thrown::{JavaException, Outcome};
 use crate::tools::configs::{check_together, check_topic_config, note_if_not_simulated};
 use crate::tools::json::operation;
 use partitura_engine::base::ErrorCode;
@@ -25,14 +25,14 @@ pub(super) fn create(call: &mut Call) -> Outcome {
         );
     }
     if replication_factor.is_some_and(|replication_factor| !(1..=32_767).contains(&replication_factor)) {
-        return Err(Thrown::illegal("The replication factor must be between 1 and 32767 inclusive").into());
+        return Err(JavaException::illegal("The replication factor must be between 1 and 32767 inclusive").into());
     }
     if partitions.is_some_and(|partitions| partitions < 1) {
-        return Err(Thrown::illegal("The partitions must be greater than 0").into());
+        return Err(JavaException::illegal("The partitions must be greater than 0").into());
     }
     call.need_controller("createTopics")?;
     if name.is_empty() {
-        return Err(Thrown::api(
+        return Err(JavaException::api(
             "InvalidTopic",
             "The given topic name '' cannot be represented in a request.",
         )
@@ -40,7 +40,9 @@ pub(super) fn create(call: &mut Call) -> Outcome {
     }
     call.authorize(AdminApi::CreateTopics, &name)?;
     if partitions.is_some_and(|partitions| partitions > 10_000) {
-        return Err(Thrown::api("PolicyViolation", "Excessively large number of partitions per request.").into());
+        return Err(
+            JavaException::api("PolicyViolation", "Excessively large number of partitions per request.").into(),
+        );
     }
     check_together(call, "", &configs)?;
     if let Err(refusal) = check_new_topic(&name, call.image()) {
@@ -50,9 +52,9 @@ pub(super) fn create(call: &mut Call) -> Outcome {
             ErrorCode::InvalidRequest => "InvalidRequest",
             _ => "InvalidTopic",
         };
-        return Err(Thrown::api(exception, &refusal.message.unwrap_or_default()).into());
+        return Err(JavaException::api(exception, &refusal.message.unwrap_or_default()).into());
     }
-    let mut fields = placed(call, &replicas)?;
+    let mut fields = assignment_fields(call, &replicas)?;
     for (field, number) in [
         (Setting::PARTITIONS, partitions),
         (Setting::REPLICATION_FACTOR, replication_factor),
@@ -92,18 +94,18 @@ pub(super) fn add_partitions(call: &mut Call, topic: &str) -> Outcome {
     let new = all.get(before as usize..).unwrap_or_default();
     let by_hand: Vec<usize> = new.iter().map(Vec::len).collect();
     check_new_partitions(topic, count, (!all.is_empty()).then_some(&by_hand), call.image())
-        .map_err(Thrown::from_refusal)?;
+        .map_err(JavaException::from_refusal)?;
     let replication_factor = call
         .state(&call.partitions(topic)[0])
         .map_or(0, |(_, state)| state.replicas.len());
-    let mut fields = placed(call, new)?;
+    let mut fields = assignment_fields(call, new)?;
     fields.set("partitions", &count);
     let added = call.try_admin(AdminCall::CreatePartitions, topic, fields)?;
     Ok(added.map_err(|error| refusal(call, error, replication_factor as i64))?)
 }
 
-fn refusal(call: &Call, error: ErrorCode, replication_factor: i64) -> Thrown {
-    Thrown::from_refusal(match error {
+fn refusal(call: &Call, error: ErrorCode, replication_factor: i64) -> JavaException {
+    JavaException::from_refusal(match error {
         // The other causes of this error were checked earlier.
         ErrorCode::InvalidReplicaAssignment => AdminRefusal::new(
             error,
@@ -123,7 +125,7 @@ fn assignment(call: &Call) -> Outcome<Vec<Vec<i64>>> {
             .map(|id| id.trim().parse().map_err(|_| not_a_number(id.trim())));
         let ids = ids.collect::<Result<Vec<i64>, _>>()?;
         if let Some(index) = (1..ids.len()).find(|index| ids[..*index].contains(&ids[*index])) {
-            return Err(Thrown::failed(&format!(
+            return Err(JavaException::failed(&format!(
                 "Partition replica lists may not contain duplicate entries: {}",
                 ids[index]
             ))
@@ -142,9 +144,9 @@ fn assignment(call: &Call) -> Outcome<Vec<Vec<i64>>> {
 }
 
 /// Returns the `replicas` field of an admin call for a manual assignment. Fails if a broker is not registered.
-fn placed(call: &Call, lists: &[Vec<i64>]) -> Outcome<Fields> {
+fn assignment_fields(call: &Call, lists: &[Vec<i64>]) -> Outcome<Fields> {
     if let Some(id) = lists.iter().flatten().find(|id| call.registered(**id).is_none()) {
-        return Err(Thrown::from_refusal(AdminRefusal::of_unknown_broker(&format!("broker {id}"))).into());
+        return Err(JavaException::from_refusal(AdminRefusal::of_unknown_broker(&format!("broker {id}"))).into());
     }
     let mut fields = Fields::default();
     if !lists.is_empty() {
@@ -161,7 +163,7 @@ fn configs(call: &Call) -> Outcome<Fields> {
         let pair = config
             .split_once('=')
             .filter(|(_, value)| !value.is_empty() && !value.contains('='));
-        let (name, value) = pair.ok_or_else(|| Thrown::illegal(form))?;
+        let (name, value) = pair.ok_or_else(|| JavaException::illegal(form))?;
         configs.set(name.trim(), &check_topic_config(name.trim(), value.trim())?);
     }
     Ok(configs)

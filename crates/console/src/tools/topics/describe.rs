@@ -3,7 +3,7 @@
 use super::{FILTERS, chosen};
 use crate::call::Call;
 use crate::hash_order::topics_by_hash;
-use crate::thrown::{Outcome, Thrown};
+use crate::thrown::{JavaException, Outcome};
 use crate::tools::configs::topic_configs;
 use crate::tools::uuid;
 use partitura_engine::setup::Setting;
@@ -14,7 +14,7 @@ pub(super) fn describe(call: &Call) -> Outcome {
     let mut topics = match call.options.value("topic-id")? {
         Some(id) => match call.topics().into_iter().find(|topic| uuid(topic) == id) {
             None if !call.options.has("if-exists") => {
-                return Err(Thrown::illegal(&format!("TopicId '{id}' does not exist as expected")).into());
+                return Err(JavaException::illegal(&format!("TopicId '{id}' does not exist as expected")).into());
             }
             found => found.into_iter().collect(),
         },

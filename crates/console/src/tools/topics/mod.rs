@@ -3,9 +3,9 @@
 mod create;
 mod describe;
 
-use super::{Tool, is_internal, misread_with_trace, topic_filter};
+use super::{Tool, is_internal, option_error_with_trace, topic_filter};
 use crate::call::Call;
-use crate::thrown::{Outcome, Thrown, usage};
+use crate::thrown::{JavaException, Outcome, usage};
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::AdminApi;
 
@@ -34,7 +34,7 @@ pub(super) static TOOL: Tool = Tool {
 --under-min-isr-partitions  only those that refuse acks=all
 --unavailable-partitions  only those without a leader",
     syntax: None,
-    misread: misread_with_trace,
+    report_option_error: option_error_with_trace,
     report,
     run,
 };
@@ -42,7 +42,7 @@ pub(super) static TOOL: Tool = Tool {
 const FILTERS: &str =
     "under-replicated-partitions under-min-isr-partitions at-min-isr-partitions unavailable-partitions";
 
-fn report(call: &Call, thrown: &Thrown) -> i32 {
+fn report(call: &Call, thrown: &JavaException) -> i32 {
     if thrown.message.starts_with("Failed to create") || thrown.class.ends_with("NoSuchFileException") {
         return super::message_and_trace(call, thrown);
     }
@@ -93,9 +93,9 @@ fn check(call: &Call) -> Outcome<&'static str> {
         );
     }
     if !options.has("bootstrap-server") {
-        return Err(misread_with_trace(
+        return Err(option_error_with_trace(
             call,
-            &Thrown::illegal("--bootstrap-server must be specified"),
+            &JavaException::illegal("--bootstrap-server must be specified"),
         ));
     }
     if action == "describe" && options.has("if-exists") && options.among("topic topic-id").is_empty() {
@@ -139,7 +139,7 @@ fn chosen(call: &Call, must_exist: bool) -> Outcome<Vec<String>> {
         Some(pattern) if topics.is_empty() && must_exist && !call.options.has("if-exists") => {
             // A missing permission looks like a missing topic. `authorize` prints a note if that is the cause.
             _ = call.authorize(AdminApi::DescribeTopics, &pattern);
-            Err(Thrown::illegal(&format!("Topic '{pattern}' does not exist as expected")).into())
+            Err(JavaException::illegal(&format!("Topic '{pattern}' does not exist as expected")).into())
         }
         _ => Ok(topics),
     }

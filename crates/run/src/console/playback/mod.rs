@@ -2,7 +2,7 @@
 
 use crate::Plan;
 use crate::intent::Intent;
-use crate::playback::{Answer, Playback};
+use crate::playback::{IntentOutcome, Playback};
 use partitura_console::{Run as TerminalRun, TerminalWindow};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::{Command, Selection, World};
@@ -54,7 +54,7 @@ impl PlaybackConsole {
         let terminal = &mut self.window.terminal;
         let (prompt, now, plan) = (terminal.prompt(), playback.run().now(), playback.run().plan());
         if let Some((at_us, seen)) = &self.seen
-            && (now < *at_us || plan.parts_from(seen).is_some_and(|from| from < *at_us))
+            && (now < *at_us || plan.diverges_at(seen).is_some_and(|from| from < *at_us))
         {
             terminal.abandon();
         }
@@ -91,8 +91,8 @@ impl TerminalRun for AttachedPlayback<'_> {
     fn act(&mut self, command: Command) -> Result<(), String> {
         self.effects.has_acted = true;
         match self.playback.execute(Intent::Act(command)) {
-            Answer::Refused(why) => Err(why),
-            Answer::Done | Answer::Said(_) => Ok(()),
+            IntentOutcome::Refused(why) => Err(why),
+            IntentOutcome::Done | IntentOutcome::Said(_) => Ok(()),
         }
     }
 

@@ -51,7 +51,7 @@ struct Part<'a> {
 }
 
 /// A setting with its value and the part of the link that contains it.
-pub(super) struct Chosen {
+pub(super) struct LinkSetting {
     pub(super) setting: ScopedSetting,
     pub(super) value: String,
     pub(super) number: usize,
@@ -67,7 +67,7 @@ struct LinkAction {
 
 struct LinkReader {
     link: Link,
-    chosen: Vec<Chosen>,
+    chosen: Vec<LinkSetting>,
     wanted: Vec<LinkAction>,
     seen: Vec<String>,
     ids: BrokerIds,
@@ -86,7 +86,7 @@ struct LinkReader {
 #[derive(Default)]
 struct Right {
     seed: Option<u64>,
-    chosen: Vec<Chosen>,
+    chosen: Vec<LinkSetting>,
     wanted: Vec<LinkAction>,
     /// Whether the right run has only its own actions, without those of the left run.
     is_own: bool,
@@ -158,7 +158,7 @@ impl LinkReader {
         }
     }
 
-    fn tell(&mut self, problem: LinkProblem) {
+    fn report(&mut self, problem: LinkProblem) {
         // One extra entry tells that there are more problems.
         if self.problems.len() < MAX_PROBLEMS {
             self.problems.push(problem);
@@ -173,7 +173,7 @@ impl LinkReader {
             return fragment;
         }
         let max = Link::MAX_CHARS;
-        self.tell(LinkProblem::whole(format!(
+        self.report(LinkProblem::whole(format!(
             "the link is too long: only {max} characters are read"
         )));
         let start = &fragment[..fragment.floor_char_boundary(max)];
@@ -185,19 +185,19 @@ impl LinkReader {
         let (version, rest) = fragment.split_once(';').unwrap_or((fragment, ""));
         let Some(number) = number_of(version) else {
             let message = "a link starts with v1; this one is read as v1";
-            self.tell(LinkProblem::from_part(1, version, message));
+            self.report(LinkProblem::from_part(1, version, message));
             return self.parts(fragment, 1);
         };
         if number != "1" {
             let message = "the link is from another version; only the parts of v1 are read";
-            self.tell(LinkProblem::from_part(1, version, message));
+            self.report(LinkProblem::from_part(1, version, message));
         }
         if !version.ends_with('z') {
             return self.parts(rest, 2);
         }
         match packing::unpack(rest) {
             Ok(plain) => self.parts(&plain, 2),
-            Err(message) => self.tell(LinkProblem::from_part(2, rest, message)),
+            Err(message) => self.report(LinkProblem::from_part(2, rest, message)),
         }
     }
 
@@ -206,7 +206,7 @@ impl LinkReader {
         let parts: Vec<Part> = parts.map(|(text, number)| Part { number, text }).collect();
         if let Err(problem) = self.file(&parts) {
             // The other parts are meaningless without the file.
-            return self.tell(problem);
+            return self.report(problem);
         }
         for parts in parts.split_inclusive(own::is_task) {
             // Actions need the broker ids, and may come before `broker.ids` in the link.
@@ -217,7 +217,7 @@ impl LinkReader {
             self.ids = super::broker_ids(&ids.unwrap_or_default(), &self.link);
             for part in parts {
                 if let Err(message) = self.part(*part) {
-                    self.tell(LinkProblem::from_part(part.number, part.text, message));
+                    self.report(LinkProblem::from_part(part.number, part.text, message));
                 }
             }
         }
@@ -328,9 +328,9 @@ impl LinkReader {
     fn change(&mut self, scenario: Rc<Scenario>) {
         self.link.seed = self.seed.unwrap_or(scenario.setup.seed);
         let (settings, problems) =
-            agree::agreeing(&Vec::new(), std::mem::take(&mut self.chosen), &scenario, self.link.seed);
+            agree::compatible_settings(&Vec::new(), std::mem::take(&mut self.chosen), &scenario, self.link.seed);
         self.link.settings = settings;
-        problems.into_iter().for_each(|problem| self.tell(problem));
+        problems.into_iter().for_each(|problem| self.report(problem));
         let plan = self.link.plan(scenario);
         let setup = plan.setup().expect("invariant link-can-be-played: its settings agree");
         let wanted = std::mem::take(&mut self.wanted);
@@ -341,7 +341,7 @@ impl LinkReader {
         };
         let is_unknown = |name: &mut String| setup.find_topic(name).is_none() && !is_created(name);
         if let Some(topic) = self.link.selection.topic.take_if(is_unknown) {
-            self.tell(LinkProblem::whole(format!(
+            self.report(LinkProblem::whole(format!(
                 "there is no topic {topic}; {} is shown",
                 setup.topics[self.link.selection.find(&setup).0].name
             )));
@@ -357,7 +357,7 @@ impl LinkReader {
         for LinkAction { action, number, text } in wanted {
             match check_nodes(&action.command, setup) {
                 Ok(()) => actions.push(action),
-                Err(problem) => self.tell(LinkProblem::from_part(number, &text, problem.message)),
+                Err(problem) => self.report(LinkProblem::from_part(number, &text, problem.message)),
             }
         }
         actions
@@ -366,8 +366,8 @@ impl LinkReader {
     /// Completes the right run after the left one is known.
     fn finish_right(&mut self, right: Right, scenario: Rc<Scenario>) {
         let seed = right.seed.unwrap_or(self.link.seed);
-        let (settings, problems) = agree::agreeing(&self.link.settings, right.chosen, &scenario, seed);
-        problems.into_iter().for_each(|problem| self.tell(problem));
+        let (settings, problems) = agree::compatible_settings(&self.link.settings, right.chosen, &scenario, seed);
+        problems.into_iter().for_each(|problem| self.report(problem));
         self.link.versus = Some(Versus {
             seed,
             settings,
@@ -385,14 +385,14 @@ impl LinkReader {
         common.retain(|action| match check_nodes(&action.command, &setup) {
             Ok(()) => true,
             Err(problem) => {
-                self.tell(LinkProblem::whole(format!("on the right: {}", problem.message)));
+                self.report(LinkProblem::whole(format!("on the right: {}", problem.message)));
                 false
             }
         });
-        let mut actions = versus::together(&common, &more);
+        let mut actions = versus::merge_actions(&common, &more);
         if actions.len() > Plan::MAX_ACTIONS {
             let max = Plan::MAX_ACTIONS;
-            self.tell(LinkProblem::whole(format!(
+            self.report(LinkProblem::whole(format!(
                 "on the right, only the first {max} actions are done"
             )));
             actions.truncate(max);
@@ -416,7 +416,7 @@ impl LinkReader {
         if let Some(step) = self.link.step.filter(|step| *step >= scenario.steps.len()) {
             self.link.step = None;
             let (wanted, steps) = (step + 1, scenario.steps.len());
-            self.tell(LinkProblem::whole(format!(
+            self.report(LinkProblem::whole(format!(
                 "there is no step {wanted}: the scenario has {steps}"
             )));
         }
@@ -429,7 +429,7 @@ impl LinkReader {
 }
 
 /// Adds a setting to `chosen`, replacing any earlier value of it.
-fn choose(chosen: &mut Vec<Chosen>, name: &str, value: &str, part: Part) -> Result<(), String> {
+fn choose(chosen: &mut Vec<LinkSetting>, name: &str, value: &str, part: Part) -> Result<(), String> {
     if !name.contains('/') && Setting::find(name).is_none() {
         let known = Setting::all().map(|setting| setting.name).chain(NAMES);
         return Err(format!("no such setting{}", did_you_mean(name, known)));
@@ -437,7 +437,7 @@ fn choose(chosen: &mut Vec<Chosen>, name: &str, value: &str, part: Part) -> Resu
     let setting = ScopedSetting::named(name)?;
     let value = setting.setting.canonical(value)?;
     chosen.retain(|chosen| chosen.setting != setting);
-    chosen.push(Chosen {
+    chosen.push(LinkSetting {
         setting,
         value,
         number: part.number,

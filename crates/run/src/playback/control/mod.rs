@@ -6,13 +6,13 @@
 
 mod change;
 
-use super::{Answer, Playback};
+use super::{IntentOutcome, Playback};
 use crate::Run;
 use crate::intent::ControlInput;
 use crate::link::ControlUse;
 use crate::projections::traffic::NamedRecord;
 use partitura_engine::base::Micros;
-use partitura_lesson::{Control, ControlCounts, ControlKind, Outcome};
+use partitura_lesson::{Control, ControlCounts, ControlKind, ControlOutcome};
 
 /// A use of a step's control, with the baseline counts at that time once the run has reached it.
 pub(super) type CountedUse = (ControlUse, Option<ControlCounts>);
@@ -95,7 +95,7 @@ impl Playback {
 
     /// Returns the control's outcomes that are true now. There are none until the control's `after_us` has passed since
     /// its last use.
-    pub fn control_outcomes(&self) -> Vec<&Outcome> {
+    pub fn control_outcomes(&self) -> Vec<&ControlOutcome> {
         let state = &self.control;
         let is_settled = state.waiting.is_none() && state.replay.is_none();
         match (self.control(), &state.used) {
@@ -123,23 +123,23 @@ impl Playback {
         self
     }
 
-    pub(super) fn operate(&mut self, input: ControlInput) -> Answer {
+    pub(super) fn operate(&mut self, input: ControlInput) -> IntentOutcome {
         if self.control().is_none() {
-            return Answer::Refused("This step has no control now.".to_owned());
+            return IntentOutcome::Refused("This step has no control now.".to_owned());
         }
         if self.must_wait(&input) {
             self.control.waiting = Some(input);
-            return Answer::Done;
+            return IntentOutcome::Done;
         }
         self.control.waiting = None;
         let continues_drag = is_value(&input) && self.control.has_changed_within(ControlState::GESTURE_US);
         let before = self.control_version().filter(|_| !continues_drag);
         if let Err(problem) = self.apply_control(&input) {
-            return Answer::Refused(problem);
+            return IntentOutcome::Refused(problem);
         }
         before.into_iter().for_each(|before| self.keep_version(before));
         (self.control.changed_us, self.control.is_unstamped) = (Some(self.control.wall_us), true);
-        Answer::Done
+        IntentOutcome::Done
     }
 
     fn must_wait(&self, input: &ControlInput) -> bool {
@@ -155,7 +155,7 @@ impl Playback {
         }
         if let Some(input) = self.control.waiting.clone().filter(|input| !self.must_wait(input)) {
             self.control.waiting = None;
-            if let Answer::Refused(problem) = self.operate(input) {
+            if let IntentOutcome::Refused(problem) = self.operate(input) {
                 self.news = Some(problem);
             }
         }

@@ -1,10 +1,10 @@
 //! Controls and verdicts, and every control of every built-in lesson.
 
 use super::Playback;
-use crate::guess::Given;
+use crate::guess::GivenAnswer;
 use crate::intent::{ControlInput, Intent, UndoDirection};
 use crate::link::Link;
-use crate::playback::Answer;
+use crate::playback::IntentOutcome;
 use crate::{Plan, Run};
 use partitura_engine::base::Micros;
 use partitura_engine::observe::Measure;
@@ -28,7 +28,7 @@ impl Page {
     fn new(scenario: Rc<Scenario>, step: usize) -> Self {
         let run = Run::open(Plan::new(scenario)).unwrap();
         let mut page = Self::from_playback(Playback::at(run, Some(step), None));
-        page.does(Intent::Answer(Given::Pass));
+        page.does(Intent::Answer(GivenAnswer::Pass));
         page.does(Intent::FinishClip);
         page
     }
@@ -66,14 +66,17 @@ impl Page {
         }
     }
 
-    fn does(&mut self, intent: Intent) -> Answer {
+    fn does(&mut self, intent: Intent) -> IntentOutcome {
         let answer = self.playback.execute(intent);
         self.arrive();
         answer
     }
 
     fn choose(&mut self, index: usize) {
-        assert_eq!(self.does(Intent::Control(ControlInput::Value(index))), Answer::Done);
+        assert_eq!(
+            self.does(Intent::Control(ControlInput::Value(index))),
+            IntentOutcome::Done
+        );
     }
 
     fn value(&self, name: &str) -> String {
@@ -216,7 +219,7 @@ fn the_control_and_the_title_wait_for_the_verdict() {
     let mut page = Page::from_playback(Playback::at(run, Some(1), None));
     let shown = |playback: &Playback| (playback.control().is_some(), playback.title_of(1).is_some());
     assert_eq!(shown(&page.playback), (false, false));
-    page.does(Intent::Answer(Given::Choice(0)));
+    page.does(Intent::Answer(GivenAnswer::Choice(0)));
     page.frames(10);
     assert!(page.playback.awaits_verdict());
     assert_eq!(shown(&page.playback), (false, false));
@@ -231,7 +234,7 @@ fn problem_of(scenario: &Rc<Scenario>, step: usize, input: ControlInput) -> Opti
     let control = page.playback.control().cloned()?;
     let is_of_story = matches!(input, ControlInput::Value(index) if page.playback.control_value() == Some(index));
     let mut scripted = page.playback.runs.left.fork();
-    if let Answer::Refused(problem) = page.does(Intent::Control(input)) {
+    if let IntentOutcome::Refused(problem) = page.does(Intent::Control(input)) {
         return Some(format!("refused: {problem}"));
     }
     let at_us = page.playback.now() + control.after_us;

@@ -5,7 +5,7 @@
 mod transactions;
 mod transfers;
 
-pub use transactions::{IdTaken, TransactionHistory, TransactionOutcome, TransactionSpan};
+pub use transactions::{EpochAssignment, TransactionHistory, TransactionOutcome, TransactionSpan};
 pub use transfers::Transfers;
 
 use partitura_engine::base::{Micros, NodeId, ShortMap, grown};

@@ -29,7 +29,7 @@ pub struct TransactionSpan {
 
 /// `initTransactions()` has given the producer the newest epoch of a transactional id.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct IdTaken {
+pub struct EpochAssignment {
     /// When the producer got the epoch.
     pub at_us: Micros,
     /// The assigned producer id, which is the same for all producers with the same transactional id.
@@ -42,7 +42,7 @@ pub struct TransactionHistory {
     /// The producer's transactions.
     pub spans: VecDeque<TransactionSpan>,
     /// The recent epochs that the producer got from `initTransactions()`.
-    pub taken: VecDeque<IdTaken>,
+    pub taken: VecDeque<EpochAssignment>,
     /// Whether a call to the producer has thrown, and none has succeeded since. Records sent meanwhile start no
     /// transaction.
     has_failed: bool,
@@ -55,7 +55,7 @@ impl TransactionHistory {
         let open = self.spans.back_mut().filter(|span| span.end.is_none());
         let outcome = match event.fact {
             Fact::ProducerIdAssigned { producer_id, .. } => {
-                return keep(&mut self.taken, IdTaken { at_us, producer_id });
+                return keep(&mut self.taken, EpochAssignment { at_us, producer_id });
             }
             Fact::RecordSent { .. } if open.is_none() && !self.has_failed => {
                 return keep(

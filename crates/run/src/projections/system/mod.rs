@@ -2,10 +2,10 @@
 //!
 //! All data comes from the events of the run, and is bounded in size.
 
-mod passage;
+mod record_flow;
 mod trails;
 
-pub use passage::Passage;
+pub use record_flow::RecordFlow;
 pub use trails::{Hop, Trail, Trails};
 
 use super::fetches::Fetch;
@@ -48,12 +48,12 @@ impl Party {
 #[derive(Debug, Clone, Default)]
 pub struct RegionTraffic {
     /// The flow of records of each writer and reader, by topic and partition.
-    partitions: Vec<Vec<Vec<(Party, Passage)>>>,
+    partitions: Vec<Vec<Vec<(Party, RecordFlow)>>>,
     /// The time of the first `send()` since the leader's last append, by topic and partition.
     unstored_since_us: Vec<Vec<Option<Micros>>>,
     /// The records that the database commits, that Connect reads from it, and that the consumers of other brokers
     /// process.
-    systems: Vec<(System, Passage)>,
+    systems: Vec<(System, RecordFlow)>,
     /// The number of distinct records processed, by application and subject. Only for applications that count records.
     counted: BTreeMap<(usize, KeyId), u32>,
 }
@@ -64,19 +64,16 @@ impl RegionTraffic {
 
     /// Returns the flow of records that `party` has written to or read from the partition, or `None` if there were
     /// none.
-    pub fn passage(&self, party: Party, partition: PartitionId) -> Option<&Passage> {
+    pub fn flow(&self, party: Party, partition: PartitionId) -> Option<&RecordFlow> {
         let parties = self.of_topic(partition.topic).get(usize::from(partition.index))?;
-        parties
-            .iter()
-            .find(|(other, _)| *other == party)
-            .map(|(_, passage)| passage)
+        parties.iter().find(|(other, _)| *other == party).map(|(_, flow)| flow)
     }
 
     /// Returns the partition index and the flow of records for each partition of `topic` that `party` has written or
     /// read.
-    pub fn passages(&self, party: Party, topic: TopicId) -> impl Iterator<Item = (u16, &Passage)> {
+    pub fn flows(&self, party: Party, topic: TopicId) -> impl Iterator<Item = (u16, &RecordFlow)> {
         let indexes = (0..).take(self.of_topic(topic).len());
-        indexes.filter_map(move |index| Some((index, self.passage(party, topic.partition_at(index))?)))
+        indexes.filter_map(move |index| Some((index, self.flow(party, topic.partition_at(index))?)))
     }
 
     /// Returns the time of the first `send()` to the partition since its leader's last append, or `None` if there was
@@ -88,25 +85,25 @@ impl RegionTraffic {
 
     /// The records that have reached a system outside Kafka: the database, Connect, or the consumers of a product such
     /// as RabbitMQ.
-    pub fn of_system(&self, system: System) -> Option<&Passage> {
+    pub fn of_system(&self, system: System) -> Option<&RecordFlow> {
         self.systems
             .iter()
             .find(|(other, _)| *other == system)
-            .map(|(_, passage)| passage)
+            .map(|(_, flow)| flow)
     }
 
     /// Returns the correct result for an application that counts: each subject with its number of distinct records.
-    pub fn right_counts(&self, application: usize) -> impl Iterator<Item = (KeyId, u32)> {
+    pub fn expected_counts(&self, application: usize) -> impl Iterator<Item = (KeyId, u32)> {
         let own = self.counted.iter().filter(move |((of, _), _)| *of == application);
         own.map(|((_, subject), count)| (*subject, *count))
     }
 
-    fn of_topic(&self, topic: TopicId) -> &[Vec<(Party, Passage)>] {
+    fn of_topic(&self, topic: TopicId) -> &[Vec<(Party, RecordFlow)>] {
         self.partitions.get(usize::from(topic.0)).map_or(&[], Vec::as_slice)
     }
 
     #[inline]
-    fn passage_mut(&mut self, party: Party, partition: PartitionId) -> &mut Passage {
+    fn flow_mut(&mut self, party: Party, partition: PartitionId) -> &mut RecordFlow {
         let topic = grown(&mut self.partitions, partition.topic.0.into());
         entry(grown(topic, partition.index.into()), party)
     }
@@ -131,7 +128,7 @@ impl RegionTraffic {
             } => {
                 let party = Party::writing(event.node, partition.topic, world);
                 self.unstored_mut(partition).get_or_insert(event.at);
-                self.passage_mut(party, partition).add(event.at, (subject, sequence));
+                self.flow_mut(party, partition).add(event.at, (subject, sequence));
                 Some(((subject, sequence), Hop::Sent(party, partition)))
             }
             Fact::Appended {
@@ -150,9 +147,9 @@ impl RegionTraffic {
                 ..
             } => {
                 let application = world.application_of(event.node)?;
-                let passage = self.passage_mut(Party::Group(application), partition);
-                passage.add(event.at, (subject, sequence));
-                if passage.reach(offset)
+                let flow = self.flow_mut(Party::Group(application), partition);
+                flow.add(event.at, (subject, sequence));
+                if flow.reach(offset)
                     && world.setup().groups[application].application.stream.operation == StreamOperation::Count
                 {
                     self.count(application, world.dictionary().original(subject));
@@ -211,9 +208,9 @@ impl RegionTraffic {
         event: &Event,
         id: RecordId,
     ) -> Option<(RecordId, Hop)> {
-        let passage = self.passage_mut(party, partition);
-        passage.add(event.at, id);
-        passage.reach(offset);
+        let flow = self.flow_mut(party, partition);
+        flow.add(event.at, id);
+        flow.reach(offset);
         Some((id, Hop::Read(party, event.node, partition)))
     }
 
@@ -225,9 +222,9 @@ impl RegionTraffic {
 }
 
 #[inline]
-fn entry<K: PartialEq>(list: &mut Vec<(K, Passage)>, key: K) -> &mut Passage {
+fn entry<K: PartialEq>(list: &mut Vec<(K, RecordFlow)>, key: K) -> &mut RecordFlow {
     let index = list.iter().position(|(other, _)| *other == key).unwrap_or_else(|| {
-        list.push((key, Passage::default()));
+        list.push((key, RecordFlow::default()));
         list.len() - 1
     });
     &mut list[index].1
@@ -264,10 +261,10 @@ impl SystemTraffic {
 
     /// Counts the records that a real client has fetched as a member of a group.
     pub(super) fn fetched(&mut self, event: &Event, fetch: &Fetch, world: &World) {
-        let passage = self.east.passage_mut(Party::Group(fetch.group), fetch.partition);
+        let flow = self.east.flow_mut(Party::Group(fetch.group), fetch.partition);
         for (offset, id, _) in fetch.records(world) {
-            passage.add(event.at, id);
-            passage.reach(offset);
+            flow.add(event.at, id);
+            flow.reach(offset);
         }
     }
 

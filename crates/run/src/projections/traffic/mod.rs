@@ -16,7 +16,7 @@ pub(super) use meter::Meter;
 pub use named::{NamedRecord, NamedRecords};
 pub use routes::{Route, RouteKey, Routes};
 pub use samples::{Sample, Samples};
-pub use work::{HandledRecord, Handler, Outcome, Work};
+pub use work::{ConsumerActivity, HandledRecord, Handler, HandlingOutcome};
 
 use super::fetches::Fetch;
 use crate::RecordName;
@@ -38,7 +38,7 @@ pub struct Traffic {
     /// Samples of the recently processed records.
     pub processed: Samples,
     /// The recent records and the throughput of each consumer.
-    pub work: Work,
+    pub work: ConsumerActivity,
     /// The failed records that are in a retry topic, or dead letters.
     pub detours: Detours,
     /// The records that the lesson highlights, and the most recent records with a text value.
@@ -46,13 +46,13 @@ pub struct Traffic {
     /// Whether the service that the application calls is down, so that every attempt fails.
     pub is_service_down: bool,
     /// The number of records sent but not yet acknowledged or failed, by partition.
-    unanswered: Vec<u64>,
+    unacknowledged: Vec<u64>,
 }
 
 impl Traffic {
     /// Returns the number of records for the partition that are buffered in a producer or in flight.
-    pub fn unanswered(&self, partition: u16) -> u64 {
-        self.unanswered.get(usize::from(partition)).copied().unwrap_or(0)
+    pub fn unacknowledged(&self, partition: u16) -> u64 {
+        self.unacknowledged.get(usize::from(partition)).copied().unwrap_or(0)
     }
 
     /// Forgets what the consumers did, because another group is shown from now on.
@@ -84,12 +84,12 @@ impl Traffic {
                 self.sent.add(sample);
                 self.named.sent(&sample, world);
                 // No broker knows whether a real client is still waiting for a response.
-                *grown(&mut self.unanswered, partition.index.into()) += u64::from(!event.node.is_external());
+                *grown(&mut self.unacknowledged, partition.index.into()) += u64::from(!event.node.is_external());
             }
             Fact::BatchAcknowledged { partition, records, .. } | Fact::RecordsFailed { partition, records, .. }
                 if is_shown(partition) =>
             {
-                let unanswered = grown(&mut self.unanswered, partition.index.into());
+                let unanswered = grown(&mut self.unacknowledged, partition.index.into());
                 *unanswered = unanswered.saturating_sub(records.into());
             }
             Fact::Appended {
@@ -109,7 +109,7 @@ impl Traffic {
                 self.is_service_down = false;
                 let tier = self.detours.end(record.id);
                 let is_again = is_shown(partition) && self.work.pass(partition.index, offset);
-                record.outcome = Outcome::new(is_again, is_late);
+                record.outcome = HandlingOutcome::new(is_again, is_late);
                 let handler = match tier {
                     _ if is_shown(partition) => Handler::Node(event.node),
                     Some(tier) => Handler::Tier(tier),
@@ -125,7 +125,7 @@ impl Traffic {
                 ..
             } if is_shown(partition) => {
                 let mut record = HandledRecord::new(event, (subject, sequence), partition.index, 0);
-                record.outcome = Outcome::new(delivery_count > 1, false);
+                record.outcome = HandlingOutcome::new(delivery_count > 1, false);
                 self.handled(event, Handler::Node(event.node), record);
             }
             Fact::RecordSkipped {
@@ -135,7 +135,7 @@ impl Traffic {
                 sequence,
             } => {
                 let mut record = HandledRecord::new(event, (subject, sequence), partition.index, 0);
-                record.outcome = Outcome::Skipped;
+                record.outcome = HandlingOutcome::Skipped;
                 let tier = self.detours.end(record.id).filter(|_| !is_shown(partition));
                 if is_shown(partition) {
                     self.work.pass(partition.index, offset);
@@ -198,7 +198,7 @@ impl Traffic {
         let index = fetch.partition.index;
         for (offset, id, sent_us) in fetch.records(world) {
             let mut record = HandledRecord::new(event, id, index, event.at.saturating_sub(sent_us));
-            record.outcome = Outcome::new(self.work.pass(index, offset), false);
+            record.outcome = HandlingOutcome::new(self.work.pass(index, offset), false);
             self.handled(event, Handler::Node(fetch.consumer), record);
         }
         // Transaction markers and compaction leave offsets without a record.

@@ -82,11 +82,11 @@ fn listed_events_are_named_and_know_their_turn() {
 
 #[test]
 fn a_record_that_workers_have_overtaken_is_not_processed_again() {
-    let mut work = Work::default();
+    let mut work = ConsumerActivity::default();
     work.has_workers = true;
     let again = [0, 4, 2, 3, 2, 1, 4, 5].map(|offset| work.pass(0, offset));
     assert_eq!(again, [false, false, false, false, true, false, true, false]);
     let run = lesson_at("many-workers", 40_000_000);
     let mut last = run.projections().traffic.work.last(Handler::Node(NodeId::Consumer(1)));
-    assert!(last.all(|record| record.outcome == Outcome::Done));
+    assert!(last.all(|record| record.outcome == HandlingOutcome::Done));
 }

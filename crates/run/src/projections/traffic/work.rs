@@ -18,7 +18,7 @@ pub enum Handler {
 
 /// The result of a consumer's handling of a record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Outcome {
+pub enum HandlingOutcome {
     /// Processed for the first time, and in order.
     Done,
     /// The record was processed again, as a duplicate.
@@ -29,7 +29,7 @@ pub enum Outcome {
     Skipped,
 }
 
-impl Outcome {
+impl HandlingOutcome {
     pub(super) fn new(is_again: bool, is_late: bool) -> Self {
         match (is_again, is_late) {
             (true, _) => Self::Again,
@@ -51,7 +51,7 @@ pub struct HandledRecord {
     pub at_us: Micros,
     /// When the record was sent. Equal to `at_us` if the latency is unknown.
     pub sent_us: Micros,
-    pub outcome: Outcome,
+    pub outcome: HandlingOutcome,
 }
 
 impl HandledRecord {
@@ -61,7 +61,7 @@ impl HandledRecord {
             partition,
             at_us: event.at,
             sent_us: event.at.saturating_sub(latency_us),
-            outcome: Outcome::Done,
+            outcome: HandlingOutcome::Done,
         }
     }
 }
@@ -87,7 +87,7 @@ struct PartitionWork {
 /// The recent records, throughput and progress of the shown group, the consumers of its retry topics, and the share
 /// groups.
 #[derive(Debug, Clone, Default)]
-pub struct Work {
+pub struct ConsumerActivity {
     /// The activity of the consumers, the share consumers and the retry topics: three lists, each indexed by number.
     handlers: [Vec<HandlerWork>; 3],
     partitions: Vec<PartitionWork>,
@@ -98,7 +98,7 @@ pub struct Work {
     overtaken: VecDeque<(u16, Range<Offset>)>,
 }
 
-impl Work {
+impl ConsumerActivity {
     /// The number of recent records kept for each consumer.
     pub const LAST: usize = 8;
     /// The maximum number of overtaken offset ranges kept. Transaction markers are never processed, so their offsets
@@ -229,7 +229,7 @@ impl Work {
             work.last.pop_front();
         }
         work.last.push_back(record);
-        if let Some(index) = subject_index.filter(|_| record.outcome != Outcome::Skipped) {
+        if let Some(index) = subject_index.filter(|_| record.outcome != HandlingOutcome::Skipped) {
             *grown(&mut work.counts, index) += 1;
         }
     }

@@ -12,7 +12,7 @@ const QUIET_US: Micros = 2_500_000;
 #[derive(Debug, Clone, Default)]
 pub struct Refusals {
     /// When each client last failed to authenticate.
-    shut_out_us: ShortMap<NodeId, Micros>,
+    authentication_failed_us: ShortMap<NodeId, Micros>,
     denied: ShortMap<NodeId, Permission>,
     /// The last exception of each client since the ACLs last changed, with its event.
     exceptions: ShortMap<NodeId, (Event, &'static str)>,
@@ -23,7 +23,7 @@ impl Refusals {
     pub(super) fn absorb(&mut self, event: &Event) {
         let mut thrown = |exception| _ = self.exceptions.insert(event.node, (*event, exception));
         match event.fact {
-            Fact::ClientRefused { client, .. } => _ = self.shut_out_us.insert(client, event.at),
+            Fact::ClientRefused { client, .. } => _ = self.authentication_failed_us.insert(client, event.at),
             Fact::Denied { client, permission } => _ = self.denied.insert(client, permission),
             Fact::AclChanged { .. } => self.exceptions.clear(),
             Fact::AuthenticationFailed { exception } => thrown(exception),
@@ -49,8 +49,8 @@ impl Refusals {
     }
 
     /// Returns the clients that failed to authenticate within the last `QUIET_US`.
-    pub fn shut_out(&self, now_us: Micros) -> impl Iterator<Item = NodeId> {
-        let lately = self.shut_out_us.iter();
+    pub fn unauthenticated(&self, now_us: Micros) -> impl Iterator<Item = NodeId> {
+        let lately = self.authentication_failed_us.iter();
         lately.filter_map(move |(client, at_us)| (now_us < at_us + QUIET_US).then_some(*client))
     }
 

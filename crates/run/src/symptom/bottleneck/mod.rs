@@ -3,7 +3,7 @@
 mod cause;
 mod cures;
 mod overload;
-mod written;
+mod write_rates;
 
 pub use cause::BottleneckCause;
 pub use cures::{Cure, factor as capacity_factor};
@@ -39,7 +39,7 @@ impl Bottleneck {
     /// Returns the cause of the largest backlog of the topic and group in `focus`, or `None` if no records are piling
     /// up.
     pub fn from_focus(focus: Focus) -> Option<Self> {
-        let view = written::view_with_all_writers(focus);
+        let view = write_rates::view_with_all_writers(focus);
         let (cause, sentence) = of_brokers(&view).or_else(|| of_readers(focus, &view))?;
         Some(Self {
             topic: focus.topic,
@@ -93,7 +93,7 @@ fn of_readers(focus: Focus, view: &ClusterView) -> Option<Finding> {
     let Some((consumer, app)) = owner.and_then(|one| Some((*one, focus.consumer_app(one.node.number())?))) else {
         return Some((BottleneckCause::NoConsumer, format!("no consumer reads P{index}")));
     };
-    let reader = Reader {
+    let reader = LaggingConsumer {
         focus,
         view,
         partition,
@@ -106,7 +106,7 @@ fn of_readers(focus: Focus, view: &ClusterView) -> Option<Finding> {
 }
 
 /// The partition with the largest backlog, and the consumer that owns it.
-struct Reader<'a> {
+struct LaggingConsumer<'a> {
     focus: Focus<'a>,
     view: &'a ClusterView,
     partition: &'a PartitionView,
@@ -115,7 +115,7 @@ struct Reader<'a> {
     app: &'a ConsumerApp,
 }
 
-impl Reader<'_> {
+impl LaggingConsumer<'_> {
     /// The records per second that one thread of the consumer can process; `None` if its work takes no time.
     fn capacity(&self) -> Option<f64> {
         let each_us = self.app.processing_us();

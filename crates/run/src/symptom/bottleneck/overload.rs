@@ -42,7 +42,7 @@ impl ConsumerLoad<'_> {
     #[must_use]
     pub fn overload(&self) -> Option<(BottleneckCause, String)> {
         let order = self.focus.group().application.worker_order;
-        let (of_one_key, whole) = (self.capacity_unless(order != WorkerOrder::None), self.whole());
+        let (of_one_key, whole) = (self.capacity_unless(order != WorkerOrder::None), self.total_capacity());
         if self.of_consumer <= of_one_key {
             return None;
         }
@@ -75,7 +75,7 @@ impl ConsumerLoad<'_> {
     #[must_use]
     pub fn shortage(&self) -> Option<String> {
         let (partitions, load) = (self.partitions(), self.group_load());
-        let is_usual = self.of_consumer <= 1.25 * self.whole() * load;
+        let is_usual = self.of_consumer <= 1.25 * self.total_capacity() * load;
         if self.consumers > partitions && self.of_group > self.of_one_partition() * partitions as f64 {
             Some(self.about_partition())
         } else {
@@ -84,14 +84,18 @@ impl ConsumerLoad<'_> {
     }
 
     /// Returns the capacity of a consumer with all its workers, in records per second.
-    fn whole(&self) -> f64 {
+    fn total_capacity(&self) -> f64 {
         self.capacity * f64::from(self.focus.group().application.workers)
     }
 
     /// Returns the capacity of one worker if ordering confines the records to it, or else of all workers, in records
     /// per second.
     fn capacity_unless(&self, is_in_order: bool) -> f64 {
-        if is_in_order { self.capacity } else { self.whole() }
+        if is_in_order {
+            self.capacity
+        } else {
+            self.total_capacity()
+        }
     }
 
     /// Returns a consumer's capacity for a single partition, in records per second.
@@ -101,7 +105,7 @@ impl ConsumerLoad<'_> {
 
     /// Returns the group's incoming rate divided by the capacity of all its consumers.
     fn group_load(&self) -> f64 {
-        self.of_group / (self.whole() * self.consumers as f64)
+        self.of_group / (self.total_capacity() * self.consumers as f64)
     }
 
     fn partitions(&self) -> usize {
@@ -124,7 +128,7 @@ impl ConsumerLoad<'_> {
     fn about_group(&self) -> String {
         let (arriving, all) = (
             per_second(self.of_group),
-            per_second(self.whole() * self.consumers as f64),
+            per_second(self.total_capacity() * self.consumers as f64),
         );
         let consumers = counted(self.consumers as u64, "consumer");
         format!("{arriving} a second arrive, and {consumers} can handle {all}")

@@ -10,7 +10,7 @@ use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::client::producer::{Producer, ProducerTransactionState};
 use partitura_format::time_exact;
 use partitura_lesson::IntendedSymptom;
-use partitura_run::projections::clients::{IdTaken, TransactionOutcome};
+use partitura_run::projections::clients::{EpochAssignment, TransactionOutcome};
 use tiny_sort::stable::sort_by_key;
 
 const MARGIN: f64 = 12.0;
@@ -134,7 +134,7 @@ fn draw_block(sheet: &mut Sheet, block: Rect, outcome: Option<TransactionOutcome
 /// hold an id now.
 fn draw_id_lines(sheet: &mut Sheet, lanes: &[Lane]) -> Vec<u8> {
     let now = sheet.now;
-    let mut all: Vec<(IdTaken, &Lane)> = Vec::new();
+    let mut all: Vec<(EpochAssignment, &Lane)> = Vec::new();
     for lane in lanes {
         let history = sheet.run.projections().clients.transactions(lane.producer);
         all.extend(
@@ -147,7 +147,7 @@ fn draw_id_lines(sheet: &mut Sheet, lanes: &[Lane]) -> Vec<u8> {
     sort_by_key(&mut all, |(taken, _)| taken.at_us);
     let (mut line, mut holders) = (PathData::default(), Vec::new());
     for (index, (taken, lane)) in all.iter().enumerate() {
-        let is_same_id = |other: &IdTaken| other.producer_id == taken.producer_id;
+        let is_same_id = |other: &EpochAssignment| other.producer_id == taken.producer_id;
         let mut later = all[index + 1..].iter();
         let next = later.find(|(other, by)| is_same_id(other) || by.producer == lane.producer);
         let (from, y) = (lane.x(taken.at_us, now), lane.key_y());

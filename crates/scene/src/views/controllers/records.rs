@@ -44,7 +44,7 @@ pub(super) fn draw(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionV
         sheet,
         layout.producer,
         index,
-        is_stuck.then(|| traffic.unanswered(index)),
+        is_stuck.then(|| traffic.unacknowledged(index)),
     );
     consumers(sheet, view, layout.consumer, index);
 }

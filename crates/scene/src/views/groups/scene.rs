@@ -10,7 +10,7 @@ use partitura_engine::observe::{ClusterView, ConsumerView, GroupView};
 use partitura_engine::trace::{ActivitySpan, GroupHistory, MemberActivity, OwnershipSpan, Rebalance, SpanEnd, Style};
 use partitura_run::Run;
 use partitura_run::chart::ChartWindow;
-use partitura_run::projections::reason::Reasons;
+use partitura_run::projections::reason::RebalanceReasons;
 use partitura_run::symptom::{SymptomKind, Symptoms};
 use partitura_run::why::Labels;
 use std::ops::Range;
@@ -199,7 +199,7 @@ impl Past {
     /// Builds the chart's data from a group's history. `called` returns the display name of a partition.
     pub fn from_history(
         history: &GroupHistory,
-        reasons: &Reasons,
+        reasons: &RebalanceReasons,
         now_us: Micros,
         window: ChartWindow,
         people: Vec<Person>,

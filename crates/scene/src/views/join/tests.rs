@@ -2,14 +2,14 @@ use crate::drawing::Drawing;
 use crate::drawing::tests::{assert_steps_are_legible, drawing};
 use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use partitura_lesson::ViewId;
-use partitura_run::guess::Given;
+use partitura_run::guess::GivenAnswer;
 use partitura_run::intent::Intent;
 
 const LESSON: &str = "table-join";
 
 fn at(step: usize, ms: u64) -> Drawing {
     let mut playback = open_step(LESSON, step, ms * 1_000);
-    playback.execute(Intent::Answer(Given::Pass));
+    playback.execute(Intent::Answer(GivenAnswer::Pass));
     go_to(&mut playback, ms * 1_000);
     drawing(&playback, ViewId::Join, WIDE)
 }

@@ -3,7 +3,7 @@
 use super::text::part;
 use partitura_draw::KeyMark;
 use partitura_format::{counted, grouped, percent_exact};
-use partitura_keys::{ClientHash, KeyAt, Keys, moved};
+use partitura_keys::{ClientHash, KeyIndex, Keys, moved};
 
 /// A key that gets another partition.
 #[derive(Debug, Clone, PartialEq)]
@@ -42,11 +42,11 @@ const LOOKED_AT: usize = 400;
 
 /// Works out which keys move when a topic goes from `from` to `to` partitions. `tile` returns the mark of a key, given
 /// its index and its rank.
-pub fn change(keys: &Keys, from: u32, to: u32, tile: &dyn Fn(KeyAt, usize) -> KeyMark) -> PartitionCountChange {
+pub fn change(keys: &Keys, from: u32, to: u32, tile: &dyn Fn(KeyIndex, usize) -> KeyMark) -> PartitionCountChange {
     let moved = moved(keys, from, to);
     let all = keys.len() as u64;
     let total = keys.total().weight.max(1);
-    let row = |(rank, at): (usize, KeyAt)| {
+    let row = |(rank, at): (usize, KeyIndex)| {
         let way = (keys.partition(at, from), keys.partition(at, to));
         let weight = keys.tally(at).weight;
         (way.0 != way.1).then(|| MoveRow {

@@ -1,7 +1,7 @@
 //! The partition that each client library chooses for a key, and whether two services would split the key's records.
 
 use partitura_format::{grouped, percent_exact};
-use partitura_keys::{Client, ClientHash, ClientPlacement, Keys, client_placements, disagreement, told_apart};
+use partitura_keys::{Client, ClientHash, ClientPlacement, Keys, client_placements, disagreement, unique_name};
 use tiny_sort::stable::sort_by_key;
 
 /// A table row with the clients that choose the same partition for a key.
@@ -82,7 +82,7 @@ const NAMED: usize = 3;
 
 /// Returns the client's display name. The Rust crate is called just `kafka`, so its language is added.
 fn name(client: Client) -> String {
-    let name = told_apart(client);
+    let name = unique_name(client);
     if name == "kafka" {
         return [&name, " (", client.library.language, ")"].concat();
     }

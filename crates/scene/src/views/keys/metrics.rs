@@ -3,7 +3,7 @@
 use super::text;
 use partitura_draw::KeyMark;
 use partitura_format::{counted, percent_exact, ratio_rounded};
-use partitura_keys::{KeyAt, KeyPartitions, Keys, Skew, shares};
+use partitura_keys::{KeyIndex, KeyPartitions, Keys, Skew, shares};
 use partitura_run::symptom::Heat;
 
 /// The row of one partition.
@@ -76,12 +76,12 @@ pub fn metrics(
     keys: &Keys,
     in_file: Option<&KeyPartitions>,
     partitions: u32,
-    tile: &dyn Fn(KeyAt, usize) -> KeyMark,
+    tile: &dyn Fn(KeyIndex, usize) -> KeyMark,
 ) -> LoadMetrics {
     let observed = in_file.and_then(|key_partitions| key_partitions.shares(keys, partitions));
     let shares = observed.unwrap_or_else(|| shares(keys, partitions));
     let partitions = shares.partitions.len() as u32;
-    let partitions_of_key = |at: KeyAt| match in_file {
+    let partitions_of_key = |at: KeyIndex| match in_file {
         Some(key_partitions) => key_partitions.of(at).collect(),
         None => vec![keys.partition(at, partitions)],
     };
@@ -109,7 +109,7 @@ pub fn metrics(
         }
     }
     let heaviest = top.first().map_or(1, |at| keys.tally(*at).weight.max(1));
-    let top_key = |(rank, at): (usize, &KeyAt)| {
+    let top_key = |(rank, at): (usize, &KeyIndex)| {
         let weight = keys.tally(*at).weight;
         TopKey {
             tile: tile(*at, rank),

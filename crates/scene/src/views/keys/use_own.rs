@@ -4,7 +4,8 @@ use partitura_engine::client::producer::partitioner_class::NamedPartitioner;
 use partitura_engine::setup::{Setting, SettingKind};
 use partitura_format::{capitalised, counted, grouped, percent_exact};
 use partitura_keys::{
-    ClientHash, Doubt, Field, Format, Guess, Import, Layout, Placed, Workload, about_schema_id, schema_ids, workload,
+    Ambiguity, ClientHash, Field, Format, Guess, Import, InferredPartitioning, Layout, Workload, about_schema_id,
+    schema_ids, workload,
 };
 
 /// The maximum number of keys in a workload. More would not fit into a link.
@@ -110,8 +111,8 @@ pub fn summary(import: &Import) -> String {
 
 /// Returns sentences about how a file's records were produced: the load of its partitions, which partitioner placed the
 /// keys, and whether the keys have a schema id.
-pub fn writers(import: &Import, placed: Option<&Placed>) -> Vec<String> {
-    let placed = placed.map(Placed::sentence);
+pub fn writers(import: &Import, placed: Option<&InferredPartitioning>) -> Vec<String> {
+    let placed = placed.map(InferredPartitioning::sentence);
     let schema = schema_ids(&import.keys).first().map(|id| about_schema_id(*id));
     let in_file = import.key_partitions.sentences();
     in_file.into_iter().chain(placed).chain(schema).collect()
@@ -131,20 +132,20 @@ pub struct Assumption {
 /// Returns the assumption behind `layout`. Returns `None` if the guess was unambiguous, or if `layout` is neither of
 /// its two candidates.
 pub fn assumption(guess: &Guess, layout: &Layout) -> Option<Assumption> {
-    let Doubt {
-        ask,
+    let Ambiguity {
+        question,
         assumed,
         otherwise,
         layout: other,
-    } = guess.doubt.as_ref()?;
+    } = guess.ambiguity.as_ref()?;
     let (assumed, otherwise, other) = match layout {
         layout if *layout == guess.layout => (assumed, otherwise, other),
         layout if layout == other => (otherwise, assumed, &guess.layout),
         _ => return None,
     };
-    let ask = ask.map_or(String::new(), |ask| capitalised(ask) + " ");
+    let question = question.map_or(String::new(), |question| capitalised(question) + " ");
     Some(Assumption {
-        text: format!("{ask}Assumed: {assumed}."),
+        text: format!("{question}Assumed: {assumed}."),
         button: capitalised(otherwise),
         layout: other.clone(),
     })

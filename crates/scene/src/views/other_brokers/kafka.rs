@@ -140,7 +140,7 @@ impl<'r> Lane<'r> {
             2.7 * sheet.font
         };
         let strip_bounds = Rect::new(rect.x + indent, y - 0.6 * unit, rect.w - indent - 0.3 * unit, unit);
-        let mut stands = run.projections().retries.stands().iter();
+        let mut stands = run.projections().retries.blocking().iter();
         Some(Self {
             index,
             rect,

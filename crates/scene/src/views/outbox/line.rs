@@ -3,7 +3,7 @@
 use crate::drawing::Sheet;
 use partitura_draw::{Rect, Tile};
 use partitura_format::{capitalised, ordinal};
-use partitura_run::projections::requests::Request;
+use partitura_run::projections::requests::ServiceRequest;
 
 /// A mismatch between a request's database row and its event in the topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -29,7 +29,7 @@ pub(super) enum RequestTile {
 
 #[derive(Debug, Clone)]
 pub(super) struct Line<'r> {
-    pub(super) request: &'r Request,
+    pub(super) request: &'r ServiceRequest,
     /// The log sequence number of the request's event in the outbox table.
     pub(super) lsn: Option<u32>,
     /// The number of times that the request's event is in the topic.

@@ -7,7 +7,7 @@ use partitura_engine::apps::systems::{Connect, Database, Service};
 use partitura_engine::base::{Micros, NodeId, ServiceWrites, System};
 use partitura_engine::observe::DatabaseAgreement;
 use partitura_engine::sim::Focus;
-use partitura_run::projections::requests::{Request, Requests};
+use partitura_run::projections::requests::{ServiceRequest, ServiceRequests};
 use partitura_run::projections::traffic::RecordId;
 use tiny_sort::stable::sort;
 
@@ -21,7 +21,7 @@ const LIVE_US: Micros = 1_200_000;
 pub(super) struct Model<'r> {
     /// The service's topic.
     pub(super) topic: Focus<'r>,
-    pub(super) requests: &'r Requests,
+    pub(super) requests: &'r ServiceRequests,
     /// Where and in which order the service writes for its next request.
     pub(super) writes: ServiceWrites,
     /// The requests that are shown, the oldest first.
@@ -40,7 +40,7 @@ impl<'r> Model<'r> {
     /// Builds the model with at most `max_lines` lines. Returns `None` if the run has no service or no database.
     pub(super) fn new(sheet: &Sheet<'r>, max_lines: usize) -> Option<Self> {
         let (world, requests) = (sheet.run.world(), &sheet.run.projections().requests);
-        let (topic, service, database) = (Requests::topic(world)?, world.service()?, world.database()?);
+        let (topic, service, database) = (ServiceRequests::topic(world)?, world.service()?, world.database()?);
         let positions = world.connect().and_then(Connect::positions);
         let confirmed = (database.outbox().len() as u64 - database.kept_for_connect()) as u32;
         let has_read = |group: &Focus| {
@@ -56,7 +56,7 @@ impl<'r> Model<'r> {
             stored: positions.map_or(confirmed, |(_, stored)| stored),
             next: positions.map(|(next, _)| next),
         };
-        let events = Requests::last_events(topic).map(|record| (record.subject, record.sequence));
+        let events = ServiceRequests::last_events(topic).map(|record| (record.subject, record.sequence));
         let mut events: Vec<RecordId> = events.collect();
         sort(&mut events);
         let lines = requests
@@ -70,9 +70,15 @@ impl<'r> Model<'r> {
     }
 
     /// Builds the line of a request. `events` has the ids of the topic's last events, and must be sorted.
-    fn line(&self, request: &'r Request, service: &Service, database: &Database, events: &[RecordId]) -> Line<'r> {
+    fn line(
+        &self,
+        request: &'r ServiceRequest,
+        service: &Service,
+        database: &Database,
+        events: &[RecordId],
+    ) -> Line<'r> {
         let (id, writes) = (request.id, service.writes_at(request.taken_us));
-        let mut entries = database.outbox().enumerate().rev().take(Requests::KEPT);
+        let mut entries = database.outbox().enumerate().rev().take(ServiceRequests::KEPT);
         let lsn = entries.find(|(_, entry)| (entry.subject, entry.sequence) == id);
         let lsn = lsn.map(|(lsn, _)| lsn as u32);
         let events = events.partition_point(|other| *other <= id) - events.partition_point(|other| *other < id);

@@ -42,7 +42,7 @@ pub fn costs(run: &Run, retries: &RetriesView, stands: &[StandRow]) -> Vec<Cost>
     };
     let followed = || {
         let topics = (0..).zip(world.names().topics);
-        topics.map(|(id, _)| tally.ways(TopicId(id)).followed).sum()
+        topics.map(|(id, _)| tally.counts(TopicId(id)).followed).sum()
     };
     let in_order = world.group().application.keep_order.then(|| {
         let about = "to retry, after an earlier record that failed".to_owned();

@@ -122,7 +122,7 @@ impl FlowFacts<'_> {
     }
 
     fn ways(&self, topic: &str) -> FailureCounts {
-        topic_named(self.run, topic).map_or_else(FailureCounts::default, |topic| self.tally.ways(topic))
+        topic_named(self.run, topic).map_or_else(FailureCounts::default, |topic| self.tally.counts(topic))
     }
 
     fn original_topic(&self) -> &str {

@@ -6,7 +6,7 @@ use partitura_engine::log::FailureWhy;
 use partitura_engine::observe::{ClusterView, ReplicaView, RetriesView};
 use partitura_format::{clock_ms, counted, seconds_down};
 use partitura_run::Run;
-use partitura_run::projections::failed_records::{BlockingRecord, PassedOver};
+use partitura_run::projections::failed_records::{BlockingRecord, SkippedRecord};
 use partitura_run::why::node;
 
 /// A record that blocks the ones behind it.
@@ -102,13 +102,13 @@ pub fn stands(run: &Run, view: &ClusterView, palette: &Palette) -> Vec<StandRow>
             behind: behind.saturating_sub(1),
         })
     };
-    run.projections().retries.stands().iter().filter_map(row).collect()
+    run.projections().retries.blocking().iter().filter_map(row).collect()
 }
 
 /// Returns the most recently skipped records, the newest first.
 pub fn skipped(run: &Run, palette: &Palette) -> Vec<SkippedRow> {
     let names = run.world().names();
-    let row = |passed: &PassedOver| SkippedRow {
+    let row = |passed: &SkippedRecord| SkippedRow {
         tile: RecordMark::new(palette, passed.subject, passed.sequence),
         location: format!("{} @ {}", names.partition(passed.partition), passed.offset),
         at_us: passed.at_us,

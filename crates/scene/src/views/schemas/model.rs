@@ -6,7 +6,7 @@ use partitura_engine::base::{Micros, NodeId, System};
 use partitura_engine::log::Record;
 use partitura_engine::sim::Focus;
 use partitura_engine::wire::Schema;
-use partitura_run::projections::requests::Requests;
+use partitura_run::projections::requests::ServiceRequests;
 use partitura_run::projections::traffic::RecordId;
 use tiny_sort::stable::sort_by_key;
 
@@ -58,7 +58,7 @@ pub(super) struct Reader<'r> {
 
 pub(super) struct Model<'r> {
     pub(super) topic: Focus<'r>,
-    pub(super) requests: &'r Requests,
+    pub(super) requests: &'r ServiceRequests,
     /// The registered schemas. The id of each is its index plus 1.
     pub(super) versions: &'r [Schema],
     pub(super) writer: Writer,
@@ -72,7 +72,7 @@ impl<'r> Model<'r> {
     /// A sentence on why there is nothing to show.
     pub(super) fn new(sheet: &Sheet<'r>) -> Result<Self, String> {
         let (topic, world, requests) = (sheet.world, sheet.run.world(), &sheet.run.projections().requests);
-        let parts = world.service().zip(world.registry()).zip(Requests::topic(world));
+        let parts = world.service().zip(world.registry()).zip(ServiceRequests::topic(world));
         let ((service, registry), own) = parts.ok_or("This run has no service with a schema registry.")?;
         if own.topic != topic.topic {
             return Err(format!("Only the topic {} has schemas.", own.topic().name));
@@ -124,7 +124,8 @@ impl Writer {
         let mut unsent: Vec<RecordId> = unsent.take(MAX_UNSENT).map(|request| request.id).collect();
         unsent.reverse();
         let lacks_id = id.is_none() && sheet.world.is_alive(NodeId::System(System::Service));
-        let is_stored = |id: RecordId| Requests::last_events(sheet.world).any(|own| (own.subject, own.sequence) == id);
+        let is_stored =
+            |id: RecordId| ServiceRequests::last_events(sheet.world).any(|own| (own.subject, own.sequence) == id);
         let newest = requests
             .last()
             .next_back()
@@ -177,7 +178,7 @@ impl<'r> Reader<'r> {
         let newest = last.next();
         let is_arriving = newest.is_some_and(|own| ((sheet.now - own.at_us) as f64) < ARRIVES_US * sheet.speed);
         let seen = last.next().filter(|_| is_arriving).into_iter().chain(newest);
-        let find = |id: RecordId| Requests::last_events(topic).find(|own| (own.subject, own.sequence) == id);
+        let find = |id: RecordId| ServiceRequests::last_events(topic).find(|own| (own.subject, own.sequence) == id);
         let mut read: Vec<Written> = seen.filter_map(|sample| written(find(sample.id)?)).collect();
         // A record that is read again has one tile.
         read.dedup();

@@ -135,7 +135,9 @@ impl<'w> Application<'w> {
         for (index, acl) in (0..).zip(needed).filter(|(_, acl)| acls.contains(acl)) {
             permissions.push((index, PermissionStatus::new(acl.clone(), world)));
         }
-        let shut_out = refusals.shut_out(sheet.now).find(|client| nodes.contains(client));
+        let shut_out = refusals
+            .unauthenticated(sheet.now)
+            .find(|client| nodes.contains(client));
         let proof = |node: NodeId| match node {
             NodeId::Producer(number) => Some(&world.producer(number)?.login()?.proof),
             _ => None,

@@ -10,7 +10,7 @@ use partitura_draw::{Course, Ink, PathData, Point, Shape};
 use partitura_engine::apps::application::{ConsumerRole, Restore};
 use partitura_engine::base::{Micros, NodeId, System, TopicId};
 use partitura_engine::sim::Focus;
-use partitura_run::projections::system::{Party, Passage, RegionTraffic};
+use partitura_run::projections::system::{Party, RecordFlow, RegionTraffic};
 use tiny_sort::stable::{sort_by, sort_by_key};
 
 /// An edge shows no traffic to a partition once a sent record has gone unstored for this long beyond `linger.ms`.
@@ -22,12 +22,12 @@ pub(super) struct Strand<'w> {
     pub(super) edge: usize,
     pub(super) rows: [Option<RowOf>; 2],
     pub(super) courses: Vec<Course>,
-    passages: Vec<&'w Passage>,
+    passages: Vec<&'w RecordFlow>,
     per_s: f64,
 }
 
 /// A row of one card, a row of the next card, and the traffic between them, if any.
-type Stretch<'w> = ([Option<RowOf>; 2], Option<&'w Passage>);
+type Stretch<'w> = ([Option<RowOf>; 2], Option<&'w RecordFlow>);
 
 /// Draws all edges with their dots, and returns their strands.
 pub(super) fn draw<'w>(
@@ -166,7 +166,7 @@ pub(super) fn side_topic(group: Focus, role: ConsumerRole) -> Option<TopicId> {
 
 fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now: Micros) -> Vec<Stretch<'w>> {
     let all = |party, topic: Option<TopicId>, rows: &dyn Fn(u16) -> [Option<RowOf>; 2]| -> Vec<Stretch> {
-        let passages = topic.into_iter().flat_map(|topic| traffic.passages(party, topic));
+        let passages = topic.into_iter().flat_map(|topic| traffic.flows(party, topic));
         passages.map(|(index, passage)| (rows(index), Some(passage))).collect()
     };
     let into_row = |party, topic, row: Option<RowOf>| all(party, topic, &|_| [None, row]);
@@ -182,7 +182,7 @@ fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now
                     .unstored_since_us(topic.partition_at(index))
                     .is_some_and(|since_us| since_us + patience_us < now)
             };
-            let written = traffic.passages(writer(from), topic);
+            let written = traffic.flows(writer(from), topic);
             written
                 .map(|(index, passage)| {
                     (
@@ -207,7 +207,7 @@ fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now
                     Some(RowOf::Consumer(NodeId::Consumer(owner))),
                 ]
             };
-            own.map(|(id, _, owner)| (rows(id.index, owner), traffic.passage(Party::Group(to.focus.group), id)))
+            own.map(|(id, _, owner)| (rows(id.index, owner), traffic.flow(Party::Group(to.focus.group), id)))
                 .collect()
         }
         (_, Part::ShareGroup(number, _)) => into_row(Party::ShareGroup(*number), from.focus.topic_id(), None),

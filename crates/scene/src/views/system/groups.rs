@@ -20,7 +20,7 @@ use partitura_engine::sim::Focus;
 use partitura_engine::trace::Region;
 use partitura_format::{capitalised, counted, grouped};
 use partitura_lesson::ViewId;
-use partitura_run::projections::system::{Party, Passage};
+use partitura_run::projections::system::{Party, RecordFlow};
 use partitura_run::symptom::Severity;
 use tiny_sort::stable::sort_by_key;
 
@@ -28,7 +28,7 @@ use tiny_sort::stable::sort_by_key;
 struct Member<'w> {
     look: ConsumerLook,
     /// The traffic of the partitions that the consumer reads.
-    passages: Vec<&'w Passage>,
+    passages: Vec<&'w RecordFlow>,
     /// The consumer's backlog in records, or 0 if the backlog is not drawn in this row.
     waiting: u64,
 }
@@ -52,8 +52,8 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
     let member = |(number, app): (u8, &ConsumerApp)| {
         let node = NodeId::Consumer(number);
         let own = positions.iter().filter(|(.., owner)| *owner == number);
-        let passages: Vec<&Passage> = own
-            .filter_map(|(id, ..)| card.traffic.passage(Party::Group(group.group), *id))
+        let passages: Vec<&RecordFlow> = own
+            .filter_map(|(id, ..)| card.traffic.flow(Party::Group(group.group), *id))
             .collect();
         let known = view
             .consumers
@@ -91,7 +91,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
         let passages = real
             .partitions
             .iter()
-            .filter_map(|id| card.traffic.passage(Party::Group(group.group), *id));
+            .filter_map(|id| card.traffic.flow(Party::Group(group.group), *id));
         member.passages = passages.collect();
         member.waiting = waiting_for(real.number);
         members.push(member);

@@ -18,7 +18,7 @@ fn right_counts(card: &Card) -> ShortMap<KeyId, u32> {
         _ => vec![group.group],
     };
     let mut right = ShortMap::new();
-    for (subject, count) in counters.into_iter().flat_map(|of| card.traffic.right_counts(of)) {
+    for (subject, count) in counters.into_iter().flat_map(|of| card.traffic.expected_counts(of)) {
         *right.or_default(subject) += count;
     }
     right

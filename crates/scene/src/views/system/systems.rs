@@ -113,7 +113,7 @@ pub(super) fn draw_sink(card: &mut Card) {
     let passages = group
         .topic_id()
         .into_iter()
-        .flat_map(|topic| card.traffic.passages(Party::Group(group.group), topic));
+        .flat_map(|topic| card.traffic.flows(Party::Group(group.group), topic));
     let mut last: Vec<_> = passages
         .flat_map(|(_, passage)| passage.since(card.sheet.now).take(12))
         .collect();

@@ -17,7 +17,7 @@ use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::Region;
 use partitura_format::{counted, grouped, time_down};
 use partitura_lesson::ViewId;
-use partitura_run::projections::system::{Party, Passage};
+use partitura_run::projections::system::{Party, RecordFlow};
 use partitura_run::symptom::{Severity, Symptom, SymptomArea, SymptomKind, Symptoms};
 use std::rc::Rc;
 use tiny_sort::stable::sort_by_key;
@@ -90,8 +90,8 @@ impl Reader<'_, '_> {
         }
         let reached = card
             .traffic
-            .passage(Party::Group(focus.group), id)
-            .map_or(0, Passage::reached);
+            .flow(Party::Group(focus.group), id)
+            .map_or(0, RecordFlow::reached);
         let position = self
             .positions
             .iter()

@@ -13,7 +13,7 @@ use partitura_engine::apps::consumer_app::{ConsumerApp, WorkerTask};
 use partitura_engine::base::NodeId;
 use partitura_engine::observe::{ConsumerView, ShareMemberView};
 use partitura_format::seconds_down;
-use partitura_run::projections::traffic::{HandledRecord, Handler, Outcome};
+use partitura_run::projections::traffic::{HandledRecord, Handler, HandlingOutcome};
 
 use partitura_run::symptom::{Severity, SymptomKind};
 
@@ -133,16 +133,16 @@ pub(super) fn consumers(
 pub(super) fn handled(highlights: &FlowHighlights, record: &HandledRecord, station: Station) -> FlowRecord {
     let mut shown = highlights.record(record.id, record.partition, station, record.sent_us);
     shown.look = match record.outcome {
-        Outcome::Done => RecordLook::Plain,
-        Outcome::Again => RecordLook::Again,
+        HandlingOutcome::Done => RecordLook::Plain,
+        HandlingOutcome::Again => RecordLook::Again,
         // With many records, these symbols would only flicker.
-        Outcome::Late
+        HandlingOutcome::Late
             if shown.title.is_none() && (shown.is_quiet || !highlights.is_slow || !highlights.shows_order) =>
         {
             RecordLook::Plain
         }
-        Outcome::Late => RecordLook::Late,
-        Outcome::Skipped => RecordLook::Skipped,
+        HandlingOutcome::Late => RecordLook::Late,
+        HandlingOutcome::Skipped => RecordLook::Skipped,
     };
     shown
 }

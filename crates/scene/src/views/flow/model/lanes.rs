@@ -160,7 +160,7 @@ fn lane(moment: &Moment, highlights: &FlowHighlights, partition: &PartitionView,
         .or(all_symptoms.of_kind(SymptomKind::SendBlocked))
         .is_some();
     let stuck = if is_held_back {
-        moment.traffic.unanswered(index)
+        moment.traffic.unacknowledged(index)
     } else {
         all_symptoms.waiting_for(index)
     };
@@ -296,7 +296,7 @@ fn waiting_record(
 /// Marks the record at the front of the lane as failed if it blocks the partition while it is retried.
 fn block(moment: &Moment, index: u16, front: Offset, lane: &mut FlowLane) {
     let id = moment.world.topic_id().map(|topic| topic.partition_at(index));
-    let stands = moment.run.projections().retries.stands().iter();
+    let stands = moment.run.projections().retries.blocking().iter();
     let blocking = stands
         .rev()
         .find(|one| Some(one.partition) == id && one.offset == front);
@@ -401,7 +401,7 @@ pub(super) fn add_travellers(
             .sent
             .newest(0)
             .filter(|sample| highlights.is_slow && sample.partition == index);
-        let unanswered = moment.traffic.unanswered(index);
+        let unanswered = moment.traffic.unacknowledged(index);
         for (newer, sample) in (0..).zip(sent) {
             let mut record = highlights.record(sample.id, index, Station::Producer, sample.at_us);
             record.key = Some(sample.key);

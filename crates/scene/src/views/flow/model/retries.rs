@@ -47,7 +47,7 @@ pub(super) fn side_lanes(moment: &Moment, highlights: &FlowHighlights, tail: Opt
     let (view, tally) = (moment.world.retries(), &moment.run.projections().retries);
     let ways = |role| {
         let topic = moment.world.authoritative_image().topic(&moment.world.topic_for(role));
-        topic.map(|(id, _)| tally.ways(id)).unwrap_or_default()
+        topic.map(|(id, _)| tally.counts(id)).unwrap_or_default()
     };
     let lane = |role: ConsumerRole| {
         let (location, tier) = match role {

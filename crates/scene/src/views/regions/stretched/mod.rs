@@ -66,7 +66,7 @@ fn draw_producer(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
         });
     shapes.extend(draw_tiles(pile.collect::<Vec<_>>().iter()));
     sheet.layer("producer", shapes);
-    let unanswered = sheet.run.projections().traffic.unanswered(model.partition);
+    let unanswered = sheet.run.projections().traffic.unacknowledged(model.partition);
     let description = format!(
         "The producer has no acknowledgement for {}.",
         counted(unanswered, "record")

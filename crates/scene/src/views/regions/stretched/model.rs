@@ -78,7 +78,7 @@ impl<'w> Stretched<'w> {
             .newest(0)
             .filter(|sample| sample.partition == row.index);
         let mut unanswered: Vec<Sample> = sent
-            .take(projections.traffic.unanswered(row.index) as usize)
+            .take(projections.traffic.unacknowledged(row.index) as usize)
             .copied()
             .collect();
         unanswered.reverse();

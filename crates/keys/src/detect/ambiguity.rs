@@ -6,9 +6,9 @@ use crate::layout::{DecimalMark, Layout};
 
 /// An ambiguity in a guessed layout: the assumption made, and the alternative reading of the file.
 #[derive(Clone, Debug, Eq, PartialEq)]
-pub struct Doubt {
+pub struct Ambiguity {
     /// The question to ask the user if both readings are about equally likely: `are the quotes part of the key?`
-    pub ask: Option<&'static str>,
+    pub question: Option<&'static str>,
     /// The assumption, in a line: `“null” means no key`.
     pub assumed: String,
     /// The alternative, in a line: `“null” is a key`.
@@ -18,9 +18,9 @@ pub struct Doubt {
 }
 
 /// Returns the ambiguity of a file with a single field per record. That field is usually the value, not the key.
-pub(super) fn no_key(layout: &Layout) -> Doubt {
-    Doubt {
-        ask: Some("is this the key, or the value?"),
+pub(super) fn no_key(layout: &Layout) -> Ambiguity {
+    Ambiguity {
+        question: Some("is this the key, or the value?"),
         assumed: "this is the key; kafka-console-consumer writes keys only with print.key=true".to_owned(),
         otherwise: "each line is a key".to_owned(),
         layout: Layout {
@@ -31,7 +31,7 @@ pub(super) fn no_key(layout: &Layout) -> Doubt {
 }
 
 /// Detects the decimal mark of the weights and sets it in `layout`. Returns the ambiguity about the weights, if any.
-pub(super) fn of_weight(columns: &[Column], layout: &mut Layout) -> Option<Doubt> {
+pub(super) fn of_weight(columns: &[Column], layout: &mut Layout) -> Option<Ambiguity> {
     let weight = columns
         .iter()
         .find(|column| Some(&column.field) == layout.weight.as_ref())?;
@@ -54,14 +54,14 @@ pub(super) fn of_weight(columns: &[Column], layout: &mut Layout) -> Option<Doubt
         DecimalMark::Point
     };
     if let Some(number) = unclear {
-        return Some(Doubt {
-            ask: Some("is the decimal separator a comma or a point?"),
+        return Some(Ambiguity {
+            question: Some("is the decimal separator a comma or a point?"),
             assumed: format!("the decimal separator is {}, so {number} is over 1000", name(mark)),
             otherwise: format!("the decimal separator is {}", name(other)),
             layout: with(layout, other),
         });
     }
-    if names::weight(&weight.name) > 0 || weight.what.is_some() {
+    if names::weight(&weight.name) > 0 || weight.kind.is_some() {
         return None;
     }
     let taken = [
@@ -73,8 +73,8 @@ pub(super) fn of_weight(columns: &[Column], layout: &mut Layout) -> Option<Doubt
     let is_free = |column: &&Column| !taken.contains(&Some(&column.field)) && column.is_mostly(is_number);
     let other = columns.iter().find(is_free);
     let counts = |column: &Column| format!("{} is the weight of each key", column.name.trim());
-    Some(Doubt {
-        ask: other.map(|_| "which column has the weight of a key?"),
+    Some(Ambiguity {
+        question: other.map(|_| "which column has the weight of a key?"),
         assumed: counts(weight),
         otherwise: other.map_or("each row counts once".to_owned(), counts),
         layout: Layout {

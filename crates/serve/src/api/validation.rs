@@ -1,36 +1,36 @@
 //! The request validation that Kafka does before it looks at the cluster state (`KafkaApis`, `ControllerApis`).
 
 use super::topics::{forwarded, outcome};
-use super::{Call, Context};
+use super::{Context, TranslatedRequest};
 use kafka_protocol::ResponseError;
 use kafka_protocol::protocol::StrBytes;
 use partitura_engine::wire::{AdminRefusal, ForwardedRequest};
 use std::collections::BTreeSet;
 
 /// An error code and its message. The code of a success is 0.
-pub(super) type Outcome = (i16, Option<StrBytes>);
+pub(super) type AdminOutcome = (i16, Option<StrBytes>);
 
 /// One change in an admin request: the request to forward to the controller, or the error that rejects it first.
-pub(super) type Change = Result<ForwardedRequest, Outcome>;
+pub(super) type AdminChange = Result<ForwardedRequest, AdminOutcome>;
 
-pub(super) fn refusal(error: ResponseError, message: &str) -> Outcome {
+pub(super) fn refusal(error: ResponseError, message: &str) -> AdminOutcome {
     // A message can quote the request, and strings on the wire have a length limit.
     let short = &message[..message.floor_char_boundary(1_000)];
     (error.code(), Some(short.to_owned().into()))
 }
 
-pub(super) fn invalid(message: &str) -> Outcome {
+pub(super) fn invalid(message: &str) -> AdminOutcome {
     refusal(ResponseError::InvalidRequest, message)
 }
 
-pub(super) fn outcome_of(refused: AdminRefusal) -> Outcome {
+pub(super) fn outcome_of(refused: AdminRefusal) -> AdminOutcome {
     let short = |message: String| message[..message.floor_char_boundary(1_000)].to_owned().into();
     (refused.error as i16, refused.message.map(short))
 }
 
 /// Fails with `REQUEST_TIMED_OUT` if the timeout is not positive, because the controller drops a request whose deadline
 /// has passed.
-pub(super) fn check_timeout(timeout_ms: i32) -> Result<(), Outcome> {
+pub(super) fn check_timeout(timeout_ms: i32) -> Result<(), AdminOutcome> {
     match timeout_ms {
         1.. => Ok(()),
         _ => Err((ResponseError::RequestTimedOut.code(), None)),
@@ -40,14 +40,14 @@ pub(super) fn check_timeout(timeout_ms: i32) -> Result<(), Outcome> {
 /// Forwards the valid changes to the controller. `answer` gets the outcomes of all changes, including the rejected
 /// ones, in order.
 pub(super) fn forward_all<R>(
-    changes: impl IntoIterator<Item = Change>,
+    changes: impl IntoIterator<Item = AdminChange>,
     validate_only: bool,
-    answer: impl FnOnce(std::vec::IntoIter<Outcome>, &mut Context) -> R + 'static,
-) -> Call<R> {
+    answer: impl FnOnce(std::vec::IntoIter<AdminOutcome>, &mut Context) -> R + 'static,
+) -> TranslatedRequest<R> {
     let mut requests = Vec::new();
-    let send = |change: Change| change.map(|change| requests.push(forwarded(change, validate_only)));
+    let send = |change: AdminChange| change.map(|change| requests.push(forwarded(change, validate_only)));
     let sent = Vec::from_iter(changes.into_iter().map(send));
-    Call::new(requests, move |mut responses, cx| {
+    TranslatedRequest::new(requests, move |mut responses, cx| {
         let outcomes = sent
             .into_iter()
             .map(|sent| sent.map_or_else(Ok, |()| outcome(&mut responses)));

@@ -6,14 +6,14 @@ use std::collections::VecDeque;
 
 /// The flow of records at one point in the system: the rate, and samples of recent records.
 #[derive(Debug, Clone, Default)]
-pub struct Passage {
+pub struct RecordFlow {
     meter: Meter<1_000>,
     /// The first record of each recent time slot, for each slot length in [`Self::SLOT_BITS`].
     samples: [VecDeque<(Micros, RecordId)>; Self::SLOT_BITS.len()],
     reached: Offset,
 }
 
-impl Passage {
+impl RecordFlow {
     /// The lengths of the time slots, as powers of two in microseconds. They range from 8 ms to 1 s, so that a picture
     /// finds enough records at any speed.
     const SLOT_BITS: [u32; 4] = [13, 16, 18, 20];
@@ -76,7 +76,7 @@ mod tests {
 
     #[test]
     fn the_samples_reach_back_as_far_as_they_are_asked_for() {
-        let (mut passage, key) = (Passage::default(), Dictionary::default().key("anna").unwrap());
+        let (mut passage, key) = (RecordFlow::default(), Dictionary::default().key("anna").unwrap());
         (1..=60_000).for_each(|sequence| passage.add(1_000 * Micros::from(sequence), (key, sequence)));
         for span_us in [100_000, 2_000_000, 20_000_000] {
             let from_us = 60_000_000 - span_us;

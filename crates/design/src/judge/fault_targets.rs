@@ -21,14 +21,14 @@ const LOOK_AHEAD_US: Micros = 250_000;
 const MAX_LOOK_AHEAD_US: Micros = 30_000_000;
 
 /// The brokers and consumers that a fault scenario targets. They are chosen once, when it begins.
-pub(super) struct Cast {
+pub(super) struct FaultTargets {
     /// The brokers of the targeted partition, its leader first.
     brokers: Vec<NodeId>,
     /// The targeted consumer of each group, by group index.
     consumers: Vec<Option<NodeId>>,
 }
 
-impl Cast {
+impl FaultTargets {
     pub(super) fn new(design: &Design, world: &World, deliveries: &Deliveries) -> Self {
         let groups = 0..design.setup.groups.len();
         Self {

@@ -2,27 +2,27 @@
 //! link.
 
 use crate::address::unescaped;
-use crate::{Assignment, ClassPage, Work, pack, unpack};
+use crate::{Assignment, AssignmentWork, ClassPage, pack, unpack};
 use serde::{Deserialize, Serialize};
 
 const START: &str = "#hand-in;";
 
 /// A student's submission for an assignment.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct HandIn {
-    /// The student's name: one line of at most [`HandIn::MAX_NAME`] characters.
+pub struct StudentSubmission {
+    /// The student's name: one line of at most [`StudentSubmission::MAX_NAME`] characters.
     pub name: String,
     /// The student's first guesses and designs.
-    pub work: Work,
+    pub work: AssignmentWork,
 }
 
-impl HandIn {
+impl StudentSubmission {
     /// The maximum length of a name, in characters.
     pub const MAX_NAME: usize = 60;
 
     /// Creates a submission with a sanitised name. Returns `None` if the name is blank.
     #[must_use]
-    pub fn new(name: &str, work: Work) -> Option<Self> {
+    pub fn new(name: &str, work: AssignmentWork) -> Option<Self> {
         Some(Self {
             name: plain_name(name),
             work,
@@ -81,5 +81,5 @@ pub(crate) fn plain(text: &str) -> String {
 }
 
 fn plain_name(name: &str) -> String {
-    plain(name).trim().chars().take(HandIn::MAX_NAME).collect()
+    plain(name).trim().chars().take(StudentSubmission::MAX_NAME).collect()
 }

@@ -5,12 +5,12 @@ use std::net::IpAddr;
 
 /// The access rules of the HTTP API: the server's advertised host, and the token that actions from other machines need.
 #[derive(Debug)]
-pub(super) struct Visitors {
+pub(super) struct ApiAccess {
     advertised_host: Option<String>,
     token: String,
 }
 
-impl Visitors {
+impl ApiAccess {
     pub(super) fn new(advertised_host: Option<String>) -> Result<Self, String> {
         Ok(Self {
             advertised_host,
@@ -62,7 +62,7 @@ mod tests {
 
     #[test]
     fn only_programs_and_the_own_page_get_in() {
-        let visitors = Visitors::new(Some("teacher".to_owned())).unwrap();
+        let visitors = ApiAccess::new(Some("teacher".to_owned())).unwrap();
         let gets_in = |all: &[_]| visitors.check_page(&headers(all)).is_ok();
         assert!(
             ["localhost:9192", "127.0.0.1:9192", "[::1]:9192", "Teacher"]
@@ -84,7 +84,7 @@ mod tests {
 
     #[test]
     fn another_machine_needs_the_token_to_act() {
-        let (visitors, other) = (Visitors::new(None).unwrap(), IpAddr::from([192, 0, 2, 7]));
+        let (visitors, other) = (ApiAccess::new(None).unwrap(), IpAddr::from([192, 0, 2, 7]));
         assert!(visitors.may_act([127, 0, 0, 1].into(), &headers(&[])));
         assert!(!visitors.may_act(other, &headers(&[("authorization", "Bearer wrong")])));
         assert!(visitors.may_act(

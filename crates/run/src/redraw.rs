@@ -38,7 +38,7 @@ const SEEKING_EVERY_MS: f64 = 2_000.0;
 
 /// Schedules the redraws of the page's parts, based on when each was last drawn.
 #[derive(Debug, Default)]
-pub struct Turns {
+pub struct RedrawSchedule {
     left_ms: f64,
     right_ms: f64,
     controls_ms: f64,
@@ -46,7 +46,7 @@ pub struct Turns {
     motion: Motion,
 }
 
-impl Turns {
+impl RedrawSchedule {
     /// Returns the part to redraw in this frame, or `None` if none is due. Picks the most overdue part, so that even a
     /// slow machine shows all parts.
     pub fn next(&mut self, motion: Motion, comparing: bool, wall_ms: f64) -> Option<DuePart> {
@@ -123,7 +123,7 @@ mod tests {
 
     /// The parts that are drawn in these frames of a moving run.
     fn drawn(comparing: bool, frames: u32, frame_ms: f64) -> Vec<DuePart> {
-        let mut turns = Turns::default();
+        let mut turns = RedrawSchedule::default();
         let walls = (0..frames).map(|frame| 1_000.0 + f64::from(frame) * frame_ms);
         walls
             .filter_map(|wall_ms| turns.next(Motion::Playing, comparing, wall_ms))
@@ -156,7 +156,7 @@ mod tests {
 
     #[test]
     fn everything_is_drawn_once_when_the_run_pauses() {
-        let mut turns = Turns::default();
+        let mut turns = RedrawSchedule::default();
         turns.next(Motion::Playing, false, 1_000.0);
         assert_eq!(turns.next(Motion::Resting, false, 1_001.0), Some(DuePart::All));
         assert_eq!(turns.next(Motion::Resting, false, 2_000.0), None);
@@ -164,7 +164,7 @@ mod tests {
 
     #[test]
     fn a_seek_draws_its_progress_and_then_the_moment_that_it_reaches() {
-        let mut turns = Turns::default();
+        let mut turns = RedrawSchedule::default();
         let frames = (0..60).map(|frame| 1_000.0 + f64::from(frame) * 50.0);
         let drawn: Vec<_> = frames.filter_map(|at| turns.next(Motion::Seeking, false, at)).collect();
         assert_eq!((count(&drawn, DuePart::Progress), count(&drawn, DuePart::All)), (28, 1));

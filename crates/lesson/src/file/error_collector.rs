@@ -4,40 +4,40 @@ use super::error::{FieldResult, ScenarioError, ScenarioErrors};
 
 /// Proof that a mistake was reported. Values that are missing because of it need no report of their own.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Told(());
+pub(crate) struct ErrorReported(());
 
 /// Collects the mistakes found while a file is read.
 #[derive(Debug, Default)]
-pub(crate) struct Faults {
+pub(crate) struct ErrorCollector {
     found: Vec<ScenarioError>,
     unread: Option<&'static str>,
 }
 
-impl Faults {
+impl ErrorCollector {
     /// Maximum number of reported mistakes. A file with more is probably not a scenario.
     pub(crate) const MAX: usize = 1_000;
 
     /// Adds a mistake from a [`FieldResult`].
     #[expect(clippy::boxed_local, reason = "every mistake comes in a box: results stay small")]
-    pub(crate) fn add(&mut self, error: Box<ScenarioError>) -> Told {
+    pub(crate) fn add(&mut self, error: Box<ScenarioError>) -> ErrorReported {
         if self.is_full() {
             self.unread = Some("there are more mistakes: the rest of the file was not looked at");
         } else {
             self.found.push(*error);
         }
-        Told(())
+        ErrorReported(())
     }
 
     /// Adds a mistake that prevents the rest of the file from being read, with the reason.
-    pub(crate) fn stop(&mut self, error: Box<ScenarioError>, why: &'static str) -> Told {
-        let told = self.add(error);
+    pub(crate) fn stop(&mut self, error: Box<ScenarioError>, why: &'static str) -> ErrorReported {
+        let reported = self.add(error);
         self.unread = Some(why);
-        told
+        reported
     }
 
     /// Records the mistake of a [`FieldResult`], if it has one, and returns the value or the proof that it was
     /// reported.
-    pub(crate) fn take<T>(&mut self, read: FieldResult<T>) -> Result<T, Told> {
+    pub(crate) fn take<T>(&mut self, read: FieldResult<T>) -> Result<T, ErrorReported> {
         read.map_err(|error| self.add(error))
     }
 
@@ -45,13 +45,13 @@ impl Faults {
     pub(crate) fn each<T, R>(
         &mut self,
         items: impl IntoIterator<Item = T>,
-        mut read: impl FnMut(T, &mut Self) -> Result<R, Told>,
-    ) -> Result<Vec<R>, Told> {
+        mut read: impl FnMut(T, &mut Self) -> Result<R, ErrorReported>,
+    ) -> Result<Vec<R>, ErrorReported> {
         let (mut all, mut wrong) = (Vec::new(), None);
         for item in items {
             match read(item, self) {
                 Ok(read) => all.push(read),
-                Err(told) => wrong = Some(told),
+                Err(reported) => wrong = Some(reported),
             }
             if self.is_full() {
                 break;
@@ -66,7 +66,7 @@ impl Faults {
     }
 
     /// Returns the result, or all mistakes if there are any.
-    pub(crate) fn end<T>(self, read: Result<T, Told>) -> Result<T, ScenarioErrors> {
+    pub(crate) fn end<T>(self, read: Result<T, ErrorReported>) -> Result<T, ScenarioErrors> {
         match read {
             Ok(read) if self.found.is_empty() => Ok(read),
             _ => Err(ScenarioErrors::new(self.found, self.unread)),
@@ -85,23 +85,23 @@ mod tests {
 
     #[test]
     fn mistakes_are_reported_in_the_order_of_the_file() {
-        let mut faults = Faults::default();
+        let mut faults = ErrorCollector::default();
         faults.add(mistake(7));
         let read = faults.take::<()>(Err(mistake(3)));
         let errors = faults.end(read).unwrap_err();
         assert_eq!(errors.to_string(), "3:1: mistake 3\n7:1: mistake 7");
-        assert_eq!(Faults::default().end(Ok(5)), Ok(5));
+        assert_eq!(ErrorCollector::default().end(Ok(5)), Ok(5));
     }
 
     #[test]
     fn a_file_full_of_mistakes_is_not_read_to_the_end() {
-        let mut faults = Faults::default();
-        for line in 1..=Faults::MAX + 5 {
-            let told = faults.add(mistake(line));
-            assert_eq!(told, Told(()));
+        let mut faults = ErrorCollector::default();
+        for line in 1..=ErrorCollector::MAX + 5 {
+            let reported = faults.add(mistake(line));
+            assert_eq!(reported, ErrorReported(()));
         }
         let errors = faults.end(Ok(())).unwrap_err();
-        assert_eq!(errors.iter().count(), Faults::MAX);
+        assert_eq!(errors.iter().count(), ErrorCollector::MAX);
         assert!(errors.unread().unwrap().contains("there are more mistakes"));
     }
 }

@@ -4,11 +4,11 @@ use super::Design;
 use partitura_engine::observe::Measure;
 use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::OutcomeCounts;
-use partitura_lesson::challenge::{BROKEN_KEY, ChallengeDatabase, Flaw};
+use partitura_lesson::challenge::{BROKEN_KEY, ChallengeDatabase, ViolationKind};
 
 /// The path of records from the source to one database. Its topics and groups are in the order in which a record passes
 /// through them.
-pub(super) struct Way<'a> {
+pub(super) struct DeliveryPath<'a> {
     pub(super) design: &'a Design,
     pub(super) database: &'a ChallengeDatabase,
     pub(super) topics: Vec<Focus<'a>>,
@@ -16,7 +16,7 @@ pub(super) struct Way<'a> {
     pub(super) groups: Vec<Focus<'a>>,
 }
 
-impl<'a> Way<'a> {
+impl<'a> DeliveryPath<'a> {
     pub(super) fn new(design: &'a Design, database: &'a ChallengeDatabase, world: &'a World) -> Self {
         let topics = design.topics_to(database);
         let mut groups = Vec::new();
@@ -60,11 +60,15 @@ impl<'a> Way<'a> {
     pub(super) fn needs_order(&self) -> bool {
         let challenge = &self.design.challenge;
         let index = challenge.databases.iter().position(|one| one == self.database);
-        index.is_some_and(|index| challenge.laxest_limits(index, false).contains_key(&Flaw::OutOfOrder))
+        index.is_some_and(|index| {
+            challenge
+                .laxest_limits(index, false)
+                .contains_key(&ViolationKind::OutOfOrder)
+        })
     }
 
     /// Whether `group` writes to a database other than the one at the end of this path.
-    pub(super) fn is_detour(&self, group: Focus) -> bool {
+    pub(super) fn writes_other_database(&self, group: Focus) -> bool {
         !["", &self.database.name].contains(&group.group().downstream.name.as_str())
     }
 
