@@ -61,7 +61,7 @@ pub fn media(query: &str) -> Option<MediaQueryList> {
 }
 
 /// Whether the person has asked the system for reduced motion.
-pub fn prefers_stillness() -> bool {
+pub fn prefers_reduced_motion() -> bool {
     media("(prefers-reduced-motion: reduce)").is_some_and(|query| query.matches())
 }
 

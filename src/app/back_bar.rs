@@ -1,7 +1,7 @@
 //! The bar above a view that is a detail of another one, or that the reader has opened during a lesson.
 
 use crate::components::button::button;
-use crate::components::icon::{Icon, sign};
+use crate::components::icon::{Icon, icon_svg};
 use crate::context::{Pace, use_run};
 use yew::prelude::*;
 
@@ -10,13 +10,13 @@ use yew::prelude::*;
 pub(super) fn BackBar() -> Html {
     let context = use_run(Pace::Still);
     let page = context.read();
-    let Some(back) = page.way_back() else {
+    let Some(back) = page.back_view() else {
         return Html::default();
     };
     let button = button("ghost", "view-back")
         .label(format!("Back to {}", back.title()))
         .on(context.callback(move |context, _| context.open_view(back)))
-        .html(html! { <>{ sign(Icon::Chevron) }{ back.title() }</> });
+        .html(html! { <>{ icon_svg(Icon::Chevron) }{ back.title() }</> });
     html! {
         <nav class="back-bar" aria-label="Open view" data-screen-only="" data-testid="back-bar">
             { button }

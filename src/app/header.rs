@@ -3,10 +3,10 @@
 
 use crate::browser::under;
 use crate::components::button::button;
-use crate::components::icon::{Icon, sign};
+use crate::components::icon::{Icon, icon_svg};
 use crate::components::theme::ThemeButton;
 use crate::components::transport::{self, ClockNodes};
-use crate::context::{MenuOf, Pace, PageState, PanelTab, RunContext, address, use_run};
+use crate::context::{MenuKind, Pace, PageState, PanelTab, RunContext, address, use_run};
 use crate::dialogs::{legend, share};
 use crate::lesson::editor;
 use partitura_lesson::ViewId;
@@ -30,9 +30,9 @@ pub(super) fn Header() -> Html {
     let lessons = button("ghost lessons", "lessons")
         .title(title)
         .label(label)
-        .menu(Some(matches!(page.layout.menu, Some((MenuOf::Lessons, _)))))
-        .on(open_menu(&context, MenuOf::Lessons))
-        .html(html! { <><i>{ sign(Icon::Menu) }</i><span><b>{ name }</b>{ sign(Icon::Chevron) }</span></> });
+        .menu(Some(matches!(page.layout.menu, Some((MenuKind::Lessons, _)))))
+        .on(open_menu(&context, MenuKind::Lessons))
+        .html(html! { <><i>{ icon_svg(Icon::Menu) }</i><span><b>{ name }</b>{ icon_svg(Icon::Chevron) }</span></> });
     html! {
         <header class={if is_lab { "top" } else { "top lesson-top" }}>
             <h1 class="brand">
@@ -50,12 +50,12 @@ pub(super) fn Header() -> Html {
     }
 }
 
-fn open_menu(context: &RunContext, of: MenuOf) -> Callback<MouseEvent> {
+fn open_menu(context: &RunContext, of: MenuKind) -> Callback<MouseEvent> {
     context.on_change(move |page, event| page.layout.menu = Some((of, under(&event))))
 }
 
 fn with_icon(icon: Icon, text: &'static str) -> Html {
-    html! { <>{ sign(icon) }<span>{ text }</span></> }
+    html! { <>{ icon_svg(icon) }<span>{ text }</span></> }
 }
 
 fn views(context: &RunContext, page: &PageState) -> Html {
@@ -106,7 +106,7 @@ fn actions(context: &RunContext, page: &PageState) -> Html {
             title="Marks and keyboard (?)"
             onclick={context.callback(|context, _| legend::open(context))}
         >
-            { sign(Icon::Help) }
+            { icon_svg(Icon::Help) }
             if !is_lab { <span>{ "Legend" }</span> }
         </button>
     };
@@ -114,7 +114,7 @@ fn actions(context: &RunContext, page: &PageState) -> Html {
         .label("More")
         .title("Present, print, export")
         .menu(None)
-        .on(open_menu(context, MenuOf::More))
+        .on(open_menu(context, MenuKind::More))
         .icon(Icon::More);
     if address::is_live() || page.is_interview() {
         // The other buttons need a run that can be replayed, and an interview candidate needs none of them.
@@ -138,7 +138,7 @@ fn compare(context: &RunContext, is_comparing: bool) -> Html {
         .title(title)
         .on(match is_comparing {
             true => context.callback(|context, _| context.toggle_comparison()),
-            false => open_menu(context, MenuOf::Compare),
+            false => open_menu(context, MenuKind::Compare),
         })
         .html(with_icon(Icon::Beside, "Compare"))
 }

@@ -1,8 +1,8 @@
 //! The context menus of the picture, the menu of lessons, and the *More* menu.
 
 use super::more;
-use crate::components::menu::MenuPart;
-use crate::context::{MenuOf, Pace, RunContext, files, shelf, use_run};
+use crate::components::menu::MenuPopup;
+use crate::context::{MenuKind, Pace, RunContext, files, recent_files, use_run};
 use crate::lesson::editor;
 use crate::panel::events;
 use gloo::timers::callback::Timeout;
@@ -18,7 +18,7 @@ use yew::prelude::*;
 #[partitura_component::component]
 pub(super) fn Menus() -> Html {
     let open = use_run(Pace::Still).read().layout.menu;
-    let moves = matches!(open, Some((MenuOf::Thing(_) | MenuOf::Submenu(_), _)));
+    let moves = matches!(open, Some((MenuKind::Thing(_) | MenuKind::Submenu(_), _)));
     let context = use_run(if moves { Pace::Picture(Side::Left) } else { Pace::Still });
     let menu = open.and_then(|(of, at)| Some((entries(&context, of)?, at)));
     let on_close = context.on_change(|page, ()| page.layout.menu = None);
@@ -33,16 +33,16 @@ pub(super) fn Menus() -> Html {
     });
     html! {
         if let Some((menu, at)) = menu {
-            <MenuPart menu={Rc::new(menu)} {at} on_choose={context.callback(choose)} {on_close} />
+            <MenuPopup menu={Rc::new(menu)} {at} on_choose={context.callback(choose)} {on_close} />
         }
     }
 }
 
-fn entries(context: &RunContext, of: MenuOf) -> Option<Menu> {
+fn entries(context: &RunContext, of: MenuKind) -> Option<Menu> {
     let page = context.read();
     let shown = context.shown(page.layout.side);
     match of {
-        MenuOf::Thing(target) => {
+        MenuKind::Thing(target) => {
             let mut menu = menu::menu_of(target, &shown.view, page.panel_run().focus())?;
             // A slide has no panel that could show these.
             let needs_panel = |entry: &Entry| match &entry.does {
@@ -53,10 +53,10 @@ fn entries(context: &RunContext, of: MenuOf) -> Option<Menu> {
                 .retain(|entry| !page.layout.is_presenting || !needs_panel(entry));
             Some(menu).filter(|menu| !menu.entries.is_empty())
         }
-        MenuOf::Submenu(submenu) => menu::more(submenu, &shown.view),
-        MenuOf::Compare => Some(compare::menu::menu(&trials(context))),
-        MenuOf::More => Some(menu::more::menu(page.layout.view)),
-        MenuOf::Lessons => {
+        MenuKind::Submenu(submenu) => menu::more(submenu, &shown.view),
+        MenuKind::Compare => Some(compare::menu::menu(&trials(context))),
+        MenuKind::More => Some(menu::more::menu(page.layout.view)),
+        MenuKind::Lessons => {
             let id = page.playback.run().scenario().id.as_str();
             let mut menu = menu::lessons(Some(id).filter(|_| page.origin.is_none()));
             // The editor writes steps, and a challenge has none.
@@ -78,11 +78,14 @@ fn trials(context: &RunContext) -> Vec<Trial> {
 }
 
 fn file_entries(open_file: Option<&str>) -> impl Iterator<Item = Entry> {
-    shelf::names().into_iter().enumerate().map(move |(index, name)| Entry {
-        heading: (index == 0).then_some("Your files"),
-        current: open_file.is_some() && shelf::text(&name).as_deref() == open_file,
-        ..entry(name.clone(), "", MenuAction::Reopen(name))
-    })
+    recent_files::names()
+        .into_iter()
+        .enumerate()
+        .map(move |(index, name)| Entry {
+            heading: (index == 0).then_some("Your files"),
+            current: open_file.is_some() && recent_files::text(&name).as_deref() == open_file,
+            ..entry(name.clone(), "", MenuAction::Reopen(name))
+        })
 }
 
 fn choose(context: &RunContext, action: MenuAction) {
@@ -90,7 +93,7 @@ fn choose(context: &RunContext, action: MenuAction) {
     match action {
         MenuAction::More(submenu) => {
             // Open the submenu only after the first menu has closed and the focus has returned.
-            let open = context.on_change(move |page, at| page.layout.menu = Some((MenuOf::Submenu(submenu), at)));
+            let open = context.on_change(move |page, at| page.layout.menu = Some((MenuKind::Submenu(submenu), at)));
             Timeout::new(0, move || open.emit(at.unwrap_or_default())).forget();
         }
         MenuAction::ShowGroup(group) => {

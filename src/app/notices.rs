@@ -1,7 +1,7 @@
 //! The toast and the banner.
 
 use crate::components::button::button;
-use crate::components::icon::{Icon, sign};
+use crate::components::icon::{Icon, icon_svg};
 use crate::context::Notices;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
@@ -37,7 +37,7 @@ pub(super) fn Banner() -> Html {
     let close = close.on(dispatch.reduce_mut_callback(|notices| notices.problems = None));
     html! {
         <section class="banner" role="alert" data-testid="problems">
-            { sign(Icon::Alert) }
+            { icon_svg(Icon::Alert) }
             <div class="banner-text">
                 <strong>{ &problems.title }</strong>
                 { " " }{ &problems.outcome }

@@ -1,9 +1,9 @@
 //! The article of a lesson. The lesson is played for it, so its answers and pictures are those of the run.
 
 use super::{Article, preview, rendered, step};
-use crate::components::icon::{Icon, sign};
+use crate::components::icon::{Icon, icon_svg};
 use crate::lesson::text::prose;
-use partitura_draw::Still;
+use partitura_draw::StaticPicture;
 use partitura_lesson::Scenario;
 use partitura_library::lesson_address;
 use partitura_run::intent::Intent;
@@ -11,7 +11,7 @@ use partitura_scene::lesson::still::StepPictures;
 use yew::html;
 
 /// The article of a built-in lesson, and the picture for its preview.
-pub(super) fn article(id: &str) -> Result<(Article, Still), String> {
+pub(super) fn article(id: &str) -> Result<(Article, StaticPicture), String> {
     let lesson = Scenario::built_in(id).ok_or("its file has a mistake.")?;
     let mut pictures = StepPictures::new(lesson.clone())?;
     let (mut sections, mut previews) = (Vec::new(), Vec::new());
@@ -28,7 +28,7 @@ pub(super) fn article(id: &str) -> Result<(Article, Still), String> {
     let page = html! {
         <>
             <header class="top lesson-top">
-                <p class="brand"><a href="#" title="All questions">{ sign(Icon::Logo) }<span>{ "Partitura" }</span></a></p>
+                <p class="brand"><a href="#" title="All questions">{ icon_svg(Icon::Logo) }<span>{ "Partitura" }</span></a></p>
                 <h1>{ question }</h1>
                 <p class="article-lead">{ &lesson.title }{ ". " }{ prose(&lesson.summary, &lesson.glossary) }</p>
             </header>

@@ -1,6 +1,6 @@
 //! The preview image that a chat app shows for a link. It is a PNG, because chat apps do not display SVG.
 
-use partitura_draw::{Still, Theme, svg_file};
+use partitura_draw::{StaticPicture, Theme, svg_file};
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::{FontdbResolver, Options, Resolvers, Tree, fontdb};
 
@@ -14,7 +14,7 @@ pub(super) fn path(id: &str) -> String {
     format!("lessons/{id}/preview.png")
 }
 
-pub(super) fn png(picture: Still) -> Result<Vec<u8>, String> {
+pub(super) fn png(picture: StaticPicture) -> Result<Vec<u8>, String> {
     let resolvers = Resolvers {
         font: &FontdbResolver::new(fonts),
         ..Resolvers::default()

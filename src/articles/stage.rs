@@ -5,7 +5,7 @@ use crate::components::topics;
 use crate::context::{PageLayout, PageState};
 use crate::lesson::caption;
 use crate::panel;
-use partitura_draw::{Still, svg_elements};
+use partitura_draw::{StaticPicture, svg_elements};
 use partitura_lesson::ViewId;
 use partitura_run::Side;
 use partitura_scene::lesson::still::StepPictures;
@@ -61,7 +61,7 @@ pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
 }
 
 /// Renders `picture` as inline SVG. A picture that is larger than `available` scrolls, as in the app.
-fn svg(class: &'static str, picture: &Still, available: (f64, f64)) -> Html {
+fn svg(class: &'static str, picture: &StaticPicture, available: (f64, f64)) -> Html {
     let (width, height) = picture.size;
     let view_box = format!("0 0 {} {}", px(width), px(height));
     let style = format!(

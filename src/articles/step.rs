@@ -2,7 +2,7 @@
 //! it is ticked.
 
 use super::stage::stage;
-use crate::lesson::text::{self, asked, number_field, position, prose, told};
+use crate::lesson::text::{self, asked, number_field, position, prose, step_explanation};
 use partitura_lesson::{Answers, Ask, Glossary, Step};
 use partitura_library::lesson_address;
 use partitura_run::guess::GivenAnswer;
@@ -20,7 +20,7 @@ pub(super) fn played(step: &Step, pictures: &mut StepPictures) -> Result<Html, S
         return Ok(section(
             pictures.playback(),
             stage(pictures)?,
-            told(step, &lesson, None),
+            step_explanation(step, &lesson, None),
         ));
     };
     let before = stage(pictures)?;
@@ -29,7 +29,7 @@ pub(super) fn played(step: &Step, pictures: &mut StepPictures) -> Result<Html, S
     let reply = |given| {
         let mut guess = playback.guess().cloned();
         guess.iter_mut().for_each(|guess| guess.given = given);
-        told(step, &lesson, guess.as_ref())
+        step_explanation(step, &lesson, guess.as_ref())
     };
     let choices = match &ask.answers {
         Answers::Choices(choices) => choices.len(),
@@ -71,7 +71,7 @@ fn section(playback: &Playback, stages: Html, text: Html) -> Html {
             <div class="panel left">
                 <div class="lesson-head">{ position(playback, None) }<span class="ghost square"></span></div>
                 <div class="lesson-body" tabindex="0">{ text }</div>
-                { way_on(playback, number) }
+                { navigation(playback, number) }
             </div>
             { stages }
         </section>
@@ -101,7 +101,7 @@ fn answers(ask: &Ask, glossary: &Glossary) -> Html {
 
 /// Renders the navigation below step `number`, counted from 1. `static/boot.js` goes to the step that a button has as
 /// its value.
-fn way_on(playback: &Playback, number: usize) -> Html {
+fn navigation(playback: &Playback, number: usize) -> Html {
     let lesson = playback.run().scenario();
     let is_last = number >= lesson.steps.len() && !playback.has_summary_next();
     let next = next_after(&lesson.id, None).filter(|_| is_last);

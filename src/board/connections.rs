@@ -4,7 +4,7 @@ use super::{BoardState, apply, change_card};
 use crate::components::button::button;
 use crate::components::icon::Icon;
 use crate::context::RunContext;
-use partitura_board::{Board, Direction, Edit, Offer, PartId, PartKind};
+use partitura_board::{Board, ConnectionCandidate, Direction, Edit, PartId, PartKind};
 use yew::prelude::*;
 
 /// Renders the connections of a part: one line for its inputs, and one for its outputs.
@@ -51,7 +51,7 @@ pub(super) fn list(context: &RunContext, board: &Board, id: &PartId) -> Html {
 /// Starts picking a part to connect in `direction`. If there is no connection yet and only one part fits, connects that
 /// part at once.
 fn begin(context: &RunContext, id: &PartId, direction: Direction, is_needed: bool) {
-    let offers = Offer::all(context.read().playback.run().plan(), id, direction);
+    let offers = ConnectionCandidate::all(context.read().playback.run().plan(), id, direction);
     if let ([only], true) = (
         &Vec::from_iter(offers.iter().filter_map(|offer| offer.edit.as_ref()))[..],
         is_needed,
@@ -77,8 +77,8 @@ pub(super) fn cancel(context: &RunContext) -> bool {
 }
 
 /// Lists all other parts as candidates to connect. Each that cannot be connected says why.
-pub(super) fn offers(context: &RunContext, id: &PartId, direction: Direction, offers: &[Offer]) -> Html {
-    let entry = |Offer { part, edit, note }: &Offer| {
+pub(super) fn offers(context: &RunContext, id: &PartId, direction: Direction, offers: &[ConnectionCandidate]) -> Html {
+    let entry = |ConnectionCandidate { part, edit, note }: &ConnectionCandidate| {
         let edit = edit.clone();
         let is_refused = edit.is_none();
         let onclick = context.callback(move |context, _| edit.iter().for_each(|edit| _ = apply(context, edit)));

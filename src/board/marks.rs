@@ -3,7 +3,7 @@
 use super::card::PartCard;
 use super::{BoardState, close_card};
 use crate::context::{Pace, use_run};
-use partitura_board::{Offer, PartId};
+use partitura_board::{ConnectionCandidate, PartId};
 use partitura_draw::Rect;
 use yew::prelude::*;
 use yewdux::use_store_value;
@@ -32,7 +32,7 @@ pub fn BoardMarks(BoardMarksProps { part_bounds }: &BoardMarksProps) -> Html {
     if own == Some(None) {
         return Html::default();
     }
-    let offered = |offer: &Offer| {
+    let offered = |offer: &ConnectionCandidate| {
         let class = classes!("board-offer", offer.edit.is_none().then_some("is-refused"));
         bounds_of(&offer.part).map(|rect| html! { <div {class} style={style(rect)}></div> })
     };

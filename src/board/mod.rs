@@ -11,7 +11,7 @@ pub use marks::BoardMarks;
 pub use tools::BoardTools;
 
 use crate::context::{PageState, RunContext};
-use partitura_board::{Board, Direction, Edit, Offer, PartId};
+use partitura_board::{Board, ConnectionCandidate, Direction, Edit, PartId};
 use partitura_lesson::ViewId;
 use partitura_run::intent::Intent;
 use std::rc::Rc;
@@ -31,7 +31,7 @@ struct OpenCard {
     /// Whether the part was just added, so that its name field gets the focus.
     is_new: bool,
     /// The direction and the candidate parts, while the user picks a part to connect.
-    offers: Option<(Direction, Rc<[Offer]>)>,
+    offers: Option<(Direction, Rc<[ConnectionCandidate]>)>,
     /// Opens the menu of faults for the clicked part.
     on_faults: Option<Callback<()>>,
     /// Why the last change was refused.
@@ -54,8 +54,8 @@ pub fn choose_part(context: &RunContext, part: PartId, on_faults: Option<Callbac
         .flat_map(|card| &card.offers)
         .flat_map(|(_, offers)| offers.iter());
     match offers.into_iter().find(|offer| offer.part == part) {
-        Some(Offer { edit: Some(edit), .. }) => _ = apply(context, edit),
-        Some(Offer { note, .. }) => change_card(context, |card| card.problem = Some(note.clone())),
+        Some(ConnectionCandidate { edit: Some(edit), .. }) => _ = apply(context, edit),
+        Some(ConnectionCandidate { note, .. }) => change_card(context, |card| card.problem = Some(note.clone())),
         None => open_card(context, Some(part), false, on_faults),
     }
 }

@@ -3,7 +3,7 @@
 use super::note_on_board;
 use super::watched::watch_button;
 use crate::components::button::button;
-use crate::components::icon::{Icon, sign};
+use crate::components::icon::{Icon, icon_svg};
 use crate::context::{Pace, use_run};
 use crate::lesson::text::prose;
 use partitura_design::judge::{RequirementState, RequirementVerdict, requirement_terms};
@@ -57,7 +57,7 @@ pub(super) fn RequirementRow(props: &RequirementRowProps) -> Html {
     html! {
         <li class={classes!("demand", (props.is_stale && verdict.is_some()).then_some("is-stale"))} data-state={state}
             data-testid={format!("demand-{}", props.index + 1)}>
-            <i aria-hidden="true">{ icon.map(sign) }</i>
+            <i aria-hidden="true">{ icon.map(icon_svg) }</i>
             <details open={state != "met"}>
                 <summary><h4><span class="visually-hidden">{ word }</span>{ &requirement.title }</h4></summary>
                 <p>

@@ -2,7 +2,7 @@
 
 use super::note_on_board;
 use crate::context::RunContext;
-use crate::worker::{JobWorker, OwnedTask, spawn_until_dropped, worker_count};
+use crate::worker::{AbortOnDrop, JobWorker, spawn_until_dropped, worker_count};
 use futures::future::try_join_all;
 use partitura_design::judge::{Design, Examination, Replay, TestOutcome};
 use partitura_jobs::SentDesign;
@@ -40,7 +40,7 @@ impl TestState {
 /// Returns the callback that starts a test, and whether one runs. A new test ends the one before.
 #[hook]
 pub(super) fn use_test(context: &RunContext) -> (Callback<MouseEvent>, bool) {
-    let (task, is_testing) = (use_mut_ref(|| None::<OwnedTask>), use_state_eq(|| false));
+    let (task, is_testing) = (use_mut_ref(|| None::<AbortOnDrop>), use_state_eq(|| false));
     let testing = is_testing.setter();
     let start = context.callback(move |context, _| {
         let (page, store) = (context.read(), context.dispatch::<TestState>());
@@ -69,7 +69,7 @@ pub(super) fn use_test(context: &RunContext) -> (Callback<MouseEvent>, bool) {
 async fn work(store: &Dispatch<TestState>, design: &SentDesign, objects: bool) -> Result<(), String> {
     let mut worker = JobWorker::start().await?;
     if objects {
-        let objections = Some(worker.object(design).await?);
+        let objections = Some(worker.find_objections(design).await?);
         store.reduce_mut(|state| {
             state
                 .test

@@ -1,7 +1,7 @@
 //! A slide between the lessons of the ready-made class: a task, with the QR code and the URL of the assignment.
 
 use crate::context::{address, article};
-use crate::dialogs::share::qr::{code, only_here};
+use crate::dialogs::share::qr::{code, local_address_warning};
 use crate::slides::toggle_full_screen;
 use gloo::events::{EventListener, EventListenerOptions};
 use partitura_exam::ready_class::{PARTS, address_of};
@@ -36,7 +36,7 @@ pub(super) fn ClassSlide(&ClassSlideProps { index }: &ClassSlideProps) -> Html {
                     if let Some(id) = part.id { <h2>{ title_of(id) }</h2> }
                     <p>{ part.slide }</p>
                     <p class="mono" data-testid="address">{ link.split_once("://").map_or(&*link, |(_, rest)| rest) }</p>
-                    { only_here() }
+                    { local_address_warning() }
                 </section>
             </div>
             <footer class="slide-foot">

@@ -41,7 +41,7 @@ pub fn NowSection(SectionProps { report, .. }: &SectionProps) -> Html {
 }
 
 fn finding(finding: &Finding) -> Html {
-    let (class, sign) = match finding.health {
+    let (class, symbol) = match finding.health {
         Health::Broken => ("broken", "✕"),
         Health::Warning => ("warning", "!"),
         Health::Note => ("note", "i"),
@@ -49,7 +49,7 @@ fn finding(finding: &Finding) -> Html {
     };
     html! {
         <li data-health={class}>
-            <span aria-hidden="true">{ sign }</span>
+            <span aria-hidden="true">{ symbol }</span>
             <div><p>{ &finding.text }</p>{ partition_names(&finding.partitions) }</div>
         </li>
     }

@@ -88,7 +88,7 @@ fn RiskCard(
     let Some(risk) = report.risks.get(*index) else {
         return Html::default();
     };
-    let (standing, tag) = match verdict.as_ref().map(|verdict| verdict.outcome) {
+    let (outcome, tag) = match verdict.as_ref().map(|verdict| verdict.outcome) {
         None => ("open", "Not played yet"),
         Some(ProofOutcome::Cured | ProofOutcome::NotCured) if risk.rule.harm.loses_records => ("loss", "Loses records"),
         Some(ProofOutcome::Cured | ProofOutcome::NotCured) => ("harm", "Confirmed"),
@@ -100,7 +100,7 @@ fn RiskCard(
         move |()| steps(&report.risks[index].instructions(&report, verdict.as_ref()))
     };
     html! {
-        <li data-standing={standing}>
+        <li data-outcome={outcome}>
             <div class="cluster-risk">
                 <div>
                     <b>{ risk.rule.title }</b><strong>{ tag }</strong>

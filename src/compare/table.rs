@@ -2,7 +2,7 @@
 
 use crate::components::button::button;
 use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
-use crate::components::icon::{Icon, sign};
+use crate::components::icon::{Icon, icon_svg};
 use crate::context::{Pace, use_run};
 use partitura_run::Side;
 use partitura_scene::compare::table::{ComparedRow, ComparedSection, ComparedValue, Comparison};
@@ -70,7 +70,7 @@ fn cell(row: &ComparedRow, side: Side, cell: &ComparedValue) -> TableCell {
     let is_better = row.better == Some(side);
     let content = html! {
         <>
-            if is_better { { sign(Icon::Check) }<span class="visually-hidden">{ "better: " }</span> }
+            if is_better { { icon_svg(Icon::Check) }<span class="visually-hidden">{ "better: " }</span> }
             { &cell.text }
         </>
     };

@@ -1,6 +1,6 @@
 //! Buttons, with the attributes that screen readers and tests need.
 
-use super::icon::{Icon, sign};
+use super::icon::{Icon, icon_svg};
 use yew::{AttrValue, Callback, Html, MouseEvent, html};
 
 /// A builder for a button. Attributes that are not set are left out.
@@ -89,7 +89,7 @@ impl Button {
     }
 
     pub fn icon(self, icon: Icon) -> Html {
-        self.html(sign(icon))
+        self.html(icon_svg(icon))
     }
 
     pub fn html(self, inner: Html) -> Html {

@@ -43,7 +43,7 @@ partitura_format::table! {
 }
 
 /// The icon as SVG, hidden from screen readers.
-pub fn sign(icon: Icon) -> Html {
+pub fn icon_svg(icon: Icon) -> Html {
     let (line, fill) = icon.row();
     html! {
         <svg class="sign" viewBox="0 0 16 16" width="16" height="16" aria-hidden="true" focusable="false">

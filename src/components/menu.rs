@@ -24,21 +24,21 @@ pub struct MenuProps {
 }
 
 /// An open menu. It closes when the component is removed.
-pub struct MenuPart {
+pub struct MenuPopup {
     list: NodeRef,
     /// The element that had the focus before the menu opened.
-    before: Option<Element>,
+    previous_focus: Option<Element>,
     on_resize: Option<EventListener>,
 }
 
-impl Component for MenuPart {
+impl Component for MenuPopup {
     type Message = ();
     type Properties = MenuProps;
 
     fn create(_ctx: &Context<Self>) -> Self {
         Self {
             list: NodeRef::default(),
-            before: document().active_element(),
+            previous_focus: document().active_element(),
             on_resize: None,
         }
     }
@@ -59,7 +59,7 @@ impl Component for MenuPart {
     }
 
     fn destroy(&mut self, _ctx: &Context<Self>) {
-        let before = self.before.take().filter(|element| element.is_connected());
+        let before = self.previous_focus.take().filter(|element| element.is_connected());
         if let Some(before) = before {
             // The chosen action may move the focus again.
             let _ = before.unchecked_into::<HtmlElement>().focus();
@@ -140,7 +140,7 @@ fn entries(list: &Element) -> Vec<HtmlElement> {
         .collect()
 }
 
-impl MenuPart {
+impl MenuPopup {
     fn on_key(&self, props: &MenuProps) -> Callback<KeyboardEvent> {
         let (list, on_close) = (self.list.clone(), props.on_close.clone());
         Callback::from(move |event: KeyboardEvent| {

@@ -23,7 +23,7 @@ fn colour(ink: Ink) -> AttrValue {
 
 fn shape(shape: &Shape) -> Html {
     match shape {
-        Shape::Figure(outline, paint) => metric(outline, paint),
+        Shape::Painted(outline, paint) => outlined_shape(outline, paint),
         Shape::Text(label) => {
             html! {
                 <text
@@ -51,7 +51,7 @@ fn shape(shape: &Shape) -> Html {
     }
 }
 
-fn metric(outline: &Outline, paint: &Paint) -> Html {
+fn outlined_shape(outline: &Outline, paint: &Paint) -> Html {
     let fill = paint.fill.map_or(AttrValue::Static("none"), colour);
     let (stroke, edge) = paint.stroke.map(|(ink, width)| (colour(ink), px(width))).unzip();
     let (dashes, opacity, ends) = (

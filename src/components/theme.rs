@@ -1,6 +1,6 @@
 //! The theme: dark, light, or that of the system.
 
-use super::icon::{Icon, sign};
+use super::icon::{Icon, icon_svg};
 use crate::browser::{media, storage};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
@@ -59,7 +59,7 @@ pub fn ThemeButton(props: &ThemeButtonProps) -> Html {
             aria-label={label}
             {onclick}
         >
-            { sign(theme.row().1) }
+            { icon_svg(theme.row().1) }
         </button>
     }
 }

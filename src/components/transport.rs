@@ -1,7 +1,7 @@
 //! The playback controls: restart, play, step, speed, and the clock of the run.
 
 use super::button::button;
-use super::icon::{Icon, sign};
+use super::icon::{Icon, icon_svg};
 use partitura_lesson::Speed;
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
@@ -59,13 +59,13 @@ pub fn play(playing: bool, on_intent: &Callback<Intent>) -> Html {
             data-playing={playing.to_string()}
             onclick={on_intent.reform(|_| Intent::TogglePlay)}
         >
-            { sign(icon) }
+            { icon_svg(icon) }
         </button>
     }
 }
 
 /// The stops of the speed slider that have a label below them.
-const WRITTEN: [usize; 5] = [0, 3, 6, 9, 13];
+const LABELLED_STOPS: [usize; 5] = [0, 3, 6, 9, 13];
 
 fn speed_slider(now: Speed, on_intent: &Callback<Intent>) -> Html {
     let last = speed::LAST;
@@ -98,7 +98,7 @@ fn speed_slider(now: Speed, on_intent: &Callback<Intent>) -> Html {
                     style={format!("--at: {:.2}%", notch as f64 * 100.0 / last as f64)}
                     oninput={on_input}
                 />
-                <div class="speed-stops" aria-hidden="true">{ for WRITTEN.into_iter().map(label) }</div>
+                <div class="speed-stops" aria-hidden="true">{ for LABELLED_STOPS.into_iter().map(label) }</div>
             </div>
         </div>
     }

@@ -1,7 +1,7 @@
 //! Reads and writes the address bar. The URL fragment encodes the run.
 
 use super::{Problems, SitePage, article};
-use crate::browser::{file_text, home, prefers_stillness};
+use crate::browser::{file_text, home, prefers_reduced_motion};
 use partitura_engine::sim::Selection;
 use partitura_exam::ClassPage;
 use partitura_lesson::practice::{PathPage, PracticeAddress};
@@ -17,7 +17,7 @@ use std::rc::Rc;
 use wasm_bindgen::JsValue;
 
 #[derive(Default)]
-pub(super) struct Opened {
+pub(super) struct OpenedLink {
     /// The opened run. `None` if the link could not be opened, and the previous run stays.
     pub(super) playback: Option<Playback>,
     pub(super) problems: Option<Problems>,
@@ -107,7 +107,8 @@ pub fn scenario() -> &'static str {
 
 /// The run on the start page.
 pub(super) fn live() -> Playback {
-    live::playback(&built_in(live::LESSON), prefers_stillness()).expect("invariant start-page-plays: a test plays it")
+    live::playback(&built_in(live::LESSON), prefers_reduced_motion())
+        .expect("invariant start-page-plays: a test plays it")
 }
 
 /// The playback of a lesson, unchanged. The lesson's file must be loaded.
@@ -122,7 +123,7 @@ fn built_in(id: &str) -> Scenario {
 
 /// Opens the link in the address bar. If it cannot be played, the open run stays. With `is_first` there is no open run
 /// yet, so the unchanged scenario is the fallback.
-pub(super) fn open(is_first: bool) -> Opened {
+pub(super) fn open(is_first: bool) -> OpenedLink {
     let otherwise = if is_first {
         "the lesson is shown as it comes."
     } else {
@@ -132,20 +133,20 @@ pub(super) fn open(is_first: bool) -> Opened {
     let (link, problems) = Link::parse(&fragment);
     let names_a_run = fragment.split([';', '#']).any(|part| part.starts_with("scenario="));
     let says_nothing = || link.scenario == DEFAULT && link == Link::parse("").0;
-    let failed = |problems: Problems| Opened {
+    let failed = |problems: Problems| OpenedLink {
         playback: is_first.then(|| plain(scenario())),
         problems: Some(problems),
         link_state: LinkedPage::default(),
     };
     if !problems.is_empty() && !names_a_run && says_nothing() {
-        return failed(told(&problems, &format!("It cannot be read: {otherwise}")));
+        return failed(link_problems(&problems, &format!("It cannot be read: {otherwise}")));
     }
     match playback_of(&link, link.lesson()) {
-        Ok(playback) => Opened {
+        Ok(playback) => OpenedLink {
             playback: Some(playback),
             problems: match problems.is_empty() {
-                true => merged(&fragment),
-                false => Some(told(&problems, "The rest is open.")),
+                true => moved_lesson_notice(&fragment),
+                false => Some(link_problems(&problems, "The rest is open.")),
             },
             link_state: LinkedPage {
                 view_id: link
@@ -160,7 +161,7 @@ pub(super) fn open(is_first: bool) -> Opened {
         },
         Err(problem) => failed(Problems {
             lines: vec![problem],
-            ..told(&problems, &format!("It cannot be played: {otherwise}"))
+            ..link_problems(&problems, &format!("It cannot be played: {otherwise}"))
         }),
     }
 }
@@ -180,13 +181,13 @@ fn playback_of(link: &Link, scenario: Rc<Scenario>) -> Result<Playback, String> 
         playback = playback.with_right(right)?;
     }
     if link.is_free_mode() {
-        playback.open_free_mode(link, !prefers_stillness());
+        playback.open_free_mode(link, !prefers_reduced_motion());
     }
     Ok(playback)
 }
 
 /// Returns the notice for a link to a removed lesson, which says what the link has lost.
-fn merged(fragment: &str) -> Option<Problems> {
+fn moved_lesson_notice(fragment: &str) -> Option<Problems> {
     Some(Problems {
         title: MovedLink::TITLE.to_owned(),
         outcome: MovedLink::parse(fragment)?.notice()?,
@@ -194,7 +195,7 @@ fn merged(fragment: &str) -> Option<Problems> {
     })
 }
 
-fn told(problems: &[LinkProblem], outcome: &str) -> Problems {
+fn link_problems(problems: &[LinkProblem], outcome: &str) -> Problems {
     Problems {
         title: "This link is damaged, or made by another version.".to_owned(),
         outcome: outcome.to_owned(),
@@ -245,7 +246,7 @@ pub(super) fn is_embedded() -> bool {
 }
 
 /// Adds a history entry, so that the browser can go back to the link of this moment.
-pub fn keep() {
+pub fn push_current() {
     push(&gloo::utils::window().location().href().unwrap_or_default());
 }
 

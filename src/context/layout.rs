@@ -61,7 +61,7 @@ pub struct PageLayout {
     pub side: Side,
     pub pane: Pane,
     /// The open menu, and its position in the window.
-    pub menu: Option<(MenuOf, (f64, f64))>,
+    pub menu: Option<(MenuKind, (f64, f64))>,
 }
 
 impl PageLayout {
@@ -118,7 +118,7 @@ partitura_format::table! {
 
 /// Identifies a menu: the context menu of an element of the picture, a submenu, or one of the page's own menus.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub enum MenuOf {
+pub enum MenuKind {
     Thing(Target),
     /// A menu opened by an entry of another menu.
     Submenu(Submenu),

@@ -14,11 +14,11 @@ mod navigation;
 mod notices;
 mod pace;
 mod proof;
-pub mod shelf;
+pub mod recent_files;
 mod state;
 
 pub use kept::{Keep, Kept};
-pub use layout::{MenuOf, PageLayout, Pane, PanelTab, SitePage};
+pub use layout::{MenuKind, PageLayout, Pane, PanelTab, SitePage};
 pub use notices::{Notices, Problems};
 pub use pace::Pace;
 pub use state::PageState;

@@ -1,6 +1,6 @@
 //! Opens links, lessons and files, and writes the link of the run into the address bar.
 
-use super::{PageState, Problems, RunContext, address, article, files, shelf};
+use super::{PageState, Problems, RunContext, address, article, files, recent_files};
 use partitura_lesson::BEFORE_AN_INTERVIEW;
 use partitura_lesson::practice::PathId;
 use partitura_run::link::LinkedPage;
@@ -67,7 +67,12 @@ impl RunContext {
             Ok(opened) => opened,
             Err(problems) => return self.report(problems),
         };
-        if origin.file.as_ref().and_then(|text| shelf::keep(name, text)).is_none() {
+        if origin
+            .file
+            .as_ref()
+            .and_then(|text| recent_files::keep(name, text))
+            .is_none()
+        {
             self.say("The browser cannot keep this file, so it is not in the list.");
         }
         address::clear();
@@ -81,7 +86,7 @@ impl RunContext {
     pub fn reopen_file(&self, name: &str) {
         self.open_file(
             name,
-            shelf::text(name).ok_or_else(|| "the browser no longer has it".to_owned()),
+            recent_files::text(name).ok_or_else(|| "the browser no longer has it".to_owned()),
         );
     }
 

@@ -2,7 +2,7 @@
 
 use super::files::ChapterFiles;
 use crate::browser::focus;
-use crate::components::icon::{Icon, sign};
+use crate::components::icon::{Icon, icon_svg};
 use crate::context::article;
 use gloo::utils::{document, window};
 use partitura_format::shortened;
@@ -111,7 +111,7 @@ fn moment(HandbookStep { lesson, step, .. }: &HandbookStep, files: &ChapterFiles
     Some(html! {
         <li>
             <a href={lesson_address(lesson, Some(*step))}>
-                { sign(Icon::Play) }<b>{ title }</b>{ " " }<span>{ format!("Step {step} of “{question}”") }</span>
+                { icon_svg(Icon::Play) }<b>{ title }</b>{ " " }<span>{ format!("Step {step} of “{question}”") }</span>
             </a>
         </li>
     })

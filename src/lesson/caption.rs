@@ -1,7 +1,7 @@
 //! The line above the picture: what is happening, the metric of the step, and what a change will lead to.
 
 use crate::components::button::button;
-use crate::components::icon::{Icon, sign};
+use crate::components::icon::{Icon, icon_svg};
 use crate::components::metric::{Metric, MetricForm};
 use crate::components::status_line::status_line;
 use crate::context::{Pace, use_run, use_unless_seeking};
@@ -23,7 +23,7 @@ pub fn time_symbol(playback: &Playback) -> Html {
     let class = classes!("later", playback.later().is_none().then_some("is-fast"));
     html! {
         <p {class} role="status" data-screen-only="" data-testid={id}>
-            { sign(Icon::FastForward) }<span>{ label }</span>
+            { icon_svg(Icon::FastForward) }<span>{ label }</span>
         </p>
     }
 }
@@ -91,7 +91,7 @@ pub fn view(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
                 { button("quiet square phone-play", "caption-play").screen_only().label(label).on(play).icon(icon) }
             } else if is_watched {
                 { button("quiet watch-again", "watch-again").screen_only().on(play)
-                    .html(html! { <>{ sign(Icon::Replay) }<span>{ "Watch again" }</span></> }) }
+                    .html(html! { <>{ icon_svg(Icon::Replay) }<span>{ "Watch again" }</span></> }) }
             }
             { time_symbol(playback) }
         </div>

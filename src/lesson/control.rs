@@ -125,13 +125,13 @@ pub fn outcome(playback: &Playback) -> Option<Html> {
     let control = playback.control_use().and(playback.control())?;
     Some(match playback.control_outcomes().first() {
         Some(outcome) => prose(&outcome.text, &playback.run().scenario().glossary),
-        None if control.outcomes.is_empty() => deed(control, playback),
+        None if control.outcomes.is_empty() => describe_action(control, playback),
         None => html! { "Watch the picture …" },
     })
 }
 
 /// Describes what the reader did with the control, as a sentence.
-fn deed(control: &Control, playback: &Playback) -> Html {
+fn describe_action(control: &Control, playback: &Playback) -> Html {
     let value = playback.control_value().and_then(|index| control.values().get(index));
     match (&control.kind, value) {
         (ControlKind::Key(_), _) => html! { "You sent a record with your own key." },
@@ -147,7 +147,7 @@ pub fn live_text(playback: &Playback, on_intent: &Callback<Intent>) -> Option<Ht
     Some(html! {
         <div class="control-live" data-testid="control-live">
             <h2 data-testid="control-outcome">{ outcome }</h2>
-            if !control.outcomes.is_empty() { <p>{ deed(control, playback) }</p> }
+            if !control.outcomes.is_empty() { <p>{ describe_action(control, playback) }</p> }
             { back_to_lesson_button("quiet", on_intent) }
         </div>
     })

@@ -13,7 +13,7 @@ mod why;
 pub use text::LessonText;
 
 use crate::components::button::button;
-use crate::components::icon::{Icon, sign};
+use crate::components::icon::{Icon, icon_svg};
 use crate::context::{Pace, use_run};
 use editor::Editor;
 use yew::prelude::*;
@@ -39,7 +39,7 @@ pub fn TextPanel() -> Html {
         let unfold = unfold.on(context.on_change(|page, _| page.layout.is_text_folded = false));
         return html! {
             <aside class="panel left rail" aria-label="Lesson, closed">
-                if page.has_text() { { unfold.html(html! { <>{ sign(Icon::FoldRight) }<span>{ "Lesson" }</span></> }) } }
+                if page.has_text() { { unfold.html(html! { <>{ icon_svg(Icon::FoldRight) }<span>{ "Lesson" }</span></> }) } }
             </aside>
         };
     }

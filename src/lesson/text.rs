@@ -16,7 +16,7 @@ use web_sys::{Element, HtmlInputElement, SubmitEvent};
 use yew::{Callback, Html, MouseEvent, TargetCast, classes, html};
 
 /// The data and callbacks from which the text of a lesson is rendered.
-struct Shown<'a> {
+struct LessonTextModel<'a> {
     playback: &'a Playback,
     /// Whether the lesson comes from a file, in which case no next lesson is offered.
     is_file: bool,
@@ -32,7 +32,7 @@ struct Shown<'a> {
 pub fn LessonText() -> Html {
     let context = use_run(Pace::Controls);
     let page = context.read();
-    view(&Shown {
+    view(&LessonTextModel {
         playback: &page.playback,
         is_file: page.origin.is_some(),
         path: page.layout.path,
@@ -42,7 +42,7 @@ pub fn LessonText() -> Html {
     })
 }
 
-fn view(shown: &Shown) -> Html {
+fn view(shown: &LessonTextModel) -> Html {
     let (playback, scenario) = (shown.playback, shown.playback.run().scenario());
     let (count, number) = (scenario.steps.len(), playback.step_number());
     let Some(step) = playback.step() else {
@@ -70,11 +70,11 @@ fn view(shown: &Shown) -> Html {
                 } else if let Some(ask) = step.ask.as_ref().filter(|_| playback.awaits_verdict()) {
                     { watching(ask, shown) }
                 } else {
-                    <div class={text_class}>{ told(step, scenario, playback.guess()) }{ live }</div>
+                    <div class={text_class}>{ step_explanation(step, scenario, playback.guess()) }{ live }</div>
                     <StepControl />
                 }
             </div>
-            { way_on(shown, number + 1 == count && !playback.has_summary_next()) }
+            { navigation(shown, number + 1 == count && !playback.has_summary_next()) }
         </>
     }
 }
@@ -110,7 +110,7 @@ pub fn position(playback: &Playback, path: Option<PathId>) -> Html {
 
 /// Renders the text shown between a guess and the end of the clip. It explains nothing, because that would give the
 /// answer away and distract from the picture.
-fn watching(ask: &Ask, shown: &Shown) -> Html {
+fn watching(ask: &Ask, shown: &LessonTextModel) -> Html {
     let playback = shown.playback;
     let guess_text = playback.guess().and_then(|guess| guess.answer_text(ask));
     html! {
@@ -128,7 +128,7 @@ fn watching(ask: &Ask, shown: &Shown) -> Html {
 }
 
 /// Renders how many guesses were right, or nothing if the reader made none.
-fn score(shown: &Shown) -> Html {
+fn score(shown: &LessonTextModel) -> Html {
     let judged: Vec<bool> = shown
         .playback
         .guesses()
@@ -162,7 +162,7 @@ pub fn summary(scenario: &Scenario) -> Html {
 
 /// Renders the explanation of a step, below the verdict on the guess. Only a wrong guess gets a reply, because the
 /// paragraphs already say why the answer is right.
-pub fn told(step: &Step, scenario: &Scenario, guess: Option<&Guess>) -> Html {
+pub fn step_explanation(step: &Step, scenario: &Scenario, guess: Option<&Guess>) -> Html {
     let (glossary, guess) = (&scenario.glossary, guess.zip(step.ask.as_ref()));
     let verdict = guess.and_then(|(guess, ask)| guess.verdict(ask));
     html! {
@@ -182,7 +182,7 @@ pub fn told(step: &Step, scenario: &Scenario, guess: Option<&Guess>) -> Html {
     }
 }
 
-fn changed(shown: &Shown) -> Html {
+fn changed(shown: &LessonTextModel) -> Html {
     let back = button("quiet", "back-to-lesson").on(shown.on_intent.reform(|_| Intent::BackToLesson));
     let release = button("ghost", "release").on(shown.on_intent.reform(|_| Intent::ReleaseScript));
     html! {
@@ -198,7 +198,7 @@ fn changed(shown: &Shown) -> Html {
     }
 }
 
-fn way_on(shown: &Shown, is_last: bool) -> Html {
+fn navigation(shown: &LessonTextModel, is_last: bool) -> Html {
     let next = next_after(&shown.playback.run().scenario().id, shown.path).filter(|_| is_last && !shown.is_file);
     let back = button("quiet", "back")
         .disabled(shown.playback.step_number() == 0 && !shown.playback.is_at_summary())

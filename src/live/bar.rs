@@ -11,7 +11,7 @@ use yew::prelude::*;
 use yewdux::prelude::*;
 
 /// If the picture lags the server by more than this, the bar says *Catching up*.
-const NEAR_US: Micros = 2_000_000;
+const MAX_LIVE_LAG_US: Micros = 2_000_000;
 
 /// Whether the page follows a live server, but has nothing to draw yet.
 pub fn awaits_picture(page: &PageState) -> bool {
@@ -41,13 +41,13 @@ pub fn LiveBar() -> Html {
         Some(problem) => ("broken", "Not live", problem),
         None if feed.is_none() => ("connecting", "Connecting", String::new()),
         None if !playback.is_at_present() => ("past", "Earlier", "Your clients carry on.".to_owned()),
-        None if behind_us > NEAR_US => ("behind", "Catching up", format!("{} behind", seconds_down(behind_us))),
+        None if behind_us > MAX_LIVE_LAG_US => ("behind", "Catching up", format!("{} behind", seconds_down(behind_us))),
         None => ("now", "Live", "Real clients. Pause stops only the picture.".to_owned()),
     };
     let to_now = button("quiet", "live-now").on(context.on_intent().reform(|_| Intent::GoToPresent));
     let bootstrap = server.bootstrap.as_ref().filter(|_| server.problem.is_none());
     // A picture that lags the server cannot know yet whether there is a topic.
-    let is_waiting = feed.is_some() && behind_us <= NEAR_US && awaits_picture(&page);
+    let is_waiting = feed.is_some() && behind_us <= MAX_LIVE_LAG_US && awaits_picture(&page);
     let undrawn = feed.map_or(0, |_| playback.run().world().undrawn_topics());
     html! {
         <>

@@ -1,6 +1,6 @@
 //! Polls the server for its journal while the URL fragment is `#live`.
 
-use super::server::{self, Piece};
+use super::server::{self, JournalChunk};
 use crate::context::{Pace, RunContext, address, use_run};
 use futures::future::abortable;
 use gloo::timers::future::TimeoutFuture;
@@ -10,7 +10,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 use yewdux::prelude::*;
 
-const PAUSE_MS: u32 = 100;
+const POLL_INTERVAL_MS: u32 = 100;
 /// The backoff after a failed request.
 const RETRY_MS: u32 = 1_000;
 
@@ -41,14 +41,14 @@ pub fn Connection() -> Html {
 async fn follow(context: RunContext) {
     let state = context.dispatch::<ServerState>();
     state.set(ServerState::default());
-    let mut follower = Follower::default();
+    let mut follower = JournalFollower::default();
     loop {
         for action in context.advance(|page| (page.playback.take_outgoing(), None)) {
             if let Err(why) = server::act(action).await {
                 context.change(|page| page.say(why));
             }
         }
-        let pause_ms = follower.ask(&context).await;
+        let pause_ms = follower.poll(&context).await;
         let problem = pause_ms.as_ref().err().cloned();
         state.reduce_mut(|state| state.problem = problem);
         TimeoutFuture::new(pause_ms.unwrap_or(RETRY_MS)).await;
@@ -57,7 +57,7 @@ async fn follow(context: RunContext) {
 
 /// Follows one run of the server.
 #[derive(Default)]
-struct Follower {
+struct JournalFollower {
     /// The id of the server's run. `None` before the first response.
     run: Option<String>,
     feed: Feed,
@@ -66,10 +66,10 @@ struct Follower {
     stopped: Option<String>,
 }
 
-impl Follower {
+impl JournalFollower {
     /// Fetches and applies the next chunk of the journal. Returns the delay before the next poll in milliseconds, or
     /// why the picture has stopped.
-    async fn ask(&mut self, context: &RunContext) -> Result<u32, String> {
+    async fn poll(&mut self, context: &RunContext) -> Result<u32, String> {
         // After a failure, checks from offset 0 whether the server has restarted, because its new journal may end
         // before the next offset.
         let has_failed = context.dispatch::<ServerState>().get().problem.is_some();
@@ -92,21 +92,21 @@ impl Follower {
         }
         self.stopped = self.take(&piece, context).err();
         let pause_ms = if piece.complete_until_us.is_some() || piece.bytes.is_empty() {
-            PAUSE_MS
+            POLL_INTERVAL_MS
         } else {
             0
         };
         self.stopped.clone().map_or(Ok(pause_ms), Err)
     }
 
-    async fn piece(&self, from: u64) -> Result<Piece, String> {
+    async fn piece(&self, from: u64) -> Result<JournalChunk, String> {
         server::journal(from).await.map_err(|why| match self.is_shown {
             true => format!("{why} The picture keeps the run so far, and follows a server that starts again."),
             false => format!("{why} Start partitura serve, and open the address that it prints."),
         })
     }
 
-    fn is_of_another_run(&self, piece: &Piece) -> bool {
+    fn is_of_another_run(&self, piece: &JournalChunk) -> bool {
         self.run.as_ref().is_some_and(|run| *run != piece.run)
     }
 
@@ -115,7 +115,7 @@ impl Follower {
         context.change(|page| page.say("The server has started again. This is its new run."));
     }
 
-    fn take(&mut self, piece: &Piece, context: &RunContext) -> Result<(), String> {
+    fn take(&mut self, piece: &JournalChunk, context: &RunContext) -> Result<(), String> {
         const GOES_ON: &str = "The clients carry on. Start the server again for a new picture.";
         let unreadable = |why| format!("The page cannot play this run: {why}.");
         self.feed

@@ -7,7 +7,7 @@ use partitura_engine::log::PayloadId;
 use serde::Deserialize;
 
 /// A chunk of the server's journal.
-pub(super) struct Piece {
+pub(super) struct JournalChunk {
     /// The id of the server's run, which changes when the server restarts.
     pub(super) run: String,
     pub(super) bytes: Vec<u8>,
@@ -47,12 +47,12 @@ fn with_token(request: RequestBuilder) -> RequestBuilder {
 }
 
 async fn get(path: &str) -> Result<Response, String> {
-    answer(with_token(Request::get(path)).send().await).await
+    check_response(with_token(Request::get(path)).send().await).await
 }
 
 /// Returns the response if it is successful. Otherwise `Err` has the server's error message, or says that the server
 /// does not respond.
-async fn answer(sent: Result<Response, gloo::net::Error>) -> Result<Response, String> {
+async fn check_response(sent: Result<Response, gloo::net::Error>) -> Result<Response, String> {
     #[derive(Deserialize)]
     struct Refusal {
         error: String,
@@ -68,10 +68,10 @@ async fn answer(sent: Result<Response, gloo::net::Error>) -> Result<Response, St
     }
 }
 
-pub(super) async fn journal(from: u64) -> Result<Piece, String> {
+pub(super) async fn journal(from: u64) -> Result<JournalChunk, String> {
     let response = get(&format!("/api/journal?from={from}")).await?;
     let header = |name| response.headers().get(name);
-    Ok(Piece {
+    Ok(JournalChunk {
         run: header("partitura-run").ok_or("This page does not come from partitura serve.")?,
         complete_until_us: header("partitura-complete-until-us").and_then(|text| text.parse().ok()),
         ended: header("partitura-journal-ended"),
@@ -91,7 +91,7 @@ pub(super) async fn bootstrap() -> Option<String> {
 
 pub(super) async fn act(action: String) -> Result<(), String> {
     let request = with_token(Request::post("/api/actions")).body(action);
-    answer(request.map_err(|error| error.to_string())?.send().await)
+    check_response(request.map_err(|error| error.to_string())?.send().await)
         .await
         .map(drop)
 }

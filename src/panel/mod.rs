@@ -10,17 +10,17 @@ mod verdict;
 pub use settings::search_settings;
 
 use crate::components::button::{button, choice};
-use crate::components::icon::{Icon, sign};
+use crate::components::icon::{Icon, icon_svg};
 use crate::context::{Pace, PageLayout, PageState, PanelTab, RunContext, use_run};
 use partitura_run::intent::Intent;
 use partitura_run::{Run, Side, TargetSides};
-use partitura_scene::marks::Pointed;
+use partitura_scene::marks::Highlights;
 use partitura_scene::real_clients::has_only_real_producers;
 use tabs::Tabs;
 use yew::prelude::*;
 
 /// Whether the panel is shown. In a lesson, it is shown only if the step points at something in it.
-pub fn is_needed(layout: &PageLayout, pointed: &Pointed) -> bool {
+pub fn is_needed(layout: &PageLayout, pointed: &Highlights) -> bool {
     layout.is_lab || pointed.page || pointed.ledger || !pointed.settings.is_empty()
 }
 
@@ -34,7 +34,7 @@ pub fn Panel() -> Html {
         let unfold = button("ghost", "fold-panel").title("Open the panel").folded();
         return html! {
             <aside class="panel right rail" aria-label="Panel, closed">
-                { unfold.on(fold(false)).html(html! { <>{ sign(Icon::FoldLeft) }<span>{ tabs[0].row() }</span></> }) }
+                { unfold.on(fold(false)).html(html! { <>{ icon_svg(Icon::FoldLeft) }<span>{ tabs[0].row() }</span></> }) }
             </aside>
         };
     }

@@ -50,7 +50,7 @@ pub fn QuestionCard(props: &QuestionCardProps) -> Html {
             if card.revealed {
                 <h1>{ prose(&question.question) }</h1>
                 { model_answer(props, question, &card, first) }
-                { way_on(props, subject, question, &card) }
+                { next_button(props, subject, question, &card) }
             } else {
                 <h1 ref={first} tabindex="-1">{ prose(&question.question) }</h1>
                 if question.is_true.is_some() {
@@ -165,7 +165,12 @@ fn model_answer(props: &QuestionCardProps, question: &InterviewQuestion, card: &
     }
 }
 
-fn way_on(props: &QuestionCardProps, subject: &QuestionSubject, question: &InterviewQuestion, card: &OpenCard) -> Html {
+fn next_button(
+    props: &QuestionCardProps,
+    subject: &QuestionSubject,
+    question: &InterviewQuestion,
+    card: &OpenCard,
+) -> Html {
     let (is_known, text) = match question.is_true {
         Some(truth) => (card.guess == Some(truth), "Next"),
         None if card.points.is_known() => (true, "I knew it"),

@@ -1,7 +1,7 @@
 //! The frame around each page without a run: the header and the window title.
 
 use crate::components::button::button;
-use crate::components::icon::{Icon, sign};
+use crate::components::icon::{Icon, icon_svg};
 use crate::context::{Pace, article, use_run};
 use crate::search;
 use gloo::utils::document;
@@ -60,7 +60,7 @@ pub fn frame(open: SiteSection, search: Html, page: Html) -> Html {
     html! {
         <div class="practice">
             <header>
-                <a class="start-brand" href="#">{ sign(Icon::Logo) }{ "Partitura" }</a>
+                <a class="start-brand" href="#">{ icon_svg(Icon::Logo) }{ "Partitura" }</a>
                 <nav aria-label="More ways">{ for SiteSection::ALL.into_iter().map(link) }</nav>
                 { search }
             </header>

@@ -1,6 +1,6 @@
 //! The animated picture on the start page, which replaces the static picture in `index.html`.
 
-use crate::browser::prefers_stillness;
+use crate::browser::prefers_reduced_motion;
 use crate::components::size::use_size;
 use crate::context::{Pace, PageState, use_run};
 use crate::dialogs::your_cluster;
@@ -42,7 +42,7 @@ pub(super) fn Live() -> Html {
     let is_at_rest = !is_covered && !playback.is_playing() && playback.seek().is_none();
     let play_again = context.on_change(|page, ()| play_again(page));
     use_effect_with((is_at_rest, page.counts.subjects), move |(is_at_rest, _)| {
-        let may_move = *is_at_rest && !prefers_stillness();
+        let may_move = *is_at_rest && !prefers_reduced_motion();
         let timer = may_move.then(|| Timeout::new(PAUSE_MS, move || play_again.emit(())));
         move || drop(timer)
     });

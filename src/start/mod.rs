@@ -5,7 +5,7 @@ mod live;
 use crate::browser::home;
 use crate::components::button::button;
 use crate::components::icon::Icon;
-use crate::context::{Pace, RunContext, address, files, shelf, use_run};
+use crate::context::{Pace, RunContext, address, files, recent_files, use_run};
 use crate::dialogs::sizing;
 use crate::lesson::editor;
 use crate::search::StartSearch;
@@ -75,11 +75,11 @@ fn OwnLessons() -> Html {
             .title(label.clone())
             .label(label)
             .on(Callback::from(move |_| {
-                shelf::remove(&removed);
+                recent_files::remove(&removed);
                 redraw.force_update();
             }));
         html! { <li class="own-file">{ open.text(name) }{ remove.icon(Icon::Close) }</li> }
     };
     let write = button("", "write").on(context.callback(|context, _| editor::open(context)));
-    html! { <><li>{ write.text("Write a lesson") }</li>{ for shelf::names().into_iter().map(file) }</> }
+    html! { <><li>{ write.text("Write a lesson") }</li>{ for recent_files::names().into_iter().map(file) }</> }
 }

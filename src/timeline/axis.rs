@@ -3,7 +3,7 @@
 use super::{Playhead, RunDetailsButton, lanes, tools};
 use crate::browser::{clear, context_of, theme_values};
 use crate::components::button::button;
-use crate::components::icon::{Icon, sign};
+use crate::components::icon::{Icon, icon_svg};
 use crate::components::metric::{Metric, MetricForm};
 use crate::components::transport::play;
 use gloo::events::EventListener;
@@ -42,7 +42,7 @@ pub struct Axis {
     width: f64,
     /// The value of `plain` when `width` was measured. The plain axis is shorter.
     was_plain: Option<bool>,
-    inks: Inks,
+    inks: ThemeColours,
     _on_resize: EventListener,
 }
 
@@ -62,7 +62,7 @@ impl Component for Axis {
             condition: NodeRef::default(),
             width: 0.0,
             was_plain: None,
-            inks: Inks::default(),
+            inks: ThemeColours::default(),
             _on_resize: listener,
         }
     }
@@ -262,7 +262,7 @@ fn mark(placed: &PlacedMark, props: &AxisProps) -> Html {
             style={format!("left: {:.3}%; --shift: {:.0}px", placed.x * 100.0, placed.shift_px)}
         >
             <button type="button" {title} disabled={onclick.is_none()} {onclick}>
-                <i>{ sign(icon) }</i>
+                <i>{ icon_svg(icon) }</i>
                 <span class={(!placed.labelled).then_some("visually-hidden")} style={cut}>{ &mark.label }</span>
             </button>
             if placed.more > 0 {
@@ -277,13 +277,13 @@ const HEIGHT: f64 = 44.0;
 
 /// The colours of the theme. Reading them makes the browser compute styles, so they are read once for each theme.
 #[derive(Default)]
-struct Inks {
+struct ThemeColours {
     theme: Option<String>,
     area: String,
     lag: String,
 }
 
-impl Inks {
+impl ThemeColours {
     fn follow_theme(&mut self) {
         let root = gloo::utils::document().document_element();
         let theme = root.and_then(|root| root.get_attribute("data-theme"));
@@ -296,7 +296,7 @@ impl Inks {
 }
 
 /// Draws the throughput and lag curves. The curves of a compared run, `beside`, are dashed lines on top.
-fn draw(canvas: &HtmlCanvasElement, inks: &mut Inks, width: f64, curves: &Curves, beside: Option<&Curves>) {
+fn draw(canvas: &HtmlCanvasElement, inks: &mut ThemeColours, width: f64, curves: &Curves, beside: Option<&Curves>) {
     let Some(context) = context_of(canvas).filter(|_| width > 0.0) else {
         return;
     };
@@ -316,7 +316,7 @@ fn draw(canvas: &HtmlCanvasElement, inks: &mut Inks, width: f64, curves: &Curves
 
 struct Pen<'a> {
     context: CanvasRenderingContext2d,
-    inks: &'a Inks,
+    inks: &'a ThemeColours,
     width: f64,
 }
 

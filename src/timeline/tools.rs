@@ -1,7 +1,7 @@
 //! The buttons above the timeline: undo, redo, and the *Go to* menu.
 
 use crate::components::button::button;
-use crate::components::icon::{Icon, sign};
+use crate::components::icon::{Icon, icon_svg};
 use partitura_format::capitalised;
 use partitura_run::intent::{Intent, UndoDirection};
 use partitura_run::landmark::Landmark;
@@ -53,7 +53,7 @@ pub(super) fn view(changes: &[Option<String>; 2], condition: &NodeRef, on_intent
             { revert(UndoDirection::Undo, "undo", "Ctrl+Z", Icon::Undo) }
             { revert(UndoDirection::Redo, "redo", "Ctrl+Shift+Z", Icon::Redo) }
             <button type="button" class="ghost" popovertarget="go-to" data-testid="go-to">
-                { "Go to" }{ sign(Icon::Chevron) }
+                { "Go to" }{ icon_svg(Icon::Chevron) }
             </button>
             <div id="go-to" class="go-to" popover="auto" role="group" aria-label="Go to">
                 <ul>{ for Landmark::ALL.map(landmark) }</ul>

@@ -67,10 +67,10 @@ impl PositionInView {
     fn measure(area: &Element) -> Option<(Element, Self)> {
         let around = |selector| area.closest(selector).ok().flatten();
         let viewport = around(".clients-room, [data-picture]").filter(|_| around("[data-marking]").is_none())?;
-        let (thing, seen) = (area.get_bounding_client_rect(), viewport.get_bounding_client_rect());
+        let (hotspot, seen) = (area.get_bounding_client_rect(), viewport.get_bounding_client_rect());
         let position = Self {
-            top: (thing.top() - seen.top()).round() as i32 + viewport.scroll_top(),
-            height: thing.height().round() as i32,
+            top: (hotspot.top() - seen.top()).round() as i32 + viewport.scroll_top(),
+            height: hotspot.height().round() as i32,
             viewport_height: viewport.client_height(),
         };
         Some((viewport, position))

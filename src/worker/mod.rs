@@ -97,7 +97,7 @@ impl JobWorker {
     }
 
     /// Finds the risks of a design, and returns them as objections. `Err` holds a message for the user.
-    pub async fn object(&mut self, design: &SentDesign) -> Result<Vec<Objection>, String> {
+    pub async fn find_objections(&mut self, design: &SentDesign) -> Result<Vec<Objection>, String> {
         match self.run(Job::FindRisks(design.clone())).await? {
             JobReply::Objections(objections) => Ok(objections),
             _ => Err(STOPPED.to_owned()),
@@ -139,19 +139,19 @@ impl JobWorker {
 }
 
 /// A handle to a spawned task. Dropping it aborts the task, and with it the task's worker.
-pub struct OwnedTask(AbortHandle);
+pub struct AbortOnDrop(AbortHandle);
 
-impl Drop for OwnedTask {
+impl Drop for AbortOnDrop {
     fn drop(&mut self) {
         self.0.abort();
     }
 }
 
 /// Spawns a task that is aborted when the returned handle is dropped.
-pub fn spawn_until_dropped(task: impl Future<Output = ()> + 'static) -> OwnedTask {
+pub fn spawn_until_dropped(task: impl Future<Output = ()> + 'static) -> AbortOnDrop {
     let (task, handle) = abortable(task);
     spawn_local(async move { _ = task.await });
-    OwnedTask(handle)
+    AbortOnDrop(handle)
 }
 
 /// Simulates the lesson in `file` in a worker, and returns the line, column and message of each mistake.

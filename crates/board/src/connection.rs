@@ -49,7 +49,7 @@ impl Direction {
 
 /// A candidate for a connection to a part, with the edit that connects it or the reason why that is impossible.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Offer {
+pub struct ConnectionCandidate {
     /// The part at the other end of the connection.
     pub part: PartId,
     /// The edit that connects the two parts. `None` if they cannot be connected.
@@ -58,7 +58,7 @@ pub struct Offer {
     pub note: String,
 }
 
-impl Offer {
+impl ConnectionCandidate {
     /// Returns every other part as a candidate for the `direction` side of part `id`, the possible ones first. Each
     /// connection is tested with the engine's validation.
     #[must_use]
@@ -138,7 +138,7 @@ impl Board {
             (Producers | Service, Topic) if self.inputs(to).any(PartId::is_source) => {
                 "This topic has its producers. Raise their rate, or let an application write it."
             }
-            _ if self.leads(to, from) => "The records would go round in a circle.",
+            _ if self.reaches(to, from) => "The records would go round in a circle.",
             _ if self.connections.contains(connection) => "They are connected already.",
             _ if self.connections.iter().any(|other| connection.excludes(other)) => "One of them has its connection.",
             _ => return Ok(()),

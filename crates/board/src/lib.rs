@@ -17,7 +17,7 @@ mod settings;
 mod tests;
 
 pub use choice::{Choice, ChoiceControl, ChoiceOption};
-pub use connection::{Connection, Direction, Offer};
+pub use connection::{Connection, ConnectionCandidate, Direction};
 pub use edit::{ChosenValues, Edit, plan_with_design};
 pub use partitura_engine::setup::PartKind;
 
@@ -211,7 +211,7 @@ impl Board {
 
     /// Returns the part of the given `kind` whose settings are held by the topic or group at `index` in the setup.
     #[must_use]
-    pub fn at_home(&self, kind: PartKind, index: usize) -> Option<&PartId> {
+    pub fn part_at(&self, kind: PartKind, index: usize) -> Option<&PartId> {
         let mut ids = self.parts.iter().filter(|part| part.home == Some(index));
         ids.find(|part| part.id.kind == kind).map(|part| &part.id)
     }
@@ -230,7 +230,7 @@ impl Board {
 
     /// Whether records can flow from `from` to `to`, directly or through other parts. True if both are the same part.
     #[must_use]
-    pub fn leads(&self, from: &PartId, to: &PartId) -> bool {
+    pub fn reaches(&self, from: &PartId, to: &PartId) -> bool {
         let (mut reached, mut next) = (vec![from], 0);
         while let Some(id) = reached.get(next).copied() {
             let new: Vec<&PartId> = self.outputs(id).filter(|id| !reached.contains(id)).collect();

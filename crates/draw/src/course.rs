@@ -6,9 +6,9 @@ use crate::{PathData, Point, between, on_curve};
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum Course {
     /// A curve between two points that is horizontal at both ends.
-    Level(Point, Point),
+    Horizontal(Point, Point),
     /// A curve between two points that is vertical at both ends.
-    Upright(Point, Point),
+    Vertical(Point, Point),
     /// An arc between two points that rises by the given number of pixels at its middle. With 0 it is a straight line.
     Arc(Point, Point, f64),
 }
@@ -18,8 +18,8 @@ impl Course {
     pub fn at(self, share: f64) -> Point {
         let turned = |point: Point| Point::new(point.y, point.x);
         match self {
-            Self::Level(from, to) => on_curve(from, to, share),
-            Self::Upright(from, to) => turned(on_curve(turned(from), turned(to), share)),
+            Self::Horizontal(from, to) => on_curve(from, to, share),
+            Self::Vertical(from, to) => turned(on_curve(turned(from), turned(to), share)),
             Self::Arc(from, to, rise) => {
                 let point = between(from, to, share);
                 Point::new(point.x, point.y - 4.0 * rise * share * (1.0 - share))
@@ -48,8 +48,8 @@ impl Course {
     /// Appends the curve to `path`.
     pub fn add_to(self, path: &mut PathData) {
         match self {
-            Self::Level(from, to) => path.add_curve(from, to),
-            Self::Upright(from, to) => {
+            Self::Horizontal(from, to) => path.add_curve(from, to),
+            Self::Vertical(from, to) => {
                 let middle = between(from, to, 0.5).y;
                 path.add('M', &[from.x, from.y])
                     .add('C', &[from.x, middle, to.x, middle, to.x, to.y]);

@@ -165,7 +165,7 @@ impl Paint {
     /// Returns a rectangle with this paint and the corner radius `corner`.
     pub fn rect(self, rect: Rect, corner: f64) -> Shape {
         let (w, h) = (rect.w.max(0.0), rect.h.max(0.0));
-        Shape::Figure(
+        Shape::Painted(
             Outline::Rect(Rect { w, h, ..rect }, corner.min(w / 2.0).min(h / 2.0).max(0.0)),
             self,
         )
@@ -173,11 +173,11 @@ impl Paint {
 
     /// Returns a circle with this paint.
     pub fn circle(self, centre: Point, radius: f64) -> Shape {
-        Shape::Figure(Outline::Circle(centre, radius), self)
+        Shape::Painted(Outline::Circle(centre, radius), self)
     }
 
     /// Returns a shape that draws `path` with this paint.
     pub fn path(self, path: PathData) -> Shape {
-        Shape::Figure(Outline::Path(path.0), self)
+        Shape::Painted(Outline::Path(path.0), self)
     }
 }

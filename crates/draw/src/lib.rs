@@ -35,7 +35,7 @@ pub use motion::Motion;
 pub use path::PathData;
 pub use shape::{Layer, Outline, Shape};
 pub use sprites::Sprites;
-pub use svg::{Still, escaped, svg_elements, svg_file};
+pub use svg::{StaticPicture, escaped, svg_elements, svg_file};
 pub use tag_layout::{TAG_HEIGHT, TagLayout};
 pub use theme::Theme;
 pub use tile::{Peg, PegForm, READ_OPACITY, RecordLook, RecordTitle, Tile, TileId, Travel, draw_tiles, pegged};

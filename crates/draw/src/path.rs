@@ -39,7 +39,7 @@ impl PathData {
     }
 
     /// Creates a polyline through `points`, which are relative to `centre` and in units of `size`.
-    pub fn metric(centre: Point, size: f64, points: &[(f64, f64)]) -> Self {
+    pub fn scaled_lines(centre: Point, size: f64, points: &[(f64, f64)]) -> Self {
         let position = |(x, y): &(f64, f64)| (centre.x + x * size, centre.y + y * size);
         Self::lines(&points.iter().map(position).collect::<Vec<_>>())
     }

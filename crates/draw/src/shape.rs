@@ -19,7 +19,7 @@ pub enum Outline {
 #[allow(missing_docs)] // Plain data.
 pub enum Shape {
     /// An area or a line.
-    Figure(Outline, Paint),
+    Painted(Outline, Paint),
     /// A line of text.
     Text(Label),
     /// The letters of a row of tiles, each at its own centre.

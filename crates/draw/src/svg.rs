@@ -6,7 +6,7 @@ use std::fmt::Write;
 
 /// A static picture: a list of shapes, from back to front.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Still {
+pub struct StaticPicture {
     /// The width and height of the picture, in pixels.
     pub size: (f64, f64),
     /// The shapes in drawing order, from back to front.
@@ -15,7 +15,7 @@ pub struct Still {
     pub description: String,
 }
 
-impl Still {
+impl StaticPicture {
     /// Returns this picture with a line of text below it.
     #[must_use]
     pub fn with_caption(mut self, text: &str) -> Self {
@@ -30,7 +30,7 @@ impl Still {
 }
 
 /// A complete SVG file with these pictures side by side.
-pub fn svg_file(pictures: &[Still], theme: Theme) -> String {
+pub fn svg_file(pictures: &[StaticPicture], theme: Theme) -> String {
     let width = px(pictures.iter().map(|picture| picture.size.0).sum());
     let height = px(pictures.iter().map(|picture| picture.size.1).fold(0.0, f64::max));
     let descriptions: Vec<&str> = pictures.iter().map(|picture| &*picture.description).collect();
@@ -68,8 +68,8 @@ struct Writer {
 impl Writer {
     fn shape(&mut self, shape: &Shape) {
         match shape {
-            Shape::Figure(Outline::Path(d), _) if d.is_empty() => {}
-            Shape::Figure(outline, paint) => self.metric(outline, paint),
+            Shape::Painted(Outline::Path(d), _) if d.is_empty() => {}
+            Shape::Painted(outline, paint) => self.outline(outline, paint),
             Shape::Text(label) => {
                 self.svg += "<text";
                 self.lengths(&[("x", label.at.x), ("y", label.at.y), ("font-size", label.size)]);
@@ -101,7 +101,7 @@ impl Writer {
         let _ = write!(self.svg, ">{}</text>", escaped(text));
     }
 
-    fn metric(&mut self, outline: &Outline, paint: &Paint) {
+    fn outline(&mut self, outline: &Outline, paint: &Paint) {
         match outline {
             Outline::Rect(rect, corner) => {
                 self.svg += "<rect";
@@ -167,8 +167,8 @@ mod tests {
     use super::*;
     use crate::{Rect, text_on_baseline};
 
-    fn picture() -> Still {
-        Still {
+    fn picture() -> StaticPicture {
+        StaticPicture {
             size: (100.0, 40.0),
             shapes: vec![
                 Ink::Bad

@@ -4,7 +4,7 @@ use crate::choices::Choices;
 use crate::drawing::DrawingRequest;
 use crate::shown::ShownRun;
 use crate::views::DrawnView;
-use partitura_draw::{Motion, Still};
+use partitura_draw::{Motion, StaticPicture};
 use partitura_lesson::ViewId;
 use partitura_run::playback::Playback;
 use partitura_run::{Plan, Run, Side};
@@ -12,7 +12,7 @@ use partitura_run::{Plan, Run, Side};
 /// Plays a challenge's design and draws it in the view *System*, for a viewport of `size` CSS pixels. A large design
 /// overflows the viewport. `None` if the plan cannot be played.
 #[must_use]
-pub fn design_picture(plan: Plan, size: (f64, f64)) -> Option<Still> {
+pub fn design_picture(plan: Plan, size: (f64, f64)) -> Option<StaticPicture> {
     let mut playback = Playback::new(Run::open(plan).ok()?).without_scouts();
     playback.open_challenge(false);
     while playback.seek().is_some() {

@@ -27,7 +27,7 @@ fn drain_text(when: DrainTime, before: &str, length: usize) -> Option<String> {
 }
 
 /// Describes a lag as part of a sentence: `lag 412, catches up in 3 s`, `lag 412, never catches up: …`.
-pub fn said(drain: &Drain) -> String {
+pub fn describe(drain: &Drain) -> String {
     let lag = grouped(drain.lag);
     match drain.when {
         DrainTime::Empty => format!("lag {lag}"),
@@ -57,7 +57,7 @@ pub fn reason(why: NoDrainReason) -> &'static str {
 }
 
 /// Returns the longest of several drain times, which is when a consumer or the group has caught up.
-pub fn last(drains: impl Iterator<Item = DrainTime>) -> DrainTime {
+pub fn longest(drains: impl Iterator<Item = DrainTime>) -> DrainTime {
     drains.fold(DrainTime::Empty, |last, when| match (last, when) {
         (DrainTime::Never(_), _) | (_, DrainTime::Empty) => last,
         (DrainTime::In(a), DrainTime::In(b)) if a >= b => last,
@@ -73,7 +73,7 @@ mod tests {
 
     #[test]
     fn the_slowest_drain_decides_and_never_is_the_slowest() {
-        let last = |all: &[DrainTime]| last(all.iter().copied());
+        let last = |all: &[DrainTime]| longest(all.iter().copied());
         assert_eq!(last(&[]), DrainTime::Empty);
         assert_eq!(
             last(&[DrainTime::In(3), DrainTime::Empty, DrainTime::In(9)]),
@@ -94,7 +94,7 @@ mod tests {
             when: NEVER,
         };
         assert_eq!(
-            said(&drain),
+            describe(&drain),
             "lag 1\u{202f}412, never catches up: its consumer is no faster than the producers"
         );
         assert_eq!((short(DrainTime::Empty), line(DrainTime::Empty)), (None, None));

@@ -24,15 +24,15 @@ pub(crate) fn of_consumer(number: u8, world: &World) -> Vec<Acl> {
     let Some((config, login)) = consumer.and_then(|own| Some((own.config(), own.config().login.as_ref()?))) else {
         return Vec::new();
     };
-    let right = |operation, kind, name: &str| Acl::allow(&login.user, operation, kind, name);
+    let allow = |operation, kind, name: &str| Acl::allow(&login.user, operation, kind, name);
     let mut all = Vec::new();
     all.extend(
         config
             .topics
             .iter()
-            .map(|name| right(AclOperation::Read, ResourceType::Topic, name)),
+            .map(|name| allow(AclOperation::Read, ResourceType::Topic, name)),
     );
-    all.push(right(AclOperation::Read, ResourceType::Group, &config.group));
+    all.push(allow(AclOperation::Read, ResourceType::Group, &config.group));
     let members = world.consumers_of(&config.group);
     for (_, other) in members.filter(|(other, _)| config.protocol == Protocol::Classic && is_there(*other)) {
         let foreign = other
@@ -40,7 +40,7 @@ pub(crate) fn of_consumer(number: u8, world: &World) -> Vec<Acl> {
             .topics
             .iter()
             .filter(|name| !config.topics.contains(name));
-        all.extend(foreign.map(|name| right(AclOperation::Describe, ResourceType::Topic, name)));
+        all.extend(foreign.map(|name| allow(AclOperation::Describe, ResourceType::Topic, name)));
     }
     all
 }

@@ -2,7 +2,7 @@
 
 use crate::details::ShownDetails;
 use crate::failover::hold_back_new_leaders;
-use crate::marks::{Pointed, after_a_change, before_the_answer, pointed};
+use crate::marks::{Highlights, after_a_change, before_the_answer, resolve_highlights};
 use crate::palette::Palette;
 use crate::process::ProcessStatus;
 use crate::symptom_marks::intended_symptom_ink;
@@ -30,7 +30,7 @@ pub struct ShownRun {
     /// The expected time until each partition's lag is drained, as far as it is known.
     pub drains: Rc<[Drain]>,
     /// The elements that the current lesson step highlights.
-    pub pointed: Rc<Pointed>,
+    pub pointed: Rc<Highlights>,
     /// The details that the open step draws.
     pub details: ShownDetails,
     /// The symptoms that the lesson currently treats as intended. No view draws them in red.
@@ -86,9 +86,9 @@ impl ShownRun {
         } else {
             Rc::new(Palette::from_run(run))
         };
-        let pointed = Pointed {
+        let pointed = Highlights {
             is_marking: drafted.is_some_and(|step| step.is_marking),
-            ..pointed(targets, &view, &world.topic().producer, (world.dictionary(), &palette))
+            ..resolve_highlights(targets, &view, &world.topic().producer, (world.dictionary(), &palette))
         };
         let details = ShownDetails::from_playback(playback);
         let mut other_symptoms = before.other_symptoms.borrow().clone();

@@ -40,7 +40,7 @@ pub enum Target {
     /// A part of the system around Kafka, and the view that shows it in detail.
     System(SystemPart, Option<ViewId>),
     /// A permission that a client needs, by its index among the permissions of all clients.
-    Right(u16),
+    Permission(u16),
     /// An alert or a rebalance, by the event that began it.
     Cause(EventId),
     /// The steps inside the hash function.
@@ -91,7 +91,7 @@ impl Target {
             | Self::Computation
             | Self::Controller(_)
             | Self::System(..)
-            | Self::Right(_)
+            | Self::Permission(_)
             | Self::Cause(_)
             | Self::HashSteps
             | Self::MorePartitions => {

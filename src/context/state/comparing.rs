@@ -34,7 +34,7 @@ impl RunContext {
         if !self.read().playback.is_comparing() {
             // The browser's Back button then leads to the single run.
             self.write_address();
-            address::keep();
+            address::push_current();
         }
         self.change(|page| page.compare(plan));
     }

@@ -9,7 +9,7 @@ use partitura_run::Side;
 use partitura_run::guess::GivenAnswer;
 use partitura_run::intent::Intent;
 use partitura_run::projections::reading::ProcessedRecords;
-use partitura_scene::marks::Pointed;
+use partitura_scene::marks::Highlights;
 use partitura_scene::shown::ShownRun;
 use partitura_scene::target::Target;
 use std::rc::Rc;
@@ -64,7 +64,7 @@ impl PageState {
         }
     }
 
-    fn pointed(&self) -> Rc<Pointed> {
+    fn pointed(&self) -> Rc<Highlights> {
         self.shown(Side::Left, &ShownRun::default()).pointed
     }
 

@@ -7,7 +7,7 @@ mod views;
 
 use super::layout::{PageLayout, PanelTab};
 use super::proof::ProofState;
-use crate::browser::prefers_stillness;
+use crate::browser::prefers_reduced_motion;
 use partitura_lesson::practice::PathId;
 use partitura_lesson::{EMPTY, ViewId};
 use partitura_run::handout::OpenRun;
@@ -93,7 +93,7 @@ impl PageState {
             IntentOutcome::Refused(text) if !is_setting => self.say(text),
             IntentOutcome::Done | IntentOutcome::Refused(_) => {}
         }
-        if is_answer && self.playback.awaits_verdict() && !self.layout.is_at_start && prefers_stillness() {
+        if is_answer && self.playback.awaits_verdict() && !self.layout.is_at_start && prefers_reduced_motion() {
             self.playback.execute(Intent::FinishClip);
         }
         if is_revert {

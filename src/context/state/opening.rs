@@ -1,8 +1,8 @@
 //! Puts another run on the screen: that of a link, of a file, or of the start page.
 
 use super::{ChangeCounts, PageState};
-use crate::browser::{is_narrower, prefers_stillness, storage};
-use crate::context::address::{self, Opened};
+use crate::browser::{is_narrower, prefers_reduced_motion, storage};
+use crate::context::address::{self, OpenedLink};
 use crate::context::proof::ProofState;
 use crate::context::{PageLayout, PanelTab, Problems, SitePage};
 use partitura_exam::ClassPage;
@@ -23,7 +23,7 @@ impl PageState {
     pub(in crate::context) fn from_address() -> (Self, Option<Problems>) {
         let is_at_start = address::is_start();
         let opened = if is_at_start {
-            Opened::default()
+            OpenedLink::default()
         } else {
             address::open(true)
         };
@@ -146,7 +146,7 @@ impl PageState {
         self.follow_step();
         self.layout.is_panel_folded |= self.closes_panel();
         if self.is_challenge() {
-            self.playback.open_challenge(!prefers_stillness());
+            self.playback.open_challenge(!prefers_reduced_motion());
         }
     }
 

@@ -65,7 +65,7 @@ impl PageState {
 
     /// Returns the view that the bar above the open view leads back to: the lesson's own view, or else the main view of
     /// a detail view.
-    pub fn way_back(&self) -> Option<ViewId> {
+    pub fn back_view(&self) -> Option<ViewId> {
         let layout = &self.layout;
         let main_view = Some(layout.view.main_view()).filter(|main_view| *main_view != layout.view);
         layout.lesson_view.or(main_view.filter(|_| !self.playback.is_lesson()))

@@ -25,7 +25,7 @@ pub fn QrOffer(QrOfferProps { link, task }: &QrOfferProps) -> Html {
             "This page is a file on your computer, so others cannot open its links. Hand out the lesson as a file.",
         );
     }
-    let only_here = only_here();
+    let only_here = local_address_warning();
     let Some(picture) = &*picture else {
         let (length, max_bytes) = (link.len(), QrPicture::MAX_BYTES);
         let why = format!("It has {length} characters, and a code for the back row holds {max_bytes}.");
@@ -70,7 +70,7 @@ pub fn QrOffer(QrOfferProps { link, task }: &QrOfferProps) -> Html {
 }
 
 /// A warning, if others cannot open the address of this page.
-pub fn only_here() -> Option<Html> {
+pub fn local_address_warning() -> Option<Html> {
     let host = gloo::utils::window().location().hostname().unwrap_or_default();
     let is_local = is_local_file() || ["localhost", "127.0.0.1", "[::1]"].contains(&host.as_str());
     is_local.then(|| warning("This address works only on this computer. Publish the page for a class."))

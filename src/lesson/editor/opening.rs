@@ -66,7 +66,7 @@ impl EditorHandle {
         });
         if !self.context.read().layout.is_editing {
             // The browser's Back button leads to what was open before.
-            address::keep();
+            address::push_current();
         }
         self.context.change(|page| page.set_editing(true));
         self.show_forms();

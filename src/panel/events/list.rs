@@ -1,7 +1,7 @@
 //! Lists the events, newest first. Each has a button that explains its causes.
 
 use crate::components::button::choice;
-use crate::components::icon::{Icon, sign};
+use crate::components::icon::{Icon, icon_svg};
 use partitura_engine::base::EventId;
 use partitura_scene::panel::events::{EventFilter, EventRow};
 use std::rc::Rc;
@@ -39,7 +39,7 @@ pub fn EventList(props: &EventListProps) -> Html {
                         title="Show all events"
                         onclick={props.on_all.reform(|_| ())}
                     >
-                        { sign(Icon::Close) }
+                        { icon_svg(Icon::Close) }
                     </button>
                 </p>
             }

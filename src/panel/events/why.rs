@@ -27,7 +27,7 @@ pub struct WhyProps {
 pub fn WhyPanel(props: &WhyProps) -> Html {
     let why = &props.explanation.why;
     let links = why.links.iter().enumerate().map(|(index, link)| match link {
-        ChainLink::Cause(cause) => told(cause, index == 0, props),
+        ChainLink::Cause(cause) => cause_item(cause, index == 0, props),
         ChainLink::Fold { events, from_us, same } => {
             let what = if *same { "more of the same" } else { "more events" };
             html! {
@@ -86,12 +86,12 @@ pub fn WhyPanel(props: &WhyProps) -> Html {
     }
 }
 
-fn told(cause: &Cause, first: bool, props: &WhyProps) -> Html {
+fn cause_item(cause: &Cause, first: bool, props: &WhyProps) -> Html {
     let at = cause.at_us;
     let (to_the_milli, micros) = clock_us(at);
     let cure = props
         .explanation
-        .right
+        .permission
         .as_ref()
         .filter(|_| first)
         .map(PermissionStatus::cure);

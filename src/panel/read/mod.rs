@@ -28,12 +28,12 @@ pub(super) fn ReadPanel() -> Html {
     let (state, dispatch) = use_store::<ReadState>();
     let page = context.read();
     let (run, shown) = (page.panel_run(), context.shown(page.layout.side));
-    let (_, wish) = page.layout.read_key;
+    let (_, lesson_request) = page.layout.read_key;
     let (about, _) = state
         .chosen
-        .filter(|(_, replaces)| *replaces == wish)
+        .filter(|(_, replaces)| *replaces == lesson_request)
         .unwrap_or(page.layout.read_key);
-    view(&Shown {
+    view(&ReadPanelModel {
         is_real_group: run.focus().is_real_group(),
         rows: read_rows(run, &shown.palette, about),
         drains: shown.drains.iter().copied().collect(),
@@ -41,13 +41,13 @@ pub(super) fn ReadPanel() -> Html {
         late: run.projections().reading.late(),
         subjects: subjects(run, &shown.palette, about),
         about,
-        on_about: dispatch.reduce_mut_callback_with(move |state, about| state.chosen = Some((about, wish))),
+        on_about: dispatch.reduce_mut_callback_with(move |state, about| state.chosen = Some((about, lesson_request))),
         on_where: context.callback(|context, key| context.open_view(Destination::Key(key))),
     })
 }
 
 /// The data and callbacks from which the panel *Read* is rendered.
-struct Shown {
+struct ReadPanelModel {
     /// Whether the group has only real clients as consumers.
     is_real_group: bool,
     /// The last records in processing order.
@@ -69,7 +69,7 @@ struct Shown {
 }
 
 /// Renders the last processed records.
-fn view(shown: &Shown) -> Html {
+fn view(shown: &ReadPanelModel) -> Html {
     if shown.is_real_group {
         let lead = "No broker knows what a real client has processed. Flow shows what it has fetched.";
         return html! { <div class="panel-body reading"><p class="panel-lead">{ lead }</p></div> };
@@ -82,7 +82,7 @@ fn view(shown: &Shown) -> Html {
                 <Metric name="Out of order" value={shown.late} mono=true warns={shown.late > 0} value_id="late-count" />
             </dl>
             { lag_table(&shown.drains) }
-            { narrow(shown) }
+            { key_filter(shown) }
             if shown.rows.is_empty() {
                 <p class="empty">{ "No records read yet. Press Play." }</p>
             } else {
@@ -94,7 +94,7 @@ fn view(shown: &Shown) -> Html {
     }
 }
 
-fn narrow(shown: &Shown) -> Html {
+fn key_filter(shown: &ReadPanelModel) -> Html {
     let subjects = shown.subjects.clone();
     let on_change = shown.on_about.reform(move |event: Event| {
         let index: Option<usize> = event.target_unchecked_into::<HtmlSelectElement>().value().parse().ok();
@@ -111,7 +111,7 @@ fn narrow(shown: &Shown) -> Html {
     }
 }
 
-fn row(row: &ReadRow, shown: &Shown) -> Html {
+fn row(row: &ReadRow, shown: &ReadPanelModel) -> Html {
     let with_subject = shown.about.is_none();
     let key = row.subject.clone();
     let on_where = shown.on_where.reform(move |_| key.clone());

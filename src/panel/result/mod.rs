@@ -4,7 +4,7 @@ use super::events::show_causes_by_id;
 use super::search_settings;
 use crate::components::button::button;
 use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
-use crate::components::icon::{Icon, sign};
+use crate::components::icon::{Icon, icon_svg};
 use crate::components::record_chip::RecordChip;
 use crate::context::{Pace, PageState, RunContext, use_run};
 use partitura_engine::base::{EventId, Micros};
@@ -57,10 +57,10 @@ pub(super) fn ResultPanel() -> Html {
             group: Some(focus.group().name().to_owned()),
         }
     });
-    view(&Shown {
+    view(&ResultPanelModel {
         on_settings: context
             .callback(move |context, ()| search_settings(context, selection.clone().unwrap_or_default())),
-        behind: bottleneck
+        bottleneck: bottleneck
             .as_ref()
             .map(|found| (found.headline(run), found.cause.advice())),
         has_growing_lag: bottleneck
@@ -112,9 +112,9 @@ pub(super) fn try_with(context: &RunContext, trial: Trial) {
 }
 
 /// The data and callbacks from which the panel *Result* is rendered.
-struct Shown {
+struct ResultPanelModel {
     /// The headline of the design's bottleneck and the advice for it, if there is one.
-    behind: Option<(String, &'static str)>,
+    bottleneck: Option<(String, &'static str)>,
     /// Whether the bottleneck is a growing lag of the shown group.
     has_growing_lag: bool,
     /// The current virtual time.
@@ -152,7 +152,7 @@ struct Shown {
 }
 
 /// Renders the ledger.
-fn view(props: &Shown) -> Html {
+fn view(props: &ResultPanelModel) -> Html {
     let lines = || LINES.iter().zip(props.metrics);
     let opened = lines().find(|(line, _)| line.column.is_some() && line.column == props.open);
     let rows: Vec<_> = lines()
@@ -171,7 +171,7 @@ fn view(props: &Shown) -> Html {
     };
     html! {
         <div class="panel-body ledger" data-testid="ledger">
-            if let Some((headline, advice)) = &props.behind {
+            if let Some((headline, advice)) = &props.bottleneck {
                 <div class="setting-note behind" data-testid="behind">
                     <p><b>{ headline }{ ". " }</b>{ *advice }</p>
                     { button("quiet", "behind-settings").on(props.on_settings.reform(drop)).text("Open its settings") }
@@ -179,14 +179,14 @@ fn view(props: &Shown) -> Html {
                 { trials.clone() }
             }
             <DataTable ruled=true {class} head={head(props)} {rows} />
-            if props.behind.is_none() { { trials } }
+            if props.bottleneck.is_none() { { trials } }
             { merged(&props.merged) }
             if let Some((line, all)) = opened { { list(props, line.name, all) } }
         </div>
     }
 }
 
-fn head(props: &Shown) -> Vec<TableCell> {
+fn head(props: &ResultPanelModel) -> Vec<TableCell> {
     let Some((kept, trial)) = &props.kept else {
         return headings(["Records", "so far"]);
     };
@@ -204,7 +204,7 @@ fn head(props: &Shown) -> Vec<TableCell> {
     ]
 }
 
-fn row(props: &Shown, index: usize, line: &'static ResultLine, now: u64) -> TableRow {
+fn row(props: &ResultPanelModel, index: usize, line: &'static ResultLine, now: u64) -> TableRow {
     let id = format!("ledger-{}", line.measure.name);
     let count = match line.column {
         Some(column) => {
@@ -316,7 +316,7 @@ fn Trials(props: &TrialProps) -> Html {
             </label>
             if !about.is_empty() { <p>{ about }</p> }
             <button type="button" class="quiet" data-testid="try" onclick={on_try}>
-                { sign(Icon::Replay) }{ "Run again" }
+                { icon_svg(Icon::Replay) }{ "Run again" }
             </button>
             <button
                 type="button"
@@ -325,13 +325,13 @@ fn Trials(props: &TrialProps) -> Html {
                 data-testid="try-beside"
                 onclick={on_beside}
             >
-                { sign(Icon::Beside) }{ "Compare both" }
+                { icon_svg(Icon::Beside) }{ "Compare both" }
             </button>
         </div>
     }
 }
 
-fn list(props: &Shown, name: &'static str, all: u64) -> Html {
+fn list(props: &ResultPanelModel, name: &'static str, all: u64) -> Html {
     let more = all.saturating_sub(props.rows.len() as u64);
     let none = if all == 0 {
         "No records."

@@ -7,7 +7,7 @@ mod search;
 mod send;
 
 use crate::components::button::button;
-use crate::components::icon::{Icon, sign};
+use crate::components::icon::{Icon, icon_svg};
 use crate::components::topics;
 use crate::context::{Pace, PanelTab, RunContext, use_run};
 use own_keys::OwnKeys;
@@ -155,7 +155,7 @@ fn SettingsList(props: &SettingsListProps) -> Html {
     use_effect_with((props.pointed.clone(), *everything), {
         let everything = everything.clone();
         move |(pointed, shown)| {
-            if !pointed.is_empty() && !bring_near() && !*shown {
+            if !pointed.is_empty() && !scroll_to_pointed() && !*shown {
                 everything.set(true);
             }
         }
@@ -195,7 +195,7 @@ fn SettingsList(props: &SettingsListProps) -> Html {
     });
     html! {
         <div class="panel-body settings" data-testid="settings">
-            if props.values.changes > 0 { { yours(props) } }
+            if props.values.changes > 0 { { change_summary(props) } }
             { search::field(&query, is_searching.then_some(found.len()), &on_query) }
             { topics::owners(&props.values) }
             { for props.values.notes.iter().map(|note| html! {
@@ -212,7 +212,7 @@ fn SettingsList(props: &SettingsListProps) -> Html {
                     <div class="setting-group" key="others">
                         <details open={*everything} ontoggle={on_toggle}>
                             <summary data-testid="all-settings">
-                                { sign(Icon::Chevron) }{ "All other settings" }
+                                { icon_svg(Icon::Chevron) }{ "All other settings" }
                             </summary>
                             if *everything {
                                 { for others.map(|(title, rest)| html! {
@@ -267,7 +267,7 @@ fn given(setting: &'static Setting, values: &Values) -> Html {
 
 /// A button that opens the system map, which is where topics are added.
 #[partitura_component::component]
-fn WayToBoard() -> Html {
+fn OpenBoardButton() -> Html {
     let context = use_run(Pace::Still);
     let open = button("quiet", "open-board").on(context.callback(|context, _| context.open_view(ViewId::System)));
     let is_there = context.read().layout.view == ViewId::System;
@@ -297,7 +297,7 @@ fn below(props: &SettingsListProps, below: Below, row: &dyn Fn(&'static Setting)
                 now(Setting::PARTITIONER_CLASS) == "default" && now(Setting::PARTITIONER_IGNORE_KEYS) != "true";
             html! { <SendForm {partitions} {hashes} on_act={props.on_intent.reform(Intent::Act)} /> }
         }
-        Below::Topics => html! { <WayToBoard /> },
+        Below::Topics => html! { <OpenBoardButton /> },
         Below::Seed => seed(props),
     }
 }
@@ -325,7 +325,7 @@ fn show(name: &str) -> bool {
 
 /// Scrolls only the panel, to the setting at which the current step points. Returns `false` if the
 /// setting is not on the page.
-fn bring_near() -> bool {
+fn scroll_to_pointed() -> bool {
     let Some(row) = gloo::utils::document()
         .query_selector(".panel-body .setting.pointed")
         .ok()
@@ -344,7 +344,7 @@ fn bring_near() -> bool {
     true
 }
 
-fn yours(props: &SettingsListProps) -> Html {
+fn change_summary(props: &SettingsListProps) -> Html {
     let changes = counted(props.values.changes as u64, "change");
     html! {
         <p class="yours">
@@ -387,7 +387,7 @@ fn seed(props: &SettingsListProps) -> Html {
             </div>
             <p class="setting-note">{ "The same seed gives the same run." }</p>
             <p class="setting-facts">
-                <span class="when">{ sign(Icon::Replay) }{ "replays up to now" }</span>
+                <span class="when">{ icon_svg(Icon::Replay) }{ "replays up to now" }</span>
                 <button type="button" onclick={set_to(next)}>{ "try another" }</button>
                 if values.seed != values.original_seed {
                     <button type="button" onclick={set_to(values.original_seed)}>

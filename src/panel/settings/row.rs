@@ -1,13 +1,13 @@
 //! The row of one setting: its name, its input controls, and details such as its range and default.
 
-use crate::components::icon::{Icon, sign};
+use crate::components::icon::{Icon, icon_svg};
 use crate::components::term::Term;
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{Setting, SettingKind};
 use partitura_format::shortened;
 use partitura_run::Side;
 use partitura_scene::compare::differs::Difference;
-use partitura_scene::panel::scale::{Scale, WAY};
+use partitura_scene::panel::scale::{MAX_POSITION, Scale};
 use partitura_scene::panel::setting_forms::{Forms, example_of, forms_of, index_of};
 use partitura_scene::panel::settings::Values;
 use std::rc::Rc;
@@ -49,7 +49,7 @@ pub struct SettingRow {
     /// The text in the field while it differs from the current value.
     draft: Option<String>,
     /// Whether the user has confirmed the draft.
-    meant: bool,
+    is_committed: bool,
     /// The setting's drop-down list, if it has one.
     select: NodeRef,
 }
@@ -61,7 +61,7 @@ impl Component for SettingRow {
     fn create(_ctx: &Context<Self>) -> Self {
         Self {
             draft: None,
-            meant: false,
+            is_committed: false,
             select: NodeRef::default(),
         }
     }
@@ -85,7 +85,7 @@ impl Component for SettingRow {
     fn changed(&mut self, ctx: &Context<Self>, old: &SettingRowProps) -> bool {
         let props = ctx.props();
         let other_applied = props.values.now != old.values.now || props.values.seed != old.values.seed;
-        if props.value != old.value || (self.meant && other_applied) {
+        if props.value != old.value || (self.is_committed && other_applied) {
             self.draft = None;
         }
         true
@@ -96,14 +96,14 @@ impl Component for SettingRow {
         match msg {
             SettingRowMsg::Draft(text) => {
                 self.draft = Some(text);
-                self.meant = false;
+                self.is_committed = false;
             }
             SettingRowMsg::Commit(text) if props.setting.canonical(&text).is_ok_and(|text| text == props.value) => {
                 self.draft = None;
             }
             SettingRowMsg::Commit(text) => {
                 self.draft = Some(text.clone());
-                self.meant = true;
+                self.is_committed = true;
                 if props.setting.canonical(&text).is_ok() {
                     props.on_set.emit((props.setting, text));
                 }
@@ -274,12 +274,12 @@ impl SettingRow {
             <input
                 type="range"
                 min="0"
-                max={WAY.to_string()}
+                max={MAX_POSITION.to_string()}
                 step={scale.step().to_string()}
                 value={at.to_string()}
                 aria-label={ctx.props().setting.label()}
                 aria-valuetext={write(value)}
-                style={format!("--at: {:.1}%", f64::from(at) * 100.0 / f64::from(WAY))}
+                style={format!("--at: {:.1}%", f64::from(at) * 100.0 / f64::from(MAX_POSITION))}
                 oninput={link.callback(move |event: InputEvent| SettingRowMsg::Draft(slider_value(&event.target_unchecked_into())))}
                 onchange={link.callback(move |event: Event| SettingRowMsg::Commit(slider_value(&event.target_unchecked_into())))}
             />
@@ -424,7 +424,7 @@ fn facts(props: &SettingRowProps) -> Html {
     let reset = props.on_set.reform(move |_| (setting, original.clone()));
     html! {
         <p class="setting-facts">
-            <span class={if setting.is_live() { "when live" } else { "when" }}>{ sign(icon) }{ when }</span>
+            <span class={if setting.is_live() { "when live" } else { "when" }}>{ icon_svg(icon) }{ when }</span>
             if matches!(setting.kind, SettingKind::Number { .. } | SettingKind::Millis { .. }) {
                 <span>{ setting.kind.allowed().replace(" to ", "–") }</span>
             }

@@ -18,15 +18,15 @@ use yewdux::Store;
 
 /// A cache of the last submission and its simulated runs, kept while the candidate watches one of them.
 #[derive(Default, PartialEq, Store)]
-struct Played(Option<(MockSubmission, Rc<MockRuns>)>);
+struct CachedRuns(Option<(MockSubmission, Rc<MockRuns>)>);
 
 async fn runs_of(context: RunContext, design: MockSubmission) -> Result<Rc<MockRuns>, String> {
-    let store = context.dispatch::<Played>();
+    let store = context.dispatch::<CachedRuns>();
     if let Some((_, runs)) = store.get().0.as_ref().filter(|(known, _)| *known == design) {
         return Ok(runs.clone());
     }
     let runs = Rc::new(worker::follow_up(design.clone()).await?);
-    store.set(Played(Some((design, runs.clone()))));
+    store.set(CachedRuns(Some((design, runs.clone()))));
     Ok(runs)
 }
 

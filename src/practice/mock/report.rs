@@ -3,7 +3,7 @@
 use super::diagram::Diagram;
 use crate::components::button::button;
 use crate::components::code_block::code_block;
-use crate::components::icon::{Icon, sign};
+use crate::components::icon::{Icon, icon_svg};
 use crate::context::{RunContext, article};
 use crate::practice::parts::prose;
 use crate::site::{heading, print_button};
@@ -93,7 +93,7 @@ fn line(ReportLine { title, mistake, .. }: &ReportLine) -> Html {
     };
     html! {
         <li class="demand" data-state={state}>
-            <i aria-hidden="true">{ sign(icon) }</i>
+            <i aria-hidden="true">{ icon_svg(icon) }</i>
             <span class="visually-hidden">{ word }</span>{ prose(title) }
             if let Some(mistake) = mistake { <p>{ prose(mistake) }</p> }
         </li>

@@ -2,18 +2,18 @@
 //!
 //! Frames are requested only while the run plays or something is still moving.
 
-use super::pen::Pen;
-use crate::browser::{now_ms, prefers_stillness};
+use super::pen::CanvasPen;
+use crate::browser::{now_ms, prefers_reduced_motion};
 use gloo::render::{AnimationFrame, request_animation_frame};
 use partitura_draw::{Motion, Sprites, Tile};
-use partitura_scene::drawing::{Drawing, UnderWay};
+use partitura_scene::drawing::{Drawing, MovingShapes};
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::HtmlCanvasElement;
 use yew::Callback;
 
 /// A callback that collects the dots and messages that are in flight in a drawing, at the current time of its run.
-pub(super) type FindUnderWay = Rc<dyn Fn(&Drawing, &mut UnderWay)>;
+pub(super) type FindUnderWay = Rc<dyn Fn(&Drawing, &mut MovingShapes)>;
 
 /// The animation state of one picture.
 #[derive(Default)]
@@ -22,12 +22,12 @@ pub(super) struct Animator {
     sprites: Sprites,
     drawing: Option<(Rc<Drawing>, FindUnderWay)>,
     /// The canvas pen, with the theme and the zoom that it was created for.
-    pen: Option<(Pen, [Option<String>; 2])>,
-    under_way: UnderWay,
+    pen: Option<(CanvasPen, [Option<String>; 2])>,
+    under_way: MovingShapes,
     jumps: (u64, u64),
     is_playing: bool,
     /// Whether the canvas keeps its last frame, because the run is seeking.
-    pub(super) is_held: bool,
+    pub(super) is_frozen: bool,
     /// Whether `prefers-reduced-motion` is set. If so, records are drawn at their destinations, and there are no dots.
     is_still: bool,
     /// Whether records are in flight, or may start to move.
@@ -49,13 +49,13 @@ impl Animator {
         is_playing: bool,
         jumps: (u64, u64),
     ) -> Rc<Drawing> {
-        (self.is_playing, self.is_still) = (is_playing, prefers_stillness());
+        (self.is_playing, self.is_still) = (is_playing, prefers_reduced_motion());
         let drawing = Rc::new(make(self.motion.at(now_ms(), self.is_still, is_playing)));
         if std::mem::replace(&mut self.jumps, jumps) != jumps || self.is_still {
             self.sprites.clear();
         }
         if !self.is_still {
-            drawing.lead(&mut self.sprites, is_playing);
+            drawing.update_sprites(&mut self.sprites, is_playing);
         }
         self.has_travellers = !self.is_still && (is_playing || self.sprites.is_moving());
         self.drawing = Some((drawing.clone(), source.clone()));
@@ -74,23 +74,23 @@ impl Animator {
         let root = gloo::utils::document_element();
         let made_for = ["data-theme", "style"].map(|name| root.get_attribute(name));
         if animator.pen.as_ref().is_none_or(|(_, old)| *old != made_for) {
-            animator.pen = Pen::new(canvas).map(|pen| (pen, made_for));
+            animator.pen = CanvasPen::new(canvas).map(|pen| (pen, made_for));
         }
         animator.is_fitted = false;
         // Some records have just changed between the canvas and the SVG.
         animator.draw();
         if animator.next_frame.is_none() && animator.is_busy() {
             animator.last_frame_ms = None;
-            animator.next_frame = Some(ask_for_frame(shared, redraw));
+            animator.next_frame = Some(request_frame(shared, redraw));
         }
     }
 
     fn is_busy(&self) -> bool {
-        !self.is_held && (self.has_travellers || self.motion.is_moving())
+        !self.is_frozen && (self.has_travellers || self.motion.is_moving())
     }
 
     fn draw(&mut self) {
-        let (Some((drawing, source)), Some((pen, _)), false) = (&self.drawing, &mut self.pen, self.is_held) else {
+        let (Some((drawing, source)), Some((pen, _)), false) = (&self.drawing, &mut self.pen, self.is_frozen) else {
             return;
         };
         self.under_way.clear();
@@ -115,7 +115,7 @@ impl Animator {
     }
 }
 
-fn ask_for_frame(shared: &Rc<RefCell<Animator>>, redraw: Callback<()>) -> AnimationFrame {
+fn request_frame(shared: &Rc<RefCell<Animator>>, redraw: Callback<()>) -> AnimationFrame {
     /// The largest time step of one frame. A hidden tab gets no frames, so its records would otherwise jump when it is
     /// shown again.
     const LONGEST_FRAME_MS: f64 = 100.0;
@@ -128,7 +128,7 @@ fn ask_for_frame(shared: &Rc<RefCell<Animator>>, redraw: Callback<()>) -> Animat
         animator.draw();
         let has_settled = animator.has_travellers && !animator.is_playing && !animator.sprites.is_moving();
         let is_due = has_settled || animator.motion.is_moving();
-        animator.next_frame = animator.is_busy().then(|| ask_for_frame(&shared, redraw.clone()));
+        animator.next_frame = animator.is_busy().then(|| request_frame(&shared, redraw.clone()));
         drop(animator);
         if is_due {
             redraw.emit(());

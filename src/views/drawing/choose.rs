@@ -1,9 +1,9 @@
 //! Handles a click on an element of a drawing.
 
+use super::hit_areas::PictureClick;
 use super::state::{PictureChoices, ShownDrawings};
-use super::things::Choice;
 use crate::board;
-use crate::context::{MenuOf, RunContext};
+use crate::context::{MenuKind, RunContext};
 use crate::panel::events::show_causes_by_id;
 use partitura_board::PartId;
 use partitura_draw::Rect;
@@ -13,7 +13,7 @@ use partitura_scene::target::Target;
 
 /// Handles a click in a picture. Inside a part of the design board, it opens that part's card, which links to the menu
 /// of the clicked element.
-pub(super) fn choose(context: &RunContext, side: Side, choice: Choice) {
+pub(super) fn choose(context: &RunContext, side: Side, choice: PictureClick) {
     // Most of the element must lie inside the part. So a region, which surrounds several parts, belongs to none.
     let is_inside = |(_, part): &&(PartId, Rect)| 2.0 * choice.rect.overlap_area(part) > choice.rect.w * choice.rect.h;
     let target = choice.click.target;
@@ -27,13 +27,13 @@ pub(super) fn choose(context: &RunContext, side: Side, choice: Choice) {
     board::choose_part(context, part, on_faults);
 }
 
-fn carry_out(context: &RunContext, side: Side, Choice { click, at, is_menu, .. }: Choice) {
+fn carry_out(context: &RunContext, side: Side, PictureClick { click, at, is_menu, .. }: PictureClick) {
     let (choices, palette) = (
         context.dispatch::<PictureChoices>(),
         context.shown(side).palette.clone(),
     );
     let is_presenting = context.read().layout.is_presenting;
-    let menu = |target| context.change(|page| page.layout.menu = Some((MenuOf::Thing(target), at)));
+    let menu = |target| context.change(|page| page.layout.menu = Some((MenuKind::Thing(target), at)));
     match (click.target, click.leads) {
         (Some(Target::Key(key)), _) => context.change(|page| {
             let key = Some((palette.text(key).to_owned(), KeyEncoding::Text));

@@ -11,7 +11,7 @@ use web_sys::js_sys::{Array, Object, Promise, Reflect, encode_uri_component};
 use web_sys::{ClipboardItem, HtmlCanvasElement, HtmlImageElement};
 
 /// Pixels of the PNG for each pixel of the page.
-const SHARPNESS: u32 = 2;
+const PIXEL_RATIO: u32 = 2;
 
 /// Returns an SVG file of the picture with its caption, in the page's theme. Two compared runs are side by side.
 pub fn svg(context: &RunContext) -> String {
@@ -57,8 +57,8 @@ async fn rasterised(svg: String) -> Result<JsValue, JsValue> {
     image.set_src(&format!("data:image/svg+xml,{}", encode_uri_component(&svg)));
     JsFuture::from(image.decode()).await?;
     let canvas: HtmlCanvasElement = gloo::utils::document().create_element("canvas")?.unchecked_into();
-    canvas.set_width(image.width() * SHARPNESS);
-    canvas.set_height(image.height() * SHARPNESS);
+    canvas.set_width(image.width() * PIXEL_RATIO);
+    canvas.set_height(image.height() * PIXEL_RATIO);
     let context = crate::browser::context_of(&canvas).ok_or("The browser has no canvas for the picture.")?;
     let (width, height) = (canvas.width().into(), canvas.height().into());
     context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)?;

@@ -3,10 +3,10 @@
 mod animator;
 mod choose;
 pub mod file;
+mod hit_areas;
 mod pen;
 mod picture;
 mod state;
-mod things;
 
 pub use picture::DrawnPicture;
 pub use state::{PictureChoices, use_choices};

@@ -14,7 +14,7 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, Path2d};
 const FONT_PX: f64 = 12.0;
 
 /// Draws shapes on a canvas, in the colours of one theme.
-pub(super) struct Pen {
+pub(super) struct CanvasPen {
     context: CanvasRenderingContext2d,
     /// A cache of the theme's colours. Each is read from the styles on first use.
     colours: ShortMap<Ink, String>,
@@ -25,7 +25,7 @@ pub(super) struct Pen {
     zoom: f64,
 }
 
-impl Pen {
+impl CanvasPen {
     pub(super) fn new(canvas: &HtmlCanvasElement) -> Option<Self> {
         let read = theme_values();
         Some(Self {
@@ -74,7 +74,7 @@ impl Pen {
 
     pub(super) fn shape(&mut self, shape: &Shape) {
         match shape {
-            Shape::Figure(outline, paint) => self.metric(outline, paint),
+            Shape::Painted(outline, paint) => self.fill_and_stroke(outline, paint),
             Shape::Text(label) => {
                 self.begin_text(label.ink, label.strong, label.align);
                 self.write(&label.text, (label.at.x, label.at.y), label.size);
@@ -112,7 +112,7 @@ impl Pen {
         self.context.restore();
     }
 
-    fn metric(&mut self, outline: &Outline, paint: &Paint) {
+    fn fill_and_stroke(&mut self, outline: &Outline, paint: &Paint) {
         let path = self.trace(outline);
         self.context.set_global_alpha(paint.opacity);
         if let Some(ink) = paint.fill {

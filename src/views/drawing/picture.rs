@@ -2,8 +2,8 @@
 
 use super::animator::{Animator, FindUnderWay};
 use super::choose::choose;
+use super::hit_areas::HitAreas;
 use super::state::{ShownDrawings, use_choices};
-use super::things::Things;
 use crate::board::{self, BoardMarks};
 use crate::browser::now_ms;
 use crate::components::shapes::Shapes;
@@ -57,7 +57,7 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
     });
     let page = context.read();
     let playback = &page.playback;
-    animator.borrow_mut().is_held = playback.is_seeking();
+    animator.borrow_mut().is_frozen = playback.is_seeking();
     use_unless_seeking(playback, || {
         let Some(view) = DrawnView::of(props.view) else {
             return Html::default();
@@ -91,7 +91,7 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
                 { svg(&drawing, &animator) }
                 <canvas ref={canvas} class="flights" aria-hidden="true" data-testid="flights" />
                 if !props.is_preview {
-                    <Things
+                    <HitAreas
                         drawing={drawing.clone()}
                         {is_playing}
                         on_choice={(*on_choice).clone()}

@@ -5,18 +5,18 @@ use super::drawing::{DrawnPicture, PictureChoices, use_choices};
 use crate::browser::under;
 use crate::components::button::{button, choice};
 use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
-use crate::components::icon::{Icon, sign};
+use crate::components::icon::{Icon, icon_svg};
 use crate::components::metric::Metric;
 use crate::components::size::use_size;
 use crate::components::symptom_badge::symptom_badge;
-use crate::context::{MenuOf, Pace, RunContext, use_run};
+use crate::context::{MenuKind, Pace, RunContext, use_run};
 use partitura_lesson::ViewId;
 use partitura_run::chart::{ChartLanes, ChartWindow};
 use partitura_run::intent::Intent;
 use partitura_scene::panel::result::Trial;
 use partitura_scene::target::Target;
-use partitura_scene::views::groups::described::{Printed, command};
-use partitura_scene::views::groups::head::{GroupMetric, Rival};
+use partitura_scene::views::groups::described::{DescribeTable, command};
+use partitura_scene::views::groups::head::{AssignorOption, GroupMetric};
 use partitura_scene::views::groups::scene::GroupsScene;
 use yew::{Callback, Html, MouseEvent, html, use_node_ref};
 
@@ -37,7 +37,7 @@ fn update(context: &RunContext, msg: Msg) {
         Msg::ShowGroup(group) => {
             context.change(|page| page.execute(Intent::Show(page.playback.run().with_group(group))));
         }
-        Msg::Menu(target, at) => context.change(|page| page.layout.menu = Some((MenuOf::Thing(target), at))),
+        Msg::Menu(target, at) => context.change(|page| page.layout.menu = Some((MenuKind::Thing(target), at))),
         Msg::Compare(trial) => context.compare(&trial),
         Msg::Copy(text) => context.copy(text),
     }
@@ -69,7 +69,7 @@ pub fn GroupsView(&ViewProps { side }: &ViewProps) -> Html {
                 { groups(scene, on) }
                 if !is_real { { metrics(&scene.metrics) } }
             </header>
-            if !is_real { { rivals(&scene.rivals, on) } }
+            if !is_real { { rivals(&scene.assignor_options, on) } }
             <section class="groups-chart">
                 if !is_real { { chart_choices(choices.chart, on) } }
                 <div class="gantt" ref={host} data-testid="gantt">{ picture.filter(|_| !is_real) }</div>
@@ -118,7 +118,7 @@ fn groups(scene: &GroupsScene, on: &Callback<Msg>) -> Html {
     };
     html! {
             <div class="groups-title">
-                <h2>{ name.html(html! { <><small>{ "Group" }</small>{ &scene.group }{ sign(Icon::Chevron) }</> }) }</h2>
+                <h2>{ name.html(html! { <><small>{ "Group" }</small>{ &scene.group }{ icon_svg(Icon::Chevron) }</> }) }</h2>
                 if scene.groups.len() > 1 {
                     <div class="choices" role="group" aria-label="Groups" data-screen-only="">
                         { for scene.groups.iter().map(group) }
@@ -145,13 +145,13 @@ fn metrics(metrics: &[GroupMetric]) -> Html {
 }
 
 /// Renders buttons that compare this run side by side with the same run under another assignor.
-fn rivals(all: &[Rival], on: &Callback<Msg>) -> Html {
-    let one = |rival: &Rival| {
+fn rivals(all: &[AssignorOption], on: &Callback<Msg>) -> Html {
+    let one = |rival: &AssignorOption| {
         let trial = rival.trial.clone();
         button("quiet", format!("groups-with-{}", rival.name))
             .title(rival.about)
-            .disabled(rival.is_now)
-            .current(rival.is_now.then_some("true"))
+            .disabled(rival.is_current)
+            .current(rival.is_current.then_some("true"))
             .on(on.reform(move |_| Msg::Compare(trial.clone())))
             .text(rival.name)
     };
@@ -177,7 +177,13 @@ fn tables(scene: &GroupsScene, on: &Callback<Msg>) -> Html {
 }
 
 /// Renders the output of a Kafka tool as a table, below the command that prints it.
-fn table(command: String, id: &'static str, printed: &Printed, lags: Option<&Vec<String>>, on: &Callback<Msg>) -> Html {
+fn table(
+    command: String,
+    id: &'static str,
+    printed: &DescribeTable,
+    lags: Option<&Vec<String>>,
+    on: &Callback<Msg>,
+) -> Html {
     let copied = printed.clone();
     let copy = button("quiet", format!("groups-copy-{id}"))
         .screen_only()

@@ -2,7 +2,7 @@
 //! agree.
 
 use super::explorer::{Explorer, ExplorerMsg};
-use crate::components::icon::{Icon, sign};
+use crate::components::icon::{Icon, icon_svg};
 use partitura_keys::consumer_groups::{self, by_assignor};
 use partitura_keys::{ClientCompatibility, about_sometimes, by_language, one_topic};
 use partitura_scene::views::keys::clients::{self, ClientPartitionRow, ClientRow};
@@ -20,7 +20,7 @@ impl Explorer {
             <section class="keys-clients" aria-label="The same key in every client" data-testid="keys-clients">
                 <h2 class="keys-title">{ "The same key in every client" }</h2>
                 <p class={if warns { "keys-verdict warns" } else { "keys-verdict" }} data-testid="keys-verdict">
-                    if warns { { sign(Icon::Alert) } }
+                    if warns { { icon_svg(Icon::Alert) } }
                     <span>{ verdict }</span>
                 </p>
                 if let Some(apart) = &self.apart { <p class="keys-said">{ apart }</p> }
@@ -49,10 +49,10 @@ fn partition_row(row: &ClientPartitionRow, is_open: bool) -> Html {
     html! {
         <details key={row.partition.clone()} {class} open={is_open}>
             <summary>
-                { sign(Icon::Chevron) }
+                { icon_svg(Icon::Chevron) }
                 <b class="mono">{ &row.partition }</b>
                 <span>
-                    { &row.who }
+                    { &row.client_names }
                     if row.is_javas { <small>{ "where Java’s client puts it" }</small> }
                 </span>
             </summary>
@@ -87,7 +87,7 @@ fn one_topic_part(n: u32) -> Html {
     };
     html! {
         <details class="keys-agree" data-testid="keys-one-topic">
-            <summary>{ sign(Icon::Chevron) }{ "Clients that can write to one topic" }</summary>
+            <summary>{ icon_svg(Icon::Chevron) }{ "Clients that can write to one topic" }</summary>
             <p>{ format!("By default, with {n} partitions, the clients in one line agree about every key:") }</p>
             <dl>{ for compatible_groups.iter().map(|circle| html! {
                 <><dt>{ circle.hash.name() }</dt><dd>{ by_language(&circle.clients) }</dd></>
@@ -110,7 +110,7 @@ fn one_group_part() -> Html {
         .filter_map(|member| Some((member.name, member.refused?)));
     html! {
         <details class="keys-agree" data-testid="keys-one-group">
-            <summary>{ sign(Icon::Chevron) }{ "Clients that can share a group" }</summary>
+            <summary>{ icon_svg(Icon::Chevron) }{ "Clients that can share a group" }</summary>
             <p>{ consumer_groups::ABOUT_REFUSAL }</p>
             <dl>{ for by_assignor().into_iter().map(|(assignor, members)| {
                 let names: Vec<&str> = members.iter().map(|member| member.name).collect();

@@ -1,6 +1,6 @@
 //! The state of the *Keys* view: the typed key, the user's imported data, and the metrics.
 
-use super::feed::{Feed, FeedUpdate, LayoutChoice, RowSource};
+use super::feed::{ImportTask, ImportUpdate, LayoutChoice, RowSource};
 use crate::components::never_empty;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
@@ -10,7 +10,7 @@ use partitura_keys::{
 };
 use partitura_run::intent::Intent;
 use partitura_scene::palette::mark_of_rank;
-use partitura_scene::views::keys::change::{PartitionCountChange, change, way};
+use partitura_scene::views::keys::change::{PartitionCountChange, change, partitions_before_and_after};
 use partitura_scene::views::keys::metrics::{LoadMetrics, metrics};
 use partitura_scene::views::keys::run_load::RunLoad;
 use partitura_scene::views::keys::{MAX_PARTITIONS, use_own};
@@ -51,7 +51,7 @@ pub enum ExplorerMsg {
     File(web_sys::File),
     /// Parses the data again with another layout.
     Read(LayoutChoice),
-    FeedUpdate(FeedUpdate),
+    FeedUpdate(ImportUpdate),
     /// A message about wrong input.
     Problem(String),
     /// Cancels the import in progress.
@@ -64,11 +64,11 @@ pub enum ExplorerMsg {
     Play,
 }
 
-pub(super) struct Own {
+pub(super) struct ImportedData {
     pub(super) import: Import,
     pub(super) layout: Layout,
     /// Sentences that explain the effects of using these keys in a run.
-    pub(super) told: Vec<String>,
+    pub(super) effects: Vec<String>,
     /// Sentences about which clients wrote the data.
     pub(super) writers: Vec<String>,
     /// The partition count and the partitioner inferred from the data.
@@ -77,11 +77,11 @@ pub(super) struct Own {
     pub(super) partitioner: Partitioner,
 }
 
-impl Own {
+impl ImportedData {
     fn new(import: Import, layout: Layout, chosen: Option<ClientHash>) -> Self {
         let placed = placed(&import.keys, &import.key_partitions, None);
         let mut own = Self {
-            told: Vec::new(),
+            effects: Vec::new(),
             writers: use_own::writers(&import, placed.as_ref()),
             partitioner: Partitioner::new(chosen, placed.as_ref()),
             placed,
@@ -95,16 +95,16 @@ impl Own {
     fn choose(&mut self, chosen: Option<ClientHash>) {
         self.partitioner = Partitioner::new(chosen, self.placed.as_ref());
         self.import.keys.set_partitioner(self.partitioner.hash);
-        self.told = use_own::told(&self.import);
+        self.effects = use_own::describe_workload(&self.import);
     }
 
     fn partitions(&self) -> Option<u32> {
         self.placed.as_ref().map(|placed| placed.partitions)
     }
 
-    /// Returns the partitions recorded in the file, if the bars should show those for `n` partitions; `None` if the
-    /// bars are computed. If no partitioner explains the file, a higher `n` only adds empty partitions, because
-    /// computed bars would hide the hot one.
+    /// Returns the partitions recorded in the file, if the bars should show those for `partition_count` partitions;
+    /// `None` if the bars are computed. If no partitioner explains the file, a higher `partition_count` only adds empty
+    /// partitions, because computed bars would hide the hot one.
     fn in_file(&self, n: u32) -> Option<&KeyPartitions> {
         let partitions = &self.import.key_partitions;
         let is_shown = match self.partitioner.source {
@@ -130,8 +130,8 @@ pub struct Explorer {
     pub(super) is_own: bool,
     pub(super) origin: Option<(RowSource, String)>,
     pub(super) guess: Option<Guess>,
-    pub(super) own: Option<Own>,
-    pub(super) reading: Option<Feed>,
+    pub(super) own: Option<ImportedData>,
+    pub(super) reading: Option<ImportTask>,
     pub(super) progress: (u64, u64, u64),
     pub(super) problem: Option<String>,
     pub(super) metrics: Rc<LoadMetrics>,
@@ -141,25 +141,27 @@ pub struct Explorer {
 }
 
 impl Explorer {
-    pub(super) fn n(&self, props: &ExplorerProps) -> u32 {
+    pub(super) fn partition_count(&self, props: &ExplorerProps) -> u32 {
         self.partitions
-            .unwrap_or_else(|| self.given(props))
+            .unwrap_or_else(|| self.default_partition_count(props))
             .clamp(1, MAX_PARTITIONS)
     }
 
     /// Returns the partition count of the imported data if it is shown and has one, or else that of the run.
-    pub(super) fn given(&self, props: &ExplorerProps) -> u32 {
-        let of_file = self.shown_own().and_then(Own::partitions);
+    pub(super) fn default_partition_count(&self, props: &ExplorerProps) -> u32 {
+        let of_file = self.shown_own().and_then(ImportedData::partitions);
         of_file.unwrap_or(props.run.partitions)
     }
 
     /// Returns the target partition count of the what-if change. The default is twice the current count.
-    pub(super) fn m(&self, props: &ExplorerProps) -> u32 {
-        self.to.unwrap_or(self.n(props) * 2).clamp(1, 2 * MAX_PARTITIONS)
+    pub(super) fn target_partition_count(&self, props: &ExplorerProps) -> u32 {
+        self.to
+            .unwrap_or(self.partition_count(props) * 2)
+            .clamp(1, 2 * MAX_PARTITIONS)
     }
 
     /// The person's own data, if they are shown.
-    fn shown_own(&self) -> Option<&Own> {
+    fn shown_own(&self) -> Option<&ImportedData> {
         self.own.as_ref().filter(|_| self.is_own)
     }
 
@@ -167,7 +169,7 @@ impl Explorer {
     pub(super) fn about_bars(&self, props: &ExplorerProps) -> String {
         match self.shown_own().filter(|_| self.has_metrics()) {
             None => "The keys of this run.".to_owned(),
-            Some(own) if own.in_file(self.n(props)).is_some() => {
+            Some(own) if own.in_file(self.partition_count(props)).is_some() => {
                 "Your data, in the partitions that the file names.".to_owned()
             }
             Some(own) => format!("Your data. {}", own.partitioner.sentence(&own.import.keys)),
@@ -176,8 +178,8 @@ impl Explorer {
 
     /// Returns the partition of the typed key before and after a change from `from` to `to` partitions. `None` if the
     /// key is not valid in its encoding, or if the partitioner treats it as no key.
-    pub(super) fn way(&self, props: &ExplorerProps, from: u32, to: u32) -> Option<(u32, u32)> {
-        way(&self.bytes().ok()?, self.keys(props).partitioner(), from, to)
+    pub(super) fn key_move(&self, props: &ExplorerProps, from: u32, to: u32) -> Option<(u32, u32)> {
+        partitions_before_and_after(&self.bytes().ok()?, self.keys(props).partitioner(), from, to)
     }
 
     /// Returns the user's imported keys if they are selected and loaded, or else the run's keys.
@@ -192,7 +194,7 @@ impl Explorer {
         if !props.open {
             return;
         }
-        let (n, m) = (self.n(props), self.m(props));
+        let (n, m) = (self.partition_count(props), self.target_partition_count(props));
         let is_own = self.is_own && self.own.is_some();
         let tile = |at: KeyIndex, rank: usize| {
             let of_run = || props.run.tiles.get(at as usize).cloned();
@@ -201,7 +203,7 @@ impl Explorer {
         let keys = self.keys(props);
         let in_file = self.shown_own().and_then(|own| own.in_file(n));
         let (metrics, change) = (metrics(keys, in_file, n, &tile), change(keys, n, m, &tile));
-        self.apart = partitura_scene::views::keys::clients::apart(keys, n);
+        self.apart = partitura_scene::views::keys::clients::disagreement_text(keys, n);
         (self.metrics, self.change) = (Rc::new(metrics), Rc::new(change));
     }
 
@@ -209,22 +211,22 @@ impl Explorer {
         let Some((origin, _)) = &self.origin else { return };
         (self.problem, self.progress, self.is_own) = (None, (0, 0, 0), true);
         let on_fed = ctx.link().callback(ExplorerMsg::FeedUpdate);
-        self.reading = Some(Feed::start(origin.clone(), how, on_fed));
+        self.reading = Some(ImportTask::start(origin.clone(), how, on_fed));
     }
 
-    fn fed(&mut self, fed: FeedUpdate) {
+    fn fed(&mut self, fed: ImportUpdate) {
         match fed {
-            FeedUpdate::Progress(done, whole, rows) => self.progress = (done, whole, rows),
-            FeedUpdate::Failed(problem) => {
+            ImportUpdate::Progress(done, whole, rows) => self.progress = (done, whole, rows),
+            ImportUpdate::Failed(problem) => {
                 (self.reading, self.own, self.guess) = (None, None, None);
                 self.problem = Some(problem);
             }
-            FeedUpdate::Done(done) => {
+            ImportUpdate::Done(done) => {
                 let (import, layout, guess) = *done;
                 self.reading = None;
                 self.guess = guess.or(self.guess.take());
                 self.problem = use_own::problem(&import, &layout);
-                self.own = Some(Own::new(import, layout, self.partitioner));
+                self.own = Some(ImportedData::new(import, layout, self.partitioner));
             }
         }
     }
@@ -282,9 +284,12 @@ impl Component for Explorer {
                 return true;
             }
             ExplorerMsg::Partitions(n) => {
-                self.partitions = Some(n.clamp(1, MAX_PARTITIONS)).filter(|n| *n != self.given(props));
+                self.partitions =
+                    Some(n.clamp(1, MAX_PARTITIONS)).filter(|n| *n != self.default_partition_count(props));
             }
-            ExplorerMsg::AsInRun => self.partitions = Some(props.run.partitions).filter(|n| *n != self.given(props)),
+            ExplorerMsg::AsInRun => {
+                self.partitions = Some(props.run.partitions).filter(|n| *n != self.default_partition_count(props))
+            }
             ExplorerMsg::To(m) => self.to = Some(m.clamp(1, 2 * MAX_PARTITIONS)),
             ExplorerMsg::Own(is_own) => self.is_own = is_own,
             ExplorerMsg::Partitioner(chosen) => {
@@ -309,7 +314,7 @@ impl Component for Explorer {
                 self.read_keys(ctx, LayoutChoice::Guess);
             }
             ExplorerMsg::Read(how) => self.read_keys(ctx, how),
-            ExplorerMsg::FeedUpdate(fed @ FeedUpdate::Progress(..)) => {
+            ExplorerMsg::FeedUpdate(fed @ ImportUpdate::Progress(..)) => {
                 self.fed(fed);
                 return props.open;
             }
@@ -328,7 +333,7 @@ impl Component for Explorer {
                 return false;
             }
             ExplorerMsg::Play => {
-                let to = self.m(props) as u16;
+                let to = self.target_partition_count(props) as u16;
                 props.on_play.emit(Intent::Act(Command::AddPartitions(to)));
                 return false;
             }
@@ -350,9 +355,9 @@ impl Component for Explorer {
                 ondragover={over}
                 ondrop={ctx.link().batch_callback(|event: DragEvent| dropped(&event))}
             >
-                { self.one(ctx) }
+                { self.key_panel(ctx) }
                 { self.middle(ctx) }
-                { self.load(ctx) }
+                { self.load_panel(ctx) }
             </div>
         }
     }

@@ -51,7 +51,7 @@ impl LayoutChoice {
 }
 
 /// The progress or the result of reading the rows.
-pub enum FeedUpdate {
+pub enum ImportUpdate {
     /// The bytes read, the total bytes, and the rows read.
     Progress(u64, u64, u64),
     /// The import has finished. The guess is `None` if the layout was given.
@@ -60,14 +60,14 @@ pub enum FeedUpdate {
 }
 
 /// A handle to an import in progress. Dropping it cancels the import.
-pub(super) struct Feed {
+pub(super) struct ImportTask {
     wanted: Rc<Cell<bool>>,
 }
 
 /// How long the import runs before it yields to the browser, in milliseconds.
 const SLICE_MS: f64 = 7.0;
 /// How often progress is reported, in milliseconds. Each time, the view is drawn again.
-const TOLD_EVERY_MS: f64 = 60.0;
+const PROGRESS_INTERVAL_MS: f64 = 60.0;
 /// The number of bytes parsed between two checks of the clock.
 const PIECE_BYTES: usize = 64 << 10;
 /// Bytes that are read from the disk at a time.
@@ -77,7 +77,7 @@ const START_BYTES: usize = 64 << 10;
 /// The maximum size of an imported file.
 pub(super) const MAX_BYTES: u64 = 1 << 30;
 
-impl Drop for Feed {
+impl Drop for ImportTask {
     fn drop(&mut self) {
         self.wanted.set(false);
     }
@@ -108,14 +108,14 @@ impl RowSource {
     }
 }
 
-impl Feed {
-    pub(super) fn start(origin: RowSource, how: LayoutChoice, on_fed: Callback<FeedUpdate>) -> Self {
+impl ImportTask {
+    pub(super) fn start(origin: RowSource, how: LayoutChoice, on_fed: Callback<ImportUpdate>) -> Self {
         let wanted = Rc::new(Cell::new(true));
         let still = wanted.clone();
         spawn_local(async move {
             let fed = import_rows(&origin, how, &still, &on_fed).await;
             if still.get() {
-                on_fed.emit(fed.unwrap_or_else(FeedUpdate::Failed));
+                on_fed.emit(fed.unwrap_or_else(ImportUpdate::Failed));
             }
         });
         Self { wanted }
@@ -126,8 +126,8 @@ async fn import_rows(
     origin: &RowSource,
     how: LayoutChoice,
     still: &Cell<bool>,
-    on_fed: &Callback<FeedUpdate>,
-) -> Result<FeedUpdate, String> {
+    on_fed: &Callback<ImportUpdate>,
+) -> Result<ImportUpdate, String> {
     let whole = origin.len();
     if whole > MAX_BYTES {
         return Err("The file is larger than 1 GB, which is the limit.".to_owned());
@@ -146,9 +146,9 @@ async fn import_rows(
         for piece in chunk.chunks(PIECE_BYTES) {
             let progress = importer.push(piece);
             if now() - since > SLICE_MS {
-                if now() - told > TOLD_EVERY_MS {
+                if now() - told > PROGRESS_INTERVAL_MS {
                     told = now();
-                    on_fed.emit(FeedUpdate::Progress(progress.bytes, whole, progress.rows));
+                    on_fed.emit(ImportUpdate::Progress(progress.bytes, whole, progress.rows));
                 }
                 // Let the browser render frames and handle input.
                 sleep(Duration::ZERO).await;
@@ -165,5 +165,5 @@ async fn import_rows(
         chunk = origin.chunk(from).await?;
         since = now();
     }
-    Ok(FeedUpdate::Done(Box::new((importer.finish(), layout, guess))))
+    Ok(ImportUpdate::Done(Box::new((importer.finish(), layout, guess))))
 }

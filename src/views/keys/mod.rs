@@ -15,7 +15,7 @@ use partitura_keys::KeyEncoding;
 use partitura_lesson::ViewId;
 use partitura_run::intent::Intent;
 use partitura_run::{Plan, Run, Side};
-use partitura_scene::views::keys::run_load::{MadeFor, RunLoad};
+use partitura_scene::views::keys::run_load::{RunLoad, RunLoadKey};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -29,8 +29,8 @@ pub fn KeysView() -> Html {
     if is_open {
         let shown = context.shown(Side::Left);
         let partitions = shown.view.partitions.len() as u32;
-        let made_for = MadeFor::from_run(page.playback.run(), page.playback.run_number(), partitions);
-        if kept.as_ref().is_none_or(|load| load.made_for != made_for) {
+        let made_for = RunLoadKey::from_run(page.playback.run(), page.playback.run_number(), partitions);
+        if kept.as_ref().is_none_or(|load| load.cache_key != made_for) {
             *kept = Some(Rc::new(RunLoad::new(&shown.palette, made_for)));
         }
     }

@@ -3,7 +3,7 @@
 use super::explorer::{Explorer, ExplorerMsg};
 use super::own_keys::encoding_names;
 use crate::components::data_table::{DataTable, TableCell, TableRow};
-use crate::components::icon::{Icon, sign};
+use crate::components::icon::{Icon, icon_svg};
 use partitura_engine::base::murmur2::{murmur2, to_positive};
 use partitura_format::{counted, grouped, signed};
 use partitura_keys::{KeyEncoding, about_schema_id, schema_id};
@@ -22,8 +22,8 @@ impl Explorer {
     }
 
     /// Renders the left panel of the view, which traces one key to its partition.
-    pub(super) fn one(&self, ctx: &Context<Self>) -> Html {
-        let n = self.n(ctx.props());
+    pub(super) fn key_panel(&self, ctx: &Context<Self>) -> Html {
+        let n = self.partition_count(ctx.props());
         let typed = |event: InputEvent| ExplorerMsg::Key(event.target_unchecked_into::<HtmlInputElement>().value());
         html! {
             <section class="panel left keys-one" aria-label="One key">
@@ -49,7 +49,7 @@ impl Explorer {
                                 { self.hash_steps(&key, n) }
                                 <details class="keys-steps">
                                     <summary data-testid="keys-steps">
-                                        { sign(Icon::Chevron) }{ "Step by step" }
+                                        { icon_svg(Icon::Chevron) }{ "Step by step" }
                                     </summary>
                                     { table_of_steps(&key, n) }
                                 </details>
@@ -156,7 +156,7 @@ fn table_of_steps(key: &[u8], n: u32) -> Html {
                 .map(|title| TableRow::new([TableCell::heading(title).span(2)])),
         );
         rows.push(TableRow::new([
-            TableCell::new(step.what),
+            TableCell::new(step.operation),
             TableCell::new(step.value).class("mono"),
         ]));
     }

@@ -1,10 +1,10 @@
 //! The panel for the user's own data: its import, its layout options, and its errors.
 
-use super::explorer::{Explorer, ExplorerMsg, Own};
+use super::explorer::{Explorer, ExplorerMsg, ImportedData};
 use super::feed::{LayoutChoice, RowSource};
 use crate::components::button::button;
 use crate::components::data_table::{DataTable, TableCell, TableRow};
-use crate::components::icon::{Icon, sign};
+use crate::components::icon::{Icon, icon_svg};
 use partitura_format::{bytes_down, counted, grouped, shortened};
 use partitura_keys::{ClientHash, Field, FieldGuess, Format, KeyEncoding, Layout, Pattern};
 use partitura_scene::views::keys::use_own;
@@ -20,11 +20,11 @@ impl Explorer {
     pub(super) fn own_part(&self, ctx: &Context<Self>) -> Html {
         html! {
             <div class="keys-source">
-                { self.asking(ctx) }
+                { self.source_input(ctx) }
                 if self.reading.is_some() { { self.progress(ctx) } }
                 if let Some(problem) = &self.problem {
                     <p class="keys-verdict warns" role="alert" data-testid="keys-problem">
-                        { sign(Icon::Alert) }<span>{ problem }</span>
+                        { icon_svg(Icon::Alert) }<span>{ problem }</span>
                     </p>
                 }
                 if let Some(own) = &self.own {
@@ -37,7 +37,7 @@ impl Explorer {
         }
     }
 
-    fn asking(&self, ctx: &Context<Self>) -> Html {
+    fn source_input(&self, ctx: &Context<Self>) -> Html {
         let (name, text) = match &self.origin {
             Some((RowSource::Text(text), _)) if text.len() <= LONG => (None, &**text),
             Some((_, name)) => (Some(name.clone()), ""),
@@ -94,7 +94,7 @@ impl Explorer {
         }
     }
 
-    fn layout(&self, ctx: &Context<Self>, own: &Own) -> Html {
+    fn layout(&self, ctx: &Context<Self>, own: &ImportedData) -> Html {
         let layout = &own.layout;
         let fields: &[FieldGuess] = self.guess.as_ref().map_or(&[], |guess| &guess.fields);
         let format = format_index(&layout.format);
@@ -197,7 +197,7 @@ impl Explorer {
         }
     }
 
-    fn partitioner_choice(&self, ctx: &Context<Self>, own: &Own) -> Html {
+    fn partitioner_choice(&self, ctx: &Context<Self>, own: &ImportedData) -> Html {
         let on_change = ctx.link().callback(|event: Event| {
             let name = event.target_unchecked_into::<HtmlSelectElement>().value();
             ExplorerMsg::Partitioner(ClientHash::ALL.into_iter().find(|hash| hash.name() == name))
@@ -221,7 +221,7 @@ impl Explorer {
     }
 
     /// Renders what was assumed about the file's layout, with a button that switches to the alternative.
-    fn assumption(&self, ctx: &Context<Self>, own: &Own) -> Html {
+    fn assumption(&self, ctx: &Context<Self>, own: &ImportedData) -> Html {
         let Some(assumption) = self
             .guess
             .as_ref()
@@ -241,15 +241,15 @@ impl Explorer {
         }
     }
 
-    fn workload(&self, ctx: &Context<Self>, own: &Own) -> Html {
+    fn workload(&self, ctx: &Context<Self>, own: &ImportedData) -> Html {
         if own.import.keys.is_empty() {
             return Html::default();
         }
         html! {
             <div class="keys-use">
                 { button("strong", "keys-use").on(ctx.link().callback(|_| ExplorerMsg::Use))
-                    .html(html! { <>{ sign(Icon::Replay) }{ "Use these keys in the run" }</> }) }
-                <ul>{ for own.told.iter().map(|line| html! { <li>{ line }</li> }) }</ul>
+                    .html(html! { <>{ icon_svg(Icon::Replay) }{ "Use these keys in the run" }</> }) }
+                <ul>{ for own.effects.iter().map(|line| html! { <li>{ line }</li> }) }</ul>
             </div>
         }
     }
@@ -282,7 +282,7 @@ fn pasting(ctx: &Context<Explorer>, text: &str) -> Html {
     }
 }
 
-fn summary(own: &Own) -> Html {
+fn summary(own: &ImportedData) -> Html {
     let bad = &own.import.bad;
     let rows = bad.shown().iter().map(|row| {
         let line = TableCell::new(format!("line {}", grouped(row.line))).class("mono");
@@ -297,7 +297,7 @@ fn summary(own: &Own) -> Html {
             if bad.total() > 0 {
                 <details class="keys-bad" data-testid="keys-bad">
                     <summary>
-                        { sign(Icon::Chevron) }
+                        { icon_svg(Icon::Chevron) }
                         { counted(bad.total(), "bad row") }{ ", not counted" }
                     </summary>
                     <ul>

@@ -4,7 +4,7 @@ use super::explorer::{Explorer, ExplorerMsg};
 use super::symptom::RunSymptom;
 use crate::components::button::button;
 use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
-use crate::components::icon::{Icon, sign};
+use crate::components::icon::{Icon, icon_svg};
 use crate::components::metric::Metric;
 use crate::components::record_chip::RecordChip;
 use partitura_draw::KeyMark;
@@ -24,9 +24,9 @@ const SPACIOUS: usize = 16;
 impl Explorer {
     /// Renders the middle of the view: the load per partition, and the effect of changing the partition count.
     pub(super) fn middle(&self, ctx: &Context<Self>) -> Html {
-        let (props, n) = (ctx.props(), self.n(ctx.props()));
+        let (props, n) = (ctx.props(), self.partition_count(ctx.props()));
         let run = props.run.partitions;
-        let way = self.way(props, n, run.max(1));
+        let way = self.key_move(props, n, run.max(1));
         let (here, before) = way.unzip();
         let before = before.filter(|_| n != run).map(|before| (before, run));
         let set = ctx.link().callback(ExplorerMsg::Partitions);
@@ -160,7 +160,7 @@ fn row(index: u32, row: &PartitionLoad, key: &str, here: bool, was: Option<u32>,
 
 impl Explorer {
     /// Renders the right panel of the view: the source of the keys, and the skew metrics.
-    pub(super) fn load(&self, ctx: &Context<Self>) -> Html {
+    pub(super) fn load_panel(&self, ctx: &Context<Self>) -> Html {
         let link = ctx.link();
         let choice = |own: bool, title: &'static str, id: &'static str| {
             let choose = link.callback(move |_| ExplorerMsg::Own(own));
@@ -250,8 +250,12 @@ fn of_run(ctx: &Context<Explorer>) -> Html {
 impl Explorer {
     pub(super) fn changing(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
-        let (n, m, change) = (self.n(props), self.m(props), &self.change);
-        let way = match self.way(ctx.props(), n, m) {
+        let (n, m, change) = (
+            self.partition_count(props),
+            self.target_partition_count(props),
+            &self.change,
+        );
+        let way = match self.key_move(ctx.props(), n, m) {
             None => "–".to_owned(),
             Some((from, to)) if from == to => format!("stays in P{from}"),
             Some((from, to)) => format!("P{from} → P{to}"),
@@ -305,7 +309,7 @@ impl Explorer {
         html! {
             <p class="keys-do">
                 { button("strong", "keys-play").disabled(refused.is_some()).on(ctx.link().callback(|_| ExplorerMsg::Play))
-                    .html(html! { <>{ sign(Icon::Play) }{ "Add the partitions" }</> }) }
+                    .html(html! { <>{ icon_svg(Icon::Play) }{ "Add the partitions" }</> }) }
                 <span>{ refused.unwrap_or(effect) }</span>
             </p>
         }
@@ -318,7 +322,7 @@ pub(super) fn without_key() -> Html {
         html! {
             <li>
                 <a class="quiet" href={format!("#v1;scenario=no-key-at-all;{differs}")} data-testid={id}>
-                    { sign(Icon::Beside) }{ title }
+                    { icon_svg(Icon::Beside) }{ title }
                 </a>
                 <span>{ about }</span>
             </li>
@@ -358,7 +362,7 @@ fn moving(row: &MoveRow) -> Html {
             { tile(&row.tile, &row.text) }
             <span class="keys-name">{ &row.text }</span>
             <span class="mono">{ &row.share }</span>
-            <span class="mono keys-to">{ format!("P{} → P{}", row.way.0, row.way.1) }</span>
+            <span class="mono keys-to">{ format!("P{} → P{}", row.from_to.0, row.from_to.1) }</span>
         </li>
     }
 }

@@ -9,7 +9,7 @@ use partitura_engine::sim::Command;
 use partitura_lesson::ViewId;
 use partitura_run::intent::Intent;
 use partitura_scene::views::log::files::{HEADS, rows};
-use partitura_scene::views::log::writers::{Writer, writers};
+use partitura_scene::views::log::writers::{LogWriter, writers};
 use yew::prelude::*;
 
 #[partitura_component::component]
@@ -38,7 +38,7 @@ fn LogTools(&ViewProps { side }: &ViewProps) -> Html {
         let act = context.callback_of(side, move |context, _| context.execute(Intent::Act(command.clone())));
         button("quiet", "").on(act).text(text)
     };
-    let commands = |Writer { name, commands, .. }| {
+    let commands = |LogWriter { name, commands, .. }| {
         let id = format!("commands-{name}");
         html! { <p data-testid={id}><b>{ name }</b>{ for commands.into_iter().map(command) }</p> }
     };

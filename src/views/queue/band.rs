@@ -11,7 +11,7 @@ use partitura_engine::setup::Setting;
 use partitura_run::intent::Intent;
 use partitura_run::why::node;
 use partitura_scene::palette::RecordMark;
-use partitura_scene::views::queue::hand::{HANDS, Hand};
+use partitura_scene::views::queue::worker::{MAX_WORKERS, WorkerSummary};
 use yew::{Callback, Html, classes, html};
 
 /// Renders a band (a section of the view) with a title, a one-sentence explanation and its content.
@@ -57,20 +57,20 @@ pub(super) fn lane(id: &'static str, name: &'static str, count: u64, description
 }
 
 /// Renders the workers or consumers, each with its record and a button that changes its process state.
-pub(super) fn hands(of: &'static str, hands: &[Hand], on: &Callback<Intent>) -> Html {
+pub(super) fn workers(of: &'static str, hands: &[WorkerSummary], on: &Callback<Intent>) -> Html {
     html! {
         <ul class="q-hands" aria-label={of}>
-            { for hands.iter().take(HANDS).map(|one| hand(one, on)) }
-            if hands.len() > HANDS { <li class="band-note">{ "+" }{ hands.len() - HANDS }</li> }
+            { for hands.iter().take(MAX_WORKERS).map(|one| worker(one, on)) }
+            if hands.len() > MAX_WORKERS { <li class="band-note">{ "+" }{ hands.len() - MAX_WORKERS }</li> }
         </ul>
     }
 }
 
-fn hand(hand: &Hand, on: &Callback<Intent>) -> Html {
+fn worker(hand: &WorkerSummary, on: &Callback<Intent>) -> Html {
     let (name, state) = (hand.node.to_string(), hand.status.simple_label());
     let switch = hand.status.switch(hand.node);
     let label = format!("{} {}", switch.label, node(hand.node));
-    let has = hand.has.as_ref().map(|(tile, receives)| {
+    let has = hand.current.as_ref().map(|(tile, receives)| {
         let cell = cell(Some(tile), "", String::new(), times((*receives).into(), 2));
         html! { <span class="q-has" title={tile.name.label()}>{ cell }</span> }
     });
@@ -85,7 +85,7 @@ fn hand(hand: &Hand, on: &Callback<Intent>) -> Html {
 }
 
 /// Renders a note about a feature that this run does not use, with a button that adds it.
-pub(super) fn without(
+pub(super) fn missing_feature(
     message: &'static str,
     setting: &'static Setting,
     value: &'static str,

@@ -1,11 +1,11 @@
 //! Renders the bands of the share groups.
 
-use super::band::{band, cell, hands, more_partitions, times, without};
+use super::band::{band, cell, missing_feature, more_partitions, times, workers};
 use crate::views::mark_area::mark_area;
 use partitura_engine::setup::Setting;
 use partitura_format::grouped;
 use partitura_run::intent::Intent;
-use partitura_scene::views::queue::sharing::{ShareBand, ShareCell, ShareDoes, ShareRow};
+use partitura_scene::views::queue::sharing::{ShareBand, ShareCell, ShareCellState, ShareRow};
 use yew::{Callback, Html, html};
 
 const ABOUT: &str = "KIP-932: members share partitions, and acknowledge record by record.";
@@ -21,7 +21,7 @@ const LEGEND: [&str; 5] = [
 
 pub(super) fn shares(bands: &[ShareBand], points: bool, on: &Callback<Intent>) -> Html {
     if bands.is_empty() {
-        let content = without(
+        let content = missing_feature(
             "This run has no share group, Kafka’s own answer to a queue.",
             Setting::SHARE_GROUPS,
             "workers:3",
@@ -40,7 +40,7 @@ fn share(group: &ShareBand, points: bool, on: &Callback<Intent>) -> Html {
             { for group.rows.iter().map(row) }
             if group.rows.is_empty() { <p class="band-note">{ NOTHING_READ }</p> }
             { more_partitions(group.partitions - group.rows.len()) }
-            { hands("Members of the share group", &group.hands, on) }
+            { workers("Members of the share group", &group.members, on) }
             <p class="band-legend" aria-hidden="true">
                 { for LEGEND.map(|sign| html! { <span>{ sign }</span> }) }
             </p>
@@ -68,16 +68,16 @@ fn row(row: &ShareRow) -> Html {
 
 fn record(cell_of: &ShareCell, start: u64) -> Html {
     let is_start = cell_of.offset == start;
-    let (class, sign) = match cell_of.does {
-        ShareDoes::Passed => ("passed", "✓".to_owned()),
-        ShareDoes::Available if is_start => ("available at-start", String::new()),
-        ShareDoes::Available => ("available", String::new()),
-        ShareDoes::Acquired(member, _) => {
+    let (class, sign) = match cell_of.state {
+        ShareCellState::Passed => ("passed", "✓".to_owned()),
+        ShareCellState::Available if is_start => ("available at-start", String::new()),
+        ShareCellState::Available => ("available", String::new()),
+        ShareCellState::Acquired(member, _) => {
             let class = if is_start { "acquired at-start" } else { "acquired" };
             (class, format!("s{member}"))
         }
-        ShareDoes::Acknowledged => ("acknowledged", "✓".to_owned()),
-        ShareDoes::Archived => ("archived", "✕".to_owned()),
+        ShareCellState::Acknowledged => ("acknowledged", "✓".to_owned()),
+        ShareCellState::Archived => ("archived", "✕".to_owned()),
     };
     let below = html! { <>{ times(cell_of.delivered.into(), 2) }<small>{ sign }</small></> };
     cell(Some(&cell_of.tile), class, cell_of.description(), below)

@@ -1,6 +1,6 @@
 //! Renders the band of the topic.
 
-use super::band::{band, cell, hands, more_partitions, without};
+use super::band::{band, cell, missing_feature, more_partitions, workers};
 use crate::components::button::button;
 use crate::components::metric::Metric;
 use crate::components::symptom_badge::symptom_badge;
@@ -9,7 +9,7 @@ use partitura_engine::sim::Command;
 use partitura_format::grouped;
 use partitura_run::intent::Intent;
 use partitura_scene::views::queue::scene::QueueScene;
-use partitura_scene::views::queue::topic::{PartitionRow, Reach, TopicBand};
+use partitura_scene::views::queue::topic::{PartitionRow, QueueGroupProgress, TopicBand};
 use yew::{Callback, Html, html};
 
 /// Number of cells per partition in a narrow window. The style sheet has the same number.
@@ -22,7 +22,7 @@ pub(super) fn topic(scene: &QueueScene, on: &Callback<Intent>) -> Html {
             <span class="q-mark">{ symptom_badge(topic.marks.title.as_ref()) }</span>
             { for topic.rows.iter().map(|row| partition(row, topic)) }
             { more_partitions(topic.partitions - topic.rows.len()) }
-            { hands("Consumers of the shown group", &topic.hands, on) }
+            { workers("Consumers of the shown group", &topic.consumers, on) }
             { groups(scene, on) }
         </>
     };
@@ -63,7 +63,7 @@ fn partition(row: &PartitionRow, topic: &TopicBand) -> Html {
 
 /// Renders a group's progress in one partition: a solid line up to the committed offset, and a thin line up to the
 /// consumer's position.
-fn reach(reach: &Reach, group: &str, shown: usize) -> Html {
+fn reach(reach: &QueueGroupProgress, group: &str, shown: usize) -> Html {
     let ((committed, position), hidden) = (reach.cells, shown.saturating_sub(NARROW));
     let style = format!("--committed:{committed};--position:{position};--hidden:{hidden}");
     let mut title = format!("{group}: committed {}", grouped(reach.committed));
@@ -103,7 +103,7 @@ fn groups(scene: &QueueScene, on: &Callback<Intent>) -> Html {
                     <Metric name={format!("{group} processed")} value={*count} value_id={format!("group-{group}")} />
                 }) }
             </dl>
-            if one { { without("One group only. For a second one from the start:", Setting::MORE_GROUPS, "billing:3", on) } }
+            if one { { missing_feature("One group only. For a second one from the start:", Setting::MORE_GROUPS, "billing:3", on) } }
             { now }
         </div>
     }

@@ -1,17 +1,17 @@
 //! Renders the band of the work queue.
 
-use super::band::{band, cell, hands, lane, times, without};
+use super::band::{band, cell, lane, missing_feature, times, workers};
 use crate::components::metric::Metric;
 use partitura_engine::setup::Setting;
 use partitura_format::{grouped, seconds_down};
 use partitura_run::intent::Intent;
-use partitura_scene::views::queue::work::{Held, Queued, WorkBand};
+use partitura_scene::views::queue::work::{Queued, ReceivedQueueMessage, WorkBand};
 use yew::{Callback, Html, html};
 
 pub(super) fn work(queue: Option<&WorkBand>, on: &Callback<Intent>) -> Html {
     let content = match queue {
         Some(queue) => lanes(queue, on),
-        None => without("This run has no work queue.", Setting::QUEUE_WORKERS, "3", on),
+        None => missing_feature("This run has no work queue.", Setting::QUEUE_WORKERS, "3", on),
     };
     let about = "Each message goes to one worker, and is deleted when that worker acknowledges it.";
     band("work", "Work queue", about, content)
@@ -23,7 +23,7 @@ fn lanes(queue: &WorkBand, on: &Callback<Intent>) -> Html {
         more => html! { <span class="q-more tabular">{ "+" }{ grouped(more) }</span> },
     };
     let first = queue.next.first().map(|next| format!("next: {}", next.description()));
-    let held: Vec<String> = queue.held.iter().map(Held::description).collect();
+    let held: Vec<String> = queue.held.iter().map(ReceivedQueueMessage::description).collect();
     html! {
         <>
             { lane("ready", "waits", queue.ready, first.unwrap_or_default(), html! {
@@ -33,7 +33,7 @@ fn lanes(queue: &WorkBand, on: &Callback<Intent>) -> Html {
                 <>{ for queue.held.iter().map(in_flight) }{ more(queue.in_flight, queue.held.len()) }</>
             }) }
             <div class="q-foot">
-                { hands("Workers", &queue.hands, on) }
+                { workers("Workers", &queue.workers, on) }
                 { sums(queue) }
             </div>
             if !queue.dead.is_empty() {
@@ -76,7 +76,7 @@ fn queued(message: &Queued) -> Html {
     )
 }
 
-fn in_flight(held: &Held) -> Html {
+fn in_flight(held: &ReceivedQueueMessage) -> Html {
     let class = if held.stuck { "held stuck" } else { "held" };
     let left = format!("--left:{}%", held.left_percent);
     let below = html! {

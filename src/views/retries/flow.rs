@@ -2,12 +2,12 @@
 
 use super::{Msg, follow};
 use crate::components::button::button;
-use crate::components::icon::{Icon, sign};
+use crate::components::icon::{Icon, icon_svg};
 use crate::components::metric::{Metric, MetricForm};
 use crate::components::record_chip::RecordChip;
 use crate::components::symptom_badge::symptom_badge;
 use partitura_format::grouped;
-use partitura_scene::views::retries::flow::{Arrow, ColumnExit, ColumnKind, TopicColumn, Waiting};
+use partitura_scene::views::retries::flow::{Arrow, ColumnExit, ColumnKind, TopicColumn, WaitingRecord};
 use partitura_scene::views::retries::scene::RetriesScene;
 use yew::{Callback, Html, html};
 
@@ -77,7 +77,7 @@ fn column(one: &TopicColumn, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn cell(waiting: &Waiting, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
+fn cell(waiting: &WaitingRecord, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     let tile = &waiting.tile;
     let class = if waiting.is_due { "flow-cell due" } else { "flow-cell" };
     let cell = button(class, "")
@@ -96,7 +96,7 @@ fn end(column: &str, end: &ColumnExit) -> Html {
     let icon = if end.id == "redriven" { Icon::Replay } else { icon };
     html! {
         <li class={class}>
-            { sign(icon) }
+            { icon_svg(icon) }
             <Metric
                 form={MetricForm::ValueFirst}
                 value={end.count}

@@ -10,7 +10,7 @@ use partitura_engine::sim::Command;
 use partitura_format::clock_ms;
 use partitura_run::RecordName;
 use partitura_run::intent::Intent;
-use partitura_scene::views::retries::followed::{Followed, RecordEvent, RecordLocation};
+use partitura_scene::views::retries::followed::{FollowedRecord, RecordEvent, RecordLocation};
 use partitura_scene::views::retries::scene::RetriesScene;
 use yew::{Callback, Html, html};
 
@@ -29,7 +29,7 @@ pub(super) fn followed(scene: &RetriesScene, on: &Callback<Msg>) -> Html {
 }
 
 /// Renders a record's history across the topics. `followed` is `None` if the record has no history.
-pub(super) fn history(name: &RecordName, followed: Option<&Followed>, on: &Callback<Msg>) -> Html {
+pub(super) fn history(name: &RecordName, followed: Option<&FollowedRecord>, on: &Callback<Msg>) -> Html {
     let (chip, state) = followed
         .map(|followed| {
             let chip = html! { <RecordChip mark={followed.tile.key.clone()} round=true decorative=true /> };
@@ -59,7 +59,7 @@ pub(super) fn history(name: &RecordName, followed: Option<&Followed>, on: &Callb
     }
 }
 
-fn buttons(followed: Option<&Followed>, on: &Callback<Msg>) -> Html {
+fn buttons(followed: Option<&FollowedRecord>, on: &Callback<Msg>) -> Html {
     let redrive = followed.and_then(|followed| followed.dead_letter).map(|at| {
         button("quiet", "redrive-this")
             .screen_only()
@@ -101,7 +101,7 @@ fn line(line: &RecordEvent, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn headers(followed: &Followed) -> Html {
+fn headers(followed: &FollowedRecord) -> Html {
     if followed.headers.is_empty() {
         return Html::default();
     }

@@ -11,9 +11,9 @@ use partitura_format::{clock_ms, counted, grouped};
 use partitura_run::intent::Intent;
 use partitura_scene::palette::RecordMark;
 use partitura_scene::panel::result::Trial;
+use partitura_scene::views::retries::blocked::{BlockingRow, DeadLetterRow, SkippedRow};
 use partitura_scene::views::retries::cost::Cost;
 use partitura_scene::views::retries::scene::RetriesScene;
-use partitura_scene::views::retries::standing::{LetterRow, SkippedRow, StandRow};
 use yew::{Callback, Html, html};
 
 /// Renders the record at the start of a row, as a button that follows it.
@@ -32,7 +32,7 @@ fn record(tile: &RecordMark, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     })
 }
 
-pub(super) fn letters(scene: &RetriesScene, on: &Callback<Msg>) -> Html {
+pub(super) fn dead_letters(scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     if !scene.switches.has_dead_letters {
         return Html::default();
     }
@@ -69,7 +69,7 @@ pub(super) fn letters(scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn row(letter: &LetterRow, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
+fn row(letter: &DeadLetterRow, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     let (partition, offset) = letter.at;
     let redrive = on.reform(move |_| Msg::Intent(Intent::Act(Command::Redrive(Some((partition, offset))))));
     let name = letter.tile.name.label();
@@ -99,18 +99,18 @@ fn row(letter: &LetterRow, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     }
 }
 
-pub(super) fn stands(scene: &RetriesScene, on: &Callback<Msg>) -> Html {
-    if scene.stands.is_empty() {
+pub(super) fn blocked_partitions(scene: &RetriesScene, on: &Callback<Msg>) -> Html {
+    if scene.blocking.is_empty() {
         return Html::default();
     }
     html! {
         <Band plain=true class="retries-part" label="Blocked" title={Html::from("Blocked")} test_id="stands">
-            <ul class="retries-list">{ for scene.stands.iter().map(|stands| stand(stands, scene, on)) }</ul>
+            <ul class="retries-list">{ for scene.blocking.iter().map(|stands| blocked_partition(stands, scene, on)) }</ul>
         </Band>
     }
 }
 
-fn stand(stands: &StandRow, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
+fn blocked_partition(stands: &BlockingRow, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     html! {
         <li key={stands.location.clone()} aria-label={stands.description()} data-testid="stand">
             { record(&stands.tile, scene, on) }
@@ -118,7 +118,7 @@ fn stand(stands: &StandRow, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
                 <strong>{ stands.what.clone() }</strong>
                 <span>
                     { "since " }
-                    <span class="mono">{ clock_ms(stands.since_us) }</span>{ format!(", for {}", stands.stood) }
+                    <span class="mono">{ clock_ms(stands.since_us) }</span>{ format!(", for {}", stands.blocked_for) }
                 </span>
                 <span>
                     <code>{ stands.error }</code>

@@ -11,7 +11,7 @@ use crate::components::button::Button;
 use crate::context::{Pace, RunContext, use_run, use_unless_seeking};
 use crate::panel::events::show_causes_by_id;
 use flow::flow;
-use lists::{costs, letters, skipped, stands};
+use lists::{blocked_partitions, costs, dead_letters, skipped};
 use partitura_engine::base::EventId;
 use partitura_run::intent::Intent;
 use partitura_run::{RecordName, Side};
@@ -19,7 +19,7 @@ use partitura_scene::palette::RecordMark;
 use partitura_scene::panel::result::Trial;
 use partitura_scene::views::retries::followed;
 use partitura_scene::views::retries::scene::RetriesScene;
-use switches::{head, invitation};
+use switches::{empty_state, head};
 use yew::{Callback, Html, Properties, html};
 
 enum Msg {
@@ -90,13 +90,13 @@ fn picture(scene: &RetriesScene, is_one: bool, on: &Callback<Msg>) -> Html {
             tabindex="0"
         >
             { head(&scene.switches, is_one, on) }
-            if !scene.has_failed { { invitation(&scene.switches, on) } }
+            if !scene.has_failed { { empty_state(&scene.switches, on) } }
             { flow(scene, on) }
-            { stands(scene, on) }
+            { blocked_partitions(scene, on) }
             { skipped(scene, on) }
             <div class="retries-pair">
                 <div class="retries-lists">
-                    { letters(scene, on) }
+                    { dead_letters(scene, on) }
                     { costs(scene, is_one, on) }
                 </div>
                 { journey::followed(scene, on) }

@@ -2,13 +2,13 @@
 
 use super::Msg;
 use crate::components::button::{button, choice};
-use crate::components::icon::{Icon, sign};
+use crate::components::icon::{Icon, icon_svg};
 use partitura_engine::setup::Setting;
 use partitura_run::intent::Intent;
-use partitura_scene::views::retries::switches::{POLICIES, Switches};
+use partitura_scene::views::retries::switches::{FailureControls, POLICIES};
 use yew::{Callback, Html, html};
 
-pub(super) fn head(switches: &Switches, is_one: bool, on: &Callback<Msg>) -> Html {
+pub(super) fn head(switches: &FailureControls, is_one: bool, on: &Callback<Msg>) -> Html {
     let policies = POLICIES.map(|(name, ..)| {
         let set = on.reform(move |_| Msg::Intent(Intent::Set(Setting::FAILURE_POLICY, name.to_owned())));
         (name, name == switches.policy, set)
@@ -31,12 +31,12 @@ pub(super) fn head(switches: &Switches, is_one: bool, on: &Callback<Msg>) -> Htm
 }
 
 /// Renders the active causes of processing failures, each with a button that removes it.
-fn causes(switches: &Switches, on: &Callback<Msg>) -> Html {
+fn causes(switches: &FailureControls, on: &Callback<Msg>) -> Html {
     let cause = |message: String, text: &'static str, id: &'static str, name, value: &'static str| {
         let end = on.reform(move |_| Msg::Intent(Intent::Set(name, value.to_owned())));
         html! {
             <li>
-                <span>{ sign(Icon::Alert) }{ message }</span>
+                <span>{ icon_svg(Icon::Alert) }{ message }</span>
                 { button("quiet", id).screen_only().on(end).text(text) }
             </li>
         }
@@ -66,7 +66,7 @@ fn causes(switches: &Switches, on: &Callback<Msg>) -> Html {
 }
 
 /// Renders the empty state shown until something fails, with buttons that inject failures.
-pub(super) fn invitation(switches: &Switches, on: &Callback<Msg>) -> Html {
+pub(super) fn empty_state(switches: &FailureControls, on: &Callback<Msg>) -> Html {
     let make = |id: &'static str, text: &'static str, name: &'static Setting, value: &str| {
         let (title, value) = (format!("{name} = {value}"), value.to_owned());
         let set = on.reform(move |_| Msg::Intent(Intent::Set(name, value.clone())));

@@ -31,7 +31,7 @@ fn build(mut plan: Plan, orders: &str) -> Result<Plan, String> {
                 name,
             )),
             [from, ">", to] => {
-                let offers = Offer::all(&plan, &id(&plan, from), Direction::Out);
+                let offers = ConnectionCandidate::all(&plan, &id(&plan, from), Direction::Out);
                 let offer = offers.into_iter().find(|offer| offer.part.name == to).unwrap();
                 offer.edit.ok_or(offer.note)?
             }
@@ -152,7 +152,7 @@ fn what_cannot_be_done_says_why() {
 #[test]
 fn a_group_that_can_read_only_one_topic_is_offered_another_in_its_place() {
     let plan = build(open(FREE), "topic other, app failure.policy retry-topics").unwrap();
-    let offer = Offer::all(&plan, &id(&plan, "app"), Direction::In).remove(0);
+    let offer = ConnectionCandidate::all(&plan, &id(&plan, "app"), Direction::In).remove(0);
     assert_eq!(
         (&*offer.part.name, &*offer.note),
         ("other", "In place of events → app.")
@@ -263,7 +263,7 @@ fn drawn_edit(plan: &Plan, kind: u8, [first, second, third]: [Index; 3]) -> Opti
             Edit::Choose(Some(part), values)
         }
         _ => {
-            let offers = Offer::all(plan, &part, *second.get(&[Direction::In, Direction::Out]));
+            let offers = ConnectionCandidate::all(plan, &part, *second.get(&[Direction::In, Direction::Out]));
             offers.into_iter().next()?.edit?
         }
     })

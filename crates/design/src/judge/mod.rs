@@ -125,10 +125,10 @@ impl Design {
         let goal = PartId::new(PartKind::Database, &database.name);
         let parts = self.board.parts.iter().filter(|part| is_wanted(&part.id));
         let mut parts: Vec<_> = parts
-            .filter(|part| self.board.leads(&source, &part.id) && self.board.leads(&part.id, &goal))
+            .filter(|part| self.board.reaches(&source, &part.id) && self.board.reaches(&part.id, &goal))
             .collect();
         // Sort the parts in the order in which a record passes through them.
-        let before = |id| (self.board.parts.iter()).filter(move |other| self.board.leads(&other.id, id));
+        let before = |id| (self.board.parts.iter()).filter(move |other| self.board.reaches(&other.id, id));
         sort_by_key(&mut parts, |part| before(&part.id).count());
         parts.iter().filter_map(|part| part.home).collect()
     }

@@ -5,7 +5,7 @@ use std::f64::consts::TAU;
 
 /// The status of a consumer, as its symbol shows it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Mood {
+pub enum ConsumerStatus {
     /// The consumer reads its partitions.
     Works,
     /// The consumer has no partition.
@@ -21,15 +21,15 @@ pub enum Mood {
 }
 
 /// The smallest ring radius, in pixels, that has space for both the person and the consumer's number.
-const ROOMY: f64 = 12.0;
+const MIN_RADIUS_FOR_PERSON: f64 = 12.0;
 
 /// The symbol of a consumer, with its number, status and utilisation.
 #[derive(Debug, Clone, Copy, PartialEq)]
 #[allow(missing_docs)] // Plain data.
-pub struct Consumer {
+pub struct ConsumerSymbol {
     /// The consumer's number. `None` if the symbol represents a group, or a consumer without a number.
     pub number: Option<u8>,
-    pub mood: Mood,
+    pub status: ConsumerStatus,
     /// Whether the consumer needs more time per record than the others. A snail then replaces the person.
     pub is_slow: bool,
     /// The consumer's utilisation, from 0 to 1, which fills the ring. `None` if there is nothing to measure.
@@ -42,12 +42,12 @@ pub struct Consumer {
     pub symptom: Option<Ink>,
 }
 
-impl Consumer {
+impl ConsumerSymbol {
     /// Creates a consumer symbol without a number, a utilisation or a symptom.
-    pub fn new(mood: Mood) -> Self {
+    pub fn new(status: ConsumerStatus) -> Self {
         Self {
             number: None,
-            mood,
+            status,
             is_slow: false,
             busy: None,
             is_hot: false,
@@ -58,12 +58,12 @@ impl Consumer {
 
     /// The colour of the consumer's ring, which depends on its status and symptom.
     pub fn ink(&self) -> Ink {
-        match (self.mood, self.symptom) {
-            (Mood::Crashed, _) => Ink::Bad,
+        match (self.status, self.symptom) {
+            (ConsumerStatus::Crashed, _) => Ink::Bad,
             (_, Some(ink)) => ink,
-            (Mood::Waits | Mood::Hangs, None) => Ink::Warn,
+            (ConsumerStatus::Waits | ConsumerStatus::Hangs, None) => Ink::Warn,
             _ if self.timeout.is_some() || self.is_slow || self.is_hot => Ink::Warn,
-            (Mood::Works, None) => Ink::Ok,
+            (ConsumerStatus::Works, None) => Ink::Ok,
             _ => Ink::Faint,
         }
     }
@@ -86,13 +86,13 @@ impl Consumer {
     fn ring(&self, centre: Point, radius: f64, ink: Ink) -> Vec<Shape> {
         let width = (0.26 * radius).max(2.0);
         let arc = |width: f64, share: f64| ink.stroke(width).path(PathData::arc(centre, radius, share));
-        let track = match self.mood {
-            Mood::Works => Ink::Panel.fill().edged(Ink::Line, width),
+        let track = match self.status {
+            ConsumerStatus::Works => Ink::Panel.fill().edged(Ink::Line, width),
             _ => Ink::Paper.fill().edged(ink, 1.0).dashed(),
         };
         let full = match (self.timeout, self.busy) {
             (Some(left), _) => Some(arc(width, left)),
-            _ if self.mood != Mood::Works => None,
+            _ if self.status != ConsumerStatus::Works => None,
             (None, Some(busy)) => (busy >= 0.005).then(|| arc(width, busy)),
             (None, None) => Some(arc(1.5, 1.0)),
         };
@@ -101,19 +101,19 @@ impl Consumer {
 
     fn inside(&self, centre: Point, radius: f64) -> Vec<Shape> {
         let (ink, symbol) = (self.ink(), 0.36 * radius);
-        let own = if self.mood == Mood::Spare {
+        let own = if self.status == ConsumerStatus::Spare {
             Ink::Faint
         } else {
             Ink::Text
         };
         let number = |at: Point, size: f64| Some(text_at(at.x, at.y, size, self.number?.to_string()).strong().middle());
-        let mut shapes = match self.mood {
-            Mood::Crashed => vec![
+        let mut shapes = match self.status {
+            ConsumerStatus::Crashed => vec![
                 ink.stroke((0.2 * radius).max(1.5))
                     .path(PathData::cross(centre, symbol)),
             ],
-            Mood::Closed => vec![ink.fill().rect(around(centre, 1.8 * symbol, 1.8 * symbol), 1.0)],
-            Mood::Waits | Mood::Hangs => {
+            ConsumerStatus::Closed => vec![ink.fill().rect(around(centre, 1.8 * symbol, 1.8 * symbol), 1.0)],
+            ConsumerStatus::Waits | ConsumerStatus::Hangs => {
                 let bar = |side: f64| {
                     around(
                         Point::new(centre.x + side * 0.6 * symbol, centre.y),
@@ -124,16 +124,22 @@ impl Consumer {
                 vec![ink.fill().rect(bar(-1.0), 1.0), ink.fill().rect(bar(1.0), 1.0)]
             }
             _ if self.is_slow => snail(centre, 0.62 * radius).to_vec(),
-            _ if let Some(number) = number(centre, 10.0).filter(|_| radius < ROOMY) => vec![own.text(number)],
+            _ if let Some(number) = number(centre, 10.0).filter(|_| radius < MIN_RADIUS_FOR_PERSON) => {
+                vec![own.text(number)]
+            }
             _ => person(
                 centre,
                 0.56 * radius,
-                if self.mood == Mood::Spare { own } else { Ink::Soft },
+                if self.status == ConsumerStatus::Spare {
+                    own
+                } else {
+                    Ink::Soft
+                },
             )
             .to_vec(),
         };
         let corner = Point::new(centre.x + 0.8 * radius, centre.y + 0.72 * radius);
-        if let Some(number) = number(corner, 10.0).filter(|_| radius >= ROOMY) {
+        if let Some(number) = number(corner, 10.0).filter(|_| radius >= MIN_RADIUS_FOR_PERSON) {
             let tag = around(corner, (number.width() + 3.0).max(13.0), 13.0);
             shapes.extend([
                 own.fill().edged(Ink::Panel, 1.0).rect(tag, 6.5),
@@ -178,10 +184,10 @@ fn snail(centre: Point, radius: f64) -> [Shape; 3] {
     [
         Ink::Warn
             .stroke(2.0 * pen)
-            .path(PathData::metric(centre, radius, &body)),
+            .path(PathData::scaled_lines(centre, radius, &body)),
         Ink::Warn.fill().edged(Ink::Panel, 1.0).circle(shell, 0.68 * radius),
         Ink::Panel
             .stroke(pen)
-            .path(PathData::metric(shell, 0.53 * radius, &spiral)),
+            .path(PathData::scaled_lines(shell, 0.53 * radius, &spiral)),
     ]
 }

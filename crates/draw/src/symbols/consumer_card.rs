@@ -1,6 +1,6 @@
 //! The card of a consumer: its symbol, name and state, and space for the records that it has processed.
 
-use super::{Consumer, Mood, Workers, card, empty_card};
+use super::{ConsumerStatus, ConsumerSymbol, Workers, card, empty_card};
 use crate::{Ink, Point, Rect, Shape, text_at};
 use partitura_format::percent_rounded;
 
@@ -57,8 +57,8 @@ impl CardLayout {
 #[derive(Debug, Clone, PartialEq)]
 pub struct ConsumerCard {
     /// The consumer's symbol. If it has no number, the card represents several consumers.
-    pub symbol: Consumer,
-    /// The display name, such as `Consumer 2`.
+    pub symbol: ConsumerSymbol,
+    /// The display name, such as `ConsumerSymbol 2`.
     pub name: String,
     /// A label for the consumer's state. `None` if it is working normally.
     pub notice: Option<String>,
@@ -69,9 +69,9 @@ pub struct ConsumerCard {
 impl ConsumerCard {
     /// Draws the card's box and the consumer's symbol, without the name and state.
     pub fn frame(&self, rect: Rect) -> Vec<Shape> {
-        let mut shapes = match (self.symbol.mood, self.symbol.symptom) {
-            (Mood::Closed | Mood::Spare, None) => vec![empty_card(rect)],
-            (mood, symptom) => card(rect, mood == Mood::Crashed, symptom),
+        let mut shapes = match (self.symbol.status, self.symbol.symptom) {
+            (ConsumerStatus::Closed | ConsumerStatus::Spare, None) => vec![empty_card(rect)],
+            (status, symptom) => card(rect, status == ConsumerStatus::Crashed, symptom),
         };
         let (centre, radius) = CardLayout(rect).dial();
         shapes.extend(self.symbol.shapes(centre, radius));
@@ -101,7 +101,7 @@ impl ConsumerCard {
             let name = text_at(left, y, 12.0, &self.name).strong();
             // The name is left out if it does not fit, because the symbol shows the consumer's number, too.
             let whole_name = (name.width() <= right - left).then(|| Ink::Text.text(name.clone()));
-            let has_no_records = !has_records || self.symbol.mood == Mood::Crashed;
+            let has_no_records = !has_records || self.symbol.status == ConsumerStatus::Crashed;
             match state(y) {
                 Some(_) if has_no_records => {
                     let below = state(rect.centre().y + 0.19 * rect.h).map(|state| (state.at.y, state.start()));
@@ -119,7 +119,7 @@ impl ConsumerCard {
         let text = match self.symbol.number {
             None => Some(text_at(right, rect.centre().y, 11.5, &self.name).end()),
             // The ring shows a status icon instead of the number, so the text must carry the number.
-            Some(number) if !matches!(self.symbol.mood, Mood::Works | Mood::Spare) => {
+            Some(number) if !matches!(self.symbol.status, ConsumerStatus::Works | ConsumerStatus::Spare) => {
                 state(rect.centre().y).map(|state| {
                     let whole = format!("{number}: {}", state.text);
                     state

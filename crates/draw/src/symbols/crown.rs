@@ -4,31 +4,31 @@ use crate::{Ink, PathData, Point, Shape};
 
 /// The state of a leader or an active controller, which sets the look of its crown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Rule {
+pub enum CrownState {
     /// The node is the current leader.
-    Rules,
+    Active,
     /// The node is still the leader, but does not respond. Its crown is hollow and tilted.
-    Toppled,
+    Unresponsive,
     /// The node was the leader earlier.
     Former,
     /// The node is a stale leader: it has not learned that another node leads.
-    Claims,
+    Stale,
 }
 
-/// Draws a leader's crown that is `width` pixels wide, in the style for `rule`.
-pub fn crown(centre: Point, width: f64, rule: Rule) -> Shape {
+/// Draws a leader's crown that is `width` pixels wide, in the style for `state`.
+pub fn crown(centre: Point, width: f64, state: CrownState) -> Shape {
     let pen = (0.08 * width).max(1.1);
-    match rule {
-        Rule::Rules => Ink::Crown
+    match state {
+        CrownState::Active => Ink::Crown
             .fill()
             .edged(Ink::Crown, pen)
             .path(crown_outline(centre, width)),
-        Rule::Toppled => Ink::Bad.stroke(pen).path(tilted(centre, width, -0.42)),
-        Rule::Former => Ink::Crown
+        CrownState::Unresponsive => Ink::Bad.stroke(pen).path(tilted(centre, width, -0.42)),
+        CrownState::Former => Ink::Crown
             .stroke(0.6 * pen)
             .faded(0.7)
             .path(crown_outline(centre, width)),
-        Rule::Claims => Ink::Bad.fill().edged(Ink::Bad, pen).path(crown_outline(centre, width)),
+        CrownState::Stale => Ink::Bad.fill().edged(Ink::Bad, pen).path(crown_outline(centre, width)),
     }
 }
 

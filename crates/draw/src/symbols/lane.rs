@@ -20,7 +20,7 @@ pub fn lane(rect: Rect, symptom: Option<Ink>) -> Vec<Shape> {
 pub fn position_mark(x: f64, (head, foot): (f64, f64), is_read: bool) -> [Shape; 2] {
     let ink = if is_read { Ink::Text } else { Ink::Faint };
     let size = (0.11 * (foot - head).abs()).clamp(5.0, 7.5).copysign(foot - head);
-    let pointer = PathData::metric(Point::new(x, head), size, &[(-1.0, -1.0), (1.0, -1.0), (0.0, 0.4)]);
+    let pointer = PathData::scaled_lines(Point::new(x, head), size, &[(-1.0, -1.0), (1.0, -1.0), (0.0, 0.4)]);
     let line = PathData::lines(&[(x, head), (x, foot)]);
     [ink.stroke(2.0).dashed_if(!is_read).path(line), ink.fill().path(pointer)]
 }

@@ -6,8 +6,9 @@ use crate::{Ink, PathData, Point, Rect, Shape};
 /// Draws a producer as a paper plane that extends `radius` to each side and points right. With a negative radius it
 /// points left.
 pub fn producer(centre: Point, radius: f64, ink: Ink) -> [Shape; 2] {
-    let wing =
-        |side: f64| PathData::metric(centre, radius, &[(1.0, 0.0), (-0.9, 0.85 * side), (-0.5, 0.07 * side)]).closed();
+    let wing = |side: f64| {
+        PathData::scaled_lines(centre, radius, &[(1.0, 0.0), (-0.9, 0.85 * side), (-0.5, 0.07 * side)]).closed()
+    };
     [
         ink.fill().path(wing(-radius.signum())),
         ink.fill().faded(0.7).path(wing(radius.signum())),

@@ -89,8 +89,8 @@ impl Stack {
     /// Returns a path with the first `count` squares, or as many as fit.
     pub fn squares(&self, count: u64) -> PathData {
         let mut path = PathData::default();
-        for index in (0..count.min(self.capacity())).map(|number| self.slot(number)) {
-            path.add_record(index);
+        for square in (0..count.min(self.capacity())).map(|number| self.slot(number)) {
+            path.add_record(square);
         }
         path
     }

@@ -156,12 +156,12 @@ impl Tile {
     }
 
     /// Sets the record state that the tile shows.
-    pub fn looking(self, look: RecordLook) -> Self {
+    pub fn with_look(self, look: RecordLook) -> Self {
         Self { look, ..self }
     }
 
     /// Shows `text`, such as `Anna: Bern`, instead of the key's letters, if it fits into the tile.
-    pub fn reading(mut self, text: &str) -> Self {
+    pub fn with_text(mut self, text: &str) -> Self {
         if Self::width_for(text) <= self.rect.w {
             text.clone_into(&mut self.mark.letters);
         }

@@ -40,7 +40,7 @@ pub(crate) fn draw_lamps(sheet: &mut Sheet, lamps: &[Lamp], bounds: Rect, wires_
                 format!("why-{}", lamp.metric.name()),
                 Click::on(Target::Cause(alert.event)),
             );
-            sheet.thing(id, frame, format!("{description} Why?"), why);
+            sheet.hotspot(id, frame, format!("{description} Why?"), why);
             sheet.say(description);
         }
     }

@@ -44,7 +44,7 @@ fn the_lamps_stand_beside_the_grid_and_each_lit_one_has_its_wires() {
         let lit = lit(&playback).len();
         for size in SIZES {
             let picture = drawing(&playback, ViewId::Brokers, size);
-            let buttons = picture.things.iter().filter(|thing| thing.id.starts_with("why-"));
+            let buttons = picture.hotspots.iter().filter(|hotspot| hotspot.id.starts_with("why-"));
             let wires = picture.layers.iter().find(|layer| layer.id == "lamp-wires").unwrap();
             assert!(
                 lit > 0 && buttons.clone().count() == lit && wires.shapes.len() >= 2 * lit,
@@ -53,7 +53,7 @@ fn the_lamps_stand_beside_the_grid_and_each_lit_one_has_its_wires() {
             assert!(
                 buttons
                     .into_iter()
-                    .all(|one| one.rect.x > picture.thing("broker-B3").rect.right())
+                    .all(|one| one.rect.x > picture.hotspot("broker-B3").rect.right())
             );
         }
     }

@@ -3,7 +3,7 @@
 use crate::process::ProcessStatus;
 use crate::real_clients::consumer_name;
 use crate::symptom_marks::severity_ink;
-use partitura_draw::symbols::{CardLayout, Consumer, ConsumerCard, Mood};
+use partitura_draw::symbols::{CardLayout, ConsumerCard, ConsumerStatus, ConsumerSymbol};
 use partitura_draw::{Rect, Shape};
 use partitura_engine::base::NodeId;
 use partitura_run::symptom::{Heat, Severity};
@@ -29,7 +29,7 @@ impl ConsumerLook {
     pub(crate) fn shapes(&self, rect: Rect) -> (Vec<Shape>, Rect) {
         let mood = self.status.mood(self.has_partitions);
         let of_status = || {
-            if mood == Mood::Spare {
+            if mood == ConsumerStatus::Spare {
                 Some("no partition".to_owned())
             } else {
                 self.status.short_notice()
@@ -42,12 +42,12 @@ impl ConsumerLook {
             ),
             None => (self.notice.clone().unwrap_or_default(), None),
         };
-        let symbol = Consumer {
+        let symbol = ConsumerSymbol {
             number: self.node.map(NodeId::number),
-            busy: self.busy.filter(|_| mood == Mood::Works),
+            busy: self.busy.filter(|_| mood == ConsumerStatus::Works),
             is_hot: Heat::from_load(self.busy.map(|busy| (1_000.0 * busy) as u32)).is_hot(),
             symptom: self.severity.map(severity_ink),
-            ..Consumer::new(mood)
+            ..ConsumerSymbol::new(mood)
         };
         let card = ConsumerCard {
             symbol,
@@ -55,7 +55,7 @@ impl ConsumerLook {
             notice,
             timeout: None,
         };
-        let (shapes, right) = card.shapes(rect, mood == Mood::Works && self.notice.is_none());
+        let (shapes, right) = card.shapes(rect, mood == ConsumerStatus::Works && self.notice.is_none());
         (shapes, CardLayout(rect).strip(right))
     }
 }

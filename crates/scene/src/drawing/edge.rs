@@ -26,7 +26,7 @@ impl Stream {
                 if gone < course.span() {
                     let (on_line, across) = (course.at(gone / course.span()), dot.centre.y);
                     let centre = match course {
-                        Course::Upright(..) => Point::new(on_line.x + across, on_line.y),
+                        Course::Vertical(..) => Point::new(on_line.x + across, on_line.y),
                         _ => Point::new(on_line.x, on_line.y + across),
                     };
                     return Some(Dot { centre, ..*dot });

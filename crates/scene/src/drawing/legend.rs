@@ -1,7 +1,7 @@
 //! The symbols that all pictures share, each with its meaning. The samples are drawn by the code that draws the
 //! pictures.
 
-use partitura_draw::symbols::{self, Badge, Consumer, Mood};
+use partitura_draw::symbols::{self, Badge, ConsumerStatus, ConsumerSymbol};
 use partitura_draw::{Colour, Ink, KeyMark, Point, RecordLook, Rect, Shape, Tile, TileId, around};
 
 /// The bounds of a sample symbol in the legend.
@@ -16,7 +16,7 @@ pub(crate) fn sample_tile(letters: &str, look: RecordLook) -> Tile {
         letters: letters.to_owned(),
         colour: Colour::from_rank(1),
     };
-    Tile::new(TileId::default(), mark, around(SAMPLE.centre(), 20.0, 22.0)).looking(look)
+    Tile::new(TileId::default(), mark, around(SAMPLE.centre(), 20.0, 22.0)).with_look(look)
 }
 
 /// Builds legend entries from pairs of a sample and its meaning.
@@ -37,7 +37,7 @@ pub(crate) fn shared_symbols() -> Vec<LegendEntry> {
         (symbols::producer(at, 13.0, Ink::Soft).to_vec(), "A producer."),
         (symbols::lane(frame, None), "A partition, or one replica of it."),
         (
-            Consumer::new(Mood::Works).at_work(at, 13.0, 0.6),
+            ConsumerSymbol::new(ConsumerStatus::Works).at_work(at, 13.0, 0.6),
             "A consumer. Its ring shows how much of its time it works. After a crash, it shows the session timeout.",
         ),
         (symbols::card(frame, true, None), "A process that is down."),

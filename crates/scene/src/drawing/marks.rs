@@ -1,7 +1,7 @@
 //! Draws the names of records, and the highlight rings and labels of a lesson step. Each text is placed where it covers
 //! no other.
 
-use super::Thing;
+use super::Hotspot;
 use super::sheet::Sheet;
 use crate::palette::record_of;
 use crate::target::Target;
@@ -21,12 +21,13 @@ impl Sheet<'_> {
         let labels = self.drawing.labels.iter().filter_map(Shape::text_bounds);
         self.drawing.before_dots.extend(names.chain(labels));
         self.note_records();
-        let is_selected =
-            |thing: &&Thing| thing.click.target.is_some() && thing.click.target == self.request.choices.selected;
-        let selected = self.drawing.things.iter().find(is_selected);
+        let is_selected = |hotspot: &&Hotspot| {
+            hotspot.click.target.is_some() && hotspot.click.target == self.request.choices.selected
+        };
+        let selected = self.drawing.hotspots.iter().find(is_selected);
         self.drawing
             .hints
-            .extend(selected.map(|thing| Ink::Focus.stroke(2.0).rect(thing.rect, 9.0)));
+            .extend(selected.map(|hotspot| Ink::Focus.stroke(2.0).rect(hotspot.rect, 9.0)));
     }
 
     fn draw_labels(&mut self) {

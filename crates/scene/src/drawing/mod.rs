@@ -7,25 +7,25 @@
 
 mod consumer_look;
 mod edge;
+mod hotspot;
 mod legend;
 mod marks;
 mod sheet;
 #[cfg(test)]
 pub(crate) mod tests;
-mod thing;
 
 pub(crate) use consumer_look::ConsumerLook;
+pub use hotspot::{Click, Hotspot};
 pub use legend::{LegendEntry, SAMPLE};
 pub(crate) use legend::{entries, sample_tile, shared_symbols};
 pub(crate) use sheet::Sheet;
-pub use thing::{Click, Thing};
 
 use crate::choices::Choices;
 use crate::marks::MarkBounds;
 use crate::shown::ShownRun;
 use edge::Stream;
 use partitura_board::PartId;
-use partitura_draw::{ArrowKey, Dot, Layer, Point, Rect, Shape, Sprites, Still, Tile, around, draw_tiles};
+use partitura_draw::{ArrowKey, Dot, Layer, Point, Rect, Shape, Sprites, StaticPicture, Tile, around, draw_tiles};
 use partitura_run::playback::Playback;
 use partitura_run::{Run, Side};
 use std::rc::Rc;
@@ -50,7 +50,7 @@ pub struct DrawingRequest<'a> {
 /// Custom animation for a view whose records do not just follow the edges of its sheet and the routes of its tiles.
 pub(crate) trait Movement {
     /// Adds the records and messages in flight at the run's current time, which may be later than the drawing's.
-    fn add_under_way(&self, run: &Run, under_way: &mut UnderWay);
+    fn add_under_way(&self, run: &Run, under_way: &mut MovingShapes);
 
     /// Returns the waypoints of `tile` from the stop `from` to its final position.
     fn way(&self, from: usize, tile: &Tile) -> Vec<Point> {
@@ -60,14 +60,14 @@ pub(crate) trait Movement {
 
 /// The records and messages in flight, whose positions follow from the run's clock.
 #[derive(Debug, Clone, Default)]
-pub struct UnderWay {
+pub struct MovingShapes {
     /// Records drawn as dots, because there are too many to follow individually.
     pub dots: Vec<Dot>,
     /// Messages, such as heartbeats.
     pub shapes: Vec<Shape>,
 }
 
-impl UnderWay {
+impl MovingShapes {
     /// Removes all dots and shapes, but keeps the allocations.
     pub fn clear(&mut self) {
         self.dots.clear();
@@ -87,7 +87,7 @@ pub struct Drawing {
     /// The highlight rings and labels of the current lesson step, drawn in front of everything.
     pub labels: Vec<Shape>,
     /// The elements that can be clicked or have a tooltip. A later element covers an earlier one.
-    pub things: Vec<Thing>,
+    pub hotspots: Vec<Hotspot>,
     /// A text description of the picture, in whole sentences.
     pub sentences: Vec<String>,
     /// The names and bounds of the elements that a lesson step can highlight.
@@ -110,10 +110,10 @@ pub struct Drawing {
 }
 
 impl Drawing {
-    /// Returns the index in `things` of the element that `key` moves the focus to from the element `id`, if any. The
+    /// Returns the index in `hotspots` of the element that `key` moves the focus to from the element `id`, if any. The
     /// right arrow follows the main path.
     pub fn neighbour(&self, id: &str, key: ArrowKey) -> Option<usize> {
-        let index_of = |id: &str| self.things.iter().position(|thing| thing.id == id);
+        let index_of = |id: &str| self.hotspots.iter().position(|hotspot| hotspot.id == id);
         match self
             .main_path
             .iter()
@@ -121,14 +121,14 @@ impl Drawing {
         {
             Some((_, next)) => index_of(next),
             None => key.next(
-                self.things[index_of(id)?].rect,
-                self.things.iter().map(|thing| thing.rect),
+                self.hotspots[index_of(id)?].rect,
+                self.hotspots.iter().map(|hotspot| hotspot.rect),
             ),
         }
     }
 
     /// Adds the records and messages in flight at the run's current time, which may be later than the drawing's.
-    pub fn add_under_way(&self, run: &Run, under_way: &mut UnderWay) {
+    pub fn add_under_way(&self, run: &Run, under_way: &mut MovingShapes) {
         under_way
             .dots
             .extend(self.streams.iter().flat_map(|stream| stream.dots(run.now())));
@@ -143,7 +143,7 @@ impl Drawing {
 
     /// Gives the sprites their new positions and routes. While the run is paused, a new record appears at its position
     /// at once.
-    pub fn lead(&self, sprites: &mut Sprites, is_playing: bool) {
+    pub fn update_sprites(&self, sprites: &mut Sprites, is_playing: bool) {
         if self.has_jumped {
             sprites.clear();
         }
@@ -170,17 +170,17 @@ impl Drawing {
 
     /// Renders the whole drawing as a still picture, with each record at its final position. `run` is the run that it
     /// was drawn from.
-    pub fn still(&self, run: &Run) -> Still {
+    pub fn still(&self, run: &Run) -> StaticPicture {
         let mut shapes: Vec<Shape> = self
             .layers
             .iter()
             .flat_map(|layer| layer.shapes.iter().cloned())
             .collect();
-        let (mut under_way, [records, names]) = (UnderWay::default(), self.draw_travellers(|_| true));
+        let (mut under_way, [records, names]) = (MovingShapes::default(), self.draw_travellers(|_| true));
         self.add_under_way(run, &mut under_way);
         shapes.extend(under_way.dots.iter().map(Dot::shape).chain(under_way.shapes));
         shapes.extend(records.iter().chain(&self.labels).chain(&*names).cloned());
-        Still {
+        StaticPicture {
             size: self.size,
             shapes,
             description: self.sentences.join(" "),

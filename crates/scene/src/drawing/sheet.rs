@@ -1,7 +1,7 @@
 //! The builder of a drawing: its inputs, and the methods with which a view adds to it.
 
 use super::{Drawing, DrawingRequest};
-use crate::drawing::{Click, Thing};
+use crate::drawing::{Click, Hotspot};
 use crate::palette::tile_id;
 use crate::shown::ShownRun;
 use crate::symptom_marks::SymptomMark;
@@ -185,13 +185,13 @@ impl<'r> Sheet<'r> {
     pub(crate) fn part(&mut self, name: &str, rect: Rect, description: String, click: Click) {
         self.part_bounds(name, rect);
         self.say(description.clone());
-        self.thing(format!("part-{name}"), rect, description, click);
+        self.hotspot(format!("part-{name}"), rect, description, click);
     }
 
     /// Adds an element that can be clicked, or only has a tooltip. `id` must be unique in the drawing.
-    pub(crate) fn thing(&mut self, id: String, rect: Rect, description: String, click: Click) -> &mut Thing {
-        let index = self.drawing.things.len();
-        self.drawing.things.push(Thing {
+    pub(crate) fn hotspot(&mut self, id: String, rect: Rect, description: String, click: Click) -> &mut Hotspot {
+        let index = self.drawing.hotspots.len();
+        self.drawing.hotspots.push(Hotspot {
             id,
             click,
             rect,
@@ -199,7 +199,7 @@ impl<'r> Sheet<'r> {
             metrics: String::new(),
             value: None,
         });
-        &mut self.drawing.things[index]
+        &mut self.drawing.hotspots[index]
     }
 
     /// Makes a click on `rect` select the part `id` of the design board.
@@ -241,9 +241,9 @@ impl<'r> Sheet<'r> {
     }
 
     /// Returns the progress of an element's entry animation, from 0 to 1. After a jump in time it is 1 at once.
-    pub(crate) fn arrival(&mut self, thing: impl Hash) -> f64 {
+    pub(crate) fn arrival(&mut self, hotspot: impl Hash) -> f64 {
         // The motion ignores small changes.
-        self.motion.ease_from(thing, "arrival", 0.0, 100.0) / 100.0
+        self.motion.ease_from(hotspot, "arrival", 0.0, 100.0) / 100.0
     }
 
     /// Draws the badge of a symptom that has no shape of its own in the picture. `left` is the middle of the badge's
@@ -252,7 +252,7 @@ impl<'r> Sheet<'r> {
         if let Some(mark) = mark {
             let badge = mark.badge();
             self.layer("trouble", badge.shapes(left).to_vec());
-            self.thing(mark.id(), badge.frame(left), mark.sentence, Click::NOTHING);
+            self.hotspot(mark.id(), badge.frame(left), mark.sentence, Click::NOTHING);
         }
     }
 

@@ -62,12 +62,12 @@ impl Drawing {
     }
 
     /// The thing with that id.
-    pub(crate) fn thing(&self, id: &str) -> &Thing {
-        let found = self.things.iter().find(|thing| thing.id == id);
+    pub(crate) fn hotspot(&self, id: &str) -> &Hotspot {
+        let found = self.hotspots.iter().find(|hotspot| hotspot.id == id);
         found.unwrap_or_else(|| {
             panic!(
                 "no {id} in {:?}",
-                self.things.iter().map(|one| &one.id).collect::<Vec<_>>()
+                self.hotspots.iter().map(|one| &one.id).collect::<Vec<_>>()
             )
         })
     }
@@ -83,12 +83,15 @@ impl Drawing {
         let names = self.tiles.iter().flat_map(Tile::name_shapes);
         let mut faults = text_faults(shapes.cloned().chain(names), sheet);
         let layers = self.layers.iter().map(|layer| format!("layer {}", layer.id));
-        let things = self.things.iter().map(|thing| format!("thing {}", thing.id));
+        let hotspots = self.hotspots.iter().map(|hotspot| format!("thing {}", hotspot.id));
         let tiles = self.tiles.iter().map(|tile| format!("tile {:?}", tile.id));
         let mut seen = BTreeSet::new();
-        let twice = layers.chain(things).chain(tiles).filter(|id| !seen.insert(id.clone()));
+        let twice = layers
+            .chain(hotspots)
+            .chain(tiles)
+            .filter(|id| !seen.insert(id.clone()));
         faults.extend(twice.map(|id| format!("{id} is there twice")));
-        let places = self.things.iter().map(|thing| (&*thing.id, thing.rect));
+        let places = self.hotspots.iter().map(|hotspot| (&*hotspot.id, hotspot.rect));
         let places = places.chain(self.tiles.iter().map(|tile| ("a tile", tile.rect)));
         faults.extend(
             places

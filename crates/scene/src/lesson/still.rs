@@ -4,7 +4,7 @@ use crate::choices::Choices;
 use crate::drawing::DrawingRequest;
 use crate::shown::ShownRun;
 use crate::views::DrawnView;
-use partitura_draw::{Motion, Still};
+use partitura_draw::{Motion, StaticPicture};
 use partitura_lesson::{ControlKind, Scenario, ViewId};
 use partitura_run::guess::GivenAnswer;
 use partitura_run::intent::Intent;
@@ -73,7 +73,7 @@ impl StepPictures {
     ///
     /// # Errors
     /// Returns the step's view if it is a table, which has no picture.
-    pub fn picture(&self, size: (f64, f64)) -> Result<Still, ViewId> {
+    pub fn picture(&self, size: (f64, f64)) -> Result<StaticPicture, ViewId> {
         let playback = &self.playback;
         let view = DrawnView::of(playback.step_view()).ok_or(playback.step_view())?;
         let control = playback

@@ -3,7 +3,7 @@
 
 mod points;
 
-pub use points::{Pointed, after_a_change, before_the_answer, pointed};
+pub use points::{Highlights, after_a_change, before_the_answer, resolve_highlights};
 
 use partitura_draw::Rect;
 use tiny_sort::stable::sort_by;
@@ -22,7 +22,7 @@ pub struct StepMark {
     pub label: Option<String>,
 }
 
-impl Pointed {
+impl Highlights {
     /// Whether the page needs the bounds of the element called `name`.
     pub fn needs(&self, name: &str) -> bool {
         self.is_marking || self.marks.iter().any(|mark| mark.name.as_deref() == Some(name))

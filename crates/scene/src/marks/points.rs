@@ -11,7 +11,7 @@ use partitura_run::RecordName;
 
 /// The elements of the page that a lesson step highlights.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Pointed {
+pub struct Highlights {
     /// The elements of the picture that the step highlights at any time of its clip.
     pub targets: Vec<Target>,
     /// The labels that the step currently shows beside its targets.
@@ -68,15 +68,15 @@ pub fn after_a_change(pointers: &[Pointer]) -> Vec<Pointer> {
 }
 
 /// Resolves the highlights of a step at the time of `view`, and omits elements that do not exist yet.
-pub fn pointed(
+pub fn resolve_highlights(
     pointers: &[Pointer],
     view: &ClusterView,
     producer: &ProducerConfig,
     (texts, palette): (&Dictionary, &Palette),
-) -> Pointed {
+) -> Highlights {
     let partitions = u16::try_from(view.partitions.len()).unwrap_or(u16::MAX);
     let row = |row: &lesson::PartitionRef| row.index(partitions, producer);
-    let mut found = Pointed::default();
+    let mut found = Highlights::default();
     for Pointer { target, label, during } in pointers {
         let in_picture = match target {
             lesson::Target::Partition(of) => Some(Target::Partition(row(of))),
@@ -142,7 +142,7 @@ mod tests {
             })
             .into();
         let mut view = ClusterView::default();
-        let found = pointed(
+        let found = resolve_highlights(
             &targets,
             &view,
             &ProducerConfig::default(),
@@ -157,7 +157,7 @@ mod tests {
         assert!(found.page && !found.timeline);
         assert_eq!(found.settings, ["rate"]);
         (view.group.coordinator, view.now_us) = (Some(BrokerId(3)), 5);
-        let found = pointed(
+        let found = resolve_highlights(
             &targets,
             &view,
             &ProducerConfig::default(),

@@ -151,14 +151,14 @@ const MAX_ROWS: usize = 6;
 /// The menu of the group on the screen.
 pub(super) fn group_menu(view: &ClusterView, world: Focus) -> Menu {
     let group = &view.group;
-    let leaving = |consumer: &&ConsumerView| consumer.process != ProcessState::ShuttingDown;
-    let count = u8::try_from(view.consumers.iter().filter(leaving).count()).unwrap_or(u8::MAX);
+    let is_staying = |consumer: &&ConsumerView| consumer.process != ProcessState::ShuttingDown;
+    let count = u8::try_from(view.consumers.iter().filter(is_staying).count()).unwrap_or(u8::MAX);
     let mut entries = Vec::new();
     let others = view.groups.iter().filter(|other| other.id != group.id);
     entries.extend(others.map(|other| {
         entry(
             format!("Show {}", other.id),
-            standing(other),
+            group_summary(other),
             MenuAction::ShowGroup(other.id.clone()),
         )
     }));
@@ -232,7 +232,7 @@ fn details() -> [Entry; 4] {
 }
 
 /// The group's state, such as `Stable, consumers: 2, lag: 12`.
-fn standing(group: &GroupView) -> String {
+fn group_summary(group: &GroupView) -> String {
     let state = if group.state.is_empty() {
         "Not yet known"
     } else {

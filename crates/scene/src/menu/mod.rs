@@ -155,7 +155,7 @@ pub fn menu_of(target: Target, view: &ClusterView, world: Focus) -> Option<Menu>
         Target::Group => Some(groups::group_menu(view, world)),
         Target::Producers => Some(producers_menu()),
         Target::System(part, inside) => Some(parts::menu(part, inside, world.world())),
-        Target::Right(place) => permissions::menu(place, world.world()),
+        Target::Permission(place) => permissions::menu(place, world.world()),
         _ => None,
     }
 }
@@ -343,7 +343,7 @@ fn partition_menu(index: u16, view: &ClusterView, world: Focus) -> Option<Menu> 
         act(Command::ElectLeaders { unclean: false }).unless(preferred, "They lead already."),
         act(Command::ElectLeaders { unclean: true }).unless(!offline, "All partitions have a leader."),
     ];
-    entries.extend(moves(partition, view));
+    entries.extend(move_replica_entry(partition, view));
     if let Some((key, _)) = partition.top.first() {
         let key = world.dictionary().key_text(*key);
         entries.push(entry(
@@ -362,7 +362,7 @@ fn partition_menu(index: u16, view: &ClusterView, world: Focus) -> Option<Menu> 
 
 /// Returns the entry that reassigns a replica to a running broker without one. It picks the first replica whose broker
 /// is not healthy, or else the last. `None` if no broker can take it.
-fn moves(partition: &PartitionView, view: &ClusterView) -> Option<Entry> {
+fn move_replica_entry(partition: &PartitionView, view: &ClusterView) -> Option<Entry> {
     let status = |id: BrokerId| {
         view.brokers
             .iter()

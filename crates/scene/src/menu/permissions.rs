@@ -6,19 +6,23 @@ use partitura_run::why::permission_text;
 
 /// Builds the menu of the permission at `index` among those that the clients need. `None` if the index is out of range.
 pub(super) fn menu(index: u16, world: &World) -> Option<Menu> {
-    let right = crate::permissions::needed(world).into_iter().nth(index.into())?;
+    let permission = crate::permissions::needed(world).into_iter().nth(index.into())?;
     let mut entries = Vec::new();
     let mut is_given = false;
-    for acl in world.authorizer().of_user(right.user()).deciding(&right) {
+    for acl in world.authorizer().of_user(permission.user()).deciding(&permission) {
         is_given |= !acl.is_deny;
         let label = if acl.is_deny { "Remove the Deny" } else { "Take it away" };
         let note = format!("Removes the ACL “{acl}” of {}.", acl.principal);
         entries.push(entry(label, note, MenuAction::Act(Command::for_acl(acl, false))));
     }
     if !is_given {
-        let note = format!("Adds the ACL “{right}” of {}.", right.principal);
-        entries.push(entry("Give it", note, MenuAction::Act(Command::for_acl(&right, true))));
+        let note = format!("Adds the ACL “{permission}” of {}.", permission.principal);
+        entries.push(entry(
+            "Give it",
+            note,
+            MenuAction::Act(Command::for_acl(&permission, true)),
+        ));
     }
-    let title = format!("{}: {}", right.user(), permission_text(&right));
+    let title = format!("{}: {}", permission.user(), permission_text(&permission));
     Some(Menu { title, entries })
 }

@@ -25,7 +25,7 @@ pub fn concerns(event: &Event, target: Target, topic: Option<TopicId>) -> bool {
         | Target::Files(..)
         | Target::Record(_)
         | Target::System(..)
-        | Target::Right(_)
+        | Target::Permission(_)
         | Target::Cause(_)
         | Target::HashSteps
         | Target::MorePartitions => false,
@@ -53,7 +53,7 @@ pub fn target_name(target: Target, ids: &BrokerIds) -> String {
         | Target::Files(..)
         | Target::Record(_)
         | Target::System(..)
-        | Target::Right(_)
+        | Target::Permission(_)
         | Target::Cause(_)
         | Target::HashSteps
         | Target::MorePartitions => "one thing".to_owned(),

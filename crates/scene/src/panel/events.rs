@@ -42,7 +42,7 @@ pub struct Explanation {
     /// Names and values of the settings in the chain.
     pub values: Vec<(&'static str, String)>,
     /// The permission behind an authorization failure in the chain, if there is one.
-    pub right: Option<PermissionStatus>,
+    pub permission: Option<PermissionStatus>,
 }
 
 /// The causes of an event, as far as the trace still has them.
@@ -50,7 +50,7 @@ pub fn explain(run: &Run, event: &Event) -> Explanation {
     let world = run.focus();
     let naming = event_naming(world);
     let mut chain = chain(world.trace(), event);
-    let right = PermissionStatus::behind(&mut chain, world.world());
+    let permission = PermissionStatus::behind(&mut chain, world.world());
     let why = Why::new(&chain, &naming, |event| is_yours(event, run));
     let causes = why.links.iter().filter_map(|link| match link {
         ChainLink::Cause(cause) => Some(cause),
@@ -60,7 +60,11 @@ pub fn explain(run: &Run, event: &Event) -> Explanation {
         .flat_map(|cause| cause.settings)
         .filter_map(|name| Setting::find(name));
     let values = settings.map(|setting| (setting.name, run.value(setting))).collect();
-    Explanation { why, values, right }
+    Explanation {
+        why,
+        values,
+        permission,
+    }
 }
 
 /// Returns the event with this id, or `None` if the run no longer retains it.
@@ -111,7 +115,7 @@ fn row(event: &Event, run: &Run) -> EventRow {
     }
 }
 
-pub(crate) fn said(event: &Event, run: &Run) -> String {
+pub(crate) fn event_text(event: &Event, run: &Run) -> String {
     let row = row(event, run);
     format!("{} {}", row.who, row.what)
 }

@@ -62,7 +62,7 @@ pub fn sum(all: &[Drain]) -> LagRow {
             sum.2 + u64::from(drain.out_per_s),
         )
     };
-    let when = drains::last(all.iter().map(|drain| drain.when));
+    let when = drains::longest(all.iter().map(|drain| drain.when));
     let row = LagRow::new("group".to_owned(), all.iter().fold((0, 0, 0), add), when);
     LagRow { reason: None, ..row }
 }

@@ -2,7 +2,7 @@
 //! logarithmic and yield round numbers.
 
 /// The highest slider position.
-pub const WAY: u32 = 1000;
+pub const MAX_POSITION: u32 = 1000;
 
 /// The range of a slider, which maps its positions to the values of a setting.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -22,7 +22,7 @@ impl Scale {
         ((self.max - self.min) as f64).ln_1p()
     }
 
-    /// The slider position of a value, from 0 to [`WAY`].
+    /// The slider position of a value, from 0 to [`MAX_POSITION`].
     #[must_use]
     pub fn position(self, value: u64) -> u32 {
         let above = value.clamp(self.min, self.max) - self.min;
@@ -33,17 +33,17 @@ impl Scale {
         } else {
             (above as f64).ln_1p() / self.span()
         };
-        (part * f64::from(WAY)).round() as u32
+        (part * f64::from(MAX_POSITION)).round() as u32
     }
 
     /// The value at a slider position.
     #[must_use]
     pub fn value(self, index: u32) -> u64 {
-        let part = f64::from(index.min(WAY)) / f64::from(WAY);
+        let part = f64::from(index.min(MAX_POSITION)) / f64::from(MAX_POSITION);
         if self.is_even() {
             return self.min + (part * (self.max - self.min) as f64).round() as u64;
         }
-        if index >= WAY {
+        if index >= MAX_POSITION {
             return self.max;
         }
         round(self.min + (part * self.span()).exp_m1().round() as u64).clamp(self.min, self.max)
@@ -53,9 +53,9 @@ impl Scale {
     #[must_use]
     pub fn step(self) -> u32 {
         if self.is_even() {
-            (WAY / u32::try_from(self.max - self.min).unwrap_or(WAY).max(1)).max(1)
+            (MAX_POSITION / u32::try_from(self.max - self.min).unwrap_or(MAX_POSITION).max(1)).max(1)
         } else {
-            WAY / 100
+            MAX_POSITION / 100
         }
     }
 }
@@ -85,9 +85,9 @@ mod tests {
     #[test]
     fn a_wide_range_is_logarithmic_and_yields_round_numbers() {
         let scale = Scale { min: 0, max: 1_000_000 };
-        assert_eq!((scale.value(0), scale.value(WAY)), (0, 1_000_000));
-        assert_eq!(scale.value(WAY / 2), 1_000);
-        for index in 0..=WAY {
+        assert_eq!((scale.value(0), scale.value(MAX_POSITION)), (0, 1_000_000));
+        assert_eq!(scale.value(MAX_POSITION / 2), 1_000);
+        for index in 0..=MAX_POSITION {
             let value = scale.value(index);
             assert_eq!(round(value), value);
             assert!(value <= scale.value(index + 1));
@@ -97,6 +97,6 @@ mod tests {
     #[test]
     fn values_out_of_range_are_clamped() {
         let scale = Scale { min: 5, max: 9 };
-        assert_eq!((scale.position(0), scale.position(100)), (0, WAY));
+        assert_eq!((scale.position(0), scale.position(100)), (0, MAX_POSITION));
     }
 }

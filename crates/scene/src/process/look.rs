@@ -2,18 +2,18 @@
 
 use super::ProcessStatus;
 use partitura_draw::Ink;
-use partitura_draw::symbols::Mood;
+use partitura_draw::symbols::ConsumerStatus;
 
 impl ProcessStatus {
     /// Returns the appearance of a consumer's symbol in this status.
-    pub(crate) fn mood(self, has_partitions: bool) -> Mood {
+    pub(crate) fn mood(self, has_partitions: bool) -> ConsumerStatus {
         match self {
-            Self::Crashed | Self::DiskLost | Self::PoweredOff => Mood::Crashed,
-            Self::Closed | Self::Stopped => Mood::Closed,
-            Self::Paused | Self::Stalled => Mood::Hangs,
-            Self::Joining(_) | Self::Leaving if !has_partitions => Mood::Waits,
-            _ if has_partitions => Mood::Works,
-            _ => Mood::Spare,
+            Self::Crashed | Self::DiskLost | Self::PoweredOff => ConsumerStatus::Crashed,
+            Self::Closed | Self::Stopped => ConsumerStatus::Closed,
+            Self::Paused | Self::Stalled => ConsumerStatus::Hangs,
+            Self::Joining(_) | Self::Leaving if !has_partitions => ConsumerStatus::Waits,
+            _ if has_partitions => ConsumerStatus::Works,
+            _ => ConsumerStatus::Spare,
         }
     }
 

@@ -1,7 +1,7 @@
 //! What the timeline shows at one moment.
 
 use super::layout::{self, Curves};
-use crate::panel::events::said;
+use crate::panel::events::event_text;
 use crate::views::retries;
 use partitura_engine::base::Micros;
 use partitura_engine::trace::MarkKind;
@@ -83,7 +83,7 @@ impl TimelineScene {
             digest: world.trace().digest(),
             per_second: run.projections().history.recent_per_second(now),
             lag: run.projections().lag(),
-            last_event: last_event.map(|event| said(event, run)).unwrap_or_default(),
+            last_event: last_event.map(|event| event_text(event, run)).unwrap_or_default(),
             now_us: now,
             span_us,
             curves: Rc::new(curves),

@@ -17,7 +17,7 @@ use std::rc::Rc;
 
 fn is_red(shape: &Shape) -> bool {
     match shape {
-        Shape::Figure(_, paint) => [paint.fill, paint.stroke.map(|(ink, _)| ink)].contains(&Some(Ink::Bad)),
+        Shape::Painted(_, paint) => [paint.fill, paint.stroke.map(|(ink, _)| ink)].contains(&Some(Ink::Bad)),
         Shape::Text(label) => label.ink == Ink::Bad,
         Shape::Letters { .. } => false,
     }

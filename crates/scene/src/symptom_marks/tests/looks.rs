@@ -6,7 +6,7 @@ use crate::shown::ShownRun;
 use crate::symptom_marks::{SymptomMark, TopicMarks};
 use crate::views::groups::GroupsScene;
 use crate::views::groups::chart::Chart;
-use crate::views::groups::scene::Past;
+use crate::views::groups::scene::ChartHistory;
 use crate::views::log::scene::LogScene;
 use crate::views::queue::QueueScene;
 use crate::views::retries::scene::RetriesScene;
@@ -68,8 +68,8 @@ impl Moment<'_> {
         GroupsScene::from_run(self.run, view, &symptoms)
     }
 
-    pub(super) fn past(&self) -> Past {
-        Past::from_run(
+    pub(super) fn past(&self) -> ChartHistory {
+        ChartHistory::from_run(
             self.run,
             &self.shown.view,
             &self.shown.marked_symptoms(),
@@ -106,7 +106,7 @@ fn system(moment: &Moment) -> Option<Severity> {
 
 fn edge_severity(shape: &Shape) -> Option<Severity> {
     match shape {
-        Shape::Figure(_, paint) => match paint.stroke?.0 {
+        Shape::Painted(_, paint) => match paint.stroke?.0 {
             Ink::Bad => Some(Severity::Fault),
             Ink::Warn => Some(Severity::Warning),
             _ => None,
@@ -140,9 +140,9 @@ fn groups(moment: &Moment) -> Option<Severity> {
 fn badges(picture: &Drawing) -> Option<Severity> {
     let has = |severity: &Severity| {
         picture
-            .things
+            .hotspots
             .iter()
-            .any(|thing| thing.id == format!("trouble-{}", severity.class()))
+            .any(|hotspot| hotspot.id == format!("trouble-{}", severity.class()))
     };
     [Severity::Fault, Severity::Warning].into_iter().find(has)
 }

@@ -174,7 +174,7 @@ fn stuck_records_are_marked_at_their_partition_and_their_producers() {
     assert_eq!(moment.queue().topic.marks.partitions[&1].label, label);
     assert_eq!(moment.log().topics[0].marks.partitions[&1].label, label);
     let system = moment.system();
-    let description = |part: &str| system.thing(&format!("part-{part}")).description.clone();
+    let description = |part: &str| system.hotspot(&format!("part-{part}")).description.clone();
     assert!(description("producers of events").contains(&format!("{waiting} records wait for broker 1")));
     assert_eq!(description("broker 1"), "Broker 1: cut off, fenced.");
     assert!(system.says("✕ not writable"));
@@ -196,10 +196,10 @@ fn without_brokers_the_records_stay_and_the_consumers_wait() {
     assert_eq!(groups.mark.unwrap().label, "611 wait in producers");
     assert_eq!(groups.metrics[0].note, "no coordinator");
     let past = moment.past();
-    let states: Vec<&str> = past.people.iter().map(|person| &*person.state).collect();
+    let states: Vec<&str> = past.members.iter().map(|person| &*person.state).collect();
     assert_eq!(states, ["no broker"; 3]);
     let working = past
-        .spells
+        .state_periods
         .iter()
         .filter(|spell| spell.activity == MemberActivity::Working);
     assert_eq!(working.map(|spell| spell.until_us).max(), Some(10 * SECOND));

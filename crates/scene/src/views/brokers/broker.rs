@@ -74,7 +74,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
         shapes.push(Ink::Soft.text(line(&descriptions::rack(rack)).fit(space)));
     }
     if sheet.shown.details.has(Detail::Offices) {
-        shapes.extend(offices(cluster, broker, rect));
+        shapes.extend(role_badges(cluster, broker, rect));
     }
     sheet.layer(format!("broker-{}", broker.id.0), shapes);
     if let Some((centre, radius)) = ring {
@@ -88,7 +88,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
     }
     sheet.target(Target::Broker(broker.id), rect);
     let (head, click) = (Rect { h: header, ..rect }, Click::on(Target::Broker(broker.id)));
-    sheet.thing(
+    sheet.hotspot(
         format!("broker-B{}", broker.id.0),
         head,
         descriptions::of_broker(view, broker),
@@ -151,7 +151,7 @@ fn load_gauge(permille: u32, line: &Label, space: f64) -> Vec<Shape> {
 
 /// Draws badges for a broker's other roles, coordinator and controller, on the upper edge of its column. The labels are
 /// abbreviated if they do not fit.
-fn offices(cluster: &Cluster, broker: &BrokerView, column: Rect) -> Vec<Shape> {
+fn role_badges(cluster: &Cluster, broker: &BrokerView, column: Rect) -> Vec<Shape> {
     let is_active = broker.controller.is_some() && broker.controller == cluster.view.active_controller;
     let held = [
         (broker.coordinates, ["coordinator", "coord."], false),

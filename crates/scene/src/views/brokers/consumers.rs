@@ -19,11 +19,11 @@ const MIN_PITCH: f64 = 22.0;
 
 /// A consumer with the bounds of its card. A card without a consumer represents all consumers that have no card of
 /// their own.
-pub(super) type Reader<'v> = (Option<&'v ConsumerView>, Rect);
+pub(super) type ConsumerSlot<'v> = (Option<&'v ConsumerView>, Rect);
 
 /// Lays out the cards of the consumers. If not all fit, the worst consumers get a card, in the order of the rows that
 /// they own.
-pub(super) fn layout_cards<'v>(cluster: &Cluster<'v>) -> Vec<Reader<'v>> {
+pub(super) fn layout_cards<'v>(cluster: &Cluster<'v>) -> Vec<ConsumerSlot<'v>> {
     let grid = &cluster.grid;
     let height = grid.right.bottom() - grid.top - 0.5 * grid.gap();
     let first_row = |consumer: &ConsumerView| {
@@ -56,7 +56,7 @@ pub(super) fn layout_cards<'v>(cluster: &Cluster<'v>) -> Vec<Reader<'v>> {
         .collect()
 }
 
-pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader]) {
+pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot]) {
     if !cluster.grid.parts.consumers {
         return;
     }
@@ -95,7 +95,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader]) {
         sheet.layer(&id, look.shapes(*rect).0);
         sheet.target(Target::Consumer(number), *rect);
         sheet
-            .thing(id, *rect, descriptions::of_consumer(sheet, consumer), click)
+            .hotspot(id, *rect, descriptions::of_consumer(sheet, consumer), click)
             .value = Some(consumer.lag);
     }
 }
@@ -104,7 +104,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader]) {
 /// number.
 fn lag(sheet: &Sheet, consumer: &ConsumerView, width: f64) -> String {
     let is_owned = |drain: &&Drain| consumer.owned.iter().any(|owned| owned.partition == drain.partition);
-    let slowest = drains::last(sheet.shown.drains.iter().filter(is_owned).map(|drain| drain.when));
+    let slowest = drains::longest(sheet.shown.drains.iter().filter(is_owned).map(|drain| drain.when));
     match drains::short(slowest).filter(|_| width >= 185.0) {
         Some(when) => format!("lag {} · {when}", grouped(consumer.lag)),
         None if width < 110.0 => compact_down(consumer.lag),
@@ -112,7 +112,7 @@ fn lag(sheet: &Sheet, consumer: &ConsumerView, width: f64) -> String {
     }
 }
 
-fn draw_head(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader]) {
+fn draw_head(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot]) {
     let (group, head) = (
         &cluster.view.group,
         Rect {
@@ -140,7 +140,7 @@ fn draw_head(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader]) {
         Target::Group,
         readers.iter().fold(head, |all, (_, rect)| all.union(rect)),
     );
-    sheet.thing(
+    sheet.hotspot(
         "group".to_owned(),
         head,
         descriptions::of_group(cluster.view),
@@ -160,7 +160,7 @@ fn draw_rest(sheet: &mut Sheet, count: usize, rect: Rect) {
     };
     sheet.layer("consumer-rest", look.shapes(rect).0);
     let description = format!("Not drawn: {}.", counted(count as u64, "more consumer"));
-    sheet.thing(
+    sheet.hotspot(
         "consumer-rest".to_owned(),
         rect,
         description,

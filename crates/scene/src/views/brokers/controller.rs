@@ -40,7 +40,7 @@ fn point_on([from, pull, to]: &[Point; 3], t: f64) -> Point {
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<Heartbeat> {
     let (view, grid) = (cluster.view, &cluster.grid);
     if sheet.shown.details.has(Detail::Offices) {
-        draw_seats(sheet, cluster);
+        draw_dedicated_controllers(sheet, cluster);
     }
     let ring_x = |column: &Rect| Some(grid.ring(*column)?.0.x);
     let Some((first, last)) = grid
@@ -150,7 +150,7 @@ fn draw_wires(sheet: &mut Sheet, cluster: &Cluster, controller: Rect) -> Vec<Hea
 }
 
 /// Draws badges for the controllers that have a process of their own, in the upper right corner.
-fn draw_seats(sheet: &mut Sheet, cluster: &Cluster) {
+fn draw_dedicated_controllers(sheet: &mut Sheet, cluster: &Cluster) {
     let (view, above) = (cluster.view, cluster.grid.above);
     let word = if above.w >= 300.0 * view.controllers.len() as f64 && cluster.grid.right.w >= 100.0 {
         "controller "
@@ -174,7 +174,7 @@ fn draw_seats(sheet: &mut Sheet, cluster: &Cluster) {
         at.x -= badge.width() + 4.0;
         shapes.extend(badge.shapes(at));
         let (id, click) = (format!("controller-{number}"), Click::on(Target::Controller(number)));
-        sheet.thing(
+        sheet.hotspot(
             id,
             badge.frame(at).inset(-1.0),
             descriptions::of_controller(view, number),

@@ -1,11 +1,11 @@
 //! The crown that marks a partition's leader. On a leader change, it moves from the old leader to the new one.
 
 use super::Cluster;
-use super::replica::Face;
+use super::replica::CellLayout;
 use super::role::Role;
-use super::rows::Row;
+use super::rows::GridRow;
 use crate::drawing::Sheet;
-use partitura_draw::symbols::{Rule, crown};
+use partitura_draw::symbols::{CrownState, crown};
 use partitura_draw::{Course, Ink, Point, Shape, around};
 use partitura_engine::base::{BrokerId, Micros};
 
@@ -22,7 +22,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
 
 /// Returns the crown of a partition, and the arrow of a recent leader change. `None` if the partition has never had a
 /// leader.
-fn shapes(sheet: &mut Sheet, cluster: &Cluster, row: &Row) -> Option<Vec<Shape>> {
+fn shapes(sheet: &mut Sheet, cluster: &Cluster, row: &GridRow) -> Option<Vec<Shape>> {
     let (view, partition) = (cluster.view, row.partition);
     let candidate = |id: BrokerId| {
         let replica = view
@@ -30,7 +30,7 @@ fn shapes(sheet: &mut Sheet, cluster: &Cluster, row: &Row) -> Option<Vec<Shape>>
             .iter()
             .find(|candidate| (candidate.partition, candidate.broker) == (partition.index, id))?;
         let role = Role::of(replica, partition, &view.brokers[cluster.column(id)?], view);
-        Some((Face::new(cluster.cell(row, id)?).crown, role))
+        Some((CellLayout::new(cluster.cell(row, id)?).crown, role))
     };
     let change = sheet.run.projections().leader_change(partition.index);
     let wearer = partition.leader.or(change.map(|change| change.from))?;
@@ -56,9 +56,9 @@ fn shapes(sheet: &mut Sheet, cluster: &Cluster, row: &Row) -> Option<Vec<Shape>>
             origin,
             width,
             if role == Role::Deposed {
-                Rule::Claims
+                CrownState::Stale
             } else {
-                Rule::Former
+                CrownState::Former
             },
         ));
     }
@@ -66,7 +66,11 @@ fn shapes(sheet: &mut Sheet, cluster: &Cluster, row: &Row) -> Option<Vec<Shape>>
     shapes.push(crown(
         centre,
         width,
-        if is_toppled { Rule::Toppled } else { Rule::Rules },
+        if is_toppled {
+            CrownState::Unresponsive
+        } else {
+            CrownState::Active
+        },
     ));
     Some(shapes)
 }

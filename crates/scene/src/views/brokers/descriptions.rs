@@ -3,7 +3,7 @@
 use super::Cluster;
 use super::role::Role;
 use super::rolling::RollingFacts;
-use super::rows::Row;
+use super::rows::GridRow;
 use crate::drains;
 use crate::drawing::Sheet;
 use crate::process::ProcessStatus;
@@ -139,7 +139,7 @@ pub(super) fn of_controller(view: &ClusterView, number: u8) -> String {
     }
 }
 
-pub(super) fn of_row(sheet: &Sheet, cluster: &Cluster, row: &Row) -> String {
+pub(super) fn of_row(sheet: &Sheet, cluster: &Cluster, row: &GridRow) -> String {
     let (view, partition) = (cluster.view, row.partition);
     let leader = partition.leader.map(|broker| view.broker_ids.of(broker));
     let facts = [
@@ -326,7 +326,7 @@ pub(super) fn of_consumer(sheet: &Sheet, consumer: &ConsumerView) -> String {
         .filter(|drain| drain.when != DrainTime::Empty && owned.contains(&drain.partition));
     said.extend(
         late.take(3)
-            .map(|drain| format!(" P{}: {}.", drain.partition, drains::said(drain))),
+            .map(|drain| format!(" P{}: {}.", drain.partition, drains::describe(drain))),
     );
     said
 }

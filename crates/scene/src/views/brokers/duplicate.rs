@@ -13,32 +13,32 @@ const TRAVEL_US: f64 = 1_100_000.0;
 /// The number that tells the duplicate's tile from the record's tiles in the replicas.
 const TILE_INSTANCE: u16 = u16::MAX;
 
-/// Draws the duplicate of `record` if the leader has just dropped one. `twin` is the bounds of the original's tile, and
-/// `free_height` the free height below it.
+/// Draws the duplicate of `record` if the leader has just dropped one. `original` is the bounds of the original's tile,
+/// and `free_height` the free height below it.
 pub(super) fn draw(
     sheet: &mut Sheet,
     cluster: &Cluster,
     (partition, record): (u16, &RecordView),
-    twin: Rect,
+    original: Rect,
     free_height: f64,
 ) {
     let Some(dropped) = sheet.run.projections().dropped_duplicate else {
         return;
     };
     let age_us = sheet.now.saturating_sub(dropped.at_us) as f64 / sheet.speed;
-    let (gap, height) = (0.22 * twin.h + 6.0, twin.h.min(0.62 * free_height));
+    let (gap, height) = (0.22 * original.h + 6.0, original.h.min(0.62 * free_height));
     if (dropped.partition, dropped.offset) != (partition, record.offset) || age_us > SHOWN_US || height < 16.0 {
         return;
     }
-    let bounds = Rect::new(twin.x, twin.bottom() + gap, twin.w, height);
+    let bounds = Rect::new(original.x, original.bottom() + gap, original.w, height);
     let origin = Point::new(cluster.grid.producers.centre().x, bounds.centre().y);
     let tile = sheet.tile((record.subject, record.sequence), TILE_INSTANCE, bounds);
     let tile = tile.without_name().along([origin]);
     if age_us < TRAVEL_US {
         return sheet.record(tile);
     }
-    sheet.record(tile.looking(RecordLook::Void));
-    let (mut equals, x, y) = (PathData::default(), twin.centre().x, twin.bottom() + gap / 2.0);
+    sheet.record(tile.with_look(RecordLook::Void));
+    let (mut equals, x, y) = (PathData::default(), original.centre().x, original.bottom() + gap / 2.0);
     for dy in [-2.0, 2.0] {
         equals.add_lines(&[(x - 6.0, y + dy), (x + 6.0, y + dy)]);
     }

@@ -199,7 +199,7 @@ impl Grid {
 
     /// Returns the y coordinates of the two routes below a row: between the clients and the leader, and between the
     /// replicas.
-    pub(super) fn ways(&self, row: usize) -> (f64, f64) {
+    pub(super) fn route_ys(&self, row: usize) -> (f64, f64) {
         let below = self.in_row(row, 0.0, 0.0).bottom();
         (below + self.gap() * 0.42, below + self.gap() * 0.68)
     }

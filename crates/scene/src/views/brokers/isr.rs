@@ -1,14 +1,14 @@
 //! The in-sync replicas of a partition as a set: one outline around its members.
 
 use super::Cluster;
-use super::rows::Row;
+use super::rows::GridRow;
 use crate::drawing::Sheet;
 use partitura_draw::symbols::Badge;
 use partitura_draw::{Ink, PathData, Point, Rect};
 use partitura_lesson::Detail;
 
 /// Returns one rectangle around each sequence of adjacent ISR members, from left to right.
-fn runs(cluster: &Cluster, row: &Row) -> Vec<Rect> {
+fn runs(cluster: &Cluster, row: &GridRow) -> Vec<Rect> {
     let (grid, brokers) = (&cluster.grid, cluster.view.brokers.iter().enumerate());
     let members = brokers.filter(|(_, broker)| row.partition.isr.contains(&broker.id));
     let columns: Vec<usize> = members.map(|(column, _)| column).collect();
@@ -22,7 +22,7 @@ fn runs(cluster: &Cluster, row: &Row) -> Vec<Rect> {
         .collect()
 }
 
-fn ink(row: &Row) -> Ink {
+fn ink(row: &GridRow) -> Ink {
     if row.partition.under_min_isr { Ink::Bad } else { Ink::Ok }
 }
 
@@ -61,7 +61,7 @@ pub(super) fn draw_outlines(sheet: &mut Sheet, cluster: &Cluster) {
 /// Draws the label `in sync` or `too few` on the lower edge of each ISR outline, if the rows have space for it.
 pub(super) fn draw_names(sheet: &mut Sheet, cluster: &Cluster) {
     let is_drawn = sheet.shown.details.has(Detail::Sync) && cluster.grid.margin() >= 6.0;
-    let name = |row: &Row| {
+    let name = |row: &GridRow| {
         let badge = Badge::new(
             if row.partition.under_min_isr {
                 "too few"

@@ -1,13 +1,13 @@
 //! Draws the alert lamps beside the grid, with wires from the rows, consumers or brokers that each alert concerns.
 
 use super::Cluster;
-use super::consumers::Reader;
+use super::consumers::ConsumerSlot;
 use crate::alerts::{Lamp, draw_lamps};
 use crate::drawing::Sheet;
 use partitura_draw::Point;
 use partitura_engine::sim::Metric;
 
-pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, lamps: &[Lamp], readers: &[Reader]) {
+pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, lamps: &[Lamp], readers: &[ConsumerSlot]) {
     let grid = &cluster.grid;
     let Some(bounds) = grid.lamps else { return };
     let level = |from: Point| vec![from, Point::new(bounds.x, from.y)];

@@ -2,7 +2,7 @@
 
 use crate::details::ShownDetails;
 use crate::drawing::{LegendEntry, SAMPLE, entries, sample_tile};
-use partitura_draw::symbols::{self, Badge, Rule, SessionState, Stack};
+use partitura_draw::symbols::{self, Badge, CrownState, SessionState, Stack};
 use partitura_draw::{Ink, Point, RecordLook, Rect, around};
 use partitura_lesson::Detail;
 
@@ -12,11 +12,11 @@ pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
     let waiting = Stack::with_side(around(at, 36.0, 24.0), 6.0).squares(20);
     let always = [
         (
-            vec![symbols::crown(at, 24.0, Rule::Rules)],
+            vec![symbols::crown(at, 24.0, CrownState::Active)],
             "The leader. Producers write to this replica.",
         ),
         (
-            vec![symbols::crown(at, 24.0, Rule::Toppled)],
+            vec![symbols::crown(at, 24.0, CrownState::Unresponsive)],
             "A leader that does not answer.",
         ),
         (

@@ -37,7 +37,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         let mut shapes = symbols::lane(rect, Some(Ink::Bad));
         if stack.slot(0).w >= 10.0 {
             let tile =
-                |index| Tile::new(TileId::default(), KeyMark::blank(), stack.slot(index)).looking(RecordLook::Lost);
+                |index| Tile::new(TileId::default(), KeyMark::blank(), stack.slot(index)).with_look(RecordLook::Lost);
             shapes.extend((0..count).flat_map(|index| tile(index).shapes()));
         } else {
             shapes.push(Ink::Bad.fill().path(stack.squares(count)));
@@ -54,6 +54,6 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
             row.partition.index,
             counted(row.lost, "acknowledged record")
         );
-        sheet.thing(id, rect, description, Click::NOTHING).value = Some(row.lost);
+        sheet.hotspot(id, rect, description, Click::NOTHING).value = Some(row.lost);
     }
 }

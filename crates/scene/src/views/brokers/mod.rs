@@ -34,7 +34,7 @@ use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_lesson::Detail;
 use partitura_run::symptom::Symptoms;
 use rolling::RollingFacts;
-use rows::{Row, Rows};
+use rows::{GridRow, RowCandidates};
 use std::rc::Rc;
 
 /// The data and the layout from which all parts of the view *Brokers* are drawn.
@@ -43,7 +43,7 @@ struct Cluster<'v> {
     symptoms: Rc<Symptoms>,
     grid: Grid,
     /// The rows of the drawn partitions, from top to bottom.
-    rows: Vec<Row<'v>>,
+    rows: Vec<GridRow<'v>>,
 }
 
 impl Cluster<'_> {
@@ -53,11 +53,11 @@ impl Cluster<'_> {
     }
 
     /// Returns the bounds of the cell in which `row` meets the column of `broker`.
-    fn cell(&self, row: &Row, broker: BrokerId) -> Option<Rect> {
+    fn cell(&self, row: &GridRow, broker: BrokerId) -> Option<Rect> {
         Some(self.grid.cell(row.index, self.column(broker)?))
     }
 
-    fn row(&self, partition: u16) -> Option<&Row<'_>> {
+    fn row(&self, partition: u16) -> Option<&GridRow<'_>> {
         self.rows.iter().find(|row| row.partition.index == partition)
     }
 
@@ -81,7 +81,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
     sheet.dot_speed = 240.0;
     let (rolling, alerts) = (RollingFacts::from_world(world), Lamp::all(world, view));
     let parts = Parts::new(sheet, rolling.is_some(), !alerts.is_empty());
-    let wanted = Rows::wanted(sheet);
+    let wanted = RowCandidates::wanted(sheet);
     let grid = Grid::new(parts, view.brokers.len(), wanted.count(), sheet.size);
     sheet.widen_to(grid.size.0);
     sheet.grow_to(grid.size.1);

@@ -1,7 +1,7 @@
 //! Draws the producers to the left of the rows. Their buffer is shown as one container per partition.
 
 use super::grid::HASH;
-use super::rows::Row;
+use super::rows::GridRow;
 use super::{Cluster, descriptions};
 use crate::computation;
 use crate::drawing::{Click, Sheet};
@@ -20,7 +20,7 @@ use partitura_run::symptom::{Symptom, SymptomKind};
 const SCALE_SECONDS: f64 = 6.0;
 
 /// Returns the symptom that blocks the records for a row's partition; `None` if they are merely in flight.
-pub(super) fn hold_up<'s>(sheet: &Sheet<'s>, row: &Row) -> Option<&'s Symptom> {
+pub(super) fn blocking_symptom<'s>(sheet: &Sheet<'s>, row: &GridRow) -> Option<&'s Symptom> {
     let mut symptoms = sheet.shown.symptoms.all_of_partition(row.partition.index);
     symptoms.find(|symptom| symptom.kind == SymptomKind::RecordsWait)
 }
@@ -35,7 +35,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
     let stuck: u64 = cluster
         .rows
         .iter()
-        .filter(|row| hold_up(sheet, row).is_some())
+        .filter(|row| blocking_symptom(sheet, row).is_some())
         .map(|row| row.waiting)
         .sum();
     let size = (rect.w / 8.5).min(grid.header * 0.24).clamp(10.0, 17.0).floor();
@@ -61,7 +61,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
     shapes.extend(label.map(|label| ink.text(label)));
     sheet.layer("producers", shapes);
     for row in cluster.rows.iter().filter(|_| grid.parts.buffer) {
-        let shapes = vessel(sheet, cluster, row);
+        let shapes = buffer_shapes(sheet, cluster, row);
         sheet.layer(format!("vessel-P{}", row.partition.index), shapes);
     }
     sheet.target(Target::Producers, rect);
@@ -69,12 +69,12 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         descriptions::of_producers(sheet, cluster),
         Click::inside(Target::Producers, ViewId::Keys.into()),
     );
-    sheet.thing("producers".to_owned(), rect, description, click).value = Some(stuck);
+    sheet.hotspot("producers".to_owned(), rect, description, click).value = Some(stuck);
 }
 
 /// Draws the records that the producers buffer for one partition until they are acknowledged. The container reaches
 /// down to the route on which they leave.
-fn vessel(sheet: &Sheet, cluster: &Cluster, row: &Row) -> Vec<Shape> {
+fn buffer_shapes(sheet: &Sheet, cluster: &Cluster, row: &GridRow) -> Vec<Shape> {
     let (grid, column) = (&cluster.grid, cluster.grid.producers);
     let pad = (column.w * 0.08).clamp(3.0, 12.0).floor();
     let mut rect = grid.in_row(row.index, column.x + pad, column.w - 2.0 * pad);
@@ -92,7 +92,7 @@ fn vessel(sheet: &Sheet, cluster: &Cluster, row: &Row) -> Vec<Shape> {
     let each = f64::from(sheet.world.rate()) * SCALE_SECONDS / cluster.view.partitions.len().max(1) as f64;
     let level = 1.0 - (-(row.waiting as f64) / each.max(20.0)).exp();
     let count = ((level * stack.capacity() as f64).ceil() as u64).min(row.waiting);
-    let is_stuck = hold_up(sheet, row).is_some();
+    let is_stuck = blocking_symptom(sheet, row).is_some();
     let mut shapes = vec![
         Ink::Paper
             .fill()
@@ -118,7 +118,7 @@ fn vessel(sheet: &Sheet, cluster: &Cluster, row: &Row) -> Vec<Shape> {
 pub(super) fn draw_barriers(sheet: &mut Sheet, cluster: &Cluster) {
     let mut shapes = Vec::new();
     for row in &cluster.rows {
-        let way = hold_up(sheet, row).map(|symptom| blocked_way(cluster, row, symptom));
+        let way = blocking_symptom(sheet, row).map(|symptom| blocked_route(cluster, row, symptom));
         if let Some(way @ [.., end]) = way.as_deref() {
             shapes.push(Ink::Warn.stroke(2.5).dashed().path(PathData::rounded(way, 4.0)));
             shapes.extend(symbols::no_entry_symbol(*end, (cluster.grid.gap() * 0.24).max(5.0)));
@@ -129,9 +129,9 @@ pub(super) fn draw_barriers(sheet: &mut Sheet, cluster: &Cluster) {
 
 /// Returns the route from the producers to the replica that blocks their records. Empty if no replica blocks them,
 /// because the buffer is draining.
-fn blocked_way(cluster: &Cluster, row: &Row, symptom: &Symptom) -> Vec<Point> {
+fn blocked_route(cluster: &Cluster, row: &GridRow, symptom: &Symptom) -> Vec<Point> {
     let (view, grid, partition) = (cluster.view, &cluster.grid, row.partition);
-    let (outer, inner) = grid.ways(row.index);
+    let (outer, inner) = grid.route_ys(row.index);
     let start = Point::new(grid.producers.right(), outer);
     let awaited = symptom.nodes.iter().find_map(|node| match node {
         NodeId::Broker(id) => Some(BrokerId(*id)),
@@ -182,7 +182,7 @@ pub(super) fn draw_hash(sheet: &mut Sheet, cluster: &Cluster) {
             space.w,
         );
         let click = Click::inside(Target::Computation, ViewId::Keys.into());
-        sheet.thing(
+        sheet.hotspot(
             "computation".to_owned(),
             Rect::new(space.x, 0.0, space.w, HASH),
             lines.join(" "),

@@ -1,7 +1,7 @@
 //! Draws a replica: its role, and its last records with their offsets. A replica that lags has empty slots.
 
 use super::role::Role;
-use super::rows::Row;
+use super::rows::GridRow;
 use super::{Cluster, descriptions, duplicate};
 use crate::destination::Destination;
 use crate::drawing::{Click, Sheet};
@@ -22,7 +22,7 @@ const FRESH_US: Micros = 5_000_000;
 const FAR_BEHIND: u64 = 10;
 
 /// The layout inside a replica's cell.
-pub(super) struct Face {
+pub(super) struct CellLayout {
     rect: Rect,
     /// The centre and the width of the crown.
     pub(super) crown: (Point, f64),
@@ -33,7 +33,7 @@ pub(super) struct Face {
     count: usize,
 }
 
-impl Face {
+impl CellLayout {
     pub(super) fn new(rect: Rect) -> Self {
         let pad = (rect.w * 0.05).clamp(2.0, 12.0);
         let count = |width: f64| ((width / 21.0) as usize).clamp(2, 6) / 2 * 2;
@@ -95,7 +95,7 @@ impl Face {
 struct Cell<'v> {
     replica: &'v ReplicaView,
     role: Role,
-    face: Face,
+    face: CellLayout,
     /// The records that have a tile, the oldest first.
     shown: &'v [RecordView],
     /// How many records the replica is behind the one with the highest log end offset.
@@ -124,7 +124,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<(u16, BrokerId, 
             };
             let (broker, face) = (
                 &view.brokers[column],
-                Face::new(cluster.grid.cell(row.index, column)).with_space_for(longest),
+                CellLayout::new(cluster.grid.cell(row.index, column)).with_space_for(longest),
             );
             let behind = longest.saturating_sub(replica.log_end);
             // Records that the leader does not have take priority over empty slots.
@@ -171,7 +171,7 @@ impl Cell<'_> {
             .filter(|cut| now.saturating_sub(cut.at_us) < FRESH_US)
     }
 
-    fn draw_frame(&self, sheet: &mut Sheet, cluster: &Cluster, row: &Row) {
+    fn draw_frame(&self, sheet: &mut Sheet, cluster: &Cluster, row: &GridRow) {
         let (rect, (index, broker)) = (self.face.rect, (self.replica.partition, self.replica.broker));
         let mut shapes = symbols::lane(rect, None);
         let edge = match self.role {
@@ -197,13 +197,13 @@ impl Cell<'_> {
         let click = Click::inside(Target::Replica(index, broker), Destination::ReplicaLog(index, broker));
         let description = descriptions::of_replica(cluster.view, row.partition, self.replica, self.role);
         sheet
-            .thing(format!("cell-{}", self.id()), rect, description, click)
+            .hotspot(format!("cell-{}", self.id()), rect, description, click)
             .metrics = descriptions::offsets(row.partition, self.replica, self.behind);
     }
 
     /// Returns the cell's labels, as far as they fit: the role beside the crown, and on the right a truncation, the
     /// load, the leader epoch or the lag.
-    fn labels(&self, sheet: &Sheet, row: &Row, size: f64) -> Vec<Label> {
+    fn labels(&self, sheet: &Sheet, row: &GridRow, size: f64) -> Vec<Label> {
         let (face, role, (crown, width)) = (&self.face, self.role, self.face.crown);
         let is_eligible =
             matches!(role, Role::Fenced | Role::Offline) && row.partition.elr.contains(&self.replica.broker);
@@ -244,7 +244,7 @@ impl Cell<'_> {
 
     /// Draws the replica's records and the markers on its log. `named` collects the highlighted records whose name is
     /// already drawn.
-    fn draw_records(&self, sheet: &mut Sheet, cluster: &Cluster, row: &Row, named: &mut Vec<RecordId>) {
+    fn draw_records(&self, sheet: &mut Sheet, cluster: &Cluster, row: &GridRow, named: &mut Vec<RecordId>) {
         let (face, mut tiles) = (&self.face, Vec::new());
         for (index, record) in self.shown.iter().enumerate() {
             let (id, tile) = (
@@ -277,7 +277,7 @@ impl Cell<'_> {
         let empty = (self.shown.len()..face.count).map(|index| face.slot(index));
         shapes.extend((self.shown.len() < face.count).then(|| symbols::empty_slots(empty, Ink::Edge)));
         if sheet.shown.details.has(Detail::Acks) {
-            shapes.extend(self.answers(row));
+            shapes.extend(self.acknowledgements(row));
         }
         shapes.extend(self.watermark(sheet));
         if self.role == Role::Leader && cluster.grid.parts.consumers && sheet.shown.details.has(Detail::Commits) {
@@ -290,12 +290,12 @@ impl Cell<'_> {
         sheet.layer(format!("records-{}", self.id()), shapes);
     }
 
-    fn tile(&self, sheet: &Sheet, row: &Row, record: &RecordView, rect: Rect) -> Tile {
+    fn tile(&self, sheet: &Sheet, row: &GridRow, record: &RecordView, rect: Rect) -> Tile {
         let look = match record.offset {
             // The record is not lost if the new leader has acknowledged its retry.
             offset if offset >= self.replica.diverges_at && record.acknowledged && row.lost > 0 => RecordLook::Lost,
             offset if offset >= self.replica.diverges_at => RecordLook::Void,
-            offset if row.repeats.contains(&offset) => RecordLook::Again,
+            offset if row.duplicates.contains(&offset) => RecordLook::Again,
             // A dead broker has only the high watermark of its last checkpoint.
             offset if offset >= self.replica.high_watermark && !self.is_pale => RecordLook::Uncommitted,
             _ => RecordLook::Plain,
@@ -304,14 +304,14 @@ impl Cell<'_> {
         let instance = u16::from(self.replica.broker.0) << 8 | (record.offset % 256) as u16;
         let tile = sheet
             .tile((record.subject, record.sequence), instance, rect)
-            .looking(look);
+            .with_look(look);
         let is_quiet = tile.is_quiet || self.is_pale;
         tile.quiet_if(is_quiet).numbered(record.offset)
     }
 
     /// Draws a tick below each acknowledged record, and a dot below the others. Empty unless the replica is or was the
     /// leader, because only a leader acknowledges.
-    fn answers(&self, row: &Row) -> Vec<Shape> {
+    fn acknowledgements(&self, row: &GridRow) -> Vec<Shape> {
         let has_led =
             self.role.has_crown() || self.role == Role::Deposed || self.replica.diverges_at < self.replica.log_end;
         if !has_led || self.face.below() < 16.0 {
@@ -374,7 +374,7 @@ impl Cell<'_> {
 
     /// Draws the length of the replica's log, relative to the longest replica. The part that the leader does not have
     /// is red if acknowledged records are lost.
-    fn length(&self, row: &Row) -> Vec<Shape> {
+    fn length(&self, row: &GridRow) -> Vec<Shape> {
         let (replica, face) = (self.replica, &self.face);
         let height = (face.below() * 0.18).clamp(2.0, 10.0);
         let track = Rect::new(

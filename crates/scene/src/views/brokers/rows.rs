@@ -2,7 +2,7 @@
 
 use super::{Cluster, descriptions};
 use crate::drawing::{Click, Sheet};
-use crate::marks::pointed;
+use crate::marks::resolve_highlights;
 use crate::symptom_marks::{SymptomMark, severity_ink};
 use crate::target::Target;
 use crate::worst_first::{PartitionHealth, rank, sort_by_cached_key};
@@ -19,7 +19,7 @@ use std::collections::BTreeSet;
 use tiny_sort::stable::{sort, sort_by_key};
 
 /// A partition that has a row in the view *Brokers*.
-pub(super) struct Row<'v> {
+pub(super) struct GridRow<'v> {
     /// The row's index from the top, counted from 0.
     pub(super) index: usize,
     pub(super) partition: &'v PartitionView,
@@ -28,17 +28,17 @@ pub(super) struct Row<'v> {
     /// The number of acknowledged records that the leader does not have.
     pub(super) lost: u64,
     /// The offsets of duplicates near the end of the leader's log.
-    pub(super) repeats: Vec<Offset>,
+    pub(super) duplicates: Vec<Offset>,
 }
 
 /// The partitions that are candidates for a row.
-pub(super) struct Rows<'v> {
+pub(super) struct RowCandidates<'v> {
     partitions: Vec<&'v PartitionView>,
     /// The targets that the step highlights or the user has selected. Their partitions get a row first.
     pinned: Vec<Target>,
 }
 
-impl<'v> Rows<'v> {
+impl<'v> RowCandidates<'v> {
     /// Collects the candidates for a row: all partitions, or only the highlighted ones in a close-up that highlights
     /// some.
     pub(super) fn wanted(sheet: &Sheet<'v>) -> Self {
@@ -46,7 +46,7 @@ impl<'v> Rows<'v> {
         // The rows of a step are the same before and after its question.
         let step = playback.step().filter(|_| playback.is_lesson());
         let pointers = step.map_or(&[][..], |step| &step.highlight);
-        let mut pinned = pointed(
+        let mut pinned = resolve_highlights(
             pointers,
             &shown.view,
             &sheet.world.topic().producer,
@@ -67,7 +67,7 @@ impl<'v> Rows<'v> {
     }
 
     /// Splits the partitions into up to `rows` rows and the other partitions, the worst first.
-    pub(super) fn split(self, sheet: &Sheet, rows: usize) -> (Vec<Row<'v>>, Vec<&'v PartitionView>) {
+    pub(super) fn split(self, sheet: &Sheet, rows: usize) -> (Vec<GridRow<'v>>, Vec<&'v PartitionView>) {
         let (mut others, symptoms) = (self.partitions, sheet.shown.marked_symptoms());
         let mut first = 0;
         if others.len() > rows {
@@ -92,12 +92,12 @@ impl<'v> Rows<'v> {
                 .sent
                 .saturating_sub(ledger.acknowledged + ledger.outcomes.refused);
             let stuck = sheet.shown.symptoms.waiting_for(partition.index);
-            Row {
+            GridRow {
                 index: row_index,
                 partition,
                 waiting: if stuck > 0 { stuck } else { on_their_way },
-                repeats: if may_tell && ledger.outcomes.stored_twice > 0 {
-                    repeats(sheet.world, partition.index)
+                duplicates: if may_tell && ledger.outcomes.stored_twice > 0 {
+                    duplicates(sheet.world, partition.index)
                 } else {
                     Vec::new()
                 },
@@ -111,7 +111,7 @@ impl<'v> Rows<'v> {
     }
 }
 
-fn repeats(world: Focus, partition: u16) -> Vec<Offset> {
+fn duplicates(world: Focus, partition: u16) -> Vec<Offset> {
     /// How many offsets at the end of the log are searched for duplicates. A producer has at most five requests in
     /// flight, so the duplicate of a small batch follows soon.
     const SEARCHED: u64 = 32;
@@ -159,7 +159,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, others: &[&PartitionVie
             },
         );
         let (id, click) = (format!("row-P{index}"), Click::on(Target::Partition(index)));
-        sheet.thing(id, name, descriptions::of_row(sheet, cluster, row), click);
+        sheet.hotspot(id, name, descriptions::of_row(sheet, cluster, row), click);
     }
     if cluster.view.partitions.is_empty() {
         let middle = grid.in_row(0, left, end - left).centre();
@@ -198,7 +198,7 @@ fn draw_summary(sheet: &mut Sheet, cluster: &Cluster, rect: Rect, others: &[&Par
     );
     sheet.layer("summary", shapes);
     let description = format!("Shows the next partitions. Not drawn now: {}.", parts.join(", "));
-    sheet.thing(
+    sheet.hotspot(
         "summary-row".to_owned(),
         rect,
         description,
@@ -223,7 +223,7 @@ pub(super) fn draw_badges(sheet: &mut Sheet, cluster: &Cluster) {
         let symptom = cluster
             .symptoms
             .of_partition(row.partition.index)
-            .filter(|one| is_told(sheet, one));
+            .filter(|one| has_badge(sheet, one));
         let hot = (sheet.shown.details.has(Detail::Load)
             && Heat::from_partition(row.partition, cluster.view.partitions.len()).is_hot())
         .then(|| Badge::new("hot", Ink::Warn));
@@ -241,6 +241,6 @@ pub(super) fn draw_badges(sheet: &mut Sheet, cluster: &Cluster) {
 }
 
 /// Whether a symptom gets a badge. A step that does not draw the ISR does not warn of under-replication.
-fn is_told(sheet: &Sheet, symptom: &Symptom) -> bool {
+fn has_badge(sheet: &Sheet, symptom: &Symptom) -> bool {
     symptom.kind != SymptomKind::UnderReplicated || sheet.shown.details.has(Detail::Sync)
 }

@@ -2,7 +2,7 @@
 
 use crate::choices::Choices;
 use crate::drawing::tests::{assert_steps_are_legible, drawing, drawing_with};
-use crate::drawing::{Drawing, UnderWay};
+use crate::drawing::{Drawing, MovingShapes};
 use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use partitura_draw::{Ink, Outline, Rect, Shape};
 use partitura_lesson::ViewId;
@@ -24,13 +24,13 @@ fn layer<'d>(picture: &'d Drawing, id: &str) -> &'d [Shape] {
 }
 
 fn has(shapes: &[Shape], ink: Ink) -> bool {
-    let is_in = |shape: &Shape| matches!(shape, Shape::Figure(_, paint) if paint.fill.or(paint.stroke.map(|(ink, _)| ink)) == Some(ink));
+    let is_in = |shape: &Shape| matches!(shape, Shape::Painted(_, paint) if paint.fill.or(paint.stroke.map(|(ink, _)| ink)) == Some(ink));
     shapes.iter().any(is_in)
 }
 
 /// The x at which the last path of a layer begins.
 fn x_of(shapes: &[Shape]) -> f64 {
-    let Some(Shape::Figure(Outline::Path(path), _)) = shapes.last() else {
+    let Some(Shape::Painted(Outline::Path(path), _)) = shapes.last() else {
         panic!("no path in {shapes:?}")
     };
     path[1..].split(' ').next().unwrap().parse().unwrap()
@@ -41,7 +41,7 @@ fn crowned(picture: &Drawing) -> u8 {
     let x = x_of(layer(picture, "crown-P0"));
     let is_below = |cell: Rect| cell.x <= x && x <= cell.right();
     (1..=3)
-        .find(|broker| is_below(picture.thing(&format!("cell-P0-B{broker}")).rect))
+        .find(|broker| is_below(picture.hotspot(&format!("cell-P0-B{broker}")).rect))
         .unwrap()
 }
 
@@ -79,7 +79,7 @@ fn any_cluster_is_legible_on_a_good_day_and_on_a_bad_one() {
 fn after_a_crash_the_ring_runs_down_the_buffer_fills_and_the_crown_moves() {
     let mut playback = open("empty-cluster;partitions=1;rate=20", 4 * SECOND);
     let hearts = |playback: &Playback| {
-        let mut under_way = UnderWay::default();
+        let mut under_way = MovingShapes::default();
         picture(playback).add_under_way(playback.run(), &mut under_way);
         under_way.shapes.len()
     };
@@ -91,14 +91,14 @@ fn after_a_crash_the_ring_runs_down_the_buffer_fills_and_the_crown_moves() {
     let waiting = picture(&playback);
     assert_eq!((crowned(&waiting), hearts(&playback)), (3, 2));
     assert!(has(layer(&waiting, "crown-P0"), Ink::Bad) && has(layer(&waiting, "session-3"), Ink::Bad));
-    assert!(waiting.thing("producers").value > Some(50) && !layer(&waiting, "barriers").is_empty());
+    assert!(waiting.hotspot("producers").value > Some(50) && !layer(&waiting, "barriers").is_empty());
 
     go_to(&mut playback, crash_us + 14 * SECOND);
     let after = picture(&playback);
-    assert_eq!((crowned(&after), after.thing("producers").value), (1, Some(0)));
+    assert_eq!((crowned(&after), after.hotspot("producers").value), (1, Some(0)));
     assert!(
-        after.thing("row-P0").description.contains("2 of 3 in sync")
-            && after.thing("broker-B3").description.contains("fenced")
+        after.hotspot("row-P0").description.contains("2 of 3 in sync")
+            && after.hotspot("broker-B3").description.contains("fenced")
     );
 }
 
@@ -107,10 +107,10 @@ fn nothing_moves_when_something_breaks() {
     let mut playback = open("empty-cluster;rate=20;consumers=2;@5=crash:b1;@5=crash:c1", 4 * SECOND);
     let positions = |picture: Drawing| {
         let own = picture
-            .things
+            .hotspots
             .into_iter()
-            .filter(|thing| !thing.id.starts_with("trouble"));
-        BTreeMap::from_iter(own.map(|thing| (thing.id, thing.rect)))
+            .filter(|hotspot| !hotspot.id.starts_with("trouble"));
+        BTreeMap::from_iter(own.map(|hotspot| (hotspot.id, hotspot.rect)))
     };
     let before = positions(picture(&playback));
     go_to(&mut playback, 20 * SECOND);
@@ -121,7 +121,7 @@ fn nothing_moves_when_something_breaks() {
 fn lost_records_lie_in_a_pile_once_the_question_is_answered() {
     let step = open_step("what-acks-buys", 2, 0).step().unwrap().until_us();
     let lost = picture(&open_step("what-acks-buys", 2, step - 1));
-    assert_eq!(lost.thing("lost-P1").value, Some(3));
+    assert_eq!(lost.hotspot("lost-P1").value, Some(3));
     assert!(lost.says("3 lost"));
 }
 
@@ -132,11 +132,11 @@ fn a_record_that_was_sent_again_does_not_look_lost_on_the_old_leader() {
         let picture = picture(&open_step("clean-restart", step, until_us - 1));
         assert!(
             picture
-                .thing(&format!("cell-P0-B{broker}"))
+                .hotspot(&format!("cell-P0-B{broker}"))
                 .description
                 .contains("The leader does not have")
         );
-        let is_cross = |shape: &Shape| matches!(shape, Shape::Figure(_, paint) if paint.stroke.is_some_and(|(ink, _)| ink == Ink::Paper));
+        let is_cross = |shape: &Shape| matches!(shape, Shape::Painted(_, paint) if paint.stroke.is_some_and(|(ink, _)| ink == Ink::Paper));
         layer(&picture, &format!("records-P0-B{broker}")).iter().any(is_cross)
     };
     assert_eq!((looks_lost(2, 1), looks_lost(3, 3)), (true, false));
@@ -153,15 +153,15 @@ fn at_the_limits_the_worst_comes_first_and_the_rest_is_summed_up() {
             page,
             ..Choices::default()
         };
-        let things = drawing_with(&playback, ViewId::Brokers, WIDE, &choices).things;
-        Vec::from_iter(things.into_iter().filter(|thing| thing.id.starts_with("row-")))
+        let hotspots = drawing_with(&playback, ViewId::Brokers, WIDE, &choices).hotspots;
+        Vec::from_iter(hotspots.into_iter().filter(|hotspot| hotspot.id.starts_with("row-")))
     };
     let (first, second) = (rows(0), rows(1));
     assert!(first.len() > 5 && first.iter().all(|row| row.description.contains("2 of 3 in sync")));
     assert!(second.iter().all(|row| first.iter().all(|other| other.id != row.id)));
     assert!(
         picture(&playback)
-            .thing("summary-row")
+            .hotspot("summary-row")
             .description
             .contains(&format!("{} more partitions", 128 - first.len()))
     );
@@ -172,7 +172,7 @@ fn the_producers_name_a_performance_test_while_it_runs() {
     let test = "empty-cluster;@5=perf-test:events:num.records=5000,record.size=100,throughput=500";
     let said = |seconds| {
         picture(&open(test, seconds * SECOND))
-            .thing("producers")
+            .hotspot("producers")
             .description
             .clone()
     };

@@ -4,11 +4,11 @@
 //! represent the records that have passed recently.
 
 use super::Cluster;
-use super::consumers::Reader;
+use super::consumers::ConsumerSlot;
 use super::controller::Heartbeat;
-use super::producers::hold_up;
-use super::rows::Row;
-use crate::drawing::{Movement, Sheet, UnderWay};
+use super::producers::blocking_symptom;
+use super::rows::GridRow;
+use crate::drawing::{Movement, MovingShapes, Sheet};
 use crate::process::ProcessStatus;
 use crate::sessions::is_cut;
 use partitura_draw::{
@@ -30,7 +30,7 @@ const MAX_OF_BATCH: usize = 6;
 const MAX_TILES: usize = 24;
 
 /// The route of one partition's records to one node.
-struct Way {
+struct TrafficRoute {
     partition: u16,
     kind: FlightKind,
     to: NodeId,
@@ -42,20 +42,20 @@ struct Way {
 /// The messages in flight in the view *Brokers*: records and heartbeats.
 struct Messages {
     /// The routes, each with its points. Empty unless messages are slow enough to be seen.
-    ways: Vec<(Way, Vec<Point>)>,
+    routes: Vec<(TrafficRoute, Vec<Point>)>,
     hearts: Vec<Heartbeat>,
     side: f64,
 }
 
-pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader], hearts: Vec<Heartbeat>) {
+pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot], hearts: Vec<Heartbeat>) {
     let is_slow = sheet.world.setup().network.client.latency_us as f64 / sheet.speed >= SEEN_US;
     let (traffic, mut all) = (&sheet.run.projections().traffic, Vec::new());
     let on_the_way = f64::from(sheet.world.rate()) * sheet.speed * sheet.size.0 / sheet.dot_speed;
     let level = (on_the_way / Samples::KEPT as f64).log2().ceil().max(0.0) as u32;
     let width = (0.09 * cluster.grid.gap()).clamp(1.2, 3.5);
     for row in &cluster.rows {
-        let (ways, mut live, mut idle) = (
-            ways(sheet, cluster, row, readers),
+        let (routes, mut live, mut idle) = (
+            routes(sheet, cluster, row, readers),
             PathData::default(),
             PathData::default(),
         );
@@ -64,24 +64,30 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader], hea
             .projections()
             .leader_change(row.partition.index)
             .map_or(0, |change| change.at_us);
-        for way in &ways {
-            let samples = if way.kind == FlightKind::Consume {
+        for route in &routes {
+            let samples = if route.kind == FlightKind::Consume {
                 &traffic.processed
             } else {
                 &traffic.sent
             };
             let passed = |level| {
-                let own = samples.newest(level).filter(|sample| sample.partition == way.partition);
-                own.filter(|sample| Some(sample.at_us) <= way.passed_us && sample.at_us >= since_us)
+                let own = samples
+                    .newest(level)
+                    .filter(|sample| sample.partition == route.partition);
+                own.filter(|sample| Some(sample.at_us) <= route.passed_us && sample.at_us >= since_us)
             };
-            let is_live = way.passed_us.is_some_and(|at_us| sheet.now < at_us + LIVE_US);
+            let is_live = route.passed_us.is_some_and(|at_us| sheet.now < at_us + LIVE_US);
             let path = if is_live { &mut live } else { &mut idle };
-            way.courses.iter().for_each(|course| course.add_to(path));
-            if let Some(last) = way.courses.last().filter(|_| is_live) {
+            route.courses.iter().for_each(|course| course.add_to(path));
+            if let Some(last) = route.courses.last().filter(|_| is_live) {
                 path.add_arrow(last.at(0.9), last.at(1.0), 2.0 + width);
             }
             if is_live && !is_slow {
-                sheet.stream(&way.courses, 0.0, passed(level).map(|sample| (sample.at_us, sample.id)));
+                sheet.stream(
+                    &route.courses,
+                    0.0,
+                    passed(level).map(|sample| (sample.at_us, sample.id)),
+                );
             }
         }
         let shapes = vec![
@@ -89,9 +95,9 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader], hea
             Ink::Edge.stroke(width).faded(0.55).path(live),
         ];
         sheet.layer(format!("ways-P{}", row.partition.index), shapes);
-        all.extend(ways.into_iter().filter(|_| is_slow).map(|way| {
+        all.extend(routes.into_iter().filter(|_| is_slow).map(|route| {
             // Each record traverses the points in every frame, so a straight segment keeps only its ends.
-            let points = way
+            let points = route
                 .courses
                 .iter()
                 .flat_map(|course| match *course {
@@ -99,11 +105,11 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader], hea
                     _ => course.points().collect(),
                 })
                 .collect();
-            (way, points)
+            (route, points)
         }));
     }
     sheet.drawing.movement = Some(Rc::new(Messages {
-        ways: all,
+        routes: all,
         hearts,
         side: (0.36 * cluster.grid.gap()).min(0.02 * sheet.size.0).max(7.0),
     }));
@@ -117,7 +123,7 @@ fn through(points: &[Point]) -> Vec<Course> {
         .collect()
 }
 
-fn ways(sheet: &Sheet, cluster: &Cluster, row: &Row, readers: &[Reader]) -> Vec<Way> {
+fn routes(sheet: &Sheet, cluster: &Cluster, row: &GridRow, readers: &[ConsumerSlot]) -> Vec<TrafficRoute> {
     let (view, grid, partition) = (cluster.view, &cluster.grid, row.partition.index);
     let Some((leader, cell)) = row.partition.leader.and_then(|id| Some((id, cluster.cell(row, id)?))) else {
         return Vec::new();
@@ -139,11 +145,11 @@ fn ways(sheet: &Sheet, cluster: &Cluster, row: &Row, readers: &[Reader]) -> Vec<
             .map(|record| record.sent_us)
             .filter(|_| runs(id) && runs(leader))
     };
-    let (outer, inner) = grid.ways(row.index);
+    let (outer, inner) = grid.route_ys(row.index);
     // A route enters a cell from below.
     let port =
         |cell: Rect, share: f64, y: f64| [y, cell.bottom() + 1.0].map(|y| Point::new(cell.x + share * cell.w, y));
-    let way = |kind, to, courses, passed_us| Way {
+    let route = |kind, to, courses, passed_us| TrafficRoute {
         partition,
         kind,
         to,
@@ -151,8 +157,8 @@ fn ways(sheet: &Sheet, cluster: &Cluster, row: &Row, readers: &[Reader]) -> Vec<
         passed_us,
     };
     let ([corner, inlet], start) = (port(cell, 0.25, outer), Point::new(grid.producers.right(), outer));
-    let written_us = newest(leader).filter(|_| hold_up(sheet, row).is_none());
-    let mut ways = vec![way(
+    let written_us = newest(leader).filter(|_| blocking_symptom(sheet, row).is_none());
+    let mut routes = vec![route(
         FlightKind::Produce,
         leader.into(),
         through(&[start, corner, inlet]),
@@ -175,7 +181,7 @@ fn ways(sheet: &Sheet, cluster: &Cluster, row: &Row, readers: &[Reader]) -> Vec<
                 at_us
             }
         });
-        ways.push(way(
+        routes.push(route(
             FlightKind::Replicate,
             (*follower).into(),
             through(&[outlet, down, corner, inlet]),
@@ -194,9 +200,9 @@ fn ways(sheet: &Sheet, cluster: &Cluster, row: &Row, readers: &[Reader]) -> Vec<
     for (consumer, card) in readers.iter().filter_map(|(consumer, card)| Some(((*consumer)?, card))) {
         if consumer.owned.iter().any(|owned| owned.partition == partition) {
             let mut courses = through(&[outlet, down, end]);
-            courses.push(Course::Level(end, Point::new(card.x - 1.0, card.centre().y)));
+            courses.push(Course::Horizontal(end, Point::new(card.x - 1.0, card.centre().y)));
             let is_reading = ProcessStatus::from(consumer.process).runs() && runs(leader);
-            ways.push(way(
+            routes.push(route(
                 FlightKind::Consume,
                 consumer.node,
                 courses,
@@ -204,25 +210,25 @@ fn ways(sheet: &Sheet, cluster: &Cluster, row: &Row, readers: &[Reader]) -> Vec<
             ));
         }
     }
-    ways
+    routes
 }
 
 impl Movement for Messages {
-    fn add_under_way(&self, run: &Run, under_way: &mut UnderWay) {
+    fn add_under_way(&self, run: &Run, under_way: &mut MovingShapes) {
         under_way
             .shapes
             .extend(self.hearts.iter().filter_map(|heart| heart.shape(run.now())));
-        if self.ways.is_empty() {
+        if self.routes.is_empty() {
             return;
         }
         let (mut flights, mut centres) = (Vec::new(), Vec::new());
         run.focus().flights(&mut flights);
         for flight in flights {
             let own = (flight.partition.index, flight.kind, flight.to);
-            let Some((way, points)) = self
-                .ways
+            let Some((route, points)) = self
+                .routes
                 .iter()
-                .find(|(way, _)| (way.partition, way.kind, way.to) == own)
+                .find(|(route, _)| (route.partition, route.kind, route.to) == own)
             else {
                 continue;
             };
@@ -230,7 +236,7 @@ impl Movement for Messages {
                 / flight.arrives_us.saturating_sub(flight.sent_us).max(1) as f64;
             // The records of a batch travel in line, and the last one arrives with the message.
             let count = (flight.records as usize).clamp(1, MAX_OF_BATCH);
-            let step = (1.15 * self.side / way.courses.iter().map(|course| course.span()).sum::<f64>()).min(0.08);
+            let step = (1.15 * self.side / route.courses.iter().map(|course| course.span()).sum::<f64>()).min(0.08);
             let shares = (0..count).map(|index| progress * (1.0 + step * (count - 1) as f64) - step * index as f64);
             centres.extend(
                 shares

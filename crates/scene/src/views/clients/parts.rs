@@ -20,7 +20,7 @@ pub(super) fn topic_ink(sheet: &Sheet, producer: NodeId) -> Ink {
     topic.map_or(Ink::Edge, |topic| Ink::Key(Colour::from_rank(topic + 1)))
 }
 
-/// Returns a node's display name, such as `Broker 2`, `Producer 1` or `Consumer 3`.
+/// Returns a node's display name, such as `Broker 2`, `Producer 1` or `ConsumerSymbol 3`.
 pub(super) fn name(sheet: &Sheet, node: NodeId) -> String {
     match node {
         NodeId::Broker(number) => format!("Broker {}", sheet.world.setup().broker_ids.of(BrokerId(number))),
@@ -49,7 +49,7 @@ pub(super) fn title(sheet: &mut Sheet, centre: Point, width: f64, text: impl Int
 }
 
 /// Draws a client's symbol with its name, or with its number if the name does not fit. A broker gets only its name.
-pub(super) fn signed_name(sheet: &mut Sheet, centre: Point, width: f64, node: NodeId) {
+pub(super) fn name_with_symbol(sheet: &mut Sheet, centre: Point, width: f64, node: NodeId) {
     if matches!(node, NodeId::Broker(_)) {
         return title(sheet, centre, width, name(sheet, node));
     }
@@ -61,7 +61,9 @@ pub(super) fn signed_name(sheet: &mut Sheet, centre: Point, width: f64, node: No
         NodeId::Producer(_) => sheet.front.extend(symbols::producer(symbol, radius, Ink::Soft)),
         _ => {
             let mood = ProcessStatus::of(node, sheet.world.world()).mood(true);
-            sheet.front.extend(symbols::Consumer::new(mood).shapes(symbol, radius));
+            sheet
+                .front
+                .extend(symbols::ConsumerSymbol::new(mood).shapes(symbol, radius));
         }
     }
     let baseline = label.at.y;
@@ -83,7 +85,7 @@ pub(super) fn card(sheet: &mut Sheet, node: NodeId, rect: Rect, symptom: Option<
         _ => Target::Producers,
     };
     sheet.target(target, rect);
-    sheet.thing(name.to_lowercase().replace(' ', "-"), rect, name, Click::on(target));
+    sheet.hotspot(name.to_lowercase().replace(' ', "-"), rect, name, Click::on(target));
 }
 
 /// Draws a band along `courses` whose width shows a rate, with a moving symbol for each recent transfer.

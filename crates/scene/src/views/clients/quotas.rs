@@ -3,7 +3,7 @@
 //! A rate is the width of a band, and a quota the opening of a gate. Clients with one id go through one gate.
 
 use super::parts::{
-    band, card, highest_load, name, per_second, purpose, signed_name, stack, text, title, topic_ink, unread,
+    band, card, highest_load, name, name_with_symbol, per_second, purpose, stack, text, title, topic_ink, unread,
 };
 use crate::drawing::Sheet;
 use partitura_draw::{Course, Ink, Point, Rect, around, text_at};
@@ -156,8 +156,8 @@ fn draw_gate(sheet: &mut Sheet, gate: &Gate, columns: &Columns, top: f64, broker
             let through = Point::new(columns.gate, edge + width / 2.0);
             let to = Point::new(rect.x, rect.y + rect.h * (0.25 + 0.5 * y / height));
             let courses = match gate.kind {
-                QuotaType::Produce => [Course::Level(from, through), Course::Level(through, to)],
-                QuotaType::Fetch => [Course::Level(to, through), Course::Level(through, from)],
+                QuotaType::Produce => [Course::Horizontal(from, through), Course::Horizontal(through, to)],
+                QuotaType::Fetch => [Course::Horizontal(to, through), Course::Horizontal(through, from)],
             };
             band(sheet, &courses, width.max(1.5), ink, transfers);
             edge += width;
@@ -222,7 +222,7 @@ fn draw_client(sheet: &mut Sheet, client: NodeId, columns: &Columns, y: f64) -> 
     let (ink, line, (x, width)) = (topic_ink(sheet, client), sheet.font + 4.0, columns.client);
     let centre = Point::new(x + width / 2.0, y);
     card(sheet, client, around(centre, width, 3.0 * line + 12.0), Some(ink));
-    signed_name(sheet, Point::new(centre.x, y - line), width - 4.0, client);
+    name_with_symbol(sheet, Point::new(centre.x, y - line), width - 4.0, client);
     text(sheet, Ink::Soft, centre, width - 4.0, purpose(sheet, client));
     text(
         sheet,
@@ -275,7 +275,7 @@ fn draw_broker(sheet: &mut Sheet, node: NodeId, rect: Rect, capacity: Option<u64
     let percent = capacity.map(|_| 100 * total / max);
     let is_full = percent.is_some_and(|percent| percent >= FULL_PERCENT);
     card(sheet, node, rect, is_full.then_some(Ink::Warn));
-    signed_name(sheet, Point::new(x, rect.y + line), rect.w, node);
+    name_with_symbol(sheet, Point::new(x, rect.y + line), rect.w, node);
     let tank = Rect::new(rect.x + 12.0, rect.y + 1.8 * line, rect.w - 24.0, rect.h - 3.5 * line);
     sheet.front.push(Ink::Cell.fill().rect(tank, 4.0));
     let mut level = tank.bottom();

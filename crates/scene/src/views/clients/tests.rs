@@ -14,7 +14,7 @@ fn at(lesson: &str, second: u64) -> Drawing {
 /// The widths of the bands of one colour.
 fn widths(scene: &Drawing, is_ink: impl Fn(Ink) -> bool) -> Vec<f64> {
     let strokes = scene.layers[0].shapes.iter().filter_map(|shape| match shape {
-        Shape::Figure(_, paint) => paint.stroke,
+        Shape::Painted(_, paint) => paint.stroke,
         _ => None,
     });
     strokes

@@ -3,7 +3,7 @@
 //! An id is drawn as a door key at the end of the lane of the producer that has its newest epoch. A line shows which
 //! producers held the id before. Producers that share an id take the key from each other.
 
-use super::parts::{card, name, purpose, signed_name, text, title};
+use super::parts::{card, name, name_with_symbol, purpose, text, title};
 use crate::drawing::Sheet;
 use partitura_draw::{Ink, PathData, Point, Rect, around, symbols};
 use partitura_engine::base::{Micros, NodeId};
@@ -19,7 +19,7 @@ const MAX_ROW: f64 = 230.0;
 /// The height of the axis and the legend.
 const FOOT: f64 = 52.0;
 /// How far back the lanes go.
-const SHOWN_US: Micros = 10_000_000;
+const WINDOW_US: Micros = 10_000_000;
 
 /// The lane in which a producer's transactions are drawn.
 struct Lane {
@@ -29,7 +29,7 @@ struct Lane {
 
 impl Lane {
     fn x(&self, at_us: Micros, now: Micros) -> f64 {
-        self.rect.right() - self.rect.w * now.saturating_sub(at_us).min(SHOWN_US) as f64 / SHOWN_US as f64
+        self.rect.right() - self.rect.w * now.saturating_sub(at_us).min(WINDOW_US) as f64 / WINDOW_US as f64
     }
 
     /// The y of the line that shows when the producer held its transactional id.
@@ -156,7 +156,7 @@ fn draw_id_lines(sheet: &mut Sheet, lanes: &[Lane]) -> Vec<u8> {
                 line.add_lines(&[(from, y), (lane.rect.right() + 10.0, y)]);
                 holders.push(lane.producer);
             }
-            Some((next, _)) if next.at_us + SHOWN_US <= now => {}
+            Some((next, _)) if next.at_us + WINDOW_US <= now => {}
             Some((next, by)) => {
                 let until = lane.x(next.at_us, now);
                 line.add_lines(&[(from, y), (until, y)]);
@@ -189,7 +189,7 @@ fn draw_producer(sheet: &mut Sheet, lane: &Lane, producer: &Producer, bounds: Re
     };
     let (centre, line) = (bounds.centre(), sheet.font + 4.0);
     card(sheet, node, bounds, (ink == Ink::Bad).then_some(ink));
-    signed_name(sheet, Point::new(centre.x, centre.y - line), bounds.w, node);
+    name_with_symbol(sheet, Point::new(centre.x, centre.y - line), bounds.w, node);
     text(sheet, Ink::Soft, centre, bounds.w, purpose(sheet, node));
     text(sheet, ink, Point::new(centre.x, centre.y + line), bounds.w, status);
 
@@ -225,7 +225,7 @@ fn draw_foot(sheet: &mut Sheet, lane: Rect) {
         Ink::Faint,
         Point::new(lane.x + 30.0, y),
         90.0,
-        time_exact(SHOWN_US) + " ago",
+        time_exact(WINDOW_US) + " ago",
     );
     text(sheet, Ink::Faint, Point::new(lane.right() - 14.0, y), 60.0, "now");
     let kinds = [

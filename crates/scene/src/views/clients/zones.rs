@@ -2,9 +2,9 @@
 //!
 //! The width of a band shows its throughput. Cross-zone traffic adds to the bar below the columns.
 
-use super::parts::{band, card, highest_load, per_second, purpose, signed_name, stack, text, title, unread};
+use super::parts::{band, card, highest_load, name_with_symbol, per_second, purpose, stack, text, title, unread};
 use crate::drawing::Sheet;
-use partitura_draw::symbols::Rule;
+use partitura_draw::symbols::CrownState;
 use partitura_draw::{Course, Ink, KeyMark, Point, RecordLook, Rect, Tile, TileId, around, draw_tiles, symbols};
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::client::consumer::Consumer;
@@ -63,7 +63,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
             NodeId::Consumer(number) => draw_consumer(sheet, number, rect),
             _ => {
                 card(sheet, node, rect, None);
-                signed_name(sheet, rect.centre(), rect.w, node);
+                name_with_symbol(sheet, rect.centre(), rect.w, node);
             }
         }
     }
@@ -168,12 +168,12 @@ fn course(start: Rect, end: Rect) -> Course {
     let (a, b) = (start.centre(), end.centre());
     if start.bottom() < end.y {
         let lean = (b.x - a.x).clamp(-0.3 * start.w, 0.3 * start.w);
-        Course::Upright(Point::new(a.x + lean, start.bottom()), Point::new(b.x, end.y))
+        Course::Vertical(Point::new(a.x + lean, start.bottom()), Point::new(b.x, end.y))
     } else if (b.x - a.x).abs() > 2.2 * start.w {
         // The arc passes over a broker in between.
         Course::Arc(a, b, 0.9 * start.h)
     } else {
-        Course::Level(a, b)
+        Course::Horizontal(a, b)
     }
 }
 
@@ -202,13 +202,13 @@ fn draw_broker(sheet: &mut Sheet, id: BrokerId, rect: Rect) {
         _ => (Ink::Text, format!("leads {leads}")),
     };
     card(sheet, id.into(), rect, (ink == Ink::Bad).then_some(ink));
-    signed_name(sheet, Point::new(x, rect.y + 0.75 * line), rect.w, id.into());
+    name_with_symbol(sheet, Point::new(x, rect.y + 0.75 * line), rect.w, id.into());
     text(sheet, ink, Point::new(x, rect.bottom() - 0.7 * line), rect.w, role);
     if leads > 0 {
         let crown = symbols::crown(
             Point::new(x - 3.0 * sheet.font, rect.bottom() - 0.7 * line),
             line,
-            Rule::Rules,
+            CrownState::Active,
         );
         sheet.front.push(crown);
     }
@@ -236,8 +236,9 @@ fn draw_broker(sheet: &mut Sheet, id: BrokerId, rect: Rect) {
             } else {
                 RecordLook::Uncommitted
             };
-            tiles
-                .push(Tile::new(TileId::default(), mark.clone(), around(centre, 0.8 * step, 0.8 * step)).looking(look));
+            tiles.push(
+                Tile::new(TileId::default(), mark.clone(), around(centre, 0.8 * step, 0.8 * step)).with_look(look),
+            );
         }
     }
     sheet.front.extend(draw_tiles(tiles.iter()));
@@ -258,7 +259,7 @@ fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
     );
     let behind = sheet.shown.ink_of(IntendedSymptom::Lag);
     card(sheet, node, rect, (unread >= BEHIND).then_some(behind));
-    signed_name(sheet, Point::new(x, rect.y + 0.75 * line), rect.w, node);
+    name_with_symbol(sheet, Point::new(x, rect.y + 0.75 * line), rect.w, node);
     if !is_low(sheet) {
         text(
             sheet,

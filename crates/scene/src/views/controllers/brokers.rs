@@ -7,7 +7,7 @@ use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
 use crate::sessions::Session;
 use crate::target::Target;
-use partitura_draw::symbols::{Rule, card, cross_symbol, crown};
+use partitura_draw::symbols::{CrownState, card, cross_symbol, crown};
 use partitura_draw::{Course, Ink, Point, Rect, Shape, Tile, around, draw_tiles, symbols, text_at};
 use partitura_engine::observe::{BrokerView, ClusterView, PartitionView, RecordView};
 use partitura_format::counted;
@@ -55,7 +55,7 @@ pub(super) fn draw<'r>(
         sheet.say(description.clone());
         sheet.target(Target::Broker(id), rect);
         sheet
-            .thing(
+            .hotspot(
                 format!("broker-{}", id.0),
                 rect,
                 description,
@@ -83,7 +83,7 @@ fn wire(view: &ClusterView, is_heard: bool, rect: Rect, layout: &ControllersLayo
         let across = (end.x - layout.quorum.centre().x) / layout.quorum.w;
         Point::new(card.centre().x + across * card.w * 0.6, card.bottom())
     });
-    let course = Course::Upright(start, end);
+    let course = Course::Vertical(start, end);
     if is_heard {
         let mut path = course.path();
         path.add_arrow(course.at(0.97), end, 7.0);
@@ -168,9 +168,9 @@ fn leader(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionView, layo
             centre,
             width,
             if ProcessStatus::from(leader.process).runs() {
-                Rule::Rules
+                CrownState::Active
             } else {
-                Rule::Toppled
+                CrownState::Unresponsive
             },
         )],
     );

@@ -17,11 +17,11 @@ pub(super) struct ControllersLayout {
     pub(super) producer: Rect,
     pub(super) consumer: Rect,
     /// The y of the path that the records take below the brokers.
-    pub(super) way: f64,
+    pub(super) records_y: f64,
     /// The number of entries that a log shows.
     pub(super) slots: usize,
     /// The bounds of the sketch of a ZooKeeper-based cluster, if it is shown.
-    pub(super) past: Option<Rect>,
+    pub(super) zookeeper: Option<Rect>,
 }
 
 const NARROWEST_BROKER: f64 = 62.0;
@@ -30,7 +30,7 @@ impl ControllersLayout {
     pub(super) fn new(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionView, has_past: bool) -> Self {
         let margin = if sheet.is_narrow() { 5.0 } else { 14.0 };
         let all = Rect::new(margin, 6.0, sheet.size.0 - 2.0 * margin, sheet.size.1 - 12.0);
-        let (bounds, past) = match (has_past, sheet.is_narrow()) {
+        let (bounds, zookeeper) = match (has_past, sheet.is_narrow()) {
             (false, _) => (all, None),
             (true, false) => {
                 let (width, rest) = (all.w * 0.25, all.w * 0.75 - margin);
@@ -86,8 +86,8 @@ impl ControllersLayout {
             brokers: ids.into_iter().zip(cards).collect(),
             producer: client_at(bounds.x),
             consumer: client_at(bounds.right() - client),
-            way: bounds.bottom() - bounds.h * 0.04,
-            past,
+            records_y: bounds.bottom() - bounds.h * 0.04,
+            zookeeper,
         }
     }
 

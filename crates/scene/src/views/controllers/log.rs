@@ -12,7 +12,7 @@ pub(super) struct MetadataLog<'r> {
     /// The log of the active controller, or else the longest one.
     pub(super) entries: &'r [MetadataEntry],
     /// The offset in the first slot. It is fractional while the entries scroll.
-    first: f64,
+    first_offset: f64,
     slots: usize,
     flights: Vec<Shape>,
 }
@@ -46,7 +46,7 @@ impl<'r> MetadataLog<'r> {
         let first = entries.len().saturating_sub(slots) as f64;
         Self {
             entries,
-            first: sheet.ease(0, "first offset", first * FINE) / FINE,
+            first_offset: sheet.ease(0, "first offset", first * FINE) / FINE,
             slots,
             flights: Vec::new(),
         }
@@ -77,9 +77,13 @@ impl<'r> MetadataLog<'r> {
                 .rect(self.slot(replica.rect, index as f64), 3.0)
         };
         let mut shapes: Vec<Shape> = (0..self.slots).map(empty).collect();
-        let shown = replica.entries.iter().enumerate().skip(self.first.round() as usize);
+        let shown = replica
+            .entries
+            .iter()
+            .enumerate()
+            .skip(self.first_offset.round() as usize);
         for (offset, entry) in shown.take(self.slots + 1) {
-            let (index, share) = (offset as f64 - self.first, (arrived - offset as f64).min(1.0));
+            let (index, share) = (offset as f64 - self.first_offset, (arrived - offset as f64).min(1.0));
             if share <= 0.0 || index > self.slots as f64 {
                 continue;
             }

@@ -29,7 +29,7 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     records::draw(sheet, &view, partition, &layout);
     brokers::draw(sheet, &view, partition, &layout, &mut log);
     log.draw_flights(sheet);
-    if let Some(bounds) = layout.past {
+    if let Some(bounds) = layout.zookeeper {
         zookeeper::draw(sheet, bounds);
     }
 }

@@ -6,7 +6,7 @@ use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
 use crate::sessions::is_cut;
 use crate::target::Target;
-use partitura_draw::symbols::{Rule, card, cross_symbol, crown};
+use partitura_draw::symbols::{CrownState, card, cross_symbol, crown};
 use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, around, text_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::observe::{ClusterView, ControllerView};
@@ -157,13 +157,13 @@ fn head(sheet: &mut Sheet, view: &ClusterView, controller: &ControllerView, rect
         controller.log_end
     );
     sheet.say(description.clone());
-    let thing = sheet.thing(
+    let hotspot = sheet.hotspot(
         format!("controller-{number}"),
         rect,
         description,
         Click::on(Target::Controller(number)),
     );
-    thing.value = Some(controller.log_end);
+    hotspot.value = Some(controller.log_end);
     shapes
 }
 
@@ -178,14 +178,15 @@ fn crowns(sheet: &mut Sheet, view: &ClusterView, layout: &ControllersLayout, log
     let mut shapes = Vec::from_iter(
         before
             .and_then(position_of)
-            .map(|(centre, width)| crown(centre, width, Rule::Former)),
+            .map(|(centre, width)| crown(centre, width, CrownState::Former)),
     );
     if let Some((centre, width)) = position_of(wearer) {
         let centre = Point::new(sheet.ease(0, "crown", centre.x), centre.y);
         shapes.push(crown(
             centre,
             width,
-            view.active_controller.map_or(Rule::Toppled, |_| Rule::Rules),
+            view.active_controller
+                .map_or(CrownState::Unresponsive, |_| CrownState::Active),
         ));
     }
     sheet.layer("crowns", shapes);

@@ -4,7 +4,7 @@ use super::layout::ControllersLayout;
 use crate::drawing::{Click, Sheet};
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
-use partitura_draw::symbols::{Consumer, Mood, Stack, card, cross_symbol};
+use partitura_draw::symbols::{ConsumerStatus, ConsumerSymbol, Stack, card, cross_symbol};
 use partitura_draw::{Course, Ink, Point, Rect, Shape, Tile, draw_tiles, symbols, text_at};
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{ClusterView, PartitionView};
@@ -24,10 +24,10 @@ pub(super) fn draw(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionV
         .all_of_partition(index)
         .any(|one| one.kind == SymptomKind::RecordsWait);
     let leader = partition.leader.and_then(|id| layout.broker(id));
-    let (x, bottom) = leader.map_or((layout.quorum.centre().x, layout.way - 14.0), |card| {
+    let (x, bottom) = leader.map_or((layout.quorum.centre().x, layout.records_y - 14.0), |card| {
         (card.centre().x, card.bottom())
     });
-    let (x, y) = (sheet.ease(0, "way", x), layout.way);
+    let (x, y) = (sheet.ease(0, "way", x), layout.records_y);
     let bend = y - bottom;
     let (start, end) = (Point::new(layout.producer.right(), y), Point::new(layout.consumer.x, y));
     let [before, after] = [-1.0, 1.0].map(|side| Point::new(x + side * (bend + 8.0), y));
@@ -115,7 +115,7 @@ fn producers(sheet: &mut Sheet, rect: Rect, partition: u16, waiting: Option<u64>
     sheet.say(description.clone());
     sheet.target(Target::Producers, rect);
     sheet
-        .thing("producers".to_owned(), rect, description, Click::NOTHING)
+        .hotspot("producers".to_owned(), rect, description, Click::NOTHING)
         .value = Some(waiting.unwrap_or(0));
 }
 
@@ -125,7 +125,7 @@ fn consumers(sheet: &mut Sheet, view: &ClusterView, rect: Rect, partition: u16) 
     let processed = sheet.run.projections().traffic.processed.newest(0);
     let recent = processed.take_while(|sample| sheet.now < sample.at_us + LIVE_US);
     let recent: Vec<_> = recent.filter(|sample| sample.partition == partition).collect();
-    shapes.extend(Consumer::new(Mood::Works).shapes(centre, radius));
+    shapes.extend(ConsumerSymbol::new(ConsumerStatus::Works).shapes(centre, radius));
     let stack = Stack::with_side(bounds, 12.0);
     let slots = recent.iter().zip(0..stack.capacity());
     let tiles: Vec<Tile> = slots
@@ -138,6 +138,6 @@ fn consumers(sheet: &mut Sheet, view: &ClusterView, rect: Rect, partition: u16) 
     sheet.say(description.clone());
     sheet.target(Target::Group, rect);
     sheet
-        .thing("consumers".to_owned(), rect, description, Click::NOTHING)
+        .hotspot("consumers".to_owned(), rect, description, Click::NOTHING)
         .value = Some(recent.len() as u64);
 }

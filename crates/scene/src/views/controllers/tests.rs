@@ -32,7 +32,7 @@ fn a_change_reaches_the_active_controller_then_the_others_and_then_the_brokers()
     let mut ends_at = |at_us| {
         go_to(&mut playback, at_us);
         let drawing = drawing(&playback, ViewId::Controllers, WIDE);
-        ["controller-3", "controller-1", "broker-1"].map(|id| drawing.thing(id).value.unwrap())
+        ["controller-3", "controller-1", "broker-1"].map(|id| drawing.hotspot(id).value.unwrap())
     };
     let [before, ..] = ends_at(7_950_000);
     let grown = [8_010_000, 8_050_000, 8_450_000].map(|at_us| ends_at(at_us).map(|end| end > before));
@@ -45,8 +45,8 @@ fn records_flow_without_a_majority_until_a_broker_dies() {
         let mut playback = open_step("controllers", step, seconds * SECOND);
         playback.set_lesson(false);
         let drawing = drawing(&playback, ViewId::Controllers, WIDE);
-        assert!(drawing.thing("part-quorum").description.contains("no majority"));
-        ["producers", "consumers"].map(|id| drawing.thing(id).value.unwrap())
+        assert!(drawing.hotspot("part-quorum").description.contains("no majority"));
+        ["producers", "consumers"].map(|id| drawing.hotspot(id).value.unwrap())
     });
     assert!(flowing[0] == 0 && flowing[1] > 10, "{flowing:?}");
     assert!(stuck[0] > 300 && stuck[1] == 0, "{stuck:?}");

@@ -2,7 +2,7 @@
 //! ZooKeeper is not simulated.
 
 use crate::drawing::{Click, Sheet};
-use partitura_draw::symbols::{Rule, crown};
+use partitura_draw::symbols::{CrownState, crown};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, text_at};
 use std::f64::consts::PI;
 
@@ -120,7 +120,7 @@ fn brokers(bounds: Rect) -> Vec<Shape> {
             .edged(Ink::Soft, 1.5)
             .rect(around(centre, width, height), 5.0)
     });
-    let controller = crown(centres[0], width.min(height) * 0.7, Rule::Former);
+    let controller = crown(centres[0], width.min(height) * 0.7, CrownState::Former);
     boxes.into_iter().chain([controller]).collect()
 }
 

@@ -8,7 +8,7 @@ use partitura_engine::sim::{Command, Focus, Metric};
 
 /// A kind of data that takes up disk space, drawn as one layer of the fill level.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Stratum {
+pub(super) enum DiskContent {
     /// The files of deleted segments that have not been removed yet.
     Deleted,
     /// The log of a partition that is drawn; `None` for all other logs.
@@ -23,7 +23,7 @@ pub(super) struct DiskLevel {
     /// The percentage of the whole disk that the files of deleted segments take up.
     pub(super) deleted_percent: u64,
     /// The layers of the fill level, from the bottom up. Their heights are proportional to their bytes.
-    pub(super) strata: Vec<(Stratum, Rect)>,
+    pub(super) layers: Vec<(DiskContent, Rect)>,
     /// The y of the top of the fill level.
     pub(super) surface: f64,
     /// The y at which the alert fires; `None` in a run without alerts.
@@ -40,25 +40,25 @@ impl DiskLevel {
         let in_logs: u64 = broker.replicas().map(|(_, replica)| replica.log().bytes()).sum();
         let of_row = |row: &PartitionView| {
             let bytes = replica_of(&world, id, row.index)?.log().bytes();
-            Some((Stratum::Log(Some(row.index)), bytes))
+            Some((DiskContent::Log(Some(row.index)), bytes))
         };
-        let own: Vec<(Stratum, u64)> = partitions.iter().filter_map(of_row).collect();
+        let own: Vec<(DiskContent, u64)> = partitions.iter().filter_map(of_row).collect();
         let deleted = used.saturating_sub(in_logs);
         let others = in_logs.saturating_sub(own.iter().map(|(_, bytes)| bytes).sum());
         let inner = Rect::new(disk.x + 2.0, disk.y + 2.0, disk.w - 4.0, disk.h - 5.0);
         let mut surface = inner.bottom();
-        let mut stack = |(kind, bytes): (Stratum, u64)| {
+        let mut stack = |(kind, bytes): (DiskContent, u64)| {
             let height = inner.h * bytes as f64 / size.max(used) as f64;
             surface -= height;
             (kind, Rect::new(inner.x, surface, inner.w, height))
         };
-        let parts = [(Stratum::Deleted, deleted), (Stratum::Log(None), others)];
-        let strata = parts.into_iter().chain(own).map(&mut stack).collect();
+        let parts = [(DiskContent::Deleted, deleted), (DiskContent::Log(None), others)];
+        let layers = parts.into_iter().chain(own).map(&mut stack).collect();
         let limit = inner.bottom() - inner.h * Metric::DISK_LIMIT_PERCENT as f64 / 100.0;
         Some(Self {
             percent,
             deleted_percent: (deleted * 100 / size).min(percent),
-            strata,
+            layers,
             surface,
             limit: world.setup().systems.has_alerts.then_some(limit),
             is_filling: world.rate() > 0 && world.is_running(id.into()),

@@ -27,7 +27,7 @@ pub(super) struct Machine {
     /// A lane for each of the broker's replicas of the topic, then one for all other topics.
     pub(super) lanes: Vec<ReplicaLane>,
     /// How records get from the page cache to the disk; `None` if nothing is being written or the memory is not drawn.
-    pub(super) way_to_disk: Option<WayToDisk>,
+    pub(super) flush_mode: Option<FlushMode>,
 }
 
 /// The bounds of a machine's frame, memory and disk.
@@ -42,7 +42,7 @@ pub(super) struct MachineLayout {
 
 /// How records reach the disk.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub(super) enum WayToDisk {
+pub(super) enum FlushMode {
     /// Each write is flushed.
     Flushed,
     /// The operating system writes the records back later. The value is the time left as a fraction of the longest
@@ -83,7 +83,7 @@ pub(super) struct MachineScale {
 
 /// Returns four offsets of a replica: the log start, the end of what is on disk, the log end, and the log end before
 /// the ongoing power cut.
-pub(super) fn stretches(world: Focus, broker: &BrokerView, replica: &Replica, has_memory: bool) -> [Offset; 4] {
+pub(super) fn log_boundaries(world: Focus, broker: &BrokerView, replica: &Replica, has_memory: bool) -> [Offset; 4] {
     let log = replica.log();
     let is_by_power_cut = |at_us| broker.process == ProcessState::PoweredOff && at_us == broker.process_since_us;
     let lost = replica
@@ -176,7 +176,7 @@ impl Machine {
         if scale.lanes > partitions.len() {
             lanes.extend(other_topics(world, broker.id, &layout, scale));
         }
-        let ways = own.filter_map(|row| way_to_disk(world, broker, replica_of(&world, broker.id, row.index)?));
+        let ways = own.filter_map(|row| flush_mode(world, broker, replica_of(&world, broker.id, row.index)?));
         let (status, level) = (
             ProcessStatus::from_broker(broker, &shown.view),
             DiskLevel::new(world, broker.id, partitions, layout.disk),
@@ -190,7 +190,7 @@ impl Machine {
             status,
             state: status.broker_text(broker),
             level,
-            way_to_disk: ways.reduce(WayToDisk::sooner).filter(|_| layout.memory.is_some()),
+            flush_mode: ways.reduce(FlushMode::sooner).filter(|_| layout.memory.is_some()),
             layout,
             lanes,
         }
@@ -214,7 +214,7 @@ impl ReplicaLane {
     }
 }
 
-impl WayToDisk {
+impl FlushMode {
     fn sooner(self, other: Self) -> Self {
         match (self, other) {
             (Self::WrittenBack(one), Self::WrittenBack(other)) => Self::WrittenBack(one.min(other)),
@@ -223,17 +223,17 @@ impl WayToDisk {
     }
 }
 
-fn way_to_disk(world: Focus, broker: &BrokerView, replica: &Replica) -> Option<WayToDisk> {
+fn flush_mode(world: Focus, broker: &BrokerView, replica: &Replica) -> Option<FlushMode> {
     let config = &world.setup().broker;
     // With `flush.messages=1` every write is flushed, so nothing waits for the write-back.
     if config.flush_messages_of(replica.log().config()) == Some(1) {
-        return ProcessStatus::from(broker.process).runs().then_some(WayToDisk::Flushed);
+        return ProcessStatus::from(broker.process).runs().then_some(FlushMode::Flushed);
     }
     let left_us = replica.log().write_back_us(world.now())? - world.now();
     // At worst, a dirty page must first expire and then wait for the next write-back. Both settings are in
     // centiseconds.
     let longest_us = f64::from(config.dirty_expire_cs + config.dirty_writeback_cs) * 10_000.0;
-    Some(WayToDisk::WrittenBack((left_us as f64 / longest_us).min(1.0)))
+    Some(FlushMode::WrittenBack((left_us as f64 / longest_us).min(1.0)))
 }
 
 fn replica_lane(
@@ -245,8 +245,9 @@ fn replica_lane(
 ) -> ReplicaLane {
     let (rect, in_memory) = layout.lane(row.index.into(), scale.lanes);
     let replica = replica_of(&world, broker.id, row.index);
-    let [start, on_disk, end, lost_end] =
-        replica.map_or([0; 4], |replica| stretches(world, broker, replica, in_memory.is_some()));
+    let [start, on_disk, end, lost_end] = replica.map_or([0; 4], |replica| {
+        log_boundaries(world, broker, replica, in_memory.is_some())
+    });
     let each = scale.records_per_block;
     let first = start / each;
     let after = |offset: Offset| if offset > start { offset.div_ceil(each) } else { first };

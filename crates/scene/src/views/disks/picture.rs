@@ -2,15 +2,15 @@
 
 use super::blocks::{BlockState, RecordBlock};
 use super::lamps;
-use super::level::{DiskLevel, Stratum};
-use super::machine::{Machine, ReplicaLane, ReplicaRole, WayToDisk};
+use super::level::{DiskContent, DiskLevel};
+use super::machine::{FlushMode, Machine, ReplicaLane, ReplicaRole};
 use super::scene::{DisksScene, Receipts};
 use crate::drawing::{Click, Sheet};
 use crate::palette::NO_RECORD;
 use crate::process::ProcessStatus;
 use crate::symptom_marks::SymptomMark;
 use crate::target::Target;
-use partitura_draw::symbols::{self, Rule};
+use partitura_draw::symbols::{self, CrownState};
 use partitura_draw::{
     Colour, Ink, KeyMark, PathData, Point, RecordLook, Rect, Shape, Tile, TileId, draw_tiles, text_at,
 };
@@ -38,7 +38,7 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
         .iter()
         .for_each(|receipts| draw_receipts(sheet, receipts));
     scene.machines.iter().for_each(|machine| draw_machine(sheet, machine));
-    for (partition, [from, bend, to]) in &scene.copying {
+    for (partition, [from, bend, to]) in &scene.catch_up_arrows {
         let mut arrow = PathData::default();
         arrow
             .add('M', &[from.x, from.y])
@@ -86,7 +86,7 @@ fn tile(block: &RecordBlock, lane_id: u16, colour: Colour) -> Tile {
         },
         block.rect,
     )
-    .looking(look)
+    .with_look(look)
     .along(block.from)
 }
 
@@ -117,7 +117,7 @@ fn draw_receipts(sheet: &mut Sheet, receipts: &Receipts) {
         grouped(receipts.acknowledged),
         grouped(receipts.lost)
     );
-    sheet.thing(
+    sheet.hotspot(
         "disks-receipts".to_owned(),
         rect,
         description,
@@ -174,7 +174,7 @@ fn draw_machine(sheet: &mut Sheet, machine: &Machine) {
             .for_each(|block| sheet.record(tile(block, lane_id, colour(lane.partition))));
     }
     sheet.target(Target::Broker(machine.broker), layout.frame);
-    sheet.thing(
+    sheet.hotspot(
         id,
         layout.frame,
         machine.description(),
@@ -198,12 +198,12 @@ fn head(machine: &Machine) -> Vec<Shape> {
     let mut shapes = vec![
         if is_off { Ink::Edge } else { Ink::Ok }
             .fill()
-            .path(PathData::metric(at, 8.0, &BOLT).closed()),
+            .path(PathData::scaled_lines(at, 8.0, &BOLT).closed()),
     ];
     shapes.extend(is_off.then(|| {
         Ink::Bad
             .stroke(2.5)
-            .path(PathData::metric(at, 7.0, &[(-1.0, -1.0), (1.0, 1.0)]))
+            .path(PathData::scaled_lines(at, 7.0, &[(-1.0, -1.0), (1.0, 1.0)]))
     }));
     let full = if frame.w >= NARROW { " full" } else { "" };
     let used = machine.level.as_ref().map(|level| format!("{} %{full}", level.percent));
@@ -254,14 +254,14 @@ fn chip(machine: &Machine, memory: Rect) -> Vec<Shape> {
         shapes.push(Ink::Soft.text(text_at(memory.x, memory.bottom() + 11.0, 11.0, "memory")));
         shapes.push(Ink::Soft.text(text_at(memory.right(), disk.y - 11.0, 11.0, "disk").end()));
     }
-    let arrow = |ink: Ink, size: f64| ink.fill().path(PathData::metric(at, size, &ARROW).closed());
-    match machine.way_to_disk {
-        Some(WayToDisk::WrittenBack(left)) => shapes.extend(
+    let arrow = |ink: Ink, size: f64| ink.fill().path(PathData::scaled_lines(at, size, &ARROW).closed());
+    match machine.flush_mode {
+        Some(FlushMode::WrittenBack(left)) => shapes.extend(
             symbols::ring(at, radius, left, Ink::Warn)
                 .into_iter()
                 .chain([arrow(Ink::Soft, 0.55 * radius)]),
         ),
-        Some(WayToDisk::Flushed) => shapes.extend([
+        Some(FlushMode::Flushed) => shapes.extend([
             arrow(Ink::Ok, 1.1 * radius),
             Ink::Ok.text(text_at(at.x + 1.3 * radius, at.y, 11.0, "fsync").strong()),
         ]),
@@ -274,12 +274,12 @@ fn chip(machine: &Machine, memory: Rect) -> Vec<Shape> {
 /// pale background for them.
 fn level(level: &DiskLevel, disk: Rect, is_alone: bool) -> Vec<Shape> {
     let (opacity, x, mut shapes) = (if is_alone { 1.0 } else { 0.35 }, disk.centre().x, Vec::new());
-    for (kind, bounds) in &level.strata {
+    for (kind, bounds) in &level.layers {
         match kind {
-            Stratum::Log(partition) => {
+            DiskContent::Log(partition) => {
                 shapes.push(Ink::Key(colour(*partition)).fill().faded(opacity).rect(*bounds, 0.0));
             }
-            Stratum::Deleted => {
+            DiskContent::Deleted => {
                 shapes.push(Ink::Edge.fill().faded(0.45 * opacity).rect(*bounds, 0.0));
                 let name = text_at(x, bounds.centre().y, 12.0, "deleted").middle();
                 shapes.extend((is_alone && bounds.h >= 24.0).then(|| Ink::Text.text(name)));
@@ -310,7 +310,7 @@ fn lane(lane: &ReplicaLane) -> Vec<Shape> {
         shapes.push(symbols::crown(
             Point::new(if has_both { x - 11.0 } else { x }, y),
             rect.w.min(16.0),
-            Rule::Rules,
+            CrownState::Active,
         ));
     }
     if has_both || (!leads && rect.w >= 20.0) {

@@ -1,7 +1,7 @@
 //! The layout of the view *Disks*: the machines in their racks, and the producers above them.
 
 use super::blocks::{BlockState, LARGEST, RecordBlock, records_per_block};
-use super::machine::{Machine, MachineLayout, MachineScale, ReplicaRole, replica_of, stretches};
+use super::machine::{Machine, MachineLayout, MachineScale, ReplicaRole, log_boundaries, replica_of};
 use crate::alerts::{Lamp, lamps_width};
 use crate::shown::ShownRun;
 use partitura_draw::symbols::Stack;
@@ -31,7 +31,7 @@ pub(super) struct DisksScene {
     pub(super) receipts: Option<Receipts>,
     /// An arrow for each replica that is catching up: its partition, and the curve from the leader to it (start,
     /// control point, end).
-    pub(super) copying: Vec<(u16, [Point; 3])>,
+    pub(super) catch_up_arrows: Vec<(u16, [Point; 3])>,
     /// The number of records that a block stands for.
     pub(super) records_per_block: u64,
     /// The number of partitions that are not drawn.
@@ -100,7 +100,7 @@ impl DisksScene {
             machines: machines.collect(),
             racks: racks(&brokers, &frames),
             receipts: has_receipts.then(|| Receipts::new(world, receipts, scale.records_per_block)),
-            copying: Vec::new(),
+            catch_up_arrows: Vec::new(),
             lamps: None,
             records_per_block: scale.records_per_block,
             left_out: view.partitions.len() - partitions.len(),
@@ -144,7 +144,7 @@ impl DisksScene {
                     // apart.
                     let rise = (to.y.min(from.y) - above) * (1.3 + 0.7 * (from.x - to.x).abs() / self.size.0);
                     let bend = Point::new(f64::midpoint(from.x, to.x), to.y.min(from.y) - rise);
-                    self.copying.push((partition, [from, bend, to]));
+                    self.catch_up_arrows.push((partition, [from, bend, to]));
                 }
             }
         }
@@ -242,7 +242,7 @@ fn scale(
         .flat_map(|broker| partitions.iter().map(move |row| (*broker, row.index)));
     let needs = replicas.filter_map(|(broker, partition)| {
         let replica = replica_of(&world, broker.id, partition)?;
-        let [start, flushed, _, end] = stretches(world, broker, replica, layout.memory.is_some());
+        let [start, flushed, _, end] = log_boundaries(world, broker, replica, layout.memory.is_some());
         Some(records_per_block(end - start, on_disk).max(records_per_block(end - flushed, on_disk / 2)))
     });
     let (disk, memory) = layout.lane(0, lanes);

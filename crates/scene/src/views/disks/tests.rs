@@ -1,7 +1,7 @@
 //! The picture of *Disks* for runs with power cuts, and with brokers that come and go.
 
 use super::blocks::BlockState;
-use super::level::Stratum;
+use super::level::DiskContent;
 use super::machine::{Machine, ReplicaRole};
 use super::scene::DisksScene;
 use crate::drawing::tests::{assert_steps_are_legible, drawing};
@@ -47,7 +47,7 @@ fn a_power_cut_strikes_out_what_was_in_memory_and_leaves_the_disk() {
         [on_disk, lost]
     );
     assert!(blocks(other, BlockState::InMemory) > 5 && blocks(other, BlockState::Lost) == 0);
-    assert_eq!((cut.status, cut.way_to_disk), (ProcessStatus::PoweredOff, None));
+    assert_eq!((cut.status, cut.flush_mode), (ProcessStatus::PoweredOff, None));
     assert!(
         scene
             .description()
@@ -59,7 +59,7 @@ fn a_power_cut_strikes_out_what_was_in_memory_and_leaves_the_disk() {
 fn a_new_broker_is_empty_until_copies_are_on_their_way_to_it() {
     let added = "rate=50;@5=add-broker;@6=slow-disk:b4:500;@10=reassign-topic:1,2,3,4";
     let [before, _] = scenes(added, 9);
-    assert!(before.machines[3].lanes.is_empty() && before.copying.is_empty());
+    assert!(before.machines[3].lanes.is_empty() && before.catch_up_arrows.is_empty());
     let [during, _] = scenes(added, 11);
     let behind = during.machines[3]
         .lanes
@@ -67,7 +67,10 @@ fn a_new_broker_is_empty_until_copies_are_on_their_way_to_it() {
         .filter(|lane| lane.role == ReplicaRole::CatchingUp);
     let ends: Vec<_> = behind.map(|lane| lane.rect.centre().x).collect();
     assert!(!ends.is_empty());
-    assert_eq!(Vec::from_iter(during.copying.iter().map(|(_, [.., to])| to.x)), ends);
+    assert_eq!(
+        Vec::from_iter(during.catch_up_arrows.iter().map(|(_, [.., to])| to.x)),
+        ends
+    );
 }
 
 #[test]
@@ -125,11 +128,11 @@ fn the_level_of_a_disk_passes_the_limit_and_deleted_files_keep_their_space() {
         let shown = ShownRun::from_playback(&playback, Side::Left, false, &ShownRun::default());
         let scene = DisksScene::from_world(playback.run().focus(), &shown, WIDE);
         let level = scene.machines[0].level.clone().unwrap();
-        let is_lit = picture.things.iter().any(|thing| thing.id.starts_with("why-"));
+        let is_lit = picture.hotspots.iter().any(|hotspot| hotspot.id.starts_with("why-"));
         let has_deleted = level
-            .strata
+            .layers
             .iter()
-            .any(|(kind, rect)| *kind == Stratum::Deleted && rect.h > 20.0);
+            .any(|(kind, rect)| *kind == DiskContent::Deleted && rect.h > 20.0);
         (level.surface < level.limit.unwrap(), is_lit, has_deleted)
     };
     assert_eq!(level_at(10), (false, false, false));

@@ -53,7 +53,7 @@ impl Columns {
     const MIN_PITCH: f64 = 30.0;
     const MIN_SIDE_PITCH: f64 = 24.0;
     /// The maximum number of rows that are squeezed together so that none is omitted, and their minimum pitch.
-    const PRESSED: (usize, f64) = (12, 18.5);
+    const SQUEEZED: (usize, f64) = (12, 18.5);
 
     pub(super) fn new((width, height): (f64, f64), partitions: usize, extras: Extras) -> Self {
         let is_narrow = width < 620.0;
@@ -95,7 +95,7 @@ impl Columns {
         let top = Self::HEAD + margin;
         let sides = extras.side_lanes as f64;
         let height =
-            height.max(top + margin + partitions.clamp(3, 6) as f64 * Self::PRESSED.1 + sides * Self::MIN_SIDE_PITCH);
+            height.max(top + margin + partitions.clamp(3, 6) as f64 * Self::SQUEEZED.1 + sides * Self::MIN_SIDE_PITCH);
         let free = height - top - margin;
         let side_pitch = (free / (partitions.clamp(1, 6) as f64 + sides)).clamp(Self::MIN_SIDE_PITCH, 104.0);
         let bottom = top + free - sides * side_pitch;
@@ -114,12 +114,12 @@ impl Columns {
             keys_bottom,
             side_pitch,
             max_lanes: Self::max_rows(bottom - top, partitions, Self::MIN_PITCH),
-            max_keys: Self::max_rows(keys_bottom - top, Self::PRESSED.0, 21.0),
+            max_keys: Self::max_rows(keys_bottom - top, Self::SQUEEZED.0, 21.0),
         }
     }
 
     fn max_rows(space: f64, wanted: usize, pitch: f64) -> usize {
-        let fits_pressed = wanted <= Self::PRESSED.0 && wanted as f64 * Self::PRESSED.1 <= space;
+        let fits_pressed = wanted <= Self::SQUEEZED.0 && wanted as f64 * Self::SQUEEZED.1 <= space;
         ((space / pitch) as usize)
             .clamp(3, 16)
             .max(if fits_pressed { wanted } else { 0 })

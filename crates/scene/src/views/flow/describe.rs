@@ -1,6 +1,6 @@
 //! Text descriptions of the picture, for screen readers and tooltips.
 
-use super::model::{FlowConsumer, FlowLane, FlowModel, FlowSource, SideLane, Tail};
+use super::model::{FlowConsumer, FlowLane, FlowModel, FlowOutput, FlowSource, SideLane};
 use super::record::{FlowRecord, FlowRecordId, Station};
 use crate::rates::rate_text;
 use partitura_draw::RecordLook;
@@ -65,7 +65,7 @@ pub(super) fn describe(model: &FlowModel) -> String {
     let side_lanes = model.side_lanes.iter().filter(|lane| lane.waiting > 0);
     sentences.extend(side_lanes.map(|lane| side_lane_text(lane) + "."));
     match &model.tail {
-        Some(Tail::Sum(sum)) if sum.sent.is_some() => {
+        Some(FlowOutput::Sum(sum)) if sum.sent.is_some() => {
             let counts = counted(sum.counts.len() as u64, "consumer");
             sentences.push(format!(
                 "The counts of {counts} for {} add up to {}.",
@@ -73,7 +73,7 @@ pub(super) fn describe(model: &FlowModel) -> String {
                 grouped(sum.total)
             ));
         }
-        Some(Tail::Database(database)) => {
+        Some(FlowOutput::Database(database)) => {
             let [stored, twice, ignored] = [
                 database.effects.applied,
                 database.effects.repeated,
@@ -84,8 +84,8 @@ pub(super) fn describe(model: &FlowModel) -> String {
                 "The database has stored {stored} records, {twice} of them twice. It has ignored {ignored} duplicates."
             ));
         }
-        Some(Tail::Service { is_down: true }) => sentences.push("The service that they call is down.".to_owned()),
-        Some(Tail::Order(records)) if !records.is_empty() => {
+        Some(FlowOutput::Service { is_down: true }) => sentences.push("The service that they call is down.".to_owned()),
+        Some(FlowOutput::Order(records)) if !records.is_empty() => {
             let names: Vec<String> = records.iter().map(|record| record_name(record, model)).collect();
             sentences.push(format!("Read in this order: {}.", names.join("; ")));
         }
@@ -122,7 +122,10 @@ pub(super) fn lane_text(lane: &FlowLane, per_s: f64) -> String {
         Some(records @ ..=-1) => text += &format!(", {} committed but not processed", grouped(records.unsigned_abs())),
         _ => {}
     }
-    for symptom in [&lane.closed, &lane.held, &lane.weak].into_iter().flatten() {
+    for symptom in [&lane.write_symptom, &lane.read_symptom, &lane.replica_symptom]
+        .into_iter()
+        .flatten()
+    {
         text += &format!(". {}", symptom.sentence);
     }
     text

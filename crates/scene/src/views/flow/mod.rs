@@ -19,7 +19,7 @@ mod way;
 
 pub(super) use legend::legend;
 
-use crate::drawing::{Movement, Sheet, UnderWay};
+use crate::drawing::{Movement, MovingShapes, Sheet};
 use layout::FlowScene;
 use model::FlowModel;
 use partitura_draw::{Point, Tile};
@@ -38,17 +38,17 @@ pub(super) fn draw(sheet: &mut Sheet) {
     drawing.size = (model.columns.size.0, model.columns.size.1 + model.hash_height);
     drawing.targets = scene.mark_bounds();
     (drawing.layers, drawing.hints) = (take(&mut scene.layers), take(&mut scene.hints));
-    (drawing.labels, drawing.things) = (take(&mut scene.labels), take(&mut scene.things));
+    (drawing.labels, drawing.hotspots) = (take(&mut scene.labels), take(&mut scene.things));
     (drawing.tiles, drawing.before_dots) = (take(&mut scene.tiles), take(&mut scene.covered));
     drawing.movement = Some(Rc::new(scene));
 }
 
 impl Movement for FlowScene {
-    fn add_under_way(&self, run: &Run, under_way: &mut UnderWay) {
+    fn add_under_way(&self, run: &Run, under_way: &mut MovingShapes) {
         dots::dots(self, &run.projections().traffic, run.now(), &mut under_way.dots);
     }
 
     fn way(&self, from: usize, tile: &Tile) -> Vec<Point> {
-        self.way_from(from, tile)
+        self.path_from(from, tile)
     }
 }

@@ -4,7 +4,7 @@ use super::record::BandId;
 use partitura_engine::base::{KeyId, NodeId};
 
 #[derive(Debug, Clone, Copy, Hash)]
-pub(super) enum Mover {
+pub(super) enum FlowPartId {
     Source(Option<KeyId>),
     Band(BandId),
     /// The lane of a partition; `None` for the lane shared by all other partitions.

@@ -57,7 +57,7 @@ pub(super) struct FlowRecord {
     pub(super) station: Station,
     /// The station that the record came from, and how long ago it left, in wall-clock milliseconds at the current
     /// playback speed.
-    pub(super) came: (Station, f64),
+    pub(super) came_from: (Station, f64),
     /// Whether the record is animated from station to station. Only records that the eye can follow are.
     pub(super) travels: bool,
 }
@@ -140,7 +140,7 @@ impl PlacedRecord {
             timer: record.timer.as_ref().map(|(left, _)| *left),
             travel: record.travels.then(|| Travel {
                 stop: record.station.stop(),
-                came: (record.came.0.stop(), record.came.1),
+                came: (record.came_from.0.stop(), record.came_from.1),
                 route: Vec::new(),
                 hurries: matches!(record.station, Station::Retry(_)),
             }),

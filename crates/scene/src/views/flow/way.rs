@@ -28,7 +28,7 @@ impl FlowScene {
 
     /// Returns the waypoints of a tile from the station numbered `from` (see `Station::stop`) to its current one,
     /// excluding its final position.
-    pub(super) fn way_from(&self, from: usize, tile: &Tile) -> Vec<Point> {
+    pub(super) fn path_from(&self, from: usize, tile: &Tile) -> Vec<Point> {
         let Some(record) = self.record(tile) else {
             return Vec::new();
         };
@@ -62,7 +62,7 @@ impl FlowScene {
         if at == Some(Station::Dead) && at != Some(to) {
             let retry = self.redrive_lane();
             let goal = retry.map(|retry| retry.rect).or(lane);
-            way.extend(goal.into_iter().flat_map(|goal| self.way_back(goal.centre().y)));
+            way.extend(goal.into_iter().flat_map(|goal| self.redrive_path(goal.centre().y)));
             at = Some(retry.map_or(Station::Lane, |retry| retry.station));
         }
         if at == Some(Station::Lane)

@@ -11,7 +11,7 @@ const MISSING: &str = "-";
 /// A table as `kafka-consumer-groups.sh --describe` prints it.
 #[derive(Debug, Clone, PartialEq, Default)]
 #[allow(missing_docs)] // Plain data.
-pub struct Printed {
+pub struct DescribeTable {
     /// The names of the columns.
     pub columns: &'static [&'static str],
     pub rows: Vec<Vec<String>>,
@@ -47,7 +47,7 @@ pub fn command(group: &str, members: bool) -> String {
 }
 
 /// The offsets and the lag of each partition.
-pub fn offsets(group: &GroupView, topic: &str) -> Printed {
+pub fn offsets(group: &GroupView, topic: &str) -> DescribeTable {
     let row = |part: &GroupPartitionView| {
         let owner = group
             .member_list
@@ -62,10 +62,10 @@ pub fn offsets(group: &GroupView, topic: &str) -> Printed {
             number(part.end),
             number(part.committed.and(part.end).map(|_| part.lag)),
         ];
-        row.extend(who(group, owner));
+        row.extend(member_columns(group, owner));
         row
     };
-    Printed {
+    DescribeTable {
         columns: &OFFSETS,
         rows: group.partitions.iter().map(row).collect(),
         warning: warning(group),
@@ -82,9 +82,9 @@ pub fn lags(group: &GroupView) -> Vec<String> {
 }
 
 /// The members and their partitions.
-pub fn members(group: &GroupView, topic: &str) -> Printed {
+pub fn members(group: &GroupView, topic: &str) -> DescribeTable {
     let row = |member: &MemberView| {
-        let [id, host, client] = who(group, Some(member));
+        let [id, host, client] = member_columns(group, Some(member));
         let instance = member.instance_id.as_deref().unwrap_or(MISSING).to_owned();
         vec![
             group.id.clone(),
@@ -96,7 +96,7 @@ pub fn members(group: &GroupView, topic: &str) -> Printed {
             assignment(&member.assigned, topic),
         ]
     };
-    Printed {
+    DescribeTable {
         columns: &MEMBERS,
         rows: group.member_list.iter().map(row).collect(),
         warning: warning(group),
@@ -113,7 +113,7 @@ fn assignment(partitions: &[u16], topic: &str) -> String {
 }
 
 /// Returns a member's id, host and `client.id`.
-fn who(group: &GroupView, member: Option<&MemberView>) -> [String; 3] {
+fn member_columns(group: &GroupView, member: Option<&MemberView>) -> [String; 3] {
     let Some(member) = member else {
         return [MISSING; 3].map(str::to_owned);
     };
@@ -141,7 +141,7 @@ fn warning(group: &GroupView) -> Option<String> {
     Some([before, &group.id, after].concat())
 }
 
-impl Printed {
+impl DescribeTable {
     /// Formats the warning and the table as plain text, with columns padded by spaces.
     pub fn text(&self) -> String {
         let wide = |column: usize| {

@@ -136,13 +136,13 @@ fn stopped(history: &GroupHistory, now: Micros) -> GroupMetric {
 
 /// A classic assignor, or the protocol of KIP-848, that the user can try on the group.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Rival {
+pub struct AssignorOption {
     /// The assignor's value in `partition.assignment.strategy`, or `KIP-848`.
     pub name: &'static str,
     /// A short description of how the assignor rebalances.
     pub about: &'static str,
     /// Whether the run currently uses this assignor.
-    pub is_now: bool,
+    pub is_current: bool,
     /// The settings that replay the run with this assignor.
     pub trial: Trial,
 }
@@ -173,7 +173,7 @@ const ALL: [(&str, &str); 5] = [
 const KIP_848: &str = "KIP-848";
 
 /// The four classic assignors and KIP-848, in a fixed order. The run uses one of them.
-pub fn rivals(run: &Run) -> Vec<Rival> {
+pub fn assignor_options(run: &Run) -> Vec<AssignorOption> {
     let (protocol, strategy) = (Setting::GROUP_PROTOCOL, Setting::PARTITION_ASSIGNMENT_STRATEGY);
     let now = if run.value(protocol) == "consumer" {
         KIP_848.to_owned()
@@ -188,10 +188,10 @@ pub fn rivals(run: &Run) -> Vec<Rival> {
                 (run.scoped(strategy), name.to_owned()),
             ],
         };
-        Rival {
+        AssignorOption {
             name,
             about,
-            is_now: name == now,
+            is_current: name == now,
             trial: Trial::new(name, &now, settings),
         }
     };
@@ -214,15 +214,15 @@ mod tests {
     #[test]
     fn range_is_the_default_and_each_other_assignor_is_a_trial() {
         let plan = Plan::new(Rc::new(Scenario::built_in("world-cup").unwrap()));
-        let all = rivals(&Run::open(plan.clone()).unwrap());
-        let now = |all: &[Rival]| -> Vec<&str> {
-            let now = all.iter().filter(|rival| rival.is_now);
+        let all = assignor_options(&Run::open(plan.clone()).unwrap());
+        let now = |all: &[AssignorOption]| -> Vec<&str> {
+            let now = all.iter().filter(|rival| rival.is_current);
             now.map(|rival| rival.name).collect()
         };
         assert_eq!((all.len(), now(&all).len()), (5, 1));
         for rival in &all {
             let other = rival.trial.plan(&plan).unwrap();
-            assert_eq!(now(&rivals(&Run::open(other.clone()).unwrap())), [rival.name]);
+            assert_eq!(now(&assignor_options(&Run::open(other.clone()).unwrap())), [rival.name]);
         }
     }
 }

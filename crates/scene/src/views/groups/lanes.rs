@@ -1,7 +1,7 @@
 //! The lanes of the chart: the states and partitions of each member, or the owners of each partition.
 
 use super::chart::Axis;
-use super::scene::{Past, Person};
+use super::scene::{ChartHistory, ChartMember};
 use crate::process::history::member_state;
 use crate::symptom_marks::SymptomMark;
 use partitura_engine::base::{Micros, PartitionId};
@@ -31,16 +31,16 @@ pub(crate) struct ChartLane {
     /// The lane's height, in pixels.
     pub(crate) h: f64,
     /// The member's states over time, as segments of a strip.
-    pub(crate) strip: Vec<Piece>,
+    pub(crate) strip: Vec<StateSegment>,
     /// The ownership periods. Bars that overlap in time are stacked.
-    pub(crate) bars: Vec<Bar>,
+    pub(crate) bars: Vec<OwnershipBar>,
     /// The periods in which the partition had no owner.
-    pub(crate) gaps: Vec<Gap>,
+    pub(crate) gaps: Vec<UnownedGap>,
 }
 
 /// A segment of a member's state strip: a period that the member spent in one state.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub(crate) struct Piece {
+pub(crate) struct StateSegment {
     /// The segment's left edge, in pixels.
     pub(crate) x: f64,
     /// The segment's width, in pixels.
@@ -53,7 +53,7 @@ pub(crate) struct Piece {
 
 /// A period of ownership, or several that are too short to show apart.
 #[derive(Debug, Clone, PartialEq)]
-pub(crate) struct Bar {
+pub(crate) struct OwnershipBar {
     /// The bar's left edge, in pixels.
     pub(crate) x: f64,
     /// The bar's width, in pixels. It can be less than one.
@@ -76,7 +76,7 @@ pub(crate) struct Bar {
 
 /// A time in which a partition had no owner. It is at least one pixel wide.
 #[derive(Debug, Clone, PartialEq)]
-pub(crate) struct Gap {
+pub(crate) struct UnownedGap {
     /// The gap's left edge, in pixels.
     pub(crate) x: f64,
     /// The gap's width, in pixels.
@@ -118,10 +118,10 @@ fn fits(text: &str, width: f64, height: f64) -> bool {
 }
 
 /// Lays out a lane for each member. `top` is the upper edge of the first lane.
-pub(crate) fn of_members(past: &Past, axis: &Axis, top: f64) -> Vec<ChartLane> {
+pub(crate) fn of_members(past: &ChartHistory, axis: &Axis, top: f64) -> Vec<ChartLane> {
     let height = bar_height(past.rows.len());
     let mut y = top;
-    let lane = |person: &Person| {
+    let lane = |person: &ChartMember| {
         let own = past.rows.iter().filter(|(consumer, _)| *consumer == person.consumer);
         let mut bars = Vec::new();
         let mut rows = 0;
@@ -160,11 +160,11 @@ pub(crate) fn of_members(past: &Past, axis: &Axis, top: f64) -> Vec<ChartLane> {
         y += h + BETWEEN;
         lane
     };
-    past.people.iter().map(lane).collect()
+    past.members.iter().map(lane).collect()
 }
 
 /// Lays out a lane for each partition. `top` is the upper edge of the first lane.
-pub(crate) fn of_partitions(past: &Past, axis: &Axis, top: f64) -> Vec<ChartLane> {
+pub(crate) fn of_partitions(past: &ChartHistory, axis: &Axis, top: f64) -> Vec<ChartLane> {
     let height = bar_height(past.partitions.len()).max(10.0);
     let mut y = top;
     let lane = |(partition, name): &(PartitionId, String)| {
@@ -207,15 +207,15 @@ pub(crate) fn of_partitions(past: &Past, axis: &Axis, top: f64) -> Vec<ChartLane
     past.partitions.iter().map(lane).collect()
 }
 
-fn name_of(past: &Past, partition: PartitionId) -> &str {
+fn name_of(past: &ChartHistory, partition: PartitionId) -> &str {
     let found = past.partitions.iter().find(|(id, _)| *id == partition);
     found.map_or("?", |(_, name)| name)
 }
 
-fn strip(past: &Past, consumer: u8, axis: &Axis) -> Vec<Piece> {
-    let mut pieces: Vec<Piece> = Vec::new();
-    for spell in past.spells.iter().filter(|spell| spell.consumer == consumer) {
-        let Some((from, until)) = axis.seen(spell.from_us, spell.until_us) else {
+fn strip(past: &ChartHistory, consumer: u8, axis: &Axis) -> Vec<StateSegment> {
+    let mut pieces: Vec<StateSegment> = Vec::new();
+    for spell in past.state_periods.iter().filter(|spell| spell.consumer == consumer) {
+        let Some((from, until)) = axis.visible_range(spell.from_us, spell.until_us) else {
             continue;
         };
         let long_us = spell.until_us - spell.from_us;
@@ -224,7 +224,7 @@ fn strip(past: &Past, consumer: u8, axis: &Axis) -> Vec<Piece> {
                 last.w = (until - last.x).max(0.0);
                 last.long_us += long_us;
             }
-            _ => pieces.push(Piece {
+            _ => pieces.push(StateSegment {
                 x: from,
                 w: until - from,
                 does: spell.activity,
@@ -237,7 +237,7 @@ fn strip(past: &Past, consumer: u8, axis: &Axis) -> Vec<Piece> {
 
 /// Appends one row of bars for `spans`, which must not overlap.
 fn row<'s>(
-    bars: &mut Vec<Bar>,
+    bars: &mut Vec<OwnershipBar>,
     spans: impl Iterator<Item = &'s OwnershipSpan>,
     axis: &Axis,
     (y, h): (f64, f64),
@@ -245,11 +245,11 @@ fn row<'s>(
 ) {
     let first = bars.len();
     for span in spans {
-        let Some((from, until)) = axis.seen(span.from_us, span.until_us) else {
+        let Some((from, until)) = axis.visible_range(span.from_us, span.until_us) else {
             continue;
         };
         let (ink, name) = ink_of(span);
-        let before = bars.get_mut(first..).and_then(<[Bar]>::last_mut);
+        let before = bars.get_mut(first..).and_then(<[OwnershipBar]>::last_mut);
         if let Some(before) =
             before.filter(|before| until - (before.x + before.w) < PIXEL && from - before.x < 2.0 * PIXEL)
         {
@@ -259,7 +259,7 @@ fn row<'s>(
             before.title = format!("{name}: {} periods, too short to show apart", before.count);
             continue;
         }
-        bars.push(Bar {
+        bars.push(OwnershipBar {
             x: from,
             w: until - from,
             y,
@@ -281,16 +281,16 @@ fn title(span: &OwnershipSpan, name: &str) -> String {
 }
 
 /// Returns the periods in which a partition had no owner, after it was first assigned.
-fn gaps(spans: &[&OwnershipSpan], axis: &Axis, (y, h): (f64, f64), name: &str) -> Vec<Gap> {
+fn gaps(spans: &[&OwnershipSpan], axis: &Axis, (y, h): (f64, f64), name: &str) -> Vec<UnownedGap> {
     let mut gaps = Vec::new();
     let mut free_since = None;
     let mut add = |from: Micros, until: Micros| {
-        let Some((x, end)) = axis.seen(from, until).filter(|(x, end)| end - x >= PIXEL) else {
+        let Some((x, end)) = axis.visible_range(from, until).filter(|(x, end)| end - x >= PIXEL) else {
             return;
         };
         let long = time_down(until - from);
         let title = format!("{name}: no owner for {long}");
-        gaps.push(Gap {
+        gaps.push(UnownedGap {
             x,
             w: end - x,
             y,

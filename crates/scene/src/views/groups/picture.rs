@@ -1,12 +1,12 @@
 //! Draws the chart. Each member state and each way an ownership can end has its own shape, not only its own colour.
 
 use super::chart::{Chart, ROW, RebalanceBand};
-use super::lanes::{Bar, ChartLane, Gap, STRIP, ending};
-use super::scene::Past;
+use super::lanes::{ChartLane, OwnershipBar, STRIP, UnownedGap, ending};
+use super::scene::ChartHistory;
 use crate::drawing::{Click, LegendEntry, SAMPLE, Sheet};
 use crate::process::history::member_state;
 use crate::target::Target;
-use partitura_draw::symbols::{self, Consumer, Mood};
+use partitura_draw::symbols::{self, ConsumerStatus, ConsumerSymbol};
 use partitura_draw::{Colour, Ink, PathData, Point, Rect, Shape, around, text_at};
 use partitura_engine::trace::{MemberActivity, SpanEnd};
 use partitura_format::counted;
@@ -16,7 +16,7 @@ const MIN_WIDTH: f64 = 4.0;
 
 pub(in crate::views) fn draw(sheet: &mut Sheet) {
     let (reading, window) = sheet.request.choices.chart;
-    let past = Past::from_run(sheet.run, &sheet.shown.view, &sheet.shown.marked_symptoms(), window);
+    let past = ChartHistory::from_run(sheet.run, &sheet.shown.view, &sheet.shown.marked_symptoms(), window);
     let chart = Chart::new(&past, reading, sheet.size.0);
     sheet.grow_to(chart.height);
     let upright = |x: f64| PathData::lines(&[(x, chart.top - 4.0), (x, chart.bottom)]);
@@ -71,9 +71,9 @@ fn draw_band(sheet: &mut Sheet, chart: &Chart, band: &RebalanceBand) {
         ]);
         bounds = Rect { h: ROW, ..frame };
     }
-    let id = format!("rebalance-{}", sheet.drawing.things.len());
+    let id = format!("rebalance-{}", sheet.drawing.hotspots.len());
     sheet
-        .thing(id, bounds, band.title.clone(), Click::on(Target::Cause(band.reason)))
+        .hotspot(id, bounds, band.title.clone(), Click::on(Target::Cause(band.reason)))
         .value = Some(band.generation.into());
 }
 
@@ -106,7 +106,7 @@ fn draw_lane(sheet: &mut Sheet, chart: &Chart, lane: &ChartLane) {
         .iter()
         .map(|gap| (Rect::new(gap.x, gap.y, gap.w, gap.h), &gap.title));
     for (index, (rect, title)) in bars.chain(gaps).filter(|(rect, _)| rect.w >= MIN_WIDTH).enumerate() {
-        sheet.thing(format!("bar-{}-{index}", lane.id), rect, title.clone(), Click::NOTHING);
+        sheet.hotspot(format!("bar-{}-{index}", lane.id), rect, title.clone(), Click::NOTHING);
     }
 }
 
@@ -122,7 +122,7 @@ fn name(sheet: &mut Sheet, lane: &ChartLane, rect: Rect) -> Vec<Shape> {
         let label = text_at(rect.x, rect.centre().y, 12.0, &lane.title).strong().fit(rect.w);
         let right = label.bounds().right() + 4.0;
         let note = symptom.map(|mark| text_at(right, rect.centre().y, 10.0, mark.badge().text).ink(mark.badge().ink));
-        sheet.thing(id, rect, said, Click::NOTHING);
+        sheet.hotspot(id, rect, said, Click::NOTHING);
         return [label]
             .into_iter()
             .chain(note.map(|note| note.fit(rect.right() + 6.0 - right)))
@@ -130,21 +130,21 @@ fn name(sheet: &mut Sheet, lane: &ChartLane, rect: Rect) -> Vec<Shape> {
             .collect();
     };
     let mood = match does {
-        _ if lane.is_crashed => Mood::Crashed,
-        MemberActivity::Working => Mood::Works,
-        MemberActivity::Idle => Mood::Spare,
-        MemberActivity::Waiting => Mood::Waits,
-        MemberActivity::Paused | MemberActivity::Stalled => Mood::Hangs,
-        MemberActivity::Gone => Mood::Closed,
+        _ if lane.is_crashed => ConsumerStatus::Crashed,
+        MemberActivity::Working => ConsumerStatus::Works,
+        MemberActivity::Idle => ConsumerStatus::Spare,
+        MemberActivity::Waiting => ConsumerStatus::Waits,
+        MemberActivity::Paused | MemberActivity::Stalled => ConsumerStatus::Hangs,
+        MemberActivity::Gone => ConsumerStatus::Closed,
     };
-    let symbol = Consumer {
+    let symbol = ConsumerSymbol {
         number: Some(number),
         symptom: symptom.map(|mark| mark.badge().ink),
-        ..Consumer::new(mood)
+        ..ConsumerSymbol::new(mood)
     };
     let mut shapes = symbol.shapes(Point::new(rect.x + 14.0, rect.y + 17.0), 12.0);
     let notes = lane.notes.iter().chain(symptom.map(|mark| &mark.label));
-    let ink = if mood == Mood::Works && symptom.is_none() {
+    let ink = if mood == ConsumerStatus::Works && symptom.is_none() {
         Ink::Soft
     } else {
         symbol.ink()
@@ -153,7 +153,7 @@ fn name(sheet: &mut Sheet, lane: &ChartLane, rect: Rect) -> Vec<Shape> {
         |(note, index): (&String, u8)| text_at(rect.x + 33.0, rect.y + 15.0 + 12.0 * f64::from(index), 10.0, note);
     shapes.extend(notes.zip(0..).map(|note| ink.text(line(note).fit(rect.w - 27.0))));
     sheet.target(Target::Consumer(number), rect);
-    sheet.thing(id, rect, said, Click::on(Target::Consumer(number)));
+    sheet.hotspot(id, rect, said, Click::on(Target::Consumer(number)));
     shapes
 }
 
@@ -174,7 +174,7 @@ fn state(rect: Rect, does: MemberActivity) -> Shape {
     }
 }
 
-fn bar(bar: &Bar) -> Vec<Shape> {
+fn bar(bar: &OwnershipBar) -> Vec<Shape> {
     let rect = Rect::new(bar.x, bar.y, bar.w.max(0.75), bar.h);
     let mut shapes = owned(rect, Colour::from_rank(bar.ink.into()), bar.end);
     let label = |text| Ink::OnKey.text(text_at(rect.x + 4.0, rect.centre().y, 10.5, text).strong());
@@ -187,13 +187,13 @@ fn owned(rect: Rect, colour: Colour, end: SpanEnd) -> Vec<Shape> {
     let mut shapes = vec![Ink::Key(colour).fill().rect(rect, 2.0)];
     match end {
         SpanEnd::Open => {}
-        SpanEnd::Revoked => shapes.push(Ink::Text.stroke(2.0).path(PathData::metric(
+        SpanEnd::Revoked => shapes.push(Ink::Text.stroke(2.0).path(PathData::scaled_lines(
             at,
             reach,
             &[(0.0, -1.0), (0.0, 1.0)],
         ))),
         SpanEnd::Lost => {
-            let broken = PathData::metric(at, reach, &[(0.0, -1.0), (0.5, -0.3), (-0.1, 0.3), (0.4, 1.0)]);
+            let broken = PathData::scaled_lines(at, reach, &[(0.0, -1.0), (0.5, -0.3), (-0.1, 0.3), (0.4, 1.0)]);
             shapes.push(Ink::Warn.stroke(2.0).path(broken));
         }
         SpanEnd::Crashed => shapes.extend(symbols::cross_symbol(at, reach.min(7.0), Ink::Bad)),
@@ -202,7 +202,7 @@ fn owned(rect: Rect, colour: Colour, end: SpanEnd) -> Vec<Shape> {
     shapes
 }
 
-fn gap(gap: &Gap) -> Vec<Shape> {
+fn gap(gap: &UnownedGap) -> Vec<Shape> {
     let rect = Rect::new(gap.x, gap.y + 0.5, gap.w, gap.h - 1.0);
     let label = |text| Ink::Warn.text(text_at(rect.centre().x, rect.centre().y, 10.5, text).middle());
     no_owner(rect).into_iter().chain(gap.label.iter().map(label)).collect()

@@ -1,7 +1,7 @@
 //! The data of the view at one moment.
 
-use super::described::{self, Printed};
-use super::head::{self, GroupMetric, Rival, rivals};
+use super::described::{self, DescribeTable};
+use super::head::{self, AssignorOption, GroupMetric, assignor_options};
 use crate::process::ProcessStatus;
 use crate::process::history::member_state;
 use crate::symptom_marks::SymptomMark;
@@ -28,13 +28,13 @@ pub struct GroupsScene {
     /// The metrics above the chart, from left to right.
     pub metrics: Vec<GroupMetric>,
     /// The table of offsets and lag; `None` for a group that reads another topic.
-    pub offsets: Option<Printed>,
+    pub offsets: Option<DescribeTable>,
     /// The lag as a duration, for each row of `offsets`.
     pub lags: Vec<String>,
     /// The members, as `kafka-consumer-groups.sh` prints them.
-    pub members: Printed,
+    pub members: DescribeTable,
     /// The assignors that the user can try.
-    pub rivals: Vec<Rival>,
+    pub assignor_options: Vec<AssignorOption>,
 }
 
 impl GroupsScene {
@@ -47,7 +47,7 @@ impl GroupsScene {
             names: world.world().names(),
             topic: world.topic_id(),
         };
-        let past = Past::from_run(run, view, symptoms, ChartWindow::default());
+        let past = ChartHistory::from_run(run, view, symptoms, ChartWindow::default());
         let is_of_topic = group.id == world.group().name();
         Self {
             mark: SymptomMark::from_worst(symptoms),
@@ -60,14 +60,14 @@ impl GroupsScene {
             } else {
                 members_elsewhere(group, &past, &naming)
             },
-            rivals: rivals(run),
+            assignor_options: assignor_options(run),
             group: group.id.clone(),
         }
     }
 }
 
 /// The members of a group that reads another topic. Only the history knows their partitions.
-fn members_elsewhere(group: &GroupView, past: &Past, naming: &Labels) -> Printed {
+fn members_elsewhere(group: &GroupView, past: &ChartHistory, naming: &Labels) -> DescribeTable {
     let mut group = group.clone();
     for member in &mut group.member_list {
         let own = past.spans.iter().filter(|span| span.consumer == member.consumer);
@@ -82,12 +82,12 @@ fn members_elsewhere(group: &GroupView, past: &Past, naming: &Labels) -> Printed
     described::members(&group, &topic.unwrap_or_default())
 }
 
-fn person(consumer: u8, does: MemberActivity, view: Option<&ConsumerView>, group: &GroupView) -> Person {
+fn person(consumer: u8, does: MemberActivity, view: Option<&ConsumerView>, group: &GroupView) -> ChartMember {
     let member = group.member_list.iter().find(|member| member.consumer == consumer);
     let status = view
         .map(ProcessStatus::from_consumer)
         .filter(|status| !matches!(status, ProcessStatus::Joining(_)));
-    Person {
+    ChartMember {
         consumer,
         instance: member
             .and_then(|member| member.instance_id.as_ref())
@@ -103,7 +103,7 @@ fn person(consumer: u8, does: MemberActivity, view: Option<&ConsumerView>, group
 
 /// A current or former member of the consumer group, as the chart shows it.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Person {
+pub struct ChartMember {
     /// The consumer's number, as in its name and its `NodeId`.
     pub consumer: u8,
     /// `group.instance.id` of a static member.
@@ -130,7 +130,7 @@ pub struct ExplainedRebalance {
 /// The history of a consumer group as the chart shows it: members, partition ownership and rebalances. Periods that are
 /// still open end at `now_us`.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub struct Past {
+pub struct ChartHistory {
     /// The virtual time of the picture.
     pub now_us: Micros,
     /// The time window of the chart. Most older history is left out.
@@ -138,7 +138,7 @@ pub struct Past {
     /// Whether the group uses the KIP-848 protocol, in which generations are epochs.
     pub is_modern: bool,
     /// The members, sorted by consumer number.
-    pub people: Vec<Person>,
+    pub members: Vec<ChartMember>,
     /// All partitions that have had an owner, ascending, with their names.
     pub partitions: Vec<(PartitionId, String)>,
     /// The current symptom of each partition that has one.
@@ -148,12 +148,12 @@ pub struct Past {
     /// The ownership periods, ordered by their end.
     pub spans: Vec<OwnershipSpan>,
     /// The periods that each member spent in each state, in order, including times without a process.
-    pub spells: Vec<ActivitySpan>,
+    pub state_periods: Vec<ActivitySpan>,
     /// The rebalances in the window, oldest first.
     pub rebalances: Vec<ExplainedRebalance>,
 }
 
-impl Past {
+impl ChartHistory {
     /// The history of the group in `view`.
     pub(crate) fn from_run(run: &Run, view: &ClusterView, symptoms: &Symptoms, window: ChartWindow) -> Self {
         let (world, group) = (run.focus(), &view.group);
@@ -164,24 +164,24 @@ impl Past {
             names: world.world().names(),
             topic: world.topic_id(),
         };
-        let mut past = history.map_or_else(Past::default, |history| {
+        let mut past = history.map_or_else(ChartHistory::default, |history| {
             let people = history.current_activities().map(|spell| {
                 let consumer = view.consumers.iter().find(|one| one.node.number() == spell.consumer);
-                Person {
+                ChartMember {
                     mark: symptoms.of_node(NodeId::Consumer(spell.consumer)).map(Into::into),
                     ..person(spell.consumer, spell.activity, consumer, group)
                 }
             });
-            let mut people: Vec<Person> = people.collect();
+            let mut people: Vec<ChartMember> = people.collect();
             sort_by_key(&mut people, |person| person.consumer);
             let reasons = &run.projections().reasons;
-            Past::from_history(history, reasons, view.now_us, window, people, |partition| {
+            ChartHistory::from_history(history, reasons, view.now_us, window, people, |partition| {
                 naming.partition(partition)
             })
         });
         (past.now_us, past.window) = (view.now_us, window);
         past.is_modern = group.protocol == "consumer";
-        past.forget_the_gone();
+        past.drop_departed_members();
         past.wait_during(run.projections().watch.outages());
         let of_topic = past
             .partitions
@@ -202,7 +202,7 @@ impl Past {
         reasons: &RebalanceReasons,
         now_us: Micros,
         window: ChartWindow,
-        people: Vec<Person>,
+        members: Vec<ChartMember>,
         called: impl Fn(PartitionId) -> String,
     ) -> Self {
         let (from_us, _) = window.at(now_us);
@@ -237,24 +237,24 @@ impl Past {
             marks: ShortMap::new(),
             rows,
             spans,
-            spells: spells(history, now_us, from_us),
+            state_periods: spells(history, now_us, from_us),
             rebalances: seen
                 .map(|one| ExplainedRebalance {
                     rebalance: *one,
                     why: reasons.label(one.reason),
                 })
                 .collect(),
-            people,
+            members,
         }
     }
 }
 
-impl Past {
+impl ChartHistory {
     /// Marks working members as waiting during `outages`, which must be sorted. While no broker runs, a member keeps
     /// its partitions but can only wait.
     pub fn wait_during(&mut self, outages: &[Range<Micros>]) {
-        let mut spells = Vec::with_capacity(self.spells.len());
-        for mut spell in std::mem::take(&mut self.spells) {
+        let mut spells = Vec::with_capacity(self.state_periods.len());
+        for mut spell in std::mem::take(&mut self.state_periods) {
             let is_working = spell.activity == MemberActivity::Working;
             for outage in outages.iter().filter(|_| is_working) {
                 let (from_us, until_us) = (outage.start.max(spell.from_us), outage.end.min(spell.until_us));
@@ -275,10 +275,10 @@ impl Past {
             spells.push(spell);
         }
         spells.retain(|spell| spell.activity != MemberActivity::Working || spell.from_us < spell.until_us);
-        self.spells = spells;
+        self.state_periods = spells;
         if outages.last().is_some_and(|outage| outage.contains(&self.now_us)) {
             for person in self
-                .people
+                .members
                 .iter_mut()
                 .filter(|person| person.does == MemberActivity::Working)
             {
@@ -289,22 +289,25 @@ impl Past {
     }
 
     /// Drops the members whose process has ended and that have nothing to show in the window.
-    pub fn forget_the_gone(&mut self) {
+    pub fn drop_departed_members(&mut self) {
         let (from_us, _) = self.window.at(self.now_us);
         let Self {
-            people, spells, spans, ..
+            members,
+            state_periods,
+            spans,
+            ..
         } = self;
-        people.retain(|person| {
+        members.retain(|person| {
             let seen =
                 |spell: &ActivitySpan| spell.consumer == person.consumer && spell.activity != MemberActivity::Gone;
             person.does != MemberActivity::Gone
-                || spells.iter().any(seen)
+                || state_periods.iter().any(seen)
                 || spans
                     .iter()
                     .any(|span| span.consumer == person.consumer && span.until_us >= from_us)
         });
         self.rows
-            .retain(|(consumer, _)| self.people.iter().any(|person| person.consumer == *consumer));
+            .retain(|(consumer, _)| self.members.iter().any(|person| person.consumer == *consumer));
     }
 }
 

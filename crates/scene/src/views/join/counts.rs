@@ -11,12 +11,12 @@ use partitura_format::{compact_down, grouped};
 
 /// The scale of all bars.
 #[derive(Clone, Copy)]
-pub(super) struct Bars {
+pub(super) struct CountScale {
     /// The count that fills a line. It is a power of two, so that the scale seldom changes.
     longest: u64,
 }
 
-impl Bars {
+impl CountScale {
     pub(super) fn new(app: Focus, tasks: &[Task]) -> Self {
         let totals = counts(tasks).map(|placed| app.counts(Some(placed.key)).sum::<u64>());
         Self {
@@ -50,7 +50,7 @@ fn total(app: Focus, tasks: &[Task], key: KeyId) -> u64 {
 }
 
 pub(super) fn draw(sheet: &mut Sheet, app: Focus, tasks: &[Task]) {
-    let bars = Bars::new(app, tasks);
+    let bars = CountScale::new(app, tasks);
     for task in tasks {
         let mut shapes = Vec::new();
         for placed in counts(std::slice::from_ref(task)) {
@@ -65,7 +65,7 @@ pub(super) fn draw(sheet: &mut Sheet, app: Focus, tasks: &[Task]) {
             );
             let id = format!("count-{}-{key}", task.index);
             sheet.say(description.clone());
-            sheet.thing(id, placed.rect, description, Click::NOTHING).value = Some(count);
+            sheet.hotspot(id, placed.rect, description, Click::NOTHING).value = Some(count);
         }
         sheet.layer(format!("counts-{}", task.index), shapes);
     }
@@ -81,7 +81,7 @@ pub(super) fn draw(sheet: &mut Sheet, app: Focus, tasks: &[Task]) {
     sheet.layer("split", shapes);
 }
 
-fn bar(sheet: &Sheet, bars: Bars, placed: &PlacedLine, total: u64) -> Vec<Shape> {
+fn bar(sheet: &Sheet, bars: CountScale, placed: &PlacedLine, total: u64) -> Vec<Shape> {
     let (line, count, palette) = (placed.rect, placed.line.count, &sheet.shown.palette);
     let (is_quiet, is_part) = (sheet.is_quiet(placed.key), count < total);
     let (mut path, one) = (PathData::default(), bars.part(line, 0, 1));

@@ -15,7 +15,7 @@ const MIN_PARTITIONS: u16 = 3;
 type Column = (f64, f64);
 
 /// The positions of the topics and the tasks in the view *Join*.
-pub(super) struct Layout {
+pub(super) struct JoinLayout {
     /// The bounds of the picture without the headings.
     pub(super) body: Rect,
     /// Each topic with the number of its lanes that are drawn.
@@ -29,7 +29,7 @@ pub(super) struct Layout {
     pub(super) tile: f64,
 }
 
-impl Layout {
+impl JoinLayout {
     pub(super) fn new(sheet: &mut Sheet, topology: &Topology) -> Self {
         let top = if sheet.size.1 > 400.0 {
             2.0 * sheet.font
@@ -146,7 +146,7 @@ impl Layout {
         } else {
             (start.x, end.right())
         };
-        Some(Course::Level(
+        Some(Course::Horizontal(
             Point::new(from_x, start.centre().y),
             Point::new(to_x, end.centre().y),
         ))

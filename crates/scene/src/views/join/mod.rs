@@ -21,14 +21,14 @@ mod travellers;
 
 use crate::drawing::Sheet;
 use journey::Journeys;
-use layout::Layout;
+use layout::JoinLayout;
 use partitura_engine::sim::World;
 use topology::Topology;
 
 /// The data from which the view *Join* is drawn.
 struct Scene<'w> {
     topology: Topology<'w>,
-    layout: Layout,
+    layout: JoinLayout,
     journeys: Journeys,
 }
 
@@ -42,7 +42,7 @@ pub(crate) fn draw(sheet: &mut Sheet) {
         return sheet.nothing_to_show("No application of this run joins or counts.");
     };
     let scene = Scene {
-        layout: Layout::new(sheet, &topology),
+        layout: JoinLayout::new(sheet, &topology),
         journeys: Journeys::new(sheet, &topology),
         topology,
     };

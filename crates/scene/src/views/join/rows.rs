@@ -10,14 +10,14 @@ use partitura_engine::base::KeyId;
 use partitura_lesson::IntendedSymptom;
 
 /// The bounds of the parts of a join's line, from left to right.
-pub(super) struct Pieces {
+pub(super) struct JigsawLayout {
     /// The bounds of the tick or cross.
     symbol: Rect,
     pub(super) record: Rect,
     pub(super) row: Rect,
 }
 
-impl Pieces {
+impl JigsawLayout {
     pub(super) fn new(line: Rect) -> Self {
         let symbol = (0.62 * line.h).clamp(13.0, 0.12 * line.w.max(110.0));
         let rest = line.w - symbol - 10.0;
@@ -74,7 +74,7 @@ pub(super) fn draw(sheet: &mut Sheet, tasks: &[Task]) {
 
 /// Returns the shapes of a line, except the record itself, which is drawn with the moving records.
 fn line_shapes(sheet: &Sheet, placed: &PlacedLine) -> Vec<Shape> {
-    let (pieces, line) = (Pieces::new(placed.rect), &placed.line);
+    let (pieces, line) = (JigsawLayout::new(placed.rect), &placed.line);
     let (row, (knob, radius)) = (pieces.row, pieces.knob());
     let symbol = (pieces.symbol.centre(), pieces.symbol.w / 2.0);
     let colour = Ink::Key(sheet.shown.palette.colour(placed.key));
@@ -126,13 +126,16 @@ fn describe(sheet: &mut Sheet, task: &Task, placed: &PlacedLine) {
     };
     let id = format!("{kind}-{index}-{key}");
     sheet.say(description.clone());
-    sheet.thing(id, placed.rect, description, Click::NOTHING);
+    sheet.hotspot(id, placed.rect, description, Click::NOTHING);
 }
 
 /// Returns a dashed line from the hole of an unjoined record to the matching row in another task.
 fn gap_between(sheet: &Sheet, miss: &PlacedLine, row: &PlacedLine) -> [Shape; 2] {
     let fault = sheet.shown.ink_of(IntendedSymptom::Dropped);
-    let (hole, row) = (Pieces::new(miss.rect).row, Pieces::new(row.rect).row.inset(-2.5));
+    let (hole, row) = (
+        JigsawLayout::new(miss.rect).row,
+        JigsawLayout::new(row.rect).row.inset(-2.5),
+    );
     let x = row.right() + (0.036 * sheet.size.0).max(11.0);
     let corners = [
         Point::new(hole.right(), hole.centre().y),

@@ -6,7 +6,7 @@ use super::topics::heading;
 use super::{Scene, counts, rows};
 use crate::drawing::{Click, Sheet};
 use crate::target::Target;
-use partitura_draw::symbols::{Consumer, Mood, card};
+use partitura_draw::symbols::{ConsumerStatus, ConsumerSymbol, card};
 use partitura_draw::{Ink, Point, Rect, symbols, text_at};
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::base::{KeyId, NodeId};
@@ -138,8 +138,11 @@ fn draw_card(sheet: &mut Sheet, task: &Task, is_join: bool, is_refused: bool) {
         .consumer
         .map_or("no consumer".to_owned(), |number| format!("consumer {number}"));
     let y = rect.y + font / 2.0 + (0.035 * rect.h).clamp(3.0, 8.0);
-    let (mood, radius) = (task.consumer.map_or(Mood::Spare, |_| Mood::Works), 0.56 * font);
-    shapes.extend(Consumer::new(mood).shapes(Point::new(rect.x + 8.0 + radius, y + 1.0), radius));
+    let (mood, radius) = (
+        task.consumer.map_or(ConsumerStatus::Spare, |_| ConsumerStatus::Works),
+        0.56 * font,
+    );
+    shapes.extend(ConsumerSymbol::new(mood).shapes(Point::new(rect.x + 8.0 + radius, y + 1.0), radius));
     let left = 13.0 + 2.0 * radius;
     let title = text_at(rect.x + left, y, font, &name).strong().fit(rect.w - left - 6.0);
     let keys = counted(task.keys as u64, if is_join { "row" } else { "count" });
@@ -159,6 +162,6 @@ fn draw_card(sheet: &mut Sheet, task: &Task, is_join: bool, is_refused: bool) {
         .consumer
         .map_or(Click::NOTHING, |number| Click::on(Target::Consumer(number)));
     sheet
-        .thing(format!("task-{}", task.index), rect, description, click)
+        .hotspot(format!("task-{}", task.index), rect, description, click)
         .value = Some(task.keys as u64);
 }

@@ -16,13 +16,13 @@ fn at(step: usize, ms: u64) -> Drawing {
 
 /// The things whose ids begin like that, each with its number.
 fn things<'d>(drawing: &'d Drawing, start: &str) -> Vec<(&'d str, Option<u64>)> {
-    let own = drawing.things.iter().filter(|thing| thing.id.starts_with(start));
-    own.map(|thing| (&*thing.id, thing.value)).collect()
+    let own = drawing.hotspots.iter().filter(|hotspot| hotspot.id.starts_with(start));
+    own.map(|hotspot| (&*hotspot.id, hotspot.value)).collect()
 }
 
 fn is_named_record_in(drawing: &Drawing, id: &str) -> bool {
     let named = drawing.tiles.iter().find(|tile| tile.is_named());
-    named.is_some_and(|tile| drawing.thing(id).rect.contains(&tile.rect))
+    named.is_some_and(|tile| drawing.hotspot(id).rect.contains(&tile.rect))
 }
 
 #[test]
@@ -37,7 +37,7 @@ fn an_order_and_its_row_are_in_different_tasks_and_after_the_repartition_in_one(
         things(&apart, "missed"),
         [("missed-0-Fred", None), ("missed-2-Anna", None)]
     );
-    assert!(apart.thing("task-0").rect.contains(&apart.thing("row-0-Anna").rect));
+    assert!(apart.hotspot("task-0").rect.contains(&apart.hotspot("row-0-Anna").rect));
     assert!(is_named_record_in(&apart, "missed-2-Anna"));
 
     let together = at(3, 34_900);

@@ -1,10 +1,10 @@
 //! Draws the records in flight, the records held by a task, and the trails of the highlighted keys.
 
 use super::Scene;
-use super::counts::Bars;
+use super::counts::CountScale;
 use super::journey::{Journey, Stop};
 use super::lines::{LineKind, kind_of};
-use super::rows::{Pieces, reading};
+use super::rows::{JigsawLayout, reading};
 use super::tasks::Task;
 use super::topics::is_named;
 use crate::drawing::Sheet;
@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 const MAX: usize = 40;
 
 pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
-    let (bars, mut remaining) = (Bars::new(scene.topology.app, tasks), MAX);
+    let (bars, mut remaining) = (CountScale::new(scene.topology.app, tasks), MAX);
     for journey in &scene.journeys.all {
         let Some(&(from, to, progress)) = scene.journeys.legs(journey).last() else {
             continue;
@@ -56,7 +56,7 @@ fn tile(sheet: &Sheet, journey: &Journey, rect: Rect) -> Tile {
     } else {
         sheet.tile(journey.id, 0, rect)
     };
-    tile.reading(&reading(sheet, subject, Some(journey)))
+    tile.with_text(&reading(sheet, subject, Some(journey)))
 }
 
 fn within(rect: Rect, (width, height): (f64, f64)) -> Rect {
@@ -68,7 +68,13 @@ fn within(rect: Rect, (width, height): (f64, f64)) -> Rect {
 }
 
 /// Returns the bounds of a record at one of its stops, or `None` if the stop is not drawn.
-fn bounds_at(sheet: &Sheet, scene: &Scene, state: (&[Task], Bars), journey: &Journey, stop: Stop) -> Option<Rect> {
+fn bounds_at(
+    sheet: &Sheet,
+    scene: &Scene,
+    state: (&[Task], CountScale),
+    journey: &Journey,
+    stop: Stop,
+) -> Option<Rect> {
     let small = |centre: Point| around(centre, scene.layout.tile, scene.layout.tile);
     match stop {
         Stop::Source(_) | Stop::Repartition => Some(small(scene.layout.bounds(stop)?.centre())),
@@ -88,8 +94,8 @@ fn bounds_at(sheet: &Sheet, scene: &Scene, state: (&[Task], Bars), journey: &Jou
             let count = placed.line.count;
             Some(match placed.kind {
                 LineKind::Count => small(state.1.part(placed.rect, count, count + 1).centre()),
-                _ if journey.is_row => Pieces::new(placed.rect).row,
-                _ => Pieces::new(placed.rect).record,
+                _ if journey.is_row => JigsawLayout::new(placed.rect).row,
+                _ => JigsawLayout::new(placed.rect).record,
             })
         }
     }

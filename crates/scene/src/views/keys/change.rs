@@ -15,7 +15,7 @@ pub struct MoveRow {
     /// The key's share of the load, formatted in percent.
     pub share: String,
     /// The key's partition before and after the change.
-    pub way: (u32, u32),
+    pub from_to: (u32, u32),
 }
 
 /// The effect of another number of partitions.
@@ -47,13 +47,13 @@ pub fn change(keys: &Keys, from: u32, to: u32, tile: &dyn Fn(KeyIndex, usize) ->
     let all = keys.len() as u64;
     let total = keys.total().weight.max(1);
     let row = |(rank, at): (usize, KeyIndex)| {
-        let way = (keys.partition(at, from), keys.partition(at, to));
+        let from_to = (keys.partition(at, from), keys.partition(at, to));
         let weight = keys.tally(at).weight;
-        (way.0 != way.1).then(|| MoveRow {
+        (from_to.0 != from_to.1).then(|| MoveRow {
             tile: tile(at, rank),
             text: keys.key(at).to_owned(),
             share: part((weight * 1000 / total) as u32, weight > 0),
-            way,
+            from_to,
         })
     };
     let top = keys.top(LOOKED_AT).into_iter().enumerate();
@@ -102,7 +102,7 @@ fn breaks(moved: u64, from: u32, to: u32) -> String {
 
 /// Returns the partition of a key with `from` and with `to` partitions, or `None` if the partitioner treats the record
 /// as keyless.
-pub fn way(key: &[u8], partitioner: ClientHash, from: u32, to: u32) -> Option<(u32, u32)> {
+pub fn partitions_before_and_after(key: &[u8], partitioner: ClientHash, from: u32, to: u32) -> Option<(u32, u32)> {
     partitioner.partition(key, from).zip(partitioner.partition(key, to))
 }
 
@@ -124,7 +124,7 @@ mod tests {
     fn doubling_moves_about_half_of_the_keys_and_only_to_new_partitions() {
         let change = of(6, 12);
         assert!(change.why.unwrap().contains("never to another old one"));
-        assert!(change.rows.iter().all(|row| row.way.1 == row.way.0 + 6));
+        assert!(change.rows.iter().all(|row| row.from_to.1 == row.from_to.0 + 6));
         assert!(change.breaks.contains("stay where they are"));
         assert_eq!(change.rows.len(), LISTED);
         assert!(change.more > 400);
@@ -141,6 +141,9 @@ mod tests {
     fn kafka_cannot_remove_partitions() {
         assert!(of(6, 4).breaks.contains("cannot remove partitions"));
         assert_eq!(of(6, 6).breaks, "Nothing changes.");
-        assert_eq!(way(b"user-1", ClientHash::Java, 6, 8), Some((2, 4)));
+        assert_eq!(
+            partitions_before_and_after(b"user-1", ClientHash::Java, 6, 8),
+            Some((2, 4))
+        );
     }
 }

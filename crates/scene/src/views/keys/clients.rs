@@ -12,7 +12,7 @@ pub struct ClientPartitionRow {
     /// Whether the Java client chooses this partition.
     pub is_javas: bool,
     /// The names of the first few clients, as one line.
-    pub who: String,
+    pub client_names: String,
     /// The clients that choose this partition and match the search.
     pub clients: Vec<ClientRow>,
 }
@@ -52,7 +52,7 @@ pub fn table(key: &[u8], partitions: u32, wanted: &str) -> Vec<ClientPartitionRo
         (!clients.is_empty()).then(|| ClientPartitionRow {
             partition: named(placement.partition),
             is_javas: placement.is_javas,
-            who: who(&clients),
+            client_names: who(&clients),
             clients: clients
                 .iter()
                 .map(|client| client_row(*client, placement.how(*client, partitions)))
@@ -167,7 +167,7 @@ const MAX_COMPARED: usize = 20_000;
 
 /// Describes how much of the load Java and librdkafka's default put on different partitions. Returns `None` with no
 /// keys, too many keys, or fewer than two partitions.
-pub fn apart(keys: &Keys, partitions: u32) -> Option<String> {
+pub fn disagreement_text(keys: &Keys, partitions: u32) -> Option<String> {
     if keys.is_empty() || keys.len() > MAX_COMPARED || partitions < 2 {
         return None;
     }
@@ -208,7 +208,10 @@ mod tests {
         let rows = table(b"user-2", 6, "");
         assert_eq!((&*rows[0].partition, rows[0].is_javas), ("P2", true));
         assert_eq!(rows[0].clients[0].name, "KafkaProducer (Apache Kafka)");
-        assert!(rows[0].who.starts_with("KafkaProducer (Apache Kafka), ") && rows[0].who.ends_with(" more"));
+        assert!(
+            rows[0].client_names.starts_with("KafkaProducer (Apache Kafka), ")
+                && rows[0].client_names.ends_with(" more")
+        );
         assert_eq!(
             rows.iter().map(|row| row.clients.len()).sum::<usize>(),
             Client::all().count()

@@ -63,10 +63,10 @@ pub struct LoadMetrics {
     pub busiest: Option<String>,
 }
 
-/// The maximum number of keys in the list of the heaviest. `PLACED` is the maximum number searched for the keys of each
-/// row.
+/// The maximum number of keys in the list of the heaviest. `MAX_SEARCHED_KEYS` is the maximum number searched for the
+/// keys of each row.
 const LISTED: usize = 12;
-const PLACED: usize = 400;
+const MAX_SEARCHED_KEYS: usize = 400;
 /// The maximum number of keys named in a partition's row.
 const NAMED: usize = 6;
 
@@ -100,7 +100,7 @@ pub fn metrics(
     let count = u128::from(partitions.max(1));
     let full = max_weight.max(2 * total / count).max(1);
     let mut rows: Vec<PartitionLoad> = partitions_of.map(|share| row(share, total, count, full)).collect();
-    let top = keys.top(PLACED);
+    let top = keys.top(MAX_SEARCHED_KEYS);
     for (rank, at) in top.iter().enumerate() {
         for partition in partitions_of_key(*at) {
             if let Some(row) = rows.get_mut(partition as usize).filter(|row| row.tiles.len() < NAMED) {

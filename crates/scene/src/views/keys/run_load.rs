@@ -9,7 +9,7 @@ use partitura_run::Run;
 
 /// The cache key of a run's load: everything that the load depends on.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct MadeFor {
+pub struct RunLoadKey {
     run: u64,
     partitions: u32,
     keys: Vec<KeyId>,
@@ -30,7 +30,7 @@ const SETTINGS: [&Setting; 4] = [
 #[derive(Debug, Clone)]
 pub struct RunLoad {
     /// The cache key. While it is unchanged, the load need not be computed again.
-    pub made_for: MadeFor,
+    pub cache_key: RunLoadKey,
     /// Number of partitions of the shown topic.
     pub partitions: u32,
     /// The keys, weighted by the setting `keys` and not by the records sent so far.
@@ -45,11 +45,11 @@ pub struct RunLoad {
 
 impl PartialEq for RunLoad {
     fn eq(&self, other: &Self) -> bool {
-        self.made_for == other.made_for
+        self.cache_key == other.cache_key
     }
 }
 
-impl MadeFor {
+impl RunLoadKey {
     /// Builds the cache key of a run's load. `run_number` identifies the run on the screen.
     pub fn from_run(run: &Run, run_number: u64, partitions: u32) -> Self {
         let world = run.focus();
@@ -64,18 +64,18 @@ impl MadeFor {
 }
 
 impl RunLoad {
-    /// Computes the load for the inputs in `made_for`. `palette` has the colours and letters of the run's keys.
-    pub fn new(palette: &Palette, made_for: MadeFor) -> Self {
-        let [distribution, key, weights, partitioner] = [0, 1, 2, 3].map(|index| made_for.settings[index].clone());
-        let weights = weights_of(&distribution, &weights, made_for.keys.len());
-        let texts = made_for.keys.iter().map(|key| palette.text(*key));
+    /// Computes the load for the inputs in `cache_key`. `palette` has the colours and letters of the run's keys.
+    pub fn new(palette: &Palette, cache_key: RunLoadKey) -> Self {
+        let [distribution, key, weights, partitioner] = [0, 1, 2, 3].map(|index| cache_key.settings[index].clone());
+        let weights = weights_of(&distribution, &weights, cache_key.keys.len());
+        let texts = cache_key.keys.iter().map(|key| palette.text(*key));
         Self {
             keys: Keys::weighted(texts.zip(weights)),
-            tiles: made_for.keys.iter().map(|key| palette.mark(*key)).collect(),
-            partitions: made_for.partitions,
+            tiles: cache_key.keys.iter().map(|key| palette.mark(*key)).collect(),
+            partitions: cache_key.partitions,
             note: note(&key, &partitioner),
             distribution,
-            made_for,
+            cache_key,
         }
     }
 }
@@ -158,7 +158,7 @@ mod tests {
         let scenario = Scenario::built_in(DEFAULT).map(Rc::new).unwrap();
         let run = Run::open(Plan::new(scenario)).unwrap();
         let palette = Palette::new(run.world().dictionary(), run.focus().known_keys());
-        let load = RunLoad::new(&palette, MadeFor::from_run(&run, 0, 4));
+        let load = RunLoad::new(&palette, RunLoadKey::from_run(&run, 0, 4));
         let key = run.focus().keys()[0];
         assert_eq!(load.keys.len(), run.focus().keys().len());
         assert_eq!(load.keys.key(0), palette.text(key));

@@ -7,7 +7,7 @@ use partitura_format::{grouped, signed};
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct HashStep {
     /// The operation: `h = h × m`.
-    pub what: String,
+    pub operation: String,
     /// The step's result, mostly as 32 bits in hexadecimal.
     pub value: String,
     /// The title of the section that begins with this step, if one does.
@@ -24,7 +24,7 @@ pub fn lines(key: &[u8], partitions: u32) -> Vec<HashStep> {
     let mut part = |title: &str, of: &[(&str, String)]| {
         for (index, (what, value)) in of.iter().enumerate() {
             lines.push(HashStep {
-                what: (*what).to_owned(),
+                operation: (*what).to_owned(),
                 value: value.clone(),
                 title: (index == 0).then(|| title.to_owned()),
             });
@@ -175,7 +175,7 @@ mod tests {
         let key = [b'x'; 256];
         let lines = lines(&key, 6);
         assert!(lines.len() < 120);
-        assert!(lines.iter().any(|line| line.what == "48 more groups of 4 bytes"));
+        assert!(lines.iter().any(|line| line.operation == "48 more groups of 4 bytes"));
     }
 
     #[test]

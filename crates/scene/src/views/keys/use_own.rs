@@ -44,7 +44,7 @@ fn within(setting: &Setting, n: u64) -> String {
 }
 
 /// Describes in sentences the workload that is made from an import, and everything that it leaves out.
-pub fn told(import: &Import) -> Vec<String> {
+pub fn describe_workload(import: &Import) -> Vec<String> {
     let Workload {
         keys,
         stand_ins,
@@ -54,14 +54,14 @@ pub fn told(import: &Import) -> Vec<String> {
         rows_per_s,
         ..
     } = workload(import, MAX_KEYS);
-    let mut told = vec![format!(
+    let mut sentences = vec![format!(
         "{} with {} of the load.",
         counted(keys.len() as u64, "key"),
         percent_exact(u64::from(covered_permille))
     )];
     let partitioner = import.keys.partitioner();
     if !import.key_partitions.is_empty() || partitioner != ClientHash::Java {
-        told.push(format!(
+        sentences.push(format!(
             "The run places them with the partitioner {}.",
             partitioner.name()
         ));
@@ -72,22 +72,22 @@ pub fn told(import: &Import) -> Vec<String> {
     } else {
         "that a run cannot hold (too long, or not plain text). They may go to other partitions"
     };
-    for (before, count, thing, after) in [
+    for (before, count, hotspot, after) in [
         ("Left out:", left_out.lighter, "key", "with the least load"),
         ("Short names stand for", stand_ins as u64, "key", renamed),
         ("Left out:", left_out.weightless, "key", "of weight 0"),
         ("Left out:", left_out.without_key.rows, "row", "without a key"),
     ] {
-        told.extend((count > 0).then(|| format!("{before} {} {after}.", counted(count, thing))));
+        sentences.extend((count > 0).then(|| format!("{before} {} {after}.", counted(count, hotspot))));
     }
     if !exact {
-        told.push("The weights are rounded.".to_owned());
+        sentences.push("The weights are rounded.".to_owned());
     }
-    told.push(match rows_per_s {
+    sentences.push(match rows_per_s {
         Some(rate) => format!("{} per second, from the times in the rows.", counted(rate, "record")),
         None => "The rows have no times, so the rate stays as it is.".to_owned(),
     });
-    told
+    sentences
 }
 
 /// Summarises an import: `3 rows, 2 keys`. Also mentions rows without a key.
@@ -223,7 +223,11 @@ mod tests {
             (value("keys"), value("partitions"), value("rate")),
             (Some("weights"), Some("8"), None)
         );
-        assert!(told(&import)[0].starts_with("2 keys"), "{:?}", told(&import));
+        assert!(
+            describe_workload(&import)[0].starts_with("2 keys"),
+            "{:?}",
+            describe_workload(&import)
+        );
     }
 
     #[test]
@@ -234,7 +238,7 @@ mod tests {
     #[test]
     fn keys_that_are_left_out_are_reported() {
         let text: String = (0..1_500).map(|i| format!("k{i}\n")).collect();
-        let told = told(&import(&Layout::list(), &text));
+        let told = describe_workload(&import(&Layout::list(), &text));
         assert!(
             told.iter().any(|line| line.contains("500 keys with the least load")),
             "{told:?}"
@@ -244,7 +248,7 @@ mod tests {
     #[test]
     fn keys_that_no_setting_can_hold_get_short_names() {
         let import = import(&Layout::list(), &format!("a\n{}\n", "x".repeat(1_000)));
-        let told = told(&import);
+        let told = describe_workload(&import);
         assert!(
             told.iter().any(|line| line.contains("stand for 1 key that")),
             "{told:?}"

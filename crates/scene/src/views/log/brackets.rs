@@ -10,7 +10,7 @@ const LEVELS: usize = 3;
 
 /// The state of a transaction in one partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Outcome {
+pub(crate) enum BracketOutcome {
     /// The transaction's producer can still add records.
     Open,
     /// The coordinator has decided to commit or abort, but the marker is not in this partition yet.
@@ -21,7 +21,7 @@ pub(crate) enum Outcome {
     Aborted,
 }
 
-impl Outcome {
+impl BracketOutcome {
     /// The text on a bracket.
     pub(crate) fn label(self) -> &'static str {
         match self {
@@ -54,7 +54,7 @@ pub(crate) struct Bracket {
     /// The bracket's row, from 0 to 2. Brackets that overlap have different ones.
     pub(crate) level: usize,
     /// The state of the transaction, which decides the bracket's colour and label.
-    pub(crate) outcome: Outcome,
+    pub(crate) outcome: BracketOutcome,
 }
 
 /// Returns a bracket for each transaction in the strip, ordered by first column. `decided` lists the producers whose
@@ -68,8 +68,8 @@ pub(crate) fn brackets(strip: &LogStrip, log: &Log, decided: &[ProducerId]) -> V
             .copied()
             .find(|known| brackets[*known].producer == producer);
         let own = known.unwrap_or_else(|| {
-            let outcome = match Outcome::at(log, producer, column.offsets.start) {
-                Outcome::Open if decided.contains(&producer) => Outcome::Decided,
+            let outcome = match BracketOutcome::at(log, producer, column.offsets.start) {
+                BracketOutcome::Open if decided.contains(&producer) => BracketOutcome::Decided,
                 outcome => outcome,
             };
             unended.push(brackets.len());
@@ -83,14 +83,18 @@ pub(crate) fn brackets(strip: &LogStrip, log: &Log, decided: &[ProducerId]) -> V
         });
         brackets[own].columns.end = index + 1;
         if let ColumnContent::Marker { commit } = column.content {
-            brackets[own].outcome = if commit { Outcome::Committed } else { Outcome::Aborted };
+            brackets[own].outcome = if commit {
+                BracketOutcome::Committed
+            } else {
+                BracketOutcome::Aborted
+            };
             unended.retain(|other| *other != own);
         }
     }
     let mut ends = [0; LEVELS];
     brackets.retain_mut(|bracket| {
         // An open transaction reaches to the end of the log.
-        if matches!(bracket.outcome, Outcome::Open | Outcome::Decided) {
+        if matches!(bracket.outcome, BracketOutcome::Open | BracketOutcome::Decided) {
             bracket.columns.end = bracket.columns.end.max(strip.border(log.end()));
         }
         let Some(level) = ends.iter().position(|end| *end <= bracket.columns.start) else {

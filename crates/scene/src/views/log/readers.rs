@@ -1,9 +1,9 @@
 //! How far a consumer group has read a partition, and which records it has processed.
 
-use super::brackets::Outcome;
+use super::brackets::BracketOutcome;
 use super::strip::{ColumnContent, LogStrip};
 use crate::process::ProcessStatus;
-use partitura_draw::symbols::Mood;
+use partitura_draw::symbols::ConsumerStatus;
 use partitura_engine::apps::application::Guarantee;
 use partitura_engine::base::PartitionId;
 use partitura_engine::log::Log;
@@ -15,7 +15,7 @@ use partitura_lesson::IntendedSymptom;
 
 /// A consumer group's progress in one partition, as drawn below the log.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Reader {
+pub(crate) struct GroupReadProgress {
     /// The group's `group.id`.
     pub(crate) group: String,
     /// The group's `isolation.level`. Empty if the run has no transactions, or for real clients, whose level is not in
@@ -24,7 +24,7 @@ pub(crate) struct Reader {
     /// The consumer that owns the partition.
     pub(crate) owner: Option<u8>,
     /// The state of the consumer that owns the partition.
-    pub(crate) mood: Mood,
+    pub(crate) mood: ConsumerStatus,
     /// The column [border](LogStrip::border) up to which the group has read.
     pub(crate) reach: usize,
     /// The columns whose records the group's application has processed.
@@ -44,7 +44,7 @@ pub(crate) struct ReaderCount {
     pub(crate) fault: Option<IntendedSymptom>,
 }
 
-impl Reader {
+impl GroupReadProgress {
     /// Returns the text after the group's name: its metrics, and whether the partition lacks a consumer.
     pub(crate) fn status(&self) -> String {
         match (self.owner, self.metrics.as_str()) {
@@ -81,7 +81,7 @@ impl Reader {
         let has_got = |index: &usize| {
             let column = &strip.columns[*index];
             let offset = column.offsets.start;
-            let is_aborted = |producer| Outcome::at(log, producer, offset) == Outcome::Aborted;
+            let is_aborted = |producer| BracketOutcome::at(log, producer, offset) == BracketOutcome::Aborted;
             matches!(column.content, ColumnContent::Record { .. })
                 && focus.has_handled(id, offset)
                 && !(hides && column.transaction.is_some_and(is_aborted))
@@ -98,7 +98,9 @@ impl Reader {
                 Some(_) => "read_uncommitted",
             },
             owner: own.owner,
-            mood: owner.map_or(Mood::Spare, |owner| ProcessStatus::from_consumer(owner).mood(true)),
+            mood: owner.map_or(ConsumerStatus::Spare, |owner| {
+                ProcessStatus::from_consumer(owner).mood(true)
+            }),
             reach: strip.border(position),
             got: (0..strip.columns.len()).filter(has_got).collect(),
             metrics: format!("{committed} · lag {}", grouped(own.lag)),

@@ -15,7 +15,7 @@ const LISTED: usize = 6;
 
 /// A process that writes, or the open transaction that one has left behind.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Writer {
+pub struct LogWriter {
     /// The writer's display name: `Consumer 2` for an application, or else the transactional id.
     pub name: String,
     /// The commands that the user can give the writer, each with the label of its button.
@@ -45,8 +45,8 @@ pub(super) struct Transaction {
 }
 
 /// The writers of all topics: first the applications, then the other transactional ids.
-pub fn writers(world: Focus) -> Vec<Writer> {
-    let mut all: Vec<Writer> = world.world().topics().flat_map(applications).collect();
+pub fn writers(world: Focus) -> Vec<LogWriter> {
+    let mut all: Vec<LogWriter> = world.world().topics().flat_map(applications).collect();
     let mut known: Vec<_> = world.transactions().collect();
     sort_by_key(&mut known, |(_, state)| state.producer_id);
     for (id, state) in known {
@@ -62,7 +62,7 @@ pub fn writers(world: Focus) -> Vec<Writer> {
             Some(index) => &mut all[index],
             // An application that uses a new transactional id at each start leaves many unused ids behind.
             None if owner.is_none() && state.partitions.is_empty() => continue,
-            None => all.push_mut(Writer {
+            None => all.push_mut(LogWriter {
                 name: id.to_string(),
                 commands: owner.map(|owner| calls(owner, world)).unwrap_or_default(),
                 process,
@@ -146,7 +146,7 @@ fn calls(owner: NodeId, world: Focus) -> Vec<(String, Command)> {
 }
 
 /// The consumers of a topic that write results to another one.
-fn applications(topic: Focus) -> Vec<Writer> {
+fn applications(topic: Focus) -> Vec<LogWriter> {
     let mut writers = Vec::new();
     for focus in topic.groups().filter(|focus| focus.group().application.has_output()) {
         let (group, application, view) = (focus.group().name(), &focus.group().application, topic.view());
@@ -177,7 +177,7 @@ fn applications(topic: Focus) -> Vec<Writer> {
                 )
             };
             let (state, source, sinks) = (status.label(), &topic.topic().name, topics.join(" and "));
-            writers.push(Writer {
+            writers.push(LogWriter {
                 description: format!("{name} ({state}) reads {source} and writes {sinks}, {how}. "),
                 name,
                 commands: match status.is_gone() {

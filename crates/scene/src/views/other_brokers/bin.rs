@@ -1,7 +1,7 @@
 //! The bin of a queue, with the last jobs that it has deleted, and a job that was done twice.
 
-use super::consumers::{Deliveries, OtherSide};
-use super::row::{Job, Row, TileRole, Way, is_named, pile_ground};
+use super::consumers::{ComparedBroker, Deliveries};
+use super::row::{Job, ProductRow, TileRole, TileRoute, is_named, pile_background};
 use crate::drawing::{Click, Sheet};
 use partitura_draw::symbols::tick_symbol;
 use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, Tile, around, symbols, text_at};
@@ -9,7 +9,7 @@ use partitura_format::counted;
 use partitura_run::projections::other_brokers::ProcessedMessage;
 
 /// The number of deleted jobs that are visible in the bin.
-const SCRAPS: u64 = 6;
+const MAX_VISIBLE_JOBS: u64 = 6;
 
 /// The rubbish bin at the right of a row, which receives the jobs that the queue deletes.
 pub(super) struct Bin {
@@ -17,7 +17,7 @@ pub(super) struct Bin {
 }
 
 impl Bin {
-    pub(super) fn new(row: &Row) -> Self {
+    pub(super) fn new(row: &ProductRow) -> Self {
         let height = (2.9 * row.unit).min(0.62 * row.body.h);
         let width = 0.72 * height;
         let centre = Point::new(row.body.right() - width / 2.0 - 2.0, row.body.centre().y + 0.3 * height);
@@ -27,7 +27,7 @@ impl Bin {
     }
 
     /// Returns the x of the consumers' right edge. This leaves space before the bin for a job that was done twice.
-    pub(super) fn workers_right(&self, row: &Row) -> f64 {
+    pub(super) fn workers_right(&self, row: &ProductRow) -> f64 {
         self.rect.x - 1.6 * row.unit
     }
 
@@ -36,13 +36,18 @@ impl Bin {
         Point::new(self.rect.x + 0.15 * self.rect.w, self.rect.y + 0.15 * self.rect.h)
     }
 
-    pub(super) fn draw(&self, sheet: &mut Sheet, row: &mut Row, side: &OtherSide, deliveries: &Deliveries) {
+    pub(super) fn draw(&self, sheet: &mut Sheet, row: &mut ProductRow, side: &ComparedBroker, deliveries: &Deliveries) {
         let (metrics, processed) = (side.model.metrics(), &side.history.processed);
         let mut shapes = Vec::new();
         for worker in deliveries.workers {
             let from = Point::new(worker.rect.right(), worker.rect.centre().y);
             let to = Point::new(self.rect.x - 2.0, self.mouth().y);
-            shapes.push(Ink::Edge.stroke(1.5).faded(0.5).path(Course::Level(from, to).path()));
+            shapes.push(
+                Ink::Edge
+                    .stroke(1.5)
+                    .faded(0.5)
+                    .path(Course::Horizontal(from, to).path()),
+            );
         }
         shapes.extend(symbols::bin(self.rect, Ink::Soft));
         let twice = done_twice(side);
@@ -59,8 +64,8 @@ impl Bin {
                 let rect = row.slot(Point::new(self.rect.centre().x, self.rect.y - 0.62 * row.unit));
                 shapes.extend(tick_beside(rect));
                 rect
-            } else if age < SCRAPS {
-                self.scrap(total.saturating_sub(age + 1) % SCRAPS)
+            } else if age < MAX_VISIBLE_JOBS {
+                self.slot(total.saturating_sub(age + 1) % MAX_VISIBLE_JOBS)
             } else {
                 continue;
             };
@@ -72,12 +77,12 @@ impl Bin {
         let description = format!("{} has deleted {}.", side.product.title(), counted(count, "job"));
         sheet.say(description.clone());
         sheet
-            .thing(format!("bin-{name}"), self.rect, description, Click::NOTHING)
+            .hotspot(format!("bin-{name}"), self.rect, description, Click::NOTHING)
             .value = Some(count);
     }
 
     /// Returns the bounds of the slot with this index in the bin, counted from the bottom.
-    fn scrap(&self, index: u64) -> Rect {
+    fn slot(&self, index: u64) -> Rect {
         let Rect { x, y, w, h } = self.rect;
         let (column, level) = ((index % 3) as f64, (index / 3) as f64);
         around(
@@ -90,7 +95,7 @@ impl Bin {
     fn tile(
         &self,
         sheet: &Sheet,
-        row: &mut Row,
+        row: &mut ProductRow,
         deliveries: &Deliveries,
         message: &ProcessedMessage,
         rect: Rect,
@@ -107,7 +112,7 @@ impl Bin {
             job,
             TileRole::Original,
             rect,
-            Way {
+            TileRoute {
                 entry: &(deliveries.entry)(job),
                 onward: &onward,
             },
@@ -118,8 +123,8 @@ impl Bin {
     fn draw_twice(
         &self,
         sheet: &mut Sheet,
-        row: &mut Row,
-        side: &OtherSide,
+        row: &mut ProductRow,
+        side: &ComparedBroker,
         deliveries: &Deliveries,
         pair: [ProcessedMessage; 2],
     ) -> Vec<Shape> {
@@ -128,7 +133,7 @@ impl Bin {
             deliveries
                 .workers
                 .get(message.consumer_index)
-                .map(|worker| worker.door().y)
+                .map(|worker| worker.inlet().y)
         };
         let heights = match pair.each_ref().map(beside) {
             [Some(last), Some(first)] if pair[0].consumer_index != pair[1].consumer_index => [last, first],
@@ -140,14 +145,14 @@ impl Bin {
             row.put(
                 sheet,
                 if tile.is_named() {
-                    tile.looking(look)
+                    tile.with_look(look)
                 } else {
                     tile.quiet_if(false)
                 },
             );
         }
         let frame = rects[0].union(&rects[1]).inset(-0.24 * unit);
-        let mut shapes = pile_ground(frame, Ink::Bad).to_vec();
+        let mut shapes = pile_background(frame, Ink::Bad).to_vec();
         let (centre, gap) = (frame.centre(), (heights[0] - heights[1]).abs() - unit);
         if gap > 0.7 * unit {
             let mut equals = PathData::default();
@@ -168,7 +173,7 @@ impl Bin {
         );
         sheet.say(description.clone());
         sheet
-            .thing(
+            .hotspot(
                 format!("twice-{}", side.product.name()),
                 frame,
                 description,
@@ -180,7 +185,7 @@ impl Bin {
 }
 
 /// Finds the most recent job that was done twice. Returns its repeat and its earlier processing, in that order.
-fn done_twice(side: &OtherSide) -> Option<[ProcessedMessage; 2]> {
+fn done_twice(side: &ComparedBroker) -> Option<[ProcessedMessage; 2]> {
     let processed = &side.history.processed;
     processed.iter().enumerate().find_map(|(age, last)| {
         let first = processed.iter().skip(age + 1).find(|earlier| earlier.id == last.id)?;

@@ -1,7 +1,7 @@
 //! The drawing that RabbitMQ, SQS and Pulsar have in common: their consumers, each with its prefetched jobs.
 
 use super::MAX_LANES;
-use super::row::{Job, MIN_PILE, Row, TileRole, Way, is_named, pile_ground};
+use super::row::{Job, MIN_PILE, ProductRow, TileRole, TileRoute, is_named, pile_background};
 use super::worker::{Worker, WorkerState, share_passed};
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
@@ -17,13 +17,13 @@ use tiny_sort::stable::sort_by_key;
 const MAX_PREFETCHED: usize = 24;
 
 /// A broker other than Kafka (RabbitMQ, SQS or Pulsar), with its model and its history.
-pub(super) struct OtherSide<'r> {
+pub(super) struct ComparedBroker<'r> {
     pub(super) product: System,
     pub(super) model: &'r OtherBroker,
     pub(super) history: &'r OtherBrokerHistory,
 }
 
-impl<'r> OtherSide<'r> {
+impl<'r> ComparedBroker<'r> {
     /// Returns the broker `product` of a run, or `None` if the run does not have it.
     pub(super) fn from_run(run: &'r Run, product: System) -> Option<Self> {
         let (model, history) = (
@@ -38,7 +38,7 @@ impl<'r> OtherSide<'r> {
     }
 
     /// Draws the panel of the broker's row. `verb` says what the broker does with a finished job.
-    pub(super) fn draw_panel(&self, sheet: &mut Sheet, row: &Row, verb: &str) {
+    pub(super) fn draw_panel(&self, sheet: &mut Sheet, row: &ProductRow, verb: &str) {
         let note = format!("{verb} · {} to do", grouped(self.model.waiting()));
         row.draw_panel(sheet, self.product.title(), &note);
     }
@@ -61,7 +61,7 @@ impl<'r> OtherSide<'r> {
     }
 
     /// The broker's first consumers, in a column that ends at `right`.
-    pub(super) fn workers(&self, sheet: &Sheet, row: &Row, right: f64) -> Vec<Worker> {
+    pub(super) fn workers(&self, sheet: &Sheet, row: &ProductRow, right: f64) -> Vec<Worker> {
         let beside = sheet.run.world().beside_other_brokers();
         let (consumers, usual_us) = (self.model.consumers(), beside.group().application.processing_us);
         let count = consumers.len().min(MAX_LANES);
@@ -108,9 +108,12 @@ pub(super) struct Deliveries<'d> {
 
 impl Deliveries<'_> {
     fn link(&self, index: usize) -> [Course; 2] {
-        let door = self.workers[index].door();
+        let door = self.workers[index].inlet();
         let tray = Point::new(door.x - self.tray_width, door.y);
-        [Course::Level((self.exit)(index), tray), Course::Arc(tray, door, 0.0)]
+        [
+            Course::Horizontal((self.exit)(index), tray),
+            Course::Arc(tray, door, 0.0),
+        ]
     }
 
     /// Returns the route of a job from the broker to the consumer at `index`.
@@ -118,7 +121,7 @@ impl Deliveries<'_> {
         self.link(index)[0].points().collect()
     }
 
-    pub(super) fn draw(&self, sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
+    pub(super) fn draw(&self, sheet: &mut Sheet, row: &mut ProductRow, side: &ComparedBroker) {
         let consumers = side.model.consumers().iter().take(self.workers.len());
         let mut tasks: Vec<(usize, MessageInWork)> = consumers
             .enumerate()
@@ -139,20 +142,20 @@ impl Deliveries<'_> {
         }
     }
 
-    fn draw_task(&self, sheet: &mut Sheet, row: &mut Row, index: usize, work: &MessageInWork) {
+    fn draw_task(&self, sheet: &mut Sheet, row: &mut ProductRow, index: usize, work: &MessageInWork) {
         let (job, delivery) = (Job::from(&work.delivery.body), work.delivery);
         let mut onward = self.onward(index);
         if self.limit.is_some() && delivery.count > 0 {
             // Each delivery makes the route longer, so the job goes back to the queue and comes again.
-            let door = self.workers[index].door();
+            let door = self.workers[index].inlet();
             onward.extend(std::iter::repeat_n(door, 2 * delivery.count.min(64) as usize));
             onward.extend([(self.exit)(index), door]);
         }
-        let way = Way {
+        let way = TileRoute {
             entry: &(self.entry)(job),
             onward: &onward,
         };
-        let tile = row.tile(sheet, job, self.role, self.workers[index].desk(row), way);
+        let tile = row.tile(sheet, job, self.role, self.workers[index].job_slot(row), way);
         let tile = match self.limit.filter(|_| delivery.count > 0) {
             Some(limit) => tile.timed(1.0 - f64::from(delivery.count) / f64::from(limit)),
             None => tile,
@@ -160,7 +163,7 @@ impl Deliveries<'_> {
         row.put(
             sheet,
             if delivery.is_redelivered {
-                tile.looking(RecordLook::Again)
+                tile.with_look(RecordLook::Again)
             } else {
                 tile
             },
@@ -168,8 +171,8 @@ impl Deliveries<'_> {
     }
 
     /// Adds the tiles of the prefetched jobs, and returns the tray that they stand in.
-    fn draw_tray(&self, sheet: &mut Sheet, row: &mut Row, side: &OtherSide, index: usize) -> Vec<Shape> {
-        let (count, door, unit) = (side.prefetched(index), self.workers[index].door(), row.unit);
+    fn draw_tray(&self, sheet: &mut Sheet, row: &mut ProductRow, side: &ComparedBroker, index: usize) -> Vec<Shape> {
+        let (count, door, unit) = (side.prefetched(index), self.workers[index].inlet(), row.unit);
         if count == 0 {
             return Vec::new();
         }
@@ -193,7 +196,7 @@ impl Deliveries<'_> {
                 *job,
                 self.role,
                 rect,
-                Way {
+                TileRoute {
                     entry: &(self.entry)(*job),
                     onward: &onward,
                 },
@@ -209,7 +212,7 @@ impl Deliveries<'_> {
             (tray.right(), door.y),
         ];
         match count >= MIN_PILE {
-            true => pile_ground(tray, Ink::Warn).to_vec(),
+            true => pile_background(tray, Ink::Warn).to_vec(),
             false => vec![Ink::Soft.stroke(1.5).path(PathData::lines(&rim))],
         }
     }
@@ -225,7 +228,7 @@ pub(super) fn narrowed(slot: Rect, pitch: f64) -> Rect {
     }
 }
 
-fn describe(sheet: &mut Sheet, side: &OtherSide, index: usize, worker: &Worker) {
+fn describe(sheet: &mut Sheet, side: &ComparedBroker, index: usize, worker: &Worker) {
     let (name, prefetched) = (side.product.name(), side.prefetched(index));
     let mut description = format!(
         "Consumer {} of {} {}.",
@@ -241,5 +244,5 @@ fn describe(sheet: &mut Sheet, side: &OtherSide, index: usize, worker: &Worker) 
     }
     sheet.part_bounds(&format!("consumers of {name}"), worker.rect);
     let id = format!("{name}-consumer-{}", index + 1);
-    sheet.thing(id, worker.rect, description, Click::NOTHING).value = Some(prefetched);
+    sheet.hotspot(id, worker.rect, description, Click::NOTHING).value = Some(prefetched);
 }

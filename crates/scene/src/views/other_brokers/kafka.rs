@@ -1,7 +1,7 @@
 //! Kafka's row: a log for each partition, the marker of its reader, and the consumers.
 
 use super::log_strip::{LogStrip, StoredState};
-use super::row::{Job, MIN_PILE, Row, TileRole, Way, pile_ground};
+use super::row::{Job, MIN_PILE, ProductRow, TileRole, TileRoute, pile_background};
 use super::worker::{Worker, WorkerState, share_passed};
 use super::{MAX_LANES, producer};
 use crate::drawing::{Click, Sheet};
@@ -33,7 +33,7 @@ struct Lane<'r> {
     entry: Course,
 }
 
-pub(super) fn draw(sheet: &mut Sheet, row: &mut Row) {
+pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow) {
     let view = sheet.shown.own_view(sheet.run);
     let partitions = shown_partitions(sheet, &view);
     let waiting: u64 = view.partitions.iter().map(|partition| partition.unprocessed).sum();
@@ -117,7 +117,7 @@ impl<'r> Lane<'r> {
     /// Lays out the lane of a partition. Returns `None` if no broker has a replica of it.
     fn new(
         sheet: &mut Sheet<'r>,
-        row: &Row,
+        row: &ProductRow,
         partition: &PartitionView,
         (height, y): (f64, f64),
         right: f64,
@@ -148,7 +148,7 @@ impl<'r> Lane<'r> {
             strip: LogStrip::new(sheet, row, index, strip_bounds, log.start()..log.end(), position),
             position,
             blocking: stands.rfind(|one| (one.partition, one.offset) == (id, position)),
-            entry: Course::Level(row.source, Point::new(rect.x, y)),
+            entry: Course::Horizontal(row.source, Point::new(rect.x, y)),
         })
     }
 
@@ -165,7 +165,7 @@ impl<'r> Lane<'r> {
         Point::new(self.strip.x(self.position), self.rect.bottom() - 0.08 * self.rect.h)
     }
 
-    fn draw(&self, sheet: &mut Sheet, row: &mut Row) {
+    fn draw(&self, sheet: &mut Sheet, row: &mut ProductRow) {
         let (rect, index) = (self.rect, self.index);
         let mut ground = producer::edge(sheet, &[self.entry], true, Some(index));
         ground.extend(symbols::lane(rect, None));
@@ -186,7 +186,7 @@ impl<'r> Lane<'r> {
         if self.waiting() >= MIN_PILE || symptom.is_some() && self.waiting() > 0 {
             let (left, right) = (self.marker().x, self.strip.x(self.log.end()) + 3.0);
             let ink = symptom.map_or(Ink::Warn, |symptom| severity_ink(symptom.severity));
-            shapes.extend(pile_ground(Rect::new(left, rect.y, right - left, rect.h), ink));
+            shapes.extend(pile_background(Rect::new(left, rect.y, right - left, rect.h), ink));
         }
         let state = |offset: u64| match self.blocking {
             Some(blocking) if blocking.offset == offset => StoredState::Failed(None),
@@ -198,14 +198,14 @@ impl<'r> Lane<'r> {
             Some((job_at(self.log, offset)?, state(offset)))
         }));
         shapes.extend(self.marker_shapes());
-        shapes.extend(self.way_back(sheet, row));
+        shapes.extend(self.rewind_arrow(sheet, row));
         row.layer(sheet, &format!("log-{index}"), shapes);
 
         let kept = counted(self.log.end() - self.log.start(), "job");
         let description = format!("P{index} keeps {kept}, of which {} not processed.", are(self.waiting()));
         sheet.target(Target::Partition(index), rect);
         sheet
-            .thing(
+            .hotspot(
                 format!("lane-{index}"),
                 rect,
                 description,
@@ -220,7 +220,7 @@ impl<'r> Lane<'r> {
     }
 
     /// Draws an arrow from the group's furthest position back to its current one, if it reads records again.
-    fn way_back(&self, sheet: &Sheet, row: &Row) -> Option<Shape> {
+    fn rewind_arrow(&self, sheet: &Sheet, row: &ProductRow) -> Option<Shape> {
         let reached = sheet.run.projections().traffic.work.reached(self.index);
         let at = |x: f64| Point::new(x, self.rect.y);
         let (from, to) = (at(self.strip.x(reached)), at(self.marker().x + 0.35 * row.unit));
@@ -234,7 +234,7 @@ impl<'r> Lane<'r> {
     /// The route from the group's position marker to a consumer.
     fn link(&self, worker: &Worker) -> [Course; 2] {
         let (foot, end) = (self.marker(), Point::new(self.rect.right(), self.marker().y));
-        [Course::Arc(foot, end, 0.0), Course::Level(end, worker.door())]
+        [Course::Arc(foot, end, 0.0), Course::Horizontal(end, worker.inlet())]
     }
 }
 
@@ -242,7 +242,7 @@ fn are(count: u64) -> String {
     format!("{} {}", grouped(count), if count == 1 { "is" } else { "are" })
 }
 
-fn draw_consumer(sheet: &mut Sheet, row: &mut Row, consumer: &ConsumerView, rect: Rect, lanes: &[Lane]) {
+fn draw_consumer(sheet: &mut Sheet, row: &mut ProductRow, consumer: &ConsumerView, rect: Rect, lanes: &[Lane]) {
     let (number, work) = (consumer.node.number(), &sheet.run.projections().traffic.work);
     let own: Vec<&Lane> = lanes.iter().filter(|lane| lane.is_read_by(consumer)).collect();
     let open: Vec<&Lane> = own.iter().copied().filter(|lane| lane.waiting() > 0).collect();
@@ -279,13 +279,13 @@ fn draw_consumer(sheet: &mut Sheet, row: &mut Row, consumer: &ConsumerView, rect
     {
         let entry: Vec<Point> = lane.entry.points().collect();
         let stored = lane.strip.centre(lane.position);
-        let onward = [stored, Point::new(lane.rect.right(), stored.y), worker.door()];
+        let onward = [stored, Point::new(lane.rect.right(), stored.y), worker.inlet()];
         let tile = row.tile(
             sheet,
             job,
             TileRole::Copy,
-            worker.desk(row),
-            Way {
+            worker.job_slot(row),
+            TileRoute {
                 entry: &entry,
                 onward: &onward,
             },
@@ -293,8 +293,8 @@ fn draw_consumer(sheet: &mut Sheet, row: &mut Row, consumer: &ConsumerView, rect
         row.put(
             sheet,
             match lane.blocking {
-                Some(_) => tile.looking(RecordLook::Failed),
-                None if lane.position < work.reached(lane.index) => tile.looking(RecordLook::Again),
+                Some(_) => tile.with_look(RecordLook::Failed),
+                None if lane.position < work.reached(lane.index) => tile.with_look(RecordLook::Again),
                 None => tile,
             },
         );
@@ -306,7 +306,7 @@ fn draw_consumer(sheet: &mut Sheet, row: &mut Row, consumer: &ConsumerView, rect
     if worker.state != WorkerState::Usual {
         sheet.say(description.clone());
     }
-    sheet.thing(
+    sheet.hotspot(
         format!("consumer-{number}"),
         rect,
         description,

@@ -3,7 +3,7 @@
 //! When the line is full, the records far behind the reader are drawn thin, a page at a time. So the reader visibly
 //! moves, and no record leaves the picture.
 
-use super::row::{Job, Row, TileRole, Way, is_named};
+use super::row::{Job, ProductRow, TileRole, TileRoute, is_named};
 use crate::drawing::Sheet;
 use partitura_draw::{Ink, PathData, Point, READ_OPACITY, RecordLook, Rect, Shape};
 use partitura_engine::base::ShortMap;
@@ -40,7 +40,7 @@ impl LogStrip {
     /// distinguishes the logs of a row.
     pub(super) fn new(
         sheet: &mut Sheet,
-        row: &Row,
+        row: &ProductRow,
         lane: u16,
         bounds: Rect,
         offsets: Range<u64>,
@@ -118,7 +118,7 @@ impl LogStrip {
     pub(super) fn draw(
         &self,
         sheet: &mut Sheet,
-        row: &mut Row,
+        row: &mut ProductRow,
         entry: &[Point],
         record_at: impl Fn(u64) -> Option<(Job, StoredState)>,
     ) -> Vec<Shape> {
@@ -143,12 +143,12 @@ impl LogStrip {
             } else {
                 rect
             };
-            let tile = row.tile(sheet, job, TileRole::Original, rect, Way { entry, onward: &[] });
+            let tile = row.tile(sheet, job, TileRole::Original, rect, TileRoute { entry, onward: &[] });
             row.put(
                 sheet,
                 match state {
-                    StoredState::Failed(Some(left)) => tile.looking(RecordLook::Failed).quiet_if(false).timed(left),
-                    StoredState::Failed(None) => tile.looking(RecordLook::Failed),
+                    StoredState::Failed(Some(left)) => tile.with_look(RecordLook::Failed).quiet_if(false).timed(left),
+                    StoredState::Failed(None) => tile.with_look(RecordLook::Failed),
                     StoredState::Waiting | StoredState::Done => tile,
                 },
             );

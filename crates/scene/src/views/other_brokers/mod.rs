@@ -23,12 +23,12 @@ mod tests;
 mod worker;
 
 use crate::drawing::Sheet;
-use consumers::OtherSide;
+use consumers::ComparedBroker;
 use partitura_draw::{Point, Rect};
 use partitura_engine::base::System;
 use partitura_engine::sim::World;
 use partitura_lesson::Target;
-use row::Row;
+use row::ProductRow;
 
 /// The maximum number of partitions, and of consumers, drawn in a row.
 const MAX_LANES: usize = 6;
@@ -55,7 +55,7 @@ pub(crate) fn draw(sheet: &mut Sheet) {
         return sheet.nothing_to_show(&format!("Choose the topic {}.", beside.topic().name));
     }
     let mut sides = chosen_sides(sheet);
-    let is_migrated = |side: &OtherSide| side.product == System::RabbitMq && world.migration().is_some();
+    let is_migrated = |side: &ComparedBroker| side.product == System::RabbitMq && world.migration().is_some();
     let bounds = Rect::new(0.0, 0.0, sheet.size.0, sheet.size.1).inset(GAP);
     match sides.iter().position(is_migrated).map(|index| sides.remove(index)) {
         None => draw_rows(sheet, bounds, true, &sides),
@@ -77,9 +77,9 @@ pub(crate) fn draw(sheet: &mut Sheet) {
 }
 
 /// Returns the other brokers that the open step highlights at any time, or all of them if it highlights none.
-fn chosen_sides<'r>(sheet: &Sheet<'r>) -> Vec<OtherSide<'r>> {
+fn chosen_sides<'r>(sheet: &Sheet<'r>) -> Vec<ComparedBroker<'r>> {
     let step = sheet.playback.step().filter(|_| sheet.playback.is_lesson());
-    let is_marked = |side: &OtherSide| {
+    let is_marked = |side: &ComparedBroker| {
         let mut targets = step
             .iter()
             .flat_map(|step| &step.highlight)
@@ -89,8 +89,8 @@ fn chosen_sides<'r>(sheet: &Sheet<'r>) -> Vec<OtherSide<'r>> {
         })
     };
     let all = System::OTHER_BROKERS.into_iter();
-    let mut sides: Vec<OtherSide> = all
-        .filter_map(|product| OtherSide::from_run(sheet.run, product))
+    let mut sides: Vec<ComparedBroker> = all
+        .filter_map(|product| ComparedBroker::from_run(sheet.run, product))
         .collect();
     if sides.iter().any(is_marked) {
         sides.retain(is_marked);
@@ -99,19 +99,19 @@ fn chosen_sides<'r>(sheet: &Sheet<'r>) -> Vec<OtherSide<'r>> {
 }
 
 /// Draws the producer at the left, a row for Kafka if `has_kafka` is set, and a row for each broker in `sides`.
-fn draw_rows(sheet: &mut Sheet, bounds: Rect, has_kafka: bool, sides: &[OtherSide]) {
+fn draw_rows(sheet: &mut Sheet, bounds: Rect, has_kafka: bool, sides: &[ComparedBroker]) {
     let consumers = sides.iter().map(|side| side.model.consumers().len()).max();
     let lanes = consumers.unwrap_or(0).max(sheet.shown.view.partitions.len());
     let lanes = lanes.clamp(2, MAX_LANES) as f64;
     let kafka = has_kafka.then_some(None).into_iter();
-    let rows: Vec<Option<&OtherSide>> = kafka.chain(sides.iter().map(Some)).collect();
+    let rows: Vec<Option<&ComparedBroker>> = kafka.chain(sides.iter().map(Some)).collect();
     // Pulsar's row is taller, because it has two tiers: the brokers and BookKeeper.
-    let weight = |side: Option<&OtherSide>| match side {
+    let weight = |side: Option<&ComparedBroker>| match side {
         Some(side) if side.product == System::Pulsar => 1.35,
         _ => 1.0,
     };
     let weights: f64 = rows.iter().copied().map(weight).sum();
-    let (title, gaps) = (Row::title_height(sheet), GAP * (rows.len() - 1) as f64);
+    let (title, gaps) = (ProductRow::title_height(sheet), GAP * (rows.len() - 1) as f64);
     let height = ((bounds.h - gaps) / weights).max(title + lanes * MIN_LANE);
     let whole = Rect {
         h: height * weights + gaps,
@@ -126,7 +126,7 @@ fn draw_rows(sheet: &mut Sheet, bounds: Rect, has_kafka: bool, sides: &[OtherSid
     for (number, side) in (1..).zip(rows) {
         let panel = Rect::new(left, top, bounds.right() - left, height * weight(side));
         top = panel.bottom() + GAP;
-        let mut row = Row::new(sheet, number, panel, source, unit);
+        let mut row = ProductRow::new(sheet, number, panel, source, unit);
         match side.map(|side| (side.product, side)) {
             None => kafka::draw(sheet, &mut row),
             Some((System::Sqs, side)) => sqs::draw(sheet, &mut row, side),

@@ -22,7 +22,7 @@ pub(super) fn draw(sheet: &mut Sheet, id: &str, rect: Rect) {
     );
     sheet.target(Target::Producers, rect);
     sheet.part_bounds(&format!("producers of {}", sheet.world.topic().name), rect);
-    sheet.thing(id.to_owned(), rect, description, Click::NOTHING);
+    sheet.hotspot(id.to_owned(), rect, description, Click::NOTHING);
 }
 
 /// Whether jobs come slowly enough to travel as tiles.

@@ -1,8 +1,8 @@
 //! Pulsar's row: brokers without data, and below them BookKeeper with the log and a tick for each acknowledgement.
 
-use super::consumers::{Deliveries, OtherSide};
+use super::consumers::{ComparedBroker, Deliveries};
 use super::log_strip::{LogStrip, StoredState};
-use super::row::{Job, Row, TileRole, pile_ground};
+use super::row::{Job, ProductRow, TileRole, pile_background};
 use super::worker::{Worker, share_passed};
 use super::{producer, stack};
 use crate::drawing::{Click, Sheet};
@@ -14,7 +14,7 @@ use partitura_engine::base::Micros;
 use partitura_format::{counted, seconds_down};
 
 /// How long a dead broker is drawn with a cross. After that, only its outline stays.
-const MOURNED_US: Micros = 60_000_000;
+const DOWN_SHOWN_US: Micros = 60_000_000;
 /// The maximum number of failed jobs that get a countdown ring.
 const MAX_FAILED: usize = 32;
 
@@ -31,7 +31,7 @@ struct Cluster {
     outage: Option<PulsarOutage>,
 }
 
-pub(super) fn draw(sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
+pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, side: &ComparedBroker) {
     side.draw_panel(sheet, row, "acknowledges each job");
     let workers = side.workers(sheet, row, row.body.right());
     let tray_width = if sheet.is_narrow() { 1.2 } else { 2.2 } * row.unit;
@@ -77,7 +77,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
 }
 
 impl Cluster {
-    fn new(sheet: &mut Sheet, row: &Row, side: &OtherSide, right: f64) -> Self {
+    fn new(sheet: &mut Sheet, row: &ProductRow, side: &ComparedBroker, right: f64) -> Self {
         let (body, width) = (row.body, right - row.body.x);
         let (left, top) = (body.x + 0.26 * width, body.y + 0.53 * body.h);
         // BookKeeper makes room for the sends that have failed.
@@ -117,19 +117,19 @@ impl Cluster {
         let above = |x: f64| Point::new(x, broker.y - 0.25 * broker.h);
         let (left, right) = (above(broker.x), above(broker.right()));
         vec![
-            Course::Level(from, left),
+            Course::Horizontal(from, left),
             Course::Arc(left, right, 0.0),
-            Course::Level(right, to),
+            Course::Horizontal(right, to),
         ]
     }
 
     /// Returns the route from the producer to the active broker. The first two courses lead to where jobs wait during
     /// an outage.
-    fn inlet(&self, row: &Row) -> Vec<Course> {
+    fn inlet(&self, row: &ProductRow) -> Vec<Course> {
         let at = |x: f64| Point::new(x, self.exit.y);
         let (gate, end) = (at(self.unsent.right()), at(self.brokers[self.active].x));
         let mut courses = vec![
-            Course::Level(row.source, at(row.body.x)),
+            Course::Horizontal(row.source, at(row.body.x)),
             Course::Arc(at(row.body.x), gate, 0.0),
         ];
         match self.active {
@@ -147,7 +147,7 @@ impl Cluster {
         }
     }
 
-    fn draw_broker(&self, sheet: &mut Sheet, row: &Row, side: &OtherSide, index: usize) {
+    fn draw_broker(&self, sheet: &mut Sheet, row: &ProductRow, side: &ComparedBroker, index: usize) {
         let (rect, is_active, now) = (self.brokers[index], index == self.active, sheet.now);
         let (crashed_us, takeover_us) = (
             side.history.crashed_us,
@@ -158,7 +158,7 @@ impl Cluster {
         } else {
             takeover_us.is_none() && crashed_us.is_some()
         };
-        let is_down = has_died && crashed_us.is_some_and(|at_us| now.saturating_sub(at_us) < MOURNED_US);
+        let is_down = has_died && crashed_us.is_some_and(|at_us| now.saturating_sub(at_us) < DOWN_SHOWN_US);
         let serves = is_active && !has_died;
         let down = PathData::lines(&[
             (rect.centre().x, rect.bottom()),
@@ -217,7 +217,7 @@ impl Cluster {
             (false, false) => "This broker can take the topic over.",
         };
         let click = Click::on(Target::System(SystemPart::System(side.product), None));
-        sheet.thing(
+        sheet.hotspot(
             format!("pulsar-broker-{}", index + 1),
             rect,
             description.to_owned(),
@@ -225,7 +225,7 @@ impl Cluster {
         );
     }
 
-    fn draw_bookkeeper(&self, sheet: &mut Sheet, row: &mut Row, side: &OtherSide, entry: &[Point]) {
+    fn draw_bookkeeper(&self, sheet: &mut Sheet, row: &mut ProductRow, side: &ComparedBroker, entry: &[Point]) {
         let Some(topic) = side.model.pulsar() else { return };
         let (mut shapes, inside) = cylinder(self.bookkeeper, false);
         let (lid, name) = (
@@ -272,19 +272,19 @@ impl Cluster {
         let description = format!("BookKeeper keeps {}.", counted(stored, "job"));
         sheet.say(description.clone());
         sheet
-            .thing("bookkeeper".to_owned(), self.bookkeeper, description, Click::NOTHING)
+            .hotspot("bookkeeper".to_owned(), self.bookkeeper, description, Click::NOTHING)
             .value = Some(stored);
     }
 
     /// Draws the jobs that wait in the producer, the jobs whose send has failed, and the clients' reconnect backoff.
-    fn draw_producer_side(&self, sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
+    fn draw_producer_side(&self, sheet: &mut Sheet, row: &mut ProductRow, side: &ComparedBroker) {
         let Some(topic) = side.model.pulsar() else { return };
         let entry: Vec<Point> = self.inlet(row)[0].points().collect();
         let unsent = topic.unsent().map(|(item, _)| Job::from(item));
         let pile = stack::draw(sheet, row, self.unsent, unsent, RecordLook::Plain, &entry);
         let mut shapes: Vec<Shape> = pile
             .into_iter()
-            .flat_map(|pile| pile_ground(pile.inset(-3.0), Ink::Warn))
+            .flat_map(|pile| pile_background(pile.inset(-3.0), Ink::Warn))
             .collect();
         if let Some(outage) = self.outage {
             sheet.say(format!(

@@ -1,8 +1,8 @@
 //! RabbitMQ's row: the exchange, the queue with its shortcut for priority jobs, the dead letters, and the consumers.
 
 use super::bin::Bin;
-use super::consumers::{Deliveries, OtherSide, narrowed};
-use super::row::{Job, MIN_PILE, Row, TileRole, Way, is_named, pile_ground};
+use super::consumers::{ComparedBroker, Deliveries, narrowed};
+use super::row::{Job, MIN_PILE, ProductRow, TileRole, TileRoute, is_named, pile_background};
 use super::worker::Worker;
 use super::{icons, producer, stack};
 use crate::drawing::{Click, Sheet};
@@ -26,7 +26,7 @@ struct Broker {
     urgent: Option<KeyId>,
 }
 
-pub(super) fn draw(sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
+pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, side: &ComparedBroker) {
     side.draw_panel(sheet, row, "deletes each job");
     let bin = Bin::new(row);
     let workers = side.workers(sheet, row, bin.workers_right(row));
@@ -73,7 +73,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
 }
 
 impl Broker {
-    fn new(sheet: &Sheet, row: &Row, right: f64) -> Self {
+    fn new(sheet: &Sheet, row: &ProductRow, right: f64) -> Self {
         let (unit, y, world) = (row.unit, row.body.centre().y, sheet.run.world());
         let exchange = around(Point::new(row.body.x + 1.15 * unit, y), 1.9 * unit, 1.9 * unit);
         let left = exchange.right() + 0.3 * unit;
@@ -86,7 +86,7 @@ impl Broker {
         Self {
             exchange,
             queue,
-            inlet: Course::Level(row.source, Point::new(exchange.x, y)),
+            inlet: Course::Horizontal(row.source, Point::new(exchange.x, y)),
             shortcut: Course::Arc(from, to, (exchange.y - row.body.y).min(1.6 * unit)),
             urgent: world
                 .dictionary()
@@ -108,7 +108,7 @@ impl Broker {
             .collect()
     }
 
-    fn draw(&self, sheet: &mut Sheet, row: &Row, side: &OtherSide) {
+    fn draw(&self, sheet: &mut Sheet, row: &ProductRow, side: &ComparedBroker) {
         let mut shapes = producer::edge(sheet, &[self.inlet], true, None);
         shapes.extend(icons::pipe(self.queue, true));
         shapes.extend(icons::exchange(self.exchange));
@@ -125,7 +125,7 @@ impl Broker {
 
     /// Draws the shortcut of priority jobs. Returns `None` unless such a job is highlighted, about to be processed, or
     /// just processed.
-    fn shortcut_shapes(&self, sheet: &Sheet, row: &Row, side: &OtherSide) -> Option<[Shape; 2]> {
+    fn shortcut_shapes(&self, sheet: &Sheet, row: &ProductRow, side: &ComparedBroker) -> Option<[Shape; 2]> {
         let key = self.urgent.filter(|_| !sheet.playback.is_asking())?;
         let is_followed = sheet.named.iter().any(|(id, _)| id.0 == key);
         let is_recent = side.history.processed.iter().take(8).any(|message| message.id.0 == key);
@@ -143,14 +143,14 @@ impl Broker {
         })
     }
 
-    fn draw_queued(&self, sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
+    fn draw_queued(&self, sheet: &mut Sheet, row: &mut ProductRow, side: &ComparedBroker) {
         let jobs: Vec<Job> = side.model.queued().take(MAX_QUEUED).map(Job::from).collect();
         let (head, count) = (self.head(), side.model.waiting() - side.model.in_flight());
         let pitch = row.pitch().min((self.queue.w - 6.0) / jobs.len().max(1) as f64);
         if count >= MIN_PILE {
             let width = pitch * jobs.len() as f64 + 6.0;
             let pile = Rect::new(head.x - width, self.queue.y, width, self.queue.h);
-            row.layer(sheet, "pile", pile_ground(pile, Ink::Warn).to_vec());
+            row.layer(sheet, "pile", pile_background(pile, Ink::Warn).to_vec());
         }
         for (ahead, job) in jobs.into_iter().enumerate() {
             let slot = row.slot(Point::new(head.x - 3.0 - (ahead as f64 + 0.5) * pitch, head.y));
@@ -164,7 +164,7 @@ impl Broker {
                 job,
                 TileRole::Original,
                 rect,
-                Way {
+                TileRoute {
                     entry: &self.entry(job),
                     onward: &[],
                 },
@@ -173,13 +173,13 @@ impl Broker {
         }
         let description = format!("The queue has {} that no consumer has.", counted(count, "job"));
         sheet
-            .thing("rabbitmq-queue".to_owned(), self.queue, description, Click::NOTHING)
+            .hotspot("rabbitmq-queue".to_owned(), self.queue, description, Click::NOTHING)
             .value = Some(count);
     }
 
     /// Draws the dead-letter queue below the head of the main queue. It appears once it has a job, or once a job fails
     /// under a delivery limit.
-    fn draw_dead_letters(&self, sheet: &mut Sheet, row: &mut Row, side: &OtherSide, has_limit: bool) {
+    fn draw_dead_letters(&self, sheet: &mut Sheet, row: &mut ProductRow, side: &ComparedBroker, has_limit: bool) {
         let mut tasks = side.model.consumers().iter().filter_map(OtherConsumer::work);
         let is_near =
             tasks.any(|work| work.delivery.count > 0) || side.model.consumers().iter().any(OtherConsumer::has_failed);

@@ -51,7 +51,7 @@ pub(super) enum TileRole {
 
 /// The route of a tile: the points that it has passed.
 #[derive(Debug, Clone, Copy, Default)]
-pub(super) struct Way<'p> {
+pub(super) struct TileRoute<'p> {
     /// The points from the producer into the broker.
     pub(super) entry: &'p [Point],
     /// The points from the broker onwards.
@@ -59,7 +59,7 @@ pub(super) struct Way<'p> {
 }
 
 /// The row of one broker in the picture. All dimensions are in CSS pixels.
-pub(super) struct Row {
+pub(super) struct ProductRow {
     /// Distinguishes the row's layers, tiles and animations from those of other rows.
     pub(super) number: u16,
     pub(super) panel: Rect,
@@ -74,7 +74,7 @@ pub(super) struct Row {
     still: Vec<Tile>,
 }
 
-impl Row {
+impl ProductRow {
     pub(super) fn title_height(sheet: &Sheet) -> f64 {
         1.5 * sheet.font + 3.0
     }
@@ -129,14 +129,18 @@ impl Row {
 
     /// Creates a tile for a job. Several tiles of a job in one role keep their identity by the order of the calls. Only
     /// the first original shows the job's name.
-    pub(super) fn tile(&mut self, sheet: &Sheet, job: Job, role: TileRole, rect: Rect, way: Way) -> Tile {
+    pub(super) fn tile(&mut self, sheet: &Sheet, job: Job, role: TileRole, rect: Rect, way: TileRoute) -> Tile {
         let mut instance = role as u16;
         while !self.taken.insert((job.id, instance)) {
             instance += 2;
         }
         let tile = sheet.tile(job.id, self.number * TILES_PER_JOB + instance, rect);
         let tile = if instance == 0 { tile } else { tile.without_name() };
-        let tile = if rect.w < MIN_LETTERED { tile.reading("") } else { tile };
+        let tile = if rect.w < MIN_LETTERED {
+            tile.with_text("")
+        } else {
+            tile
+        };
         if !producer::is_slow(sheet) {
             return tile;
         }
@@ -179,6 +183,6 @@ pub(super) fn is_named(sheet: &Sheet, id: RecordId) -> bool {
 }
 
 /// Draws the background of a pile of jobs.
-pub(super) fn pile_ground(rect: Rect, ink: Ink) -> [Shape; 2] {
+pub(super) fn pile_background(rect: Rect, ink: Ink) -> [Shape; 2] {
     [ink.fill().faded(0.14).rect(rect, 6.0), ink.stroke(1.5).rect(rect, 6.0)]
 }

@@ -1,8 +1,8 @@
 //! The row of SQS: a cloud with the jobs that wait, and with those that it hides while a consumer has them.
 
 use super::bin::Bin;
-use super::consumers::{Deliveries, OtherSide};
-use super::row::{Job, MIN_PILE, Row, TileRole, pile_ground};
+use super::consumers::{ComparedBroker, Deliveries};
+use super::row::{Job, MIN_PILE, ProductRow, TileRole, pile_background};
 use super::worker::Worker;
 use super::{icons, producer, stack};
 use crate::drawing::{Click, Sheet};
@@ -15,7 +15,7 @@ use partitura_format::{counted, seconds_down};
 /// The maximum number of hidden jobs drawn that no consumer is processing.
 const MAX_ABANDONED: usize = 6;
 
-pub(super) fn draw(sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
+pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, side: &ComparedBroker) {
     side.draw_panel(sheet, row, "hides a job, then deletes it");
     let (bin, unit) = (Bin::new(row), row.unit);
     let workers = side.workers(sheet, row, bin.workers_right(row));
@@ -28,7 +28,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
     let width = (right - left).min(2.5 * height);
     let cloud = Rect::new((left + right - width) / 2.0, row.body.y, width, height);
     let [gate, rim] = [row.body.x, cloud.x + 0.05 * cloud.h].map(|x| Point::new(x, cloud.centre().y));
-    let inlet = [Course::Level(row.source, gate), Course::Arc(gate, rim, 0.0)];
+    let inlet = [Course::Horizontal(row.source, gate), Course::Arc(gate, rim, 0.0)];
     let mut shapes = producer::edge(sheet, &inlet, true, None);
     shapes.push(icons::cloud(cloud));
     row.layer(sheet, "cloud", shapes);
@@ -78,7 +78,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
         &entry,
     );
     if let Some(pile) = pile.filter(|_| side.model.waiting() - side.model.in_flight() >= MIN_PILE) {
-        row.layer(sheet, "pile", pile_ground(pile.inset(-3.0), Ink::Warn).to_vec());
+        row.layer(sheet, "pile", pile_background(pile.inset(-3.0), Ink::Warn).to_vec());
     }
     let below = Rect::new(
         cloud.x,
@@ -97,8 +97,8 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
 /// end of `bounds`. Returns the part of `bounds` that is still free.
 fn draw_hidden(
     sheet: &mut Sheet,
-    row: &Row,
-    side: &OtherSide,
+    row: &ProductRow,
+    side: &ComparedBroker,
     (count, centre, radius): (usize, &dyn Fn(usize) -> Point, f64),
     bounds: Rect,
 ) -> Rect {
@@ -133,7 +133,7 @@ fn draw_hidden(
         };
         let rect = around(centre(index), 2.0 * radius, 2.0 * radius);
         sheet
-            .thing(format!("sqs-hidden-{}", index + 1), rect, description, Click::NOTHING)
+            .hotspot(format!("sqs-hidden-{}", index + 1), rect, description, Click::NOTHING)
             .value = Some(left_us);
     }
     let is_held = |tag| tasks.iter().flatten().any(|work| work.delivery.tag == tag);

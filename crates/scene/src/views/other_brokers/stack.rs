@@ -1,7 +1,7 @@
 //! Draws an unordered set of jobs side by side. The more there are, the smaller their tiles get.
 
-use super::consumers::OtherSide;
-use super::row::{Job, Row, TileRole, Way, pile_ground};
+use super::consumers::ComparedBroker;
+use super::row::{Job, ProductRow, TileRole, TileRoute, pile_background};
 use crate::drawing::{Click, Sheet};
 use partitura_draw::symbols::{Stack, cross_symbol};
 use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, text_at};
@@ -22,7 +22,7 @@ pub(super) fn slots(bounds: Rect, count: usize, unit: f64) -> impl Iterator<Item
 /// Draws up to [`MAX`] jobs. Returns their bounding box, or `None` if there is no job.
 pub(super) fn draw(
     sheet: &mut Sheet,
-    row: &mut Row,
+    row: &mut ProductRow,
     bounds: Rect,
     jobs: impl Iterator<Item = Job>,
     look: RecordLook,
@@ -31,14 +31,14 @@ pub(super) fn draw(
     let jobs: Vec<Job> = jobs.take(MAX).collect();
     let rects: Vec<Rect> = slots(bounds, jobs.len(), row.unit).collect();
     for (job, rect) in jobs.into_iter().zip(&rects) {
-        let tile = row.tile(sheet, job, TileRole::Original, *rect, Way { entry, onward: &[] });
-        row.put(sheet, tile.looking(look));
+        let tile = row.tile(sheet, job, TileRole::Original, *rect, TileRoute { entry, onward: &[] });
+        row.put(sheet, tile.with_look(look));
     }
     rects.into_iter().reduce(|all, rect| all.union(&rect))
 }
 
 /// Returns the jobs that recently failed to reach the broker, the newest first.
-pub(super) fn dropped_lately(side: &OtherSide, now: Micros) -> impl Iterator<Item = Job> {
+pub(super) fn dropped_lately(side: &ComparedBroker, now: Micros) -> impl Iterator<Item = Job> {
     let dropped = side.history.dropped.iter();
     dropped
         .take_while(move |(_, at_us)| now.saturating_sub(*at_us) < DROPPED_US)
@@ -46,13 +46,13 @@ pub(super) fn dropped_lately(side: &OtherSide, now: Micros) -> impl Iterator<Ite
 }
 
 /// Draws the jobs that were dropped lately, crossed out.
-pub(super) fn draw_dropped(sheet: &mut Sheet, row: &mut Row, side: &OtherSide, bounds: Rect) {
+pub(super) fn draw_dropped(sheet: &mut Sheet, row: &mut ProductRow, side: &ComparedBroker, bounds: Rect) {
     let jobs = dropped_lately(side, sheet.now);
     let Some(rect) = draw(sheet, row, bounds.inset(4.0), jobs, RecordLook::Skipped, &[]) else {
         return;
     };
     let (rect, count) = (rect.inset(-3.0), side.model.metrics().dropped);
-    let mut shapes = pile_ground(rect, Ink::Bad).to_vec();
+    let mut shapes = pile_background(rect, Ink::Bad).to_vec();
     let radius = (0.32 * row.unit).max(7.0);
     shapes.extend(cross_symbol(
         Point::new(rect.x - 0.6 * radius, rect.centre().y),
@@ -63,7 +63,7 @@ pub(super) fn draw_dropped(sheet: &mut Sheet, row: &mut Row, side: &OtherSide, b
     let description = format!("{} did not reach {}.", counted(count, "job"), side.product.title());
     sheet.say(description.clone());
     sheet
-        .thing(
+        .hotspot(
             format!("dropped-{}", side.product.name()),
             rect,
             description,
@@ -73,7 +73,13 @@ pub(super) fn draw_dropped(sheet: &mut Sheet, row: &mut Row, side: &OtherSide, b
 }
 
 /// The box of the dead letters, with an arrow that comes down from `from_y`.
-pub(super) fn draw_dead_letters(sheet: &mut Sheet, row: &mut Row, side: &OtherSide, rect: Rect, from_y: f64) {
+pub(super) fn draw_dead_letters(
+    sheet: &mut Sheet,
+    row: &mut ProductRow,
+    side: &ComparedBroker,
+    rect: Rect,
+    from_y: f64,
+) {
     let (from, to) = (Point::new(rect.centre().x, from_y), Point::new(rect.centre().x, rect.y));
     let mut arrow = PathData::lines(&[(from.x, from.y), (to.x, to.y)]);
     arrow.add_arrow(from, to, 5.0);
@@ -97,7 +103,7 @@ pub(super) fn draw_dead_letters(sheet: &mut Sheet, row: &mut Row, side: &OtherSi
     let description = format!("{} has {}.", side.product.title(), counted(count, "dead letter"));
     sheet.say(description.clone());
     sheet
-        .thing(
+        .hotspot(
             format!("dead-{}", side.product.name()),
             rect,
             description,

@@ -16,21 +16,24 @@ fn picture(playback: &Playback) -> Drawing {
 }
 
 fn value(drawing: &Drawing, id: &str) -> u64 {
-    drawing.thing(id).value.unwrap()
+    drawing.hotspot(id).value.unwrap()
 }
 
 /// The ids of the things that have a tile of the first job with that key on them.
 fn places_of<'d>(drawing: &'d Drawing, playback: &Playback, key: &str) -> Vec<&'d str> {
     let id = playback.run().world().dictionary().find_key(key).map(|key| (key, 1));
     let tiles = || drawing.tiles.iter().filter(|tile| record_of(tile) == id);
-    let things = drawing.things.iter().filter(|thing| !thing.id.starts_with("part-"));
-    let things = things.filter(|thing| tiles().any(|tile| thing.rect.contains(&tile.rect)));
-    things.map(|thing| &*thing.id).collect()
+    let hotspots = drawing
+        .hotspots
+        .iter()
+        .filter(|hotspot| !hotspot.id.starts_with("part-"));
+    let hotspots = hotspots.filter(|hotspot| tiles().any(|tile| hotspot.rect.contains(&tile.rect)));
+    hotspots.map(|hotspot| &*hotspot.id).collect()
 }
 
 fn has_red(drawing: &Drawing) -> bool {
     let mut shapes = drawing.layers.iter().flat_map(|layer| layer.shapes.iter());
-    shapes.any(|shape| matches!(shape, Shape::Figure(_, paint) if paint.fill == Some(Ink::Bad)))
+    shapes.any(|shape| matches!(shape, Shape::Painted(_, paint) if paint.fill == Some(Ink::Bad)))
 }
 
 #[test]
@@ -48,7 +51,7 @@ fn a_step_chooses_its_broker_and_the_free_mode_has_all() {
     assert_eq!(brokers(&open_step("sqs-and-pulsar", 3, 27 * SECOND)), [false, true]);
     assert_eq!(brokers(&open("sqs-and-pulsar", 5 * SECOND)), [true, true]);
     let without = picture(&open("empty-cluster", SECOND));
-    assert!(without.things.is_empty() && without.sentences[0].contains("no other broker"));
+    assert!(without.hotspots.is_empty() && without.sentences[0].contains("no other broker"));
 }
 
 #[test]
@@ -97,7 +100,7 @@ fn the_ring_of_a_hidden_job_runs_down_and_the_job_is_done_twice() {
 fn another_broker_of_pulsar_takes_over_and_bookkeeper_keeps_all() {
     let mut playback = open("sqs-and-pulsar;@4.000=crash:pulsar", 10 * SECOND);
     let states =
-        |drawing: &Drawing| ["pulsar-broker-1", "pulsar-broker-2"].map(|id| drawing.thing(id).description.clone());
+        |drawing: &Drawing| ["pulsar-broker-1", "pulsar-broker-2"].map(|id| drawing.hotspot(id).description.clone());
     let before = picture(&playback);
     assert_eq!(
         states(&before),
@@ -116,7 +119,7 @@ fn another_broker_of_pulsar_takes_over_and_bookkeeper_keeps_all() {
 #[test]
 fn a_migration_marks_each_job_that_is_lost_or_done_twice() {
     let mut playback = open("queue-to-kafka", 17 * SECOND);
-    let count = |drawing: &Drawing, kind: &str| drawing.things.iter().filter(|one| one.id.starts_with(kind)).count();
+    let count = |drawing: &Drawing, kind: &str| drawing.hotspots.iter().filter(|one| one.id.starts_with(kind)).count();
     assert!(!has_red(&picture(&playback)));
     go_to(&mut playback, 26 * SECOND);
     let lost = playback.run().world().migration().unwrap().0.lost();

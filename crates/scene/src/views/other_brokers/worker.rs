@@ -1,7 +1,7 @@
 //! A consumer of any broker: a card with its symbol and its current job. A ring shows the progress of that job.
 
-use super::row::Row;
-use partitura_draw::symbols::{Consumer, Mood, card};
+use super::row::ProductRow;
+use partitura_draw::symbols::{ConsumerStatus, ConsumerSymbol, card};
 use partitura_draw::{Point, Rect, Shape, around};
 use partitura_engine::base::Micros;
 
@@ -29,7 +29,7 @@ pub(super) struct Worker {
 
 impl Worker {
     /// Returns the bounds of the card of the consumer at index `index` of `count`. The card's right edge is at `right`.
-    pub(super) fn card(row: &Row, index: usize, count: usize, right: f64) -> Rect {
+    pub(super) fn card(row: &ProductRow, index: usize, count: usize, right: f64) -> Rect {
         let ((height, y), width) = (row.lane(index, count), Self::width(row));
         around(
             Point::new(right - width / 2.0, y),
@@ -38,30 +38,30 @@ impl Worker {
         )
     }
 
-    pub(super) fn width(row: &Row) -> f64 {
+    pub(super) fn width(row: &ProductRow) -> f64 {
         2.6 * row.unit
     }
 
     /// The point at which jobs enter the consumer's card.
-    pub(super) fn door(&self) -> Point {
+    pub(super) fn inlet(&self) -> Point {
         Point::new(self.rect.x, self.rect.centre().y)
     }
 
     /// The bounds of the tile of the consumer's current job.
-    pub(super) fn desk(&self, row: &Row) -> Rect {
+    pub(super) fn job_slot(&self, row: &ProductRow) -> Rect {
         row.slot(Point::new(self.rect.x + 0.7 * row.unit, self.rect.centre().y))
     }
 
-    pub(super) fn shapes(&self, row: &Row) -> Vec<Shape> {
+    pub(super) fn shapes(&self, row: &ProductRow) -> Vec<Shape> {
         let (rect, unit) = (self.rect, row.unit);
         let mut shapes = card(rect, self.state == WorkerState::Down, None);
-        let consumer = Consumer {
+        let consumer = ConsumerSymbol {
             is_slow: self.state == WorkerState::Slow,
-            ..Consumer::new(match self.state {
-                WorkerState::Usual | WorkerState::Slow => Mood::Works,
-                WorkerState::Stuck => Mood::Hangs,
-                WorkerState::Closed => Mood::Closed,
-                WorkerState::Down => Mood::Crashed,
+            ..ConsumerSymbol::new(match self.state {
+                WorkerState::Usual | WorkerState::Slow => ConsumerStatus::Works,
+                WorkerState::Stuck => ConsumerStatus::Hangs,
+                WorkerState::Closed => ConsumerStatus::Closed,
+                WorkerState::Down => ConsumerStatus::Crashed,
             })
         };
         let centre = Point::new(rect.right() - 0.75 * unit, rect.centre().y);

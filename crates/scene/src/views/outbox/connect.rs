@@ -44,7 +44,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     {
         shapes.push(Ink::Ok.text(label));
     }
-    shapes.extend(way_back(model, layout, rect));
+    shapes.extend(rewind_arrow(model, layout, rect));
     if let Some(next) = model.next {
         let y = sheet.ease(PART, "head", position(model, layout, next));
         shapes.extend(head(
@@ -129,7 +129,7 @@ fn head(log_x: f64, from: Point, size: f64) -> [Shape; 2] {
 }
 
 /// An arrow back over the last run of events that Connect has read more than once.
-fn way_back(model: &Model, layout: &Layout, rect: Rect) -> Vec<Shape> {
+fn rewind_arrow(model: &Model, layout: &Layout, rect: Rect) -> Vec<Shape> {
     let Some(last) = model.lines.iter().rposition(|line| line.request.captures > 1) else {
         return Vec::new();
     };

@@ -143,7 +143,7 @@ impl Layout {
 
     /// Returns the corners of the route from the service to the top of the database, or of the topic if `is_to_topic`
     /// is set.
-    pub(super) fn way(&self, is_to_topic: bool) -> [Point; 3] {
+    pub(super) fn route(&self, is_to_topic: bool) -> [Point; 3] {
         let (service, clear) = (self.service, 16.0);
         let (from, to) = if is_to_topic {
             (service.right(), self.topic.centre().x.max(service.right() + clear))

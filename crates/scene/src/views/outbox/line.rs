@@ -64,7 +64,7 @@ impl Line<'_> {
             RequestTile::Event(is_repeat) => 2 + u16::from(is_repeat),
             RequestTile::Effect(group, is_repeat) => 4 + 2 * group + u16::from(is_repeat),
         };
-        let tile = sheet.tile(self.request.id, instance, rect).reading(&self.name(sheet));
+        let tile = sheet.tile(self.request.id, instance, rect).with_text(&self.name(sheet));
         match kind {
             RequestTile::Row => tile,
             RequestTile::Event(false) if !self.request.has_row => tile,

@@ -21,7 +21,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let died_between = is_down && last.is_some_and(|request| request.was_killed);
     let mut shapes = Vec::new();
     for (number, is_to_topic) in (1..).zip(ways) {
-        let (corners, is_cut) = (layout.way(*is_to_topic), died_between && number == 2);
+        let (corners, is_cut) = (layout.route(*is_to_topic), died_between && number == 2);
         shapes.extend(way(corners, is_live, is_cut, 0.45 * sheet.font));
         let (at, radius) = (between(corners[0], corners[1], 0.55), 0.85 * sheet.font);
         if is_cut {

@@ -48,7 +48,7 @@ pub(super) fn draw_database(sheet: &mut Sheet, model: &Model, layout: &Layout) {
 
 pub(super) fn draw_rows(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let mut shapes = log(model, layout);
-    let way = model.route(&layout.way(false));
+    let way = model.route(&layout.route(false));
     for (index, line) in model.lines.iter().enumerate() {
         let cell = layout.table_cell(index, false);
         if line.follows_cut {
@@ -71,7 +71,7 @@ pub(super) fn draw_rows(sheet: &mut Sheet, model: &Model, layout: &Layout) {
             let tile = line.tile(sheet, RequestTile::Outbox, event).along(way.clone());
             let is_deleted = model.topic.setup().systems.deletes_outbox_rows;
             sheet.record(if is_deleted {
-                tile.looking(RecordLook::Void)
+                tile.with_look(RecordLook::Void)
             } else {
                 tile
             });

@@ -78,7 +78,7 @@ fn a_new_row_travels_but_the_rows_of_a_distant_moment_are_in_place() {
         DrawnView::of(ViewId::Outbox)
             .unwrap()
             .draw(request, &mut motion)
-            .lead(&mut sprites, true);
+            .update_sprites(&mut sprites, true);
         assert_eq!(sprites.is_moving(), travels, "at {at_us}");
     }
 }
@@ -94,7 +94,10 @@ fn with_kafka_first_the_hole_is_in_the_database() {
 fn an_event_that_waits_for_connect_is_no_hole() {
     let playback = open("dual-write;connect.workers=several", 35_000_000);
     let picture = outbox(&playback);
-    assert_eq!(picture.thing("part-db").description.matches("has no event").count(), 1);
+    assert_eq!(
+        picture.hotspot("part-db").description.matches("has no event").count(),
+        1
+    );
     assert!(says(&picture, "The task of Kafka Connect moves in"));
 }
 
@@ -103,7 +106,7 @@ fn an_event_that_a_snapshot_has_skipped_is_a_hole() {
     let link = "dual-write;offset.flush.interval.ms=60000;outbox.rows=deleted";
     let holes = |at_us| {
         outbox(&open(link, at_us))
-            .thing("part-db")
+            .hotspot("part-db")
             .description
             .matches("has no event")
             .count()

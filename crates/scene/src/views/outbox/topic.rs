@@ -4,7 +4,7 @@ use super::layout::Layout;
 use super::line::{Gap, Line, RequestTile};
 use super::model::Model;
 use crate::drawing::{Click, Sheet};
-use partitura_draw::symbols::{Consumer, Mood, card, cross_symbol, lane};
+use partitura_draw::symbols::{ConsumerStatus, ConsumerSymbol, card, cross_symbol, lane};
 use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, symbols, text_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::sim::Focus;
@@ -36,10 +36,14 @@ pub(super) fn draw_cards(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         shapes.extend(card(*rect, is_down, None));
         let ((title, symbol), mood) = (
             head(*rect, group.group().name()),
-            if is_down { Mood::Crashed } else { Mood::Works },
+            if is_down {
+                ConsumerStatus::Crashed
+            } else {
+                ConsumerStatus::Works
+            },
         );
         shapes.extend(
-            Consumer::new(mood)
+            ConsumerSymbol::new(mood)
                 .shapes(symbol.centre(), 0.55 * symbol.h)
                 .into_iter()
                 .chain([title]),
@@ -89,14 +93,14 @@ pub(super) fn draw_events(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         }
         let route = match line.lsn {
             Some(_) => model.route(&[layout.table_cell(index, true).centre()]),
-            None => model.route(&layout.way(true)),
+            None => model.route(&layout.route(true)),
         };
         for (is_repeat, cell) in [false, true].into_iter().zip(cells).take(line.events) {
             let tile = line
                 .tile(sheet, RequestTile::Event(is_repeat), cell)
                 .along(route.clone());
             sheet.record(if is_repeat {
-                tile.named(String::new()).looking(RecordLook::Again)
+                tile.named(String::new()).with_look(RecordLook::Again)
             } else {
                 tile
             });
@@ -138,7 +142,7 @@ fn effects(
     if group.group().downstream.dedup {
         return shield(cells[1].centre(), (0.46 * layout.pitch).min(0.6 * cells[1].w).min(20.0)).into();
     }
-    sheet.record(tile(sheet, true, cells[1]).looking(RecordLook::Failed));
+    sheet.record(tile(sheet, true, cells[1]).with_look(RecordLook::Failed));
     let both = cells[0]
         .union(&cells[1])
         .inset(-((layout.pitch - cells[0].h) / 2.0).clamp(2.0, 5.0));

@@ -1,9 +1,9 @@
 //! Compares the work queue, the topic and the share groups by the metrics of this run.
 
-use super::hand::running;
 use super::sharing::ShareBand;
 use super::topic::TopicBand;
 use super::work::WorkBand;
+use super::worker::running;
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{Measure, Readings};
 use partitura_format::{counted, grouped, seconds_down};
@@ -172,13 +172,13 @@ pub fn rows(run: &Run, work: Option<&WorkBand>, topic: &TopicBand, shares: &[Sha
 }
 
 fn who(work: Option<&WorkBand>, topic: &TopicBand, shares: &[ShareBand]) -> [QueueMetric; 3] {
-    let workers = work.map_or((0, 0), |band| running(&band.hands));
-    let hands = shares.iter().map(|band| running(&band.hands));
-    let members = hands.fold((0, 0), |sum, one| (sum.0 + one.0, sum.1 + one.1));
+    let workers = work.map_or((0, 0), |band| running(&band.workers));
+    let counts = shares.iter().map(|band| running(&band.members));
+    let members = counts.fold((0, 0), |sum, one| (sum.0 + one.0, sum.1 + one.1));
     [
         (workers, " workers", "the first to ask"),
         (
-            (topic.owners, topic.hands.len()),
+            (topic.owners, topic.consumers.len()),
             " consumers",
             "the owner of its partition",
         ),

@@ -4,11 +4,11 @@
 //! [`QueueScene`] holds the data of one moment. Its size is bounded, however many records there are. `src/views/queue`
 //! draws it.
 
-pub mod hand;
 pub mod metrics;
 pub mod scene;
 pub mod sharing;
 pub mod topic;
 pub mod work;
+pub mod worker;
 
 pub use scene::QueueScene;

@@ -1,7 +1,7 @@
 //! The section of the view *Queue* for a share group (KIP-932), with the state of each record.
 
-use super::hand::Hand;
 use super::work::delivered;
+use super::worker::WorkerSummary;
 use crate::palette::{Palette, RecordMark};
 use crate::process::ProcessStatus;
 use partitura_engine::base::{Micros, NodeId, Offset};
@@ -20,7 +20,7 @@ pub struct ShareBand {
     /// Number of partitions that the group has read from.
     pub partitions: usize,
     /// The members of the group.
-    pub hands: Vec<Hand>,
+    pub members: Vec<WorkerSummary>,
     /// Number of unfinished records.
     pub lag: u64,
     /// The age of the oldest unfinished record.
@@ -52,14 +52,14 @@ pub struct ShareCell {
     /// The record's offset.
     pub offset: Offset,
     /// The state of the record in the group.
-    pub does: ShareDoes,
+    pub state: ShareCellState,
     /// The delivery count.
     pub delivered: u16,
 }
 
 /// The state of a record in a share group.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum ShareDoes {
+pub enum ShareCellState {
     /// Finished, and before the start offset.
     Passed,
     /// Available to any member.
@@ -116,7 +116,7 @@ fn band(world: Focus, palette: &Palette, group: &ShareGroupView) -> ShareBand {
         id: group.id.clone(),
         rows: group.partitions.iter().take(ROWS).map(row).collect(),
         partitions: group.partitions.len(),
-        hands: group.members.iter().map(hand).collect(),
+        members: group.members.iter().map(member_summary).collect(),
         lag: group.partitions.iter().map(|partition| partition.lag).sum(),
         oldest_us: oldest
             .map(|record| world.now().saturating_sub(record.sent_us))
@@ -135,20 +135,20 @@ fn row(world: Focus, palette: &Palette, shared: &SharePartitionView) -> ShareRow
         let record = world.record_at(shared.partition, offset)?;
         let known = shared.records.iter().find(|record| record.offset == offset);
         let left = |record: &SharedRecordView| record.locked_until_us.unwrap_or(0).saturating_sub(world.now());
-        let does = match known {
+        let state = match known {
             Some(known) => match known.state {
-                RecordState::Available => ShareDoes::Available,
-                RecordState::Acquired => ShareDoes::Acquired(known.member.number(), left(known)),
-                RecordState::Acknowledged => ShareDoes::Acknowledged,
-                RecordState::Archived => ShareDoes::Archived,
+                RecordState::Available => ShareCellState::Available,
+                RecordState::Acquired => ShareCellState::Acquired(known.member.number(), left(known)),
+                RecordState::Acknowledged => ShareCellState::Acknowledged,
+                RecordState::Archived => ShareCellState::Archived,
             },
-            None if offset < shared.start => ShareDoes::Passed,
-            None => ShareDoes::Available,
+            None if offset < shared.start => ShareCellState::Passed,
+            None => ShareCellState::Available,
         };
         Some(ShareCell {
             tile: RecordMark::new(palette, record.subject, record.sequence),
             offset,
-            does,
+            state,
             delivered: known.map_or(0, |known| known.delivery_count),
         })
     };
@@ -165,7 +165,7 @@ fn status(member: &ShareMemberView) -> ProcessStatus {
     ProcessStatus::from_work(member.process, member.busy || member.holds > 0)
 }
 
-fn hand(member: &ShareMemberView) -> Hand {
+fn member_summary(member: &ShareMemberView) -> WorkerSummary {
     let status = status(member);
     let note = match (member.is_member, member.holds) {
         _ if status.is_gone() => String::new(),
@@ -175,11 +175,11 @@ fn hand(member: &ShareMemberView) -> Hand {
             partitions.chain((holds > 0).then(|| format!("has {holds}"))).collect()
         }
     };
-    Hand {
+    WorkerSummary {
         node: member.node,
         status,
         note,
-        has: None,
+        current: None,
     }
 }
 
@@ -187,12 +187,14 @@ impl ShareCell {
     /// The text of the tooltip.
     #[must_use]
     pub fn description(&self) -> String {
-        let state = match self.does {
-            ShareDoes::Passed => "finished, before the start",
-            ShareDoes::Available => "available",
-            ShareDoes::Acquired(member, left_us) => &format!("acquired by s{member}, for {}", seconds_down(left_us)),
-            ShareDoes::Acknowledged => "acknowledged",
-            ShareDoes::Archived => "archived",
+        let state = match self.state {
+            ShareCellState::Passed => "finished, before the start",
+            ShareCellState::Available => "available",
+            ShareCellState::Acquired(member, left_us) => {
+                &format!("acquired by s{member}, for {}", seconds_down(left_us))
+            }
+            ShareCellState::Acknowledged => "acknowledged",
+            ShareCellState::Archived => "archived",
         };
         let (name, times) = (self.tile.name.label(), delivered(self.delivered.into()));
         format!("offset {}, {name}: {state}{times}", self.offset)

@@ -1,6 +1,6 @@
 //! The section of the view *Queue* for the topic: the last records of each partition and the progress of each group.
 
-use super::hand::Hand;
+use super::worker::WorkerSummary;
 use crate::palette::{Palette, RecordMark};
 use crate::process::ProcessStatus;
 use crate::symptom_marks::TopicMarks;
@@ -27,7 +27,7 @@ pub struct TopicBand {
     /// The groups and their numbers of processed records. The shown group comes first.
     pub groups: Vec<(String, u64)>,
     /// The consumers of the shown group.
-    pub hands: Vec<Hand>,
+    pub consumers: Vec<WorkerSummary>,
     /// The marks for the current symptoms, beside the title and in the rows.
     pub marks: TopicMarks,
     /// Lag of the shown group in partitions without a running owner.
@@ -50,12 +50,12 @@ pub struct PartitionRow {
     /// The last records, at most [`CELLS`].
     pub cells: Vec<Option<RecordMark>>,
     /// The progress of each group, in the order of [`TopicBand::groups`].
-    pub reaches: Vec<Reach>,
+    pub reaches: Vec<QueueGroupProgress>,
 }
 
 /// The progress of a group in one partition.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Reach {
+pub struct QueueGroupProgress {
     /// The committed offset, from which a restarted consumer continues.
     pub committed: Offset,
     /// The offset that the owner processes next, if the partition has an owner.
@@ -98,7 +98,7 @@ impl TopicBand {
             ),
             partitions: view.partitions.len(),
             groups: groups.iter().map(|group| (group.id.clone(), group.processed)).collect(),
-            hands: consumers().map(hand).collect(),
+            consumers: consumers().map(consumer_summary).collect(),
             held: of_shown.filter(|part| !is_read(part, view)).map(|part| part.lag).sum(),
             owners: consumers().filter(|consumer| !consumer.owned.is_empty()).count(),
         }
@@ -147,7 +147,7 @@ fn row(
     }
 }
 
-fn reach(group: &GroupView, view: &ClusterView, index: u16, (from, end): (Offset, Offset)) -> Reach {
+fn reach(group: &GroupView, view: &ClusterView, index: u16, (from, end): (Offset, Offset)) -> QueueGroupProgress {
     let part = group.partitions.iter().find(|part| part.partition == index);
     let committed = part.and_then(|part| part.committed).unwrap_or(0);
     let owner = part.and_then(|part| part.owner);
@@ -161,7 +161,7 @@ fn reach(group: &GroupView, view: &ClusterView, index: u16, (from, end): (Offset
         .map(|owned| owned.processed);
     let cells = |offset: Offset| usize::try_from(offset.clamp(from, end) - from).unwrap_or(0);
     let upto = position.unwrap_or(committed).max(committed);
-    Reach {
+    QueueGroupProgress {
         committed,
         position,
         owner,
@@ -173,7 +173,7 @@ fn reach(group: &GroupView, view: &ClusterView, index: u16, (from, end): (Offset
     }
 }
 
-fn hand(consumer: &ConsumerView) -> Hand {
+fn consumer_summary(consumer: &ConsumerView) -> WorkerSummary {
     let mut note = String::new();
     for owned in consumer.owned.iter().take(3) {
         note.push_str(if note.is_empty() { "P" } else { " P" });
@@ -193,11 +193,11 @@ fn hand(consumer: &ConsumerView) -> Hand {
             consumer.state
         });
     }
-    Hand {
+    WorkerSummary {
         node: consumer.node,
         status,
         note,
-        has: None,
+        current: None,
     }
 }
 

@@ -1,6 +1,6 @@
 //! The section of the view *Queue* for the plain work queue.
 
-use super::hand::Hand;
+use super::worker::WorkerSummary;
 use crate::palette::{Palette, RecordMark};
 use partitura_engine::apps::work_queue::WorkerState;
 use partitura_engine::base::Micros;
@@ -16,7 +16,7 @@ pub struct WorkBand {
     /// Number of available messages.
     pub ready: u64,
     /// The messages that workers have received, ordered by the end of their visibility timeout.
-    pub held: Vec<Held>,
+    pub held: Vec<ReceivedQueueMessage>,
     /// Number of received messages that are not acknowledged yet.
     pub in_flight: u64,
     /// The last dead letters, newest first.
@@ -34,7 +34,7 @@ pub struct WorkBand {
     /// The age of the oldest message in the queue. 0 if the queue is empty.
     pub oldest_us: Micros,
     /// The workers of the queue.
-    pub hands: Vec<Hand>,
+    pub workers: Vec<WorkerSummary>,
 }
 
 /// A message that no worker has at the moment.
@@ -48,7 +48,7 @@ pub struct Queued {
 
 /// A message that a worker has received.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Held {
+pub struct ReceivedQueueMessage {
     /// The message. Its delivery count includes this delivery.
     pub message: Queued,
     /// The number of the worker.
@@ -78,7 +78,7 @@ impl WorkBand {
         let held = queue.held.iter().enumerate().filter_map(|(index, message)| {
             let (worker, visible_us) = message.held?;
             let left_us = visible_us.saturating_sub(world.now());
-            Some(Held {
+            Some(ReceivedQueueMessage {
                 message: queued(message),
                 worker,
                 left_us,
@@ -100,7 +100,7 @@ impl WorkBand {
             reappeared: queue.counts.reappeared,
             timeout_us,
             oldest_us: oldest.map_or(0, |sent_us| world.now().saturating_sub(sent_us)),
-            hands: hands(&queue, palette),
+            workers: worker_summaries(&queue, palette),
         })
     }
 
@@ -124,24 +124,24 @@ fn is_stuck(queue: &QueueView, worker: u8, index: usize) -> bool {
     is_down || later.any(|other| other.held.is_some_and(|(other, _)| other == worker))
 }
 
-fn hands(queue: &QueueView, palette: &Palette) -> Vec<Hand> {
-    let hand = |worker: &partitura_engine::sim::WorkerView| {
+fn worker_summaries(queue: &QueueView, palette: &Palette) -> Vec<WorkerSummary> {
+    let summary = |worker: &partitura_engine::sim::WorkerView| {
         let works_on = worker.works_on;
         let receives = |item: &WorkItem| {
             let held = queue.held.iter().rev().find(|held| held.item == *item);
             held.map_or(1, |held| held.receives)
         };
-        Hand {
+        WorkerSummary {
             node: worker.node,
             status: worker.state.into(),
             note: String::new(),
-            has: works_on.map(|item| (tile(palette, &item), receives(&item))),
+            current: works_on.map(|item| (tile(palette, &item), receives(&item))),
         }
     };
-    queue.workers.iter().map(hand).collect()
+    queue.workers.iter().map(summary).collect()
 }
 
-impl Held {
+impl ReceivedQueueMessage {
     /// The text for screen readers and for the tooltip.
     #[must_use]
     pub fn description(&self) -> String {

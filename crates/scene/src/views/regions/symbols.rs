@@ -1,6 +1,6 @@
 //! The symbols for the parts of a region.
 
-use partitura_draw::symbols::{Consumer, Mood, card};
+use partitura_draw::symbols::{ConsumerStatus, ConsumerSymbol, card};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, text_at};
 
 /// A kind of client.
@@ -21,8 +21,12 @@ pub(super) fn client(kind: Client, rect: Rect, name: &str, font: f64, is_down: b
     match kind {
         Client::Producer => shapes.extend(symbols::producer(centre, radius, if is_down { ink } else { Ink::Soft })),
         Client::Consumer => {
-            let mood = if is_down { Mood::Crashed } else { Mood::Works };
-            shapes.extend(Consumer::new(mood).shapes(centre, 1.2 * radius));
+            let mood = if is_down {
+                ConsumerStatus::Crashed
+            } else {
+                ConsumerStatus::Works
+            };
+            shapes.extend(ConsumerSymbol::new(mood).shapes(centre, 1.2 * radius));
         }
     }
     let x = centre.x + 1.5 * radius;

@@ -21,7 +21,7 @@ fn says(drawing: &Drawing, expected: &str) -> bool {
 
 fn has_red(drawing: &Drawing) -> bool {
     let mut shapes = drawing.layers.iter().flat_map(|layer| layer.shapes.iter());
-    shapes.any(|shape| matches!(shape, Shape::Figure(_, paint) if paint.fill == Some(Ink::Bad)))
+    shapes.any(|shape| matches!(shape, Shape::Painted(_, paint) if paint.fill == Some(Ink::Bad)))
 }
 
 #[test]
@@ -146,7 +146,7 @@ fn far_sites_are_far_apart_and_a_write_waits_for_the_round_trip() {
     let mut playback = open("stretched-cluster", 7_900_000);
     let measure = |drawing: &Drawing| {
         let [one, other] = ["broker 1", "broker 2"].map(|broker| drawing.bounds_of(broker).unwrap().centre());
-        (one.distance(other), drawing.thing("part-waits").value.unwrap())
+        (one.distance(other), drawing.hotspot("part-waits").value.unwrap())
     };
     let (near, short_us) = measure(&wide(&playback));
     go_to(&mut playback, 8_400_000);
@@ -162,12 +162,13 @@ fn far_sites_are_far_apart_and_a_write_waits_for_the_round_trip() {
 fn writes_pile_up_in_the_producer_until_another_site_leads() {
     let mut playback = open("stretched-cluster", 30_000_000);
     let waiting = wide(&playback);
-    assert!(waiting.thing("producer").value > Some(15) && says(&waiting, "2 of 3 controllers"));
+    assert!(waiting.hotspot("producer").value > Some(15) && says(&waiting, "2 of 3 controllers"));
     go_to(&mut playback, 34_800_000);
     let after = wide(&playback);
-    assert!(after.thing("producer").value <= Some(1));
+    assert!(after.hotspot("producer").value <= Some(1));
     assert!(
-        after.thing("site-1").description.contains("leads") && after.thing("site-3").description.contains("is down")
+        after.hotspot("site-1").description.contains("leads")
+            && after.hotspot("site-3").description.contains("is down")
     );
 }
 

@@ -1,6 +1,6 @@
 //! The cost of the failure policy in this run, and the runs with other policies to compare it with.
 
-use super::standing::StandRow;
+use super::blocked::BlockingRow;
 use crate::panel::result::Trial;
 use partitura_engine::apps::application::FailurePolicy;
 use partitura_engine::base::TopicId;
@@ -25,7 +25,7 @@ pub struct Cost {
 
 /// Returns the costs of the failure policy in `run` so far.
 #[must_use]
-pub fn costs(run: &Run, retries: &RetriesView, stands: &[StandRow]) -> Vec<Cost> {
+pub fn costs(run: &Run, retries: &RetriesView, stands: &[BlockingRow]) -> Vec<Cost> {
     let (world, tally, failed) = (run.focus(), &run.projections().retries, &retries.counters);
     let mut readings = Readings::new(world);
     let [out_of_order, repeated, ignored, skipped] = [

@@ -1,6 +1,6 @@
 //! The flow of records: a column for each topic, and arrows between them.
 
-use super::standing::unread;
+use super::blocked::unread;
 use crate::palette::{Palette, RecordMark};
 use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::{Micros, PartitionId, TopicId};
@@ -36,7 +36,7 @@ pub struct TopicColumn {
     /// The number of records that wait in the topic. For the main topic, this is the group's lag.
     pub waiting: u64,
     /// The first waiting records, at most `CELLS`. Those of a retry topic are sorted by due time.
-    pub cells: Vec<Waiting>,
+    pub cells: Vec<WaitingRecord>,
     /// Label and value pairs, such as the next due time, the age of the oldest failure and the paused partitions.
     pub facts: Vec<(String, String)>,
     /// The counts of records that were processed, skipped or redriven from this topic.
@@ -56,7 +56,7 @@ pub struct Arrow {
 
 /// A record in a retry topic or among the dead letters.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Waiting {
+pub struct WaitingRecord {
     /// The record's letter, colour and name.
     pub tile: RecordMark,
     /// The record's name, partition and offset, and its state, such as when it is due.
@@ -121,7 +121,7 @@ impl FlowFacts<'_> {
         self.run.now()
     }
 
-    fn ways(&self, topic: &str) -> FailureCounts {
+    fn failure_counts(&self, topic: &str) -> FailureCounts {
         topic_named(self.run, topic).map_or_else(FailureCounts::default, |topic| self.tally.counts(topic))
     }
 
@@ -130,20 +130,20 @@ impl FlowFacts<'_> {
     }
 
     fn main(&self) -> TopicColumn {
-        let ways = self.ways(self.original_topic());
+        let counts = self.failure_counts(self.original_topic());
         let partitions = self.view.partitions.iter();
         let lag = partitions.map(|partition| unread(self.view, partition.index)).sum();
         TopicColumn {
             topic: self.original_topic().to_owned(),
             about: "the first attempt".to_owned(),
             waiting: lag,
-            facts: self.main_facts(&ways, lag),
-            ends: ends(&ways),
+            facts: self.main_facts(&counts, lag),
+            ends: ends(&counts),
             ..TopicColumn::default()
         }
     }
 
-    fn main_facts(&self, ways: &FailureCounts, waiting: u64) -> Vec<(String, String)> {
+    fn main_facts(&self, counts: &FailureCounts, waiting: u64) -> Vec<(String, String)> {
         let group = &self.run.focus().group().consumer.group;
         let parts = self.view.groups.iter().find(|view| *view.id == **group);
         let parts = parts.iter().flat_map(|view| &view.partitions);
@@ -153,7 +153,7 @@ impl FlowFacts<'_> {
         };
         vec![
             ("oldest".to_owned(), oldest),
-            ("failed".to_owned(), grouped(ways.failed)),
+            ("failed".to_owned(), grouped(counts.failed)),
         ]
     }
 
@@ -166,8 +166,8 @@ impl FlowFacts<'_> {
     fn tier(&self, index: usize) -> TopicColumn {
         let tier = &self.retries.tiers[index];
         let before = match index.checked_sub(1) {
-            None => self.ways(self.original_topic()),
-            Some(before) => self.ways(&self.retries.tiers[before].topic),
+            None => self.failure_counts(self.original_topic()),
+            Some(before) => self.failure_counts(&self.retries.tiers[before].topic),
         };
         let arrow = Arrow {
             failed: before.sent_on,
@@ -194,15 +194,19 @@ impl FlowFacts<'_> {
             waiting: tier.waiting,
             cells: waiting.iter().take(CELLS).map(|failed| self.cell(failed)).collect(),
             facts,
-            ends: ends(&self.ways(&tier.topic)),
+            ends: ends(&self.failure_counts(&tier.topic)),
         }
     }
 
     fn dead_letters(&self) -> TopicColumn {
-        let columns = self.retries.tiers.iter().map(|tier| self.ways(&tier.topic).dead);
-        let dead = self.ways(self.original_topic()).dead + columns.sum::<u64>();
+        let columns = self
+            .retries
+            .tiers
+            .iter()
+            .map(|tier| self.failure_counts(&tier.topic).dead);
+        let dead = self.failure_counts(self.original_topic()).dead + columns.sum::<u64>();
         let topic = self.run.focus().topic_for(ConsumerRole::DeadLetter);
-        let back = self.ways(&topic).redriven;
+        let back = self.failure_counts(&topic).redriven;
         let letters: Vec<&FailedView> = self.retries.dead_letters.iter().collect();
         TopicColumn {
             of: ColumnKind::DeadLetters,
@@ -255,7 +259,7 @@ impl FlowFacts<'_> {
         }
     }
 
-    fn cell(&self, failed: &FailedView) -> Waiting {
+    fn cell(&self, failed: &FailedView) -> WaitingRecord {
         let tile = RecordMark::new(self.palette, failed.subject, failed.sequence);
         let mut letters = self.retries.dead_letters.iter();
         let is_dead = letters.any(|letter| std::ptr::eq(letter, failed));
@@ -266,7 +270,7 @@ impl FlowFacts<'_> {
         } else {
             self.due(failed.headers.due_us)
         };
-        Waiting {
+        WaitingRecord {
             description: format!(
                 "{}, P{} @ {}, {state}",
                 tile.name.label(),
@@ -279,16 +283,16 @@ impl FlowFacts<'_> {
     }
 }
 
-fn ends(ways: &FailureCounts) -> Vec<ColumnExit> {
+fn ends(counts: &FailureCounts) -> Vec<ColumnExit> {
     let end = |id, label, count, is_good| ColumnExit {
         id,
         label,
         count,
         is_good,
     };
-    let mut ends = vec![end("processed", "processed", ways.processed, true)];
-    if ways.skipped > 0 {
-        ends.push(end("skipped", "skipped", ways.skipped, false));
+    let mut ends = vec![end("processed", "processed", counts.processed, true)];
+    if counts.skipped > 0 {
+        ends.push(end("skipped", "skipped", counts.skipped, false));
     }
     ends
 }

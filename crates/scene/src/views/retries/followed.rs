@@ -1,6 +1,6 @@
 //! Follows one record through the main topic, the retry topics and the dead-letter topic.
 
-use super::standing::failure_text;
+use super::blocked::failure_text;
 use crate::palette::{Palette, RecordMark};
 use partitura_engine::apps::application::Destination;
 use partitura_engine::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId};
@@ -13,7 +13,7 @@ use partitura_run::{RecordName, Run};
 
 /// The history of the record that the user follows.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Followed {
+pub struct FollowedRecord {
     /// The record's letter, colour and name.
     pub tile: RecordMark,
     /// The record's current state or final outcome: `on its way`.
@@ -63,14 +63,14 @@ pub fn journey(run: &Run, name: &RecordName) -> Option<(KeyId, Vec<JourneyStep>)
 }
 
 /// Returns the history of the named record. `None` before its first failure, or if the run no longer tracks it.
-pub fn followed(run: &Run, palette: &Palette, retries: &RetriesView, name: &RecordName) -> Option<Followed> {
+pub fn followed(run: &Run, palette: &Palette, retries: &RetriesView, name: &RecordName) -> Option<FollowedRecord> {
     let (subject, steps) = journey(run, name)?;
     let here = |failed: &&FailedView| failed.subject == subject && failed.sequence == name.sequence;
     let mut waiting = retries.tiers.iter().flat_map(|tier| &tier.first).filter(here);
     let dead = retries.dead_letters.iter().find(here);
     let headers = dead.or_else(|| waiting.next()).map(|failed| &failed.headers);
     let names = run.world().names();
-    Some(Followed {
+    Some(FollowedRecord {
         tile: RecordMark::new(palette, subject, name.sequence),
         state: state(run, &steps),
         locations: locations(run, &steps),

@@ -4,11 +4,11 @@
 //! The counts come from the run's [`FailedRecords`](partitura_run::projections::failed_records::FailedRecords).
 //! [`RetriesScene`] is the data of one moment, and `src/views/retries` draws it.
 
+pub mod blocked;
 pub mod cost;
 pub mod flow;
 pub mod followed;
 pub mod scene;
-pub mod standing;
 pub mod switches;
 
 pub use scene::RetriesScene;

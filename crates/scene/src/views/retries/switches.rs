@@ -8,7 +8,7 @@ use partitura_run::Run;
 
 /// The state of the controls for injected failures and the failure policy, at the top of the *Retries* view.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Switches {
+pub struct FailureControls {
     /// The value of the setting `failure.policy`.
     pub policy: &'static str,
     /// Whether the policy ends in a dead-letter topic.
@@ -62,7 +62,7 @@ const LESSONS: [(&str, &str); 3] = [
     ("retries-in-order", "Retries that keep order"),
 ];
 
-impl Switches {
+impl FailureControls {
     /// Reads the settings as they are at this moment of the run.
     pub fn from_run(run: &Run, view: &ClusterView) -> Self {
         let application = &run.focus().group().application;

@@ -75,7 +75,7 @@ impl Slots {
     pub(super) fn tile(&self, sheet: &Sheet, (id, instance): (RecordId, u16), schema: Schema, edge: f64) -> Tile {
         sheet
             .tile(id, instance, self.body_at(edge))
-            .reading("")
+            .with_text("")
             .with_pegs(self.pegs(schema))
     }
 

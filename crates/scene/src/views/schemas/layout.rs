@@ -1,7 +1,7 @@
 //! The layout of the *Schemas* view: the registry on top, and below it the service, the topic and the reader.
 
 use super::fields::Slots;
-use super::model::Model;
+use super::model::SchemasModel;
 use crate::drawing::Sheet;
 use partitura_draw::Rect;
 use partitura_engine::wire::Schema;
@@ -10,7 +10,7 @@ const MARGIN: f64 = 7.0;
 /// The minimum height of the picture, in pixels. With less, the field names would not fit.
 const MIN_HEIGHT: f64 = 206.0;
 
-pub(super) struct Layout {
+pub(super) struct SchemasLayout {
     pub(super) registry: Rect,
     pub(super) service: Rect,
     /// The gate of the service's serializer.
@@ -27,8 +27,8 @@ pub(super) struct Layout {
     pub(super) padding: f64,
 }
 
-impl Layout {
-    pub(super) fn new(sheet: &mut Sheet, model: &Model) -> Self {
+impl SchemasLayout {
+    pub(super) fn new(sheet: &mut Sheet, model: &SchemasModel) -> Self {
         let (width, height, is_narrow) = (sheet.size.0, sheet.size.1.max(MIN_HEIGHT), sheet.is_narrow());
         if height > sheet.size.1 {
             sheet.grow_to(height);

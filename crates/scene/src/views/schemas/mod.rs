@@ -15,15 +15,15 @@ mod tests;
 mod writer;
 
 use crate::drawing::Sheet;
-use layout::Layout;
-use model::Model;
+use layout::SchemasLayout;
+use model::SchemasModel;
 
 pub(crate) fn draw(sheet: &mut Sheet) {
-    let model = match Model::new(sheet) {
+    let model = match SchemasModel::new(sheet) {
         Ok(model) => model,
         Err(why) => return sheet.nothing_to_show(&why),
     };
-    let layout = Layout::new(sheet, &model);
+    let layout = SchemasLayout::new(sheet, &model);
     registry::draw(sheet, &model, &layout);
     writer::draw(sheet, &model, &layout);
     reader::draw(sheet, &model, &layout);

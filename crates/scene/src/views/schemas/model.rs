@@ -18,7 +18,7 @@ const MAX_UNSENT: usize = 6;
 const ARRIVES_US: f64 = 900_000.0;
 
 /// A record with the schema that it was written with.
-pub(super) type Written = (RecordId, Schema);
+pub(super) type WrittenRecord = (RecordId, Schema);
 
 /// Why a client has stopped.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -30,7 +30,7 @@ pub(super) enum Halt {
 }
 
 /// The state of the service that produces the records.
-pub(super) struct Writer {
+pub(super) struct WriterState {
     pub(super) schema: Schema,
     /// The id of the service's schema, if the service has it cached.
     pub(super) id: Option<u8>,
@@ -42,30 +42,30 @@ pub(super) struct Writer {
 }
 
 /// The state of the shown group, represented by one of its consumers.
-pub(super) struct Reader<'r> {
+pub(super) struct ReaderState<'r> {
     pub(super) schema: Schema,
     /// The consumer's number; `None` if no consumer runs.
     pub(super) consumer: Option<u8>,
     pub(super) cache: &'r [(u8, Schema)],
     pub(super) halt: Option<Halt>,
     /// The first records that the group has not processed, the oldest first.
-    pub(super) waiting: Vec<Written>,
+    pub(super) waiting: Vec<WrittenRecord>,
     /// The total number of unprocessed records.
     pub(super) backlog: u64,
     /// The last processed records that are still drawn in the reader, the oldest first.
-    pub(super) read: Vec<Written>,
+    pub(super) read: Vec<WrittenRecord>,
 }
 
-pub(super) struct Model<'r> {
+pub(super) struct SchemasModel<'r> {
     pub(super) topic: Focus<'r>,
     pub(super) requests: &'r ServiceRequests,
     /// The registered schemas. The id of each is its index plus 1.
     pub(super) versions: &'r [Schema],
-    pub(super) writer: Writer,
-    pub(super) reader: Reader<'r>,
+    pub(super) writer: WriterState,
+    pub(super) reader: ReaderState<'r>,
 }
 
-impl<'r> Model<'r> {
+impl<'r> SchemasModel<'r> {
     /// Reads the state of the registry, the service and the group from the run.
     ///
     /// # Errors
@@ -84,8 +84,8 @@ impl<'r> Model<'r> {
             topic,
             requests,
             versions,
-            writer: Writer::new(sheet, service.schema()),
-            reader: Reader::new(sheet, versions),
+            writer: WriterState::new(sheet, service.schema()),
+            reader: ReaderState::new(sheet, versions),
         })
     }
 
@@ -95,7 +95,7 @@ impl<'r> Model<'r> {
 
     /// Returns the reader and writer schemas of the registry's compatibility check for the service's schema: the pair
     /// that failed, or else the first. `None` if there was nothing to compare, or no request yet.
-    pub(super) fn trial(&self) -> Option<(Schema, Schema)> {
+    pub(super) fn checked_pair(&self) -> Option<(Schema, Schema)> {
         let new = self.writer.schema;
         let before = match self.versions.iter().position(|version| *version == new) {
             Some(index) => &self.versions[..index],
@@ -112,7 +112,7 @@ impl<'r> Model<'r> {
     }
 }
 
-impl Writer {
+impl WriterState {
     fn new(sheet: &Sheet, (schema, id): (Schema, Option<u8>)) -> Self {
         let requests = &sheet.run.projections().requests;
         let step = sheet.playback.step().filter(|_| sheet.playback.is_lesson());
@@ -144,7 +144,7 @@ impl Writer {
     }
 }
 
-impl<'r> Reader<'r> {
+impl<'r> ReaderState<'r> {
     fn new(sheet: &Sheet<'r>, versions: &[Schema]) -> Self {
         let (topic, traffic) = (sheet.world, &sheet.run.projections().traffic);
         let written = |record: &Record| {
@@ -165,7 +165,7 @@ impl<'r> Reader<'r> {
         }
         sort_by_key(&mut waiting, |(sent_us, _)| *sent_us);
         let waiting = waiting.into_iter().filter_map(|(_, record)| written(record));
-        let waiting: Vec<Written> = waiting.take(MAX_WAITING).collect();
+        let waiting: Vec<WrittenRecord> = waiting.take(MAX_WAITING).collect();
 
         let running = topic
             .own_apps()
@@ -179,7 +179,7 @@ impl<'r> Reader<'r> {
         let is_arriving = newest.is_some_and(|own| ((sheet.now - own.at_us) as f64) < ARRIVES_US * sheet.speed);
         let seen = last.next().filter(|_| is_arriving).into_iter().chain(newest);
         let find = |id: RecordId| ServiceRequests::last_events(topic).find(|own| (own.subject, own.sequence) == id);
-        let mut read: Vec<Written> = seen.filter_map(|sample| written(find(sample.id)?)).collect();
+        let mut read: Vec<WrittenRecord> = seen.filter_map(|sample| written(find(sample.id)?)).collect();
         // A record that is read again has one tile.
         read.dedup();
         read.retain(|own| !waiting.contains(own));
@@ -195,7 +195,7 @@ impl<'r> Reader<'r> {
     }
 }
 
-fn halt(app: &ConsumerApp, reader: Schema, first: Option<&Written>) -> Option<Halt> {
+fn halt(app: &ConsumerApp, reader: Schema, first: Option<&WrittenRecord>) -> Option<Halt> {
     let (_, writer) = first?;
     let knows_it = app.cached_schemas().iter().any(|(_, known)| known == writer);
     if knows_it && !reader.can_read(*writer) {

@@ -2,19 +2,19 @@
 
 use super::fields::{listed, misfit};
 use super::gate::gate;
-use super::layout::Layout;
-use super::model::{Halt, Model, Reader};
+use super::layout::SchemasLayout;
+use super::model::{Halt, ReaderState, SchemasModel};
 use super::registry::cache;
 use super::writer::origin;
 use crate::drawing::{Click, Sheet};
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
-use partitura_draw::symbols::{Consumer, Mood, card, lane, tick_symbol};
+use partitura_draw::symbols::{ConsumerStatus, ConsumerSymbol, card, lane, tick_symbol};
 use partitura_draw::{Ink, Point, Rect, text_at};
 use partitura_format::{counted, grouped};
 use partitura_run::symptom::Severity;
 
-impl Reader<'_> {
+impl ReaderState<'_> {
     fn symptom(&self) -> Option<Severity> {
         self.halt.map(|halt| match halt {
             Halt::Waits => Severity::Warning,
@@ -23,13 +23,13 @@ impl Reader<'_> {
     }
 }
 
-pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
+pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
     topic(sheet, model, layout);
     consumer(sheet, model, layout);
     records(sheet, model, layout);
 }
 
-fn topic(sheet: &mut Sheet, model: &Model, layout: &Layout) {
+fn topic(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
     let (rect, reader, name, font) = (layout.lane, &model.reader, &model.topic.topic().name, sheet.font);
     let mut shapes = lane(rect, reader.symptom().map(severity_ink));
     let title = text_at(rect.x + 4.0, rect.y - 0.45 * layout.title, font + 1.0, name).strong();
@@ -49,13 +49,18 @@ fn topic(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     sheet.part(name, rect, description, Click::NOTHING);
 }
 
-fn consumer(sheet: &mut Sheet, model: &Model, layout: &Layout) {
+fn consumer(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
     let (rect, reader, slots, font) = (layout.reader, &model.reader, &layout.slots, sheet.font);
     let (name, y) = (model.topic.group().name(), rect.y + 0.55 * layout.title);
     let mut shapes = card(rect, reader.consumer.is_none(), reader.symptom().map(severity_ink));
-    let (mood, radius) = (reader.consumer.map_or(Mood::Crashed, |_| Mood::Works), 0.62 * font);
+    let (mood, radius) = (
+        reader
+            .consumer
+            .map_or(ConsumerStatus::Crashed, |_| ConsumerStatus::Works),
+        0.62 * font,
+    );
     let centre = Point::new(rect.x + layout.padding + radius, y + 1.0);
-    shapes.extend(Consumer::new(mood).shapes(centre, radius));
+    shapes.extend(ConsumerSymbol::new(mood).shapes(centre, radius));
     let title = text_at(centre.x + radius + 4.0, y, font + 1.0, name).strong();
     shapes.push(Ink::Text.text(title.fit(rect.w - 2.6 * font - 2.0 * radius)));
     let stuck = reader.waiting.first().filter(|_| reader.halt == Some(Halt::Misfit));
@@ -95,7 +100,7 @@ fn consumer(sheet: &mut Sheet, model: &Model, layout: &Layout) {
 
 /// Draws the processed records in the reader's sockets, and the backlog behind them. The tiles of a long backlog
 /// overlap.
-fn records(sheet: &mut Sheet, model: &Model, layout: &Layout) {
+fn records(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
     let (reader, slots, dock) = (&model.reader, &layout.slots, layout.reader.x - 1.0);
     let first = match reader.halt {
         Some(Halt::Misfit) => dock,

@@ -3,8 +3,8 @@
 
 use super::fields::{Slots, listed, misfit};
 use super::gate::gate;
-use super::layout::Layout;
-use super::model::{Halt, Model};
+use super::layout::SchemasLayout;
+use super::model::{Halt, SchemasModel};
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
 use partitura_draw::symbols::{card, cross_symbol, tick_symbol};
@@ -16,7 +16,7 @@ use partitura_format::counted;
 /// The wall-clock time that a schema takes to move between the registry and a client.
 const TRAVELS_US: f64 = 900_000.0;
 
-pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
+pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
     let (rect, font, is_down) = (layout.registry, sheet.font, model.is_down(System::Registry));
     lines(sheet, model, layout);
     let mut shapes = card(rect, is_down, None);
@@ -33,7 +33,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     if is_down {
         shapes.extend(cross_symbol(zone(0.0, 0.55).centre(), 0.36 * height, Ink::Bad));
     } else {
-        shapes.extend(trial(model, zone(0.04, 0.5), font));
+        shapes.extend(compatibility_check(model, zone(0.04, 0.5), font));
         let gate_bounds = around(zone(0.55, 0.55).centre(), layout.gate.w, height + font);
         shapes.extend(verdict(sheet, model, Rect { y: top, ..gate_bounds }));
     }
@@ -45,7 +45,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
 
 /// Draws the compatibility check as a record of one schema in the sockets of the other. The first schema is drawn
 /// alone.
-fn trial(model: &Model, zone: Rect, font: f64) -> Vec<Shape> {
+fn compatibility_check(model: &SchemasModel, zone: Rect, font: f64) -> Vec<Shape> {
     let (new, bounds) = (
         model.writer.schema,
         Rect {
@@ -53,7 +53,7 @@ fn trial(model: &Model, zone: Rect, font: f64) -> Vec<Shape> {
             ..zone
         },
     );
-    let Some((reader, writer)) = model.trial() else {
+    let Some((reader, writer)) = model.checked_pair() else {
         let slots = Slots::new(&[new], bounds);
         let edge = zone.x + 0.27 * zone.w;
         let mut shapes = vec![slots.piece(new, edge, Ink::Edge)];
@@ -79,7 +79,7 @@ fn trial(model: &Model, zone: Rect, font: f64) -> Vec<Shape> {
 }
 
 /// Draws the registry's gate, with a tick once the service's schema is accepted, or a cross if it is rejected.
-fn verdict(sheet: &mut Sheet, model: &Model, bounds: Rect) -> Vec<Shape> {
+fn verdict(sheet: &mut Sheet, model: &SchemasModel, bounds: Rect) -> Vec<Shape> {
     let is_refused = model.requests.is_refused;
     let mut shapes = gate(sheet, 0, bounds, is_refused.then_some(Halt::Misfit));
     let radius = 1.5 * bounds.w;
@@ -93,7 +93,7 @@ fn verdict(sheet: &mut Sheet, model: &Model, bounds: Rect) -> Vec<Shape> {
 
 /// Draws the registered schemas on a shelf, each with its id. The label avoids the word "id", which is also the name of
 /// a field.
-fn versions(model: &Model, zone: Rect, font: f64) -> Vec<Shape> {
+fn versions(model: &SchemasModel, zone: Rect, font: f64) -> Vec<Shape> {
     let pitch = zone.w / model.versions.len().max(3) as f64;
     let bounds = Rect::new(0.0, zone.y + 0.25 * zone.h, 0.75 * pitch, 0.75 * zone.h - 2.0);
     let slots = Slots::new(model.versions, bounds);
@@ -109,7 +109,7 @@ fn versions(model: &Model, zone: Rect, font: f64) -> Vec<Shape> {
 }
 
 /// Draws the lines from the registry to both clients. A line is highlighted only while a schema travels on it.
-fn lines(sheet: &mut Sheet, model: &Model, layout: &Layout) {
+fn lines(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
     let (rect, y) = (layout.registry, layout.registry.centre().y);
     let way = |x: f64, top: f64, side: f64| [Point::new(x, top), Point::new(x, y), Point::new(side, y)];
     let from_service = way(rect.x / 2.0, layout.service.y, rect.x);
@@ -174,12 +174,12 @@ pub(super) fn cache(tray: Rect, known: &[(u8, Schema)], is_needed: bool, font: f
     shapes
 }
 
-fn sentence(model: &Model) -> String {
+fn sentence(model: &SchemasModel) -> String {
     let has = format!(
         "The schema registry has {}",
         counted(model.versions.len() as u64, "schema")
     );
-    let lacks = model.trial().and_then(|(reader, writer)| misfit(reader, writer));
+    let lacks = model.checked_pair().and_then(|(reader, writer)| misfit(reader, writer));
     match lacks {
         _ if model.is_down(System::Registry) => "The schema registry is down.".to_owned(),
         Some(field) => format!(

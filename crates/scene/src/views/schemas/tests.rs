@@ -34,7 +34,7 @@ fn the_picture_names_the_field_and_has_a_tile_for_each_record_that_it_stops() {
     let refused = schemas(&playback);
     assert!(
         refused
-            .thing("part-registry")
+            .hotspot("part-registry")
             .description
             .ends_with("because of currency.")
     );
@@ -43,12 +43,12 @@ fn the_picture_names_the_field_and_has_a_tile_for_each_record_that_it_stops() {
     go_to(&mut playback, 22_500_000);
     let broken = schemas(&playback);
     assert_eq!(
-        broken.thing("part-registry").description,
+        broken.hotspot("part-registry").description,
         "The schema registry has 3 schemas."
     );
     assert!(
         broken
-            .thing("part-billing")
+            .hotspot("part-billing")
             .description
             .ends_with("without a fitting amount.")
     );
@@ -66,10 +66,10 @@ fn only_a_client_with_an_empty_cache_waits_for_the_registry() {
         go_to(&mut playback, at_us);
         let picture = schemas(&playback);
         assert_eq!(
-            picture.thing("part-registry").description,
+            picture.hotspot("part-registry").description,
             "The schema registry is down."
         );
-        let waits = |part: &str| picture.thing(part).description.contains("waits for the registry");
+        let waits = |part: &str| picture.hotspot(part).description.contains("waits for the registry");
         assert_eq!(["part-billing", "part-service"].map(waits), waiting, "at {at_us}");
     }
 }

@@ -2,8 +2,8 @@
 
 use super::fields::{Slots, listed};
 use super::gate::gate;
-use super::layout::Layout;
-use super::model::{Halt, Model};
+use super::layout::SchemasLayout;
+use super::model::{Halt, SchemasModel};
 use super::registry::cache;
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
@@ -11,7 +11,7 @@ use partitura_draw::symbols::card;
 use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, symbols, text_at};
 use partitura_engine::base::System;
 
-pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
+pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
     let (rect, slots, writer, font) = (layout.service, &layout.slots, &model.writer, sheet.font);
     let (is_down, left) = (model.is_down(System::Service), rect.x + layout.padding + 2.0);
     let mut shapes = card(rect, is_down, None);
@@ -48,18 +48,18 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
 }
 
 /// Returns the x at which the pegs of the service's schema begin.
-fn edge(layout: &Layout) -> f64 {
+fn edge(layout: &SchemasLayout) -> f64 {
     layout.service.right() - layout.padding - layout.slots.peg
 }
 
 /// Returns the point from which records leave the service; `None` if they come too fast to be followed.
-pub(super) fn origin(sheet: &Sheet, layout: &Layout) -> Option<Point> {
+pub(super) fn origin(sheet: &Sheet, layout: &SchemasLayout) -> Option<Point> {
     let service = sheet.run.world().service()?;
     (!sheet.is_too_fast(service.rate())).then(|| layout.slots.body_at(edge(layout)).centre())
 }
 
 /// Adds the tiles of the records that were not sent, and returns their bin.
-fn bin(sheet: &mut Sheet, model: &Model, layout: &Layout) -> Vec<Shape> {
+fn bin(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) -> Vec<Shape> {
     let (rect, unsent) = (layout.bin, &model.writer.unsent);
     if unsent.is_empty() {
         return Vec::new();
@@ -72,7 +72,7 @@ fn bin(sheet: &mut Sheet, model: &Model, layout: &Layout) -> Vec<Shape> {
     for (index, id) in (0..).zip(unsent) {
         let edge = rect.x + taper + 2.0 + f64::from(index) * pitch + slots.body;
         let tile = slots.tile(sheet, (*id, 0), model.writer.schema, edge);
-        sheet.record(tile.looking(RecordLook::Failed).along(route.into_iter().flatten()));
+        sheet.record(tile.with_look(RecordLook::Failed).along(route.into_iter().flatten()));
     }
     let (left, right) = (rect.x + taper, rect.right() - taper);
     let outline = || {

@@ -1,13 +1,13 @@
 //! The applications and the resources, each with its records.
 
 use super::gate::Gate;
-use super::layout::{Road, Row, SecurityLayout};
-use super::model::{Application, Work};
+use super::layout::{ApplicationRow, Road, SecurityLayout};
+use super::model::{Application, ApplicationRole};
 use crate::destination::Destination;
 use crate::drawing::{Click, Sheet};
 use crate::palette::tile_id;
 use crate::target::Target;
-use partitura_draw::symbols::{self, Badge, Consumer, Mood, SessionState, Stack, card, lane};
+use partitura_draw::symbols::{self, Badge, ConsumerStatus, ConsumerSymbol, SessionState, Stack, card, lane};
 use partitura_draw::{Colour, Ink, KeyMark, Point, RecordLook, Rect, Shape, Tile, text_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::sim::Focus;
@@ -31,7 +31,7 @@ pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], layout: &Sec
         for (application, row) in applications.iter().zip(&layout.rows) {
             let own = application.permissions.iter().zip(&row.roads);
             let own = own.filter(|(_, road)| road.resource == index);
-            users.extend(own.map(|((_, right), road)| (application, &right.acl, road)));
+            users.extend(own.map(|((_, permission), road)| (application, &permission.acl, road)));
         }
         let shapes = match acl.resource_type {
             ResourceType::Topic => topic(sheet, &acl.name, rect, &users, layout),
@@ -100,7 +100,7 @@ fn stack(
             } else {
                 records.look
             };
-            let tile = Tile::new(id, mark.clone(), stack.slot(slot)).looking(look);
+            let tile = Tile::new(id, mark.clone(), stack.slot(slot)).with_look(look);
             sheet.record(tile.along(records.route.iter().copied()));
             slot += 1;
         }
@@ -113,7 +113,7 @@ fn application_card(
     sheet: &mut Sheet,
     application: &Application,
     instance: u16,
-    row: &Row,
+    row: &ApplicationRow,
     layout: &SecurityLayout,
 ) -> Vec<Shape> {
     let (rect, font) = (row.card, layout.font);
@@ -128,7 +128,7 @@ fn application_card(
     let (road, mut description) = (&row.roads[0], application.sentence());
     shapes.push(name);
     let (topic, kinds, names) = match &application.work {
-        &Work::Writes(topic) => {
+        &ApplicationRole::Writes(topic) => {
             shapes.extend(symbols::producer(centre, font * 0.65, Ink::Soft));
             // A record that is briefly in flight is not stuck.
             let stuck = application.nodes.iter().filter(|_| !application.is_at_work);
@@ -145,13 +145,13 @@ fn application_card(
             ];
             (Some(topic), kinds, ["failed", "waiting"])
         }
-        Work::Reads(topics) => {
+        ApplicationRole::Reads(topics) => {
             let mood = if application.is_at_work {
-                Mood::Works
+                ConsumerStatus::Works
             } else {
-                Mood::Waits
+                ConsumerStatus::Waits
             };
-            shapes.extend(Consumer::new(mood).shapes(centre, font * 0.75));
+            shapes.extend(ConsumerSymbol::new(mood).shapes(centre, font * 0.75));
             let mut route = road.route();
             route.reverse();
             let (once, again) = topics.iter().fold((0, 0), |sum, own| (sum.0 + own.1, sum.1 + own.2));
@@ -166,7 +166,7 @@ fn application_card(
             ];
             (topics.first().map(|own| own.0), kinds, ["read", "read again"])
         }
-        Work::Other => (
+        ApplicationRole::Other => (
             None,
             [0, 0].map(|count| records(count, RecordLook::Plain, &[])),
             [""; 2],
@@ -199,7 +199,12 @@ fn application_card(
 }
 
 /// Draws the application's latest exception above its card. A click shows the cause.
-fn exception(sheet: &mut Sheet, application: &Application, row: &Row, layout: &SecurityLayout) -> Vec<Shape> {
+fn exception(
+    sheet: &mut Sheet,
+    application: &Application,
+    row: &ApplicationRow,
+    layout: &SecurityLayout,
+) -> Vec<Shape> {
     let Some((event, text)) = application.exception else {
         return Vec::new();
     };
@@ -215,7 +220,7 @@ fn exception(sheet: &mut Sheet, application: &Application, row: &Row, layout: &S
     let frame = Rect::new(left - 6.0, y - size * 0.7, label.width() + 12.0, size * 1.4);
     let id = format!("exception-{}", application.name);
     sheet.say(format!("They get {text}."));
-    sheet.thing(id, frame, format!("{text}. Why?"), Click::on(Target::Cause(event)));
+    sheet.hotspot(id, frame, format!("{text}. Why?"), Click::on(Target::Cause(event)));
     vec![
         Ink::Paper.fill().edged(Ink::Bad, 1.0).rect(frame, 5.0),
         Ink::Bad.text(label),
@@ -236,7 +241,7 @@ fn topic(
         for (application, acl, road) in users {
             if acl.operation == AclOperation::Write {
                 route = road.route().to_vec();
-            } else if let Work::Reads(topics) = &application.work {
+            } else if let ApplicationRole::Reads(topics) = &application.work {
                 read = topics
                     .iter()
                     .find(|own| own.0.topic == topic.topic)

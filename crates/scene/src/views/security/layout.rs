@@ -11,7 +11,7 @@ use tiny_sort::stable::sort_by_key;
 
 pub(super) struct SecurityLayout<'a> {
     /// One row for each application, in the same order.
-    pub(super) rows: Vec<Row>,
+    pub(super) rows: Vec<ApplicationRow>,
     /// The bounds of each resource, with an ACL that names the resource.
     pub(super) resources: Vec<(&'a Acl, Rect)>,
     pub(super) walls: Vec<(Gate, Rect)>,
@@ -24,7 +24,7 @@ pub(super) struct SecurityLayout<'a> {
 }
 
 /// The layout of one application: its card and the lines to its resources. Its exception is drawn above the card.
-pub(super) struct Row {
+pub(super) struct ApplicationRow {
     pub(super) card: Rect,
     /// One line for each of the application's permissions, in the same order.
     pub(super) roads: Vec<Road>,
@@ -36,7 +36,7 @@ pub(super) struct Road {
     /// The point where the lines of one application fan out.
     pub(super) fork: Point,
     /// The bounds of the permission's badge, in front of its door in the ACL wall.
-    pub(super) ticket: Rect,
+    pub(super) badge: Rect,
     pub(super) door: Point,
     /// The index of the resource in [`SecurityLayout::resources`].
     pub(super) resource: usize,
@@ -46,19 +46,19 @@ pub(super) struct Road {
 impl Road {
     /// Returns the line's segments: from the application to the permission's badge, and on to the resource.
     pub(super) fn courses(&self) -> [Course; 4] {
-        let ticket = Point::new(self.ticket.x, self.door.y);
+        let badge = Point::new(self.badge.x, self.door.y);
         [
             Course::Arc(self.start, self.fork, 0.0),
-            Course::Level(self.fork, ticket),
-            Course::Arc(ticket, self.door, 0.0),
-            Course::Level(self.door, self.end),
+            Course::Horizontal(self.fork, badge),
+            Course::Arc(badge, self.door, 0.0),
+            Course::Horizontal(self.door, self.end),
         ]
     }
 
     /// The points that a record passes on its way to the resource.
     pub(super) fn route(&self) -> [Point; 5] {
-        let ticket = Point::new(self.ticket.x, self.door.y);
-        [self.start, self.fork, ticket, self.door, self.end]
+        let badge = Point::new(self.badge.x, self.door.y);
+        [self.start, self.fork, badge, self.door, self.end]
     }
 }
 
@@ -99,7 +99,7 @@ impl<'a> SecurityLayout<'a> {
         }
 
         let font = (width / 52.0).min(pitch * 0.42).clamp(11.0, 18.0);
-        let ticket = (
+        let badge = (
             font * if authenticates { 6.4 } else { 7.5 },
             (font * 2.1).min(pitch - 4.0),
         );
@@ -122,17 +122,17 @@ impl<'a> SecurityLayout<'a> {
                     });
                 resources[resource].1 += y;
                 resources[resource].2 += 1.0;
-                let x = acl - thickness / 2.0 - font * 0.7 - ticket.0;
+                let x = acl - thickness / 2.0 - font * 0.7 - badge.0;
                 roads.push(Road {
                     start: Point::new(card.right(), card.centre().y),
                     fork: Point::new(fork, card.centre().y),
-                    ticket: Rect::new(x, y - ticket.1 / 2.0, ticket.0, ticket.1),
+                    badge: Rect::new(x, y - badge.1 / 2.0, badge.0, badge.1),
                     door: Point::new(acl, y),
                     resource,
                     end: Point::default(),
                 });
             }
-            rows.push(Row { card, roads });
+            rows.push(ApplicationRow { card, roads });
         }
 
         // The resources share the height of all cards, in the order in which the roads cross least.
@@ -152,7 +152,7 @@ impl<'a> SecurityLayout<'a> {
             for (index, y) in order.into_iter().zip(heights) {
                 let road = &mut row.roads[index];
                 let rect = resources[road.resource].1;
-                (road.door.y, road.ticket.y) = (y, y - ticket.1 / 2.0);
+                (road.door.y, road.badge.y) = (y, y - badge.1 / 2.0);
                 road.end = Point::new(rect.x, y.clamp(rect.y + 0.2 * rect.h, rect.y + 0.8 * rect.h));
             }
         }

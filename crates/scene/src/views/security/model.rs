@@ -16,7 +16,7 @@ pub(super) struct Application<'w> {
     /// `producers of orders`, `consumers of billing`.
     pub(super) name: String,
     pub(super) user: String,
-    pub(super) work: Work<'w>,
+    pub(super) work: ApplicationRole<'w>,
     pub(super) nodes: Vec<NodeId>,
     /// The application's permissions, each with its index among all permissions that the run needs.
     pub(super) permissions: Vec<(u16, PermissionStatus)>,
@@ -33,7 +33,7 @@ pub(super) struct Application<'w> {
 }
 
 /// What an application does with records.
-pub(super) enum Work<'w> {
+pub(super) enum ApplicationRole<'w> {
     /// The application writes to that topic.
     Writes(Focus<'w>),
     /// The application reads these topics. Each comes with the number of records read once, and the number read again.
@@ -66,7 +66,7 @@ impl<'w> Application<'w> {
             rest.retain(|acl| !acls.contains(acl));
             if topic.topic().producers_start_us <= sheet.now || is_marked(&name, &[]) {
                 let nodes = setup.producers_of(topic.topic).map(NodeId::Producer).collect();
-                add(name, Work::Writes(topic), nodes, &acls);
+                add(name, ApplicationRole::Writes(topic), nodes, &acls);
             }
         }
         // The number and the user name of each consumer that authenticates and has not ended.
@@ -89,7 +89,7 @@ impl<'w> Application<'w> {
             let nodes: Vec<NodeId> = members.map(|(number, _)| NodeId::Consumer(number)).collect();
             if let Some(first) = nodes.first() {
                 acls.extend(permissions::of_consumer(first.number(), world));
-                let work = Work::Reads(setup.topics_of(group).into_iter().map(read).collect());
+                let work = ApplicationRole::Reads(setup.topics_of(group).into_iter().map(read).collect());
                 add(
                     format!("consumers of {}", setup.groups[group].name()),
                     work,
@@ -108,13 +108,18 @@ impl<'w> Application<'w> {
             });
             add(
                 format!("consumer {number}"),
-                Work::Reads(read.into_iter().collect()),
+                ApplicationRole::Reads(read.into_iter().collect()),
                 vec![NodeId::Consumer(number)],
                 &acls,
             );
         }
         for (index, acls) in rest.chunk_by(|a, b| a.principal == b.principal).enumerate() {
-            add(format!("other clients {}", index + 1), Work::Other, Vec::new(), acls);
+            add(
+                format!("other clients {}", index + 1),
+                ApplicationRole::Other,
+                Vec::new(),
+                acls,
+            );
         }
         if all.iter().any(|one| is_marked(&one.name, &one.nodes)) {
             all.retain(|one| is_marked(&one.name, &one.nodes));
@@ -125,7 +130,7 @@ impl<'w> Application<'w> {
     fn new(
         sheet: &Sheet,
         name: String,
-        work: Work<'w>,
+        work: ApplicationRole<'w>,
         nodes: Vec<NodeId>,
         acls: &[Acl],
         needed: &[Acl],
@@ -143,7 +148,7 @@ impl<'w> Application<'w> {
             _ => None,
         };
         let mut denied = refusals.denied().filter(|(client, _)| nodes.contains(client));
-        let is_denied = denied.any(|(_, right)| !PermissionStatus::for_denied(right, world).is_held);
+        let is_denied = denied.any(|(_, permission)| !PermissionStatus::for_denied(permission, world).is_held);
         let (closed, note) = match shut_out.map(proof) {
             Some(Some(Proof::ExpiredCertificate)) => (Some(Gate::Tls), "expired"),
             Some(Some(Proof::NoPassword)) => (Some(Gate::Password), "no SASL"),
@@ -158,7 +163,7 @@ impl<'w> Application<'w> {
                 .is_some_and(|group| group.state() == GroupStateName::Stable && group.session_of(*node).is_some())
         };
         let works = match &work {
-            Work::Writes(topic) => topic.writes().acknowledged > 0 && topic.rate() > 0,
+            ApplicationRole::Writes(topic) => topic.writes().acknowledged > 0 && topic.rate() > 0,
             _ => nodes.iter().any(is_member),
         };
         let exception = |node: &NodeId| refusals.exception(*node, closed.is_some(), sheet.now);

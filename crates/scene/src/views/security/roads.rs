@@ -11,10 +11,11 @@ pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], layout: &Sec
     let (mut idle, mut live, mut stopped) = (PathData::default(), PathData::default(), PathData::default());
     let (mut arrows, mut barred) = (PathData::default(), PathData::default());
     for (application, row) in applications.iter().zip(&layout.rows) {
-        for ((_, right), road) in application.permissions.iter().zip(&row.roads) {
+        for ((_, permission), road) in application.permissions.iter().zip(&row.roads) {
             let courses = road.courses();
-            let passes = application.is_at_work && right.is_held && right.acl.operation != AclOperation::Describe;
-            let is_barred = application.closed == Some(Gate::Acl) && !right.is_held;
+            let passes =
+                application.is_at_work && permission.is_held && permission.acl.operation != AclOperation::Describe;
+            let is_barred = application.closed == Some(Gate::Acl) && !permission.is_held;
             let path = match (passes, is_barred) {
                 (true, _) => &mut live,
                 (_, true) => &mut barred,
@@ -22,13 +23,13 @@ pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], layout: &Sec
             };
             courses.iter().for_each(|course| course.add_to(path));
             match application.closed {
-                Some(Gate::Acl) if right.is_held => {}
+                Some(Gate::Acl) if permission.is_held => {}
                 Some(Gate::Acl) => courses[..3].iter().for_each(|course| course.add_to(&mut stopped)),
                 Some(gate) => Course::Arc(road.start, layout.stop(gate, road), 0.0).add_to(&mut stopped),
                 None => {}
             }
-            if passes && right.acl.resource_type == ResourceType::Topic {
-                let (tip, back) = match right.acl.operation {
+            if passes && permission.acl.resource_type == ResourceType::Topic {
+                let (tip, back) = match permission.acl.operation {
                     AclOperation::Read => (road.start, 1.0),
                     _ => (road.end, -1.0),
                 };

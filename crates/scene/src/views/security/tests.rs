@@ -80,9 +80,9 @@ fn each_mistake_has_its_gate_and_its_exception_until_it_is_fixed() {
         ("invoices", "ACL", "ClusterAuthorizationException"),
     ] {
         let [before, after] =
-            [&refused, &fixed].map(|one| &one.thing(&format!("part-producers of {topic}")).description);
+            [&refused, &fixed].map(|one| &one.hotspot(&format!("part-producers of {topic}")).description);
         assert!(before.contains(&format!("The gate {gate} refuses")), "{before}");
-        let thrown = &refused.thing(&format!("exception-producers of {topic}")).description;
+        let thrown = &refused.hotspot(&format!("exception-producers of {topic}")).description;
         assert!(thrown.starts_with(exception), "{thrown}");
         assert!(!after.contains("refuses"), "{after}");
         assert!(stored(&refused, topic) == 0 && stored(&fixed, topic) > 0, "{topic}");
@@ -100,13 +100,13 @@ fn the_menu_of_each_right_takes_it_and_gives_it_back() {
         for (state, label, until_s) in [("has", "Take it away", 10), ("lacks", "Give it", 14)] {
             let description = format!("The user {user} {state} {right}");
             assert_eq!(refusal(&playback), (state == "lacks").then(|| description.clone()));
-            let things = drawing(&playback, ViewId::Security, WIDE).things;
-            let thing = things
+            let hotspots = drawing(&playback, ViewId::Security, WIDE).hotspots;
+            let hotspot = hotspots
                 .iter()
-                .find(|thing| thing.description.starts_with(&description))
+                .find(|hotspot| hotspot.description.starts_with(&description))
                 .expect(&description);
             let world = playback.runs().or_left(Side::Left).focus();
-            let mut entries = menu_of(thing.click.target.unwrap(), &world.view(), world)
+            let mut entries = menu_of(hotspot.click.target.unwrap(), &world.view(), world)
                 .unwrap()
                 .entries;
             assert_eq!((entries.len(), &*entries[0].label), (1, label));
@@ -125,7 +125,7 @@ fn why_names_the_right_that_helps_and_not_the_one_that_the_broker_has_asked_for(
     let playback = open(&format!("{SECURED};credentials=read-only"), 4 * SECOND);
     let kinds: [fn(&Fact) -> bool; 2] = [is_exception, |fact| matches!(fact, Fact::Denied { .. })];
     for kind in kinds {
-        let (sentence, command) = why_last(&playback, kind).right.unwrap().cure();
+        let (sentence, command) = why_last(&playback, kind).permission.unwrap().cure();
         assert!(
             sentence.starts_with("The user shop lacks Write on the topic orders"),
             "{sentence}"
@@ -145,7 +145,7 @@ fn why_leads_from_a_failed_record_to_the_removal_of_its_right() {
     );
     let explanation = why_last(&playback, |fact| matches!(fact, Fact::RecordsFailed { .. }));
     assert_eq!(
-        explanation.right.unwrap().sentence(),
+        explanation.permission.unwrap().sentence(),
         "the user shop lacks Write on the topic orders"
     );
     let is_removal =
@@ -159,7 +159,7 @@ fn why_says_that_a_deny_is_the_reason() {
         &format!("{SECURED};@5.000=add-acl:billing:operation=All,topic=ord,prefixed,deny"),
         8 * SECOND,
     );
-    let (sentence, command) = why_last(&playback, is_exception).right.unwrap().cure();
+    let (sentence, command) = why_last(&playback, is_exception).permission.unwrap().cure();
     assert!(sentence.starts_with("A Deny forbids the user billing"), "{sentence}");
     assert!(
         command.contains("--remove --force --deny-principal User:billing --operation All --topic ord "),

@@ -29,17 +29,17 @@ pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], layout: &Sec
                 }
                 continue;
             }
-            for ((index, right), road) in application.permissions.iter().zip(&row.roads) {
-                doors.push((road.door.y, right.is_held, refuses && !right.is_held));
-                shapes.extend(ticket(right, refuses, road, layout.font));
-                let rect = road.ticket.union(&around(road.door, wall.w + 4.0, road.ticket.h));
+            for ((index, permission), road) in application.permissions.iter().zip(&row.roads) {
+                doors.push((road.door.y, permission.is_held, refuses && !permission.is_held));
+                shapes.extend(permission_badge(permission, refuses, road, layout.font));
+                let rect = road.badge.union(&around(road.door, wall.w + 4.0, road.badge.h));
                 let (id, description) = (
                     format!("right-{index}-{}", application.name),
-                    capitalised(&right.sentence()) + ".",
+                    capitalised(&permission.sentence()) + ".",
                 );
                 sheet.say(description.clone());
                 sheet.keep_clear(rect);
-                sheet.thing(id, rect, description, Click::on(Target::Right(*index)));
+                sheet.hotspot(id, rect, description, Click::on(Target::Permission(*index)));
             }
         }
         sort_by_key(&mut doors, |door| door.0 as usize);
@@ -84,23 +84,23 @@ fn door(rect: Rect, shut: f64, is_open: bool, refuses: bool) -> Vec<Shape> {
 
 /// Draws the badge of a permission: a tick if it is granted, a cross if it is missing, and a no-entry symbol for a Deny
 /// ACL.
-fn ticket(right: &PermissionStatus, is_refused: bool, road: &Road, font: f64) -> Vec<Shape> {
-    let (rect, radius) = (road.ticket, font * 0.55);
+fn permission_badge(permission: &PermissionStatus, is_refused: bool, road: &Road, font: f64) -> Vec<Shape> {
+    let (rect, radius) = (road.badge, font * 0.55);
     let centre = Point::new(rect.x + font * 0.9, road.door.y);
-    let ink = match (right.is_held, is_refused) {
+    let ink = match (permission.is_held, is_refused) {
         (true, _) => Ink::Ok,
         (_, true) => Ink::Bad,
         _ => Ink::Soft,
     };
-    let frame = Ink::Panel.fill().edged(ink, 1.5).dashed_if(!right.is_held);
+    let frame = Ink::Panel.fill().edged(ink, 1.5).dashed_if(!permission.is_held);
     let mut shapes = vec![frame.rect(rect, 6.0)];
-    match (right.is_held, &right.deny) {
+    match (permission.is_held, &permission.deny) {
         (true, _) => shapes.extend(tick_symbol(centre, radius)),
         (_, Some(_)) => shapes.extend(no_entry_symbol(centre, radius)),
         _ => shapes.extend(cross_symbol(centre, radius, ink)),
     }
-    let label = text_at(rect.x + font * 1.7, road.door.y, font, right.acl.operation.name()).strong();
-    let letters = if right.is_held { Ink::Text } else { ink };
+    let label = text_at(rect.x + font * 1.7, road.door.y, font, permission.acl.operation.name()).strong();
+    let letters = if permission.is_held { Ink::Text } else { ink };
     shapes.push(letters.text(label.fit(rect.w - font * 1.7)));
     shapes
 }

@@ -90,14 +90,14 @@ impl<'w> Graph<'w> {
 /// belongs to the service.
 fn part_of<'b>(node: &Node, board: &'b Board) -> Option<&'b PartId> {
     let (topic, group) = (node.focus.topic, node.focus.group);
-    let of_group = || (board.at_home(PartKind::Consumers, group)).or(board.at_home(PartKind::StreamStep, group));
+    let of_group = || (board.part_at(PartKind::Consumers, group)).or(board.part_at(PartKind::StreamStep, group));
     match node.part {
         _ if node.region == Region::West => None,
-        Part::Producers => board.at_home(PartKind::Producers, topic),
-        Part::Topic | Part::Internal => board.at_home(PartKind::Topic, topic),
+        Part::Producers => board.part_at(PartKind::Producers, topic),
+        Part::Topic | Part::Internal => board.part_at(PartKind::Topic, topic),
         Part::Group | Part::Retries | Part::DeadLetters => of_group(),
-        Part::Sink => board.at_home(PartKind::Database, group).or_else(of_group),
-        Part::System(System::Service | System::Database | System::Connect) => board.at_home(PartKind::Service, topic),
+        Part::Sink => board.part_at(PartKind::Database, group).or_else(of_group),
+        Part::System(System::Service | System::Database | System::Connect) => board.part_at(PartKind::Service, topic),
         Part::System(_) | Part::ShareGroup(..) | Part::ConsumersOf(_) | Part::Loose(_) => None,
     }
 }
@@ -129,7 +129,7 @@ pub(super) fn draw_loose(card: &mut Card, id: &PartId) {
             .extend(symbols::machines(symbol.centre(), symbol.w, 2, Ink::Soft)),
         _ => card
             .shapes
-            .extend(symbols::Consumer::new(symbols::Mood::Spare).shapes(symbol.centre(), 0.3 * side)),
+            .extend(symbols::ConsumerSymbol::new(symbols::ConsumerStatus::Spare).shapes(symbol.centre(), 0.3 * side)),
     }
     let heading = Heading {
         facts: vec![id.kind_label().to_owned()],

@@ -15,7 +15,7 @@ use std::rc::Rc;
 
 /// The partition, retry topic or consumer that a row of a card shows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum RowOf {
+pub(super) enum RowKind {
     Partition(u16),
     /// A retry topic, numbered from 1.
     Tier(u8),
@@ -26,11 +26,11 @@ pub(super) enum RowOf {
 
 /// A row of a card, where edges end and named records wait.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Row {
-    pub(super) of: RowOf,
+pub(super) struct CardRow {
+    pub(super) of: RowKind,
     pub(super) rect: Rect,
     /// The bounds of the tile of the row's first record.
-    pub(super) seat: Rect,
+    pub(super) tile_bounds: Rect,
     /// For a lane: the scale of its drawn backlog, and the offset of the first waiting record.
     pub(super) pile: Option<(Pile, Offset)>,
     /// The x range in which the dots of records in flight move.
@@ -41,18 +41,18 @@ pub(super) struct Row {
 #[derive(Debug, Clone, Default)]
 pub(super) struct Ports {
     pub(super) rect: Rect,
-    pub(super) rows: Vec<Row>,
+    pub(super) rows: Vec<CardRow>,
     /// Whether the part is down, so that no records flow through it.
     pub(super) is_down: bool,
     /// The bounds of the tile of a named record that is in no row.
-    pub(super) seat: Rect,
+    pub(super) tile_bounds: Rect,
 }
 
 impl Ports {
-    /// Returns the row for `of`, or else the shared row `RowOf::Rest` if the card has one.
-    pub(super) fn row(&self, of: RowOf) -> Option<&Row> {
+    /// Returns the row for `of`, or else the shared row `RowKind::Rest` if the card has one.
+    pub(super) fn row(&self, of: RowKind) -> Option<&CardRow> {
         let find = |of| self.rows.iter().find(|row| row.of == of);
-        find(of).or_else(|| find(RowOf::Rest))
+        find(of).or_else(|| find(RowKind::Rest))
     }
 }
 
@@ -131,7 +131,7 @@ impl<'c, 'w> Card<'c, 'w> {
                 rect,
                 rows: Vec::new(),
                 is_down: false,
-                seat: Rect::new(
+                tile_bounds: Rect::new(
                     rect.right() - 0.5 * side,
                     rect.centre().y - side / 2.0,
                     0.84 * side,
@@ -153,7 +153,7 @@ impl<'c, 'w> Card<'c, 'w> {
 
     /// Whether counts of lost or duplicate records may be shown. They are hidden during a question, because one could
     /// be its answer.
-    pub(super) fn may_tell(&self) -> bool {
+    pub(super) fn may_reveal_outcome(&self) -> bool {
         !self.sheet.playback.is_asking()
     }
 

@@ -1,6 +1,6 @@
 //! The edges of the map. An edge has a *strand* for each pair of rows that records pass between.
 
-use super::card::{Ports, RowOf};
+use super::card::{Ports, RowKind};
 use super::graph::{Graph, Node, Part};
 use super::layout::MapLayout;
 use super::topics::{positions, restored_share};
@@ -20,14 +20,14 @@ const STUCK_US: Micros = 700_000;
 pub(super) struct Strand<'w> {
     /// The index of the strand's edge in the graph.
     pub(super) edge: usize,
-    pub(super) rows: [Option<RowOf>; 2],
+    pub(super) rows: [Option<RowKind>; 2],
     pub(super) courses: Vec<Course>,
     passages: Vec<&'w RecordFlow>,
     per_s: f64,
 }
 
 /// A row of one card, a row of the next card, and the traffic between them, if any.
-type Stretch<'w> = ([Option<RowOf>; 2], Option<&'w RecordFlow>);
+type Stretch<'w> = ([Option<RowKind>; 2], Option<&'w RecordFlow>);
 
 /// Draws all edges with their dots, and returns their strands.
 pub(super) fn draw<'w>(
@@ -122,7 +122,7 @@ fn strands<'w>(sheet: &Sheet<'w>, graph: &Graph<'w>, edge: usize, ports: &[Ports
     let is_shared = graph.readers_of(from).len() > 1;
     let mut strands: Vec<Strand> = Vec::new();
     for ([left, right], passage) in stretches {
-        let drawn = |row: Option<RowOf>, card: usize| Some(ports[card].row(row?)?.of);
+        let drawn = |row: Option<RowKind>, card: usize| Some(ports[card].row(row?)?.of);
         // With several readers, a strand for each lane would clutter the map.
         let rows = [drawn(left.filter(|_| !is_shared), from), drawn(right, to)];
         let index = strands
@@ -141,7 +141,8 @@ fn strands<'w>(sheet: &Sheet<'w>, graph: &Graph<'w>, edge: usize, ports: &[Ports
         strands[index].passages.extend(passage);
         strands[index].per_s += passage.map_or(0.0, |passage| passage.per_s(sheet.now));
     }
-    let y_of = |row: Option<RowOf>, card: usize| row.and_then(|row| ports[card].row(row)).map_or(0.0, |row| row.rect.y);
+    let y_of =
+        |row: Option<RowKind>, card: usize| row.and_then(|row| ports[card].row(row)).map_or(0.0, |row| row.rect.y);
     let height = |strand: &Strand| y_of(strand.rows[0], from) + y_of(strand.rows[1], to);
     sort_by(&mut strands, |a, b| height(a).total_cmp(&height(b)));
     strands
@@ -165,11 +166,11 @@ pub(super) fn side_topic(group: Focus, role: ConsumerRole) -> Option<TopicId> {
 }
 
 fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now: Micros) -> Vec<Stretch<'w>> {
-    let all = |party, topic: Option<TopicId>, rows: &dyn Fn(u16) -> [Option<RowOf>; 2]| -> Vec<Stretch> {
+    let all = |party, topic: Option<TopicId>, rows: &dyn Fn(u16) -> [Option<RowKind>; 2]| -> Vec<Stretch> {
         let passages = topic.into_iter().flat_map(|topic| traffic.flows(party, topic));
         passages.map(|(index, passage)| (rows(index), Some(passage))).collect()
     };
-    let into_row = |party, topic, row: Option<RowOf>| all(party, topic, &|_| [None, row]);
+    let into_row = |party, topic, row: Option<RowKind>| all(party, topic, &|_| [None, row]);
     match (&from.part, &to.part) {
         (Part::Loose(_), _) | (_, Part::Loose(_) | Part::Producers) => Vec::new(),
         (_, Part::Topic) => {
@@ -186,15 +187,15 @@ fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now
             written
                 .map(|(index, passage)| {
                     (
-                        [None, Some(RowOf::Partition(index))],
+                        [None, Some(RowKind::Partition(index))],
                         Some(passage).filter(|_| !is_stuck(index)),
                     )
                 })
                 .collect()
         }
         (_, Part::Internal) => {
-            let written = |topic: Focus| into_row(writer(from), topic.topic_id(), Some(RowOf::Rest));
-            to.folded().flat_map(written).collect()
+            let written = |topic: Focus| into_row(writer(from), topic.topic_id(), Some(RowKind::Rest));
+            to.internal_topics().flat_map(written).collect()
         }
         (_, Part::Group) => {
             let topic = from.focus.topic_id();
@@ -203,8 +204,8 @@ fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now
                 .filter(|(id, ..)| Some(id.topic) == topic);
             let rows = |index, owner| {
                 [
-                    Some(RowOf::Partition(index)),
-                    Some(RowOf::Consumer(NodeId::Consumer(owner))),
+                    Some(RowKind::Partition(index)),
+                    Some(RowKind::Consumer(NodeId::Consumer(owner))),
                 ]
             };
             own.map(|(id, _, owner)| (rows(id.index, owner), traffic.flow(Party::Group(to.focus.group), id)))
@@ -214,20 +215,20 @@ fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now
         (_, Part::Retries) => into_row(
             writer(from),
             side_topic(to.focus, ConsumerRole::Retry(1)),
-            Some(RowOf::Tier(1)),
+            Some(RowKind::Tier(1)),
         ),
         (_, Part::DeadLetters) => into_row(
             writer(from),
             side_topic(to.focus, ConsumerRole::DeadLetter),
-            Some(RowOf::Rest),
+            Some(RowKind::Rest),
         ),
         (_, Part::Sink) => into_row(Party::Group(to.focus.group), to.focus.topic_id(), None),
         (_, Part::System(System::Mirror)) => into_row(Party::System(System::Mirror), to.focus.topic_id(), None),
         (Part::Producers, Part::System(system)) => {
             // The other message brokers get the same records as Kafka. Before a migration to Kafka, only they get them.
-            let mut sent = into_row(Party::Producers, from.focus.topic_id(), Some(RowOf::Rest));
+            let mut sent = into_row(Party::Producers, from.focus.topic_id(), Some(RowKind::Rest));
             if to.focus.migration().is_some() {
-                sent = vec![([None, Some(RowOf::Rest)], traffic.of_system(*system))];
+                sent = vec![([None, Some(RowKind::Rest)], traffic.of_system(*system))];
             }
             sent
         }
@@ -237,8 +238,14 @@ fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now
 
 /// Returns the segments of a strand's line. `shift` moves an end that is in no row, so that the strands run side by
 /// side there.
-fn courses(rows: [Option<RowOf>; 2], [from, to]: [&Ports; 2], shift: f64, pass: Option<f64>, gap: f64) -> Vec<Course> {
-    let y_of = |row: Option<RowOf>, ports: &Ports| match row.and_then(|row| ports.row(row)) {
+fn courses(
+    rows: [Option<RowKind>; 2],
+    [from, to]: [&Ports; 2],
+    shift: f64,
+    pass: Option<f64>,
+    gap: f64,
+) -> Vec<Course> {
+    let y_of = |row: Option<RowKind>, ports: &Ports| match row.and_then(|row| ports.row(row)) {
         Some(row) => row.rect.centre().y,
         None => ports.rect.centre().y + shift.clamp(-0.4 * ports.rect.h, 0.4 * ports.rect.h),
     };
@@ -252,16 +259,16 @@ fn courses(rows: [Option<RowOf>; 2], [from, to]: [&Ports; 2], shift: f64, pass: 
         let [start, end] = [(lower[0], upper), (lower[1], !upper)];
         let [start, end] = [start, end]
             .map(|(rect, is_above)| Point::new(rect.centre().x, if is_above { rect.bottom() } else { rect.y }));
-        return vec![Course::Upright(start, end)];
+        return vec![Course::Vertical(start, end)];
     }
     let Some(y) = pass else {
-        return vec![Course::Level(start, end)];
+        return vec![Course::Horizontal(start, end)];
     };
     let (left, right) = (Point::new(start.x + gap, y + shift), Point::new(end.x - gap, y + shift));
     vec![
-        Course::Level(start, left),
-        Course::Level(left, right),
-        Course::Level(right, end),
+        Course::Horizontal(start, left),
+        Course::Horizontal(left, right),
+        Course::Horizontal(right, end),
     ]
 }
 

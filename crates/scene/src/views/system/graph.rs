@@ -46,7 +46,7 @@ pub(super) struct Node<'w> {
 
 impl<'w> Node<'w> {
     /// The topics that a [`Part::Internal`] stands for.
-    pub(super) fn folded(&self) -> impl Iterator<Item = Focus<'w>> {
+    pub(super) fn internal_topics(&self) -> impl Iterator<Item = Focus<'w>> {
         let (all, framework) = (self.focus.world().topics(), self.focus.framework());
         all.filter(move |topic| topic.framework() == framework)
     }

@@ -1,6 +1,6 @@
 //! The cards of consumers: a group, a share group, and the consumers of a message broker other than Kafka.
 
-use super::card::{Card, Heading, Row, RowOf};
+use super::card::{Card, CardRow, Heading, RowKind};
 use super::graph::real_outputs;
 use super::layout::STORE;
 use super::topics::{click, half_pile, longest_log, positions};
@@ -135,7 +135,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
         mark: symptoms
             .of_group()
             .map(SymptomMark::from)
-            .or_else(|| standstill(group).filter(|_| card.may_tell())),
+            .or_else(|| standstill(group).filter(|_| card.may_reveal_outcome())),
         is_down,
         facts,
         ..Heading::new(name, note, click(card))
@@ -288,10 +288,10 @@ fn draw_members(card: &mut Card, mut members: Vec<Member>, bounds: Rect) {
         if let Some(NodeId::Consumer(number)) = member.look.node.filter(|_| card.node.region == Region::East) {
             card.sheet.target(Target::Consumer(number), rect);
         }
-        card.ports.rows.push(Row {
-            of: member.look.node.map_or(RowOf::Rest, RowOf::Consumer),
+        card.ports.rows.push(CardRow {
+            of: member.look.node.map_or(RowKind::Rest, RowKind::Consumer),
             rect,
-            seat: Rect {
+            tile_bounds: Rect {
                 w: (0.8 * strip.h).round(),
                 ..strip
             },
@@ -318,10 +318,10 @@ fn draw_as_discs(card: &mut Card, members: &[Member], bounds: Rect) {
         }
     }
     let side = bounds.h.min(20.0);
-    card.ports.rows.push(Row {
-        of: RowOf::Rest,
+    card.ports.rows.push(CardRow {
+        of: RowKind::Rest,
         rect: bounds,
-        seat: Rect::new(bounds.right() - side, bounds.centre().y - side / 2.0, 0.8 * side, side),
+        tile_bounds: Rect::new(bounds.right() - side, bounds.centre().y - side / 2.0, 0.8 * side, side),
         pile: None,
         free: (0.0, 0.0),
     });

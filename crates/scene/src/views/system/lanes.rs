@@ -1,7 +1,7 @@
 //! Draws a lane of a card, with the backlog of records that wait in it. The scale and the bar are those of the *Flow*
 //! view.
 
-use super::card::{Card, Row, RowOf};
+use super::card::{Card, CardRow, RowKind};
 use crate::symptom_marks::severity_ink;
 use partitura_draw::symbols::{Pile, striped};
 use partitura_draw::{Colour, Ink, Point, Rect, around, symbols};
@@ -12,8 +12,8 @@ use partitura_run::projections::traffic::RecordId;
 use partitura_run::symptom::Severity;
 
 /// The data for one lane of a card, such as a partition or a retry topic.
-pub(super) struct Lane<'w> {
-    pub(super) of: RowOf,
+pub(super) struct CardLane<'w> {
+    pub(super) of: RowKind,
     pub(super) label: String,
     /// The number of records in the lane's backlog.
     pub(super) waiting: u64,
@@ -21,28 +21,28 @@ pub(super) struct Lane<'w> {
     pub(super) again: u64,
     /// The number of records in the log, including those already read. They are drawn behind the backlog.
     pub(super) kept: u64,
-    pub(super) records: Records<'w>,
+    pub(super) records: LaneRecords<'w>,
     pub(super) symptom: Option<Severity>,
 }
 
 /// The source of the records that are drawn in a lane's backlog.
-pub(super) enum Records<'w> {
+pub(super) enum LaneRecords<'w> {
     /// The records of a log, from the first offset up to but excluding the second.
     Log(&'w Log, Offset, Offset),
     /// An explicit list of the first records.
     Listed(Vec<RecordId>),
 }
 
-impl Lane<'_> {
+impl CardLane<'_> {
     /// Creates a lane with a backlog of `waiting` records, the first of which are `records`.
-    pub(super) fn listing(of: RowOf, label: String, waiting: u64, records: impl Iterator<Item = RecordId>) -> Self {
+    pub(super) fn listing(of: RowKind, label: String, waiting: u64, records: impl Iterator<Item = RecordId>) -> Self {
         Self {
             of,
             label,
             waiting,
             again: 0,
             kept: 0,
-            records: Records::Listed(records.take(MAX_TILES).collect()),
+            records: LaneRecords::Listed(records.take(MAX_TILES).collect()),
             symptom: None,
         }
     }
@@ -63,13 +63,13 @@ pub(super) fn records_between(log: &Log, from: Offset, to: Offset) -> impl Itera
 
 impl Card<'_, '_> {
     /// Fills the card's body with lanes. A backlog of `half` records is about half as long as its lane.
-    pub(super) fn lanes(&mut self, lanes: &[Lane], half: f64) {
+    pub(super) fn lanes(&mut self, lanes: &[CardLane], half: f64) {
         for (lane, rect) in lanes.iter().zip(Self::rows_in(self.body, lanes.len())) {
             self.lane(lane, rect, half);
         }
     }
 
-    fn lane(&mut self, lane: &Lane, rect: Rect, half: f64) {
+    fn lane(&mut self, lane: &CardLane, rect: Rect, half: f64) {
         let (y, tile, front) = (rect.centre().y, Self::tile_size(rect), rect.right() - 4.0);
         self.shapes.extend(symbols::lane(rect, lane.symptom.map(severity_ink)));
         let label = self.small(Point::new(rect.x + 6.0, y), &lane.label).strong();
@@ -90,14 +90,14 @@ impl Card<'_, '_> {
             ));
         }
         let (first, stripes): (Vec<RecordId>, _) = match &lane.records {
-            Records::Log(log, from, to) => {
+            LaneRecords::Log(log, from, to) => {
                 let first = records_between(log, *from, *to).take(scale.tiles as usize);
                 (
                     first.collect(),
                     self.stripes(log, *from, *to, lane.waiting, scale.tiles),
                 )
             }
-            Records::Listed(records) => (records.clone(), vec![(0, Colour::NONE, false)]),
+            LaneRecords::Listed(records) => (records.clone(), vec![(0, Colour::NONE, false)]),
         };
         for (in_front, record) in (0..scale.tiles.min(lane.waiting)).zip(first) {
             self.tile(
@@ -119,13 +119,13 @@ impl Card<'_, '_> {
         let free = (left, if has_count { count.bounds().x - 6.0 } else { end });
         self.shapes
             .extend(has_count.then(|| lane.symptom.map_or(Ink::Soft, severity_ink).text(count)));
-        self.ports.rows.push(Row {
+        self.ports.rows.push(CardRow {
             of: lane.of,
             rect,
-            seat: around(Point::new(front - scale.centre(0), y), tile.0, tile.1),
+            tile_bounds: around(Point::new(front - scale.centre(0), y), tile.0, tile.1),
             pile: Some((
                 scale,
-                if let Records::Log(_, from, _) = lane.records {
+                if let LaneRecords::Log(_, from, _) = lane.records {
                     from
                 } else {
                     Offset::MAX

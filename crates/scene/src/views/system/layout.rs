@@ -64,7 +64,7 @@ impl Footprint {
 
 /// The input of a layout, which is also its cache key.
 #[derive(Debug, Clone, PartialEq)]
-struct Request {
+struct LayoutInput {
     nodes: Vec<Footprint>,
     edges: Vec<(usize, usize)>,
     available: (f64, f64),
@@ -95,8 +95,8 @@ impl MapLayout {
     /// changes and the map is drawn ten times a second.
     pub(super) fn of(graph: &Graph, available: (f64, f64)) -> Rc<Self> {
         const KEPT: usize = 8;
-        thread_local!(static LAST: RefCell<Vec<(Request, Rc<MapLayout>)>> = const { RefCell::new(Vec::new()) });
-        let request = Request {
+        thread_local!(static LAST: RefCell<Vec<(LayoutInput, Rc<MapLayout>)>> = const { RefCell::new(Vec::new()) });
+        let request = LayoutInput {
             nodes: graph.nodes.iter().map(Footprint::new).collect(),
             edges: [&graph.edges[..], &graph.neighbours].concat(),
             available,
@@ -113,14 +113,14 @@ impl MapLayout {
     }
 }
 
-impl Request {
+impl LayoutInput {
     /// Returns the layout with the most rows that fits. Many small bands may be split into two blocks, side by side.
     fn lay_out(&self) -> MapLayout {
         let tries = [(12, 1), (8, 1), (6, 1), (4, 1), (4, 2), (3, 1), (3, 2), (1, 1), (1, 2)];
         let fitting = tries.into_iter().find_map(|(max_rows, blocks)| {
             let layout = self.stacked(max_rows, blocks);
-            let is_roomy = blocks == 1 || layout.gap >= 1.3 * UNIT.0 * GAP;
-            (is_roomy && layout.size.1 <= self.available.1).then_some(layout)
+            let is_wide_enough = blocks == 1 || layout.gap >= 1.3 * UNIT.0 * GAP;
+            (is_wide_enough && layout.size.1 <= self.available.1).then_some(layout)
         });
         fitting.unwrap_or_else(|| self.stacked(1, 1))
     }

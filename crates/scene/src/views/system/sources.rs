@@ -74,7 +74,9 @@ pub(super) fn draw(card: &mut Card) {
         rate => rate_text(rate.into()),
     };
     let mut facts = vec![format!("{} acknowledged", grouped(card.total(writes.acknowledged)))];
-    facts.extend((writes.too_large > 0 && card.may_tell()).then(|| format!("{} too large", grouped(writes.too_large))));
+    facts.extend(
+        (writes.too_large > 0 && card.may_reveal_outcome()).then(|| format!("{} too large", grouped(writes.too_large))),
+    );
     if card.node.region == Region::East && topic.topic == card.sheet.world.topic {
         card.sheet.target(Target::Producers, card.ports.rect);
     }
@@ -107,7 +109,7 @@ fn record_and_gate(card: &mut Card, bounds: Rect) {
     let mut wall = PathData::lines(&[(x, bounds.y), (x, y - opening / 2.0 - 3.0)]);
     wall.add_lines(&[(x, y + opening / 2.0 + 3.0), (x, bounds.bottom())]);
     card.shapes.push(Ink::Text.stroke(5.0).path(wall));
-    let is_refused = card.focus.writes().too_large > 0 && card.may_tell();
+    let is_refused = card.focus.writes().too_large > 0 && card.may_reveal_outcome();
     let record = around(Point::new(x - 6.0 - side / 2.0, y), side, side);
     card.shapes.push(Ink::Edge.fill().record(record));
     let free = record.x - bounds.x;

@@ -11,17 +11,17 @@ const COLUMNS: usize = 6;
 
 /// Returns the expected count of each unsalted key. For a merge, this is the sum over the counting applications that it
 /// reads from.
-fn right_counts(card: &Card) -> ShortMap<KeyId, u32> {
+fn expected_counts(card: &Card) -> ShortMap<KeyId, u32> {
     let (group, setup) = (card.focus, card.focus.setup());
     let counters = match group.group().application.stream.operation {
         StreamOperation::Merge => setup.writers_of(group.topic).collect(),
         _ => vec![group.group],
     };
-    let mut right = ShortMap::new();
+    let mut expected = ShortMap::new();
     for (subject, count) in counters.into_iter().flat_map(|of| card.traffic.expected_counts(of)) {
-        *right.or_default(subject) += count;
+        *expected.or_default(subject) += count;
     }
-    right
+    expected
 }
 
 /// Draws a bar for each key into `bounds`. A dashed outline marks the expected count, so missing records leave a gap
@@ -41,22 +41,22 @@ pub(super) fn draw(card: &mut Card, bounds: Rect) -> Vec<String> {
         let own = counts.filter(|((_, key), _)| *key == subject || group.dictionary().plain(*key) == subject);
         own.map(|(_, count)| u64::from(*count)).sum()
     };
-    let right = right_counts(card).into_iter().take(COLUMNS);
-    let columns: Vec<(KeyId, u64, u64)> = right
-        .map(|(subject, right)| (subject, count_of(subject), right.into()))
+    let expected = expected_counts(card).into_iter().take(COLUMNS);
+    let columns: Vec<(KeyId, u64, u64)> = expected
+        .map(|(subject, expected)| (subject, count_of(subject), expected.into()))
         .collect();
     let has_names = bounds.h >= 56.0 && bounds.w >= 120.0;
     let floor = bounds.bottom() - if has_names { 16.0 } else { 0.0 };
     let highest = columns
         .iter()
-        .map(|(_, count, right)| *count.max(right))
+        .map(|(_, count, expected)| *count.max(expected))
         .max()
         .unwrap_or(0) as f64;
     // The counts grow without limit, so the scale keeps the bars below the top.
     let per_record = (floor - bounds.y - 12.0).max(0.0) / (highest + 6.0);
     let pitch = bounds.w / columns.len().max(1) as f64;
     let mut descriptions = Vec::new();
-    for (index, (subject, count, right)) in columns.into_iter().enumerate() {
+    for (index, (subject, count, expected)) in columns.into_iter().enumerate() {
         let (x, width) = (bounds.x + (index as f64 + 0.16) * pitch, 0.68 * pitch);
         let span = |from: u64, to: u64| {
             Rect::new(
@@ -67,13 +67,13 @@ pub(super) fn draw(card: &mut Card, bounds: Rect) -> Vec<String> {
             )
         };
         let ink = Ink::without_letters(card.sheet.shown.palette.colour(subject));
-        let too_many = count.saturating_sub(right) * u64::from(card.may_tell());
-        card.shapes.push(ink.fill().rect(span(0, count.min(right)), 3.0));
-        if count < right {
+        let too_many = count.saturating_sub(expected) * u64::from(card.may_reveal_outcome());
+        card.shapes.push(ink.fill().rect(span(0, count.min(expected)), 3.0));
+        if count < expected {
             card.shapes
-                .push(Ink::Soft.stroke(1.2).dashed().rect(span(0, right), 3.0));
+                .push(Ink::Soft.stroke(1.2).dashed().rect(span(0, expected), 3.0));
         } else if too_many > 0 {
-            let extra = span(right, count);
+            let extra = span(expected, count);
             let line = PathData::lines(&[(x - 3.0, extra.bottom()), (x + width + 3.0, extra.bottom())]);
             card.shapes
                 .extend([Ink::Bad.fill().rect(extra, 3.0), Ink::Text.stroke(1.5).path(line)]);

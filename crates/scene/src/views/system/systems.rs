@@ -1,9 +1,9 @@
 //! The cards of the systems around Kafka, and the frames of two regions.
 
-use super::card::{Card, Heading, RowOf};
+use super::card::{Card, Heading, RowKind};
 use super::glyphs;
 use super::graph::{Graph, is_up};
-use super::lanes::Lane;
+use super::lanes::CardLane;
 use super::layout::MapLayout;
 use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
@@ -47,11 +47,11 @@ pub(super) fn draw_system(card: &mut Card, system: System) {
     let mut heading = Heading::new(title, note(card, system), Click::on(Target::System(part, Some(inside))));
     heading.is_down = system.is_process() && !status.runs();
     heading.facts.extend(heading.is_down.then(|| status.simple_label()));
-    heading.mark = mark(card, system).filter(|_| card.may_tell());
+    heading.mark = mark(card, system).filter(|_| card.may_reveal_outcome());
     if let Some(other) = world.other_broker(system) {
         let queued = other.queued().map(|item| (item.subject, item.sequence));
         card.lanes(
-            &[Lane::listing(RowOf::Rest, String::new(), other.waiting(), queued)],
+            &[CardLane::listing(RowKind::Rest, String::new(), other.waiting(), queued)],
             40.0,
         );
         heading.is_down = other.outage().is_some();
@@ -127,7 +127,8 @@ pub(super) fn draw_sink(card: &mut Card) {
     heading.is_down = group.is_sink_down();
     heading.facts.extend(heading.is_down.then(|| "down".to_owned()));
     heading.facts.extend(
-        (effects.repeated > 0 && card.may_tell()).then(|| format!("{} stored twice", grouped(effects.repeated))),
+        (effects.repeated > 0 && card.may_reveal_outcome())
+            .then(|| format!("{} stored twice", grouped(effects.repeated))),
     );
     // A duplicate count only overwrites its row, so it does no harm.
     let has_counts = group
@@ -161,7 +162,7 @@ fn draw_database(card: &mut Card, heading: Heading, mut rows: impl Iterator<Item
     {
         let line = Rect { h: 16.0, ..line };
         if index == 0 {
-            card.ports.seat = Rect { w: 13.0, ..line };
+            card.ports.tile_bounds = Rect { w: 13.0, ..line };
         }
         if !heading.is_down {
             card.strip(line, &mut rows);

@@ -2,7 +2,7 @@
 
 use crate::destination::Destination;
 use crate::drawing::tests::{assert_steps_are_legible, drawing};
-use crate::drawing::{Drawing, UnderWay};
+use crate::drawing::{Drawing, MovingShapes};
 use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use partitura_draw::{Ink, Outline, Rect, Shape};
 use partitura_lesson::ViewId;
@@ -34,14 +34,14 @@ fn map(playback: &Playback) -> Drawing {
 }
 
 fn place(map: &Drawing, part: &str) -> Rect {
-    map.thing(&format!("part-{part}")).rect
+    map.hotspot(&format!("part-{part}")).rect
 }
 
 /// The widths of the bands between two parts. An edge that nothing passes has none.
 fn bands(map: &Drawing, from: &str, to: &str) -> Vec<f64> {
     let layer = map.layers.iter().find(|layer| layer.id == format!("edge-{from}-{to}"));
     let width = |shape: &Shape| match shape {
-        Shape::Figure(Outline::Path(_), paint) if paint.opacity < 1.0 => Some(paint.stroke?.1),
+        Shape::Painted(Outline::Path(_), paint) if paint.opacity < 1.0 => Some(paint.stroke?.1),
         _ => None,
     };
     layer.unwrap().shapes.iter().filter_map(width).collect()
@@ -50,9 +50,9 @@ fn bands(map: &Drawing, from: &str, to: &str) -> Vec<f64> {
 /// The parts in which the tiles of the named record are.
 fn stops(map: &Drawing) -> Vec<&str> {
     let parts = || {
-        map.things
+        map.hotspots
             .iter()
-            .filter_map(|thing| Some((thing.id.strip_prefix("part-")?, thing.rect)))
+            .filter_map(|hotspot| Some((hotspot.id.strip_prefix("part-")?, hotspot.rect)))
     };
     let part_of = |rect: Rect| parts().find(|(_, part)| part.overlaps(&rect)).unwrap().0;
     map.tiles.iter().map(|tile| part_of(tile.rect)).collect()
@@ -87,7 +87,7 @@ fn each_part_is_there_once_from_left_to_right_and_they_fill_the_room() {
     assert!(places.is_sorted_by(|a, b| a.right() < b.x), "{places:?}");
     assert!(places[0].x < 20.0 && places[6].right() > WIDE.0 - 20.0);
     assert!(matches!(
-        map.thing("part-payments").click.leads,
+        map.hotspot("part-payments").click.leads,
         Some(Destination::Flow(_))
     ));
     assert_eq!(map.faults(), [""; 0]);
@@ -116,7 +116,7 @@ fn runs_of_any_shape_are_legible_and_no_two_parts_overlap() {
             for size in SIZES {
                 let map = drawing(&playback, ViewId::System, size);
                 let is_card = |id: &str| id.starts_with("part-") && !["part-east", "part-west"].contains(&id);
-                let cards: Vec<_> = map.things.iter().filter(|thing| is_card(&thing.id)).collect();
+                let cards: Vec<_> = map.hotspots.iter().filter(|hotspot| is_card(&hotspot.id)).collect();
                 let pairs = (0..cards.len()).flat_map(|a| (0..a).map(move |b| (a, b)));
                 let overlaps = pairs.filter(|(a, b)| cards[*a].rect.overlaps(&cards[*b].rect));
                 let overlaps = overlaps.map(|(a, b)| format!("{} covers {}", cards[a].id, cards[b].id));
@@ -149,7 +149,7 @@ fn the_width_of_an_edge_is_its_rate() {
     let map = map(&playback);
     let [busy, quiet] = ["events", "quiet"].map(|topic| bands(&map, &format!("producers of {topic}"), topic)[0]);
     assert!((3.2..4.8).contains(&(busy / quiet)), "{busy} and {quiet}");
-    let mut under_way = UnderWay::default();
+    let mut under_way = MovingShapes::default();
     map.add_under_way(playback.run(), &mut under_way);
     let dots = under_way.dots;
     assert!(dots.len() > 30, "{}", dots.len());
@@ -180,7 +180,11 @@ fn each_writer_has_a_live_edge_to_each_of_its_topics() {
     ] {
         assert!(!bands(&map, from, to).is_empty(), "{from} to {to}");
     }
-    assert!(map.things.iter().all(|thing| thing.id != "part-producers of receipts"));
+    assert!(
+        map.hotspots
+            .iter()
+            .all(|hotspot| hotspot.id != "part-producers of receipts")
+    );
 }
 
 #[test]
@@ -194,7 +198,7 @@ fn a_salted_count_and_its_merge_show_the_same_totals() {
     for ad in ["ad-1", "ad-2"] {
         let sent = events.writes().about(events.dictionary().find_key(ad).unwrap()).sent;
         for step in ["part-app", "part-merger"] {
-            let description = &map.thing(step).description;
+            let description = &map.hotspot(step).description;
             assert!(description.contains(&format!("{ad} has {sent}")), "{description}");
         }
     }
@@ -252,10 +256,10 @@ fn a_store_shows_what_is_counted_twice_in_red() {
             .find(|layer| layer.id == format!("part-{group}"))
             .unwrap();
         let is_red =
-            |shape: &Shape| matches!(shape, Shape::Figure(Outline::Rect(..), paint) if paint.fill == Some(Ink::Bad));
+            |shape: &Shape| matches!(shape, Shape::Painted(Outline::Rect(..), paint) if paint.fill == Some(Ink::Bad));
         (
             card.shapes.iter().any(is_red),
-            map.thing(&format!("part-{group}"))
+            map.hotspot(&format!("part-{group}"))
                 .description
                 .contains("counted twice"),
         )
@@ -293,8 +297,8 @@ fn the_right_arrow_leads_past_the_retry_topics() {
     ));
     let next = map.neighbour("part-app", partitura_draw::ArrowKey::Right).unwrap();
     assert!(
-        map.things[next].description.starts_with("Sink"),
+        map.hotspots[next].description.starts_with("Sink"),
         "{}",
-        map.things[next].id
+        map.hotspots[next].id
     );
 }

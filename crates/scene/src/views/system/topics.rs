@@ -1,8 +1,8 @@
 //! The cards of a topic, of a framework's internal topics, and of a group's retry topics and dead-letter topic.
 
-use super::card::{Card, Heading, RowOf};
+use super::card::{Card, Heading, RowKind};
 use super::graph::{Node, Part};
-use super::lanes::{Lane, Records, records_between};
+use super::lanes::{CardLane, LaneRecords, records_between};
 use crate::destination::Destination;
 use crate::drawing::Click;
 use crate::rates::usual_rate;
@@ -23,7 +23,7 @@ use std::rc::Rc;
 use tiny_sort::stable::sort_by_key;
 
 /// A backlog of up to this many records comes and goes with each batch, and is not treated as lag.
-const PASSING: u64 = 9;
+const TRANSIENT_BACKLOG: u64 = 9;
 
 /// Returns the leader's replica of a partition, or else the replica with the highest log end offset on any broker.
 pub(super) fn longest_log(world: &World, id: PartitionId) -> Option<&Replica> {
@@ -147,17 +147,17 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
         keep_the_worst(&mut lanes, card.max_rows);
     }
     for lane in &mut lanes {
-        if let RowOf::Partition(index) = lane.of {
+        if let RowKind::Partition(index) = lane.of {
             lane.label = format!("P{index}");
         }
-        if card.max_rows == 1 && !readers.is_empty() && lane.waiting <= PASSING && lane.symptom.is_none() {
+        if card.max_rows == 1 && !readers.is_empty() && lane.waiting <= TRANSIENT_BACKLOG && lane.symptom.is_none() {
             lane.waiting = 0;
         }
     }
     card.lanes(&lanes, half_pile(topic));
     if (topic.topic, card.node.region) == (card.sheet.world.topic, Region::East) {
         for row in card.ports.rows.clone() {
-            if let RowOf::Partition(index) = row.of {
+            if let RowKind::Partition(index) = row.of {
                 card.sheet.target(Target::Partition(index), row.rect);
             }
         }
@@ -180,7 +180,7 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
         (Some(challenge), KeyRule::Compound { part, .. }) => format!("key: {} + {part}", challenge.subject),
     };
     let mut facts = vec![counted(count.into(), "partition"), counted(card.total(kept), "record")];
-    let is_behind = !readers.is_empty() && (waiting > PASSING || !card.sheet.playback.is_playing());
+    let is_behind = !readers.is_empty() && (waiting > TRANSIENT_BACKLOG || !card.sheet.playback.is_playing());
     facts.extend(is_behind.then(|| format!("{} not read yet", grouped(card.total(waiting)))));
     card.frame(Heading {
         mark: own_mark(&symptoms),
@@ -202,14 +202,14 @@ fn own_mark(symptoms: &Symptoms) -> Option<SymptomMark> {
 
 /// Draws all internal topics of a framework as one card with a single lane.
 pub(super) fn draw_internal(card: &mut Card) {
-    let topics: Vec<Focus> = card.node.folded().collect();
+    let topics: Vec<Focus> = card.node.internal_topics().collect();
     let logs = topics.iter().flat_map(|topic| topic.longest_logs());
     let marks = topics.iter().filter_map(|topic| own_mark(&card.symptoms(*topic)));
     let mark = marks.min_by_key(|mark| mark.severity);
-    let lane = Lane {
+    let lane = CardLane {
         kept: logs.map(|replica| replica.log().records()).sum(),
         symptom: mark.as_ref().map(|mark| mark.severity),
-        ..Lane::listing(RowOf::Rest, String::new(), 0, std::iter::empty())
+        ..CardLane::listing(RowKind::Rest, String::new(), 0, std::iter::empty())
     };
     card.lanes(&[lane], 40.0);
     let note = format!("of {}", card.focus.framework().unwrap_or_default());
@@ -235,7 +235,13 @@ pub(super) fn half_pile(topic: Focus) -> f64 {
     (4.0 * usual_rate(topic) / f64::from(topic.topic().partitions.max(1))).max(25.0)
 }
 
-fn lane<'w>(card: &Card, id: PartitionId, replica: &'w Replica, readers: &[Reader], restored: Option<f64>) -> Lane<'w> {
+fn lane<'w>(
+    card: &Card,
+    id: PartitionId,
+    replica: &'w Replica,
+    readers: &[Reader],
+    restored: Option<f64>,
+) -> CardLane<'w> {
     let (log, end) = (replica.log(), replica.high_watermark());
     let fronts = readers.iter().map(|reader| (reader.front(card, id, replica), reader));
     let slowest = fronts.min_by_key(|((front, _), _)| *front);
@@ -250,22 +256,22 @@ fn lane<'w>(card: &Card, id: PartitionId, replica: &'w Replica, readers: &[Reade
         None => (log.records() as f64 * (1.0 - restored.unwrap_or(0.0))) as u64,
     };
     let symptom = slowest.and_then(|(_, reader)| reader.symptoms.of_partition_in(id.index, SymptomArea::Reading));
-    Lane {
-        of: RowOf::Partition(id.index),
+    CardLane {
+        of: RowKind::Partition(id.index),
         label: String::new(),
         waiting,
         again: reached.saturating_sub(front).min(waiting),
         kept: log.records(),
-        records: Records::Log(log, front, end),
+        records: LaneRecords::Log(log, front, end),
         symptom: symptom.map(|symptom| symptom.severity),
     }
 }
 
 /// Keeps the `max_lanes` worst lanes. The last one represents all remaining lanes, and shows the backlog of the worst
 /// of them.
-fn keep_the_worst(lanes: &mut Vec<Lane>, max_lanes: usize) {
+fn keep_the_worst(lanes: &mut Vec<CardLane>, max_lanes: usize) {
     // Small backlogs come and go all the time, and must not reorder the lanes.
-    let size = |lane: &Lane| lane.waiting.max(31).ilog2();
+    let size = |lane: &CardLane| lane.waiting.max(31).ilog2();
     sort_by_key(lanes, |lane| {
         (lane.symptom.is_none(), lane.symptom, std::cmp::Reverse(size(lane)))
     });
@@ -276,7 +282,7 @@ fn keep_the_worst(lanes: &mut Vec<Lane>, max_lanes: usize) {
     lanes.truncate(max_lanes);
     if let Some(last) = lanes.last_mut() {
         (last.of, last.label) = (
-            RowOf::Rest,
+            RowKind::Rest,
             if max_lanes > 1 {
                 format!("+{others}")
             } else {
@@ -290,9 +296,14 @@ pub(super) fn draw_retries(card: &mut Card) {
     let tiers = card.focus.retries().tiers;
     let lane = |tier: &TierView| {
         let records = tier.first.iter().map(|failed| (failed.subject, failed.sequence));
-        Lane::listing(RowOf::Tier(tier.tier), time_down(tier.delay_us), tier.waiting, records)
+        CardLane::listing(
+            RowKind::Tier(tier.tier),
+            time_down(tier.delay_us),
+            tier.waiting,
+            records,
+        )
     };
-    let mut lanes: Vec<Lane> = tiers.iter().map(lane).collect();
+    let mut lanes: Vec<CardLane> = tiers.iter().map(lane).collect();
     if lanes.len() > card.max_rows {
         keep_the_worst(&mut lanes, card.max_rows);
     }
@@ -319,9 +330,9 @@ pub(super) fn draw_dead_letters(card: &mut Card) {
         .dead_letters
         .iter()
         .map(|failed| (failed.subject, failed.sequence));
-    let lane = Lane {
-        symptom: (retries.dead > 0 && card.may_tell()).then_some(Severity::Warning),
-        ..Lane::listing(RowOf::Rest, String::new(), retries.dead, letters)
+    let lane = CardLane {
+        symptom: (retries.dead > 0 && card.may_reveal_outcome()).then_some(Severity::Warning),
+        ..CardLane::listing(RowKind::Rest, String::new(), retries.dead, letters)
     };
     card.lanes(&[lane], 40.0);
     let title = card.focus.topic_for(ConsumerRole::DeadLetter);

@@ -3,7 +3,7 @@
 //!
 //! A topic delivers a record to each of its readers, so from there on the record has one tile for each reader.
 
-use super::card::{Ports, RowOf};
+use super::card::{Ports, RowKind};
 use super::edges::{Strand, side_topic, writer};
 use super::graph::{Graph, Node, Part};
 use crate::drawing::{Click, Sheet};
@@ -18,7 +18,7 @@ const MAX_TILES: usize = 8;
 /// The position of a record within a node.
 #[derive(Clone, Copy, Default)]
 struct Visit {
-    row: Option<RowOf>,
+    row: Option<RowKind>,
     offset: Option<Offset>,
 }
 
@@ -66,7 +66,7 @@ pub(super) fn draw(sheet: &mut Sheet, graph: &Graph, ports: &[Ports], strands: &
         let stops = walk.stops;
         let main = stops.iter().position(|stop| stop.waits).unwrap_or(0);
         for (index, stop) in stops.into_iter().enumerate() {
-            let rect = seat(&ports[stop.node], stop.visit);
+            let rect = tile_bounds(&ports[stop.node], stop.visit);
             let look = match graph.nodes[stop.node].part {
                 Part::DeadLetters => RecordLook::Dead,
                 _ if stop.has_failed => RecordLook::Failed,
@@ -74,7 +74,7 @@ pub(super) fn draw(sheet: &mut Sheet, graph: &Graph, ports: &[Ports], strands: &
             };
             let tile = sheet
                 .tile(trail.id, stop.instance, rect)
-                .looking(look)
+                .with_look(look)
                 .along(stop.route);
             sheet.record(if index == main { tile } else { tile.without_name() });
             if index == main {
@@ -85,7 +85,7 @@ pub(super) fn draw(sheet: &mut Sheet, graph: &Graph, ports: &[Ports], strands: &
                     graph.nodes[stop.node].name
                 );
                 sheet.say(description.clone());
-                sheet.thing(
+                sheet.hotspot(
                     format!("record-{subject}:{sequence}"),
                     rect,
                     description,
@@ -116,26 +116,26 @@ impl Walk<'_, '_> {
             (Part::System(system), Hop::Sent(Party::Producers, id))
                 if System::OTHER_BROKERS.contains(system) && Some(id.topic) == topic =>
             {
-                Some(in_row(RowOf::Rest))
+                Some(in_row(RowKind::Rest))
             }
             (Part::Topic, Hop::Stored(id, offset)) if is_stored(hop, topic) => Some(Visit {
-                row: Some(RowOf::Partition(id.index)),
+                row: Some(RowKind::Partition(id.index)),
                 offset: Some(offset),
             }),
             (Part::Group, Hop::Read(party, consumer, id)) if party == group && node.focus.is_listed(id.topic) => {
-                Some(in_row(RowOf::Consumer(consumer)))
+                Some(in_row(RowKind::Consumer(consumer)))
             }
             (Part::ShareGroup(number, _), Hop::Read(party, member, _)) if party == Party::ShareGroup(*number) => {
-                Some(in_row(RowOf::Consumer(member)))
+                Some(in_row(RowKind::Consumer(member)))
             }
             (Part::Retries, Hop::Stored(..)) => {
                 let mut tiers = 1..=node.focus.group().application.tiers();
                 tiers
                     .find(|tier| is_stored(hop, side_topic(node.focus, ConsumerRole::Retry(*tier))))
-                    .map(|tier| in_row(RowOf::Tier(tier)))
+                    .map(|tier| in_row(RowKind::Tier(tier)))
             }
             (Part::DeadLetters, Hop::Stored(..)) => {
-                is_stored(hop, side_topic(node.focus, ConsumerRole::DeadLetter)).then(|| in_row(RowOf::Rest))
+                is_stored(hop, side_topic(node.focus, ConsumerRole::DeadLetter)).then(|| in_row(RowKind::Rest))
             }
             (Part::Sink, Hop::Read(party, ..)) if party == group && !self.is_sent_on(node) => Some(Visit::default()),
             (Part::System(own) | Part::ConsumersOf(own), Hop::Reached(system)) if *own == system => {
@@ -235,14 +235,17 @@ impl Walk<'_, '_> {
 }
 
 /// Returns the bounds of a record's tile in a card. In a lane, they follow the record's position in the backlog.
-fn seat(ports: &Ports, visit: Visit) -> Rect {
+fn tile_bounds(ports: &Ports, visit: Visit) -> Rect {
     let Some(row) = visit.row.and_then(|row| ports.row(row)) else {
-        return ports.seat;
+        return ports.tile_bounds;
     };
     let behind = row.pile.zip(visit.offset);
     let shift = behind.map_or(0.0, |((scale, front), offset)| {
         scale.length(offset.saturating_sub(front))
     });
-    let centre = Point::new((row.seat.centre().x - shift).max(row.rect.x + 8.0), row.seat.centre().y);
-    around(centre, row.seat.w.max(12.0), row.seat.h.max(14.0))
+    let centre = Point::new(
+        (row.tile_bounds.centre().x - shift).max(row.rect.x + 8.0),
+        row.tile_bounds.centre().y,
+    );
+    around(centre, row.tile_bounds.w.max(12.0), row.tile_bounds.h.max(14.0))
 }

@@ -75,7 +75,7 @@ impl Bucket {
 
     /// Returns the point nearest to `position` at which a square of size `side` fits between the walls and below the
     /// lid.
-    pub(super) fn holding(&self, position: Point, side: f64) -> Point {
+    pub(super) fn clamp_inside(&self, position: Point, side: f64) -> Point {
         let bounds = self.rect.inset(side / 2.0 + WALL + 2.0);
         let x = position.x.min(bounds.right() - self.lean).max(bounds.x + self.lean);
         Point::new(x, position.y.max(bounds.y).min(bounds.bottom()))

@@ -47,7 +47,7 @@ impl Window {
 
 /// One state store of one application, drawn as a row of windows.
 #[derive(Debug, Clone)]
-pub(super) struct Row {
+pub(super) struct WindowRow {
     pub(super) group: String,
     /// The partition of the store; `None` if the application has only one store.
     pub(super) partition: Option<u16>,
@@ -68,7 +68,7 @@ pub(super) struct WindowsModel {
     pub(super) from: Timestamp,
     pub(super) size_us: i64,
     /// One row for each drawn state store, and at least one.
-    pub(super) rows: Vec<Row>,
+    pub(super) rows: Vec<WindowRow>,
     /// The number of state stores that did not get a row.
     pub(super) left_out: usize,
 }
@@ -107,7 +107,9 @@ impl WindowsModel {
         };
         let windows = Windows::new(config);
         let from = (windows.start_of(anchor) - (WINDOWS - 1) * size_us).max(windows.start_of(anchor.min(0)));
-        let rows = stores.iter().map(|(app, store)| Row::new(*app, *store, from, activity));
+        let rows = stores
+            .iter()
+            .map(|(app, store)| WindowRow::new(*app, *store, from, activity));
         Some(Self {
             from,
             size_us,
@@ -137,7 +139,7 @@ fn stream_time(store: &StateStore) -> Option<Timestamp> {
     (store.stream_time > Timestamp::MIN).then_some(store.stream_time)
 }
 
-impl Row {
+impl WindowRow {
     fn new(app: Focus, store: Option<&StateStore>, from: Timestamp, activity: &StreamActivity) -> Self {
         let config = &app.group().application.stream;
         let (windows, size_us) = (Windows::new(config), config.window_us.cast_signed());

@@ -20,17 +20,17 @@ const MAX_ON_THEIR_WAY: usize = 16;
 
 /// The context for drawing the records that have arrived in one window.
 #[derive(Clone, Copy)]
-pub(super) struct Delivery<'d> {
+pub(super) struct WindowRecords<'d> {
     pub(super) axis: &'d Axis,
     pub(super) window: &'d Window,
     pub(super) bucket: &'d Bucket,
     /// The index of the window's row.
     pub(super) row: usize,
     /// The y at which records start to move.
-    pub(super) sky: f64,
+    pub(super) top: f64,
 }
 
-impl Delivery<'_> {
+impl WindowRecords<'_> {
     /// Returns the fraction of its path that `record` has covered, from 0 to 1.
     fn progress(&self, sheet: &Sheet, record: &Arrival, is_slow: bool) -> f64 {
         let wall_us = if is_slow { SLOW_WAY_US } else { USUAL_WAY_US };
@@ -73,7 +73,7 @@ impl Delivery<'_> {
 
     /// Returns the path of a record: from the clock back to its timestamp, and from there down to `end`.
     fn way(&self, record: &Arrival, end: Point) -> Vec<Point> {
-        let start = Point::new(self.axis.x(record.at_us.cast_signed()), self.sky + 0.2 * self.large());
+        let start = Point::new(self.axis.x(record.at_us.cast_signed()), self.top + 0.2 * self.large());
         let mouth = self.mouth(record);
         let turn = Point::new(mouth.x, start.y);
         let bend = (0..=8).map(|step| f64::from(step) / 8.0);
@@ -87,7 +87,7 @@ impl Delivery<'_> {
         way.pop();
         let lid = way.pop().unwrap_or(end);
         let rim = Point::new(end.x, self.bucket.rect.y + 0.1 * self.bucket.rect.h);
-        way.extend(Course::Arc(lid, rim, 0.22 * (lid.y - self.sky)).points());
+        way.extend(Course::Arc(lid, rim, 0.22 * (lid.y - self.top)).points());
         way.push(end);
         way
     }
@@ -106,7 +106,7 @@ impl Delivery<'_> {
             let position = self.bucket.record_centre(number);
             if is_highlighted(sheet, record) {
                 let (way, side) = (
-                    self.way(record, self.bucket.holding(position, self.large())),
+                    self.way(record, self.bucket.clamp_inside(position, self.large())),
                     self.large(),
                 );
                 let ink = Ink::without_letters(sheet.shown.palette.colour(record.id.0));
@@ -119,7 +119,7 @@ impl Delivery<'_> {
                     self.row as u16,
                     around(point_along(&way, progress), side, side),
                 );
-                travellers.push(tile.reading(sheet.shown.palette.text(record.id.0)).along([way[0]]));
+                travellers.push(tile.with_text(sheet.shown.palette.text(record.id.0)).along([way[0]]));
             } else if progress < 1.0 {
                 let way = self.way(record, position);
                 let rect = around(point_along(&way, progress), side, side);
@@ -175,11 +175,11 @@ impl Delivery<'_> {
             // The record needs a separate tile id: if it was processed twice, it can be in the bucket as well.
             let tile = sheet.tile(record.id, u16::MAX - self.row as u16, around(at, side, side));
             let name = name_of(sheet, record);
-            sheet.record(tile.quiet_if(false).reading(&name.subject).along([way[0]]));
+            sheet.record(tile.quiet_if(false).with_text(&name.subject).along([way[0]]));
             let time = self.axis.time_text(record.timestamp);
             let description = format!("{} from {time} was dropped: its window was closed.", name.label());
             let own = around(position, side, side);
-            sheet.thing(
+            sheet.hotspot(
                 format!("{id}-dropped-{number}"),
                 own,
                 description,

@@ -2,8 +2,8 @@
 
 use super::axis::Axis;
 use super::bucket::Bucket;
-use super::model::{Row, Window};
-use super::records::Delivery;
+use super::model::{Window, WindowRow};
+use super::records::WindowRecords;
 use crate::drawing::{Click, Sheet};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, text_at};
 use partitura_format::{counted, grouped, time_exact};
@@ -12,9 +12,9 @@ use partitura_format::{counted, grouped, time_exact};
 const MOUTH: f64 = 0.82;
 
 /// The vertical layout of the row of one state store.
-struct Levels {
+struct RowLayout {
     /// The y of the top of the row. Records travel between it and the openings of the buckets.
-    sky: f64,
+    top: f64,
     mouth: f64,
     floor: f64,
     /// The height of a window's bar. The bars of adjacent windows alternate between two lines.
@@ -23,12 +23,12 @@ struct Levels {
     caption: f64,
 }
 
-impl Levels {
+impl RowLayout {
     fn new(rect: Rect, font: f64) -> Self {
         let bar = (0.045 * rect.h).clamp(6.0, 20.0);
         let floor = rect.bottom() - font - 2.0 * bar - 16.0;
         Self {
-            sky: rect.y + 2.0,
+            top: rect.y + 2.0,
             mouth: rect.y + (0.4 * (floor - rect.y)).clamp(font + 22.0, 170.0),
             floor,
             bar,
@@ -43,25 +43,25 @@ impl Levels {
 
 /// Draws the row of one state store. `index` is the row's index, and `capacity` is the number of records that fill a
 /// bucket.
-pub(super) fn draw(sheet: &mut Sheet, axis: &Axis, row: &Row, index: usize, rect: Rect, capacity: u64) {
-    let levels = Levels::new(rect, sheet.font);
+pub(super) fn draw(sheet: &mut Sheet, axis: &Axis, row: &WindowRow, index: usize, rect: Rect, capacity: u64) {
+    let levels = RowLayout::new(rect, sheet.font);
     for window in &row.windows {
         let x = axis.start_x(window.start) + (1.0 - MOUTH) / 2.0 * axis.span;
         let own = Rect::new(x, levels.mouth, MOUTH * axis.span, levels.floor - levels.mouth);
-        let delivery = Delivery {
+        let delivery = WindowRecords {
             axis,
             window,
             bucket: &Bucket::new(own, capacity),
             row: index,
-            sky: levels.sky,
+            top: levels.top,
         };
         draw_window(sheet, &delivery, row, &levels);
     }
     draw_stream_time(sheet, axis, row, index, &levels);
 }
 
-fn draw_window(sheet: &mut Sheet, delivery: &Delivery, row: &Row, levels: &Levels) {
-    let Delivery {
+fn draw_window(sheet: &mut Sheet, delivery: &WindowRecords, row: &WindowRow, levels: &RowLayout) {
+    let WindowRecords {
         axis, window, bucket, ..
     } = *delivery;
     let number = window.number();
@@ -71,7 +71,7 @@ fn draw_window(sheet: &mut Sheet, delivery: &Delivery, row: &Row, levels: &Level
     let part = 1 + 8 * delivery.row as u32 + number.rem_euclid(8) as u32;
     let shut = sheet.ease(part, "shut", if is_shut { 100.0 } else { 0.0 }) / 100.0;
     let has_begun = window.count > 0 || window.is_closed || window.start <= sheet.now.cast_signed();
-    let (rect, height) = (bucket.rect, levels.mouth - levels.sky);
+    let (rect, height) = (bucket.rect, levels.mouth - levels.top);
 
     let mut shapes = bucket.body(has_begun, shut);
     shapes.extend(bars(axis, window, row, levels, sheet.font));
@@ -97,7 +97,7 @@ fn draw_window(sheet: &mut Sheet, delivery: &Delivery, row: &Row, levels: &Level
     if has_begun {
         sheet.say(format!("{}: {description}", name(row)));
     }
-    sheet.thing(id.clone(), rect, description, Click::NOTHING).value = Some(window.count);
+    sheet.hotspot(id.clone(), rect, description, Click::NOTHING).value = Some(window.count);
     // If a step highlights the application, it points at the grace period of the oldest open window.
     let waiting = row
         .windows
@@ -118,7 +118,7 @@ fn draw_window(sheet: &mut Sheet, delivery: &Delivery, row: &Row, levels: &Level
 }
 
 /// Draws the window and its grace period as bars, which are solid up to the stream time.
-fn bars(axis: &Axis, window: &Window, row: &Row, levels: &Levels, font: f64) -> Vec<Shape> {
+fn bars(axis: &Axis, window: &Window, row: &WindowRow, levels: &RowLayout, font: f64) -> Vec<Shape> {
     let y = levels.bar_y(window);
     let reached = row.stream_time.map_or(0.0, |time| axis.x(time));
     let [start, end, closes] = [window.start, window.end, window.closes_at].map(|time| axis.x(time));
@@ -150,12 +150,12 @@ fn bars(axis: &Axis, window: &Window, row: &Row, levels: &Levels, font: f64) -> 
 }
 
 /// The marker of the stream time, and the name of the row.
-fn draw_stream_time(sheet: &mut Sheet, axis: &Axis, row: &Row, index: usize, levels: &Levels) {
+fn draw_stream_time(sheet: &mut Sheet, axis: &Axis, row: &WindowRow, index: usize, levels: &RowLayout) {
     let (font, width) = (sheet.font, sheet.size.0);
     let grace = time_exact(row.grace_us);
     let title = text_at(
         8.0,
-        levels.sky + font / 2.0,
+        levels.top + font / 2.0,
         font,
         format!("{} · grace {grace}", name(row)),
     );
@@ -193,13 +193,13 @@ fn draw_stream_time(sheet: &mut Sheet, axis: &Axis, row: &Row, index: usize, lev
         description += &format!(" The application has dropped {}.", counted(row.late, "late record"));
     }
     sheet.say(description.clone());
-    let thing = sheet.thing(format!("store-{index}"), title.bounds(), description, Click::NOTHING);
-    thing.value = Some(row.late);
+    let hotspot = sheet.hotspot(format!("store-{index}"), title.bounds(), description, Click::NOTHING);
+    hotspot.value = Some(row.late);
     shapes.push(Ink::Text.text(title));
     sheet.layer(format!("stream-time-{index}"), shapes);
 }
 
-fn name(row: &Row) -> String {
+fn name(row: &WindowRow) -> String {
     match row.partition {
         Some(partition) => format!("{} P{partition}", row.group),
         None => row.group.clone(),

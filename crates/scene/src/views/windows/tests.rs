@@ -1,5 +1,5 @@
 use crate::drawing::tests::{assert_steps_are_legible, drawing};
-use crate::drawing::{Drawing, Thing};
+use crate::drawing::{Drawing, Hotspot};
 use crate::playing::{SIZES, WIDE, open, open_step};
 use partitura_draw::Tile;
 use partitura_lesson::ViewId;
@@ -16,7 +16,7 @@ fn named(drawing: &Drawing) -> Vec<&Tile> {
     drawing.tiles.iter().filter(|tile| tile.is_named()).collect()
 }
 
-fn holds(bucket: &Thing, tile: &Tile) -> bool {
+fn holds(bucket: &Hotspot, tile: &Tile) -> bool {
     bucket.rect.contains(&tile.rect.inset(tile.rect.w / 4.0))
 }
 
@@ -28,12 +28,12 @@ fn each_step_is_legible() {
 #[test]
 fn a_click_within_the_grace_period_travels_back_into_its_bucket() {
     let on_its_way = wide(&open_step(LESSON, 1, 64_000_000));
-    let first = on_its_way.thing("window-0-0");
+    let first = on_its_way.hotspot("window-0-0");
     assert!(named(&on_its_way)[0].rect.x > first.rect.right());
     assert!(first.description.contains("is open"), "{}", first.description);
 
     let end = wide(&open_step(LESSON, 1, 76_000_000));
-    let first = end.thing("window-0-0");
+    let first = end.hotspot("window-0-0");
     assert!(holds(first, named(&end)[0]));
     assert!(first.description.contains("is closed"), "{}", first.description);
 }
@@ -42,33 +42,36 @@ fn a_click_within_the_grace_period_travels_back_into_its_bucket() {
 fn a_late_click_stays_beside_its_bucket_and_is_in_that_of_a_longer_grace_period() {
     let playback = open_step(LESSON, 3, 103_900_000);
     let drawing = wide(&playback);
-    let [short, next, long] = ["window-0-0", "window-0-1", "window-1-0"].map(|id| drawing.thing(id));
+    let [short, next, long] = ["window-0-0", "window-0-1", "window-1-0"].map(|id| drawing.hotspot(id));
     let tiles = named(&drawing);
     assert!(!holds(short, tiles[0]) && !holds(next, tiles[0]) && holds(long, tiles[1]));
     assert!(
         drawing
-            .thing("window-0-0-dropped-0")
+            .hotspot("window-0-0-dropped-0")
             .rect
             .centre()
             .distance(tiles[0].rect.centre())
             < 1e-6
     );
     assert_eq!(long.value, short.value.map(|count| count + 1));
-    let both = long.value.zip(drawing.thing("window-1-1").value).map(|(a, b)| a + b);
+    let both = long.value.zip(drawing.hotspot("window-1-1").value).map(|(a, b)| a + b);
     assert_eq!(both, Some(playback.run().focus().counts(None).sum()));
 }
 
 #[test]
 fn a_low_room_still_has_both_applications() {
     let low = drawing(&open_step(LESSON, 3, 103_900_000), ViewId::Windows, (390.0, 215.0));
-    assert_eq!(["store-0", "store-1"].map(|id| low.thing(id).value), [Some(1), Some(0)]);
+    assert_eq!(
+        ["store-0", "store-1"].map(|id| low.hotspot(id).value),
+        [Some(1), Some(0)]
+    );
     assert_eq!(low.faults(), [""; 0]);
 }
 
 #[test]
 fn the_question_shows_no_dropped_click() {
     let drawing = wide(&open_step(LESSON, 2, 82_500_001));
-    assert!(drawing.things.iter().all(|thing| !thing.id.contains("dropped")));
+    assert!(drawing.hotspots.iter().all(|hotspot| !hotspot.id.contains("dropped")));
     assert!(!drawing.sentences.concat().contains("dropped"));
 }
 
@@ -92,7 +95,7 @@ fn runs_of_other_shapes_are_legible() {
         for size in SIZES {
             let drawing = drawing(&playback, ViewId::Windows, size);
             assert_eq!(drawing.faults(), [""; 0], "{settings}, {size:?}");
-            assert!(drawing.things.len() >= 4, "{settings}");
+            assert!(drawing.hotspots.len() >= 4, "{settings}");
         }
     }
 }

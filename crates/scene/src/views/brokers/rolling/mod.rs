@@ -62,7 +62,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, facts: &RollingFacts, s
     }
     sheet.layer("rolling", shapes);
     taken.into_iter().for_each(|rect| sheet.keep_clear(rect));
-    for (replica, lack) in track.lacks(slots, sheet.world.rate()) {
+    for (replica, lack) in track.lag_bars(slots, sheet.world.rate()) {
         sheet.layer(
             format!("lack-P{}-B{}", replica.partition, replica.broker.0),
             gap(lack).to_vec(),
@@ -194,7 +194,7 @@ impl Track<'_> {
 
     /// Returns a lag bar for each out-of-sync replica. A full bar is what a partition receives while one broker
     /// restarts, or the highest lag if that is more.
-    fn lacks<'t>(&'t self, slots: &[(u16, BrokerId, Rect)], rate: u32) -> Vec<(&'t ReplicaView, Rect)> {
+    fn lag_bars<'t>(&'t self, slots: &[(u16, BrokerId, Rect)], rate: u32) -> Vec<(&'t ReplicaView, Rect)> {
         /// The approximate time of a leadership handover plus a broker's start, in seconds.
         const AROUND_S: f64 = 4.0;
         let replicas = &self.view.replicas;

@@ -106,7 +106,7 @@ pub(super) fn hourglass(centre: Point, radius: f64) -> [Shape; 2] {
 pub(super) fn operator(centre: Point, radius: f64) -> [Shape; 2] {
     let (unit, mut wrench) = (
         radius / 8.0,
-        PathData::metric(centre, radius, &[(-0.48, 0.48), (0.0, 0.0)]),
+        PathData::scaled_lines(centre, radius, &[(-0.48, 0.48), (0.0, 0.0)]),
     );
     wrench.add('M', &[centre.x + 4.6 * unit, centre.y - 1.7 * unit]).add(
         'A',

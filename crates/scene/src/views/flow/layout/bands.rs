@@ -9,7 +9,7 @@ use crate::symptom_marks::severity_ink;
 use crate::target::Target;
 use crate::views::flow::columns::spread;
 use crate::views::flow::model::{FlowSource, TypedKey};
-use crate::views::flow::mover::Mover;
+use crate::views::flow::mover::FlowPartId;
 use crate::views::flow::record::{BandId, PlacedRecord};
 use partitura_draw::{Ink, Motion, PathData, Point, Rect, Shape, around, between, on_curve, symbols, text_at};
 
@@ -97,13 +97,13 @@ impl FlowScene {
             let whole: f64 = widths.iter().sum();
             let apart: f64 = widths.iter().map(|width| slot(source, *width, pitch)).sum();
             let (mut start, mut split) = (centre - whole / 2.0, centre - apart / 2.0);
-            let mover = Mover::Source(source.subject);
+            let mover = FlowPartId::Source(source.subject);
             let first = self.bands.len();
             // A new band grows out of its source's previous band.
             let before = motion.last(mover, "end");
             for (band, width) in source.bands.iter().zip(widths) {
                 let (own, slot, end) = (
-                    Mover::Band(band.id),
+                    FlowPartId::Band(band.id),
                     slot(source, *width, pitch),
                     filled[band.lane] + width / 2.0,
                 );
@@ -309,7 +309,7 @@ impl FlowScene {
             Some(key) => (format!("key-{}", source.name), Click::on(Target::Key(key))),
             None => ("producers".to_owned(), Click::to(Destination::View(ViewId::Keys))),
         };
-        self.add_thing(id, target, rect, format!("{}: {rate}{to}", source.name), None);
+        self.add_hotspot(id, target, rect, format!("{}: {rate}{to}", source.name), None);
         shapes
     }
 
@@ -362,7 +362,10 @@ impl FlowScene {
             _ if self.model.has_keys => "hash".to_owned(),
             _ => "producers".to_owned(),
         };
-        self.things.iter().find(|thing| thing.id == id).map(|thing| thing.rect)
+        self.things
+            .iter()
+            .find(|hotspot| hotspot.id == id)
+            .map(|hotspot| hotspot.rect)
     }
 }
 

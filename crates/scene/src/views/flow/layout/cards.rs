@@ -7,9 +7,9 @@ use crate::target::Target;
 use crate::views::flow::columns::spread;
 use crate::views::flow::describe::consumer_text;
 use crate::views::flow::model::FlowConsumer;
-use crate::views::flow::mover::Mover;
+use crate::views::flow::mover::FlowPartId;
 use crate::views::flow::record::{FlowRecord, PlacedRecord};
-use partitura_draw::symbols::{CardLayout, Consumer, ConsumerCard, Mood, Workers};
+use partitura_draw::symbols::{CardLayout, ConsumerCard, ConsumerStatus, ConsumerSymbol, Workers};
 use partitura_draw::{Ink, Motion, Point, Rect, Shape, text_at};
 use partitura_engine::base::NodeId;
 use partitura_run::symptom::Heat;
@@ -86,7 +86,7 @@ impl FlowScene {
             false => spread(&vec![height; consumers.len()], columns.rows, 210.0),
         };
         for (consumer, y) in consumers.iter().zip(centres) {
-            let mover = Mover::Consumer(consumer.node);
+            let mover = FlowPartId::Consumer(consumer.node);
             let (y, height) = (motion.ease(mover, "y", y), motion.ease(mover, "height", height));
             // A new consumer comes in from the right.
             let x = motion.ease_from(mover, "late", 60.0, 0.0) + columns.card.0;
@@ -114,7 +114,7 @@ impl FlowScene {
         for (consumer, card) in model.consumers.iter().zip(self.cards.clone()) {
             let busy = consumer.busy.map(|busy| {
                 if busy < 1.0 {
-                    motion.settle(Mover::Consumer(consumer.node), busy, 0.03)
+                    motion.settle(FlowPartId::Consumer(consumer.node), busy, 0.03)
                 } else {
                     busy
                 }
@@ -126,7 +126,7 @@ impl FlowScene {
             };
             let (shapes, records) = if consumer.workers.is_empty() {
                 let (shapes, right) = card_of(consumer, busy).shapes(card.rect, !consumer.records.is_empty());
-                let has_trail = consumer.mood != Mood::Crashed;
+                let has_trail = consumer.mood != ConsumerStatus::Crashed;
                 (
                     shapes,
                     card.trail(if has_trail { &consumer.records } else { &[] }, right),
@@ -138,7 +138,7 @@ impl FlowScene {
             let trail = self.add_tiles(records);
             self.add_layer(format!("{id}-records"), trail);
             let percent = busy.map(|busy| (100.0 * busy).round() as u64);
-            self.add_thing(id, target, card.rect, consumer_text(consumer, &model), percent);
+            self.add_hotspot(id, target, card.rect, consumer_text(consumer, &model), percent);
         }
     }
 }
@@ -146,13 +146,13 @@ impl FlowScene {
 fn card_of(consumer: &FlowConsumer, busy: Option<f64>) -> ConsumerCard {
     let (left, timeout) = consumer.timeout.clone().unzip();
     ConsumerCard {
-        symbol: Consumer {
+        symbol: ConsumerSymbol {
             number: consumer.node.map(NodeId::number),
             busy,
             is_hot: Heat::from_load(busy.map(|busy| (1_000.0 * busy) as u32)).is_hot(),
             timeout: left,
             symptom: consumer.severity.map(severity_ink),
-            ..Consumer::new(consumer.mood)
+            ..ConsumerSymbol::new(consumer.mood)
         },
         name: consumer.name.clone(),
         notice: consumer.notice.clone(),

@@ -11,7 +11,7 @@ use partitura_run::symptom::Severity;
 
 impl FlowScene {
     pub(super) fn entrance(&self, lane: &FlowLane, placed: &PlacedLane) -> Vec<Shape> {
-        let severity = lane.closed.as_ref().map(|closed| closed.severity);
+        let severity = lane.write_symptom.as_ref().map(|closed| closed.severity);
         let (rect, ink, y) = (
             placed.rect,
             severity.map_or(Ink::Soft, severity_ink),
@@ -30,7 +30,13 @@ impl FlowScene {
             shapes.extend(striped(pile, ink));
             let text = |text: String| text_at(0.0, y, 12.0, text).strong();
             let count = grouped(lane.stuck);
-            let space = placed.back() - placed.pile_range.0 - if lane.held.is_some() { f64::INFINITY } else { 8.0 };
+            let space = placed.back()
+                - placed.pile_range.0
+                - if lane.read_symptom.is_some() {
+                    f64::INFINITY
+                } else {
+                    8.0
+                };
             let inside = [format!("← {count} wait in the producers"), format!("← {count} wait")].map(text);
             let is_free = lane.waiting <= placed.scale.tiles;
             if let Some(label) = inside.into_iter().find(|label| is_free && label.width() <= space) {

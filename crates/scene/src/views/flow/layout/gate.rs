@@ -53,7 +53,7 @@ impl FlowScene {
             || format!("The producers choose a partition: {}", self.model.partitioner()),
             |symptom| symptom.sentence.clone(),
         );
-        self.add_thing(
+        self.add_hotspot(
             "hash".to_owned(),
             Click::to(ViewId::Keys.into()),
             gate,

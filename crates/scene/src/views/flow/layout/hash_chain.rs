@@ -18,7 +18,7 @@ const BITS: f64 = 80.0;
 
 /// The layout of a hash step's box, chosen by the available height.
 #[derive(Clone, Copy, PartialEq)]
-enum Form {
+enum BoxLayout {
     /// The step, its result, and the result's bits.
     Tall,
     /// The step above its result.
@@ -40,9 +40,9 @@ impl FlowScene {
             model.hash_height - 5.0,
         );
         let form = match (model.hash.len(), bounds.h) {
-            (1, 56.0..) => Form::Tall,
-            (1, 36.0..) => Form::Low,
-            _ => Form::Line,
+            (1, 56.0..) => BoxLayout::Tall,
+            (1, 36.0..) => BoxLayout::Low,
+            _ => BoxLayout::Line,
         };
         let pad = if bounds.h < 36.0 { 0.0 } else { 3.0 };
         let pitch = (bounds.h - 2.0 * pad) / model.hash.len() as f64;
@@ -61,7 +61,7 @@ impl FlowScene {
         self.add_layer("hash", shapes);
         let descriptions: Vec<String> = model.hash.iter().map(HashChain::description).collect();
         let boxes = Vec::from_iter(&model.hash[0].boxes);
-        let fits = length(&boxes, if form == Form::Line { form } else { Form::Tall }) <= bounds.w - 12.0;
+        let fits = length(&boxes, if form == BoxLayout::Line { form } else { BoxLayout::Tall }) <= bounds.w - 12.0;
         let click = match boxes.iter().any(|one| one.is_inner) {
             false => Click::NOTHING,
             true if fits => Click::on(Target::HashSteps),
@@ -80,18 +80,18 @@ impl FlowScene {
         let hint = Some(hint).filter(|hint| click != Click::NOTHING && hint.bounds().right() <= width);
         let area = hint.as_ref().map_or(frame, |hint| frame.union(&hint.bounds()));
         self.hints.extend(hint.map(|hint| Ink::Focus.text(hint)));
-        self.add_thing("flow-hash".to_owned(), click, area, descriptions.join(" "), None);
+        self.add_hotspot("flow-hash".to_owned(), click, area, descriptions.join(" "), None);
     }
 }
 
 /// Adds the shapes of a hash chain to `shapes`. Returns the right edge of the last box.
-fn draw_chain(chain: &HashChain, row: Rect, form: Form, is_open: bool, shapes: &mut Vec<Shape>) -> f64 {
+fn draw_chain(chain: &HashChain, row: Rect, form: BoxLayout, is_open: bool, shapes: &mut Vec<Shape>) -> f64 {
     let mut boxes: Vec<&HashBox> = chain.boxes.iter().collect();
     if !is_open || length(&boxes, form) > row.w {
         boxes.retain(|one| !one.is_inner);
     }
     // If the line is still too long, omit the step names. After that, truncate the key, but never a number.
-    let is_bare = form == Form::Line && length(&boxes, form) > row.w;
+    let is_bare = form == BoxLayout::Line && length(&boxes, form) > row.w;
     let own_width = |one: &HashBox| {
         if is_bare {
             result(one).width() + 2.0 * PAD
@@ -113,13 +113,13 @@ fn draw_chain(chain: &HashChain, row: Rect, form: Form, is_open: bool, shapes: &
             let arrow = [(x - 10.0, y - 5.0), (x - 4.0, y), (x - 10.0, y + 5.0)];
             shapes.push(Ink::Edge.fill().path(PathData::lines(&arrow)));
         }
-        let ground = if form == Form::Tall {
+        let ground = if form == BoxLayout::Tall {
             Rect::new(x, y - 20.0, rect.w, 40.0)
         } else {
             rect
         };
         shapes.extend(is_end.then(|| Ink::Key(chain.colour).fill().rect(ground, 7.0)));
-        let bits = one.bits.filter(|_| form == Form::Tall);
+        let bits = one.bits.filter(|_| form == BoxLayout::Tall);
         let (left, space, y) = (
             x + PAD,
             rect.w - 2.0 * PAD + 0.5,
@@ -127,8 +127,8 @@ fn draw_chain(chain: &HashChain, row: Rect, form: Form, is_open: bool, shapes: &
         );
         let (step, result) = (step(one), result(one));
         let [step_at, result_at] = match form {
-            Form::Line if is_bare => [(left, y), (left, y)],
-            Form::Line => [(left, y), (left + step.width() + BESIDE, y)],
+            BoxLayout::Line if is_bare => [(left, y), (left, y)],
+            BoxLayout::Line => [(left, y), (left + step.width() + BESIDE, y)],
             _ => [(left, y - 8.0), (left, y + 7.0)],
         };
         let placed = |label: Label, (x, y): (f64, f64)| label.fit(space).at(x, y + 4.3);
@@ -145,7 +145,7 @@ fn draw_chain(chain: &HashChain, row: Rect, form: Form, is_open: bool, shapes: &
     x - GAP
 }
 
-fn length(boxes: &[&HashBox], form: Form) -> f64 {
+fn length(boxes: &[&HashBox], form: BoxLayout) -> f64 {
     boxes.iter().map(|one| width(one, form) + GAP).sum::<f64>() - GAP
 }
 
@@ -157,15 +157,15 @@ fn result(one: &HashBox) -> Label {
     text_at(0.0, 0.0, 13.0, &one.result).mono().strong_if(!one.is_inner)
 }
 
-fn width(one: &HashBox, form: Form) -> f64 {
+fn width(one: &HashBox, form: BoxLayout) -> f64 {
     let (step, result) = (step(one).width(), result(one).width());
-    let bits = if form == Form::Tall && one.bits.is_some() {
+    let bits = if form == BoxLayout::Tall && one.bits.is_some() {
         BITS
     } else {
         0.0
     };
     2.0 * PAD
-        + if form == Form::Line {
+        + if form == BoxLayout::Line {
             step + BESIDE + result
         } else {
             step.max(result).max(bits)

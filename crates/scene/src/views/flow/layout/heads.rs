@@ -5,7 +5,7 @@ use crate::destination::Destination;
 use crate::drawing::Click;
 use crate::symptom_marks::SymptomMark;
 use crate::views::flow::columns::Columns;
-use crate::views::flow::model::{FlowModel, Tail};
+use crate::views::flow::model::{FlowModel, FlowOutput};
 use partitura_draw::{Ink, Point, Rect, text_on_baseline};
 use partitura_lesson::ViewId;
 use partitura_run::symptom::{Symptom, SymptomArea};
@@ -37,7 +37,7 @@ impl FlowScene {
                     .push(Ink::Faint.text(text_on_baseline(right + 3.0, 16.0, 12.0, "›")));
                 let rect = Rect::new(left - 3.0, 0.0, (right + 14.0 - left).max(24.0), Columns::HEAD);
                 let said = format!("{}: {about}", label.text);
-                self.add_thing(format!("head-{}", head.name), Click::to(destination), rect, said, None);
+                self.add_hotspot(format!("head-{}", head.name), Click::to(destination), rect, said, None);
             }
             shapes.push(Ink::Faint.text(label));
             if let Some(mark) = head.mark {
@@ -46,7 +46,7 @@ impl FlowScene {
                     Point::new(right + 16.0, Columns::HEAD / 2.0),
                 );
                 shapes.extend(badge.shapes(at));
-                self.add_thing(mark.id(), Click::NOTHING, badge.frame(at), mark.sentence, None);
+                self.add_hotspot(mark.id(), Click::NOTHING, badge.frame(at), mark.sentence, None);
             }
         }
         self.add_layer("heads", shapes);
@@ -132,11 +132,11 @@ fn heads(model: &FlowModel) -> Vec<ColumnHead> {
     heads.push(head("consumers", (left, columns.card.1), group, Some(leads)));
     if let Some(tail) = &model.tail {
         let text = match (tail, columns.is_narrow) {
-            (Tail::Sum(_), _) => "Total",
-            (Tail::Database(_), _) => "Database",
-            (Tail::Service { .. }, _) => "Service",
-            (Tail::Order(_), true) => "Read",
-            (Tail::Order(_), false) => "Read in this order",
+            (FlowOutput::Sum(_), _) => "Total",
+            (FlowOutput::Database(_), _) => "Database",
+            (FlowOutput::Service { .. }, _) => "Service",
+            (FlowOutput::Order(_), true) => "Read",
+            (FlowOutput::Order(_), false) => "Read in this order",
         };
         heads.push(head(
             "tail",

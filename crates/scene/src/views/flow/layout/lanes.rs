@@ -9,7 +9,7 @@ use crate::target::Target;
 use crate::views::flow::columns::spread;
 use crate::views::flow::describe::lane_text;
 use crate::views::flow::model::{FlowLane, FlowSource};
-use crate::views::flow::mover::Mover;
+use crate::views::flow::mover::FlowPartId;
 use partitura_draw::symbols::Pile;
 use partitura_draw::{Ink, Motion, Point, Rect, Shape, around, symbols, text_at};
 use partitura_lesson::ViewId;
@@ -92,7 +92,7 @@ impl FlowScene {
         let pile_range = (left + if columns.is_narrow { 30.0 } else { 60.0 }, front);
         let scale = Pile::new(pile_range.1 - pile_range.0, tile.0, model.half_lag);
         for (((lane, (inflow, bands)), height), y) in model.lanes.iter().zip(inflows).zip(heights).zip(centres) {
-            let mover = Mover::Lane(lane.partition);
+            let mover = FlowPartId::Lane(lane.partition);
             let (now_y, height) = (
                 motion.ease(mover, "y", y),
                 motion.ease_from(mover, "height", 4.0, height),
@@ -123,7 +123,7 @@ impl FlowScene {
             let id = lane
                 .partition
                 .map_or_else(|| "lane-rest".to_owned(), |index| format!("lane-{index}"));
-            self.add_layer(&id, self.trough(lane, &placed));
+            self.add_layer(&id, self.lane_background(lane, &placed));
             self.add_layer(format!("{id}-read"), self.read_records(lane, &placed));
             let mut shapes = self.draw_pile(lane, &placed);
             shapes.extend(self.marks(lane, &placed, lane_index == 0));
@@ -140,11 +140,11 @@ impl FlowScene {
                     Click::inside(Target::Partition(index), Destination::PartitionLog(index))
                 });
             let description = lane_text(lane, placed.inflow / self.width_per_rate);
-            self.add_thing(id, target, placed.rect, description, Some(lane.waiting));
+            self.add_hotspot(id, target, placed.rect, description, Some(lane.waiting));
         }
     }
 
-    fn trough(&self, lane: &FlowLane, placed: &PlacedLane) -> Vec<Shape> {
+    fn lane_background(&self, lane: &FlowLane, placed: &PlacedLane) -> Vec<Shape> {
         let (rect, y) = (placed.rect, placed.rect.centre().y);
         let mut shapes = Vec::new();
         if lane.partition.is_none() {
@@ -157,13 +157,13 @@ impl FlowScene {
             };
             shapes.extend([under(6.0), under(3.0)]);
         }
-        let symptom = [&lane.held, &lane.closed]
+        let symptom = [&lane.read_symptom, &lane.write_symptom]
             .into_iter()
             .flatten()
             .map(|symptom| symptom.severity)
             .min();
         shapes.extend(symbols::lane(rect, symptom.map(severity_ink)));
-        if let Some(weak) = lane.weak.as_ref().filter(|_| symptom.is_none()) {
+        if let Some(weak) = lane.replica_symptom.as_ref().filter(|_| symptom.is_none()) {
             shapes.push(severity_ink(weak.severity).stroke(1.5).dashed().rect(rect, 9.0));
         }
         let (is_narrow, is_high) = (self.columns.is_narrow, rect.h >= 38.0 && !self.columns.is_narrow);

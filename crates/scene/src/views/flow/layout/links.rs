@@ -3,7 +3,7 @@
 
 use super::FlowScene;
 use crate::views::flow::model::FlowLink;
-use crate::views::flow::mover::Mover;
+use crate::views::flow::mover::FlowPartId;
 use partitura_draw::{Ink, Motion, PathData, Point, between, on_curve};
 use partitura_engine::base::NodeId;
 use tiny_sort::stable::sort;
@@ -27,7 +27,7 @@ impl FlowScene {
         let nodes = || self.cards.iter().filter_map(|card| card.node);
         let pairs = partitions.flat_map(|partition| nodes().map(move |node| (partition, node)));
         let was_linked =
-            |(partition, node): &(u16, NodeId)| motion.last(Mover::Link(*partition, *node), "reach").is_some();
+            |(partition, node): &(u16, NodeId)| motion.last(FlowPartId::Link(*partition, *node), "reach").is_some();
         let mut ids: Vec<_> = pairs.filter(was_linked).collect();
         ids.extend(model.links.iter().map(|link| (link.partition, link.node)));
         sort(&mut ids);
@@ -36,7 +36,7 @@ impl FlowScene {
         let (mut flowing, mut thin) = (PathData::default(), PathData::default());
         for (partition, node) in ids {
             let (mover, link) = (
-                Mover::Link(partition, node),
+                FlowPartId::Link(partition, node),
                 model
                     .links
                     .iter()

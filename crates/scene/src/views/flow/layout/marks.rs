@@ -31,7 +31,7 @@ impl FlowScene {
         let (rect, position, y) = (placed.rect, placed.pile_range.1 + 1.0, placed.rect.centre().y);
         let records = uncommitted.unsigned_abs();
         let committed = self.committed_x(lane, placed);
-        let is_stake = !lane.is_read && records > 0;
+        let is_stake = !lane.has_position && records > 0;
         let skipped = intended_symptom_ink(IntendedSymptom::Skipped, self.model.intended);
         let stretch = Rect::new(
             position.min(committed),
@@ -54,7 +54,7 @@ impl FlowScene {
         shapes.extend(symbols::position_mark(
             position,
             (top, rect.bottom() - 5.0),
-            lane.is_read,
+            lane.has_position,
         ));
         if lane.skipped > 0 {
             let length = 0.5 * (rect.right() - position) * lane.skipped as f64 / (lane.skipped as f64 + 20.0);

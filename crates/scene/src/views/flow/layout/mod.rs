@@ -30,9 +30,9 @@ pub(super) use side_lanes::PlacedSideLane;
 use super::columns::Columns;
 use super::model::FlowModel;
 use super::record::{FlowRecordId, PlacedRecord, Station};
-use crate::drawing::{Click, Thing};
+use crate::drawing::{Click, Hotspot};
 use crate::target::Target;
-use crate::views::flow::mover::Mover;
+use crate::views::flow::mover::FlowPartId;
 use partitura_draw::{Layer, Motion, RecordLook, Rect, Shape, Tile, draw_tiles};
 use std::rc::Rc;
 
@@ -49,7 +49,7 @@ pub(in crate::views::flow) struct FlowScene {
     /// The labels of the current lesson step, drawn in front of everything.
     pub(in crate::views::flow) labels: Vec<Shape>,
     /// The clickable areas. A later one covers an earlier one.
-    pub(in crate::views::flow) things: Vec<Thing>,
+    pub(in crate::views::flow) things: Vec<Hotspot>,
     pub(super) records: Vec<PlacedRecord>,
     /// The tile of each entry in `records`.
     pub(super) tiles: Vec<Tile>,
@@ -97,7 +97,7 @@ impl FlowScene {
         let bands = model.sources.iter().flat_map(|source| &source.bands);
         let min_change = 0.7 / scene.width_per_rate;
         let rates: Vec<f64> = bands
-            .map(|band| motion.settle(Mover::Band(band.id), band.per_s, min_change))
+            .map(|band| motion.settle(FlowPartId::Band(band.id), band.per_s, min_change))
             .collect();
         scene.place_lanes(&rates, motion);
         scene.place_cards(motion);
@@ -131,8 +131,8 @@ impl FlowScene {
         draw_tiles(self.tiles[first..].iter().filter(|tile| tile.travel.is_none()))
     }
 
-    fn add_thing(&mut self, id: String, click: Click, rect: Rect, description: String, value: Option<u64>) {
-        self.things.push(Thing {
+    fn add_hotspot(&mut self, id: String, click: Click, rect: Rect, description: String, value: Option<u64>) {
+        self.things.push(Hotspot {
             id,
             click,
             rect,
@@ -172,8 +172,8 @@ impl FlowScene {
             ));
         }
         for (id, record, rect, description) in records {
-            if self.things.iter().all(|thing| thing.id != id) {
-                self.add_thing(id, Click::on(record), rect, description, None);
+            if self.things.iter().all(|hotspot| hotspot.id != id) {
+                self.add_hotspot(id, Click::on(record), rect, description, None);
             }
         }
     }

@@ -72,10 +72,11 @@ impl FlowScene {
 
     /// Returns the label with a lane's lag or symptom: beside the pile, or on it if the pile is long.
     fn count(&self, lane: &FlowLane, placed: &PlacedLane, tiles: &[PlacedRecord]) -> Vec<Shape> {
-        let symptom = lane
-            .held
+        let symptom = lane.read_symptom.as_ref().or(lane
+            .write_symptom
             .as_ref()
-            .or(lane.closed.as_ref().or(lane.weak.as_ref()).filter(|_| lane.stuck == 0));
+            .or(lane.replica_symptom.as_ref())
+            .filter(|_| lane.stuck == 0));
         let ink = symptom.map_or(Ink::Soft, |symptom| severity_ink(symptom.severity));
         let count = grouped(lane.waiting);
         let texts = match symptom {

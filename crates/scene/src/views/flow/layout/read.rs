@@ -17,11 +17,11 @@ impl FlowScene {
         let slots = slots.filter(|slot| slot.x > self.committed_x(lane, placed) && !has_skipped_bar);
         let tile = |(slot, (mark, offset)): (Rect, &(KeyMark, Option<Offset>))| Tile {
             offset: offset.filter(|_| Tile::has_two_lines(slot)),
-            ..Tile::new(TileId::default(), mark.clone(), slot).looking(RecordLook::Read)
+            ..Tile::new(TileId::default(), mark.clone(), slot).with_look(RecordLook::Read)
         };
         let mut shapes = draw_tiles(Vec::from_iter(slots.zip(&lane.read).map(tile)).iter());
         if lane.partition.is_some() && lane.uncommitted.is_none() {
-            let is_read = lane.is_read || self.model.is_shared;
+            let is_read = lane.has_position || self.model.is_shared;
             shapes.extend(symbols::position_mark(
                 position,
                 (rect.y + 2.0, rect.bottom() - 2.0),

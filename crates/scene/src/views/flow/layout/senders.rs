@@ -51,7 +51,7 @@ impl FlowScene {
             self.labels.push(Ink::Text.text(text(0.58, &name).strong().fit(card.w)));
             shapes.push(Ink::Soft.text(text(0.83, &source.name).fit(card.w)));
             let description = format!("{name} hashes {} with {hash}", source.name);
-            self.add_thing(
+            self.add_hotspot(
                 format!("sender-{name}"),
                 Click::on(Target::Producers),
                 card,

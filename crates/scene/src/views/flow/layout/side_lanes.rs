@@ -23,7 +23,7 @@ pub(in crate::views::flow) struct PlacedSideLane {
 
 impl FlowScene {
     /// Returns the redrive path from the dead-letter topic to the entrance of the lane at `y`.
-    pub(in crate::views::flow) fn way_back(&self, y: f64) -> Vec<Point> {
+    pub(in crate::views::flow) fn redrive_path(&self, y: f64) -> Vec<Point> {
         let Some(dead) = self.side_lanes.last() else {
             return Vec::new();
         };
@@ -73,7 +73,7 @@ impl FlowScene {
                 ],
             };
             let mut shapes = chute(lane, &placed, &above);
-            shapes.extend(self.side_trough(lane, &placed));
+            shapes.extend(self.side_lane_background(lane, &placed));
             let id = lane
                 .tier
                 .map_or_else(|| "dead-letters".to_owned(), |(tier, _)| format!("retry-{tier}"));
@@ -85,7 +85,7 @@ impl FlowScene {
             );
             let records = self.add_tiles(tiles);
             self.add_layer(format!("{id}-records"), records);
-            self.add_thing(
+            self.add_hotspot(
                 id,
                 Click::to(ViewId::Retries.into()),
                 rect,
@@ -110,7 +110,7 @@ impl FlowScene {
         };
         let goals = goals.into_iter().filter(|_| is_used);
         let arrow = |lane: Rect| {
-            let way = self.way_back(lane.bottom() - 8.0);
+            let way = self.redrive_path(lane.bottom() - 8.0);
             let mut path = PathData::rounded(&way, 12.0);
             path.add_arrow(way[2], way[3], 6.0);
             Ink::Ok.stroke(2.0).path(path)
@@ -118,7 +118,7 @@ impl FlowScene {
         self.add_layer("redrive", goals.map(arrow).collect());
     }
 
-    fn side_trough(&self, lane: &SideLane, placed: &PlacedSideLane) -> Vec<Shape> {
+    fn side_lane_background(&self, lane: &SideLane, placed: &PlacedSideLane) -> Vec<Shape> {
         let (rect, columns, y) = (placed.rect, self.columns, placed.rect.centre().y);
         let ink = if lane.tier.is_some() { Ink::Warn } else { Ink::Bad };
         let mut shapes = symbols::lane(rect, None);
@@ -175,7 +175,7 @@ impl FlowScene {
         let link = PathData::lines(&[(rect.right(), y), (card.rect.x, y)]);
         shapes.push(Ink::Edge.stroke(1.2).path(link));
         shapes.extend(symbols::card(card.rect, false, None));
-        shapes.extend(symbols::Consumer::new(symbols::Mood::Works).shapes(dial, radius));
+        shapes.extend(symbols::ConsumerSymbol::new(symbols::ConsumerStatus::Works).shapes(dial, radius));
         let (corner, size) = (
             Point::new(dial.x + 0.8 * radius, dial.y + 0.7 * radius),
             (0.45 * radius).max(5.5),

@@ -94,11 +94,11 @@ impl FlowScene {
         }
         let targets = pointed.targets.iter().chain(&[Target::Group, Target::Producers]);
         let targets = targets.filter_map(|target| Some((*target, self.target_rect(*target)?)));
-        let things = self
+        let hotspots = self
             .things
             .iter()
-            .filter_map(|thing| Some((thing.click.target?, thing.rect)));
-        let all = targets.chain(things.filter(|(target, _)| !matches!(target, Target::Record(_))));
+            .filter_map(|hotspot| Some((hotspot.click.target?, hotspot.rect)));
+        let all = targets.chain(hotspots.filter(|(target, _)| !matches!(target, Target::Record(_))));
         let members = self.target_rect(Target::Group).filter(|_| self.model.is_shared);
         let named = all.filter_map(|(target, rect)| Some((target.mark_name(palette)?, rect)));
         named

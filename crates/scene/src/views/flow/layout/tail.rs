@@ -3,7 +3,7 @@
 
 use super::FlowScene;
 use crate::symptom_marks::intended_symptom_ink;
-use crate::views::flow::model::{FlowModel, FlowSum, Tail};
+use crate::views::flow::model::{FlowModel, FlowOutput, FlowSum};
 use crate::views::flow::record::{FlowRecord, PlacedRecord, Station};
 use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, text_at};
 use partitura_format::grouped;
@@ -17,7 +17,7 @@ const COUNT_PITCH: f64 = 18.0;
 pub(super) fn left_edge(model: &FlowModel) -> f64 {
     let (left, right) = model.columns.tail;
     left + (right - left)
-        * if matches!(model.tail, Some(Tail::Sum(_))) && !model.columns.is_narrow {
+        * if matches!(model.tail, Some(FlowOutput::Sum(_))) && !model.columns.is_narrow {
             0.6
         } else {
             0.2
@@ -27,10 +27,10 @@ pub(super) fn left_edge(model: &FlowModel) -> f64 {
 impl FlowScene {
     pub(super) fn draw_tail(&mut self) {
         match &self.model.clone().tail {
-            Some(Tail::Sum(sum)) => self.draw_sum(sum),
-            Some(Tail::Database(database)) => self.draw_database(database),
-            Some(Tail::Service { is_down }) => self.draw_service(*is_down),
-            Some(Tail::Order(records)) => self.draw_order(records),
+            Some(FlowOutput::Sum(sum)) => self.draw_sum(sum),
+            Some(FlowOutput::Database(database)) => self.draw_database(database),
+            Some(FlowOutput::Service { is_down }) => self.draw_service(*is_down),
+            Some(FlowOutput::Order(records)) => self.draw_order(records),
             None => {}
         }
     }

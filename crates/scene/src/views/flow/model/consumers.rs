@@ -1,6 +1,6 @@
 //! The consumers in the model: their utilisation, their last processed records, and the partitions that they read.
 
-use super::{FlowHighlights, FlowLane, Moment, Tail};
+use super::{FlowHighlights, FlowLane, FlowOutput, ModelInputs};
 use crate::process::ProcessStatus;
 use crate::real_clients::{SHORT_NAME, client_name, consumer_name};
 use crate::target::Target;
@@ -8,7 +8,7 @@ use crate::views::flow::columns::Columns;
 use crate::views::flow::record::{FlowRecord, Station};
 use crate::worst_first::sort_by_cached_key;
 use partitura_draw::RecordLook;
-use partitura_draw::symbols::{Mood, Pile};
+use partitura_draw::symbols::{ConsumerStatus, Pile};
 use partitura_engine::apps::consumer_app::{ConsumerApp, WorkerTask};
 use partitura_engine::base::NodeId;
 use partitura_engine::observe::{ConsumerView, ShareMemberView};
@@ -23,7 +23,7 @@ pub(in crate::views::flow) struct FlowConsumer {
     /// The consumer's node; `None` for the card shared by all other consumers.
     pub(in crate::views::flow) node: Option<NodeId>,
     pub(in crate::views::flow) name: String,
-    pub(in crate::views::flow) mood: Mood,
+    pub(in crate::views::flow) mood: ConsumerStatus,
     /// A label for the consumer's state; `None` while it works normally.
     pub(in crate::views::flow) notice: Option<String>,
     pub(in crate::views::flow) severity: Option<Severity>,
@@ -49,17 +49,17 @@ pub(in crate::views::flow) struct FlowLink {
     pub(in crate::views::flow) is_broken: bool,
 }
 
-pub(super) fn group_notice(moment: &Moment) -> Option<&'static str> {
+pub(super) fn group_notice(moment: &ModelInputs) -> Option<&'static str> {
     let history = moment.world.history()?;
     history.is_rebalancing().then_some("rebalances")
 }
 
 pub(super) fn consumers(
-    moment: &Moment,
+    moment: &ModelInputs,
     highlights: &FlowHighlights,
     lanes: &[FlowLane],
     columns: &Columns,
-    tail: Option<&Tail>,
+    tail: Option<&FlowOutput>,
 ) -> (Vec<FlowConsumer>, Vec<FlowLink>) {
     let mut all: Vec<(FlowConsumer, Vec<FlowLink>)> = match moment.shared {
         Some(group) => group.members.iter().map(|one| member(moment, one)).collect(),
@@ -111,11 +111,18 @@ pub(super) fn consumers(
             .collect();
     }
     if !rest.is_empty() {
-        let spare = rest.iter().filter(|(consumer, _)| consumer.mood == Mood::Spare).count();
+        let spare = rest
+            .iter()
+            .filter(|(consumer, _)| consumer.mood == ConsumerStatus::Spare)
+            .count();
         consumers.push(FlowConsumer {
             node: None,
             name: format!("{} more", rest.len()),
-            mood: if spare == rest.len() { Mood::Spare } else { Mood::Works },
+            mood: if spare == rest.len() {
+                ConsumerStatus::Spare
+            } else {
+                ConsumerStatus::Works
+            },
             notice: (spare > 0).then(|| format!("{spare} spare")),
             severity: rest.iter().filter_map(|(consumer, _)| consumer.severity).min(),
             busy: rest
@@ -148,7 +155,7 @@ pub(super) fn handled(highlights: &FlowHighlights, record: &HandledRecord, stati
 }
 
 fn consumer(
-    moment: &Moment,
+    moment: &ModelInputs,
     highlights: &FlowHighlights,
     consumer: &ConsumerView,
     lanes: &[FlowLane],
@@ -167,12 +174,12 @@ fn consumer(
         is_broken,
     };
     let links: Vec<FlowLink> = match mood {
-        Mood::Works => consumer
+        ConsumerStatus::Works => consumer
             .owned
             .iter()
             .map(|owned| link(owned.partition, false))
             .collect(),
-        Mood::Crashed | Mood::Hangs => {
+        ConsumerStatus::Crashed | ConsumerStatus::Hangs => {
             let members = moment.view.group.member_list.iter();
             let assigned = members.filter(|member| member.consumer == node.number());
             assigned
@@ -180,7 +187,7 @@ fn consumer(
                 .map(|partition| link(*partition, true))
                 .collect()
         }
-        Mood::Spare | Mood::Waits | Mood::Closed => Vec::new(),
+        ConsumerStatus::Spare | ConsumerStatus::Waits | ConsumerStatus::Closed => Vec::new(),
     };
     let symptom = moment.symptoms.of_node(node);
     let is_member = moment
@@ -189,7 +196,7 @@ fn consumer(
         .member_list
         .iter()
         .any(|member| member.consumer == node.number());
-    let is_failing = mood == Mood::Works && moment.traffic.is_service_down;
+    let is_failing = mood == ConsumerStatus::Works && moment.traffic.is_service_down;
     let each_us = moment.world.consumer_app(node.number()).map(ConsumerApp::processing_us);
     let busy = each_us.filter(|us| *us > 0).map(|each_us| {
         let busy = work.per_s(Handler::Node(node), moment.now) * each_us as f64 / 1e6;
@@ -208,7 +215,7 @@ fn consumer(
             busy.min(1.0)
         }
     });
-    let workers = if mood == Mood::Works {
+    let workers = if mood == ConsumerStatus::Works {
         &consumer.workers[..]
     } else {
         &[]
@@ -229,13 +236,15 @@ fn consumer(
         name: consumer_name(real_name, node),
         mood,
         notice: match mood {
-            Mood::Works | Mood::Waits if consumer.busy && !is_member && moment.view.group.members > 0 => {
+            ConsumerStatus::Works | ConsumerStatus::Waits
+                if consumer.busy && !is_member && moment.view.group.members > 0 =>
+            {
                 Some("thrown out".to_owned())
             }
-            Mood::Works if is_failing => Some("fails".to_owned()),
-            Mood::Spare => Some("no partition".to_owned()),
-            Mood::Waits => Some("waits".to_owned()),
-            Mood::Works if symptom.is_some_and(|symptom| symptom.kind == SymptomKind::PartitionBlocked) => {
+            ConsumerStatus::Works if is_failing => Some("fails".to_owned()),
+            ConsumerStatus::Spare => Some("no partition".to_owned()),
+            ConsumerStatus::Waits => Some("waits".to_owned()),
+            ConsumerStatus::Works if symptom.is_some_and(|symptom| symptom.kind == SymptomKind::PartitionBlocked) => {
                 Some("blocked".to_owned())
             }
             _ => status.short_notice(),
@@ -248,7 +257,7 @@ fn consumer(
             Some(symptom) => Some(symptom.severity),
             None => is_failing.then_some(Severity::Warning),
         },
-        busy: busy.filter(|_| mood == Mood::Works),
+        busy: busy.filter(|_| mood == ConsumerStatus::Works),
         timeout: if status.runs() {
             poll_interval(moment, consumer)
         } else {
@@ -261,7 +270,7 @@ fn consumer(
     (shown, links)
 }
 
-fn session(moment: &Moment, node: NodeId) -> Option<(f64, String)> {
+fn session(moment: &ModelInputs, node: NodeId) -> Option<(f64, String)> {
     let session = moment.world.group_named(&moment.view.group.id)?.1.session_of(node)?;
     let left_us = session.end.checked_sub(moment.now)?;
     Some((
@@ -273,7 +282,7 @@ fn session(moment: &Moment, node: NodeId) -> Option<(f64, String)> {
 /// Returns the fraction left of the consumer's processing deadline (`max.poll.interval.ms`, or the session timeout if
 /// it heartbeats between records), and a label. `None` unless it is busy, has no workers and has used a fifth of the
 /// time.
-fn poll_interval(moment: &Moment, consumer: &ConsumerView) -> Option<(f64, String)> {
+fn poll_interval(moment: &ModelInputs, consumer: &ConsumerView) -> Option<(f64, String)> {
     let config = &moment.world.group().consumer;
     let limit = if config.heartbeats_between_records {
         session(moment, consumer.node)
@@ -288,7 +297,7 @@ fn poll_interval(moment: &Moment, consumer: &ConsumerView) -> Option<(f64, Strin
     limit.filter(|(left, _)| consumer.busy && consumer.workers.is_empty() && *left < 0.8)
 }
 
-fn member(moment: &Moment, member: &ShareMemberView) -> (FlowConsumer, Vec<FlowLink>) {
+fn member(moment: &ModelInputs, member: &ShareMemberView) -> (FlowConsumer, Vec<FlowLink>) {
     let status = if member.closed {
         ProcessStatus::Closed
     } else {
@@ -299,12 +308,12 @@ fn member(moment: &Moment, member: &ShareMemberView) -> (FlowConsumer, Vec<FlowL
     let link = |partition: &u16| FlowLink {
         partition: *partition,
         node: member.node,
-        per_s: if mood == Mood::Works {
+        per_s: if mood == ConsumerStatus::Works {
             per_s / member.partitions.len() as f64
         } else {
             0.0
         },
-        is_broken: mood != Mood::Works,
+        is_broken: mood != ConsumerStatus::Works,
     };
     let links = member.partitions.iter().filter(|_| member.is_member).map(link);
     let shown = FlowConsumer {

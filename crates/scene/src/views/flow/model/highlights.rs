@@ -1,6 +1,6 @@
 //! The keys and records that the picture highlights. Highlighted records get a name, and the others are dimmed.
 
-use super::Moment;
+use super::ModelInputs;
 
 use crate::palette::Palette;
 use crate::views::flow::record::{FlowRecord, FlowRecordId, Station};
@@ -34,7 +34,7 @@ pub(in crate::views::flow) struct FlowHighlights {
 }
 
 impl FlowHighlights {
-    pub(super) fn new(moment: &Moment, rate: f64, speed: f64) -> Self {
+    pub(super) fn new(moment: &ModelInputs, rate: f64, speed: f64) -> Self {
         let (request, texts) = (moment.request, moment.world.dictionary());
         let (pointed, palette) = (&request.shown.pointed, &request.shown.palette);
         let id = |name: &RecordName| Some((texts.find_key(&name.subject)?, name.sequence));
@@ -176,7 +176,7 @@ impl FlowHighlights {
                 .map(|record| record.key),
             partition,
             station,
-            came: (Station::Source, self.age_ms(sent_us)),
+            came_from: (Station::Source, self.age_ms(sent_us)),
         }
     }
 }

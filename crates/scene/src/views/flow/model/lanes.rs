@@ -1,6 +1,6 @@
 //! The partitions, each with the records that wait in it.
 
-use super::{FlowConsumer, FlowHighlights, Moment, sources};
+use super::{FlowConsumer, FlowHighlights, ModelInputs, sources};
 use crate::target::Target;
 use crate::views::flow::columns::Columns;
 use crate::views::flow::record::{FlowRecord, FlowRecordId, Station};
@@ -48,13 +48,13 @@ pub(in crate::views::flow) struct FlowLane {
     /// The number of records that the group has skipped without processing them.
     pub(in crate::views::flow) skipped: u64,
     /// Whether a consumer has a position in the partition.
-    pub(in crate::views::flow) is_read: bool,
+    pub(in crate::views::flow) has_position: bool,
     /// The symptom that blocks or limits writes to the partition.
-    pub(in crate::views::flow) closed: Option<Symptom>,
+    pub(in crate::views::flow) write_symptom: Option<Symptom>,
     /// The symptom that holds up consumption of the partition.
-    pub(in crate::views::flow) held: Option<Symptom>,
+    pub(in crate::views::flow) read_symptom: Option<Symptom>,
     /// The cluster symptom that affects the partition's replicas.
-    pub(in crate::views::flow) weak: Option<Symptom>,
+    pub(in crate::views::flow) replica_symptom: Option<Symptom>,
 }
 
 impl FlowLane {
@@ -63,7 +63,7 @@ impl FlowLane {
 
 /// Builds the lanes. If not all partitions fit, the highlighted and the worst ones come first, and the rest share a
 /// lane.
-pub(super) fn lanes(moment: &Moment, highlights: &FlowHighlights, columns: &Columns) -> Vec<FlowLane> {
+pub(super) fn lanes(moment: &ModelInputs, highlights: &FlowHighlights, columns: &Columns) -> Vec<FlowLane> {
     let mut partitions: Vec<&PartitionView> = moment.view.partitions.iter().collect();
     let mut rest = Vec::new();
     if partitions.len() > columns.max_lanes {
@@ -117,9 +117,9 @@ pub(super) fn lanes(moment: &Moment, highlights: &FlowHighlights, columns: &Colu
             count: rest.len(),
             waiting: rest.iter().map(|one| one.unprocessed).max().unwrap_or(0),
             stuck: rest.iter().map(|one| moment.symptoms.waiting_for(one.index)).sum(),
-            closed: worst(SymptomArea::Writing),
-            held: worst(SymptomArea::Reading),
-            weak: worst(SymptomArea::Cluster),
+            write_symptom: worst(SymptomArea::Writing),
+            read_symptom: worst(SymptomArea::Reading),
+            replica_symptom: worst(SymptomArea::Cluster),
             ..FlowLane::default()
         });
     }
@@ -128,7 +128,7 @@ pub(super) fn lanes(moment: &Moment, highlights: &FlowHighlights, columns: &Colu
 
 /// Returns the leader's log or, without a leader, the log with the highest high watermark, because the records are
 /// still there.
-fn best_log<'a>(moment: &Moment<'a>, index: u16) -> Option<&'a Log> {
+fn best_log<'a>(moment: &ModelInputs<'a>, index: u16) -> Option<&'a Log> {
     let replicas = moment.view.replicas.iter().filter(|replica| replica.partition == index);
     let best = replicas.max_by_key(|replica| (replica.high_watermark, replica.is_leader))?;
     let id = moment.world.topic_id()?.partition_at(index);
@@ -147,7 +147,7 @@ fn record_at(log: &Log, offset: Offset) -> Option<(RecordId, RouteKey, Micros)> 
     Some(((record.subject, record.sequence), key, entry.batch.sent_us(index)))
 }
 
-fn lane(moment: &Moment, highlights: &FlowHighlights, partition: &PartitionView, has_marks: bool) -> FlowLane {
+fn lane(moment: &ModelInputs, highlights: &FlowHighlights, partition: &PartitionView, has_marks: bool) -> FlowLane {
     let (index, symptoms, work) = (partition.index, moment.symptoms, &moment.traffic.work);
     let is_closed = |symptom: &&Symptom| {
         symptom.kind.area() == SymptomArea::Writing
@@ -176,13 +176,13 @@ fn lane(moment: &Moment, highlights: &FlowHighlights, partition: &PartitionView,
         count: 1,
         stuck,
         skipped: work.skipped(index),
-        is_read: partition.position.is_some(),
-        closed: closed.cloned(),
-        held: symptoms
+        has_position: partition.position.is_some(),
+        write_symptom: closed.cloned(),
+        read_symptom: symptoms
             .of_partition_in(index, SymptomArea::Reading)
             .filter(|_| moment.shared.is_none())
             .cloned(),
-        weak: symptoms.all_of_partition(index).find(is_weak).cloned(),
+        replica_symptom: symptoms.all_of_partition(index).find(is_weak).cloned(),
         ..FlowLane::default()
     };
     let Some(log) = best_log(moment, index) else {
@@ -197,7 +197,7 @@ fn lane(moment: &Moment, highlights: &FlowHighlights, partition: &PartitionView,
     let end = front + partition.unprocessed + partition.finished_ahead;
     // A crashed consumer's position stays visible until the next consumer takes over. An empty group has no position,
     // because its offsets may be reset.
-    if has_marks && !has_workers && !lane.is_read && moment.view.group.members > 0 {
+    if has_marks && !has_workers && !lane.has_position && moment.view.group.members > 0 {
         front = work.position(index).unwrap_or(front).min(end);
     }
     front = front.max(log.start()).min(end);
@@ -256,7 +256,7 @@ fn lane(moment: &Moment, highlights: &FlowHighlights, partition: &PartitionView,
 
 /// Returns the last few consumed records before `end`, newest first. If they come too fast to follow, they update about
 /// once a second and omit their offsets, which would suggest a gap in the log.
-fn read(moment: &Moment, highlights: &FlowHighlights, log: &Log, end: Offset) -> Vec<(KeyMark, Option<Offset>)> {
+fn read(moment: &ModelInputs, highlights: &FlowHighlights, log: &Log, end: Offset) -> Vec<(KeyMark, Option<Offset>)> {
     const MAX: u64 = 12;
     let per_s = f64::from(moment.world.rate()) * highlights.speed / moment.view.partitions.len() as f64;
     let stride = if highlights.is_slow {
@@ -273,7 +273,7 @@ fn read(moment: &Moment, highlights: &FlowHighlights, log: &Log, end: Offset) ->
 }
 
 fn waiting_record(
-    moment: &Moment,
+    moment: &ModelInputs,
     highlights: &FlowHighlights,
     log: &Log,
     index: u16,
@@ -284,7 +284,7 @@ fn waiting_record(
     (record.key, record.offset) = (Some(key), Some(offset));
     match moment.traffic.detours.get(id) {
         Some(detour) if detour.stage == RetryStage::Main => {
-            (record.came, record.travels) = ((Station::Dead, highlights.age_ms(detour.since_us)), true);
+            (record.came_from, record.travels) = ((Station::Dead, highlights.age_ms(detour.since_us)), true);
         }
         // The record is already in a retry topic, but its consumer has not moved on yet.
         Some(_) => return None,
@@ -294,7 +294,7 @@ fn waiting_record(
 }
 
 /// Marks the record at the front of the lane as failed if it blocks the partition while it is retried.
-fn block(moment: &Moment, index: u16, front: Offset, lane: &mut FlowLane) {
+fn block(moment: &ModelInputs, index: u16, front: Offset, lane: &mut FlowLane) {
     let id = moment.world.topic_id().map(|topic| topic.partition_at(index));
     let stands = moment.run.projections().retries.blocking().iter();
     let blocking = stands
@@ -336,7 +336,7 @@ fn stripes(highlights: &FlowHighlights, log: &Log, front: Offset, end: Offset) -
 }
 
 /// Fills a lane with a share group's unfinished records. Members hold some of them under a lock (KIP-932).
-fn share(moment: &Moment, highlights: &FlowHighlights, log: &Log, index: u16, lane: &mut FlowLane) {
+fn share(moment: &ModelInputs, highlights: &FlowHighlights, log: &Log, index: u16, lane: &mut FlowLane) {
     let Some(group) = moment.shared else { return };
     let Some(state) = group.partitions.iter().find(|state| state.partition == index) else {
         return;
@@ -374,7 +374,7 @@ fn share(moment: &Moment, highlights: &FlowHighlights, log: &Log, index: u16, la
 
 /// Adds the records that are in flight to a lane and have no tile yet.
 pub(super) fn add_travellers(
-    moment: &Moment,
+    moment: &ModelInputs,
     highlights: &FlowHighlights,
     lanes: &mut [FlowLane],
     consumers: &[FlowConsumer],
@@ -409,10 +409,10 @@ pub(super) fn add_travellers(
                 continue;
             } else if newer < unanswered
                 && (newer < MAX_ARRIVING && lane.stuck == 0
-                    || record.came.1 < if lane.stuck == 0 { WAY_MS } else { WAY_MS / 4.0 })
+                    || record.came_from.1 < if lane.stuck == 0 { WAY_MS } else { WAY_MS / 4.0 })
             {
                 lane.arriving.insert(0, record);
-            } else if record.came.1 < WAY_MS && lane.waiting > Pile::MAX_TILES {
+            } else if record.came_from.1 < WAY_MS && lane.waiting > Pile::MAX_TILES {
                 record.station = Station::Lane;
                 lane.records.push((lane.waiting - 1, record));
             }
@@ -432,7 +432,7 @@ pub(super) fn add_travellers(
                 .all(|record| record.id != FlowRecordId::Record(id))
             {
                 let mut record = highlights.record(id, index, Station::Producer, detour.since_us);
-                (record.came.0, record.travels) = (Station::Dead, true);
+                (record.came_from.0, record.travels) = (Station::Dead, true);
                 lane.arriving.push(record);
             }
         }

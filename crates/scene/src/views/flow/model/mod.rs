@@ -15,12 +15,12 @@ pub(super) use lanes::FlowLane;
 pub(super) use retries::SideLane;
 pub(super) use senders::FlowSender;
 pub(super) use sources::{FlowBand, FlowSource, TypedKey};
-pub(super) use tail::{FlowDatabase, FlowSum, Tail};
+pub(super) use tail::{FlowDatabase, FlowOutput, FlowSum};
 
 use super::columns::{Columns, Extras};
 use super::hash::{self, HashChain};
 use crate::drawing::DrawingRequest;
-use crate::marks::Pointed;
+use crate::marks::Highlights;
 use crate::rates::usual_rate;
 use crate::target::Target;
 use partitura_engine::apps::workload::KeyRule;
@@ -61,7 +61,7 @@ pub(in crate::views::flow) struct FlowModel {
     pub(super) consumers: Vec<FlowConsumer>,
     pub(super) links: Vec<FlowLink>,
     pub(super) side_lanes: Vec<SideLane>,
-    pub(super) tail: Option<Tail>,
+    pub(super) tail: Option<FlowOutput>,
     /// The rate at which a band has its full width, in records per second.
     pub(super) full_rate: f64,
     /// Whether the lanes reserve most of their length for a pile.
@@ -70,7 +70,7 @@ pub(in crate::views::flow) struct FlowModel {
     pub(super) half_lag: f64,
     /// The targets that the current lesson step highlights, each with its label.
     pub(super) pointed: Vec<(Target, Option<String>)>,
-    pub(super) marks: Rc<Pointed>,
+    pub(super) marks: Rc<Highlights>,
     pub(super) symptoms: Rc<Symptoms>,
     pub(super) intended: IntendedSymptoms,
     /// The steps from the highlighted keys to their partitions; empty if the keys are not drawn.
@@ -82,7 +82,7 @@ pub(in crate::views::flow) struct FlowModel {
 }
 
 /// The state of the run at one moment, from which the parts of the model are built.
-struct Moment<'a> {
+struct ModelInputs<'a> {
     request: DrawingRequest<'a>,
     run: &'a Run,
     world: Focus<'a>,
@@ -93,7 +93,7 @@ struct Moment<'a> {
     shared: Option<&'a ShareGroupView>,
 }
 
-impl Moment<'_> {
+impl ModelInputs<'_> {
     fn draws(&self, detail: Detail) -> bool {
         self.request.shown.details.has(detail)
     }
@@ -112,7 +112,7 @@ impl FlowModel {
         let shared = share_groups
             .iter()
             .find(|group| Some(&group.id) == request.choices.share_group.as_ref() && !request.playback.is_lesson());
-        let moment = Moment {
+        let moment = ModelInputs {
             request,
             run,
             world,
@@ -124,7 +124,7 @@ impl FlowModel {
         };
         let rate: f64 = moment.traffic.routes.all(moment.now).map(|route| route.per_s).sum();
         let highlights = FlowHighlights::new(&moment, rate, request.playback.speed_now().virtual_per_wall());
-        let tail = Tail::new(&moment, &highlights);
+        let tail = FlowOutput::new(&moment, &highlights);
         let side_lanes = retries::side_lanes(&moment, &highlights, tail.as_ref());
         // A share group hides the keys, because its members need the space for their many links.
         let keys = moment.draws(Detail::Hash) && moment.shared.is_none();
@@ -142,7 +142,7 @@ impl FlowModel {
                 .unwrap_or(0),
             backlog: view.producers.iter().any(|producer| producer.backlog > 0),
             tail: tail.is_some(),
-            sum: matches!(tail, Some(Tail::Sum(_))),
+            sum: matches!(tail, Some(FlowOutput::Sum(_))),
             side_lanes: side_lanes.len(),
             workers: moment.shared.is_none() && world.group().application.workers > 1,
         };
@@ -243,7 +243,7 @@ impl FlowModel {
 }
 
 /// Returns each highlighted target once: first those with a label, then the others.
-fn pointed(pointed: &Pointed) -> Vec<(Target, Option<String>)> {
+fn pointed(pointed: &Highlights) -> Vec<(Target, Option<String>)> {
     let labelled = pointed
         .labels
         .iter()

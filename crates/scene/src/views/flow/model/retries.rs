@@ -1,7 +1,7 @@
 //! The retry topics and the dead-letter topic, as lanes below those of the topic.
 
 use super::consumers::handled;
-use super::{FlowHighlights, Moment, Tail};
+use super::{FlowHighlights, FlowOutput, ModelInputs};
 use crate::views::flow::record::{FlowRecord, Station};
 use partitura_draw::RecordLook;
 use partitura_engine::apps::application::ConsumerRole;
@@ -39,7 +39,11 @@ impl SideLane {
     }
 }
 
-pub(super) fn side_lanes(moment: &Moment, highlights: &FlowHighlights, tail: Option<&Tail>) -> Vec<SideLane> {
+pub(super) fn side_lanes(
+    moment: &ModelInputs,
+    highlights: &FlowHighlights,
+    tail: Option<&FlowOutput>,
+) -> Vec<SideLane> {
     let roles = moment.world.group().side_roles();
     if roles.is_empty() || moment.shared.is_some() {
         return Vec::new();
@@ -86,7 +90,7 @@ pub(super) fn side_lanes(moment: &Moment, highlights: &FlowHighlights, tail: Opt
             let last = moment.traffic.work.last(Handler::Tier(tier));
             for record in last.filter(|record| tail.is_none_or(|tail| !tail.lists(record.id))) {
                 let mut shown = handled(highlights, record, Station::RetryDone(tier));
-                shown.came = (Station::Retry(tier), highlights.age_ms(record.at_us));
+                shown.came_from = (Station::Retry(tier), highlights.age_ms(record.at_us));
                 shown.travels |= is_few;
                 lane.handled.push(shown);
             }
@@ -103,7 +107,7 @@ fn waiting(highlights: &FlowHighlights, id: RecordId, detour: &Detour, is_few: b
         RetryStage::Dead => Station::Dead,
     };
     let mut record = highlights.record(id, detour.partition, station(detour.stage), detour.since_us);
-    record.came = (station(detour.from), highlights.age_ms(detour.since_us));
+    record.came_from = (station(detour.from), highlights.age_ms(detour.since_us));
     (record.travels, record.is_quiet) = (true, record.title.is_none() && !highlights.named.is_empty());
     record.look = match detour.stage {
         RetryStage::Dead => RecordLook::Dead,

@@ -1,7 +1,7 @@
 //! Two producers that write one key with different partitioners. Their cards are drawn instead of that key.
 
 use super::sources::partition_by;
-use super::{FlowSource, Moment};
+use super::{FlowSource, ModelInputs};
 use crate::views::flow::hash::partitioners;
 use partitura_lesson::Target;
 
@@ -16,13 +16,13 @@ pub(in crate::views::flow) struct FlowSender {
 }
 
 /// Whether the topic has exactly one key, and two producers with different partitioners.
-pub(super) fn are_drawn(moment: &Moment) -> bool {
+pub(super) fn are_drawn(moment: &ModelInputs) -> bool {
     let (world, view) = (moment.world, moment.view);
     world.keys().len() == 1 && view.producers.len() == 2 && partitioners(world, view).len() == 2
 }
 
 /// Returns a card for each producer. `None` unless there is exactly one source and every partitioner hashes the key.
-pub(super) fn senders(moment: &Moment, sources: &[FlowSource]) -> Option<Vec<FlowSender>> {
+pub(super) fn senders(moment: &ModelInputs, sources: &[FlowSource]) -> Option<Vec<FlowSender>> {
     let [source] = sources else { return None };
     let sender = |number| {
         let class = moment.world.partitioner_of(number);

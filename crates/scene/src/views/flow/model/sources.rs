@@ -1,6 +1,6 @@
 //! The keys on the left, and the bands that lead from them to the lanes.
 
-use super::{FlowHighlights, FlowLane, Moment};
+use super::{FlowHighlights, FlowLane, ModelInputs};
 use crate::real_clients::producer_names;
 use crate::views::flow::columns::Columns;
 use crate::views::flow::hash::partitioners;
@@ -51,7 +51,7 @@ pub(in crate::views::flow) struct TypedKey {
 }
 
 /// The typed key, once for each partition that a producer would choose for it.
-pub(super) fn typed_keys(moment: &Moment) -> Vec<TypedKey> {
+pub(super) fn typed_keys(moment: &ModelInputs) -> Vec<TypedKey> {
     let Some(key) = moment.request.choices.key.as_deref().filter(|key| !key.is_empty()) else {
         return Vec::new();
     };
@@ -76,7 +76,7 @@ pub(super) fn typed_keys(moment: &Moment) -> Vec<TypedKey> {
             key: Some(RouteKey::Own),
             partition,
             station: Station::Lane,
-            came: (Station::Source, 0.0),
+            came_from: (Station::Source, 0.0),
             travels: true,
         },
     };
@@ -84,7 +84,7 @@ pub(super) fn typed_keys(moment: &Moment) -> Vec<TypedKey> {
 }
 
 /// Returns the partition that the first producer chooses for `key`, or `None` if its partitioner does not hash keys.
-pub(super) fn partition_of(moment: &Moment, key: &str, partitions: u16) -> Option<u16> {
+pub(super) fn partition_of(moment: &ModelInputs, key: &str, partitions: u16) -> Option<u16> {
     partition_by(partitioners(moment.world, moment.view).first()?, key, partitions)
 }
 
@@ -95,7 +95,7 @@ pub(super) fn partition_by(class: &PartitionerClass, key: &str, partitions: u16)
 
 /// The topic's initial partition count. In a lesson, this is the scenario's count, even if a change has restarted the
 /// run.
-pub(super) fn first_partitions(moment: &Moment) -> u16 {
+pub(super) fn first_partitions(moment: &ModelInputs) -> u16 {
     let written = moment.run.scenario().setup.topics.get(moment.world.topic);
     written
         .filter(|_| moment.is_lesson())
@@ -104,7 +104,7 @@ pub(super) fn first_partitions(moment: &Moment) -> u16 {
 }
 
 pub(super) fn sources(
-    moment: &Moment,
+    moment: &ModelInputs,
     highlights: &FlowHighlights,
     lanes: &[FlowLane],
     columns: &Columns,
@@ -184,7 +184,7 @@ pub(super) fn suffix(subject: &str, key: &str) -> Option<String> {
     Some(rest.trim_start_matches('|').to_owned())
 }
 
-fn moved_from(moment: &Moment, key: &str, now: u16) -> Option<u16> {
+fn moved_from(moment: &ModelInputs, key: &str, now: u16) -> Option<u16> {
     let (first, count) = (first_partitions(moment), moment.view.partitions.len() as u16);
     if first == count || partition_of(moment, key, count) != Some(now) {
         return None;
@@ -193,7 +193,12 @@ fn moved_from(moment: &Moment, key: &str, now: u16) -> Option<u16> {
 }
 
 /// Returns the subjects (unsalted keys) that get a row, from top to bottom, and the number left out.
-fn subjects(moment: &Moment, highlights: &FlowHighlights, routes: &[Route], max_rows: usize) -> (Vec<KeyId>, usize) {
+fn subjects(
+    moment: &ModelInputs,
+    highlights: &FlowHighlights,
+    routes: &[Route],
+    max_rows: usize,
+) -> (Vec<KeyId>, usize) {
     let workload = moment.world.keys();
     let has_slot = |subject: &KeyId| moment.traffic.routes.index_of(*subject).is_some();
     let mut subjects: Vec<KeyId> = workload.iter().copied().take_while(has_slot).collect();

@@ -3,7 +3,7 @@
 
 use super::consumers::handled;
 use super::sources::suffix;
-use super::{FlowHighlights, Moment};
+use super::{FlowHighlights, ModelInputs};
 use crate::views::flow::record::{FlowRecord, FlowRecordId, Station};
 use partitura_draw::{KeyMark, RecordLook};
 use partitura_engine::base::{KeyId, NodeId};
@@ -14,7 +14,7 @@ use partitura_run::projections::traffic::{Handler, NamedRecord, RecordId, RouteK
 use tiny_sort::stable::{sort, sort_by_key};
 
 #[derive(Debug, Clone, PartialEq)]
-pub(in crate::views::flow) enum Tail {
+pub(in crate::views::flow) enum FlowOutput {
     Sum(FlowSum),
     Database(FlowDatabase),
     Service {
@@ -54,8 +54,8 @@ pub(in crate::views::flow) struct ConsumerCounts {
     pub(in crate::views::flow) parts: Vec<(String, u64)>,
 }
 
-impl Tail {
-    pub(super) fn new(moment: &Moment, highlights: &FlowHighlights) -> Option<Self> {
+impl FlowOutput {
+    pub(super) fn new(moment: &ModelInputs, highlights: &FlowHighlights) -> Option<Self> {
         if moment.shared.is_some() {
             return None;
         }
@@ -98,7 +98,7 @@ impl Tail {
     }
 }
 
-fn sum(moment: &Moment, highlights: &FlowHighlights, subject: KeyId) -> FlowSum {
+fn sum(moment: &ModelInputs, highlights: &FlowHighlights, subject: KeyId) -> FlowSum {
     let slot = moment.traffic.routes.index_of(subject);
     let name = highlights.palette.text(subject);
     let has_few_keys = moment.world.reads().total_about(subject).1 <= 2 * Routes::PARTS;
@@ -147,7 +147,7 @@ fn order(highlights: &FlowHighlights) -> Vec<FlowRecord> {
         let mut shown = match handler {
             Handler::Node(node) => handled(highlights, &record, Station::Listed(node)),
             Handler::Tier(tier) => FlowRecord {
-                came: (Station::Retry(tier), highlights.age_ms(record.at_us)),
+                came_from: (Station::Retry(tier), highlights.age_ms(record.at_us)),
                 ..handled(highlights, &record, Station::RetryDone(tier))
             },
         };

@@ -17,7 +17,7 @@ fn watch(playback: &mut Playback, until_us: Micros, frame_us: Micros, mut look: 
             .begin(WIDE, model.highlights.now, model.highlights.speed);
         let scene = FlowScene::new(&model, &mut motion);
         motion.end();
-        sprites.follow_tiles(WIDE, &scene.tiles, true, |from, tile| scene.way_from(from, tile));
+        sprites.follow_tiles(WIDE, &scene.tiles, true, |from, tile| scene.path_from(from, tile));
         for _ in 0..5 {
             sprites.advance(20.0);
             let at_rest = scene

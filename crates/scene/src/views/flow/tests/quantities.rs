@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::views::flow::layout::PlacedBand;
-use crate::views::flow::model::Tail;
+use crate::views::flow::model::FlowOutput;
 use partitura_draw::RecordLook;
 use partitura_engine::base::murmur2::partition_of;
 use proptest::prelude::*;
@@ -91,7 +91,7 @@ fn widths_add_up_before_and_after_a_salt() {
 #[test]
 fn the_counts_of_the_consumers_flow_into_the_total() {
     let scene = scene(&open("celebrity-ad", 71_000_000));
-    let Some(Tail::Sum(sum)) = &scene.model.tail else {
+    let Some(FlowOutput::Sum(sum)) = &scene.model.tail else {
         panic!("there is no sum")
     };
     let counts = sum
@@ -114,7 +114,7 @@ fn the_hash_is_that_of_the_salted_key() {
         assert_eq!(partition_of(key, 6), record.partition);
         assert_eq!(chain.boxes.last().unwrap().result, format!("P{}", record.partition));
     }
-    let Some(Tail::Order(read)) = &model.tail else {
+    let Some(FlowOutput::Order(read)) = &model.tail else {
         panic!("there is no list")
     };
     let read: Vec<_> = read

@@ -1,7 +1,7 @@
 //! The chart: lanes over time, bands for rebalances, and the axis.
 
 use super::lanes::{ChartLane, of_members, of_partitions};
-use super::scene::{ExplainedRebalance, Past};
+use super::scene::{ChartHistory, ExplainedRebalance};
 use partitura_engine::base::{EventId, Micros};
 use partitura_format::{clock_s, time_down};
 use partitura_run::chart::ChartLanes;
@@ -38,7 +38,7 @@ const FOOT: f64 = 20.0;
 
 impl Chart {
     /// Lays out the history in a chart that is `width` pixels wide.
-    pub(crate) fn new(past: &Past, reading: ChartLanes, width: f64) -> Self {
+    pub(crate) fn new(past: &ChartHistory, reading: ChartLanes, width: f64) -> Self {
         let names = if width < NARROW { NAMES.1 } else { NAMES.0 };
         let (from_us, until_us) = past.window.at(past.now_us);
         let axis = Axis {
@@ -94,7 +94,7 @@ impl Axis {
     }
 
     /// Returns the x range of the visible part of a time span, or `None` if it lies outside the axis.
-    pub(crate) fn seen(&self, from: Micros, until: Micros) -> Option<(f64, f64)> {
+    pub(crate) fn visible_range(&self, from: Micros, until: Micros) -> Option<(f64, f64)> {
         (until >= self.from_us && from <= self.until_us).then(|| (self.x(from), self.x(until)))
     }
 
@@ -160,12 +160,12 @@ const LETTER: f64 = 6.1;
 const AROUND: f64 = 12.0;
 
 /// Returns the visible rebalance bands, oldest first. Newer bands have priority for label space.
-pub(crate) fn bands(past: &Past, axis: &Axis) -> Vec<RebalanceBand> {
+pub(crate) fn bands(past: &ChartHistory, axis: &Axis) -> Vec<RebalanceBand> {
     let mut bands: Vec<(RebalanceBand, &ExplainedRebalance)> = Vec::new();
-    for told in &past.rebalances {
-        let one = &told.rebalance;
+    for explained in &past.rebalances {
+        let one = &explained.rebalance;
         let until = one.until_us.unwrap_or(past.now_us);
-        let Some((from, end)) = axis.seen(one.from_us, until) else {
+        let Some((from, end)) = axis.visible_range(one.from_us, until) else {
             continue;
         };
         let w = (end - from).max(NARROWEST);
@@ -174,7 +174,7 @@ pub(crate) fn bands(past: &Past, axis: &Axis) -> Vec<RebalanceBand> {
             last.w = (from + w - last.x).max(last.w);
             last.count += 1;
             (last.reason, last.generation, last.is_open) = (one.reason, generation, one.until_us.is_none());
-            *of = told;
+            *of = explained;
             continue;
         }
         let band = RebalanceBand {
@@ -187,12 +187,12 @@ pub(crate) fn bands(past: &Past, axis: &Axis) -> Vec<RebalanceBand> {
             label: None,
             title: String::new(),
         };
-        bands.push((band, told));
+        bands.push((band, explained));
     }
     let mut taken: [f64; ROWS as usize] = [f64::INFINITY; ROWS as usize];
-    for (band, told) in bands.iter_mut().rev() {
-        band.title = title(band, told, past);
-        band.label = label(band, told, past, axis, &mut taken);
+    for (band, explained) in bands.iter_mut().rev() {
+        band.title = title(band, explained, past);
+        band.label = label(band, explained, past, axis, &mut taken);
     }
     bands.into_iter().map(|(band, _)| band).collect()
 }
@@ -200,15 +200,15 @@ pub(crate) fn bands(past: &Past, axis: &Axis) -> Vec<RebalanceBand> {
 /// Lays out a band's label in the lowest row with space beside the existing labels. Returns `None` if it fits nowhere.
 fn label(
     band: &RebalanceBand,
-    told: &ExplainedRebalance,
-    past: &Past,
+    explained: &ExplainedRebalance,
+    past: &ChartHistory,
     axis: &Axis,
     taken: &mut [f64; ROWS as usize],
 ) -> Option<RebalanceLabel> {
-    let (short, long) = first_line(band, told, past);
+    let (short, long) = first_line(band, explained, past);
     let wide = |text: &str| text.chars().count() as f64 * LETTER + AROUND;
-    let full = wide(&long).max(wide(&told.why));
-    let why = told.why.as_str();
+    let full = wide(&long).max(wide(&explained.why));
+    let why = explained.why.as_str();
     let brief = wide(&short).max(wide(why));
     for (first, second, w) in [(&long, why, full), (&short, why, brief), (&short, "", wide(&short))] {
         // If the label does not fit to the right of its band, it ends at the band's right edge.
@@ -238,8 +238,8 @@ fn label(
 }
 
 /// Returns the first line of a rebalance's label, in a short form and with all metrics.
-fn first_line(band: &RebalanceBand, told: &ExplainedRebalance, past: &Past) -> (String, String) {
-    let one = &told.rebalance;
+fn first_line(band: &RebalanceBand, explained: &ExplainedRebalance, past: &ChartHistory) -> (String, String) {
+    let one = &explained.rebalance;
     // The classic protocol knows the new generation only when all members have joined.
     let short = match one.until_us {
         None if !past.is_modern => "rebalance".to_owned(),
@@ -254,8 +254,8 @@ fn first_line(band: &RebalanceBand, told: &ExplainedRebalance, past: &Past) -> (
     (short, long)
 }
 
-fn title(band: &RebalanceBand, told: &ExplainedRebalance, past: &Past) -> String {
-    format!("{} · {}. Why?", first_line(band, told, past).1, told.why)
+fn title(band: &RebalanceBand, explained: &ExplainedRebalance, past: &ChartHistory) -> String {
+    format!("{} · {}. Why?", first_line(band, explained, past).1, explained.why)
 }
 
 #[cfg(test)]

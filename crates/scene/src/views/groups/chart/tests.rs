@@ -1,8 +1,8 @@
 //! Charts of real runs, and of an extreme one.
 
 use super::*;
-use crate::views::groups::lanes::{Bar, ChartLane};
-use crate::views::groups::scene::Past;
+use crate::views::groups::lanes::{ChartLane, OwnershipBar};
+use crate::views::groups::scene::ChartHistory;
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{Setting, parse_action};
 use partitura_engine::trace::{MemberActivity, SpanEnd};
@@ -38,8 +38,8 @@ fn run(settings: &[(&str, &str)], seconds: u64) -> Run {
     run
 }
 
-fn past(run: &Run, window: ChartWindow) -> Past {
-    Past::from_run(run, &run.focus().view(), &Symptoms::from_run(run), window)
+fn past(run: &Run, window: ChartWindow) -> ChartHistory {
+    ChartHistory::from_run(run, &run.focus().view(), &Symptoms::from_run(run), window)
 }
 
 fn chart(run: &Run, reading: ChartLanes, window: ChartWindow, width: f64) -> Chart {
@@ -52,7 +52,7 @@ fn lane<'c>(chart: &'c Chart, id: &str) -> &'c ChartLane {
 }
 
 fn ends(lane: &ChartLane) -> Vec<SpanEnd> {
-    lane.bars.iter().map(|bar: &Bar| bar.end).collect()
+    lane.bars.iter().map(|bar: &OwnershipBar| bar.end).collect()
 }
 
 /// Checks that nothing overlaps or leaves its index, and that there are no more parts than pixels.
@@ -201,7 +201,7 @@ fn the_chart_is_valid_in_every_width_and_protocol() {
 #[test]
 fn spans_narrower_than_a_pixel_are_joined() {
     let run = run(&[], 13);
-    let mut past: Past = past(&run, ChartWindow::All);
+    let mut past: ChartHistory = past(&run, ChartWindow::All);
     let one = past.spans[0];
     // A thousand changes of owner in a second, of an axis of ten minutes.
     past.now_us = 600 * SECOND;
@@ -245,8 +245,8 @@ fn the_axis_ends_now_unless_the_run_is_young() {
         (axis.x(0), axis.x(40_000_000), axis.x(60_000_000)),
         (100.0, 300.0, 500.0)
     );
-    assert_eq!(axis.seen(1, 2), None);
-    assert_eq!(axis.seen(0, 40_000_000), Some((100.0, 300.0)));
+    assert_eq!(axis.visible_range(1, 2), None);
+    assert_eq!(axis.visible_range(0, 40_000_000), Some((100.0, 300.0)));
 }
 
 #[test]

@@ -4,8 +4,8 @@ use super::layout::PlacedLog;
 use crate::drawing::{Click, Sheet};
 use crate::real_clients::SHORT_NAME;
 use crate::target::Target;
-use crate::views::log::writers::Writer;
-use partitura_draw::symbols::{self, Consumer};
+use crate::views::log::writers::LogWriter;
+use partitura_draw::symbols::{self, ConsumerSymbol};
 use partitura_draw::{Course, Ink, Point, Rect, Shape, around, text_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::log::TransactionState;
@@ -15,7 +15,7 @@ use partitura_lesson::IntendedSymptom;
 /// The minimum and maximum distance between the centres of two cards.
 const PITCH: (f64, f64) = (64.0, 190.0);
 
-pub(super) fn draw(sheet: &mut Sheet, writers: &[Writer], logs: &[PlacedLog], bounds: Rect) {
+pub(super) fn draw(sheet: &mut Sheet, writers: &[LogWriter], logs: &[PlacedLog], bounds: Rect) {
     let count = writers.len() as f64;
     let names = Vec::from_iter(writers.iter().map(|writer| writer.name.as_str()));
     let pitch = (bounds.h / count.max(1.0)).clamp(PITCH.0, PITCH.1);
@@ -44,7 +44,7 @@ pub(super) fn draw(sheet: &mut Sheet, writers: &[Writer], logs: &[PlacedLog], bo
                 Point::new(rect.x, centre.y),
                 Point::new(log.lane.right() + 2.0, log.tiles.centre().y),
             );
-            let mut wire = Course::Level(from, to).path();
+            let mut wire = Course::Horizontal(from, to).path();
             wire.add_arrow(Point::new(to.x + 9.0, to.y), to, 5.0);
             if is_open || writer.topics.contains(&log.topic.name) {
                 sheet.back.push(
@@ -69,7 +69,7 @@ pub(super) fn draw(sheet: &mut Sheet, writers: &[Writer], logs: &[PlacedLog], bo
         });
         target.into_iter().for_each(|target| sheet.target(target, rect));
         sheet.say(writer.description.trim_end());
-        sheet.thing(
+        sheet.hotspot(
             id,
             rect,
             writer.description.trim_end().to_owned(),
@@ -78,7 +78,7 @@ pub(super) fn draw(sheet: &mut Sheet, writers: &[Writer], logs: &[PlacedLog], bo
     }
 }
 
-fn card(sheet: &Sheet, writer: &Writer, label: &str, rect: Rect) -> Vec<Shape> {
+fn card(sheet: &Sheet, writer: &LogWriter, label: &str, rect: Rect) -> Vec<Shape> {
     let (transaction, font) = (writer.transaction.as_ref(), sheet.font);
     let (ink, word) = match transaction.map(|own| own.state) {
         Some(TransactionState::Ongoing) => (Ink::Warn, "open"),
@@ -105,9 +105,9 @@ fn card(sheet: &Sheet, writer: &Writer, label: &str, rect: Rect) -> Vec<Shape> {
         Some((NodeId::Consumer(_), status)) => {
             let timeout = left.map(|(_, share)| share);
             shapes.extend(
-                Consumer {
+                ConsumerSymbol {
                     timeout,
-                    ..Consumer::new(status.mood(true))
+                    ..ConsumerSymbol::new(status.mood(true))
                 }
                 .shapes(centre, radius),
             );

@@ -3,7 +3,7 @@
 use super::layout::PlacedLog;
 use crate::drawing::{Click, Sheet};
 use crate::target::Target;
-use partitura_draw::symbols::{self, Badge, Rule};
+use partitura_draw::symbols::{self, Badge, CrownState};
 use partitura_draw::{Ink, Point, Rect, text_at};
 use partitura_format::counted;
 
@@ -34,7 +34,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         shapes.push(symbols::crown(
             Point::new(left + 0.6 * font, y),
             1.15 * font,
-            Rule::Rules,
+            CrownState::Active,
         ));
         left += 1.5 * font;
     }
@@ -50,7 +50,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             "Lists the files of this log, or closes the list.".to_owned(),
             Click::on(Target::Files(partition, broker)),
         );
-        sheet.thing(format!("files-{}", log.id), files.frame(at), description, click);
+        sheet.hotspot(format!("files-{}", log.id), files.frame(at), description, click);
     }
     let title = topic.marks.title.as_ref().filter(|_| is_first);
     let symptom = topic
@@ -125,7 +125,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     } else {
         Click::NOTHING
     };
-    sheet.thing(
+    sheet.hotspot(
         format!("log-{}", log.id),
         Rect {
             w: right - log.head.x,

@@ -26,7 +26,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             continue;
         };
         let from = Point::new(log.tile(index).centre().x, log.lane.bottom());
-        let course = Course::Upright(from, Point::new(centre.x, rect.y));
+        let course = Course::Vertical(from, Point::new(centre.x, rect.y));
         shapes.push(Ink::without_letters(tile.mark.colour).stroke(3.0).path(course.path()));
         shapes.extend(Tile { title: None, ..tile }.shapes());
         let name = sheet.shown.palette.text(key);
@@ -48,5 +48,5 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         }
     );
     sheet.say(description.clone());
-    sheet.thing("latest".to_owned(), frame, description, Click::NOTHING);
+    sheet.hotspot("latest".to_owned(), frame, description, Click::NOTHING);
 }

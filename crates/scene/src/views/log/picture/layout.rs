@@ -1,7 +1,7 @@
 //! The layout of the logs. Text has a fixed height. Records, bars and readers share the remaining space.
 
 use crate::drawing::Sheet;
-use crate::views::log::scene::{LogScene, ReplicaLog, Topic};
+use crate::views::log::scene::{LogScene, ReplicaLog, TopicLogs};
 use crate::views::log::strip::COLUMNS;
 use partitura_draw::Rect;
 use std::ops::Range;
@@ -18,7 +18,7 @@ const SLOTS: [usize; 9] = [4, 6, 8, 10, 12, 15, 19, 23, COLUMNS];
 
 /// One replica's log with the bounds of all its parts on screen.
 pub(super) struct PlacedLog<'s> {
-    pub(super) topic: &'s Topic,
+    pub(super) topic: &'s TopicLogs,
     pub(super) replica: &'s ReplicaLog,
     /// The id of the log in the drawing, from its topic, partition and broker: `orders-0-B3`.
     pub(super) id: String,
@@ -27,7 +27,7 @@ pub(super) struct PlacedLog<'s> {
     /// The line for the topic's retention policy. Only the first log of a topic can have one.
     pub(super) policy: Option<Rect>,
     pub(super) head: Rect,
-    pub(super) lives: Rect,
+    pub(super) lifetime_bars: Rect,
     pub(super) brackets: Rect,
     pub(super) lane: Rect,
     /// The row of the records in the lane. Their offsets are below it.
@@ -131,7 +131,7 @@ pub(super) fn lay_out<'s>(sheet: &mut Sheet, scene: &'s LogScene, bounds: Rect) 
     stack(scene, Rect { y, ..bounds }, scale, is_free).0
 }
 
-fn slots(topic: &Topic) -> usize {
+fn slots(topic: &TopicLogs) -> usize {
     let has_widths = topic.replicas.iter().any(|replica| !replica.widths.is_empty());
     let longest = topic
         .replicas
@@ -178,7 +178,7 @@ fn stack(scene: &LogScene, bounds: Rect, scale: Scale, is_free: bool) -> (Vec<Pl
         for (index, replica) in topic.replicas.iter().enumerate() {
             row(if logs.is_empty() { 0.0 } else { scale.gap });
             let (policy, head) = ((has_policy && index == 0).then(|| row(line)), row(line + 0.5 * pad));
-            let lives = row(if replica.lifetimes.is_empty() {
+            let lifetime_bars = row(if replica.lifetimes.is_empty() {
                 0.0
             } else {
                 LIFE * tile + 2.0 * line
@@ -214,7 +214,7 @@ fn stack(scene: &LogScene, bounds: Rect, scale: Scale, is_free: bool) -> (Vec<Pl
                 line,
                 policy,
                 head,
-                lives,
+                lifetime_bars,
                 brackets,
                 lane,
                 tiles,

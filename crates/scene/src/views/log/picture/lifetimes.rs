@@ -11,13 +11,15 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     if log.replica.lifetimes.is_empty() {
         return;
     }
-    let (limit, floor, font) = (log.lives.y + 2.0 * log.line, log.lives.bottom() - 2.0, sheet.font);
-    let mut shapes = vec![
-        Ink::Edge
-            .stroke(1.0)
-            .dashed()
-            .path(PathData::lines(&[(log.lives.x, limit), (log.lives.right(), limit)])),
-    ];
+    let (limit, floor, font) = (
+        log.lifetime_bars.y + 2.0 * log.line,
+        log.lifetime_bars.bottom() - 2.0,
+        sheet.font,
+    );
+    let mut shapes = vec![Ink::Edge.stroke(1.0).dashed().path(PathData::lines(&[
+        (log.lifetime_bars.x, limit),
+        (log.lifetime_bars.right(), limit),
+    ]))];
     let mut taken: Vec<Rect> = Vec::new();
     for (index, lifetime) in log
         .replica
@@ -26,10 +28,10 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         .enumerate()
         .filter_map(|(index, one)| Some((index, one.as_ref()?)))
     {
-        let slot = log.span(index..index + 1, log.lives);
+        let slot = log.span(index..index + 1, log.lifetime_bars);
         let (x, half) = (slot.centre().x, (0.2 * slot.w).min(14.0));
         let (ink, top, said) = match lifetime.beyond {
-            Some(Beyond::Future) => (Ink::Bad, log.lives.y + log.line, "is in the future".to_owned()),
+            Some(Beyond::Future) => (Ink::Bad, log.lifetime_bars.y + log.line, "is in the future".to_owned()),
             Some(Beyond::Past) => (Ink::Bad, floor - 2.0 * half, "was too old when it was sent".to_owned()),
             None => {
                 let said = format!(
@@ -41,8 +43,9 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         };
         let bar = |top: f64| ink.fill().rect(Rect::new(x - half, top, 2.0 * half, floor - top), 2.0);
         let tip = |y: f64, side: f64| {
-            ink.fill()
-                .path(PathData::metric(Point::new(x, y), half, &[(-1.7, 0.0), (1.7, 0.0), (0.0, 2.0 * side)]).closed())
+            ink.fill().path(
+                PathData::scaled_lines(Point::new(x, y), half, &[(-1.7, 0.0), (1.7, 0.0), (0.0, 2.0 * side)]).closed(),
+            )
         };
         match lifetime.beyond {
             Some(Beyond::Future) => shapes.extend([bar(top + 2.0 * half - 1.0), tip(top + 2.0 * half, -1.0)]),
@@ -51,7 +54,8 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         }
         let y = if lifetime.is_replaced { limit } else { top } - log.line / 2.0;
         let mut label = text_at(x, y, font - 1.0, &lifetime.label).strong().middle();
-        label.at.x += (log.lives.x - label.bounds().x).max(0.0) - (label.bounds().right() - log.lives.right()).max(0.0);
+        label.at.x += (log.lifetime_bars.x - label.bounds().x).max(0.0)
+            - (label.bounds().right() - log.lifetime_bars.right()).max(0.0);
         // Where neighbouring labels would overlap, only the first is drawn.
         if !lifetime.label.is_empty() && !taken.iter().any(|other| other.overlaps(&label.bounds())) {
             let bounds = label.bounds();
@@ -74,10 +78,10 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             "The timestamp of offset {} {said}.",
             log.replica.strip.columns[index].offsets.start
         );
-        sheet.thing(format!("life-{}-{index}", log.id), bar, description, Click::NOTHING);
+        sheet.hotspot(format!("life-{}-{index}", log.id), bar, description, Click::NOTHING);
     }
     let name = text_at(
-        log.lives.right(),
+        log.lifetime_bars.right(),
         limit - log.line / 2.0,
         font - 1.0,
         Setting::RETENTION_MS.name,

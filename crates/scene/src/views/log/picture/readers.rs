@@ -4,9 +4,9 @@ use super::layout::PlacedLog;
 use super::records::tile;
 use crate::drawing::{Click, Sheet};
 use crate::target::Target;
-use crate::views::log::readers::Reader;
+use crate::views::log::readers::GroupReadProgress;
 use crate::views::log::strip::ColumnContent;
-use partitura_draw::symbols::{self, Consumer, Mood};
+use partitura_draw::symbols::{self, ConsumerStatus, ConsumerSymbol};
 use partitura_draw::{Ink, Label, PathData, Point, RecordLook, Rect, Shape, Tile, around, draw_tiles, text_at};
 use partitura_lesson::IntendedSymptom;
 
@@ -30,13 +30,13 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         shapes.push(
             Ink::Text
                 .stroke(1.5)
-                .dashed_if(reader.mood != Mood::Works)
+                .dashed_if(reader.mood != ConsumerStatus::Works)
                 .path(PathData::lines(&[(x, y), (x, way.y)])),
         );
         shapes.extend(got(sheet, log, reader, way));
-        let consumer = Consumer {
+        let consumer = ConsumerSymbol {
             number: reader.owner.filter(|_| radius >= 12.0),
-            ..Consumer::new(reader.mood)
+            ..ConsumerSymbol::new(reader.mood)
         };
         shapes.extend(consumer.shapes(symbol.centre(), radius));
         let (labels, said) = fitting_labels(
@@ -59,7 +59,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         let click = reader.owner.map(Target::Consumer).or(is_shown.then_some(Target::Group));
         sheet.say(said.clone());
         sheet
-            .thing(
+            .hotspot(
                 format!("reader-{}-{}", reader.group, log.id),
                 whole,
                 said,
@@ -70,7 +70,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
 }
 
 /// Draws a small tile for each record that the group has processed, and a cross for each that it has skipped.
-fn got(sheet: &Sheet, log: &PlacedLog, reader: &Reader, way: Rect) -> Vec<Shape> {
+fn got(sheet: &Sheet, log: &PlacedLog, reader: &GroupReadProgress, way: Rect) -> Vec<Shape> {
     let has_skipped = reader
         .counts
         .iter()
@@ -86,7 +86,7 @@ fn got(sheet: &Sheet, log: &PlacedLog, reader: &Reader, way: Rect) -> Vec<Shape>
         if reader.got.contains(&index) {
             let plain = |tile: Tile| Tile {
                 title: None,
-                ..tile.looking(RecordLook::Plain)
+                ..tile.with_look(RecordLook::Plain)
             };
             tiles.extend(tile(sheet, log, index, rect).map(plain));
         } else if has_skipped && matches!(column.content, ColumnContent::Record { .. }) {
@@ -99,7 +99,7 @@ fn got(sheet: &Sheet, log: &PlacedLog, reader: &Reader, way: Rect) -> Vec<Shape>
 
 /// Returns the group's labels that fit into `row`, placed close to the x `near`, and the text of all labels as a
 /// sentence.
-fn fitting_labels(reader: &Reader, row: Rect, near: f64, font: f64) -> (Vec<Label>, String) {
+fn fitting_labels(reader: &GroupReadProgress, row: Rect, near: f64, font: f64) -> (Vec<Label>, String) {
     let label = |text: &str, ink: Ink| text_at(0.0, row.centre().y, font, text).ink(ink);
     let mut all = vec![label(&reader.group, Ink::Text).strong().fit(row.w)];
     all.extend(

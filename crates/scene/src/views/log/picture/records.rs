@@ -4,7 +4,7 @@ use super::layout::PlacedLog;
 use super::transactions::outcome_ink;
 use crate::drawing::{Click, Sheet};
 use crate::target::Target;
-use crate::views::log::brackets::Outcome;
+use crate::views::log::brackets::BracketOutcome;
 use crate::views::log::strip::{ColumnContent, StripColumn};
 use partitura_draw::{Ink, RecordLook, Rect, Tile, draw_tiles, symbols, text_at};
 use partitura_format::grouped;
@@ -24,8 +24,8 @@ pub(super) fn tile(sheet: &Sheet, log: &PlacedLog, index: usize, rect: Rect) -> 
     };
     let look = match replica.outcomes[index] {
         _ if *is_tombstone => RecordLook::Tombstone,
-        Some(Outcome::Aborted) => RecordLook::Void,
-        Some(Outcome::Open | Outcome::Decided) => RecordLook::Uncommitted,
+        Some(BracketOutcome::Aborted) => RecordLook::Void,
+        Some(BracketOutcome::Open | BracketOutcome::Decided) => RecordLook::Uncommitted,
         _ if replica.lines[1].is_some_and(|border| index >= border) => RecordLook::Uncommitted,
         _ => RecordLook::Plain,
     };
@@ -33,11 +33,11 @@ pub(super) fn tile(sheet: &Sheet, log: &PlacedLog, index: usize, rect: Rect) -> 
     let log_number = (replica.id.0.topic.0 % 8) << 5 | u16::from(replica.id.1.0 % 32);
     let tile = sheet
         .tile(*id, log_number << 8 | (column.offsets.start % 256) as u16, rect)
-        .looking(look);
+        .with_look(look);
     let tile = if replica.is_down { tile.quiet_if(true) } else { tile };
     Some(match value {
-        Some(value) if key.letters.is_empty() => tile.reading(value),
-        Some(value) => tile.reading(&format!("{}: {value}", key.letters)),
+        Some(value) if key.letters.is_empty() => tile.with_text(value),
+        Some(value) => tile.with_text(&format!("{}: {value}", key.letters)),
         None => tile,
     })
 }
@@ -72,7 +72,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
                 shapes.extend(symbols::cross_symbol(
                     centre,
                     radius,
-                    outcome_ink(sheet, Outcome::Aborted),
+                    outcome_ink(sheet, BracketOutcome::Aborted),
                 ));
             }
             (ColumnContent::More, _) => shapes.push(Ink::Soft.text(text_at(centre.x, centre.y, size, "…").middle())),
@@ -87,7 +87,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             taken = label.bounds().right() + 0.4 * size;
             shapes.push(Ink::Soft.text(label));
         }
-        note(sheet, log, index, rect);
+        add_tooltip(sheet, log, index, rect);
     }
     shapes.extend(draw_tiles(tiles.iter()));
     sheet.layer(format!("records-{}", log.id), shapes);
@@ -103,7 +103,7 @@ fn number(column: &StripColumn) -> String {
 }
 
 /// Gives a column its tooltip, and lets a step mark it.
-fn note(sheet: &mut Sheet, log: &PlacedLog, column_index: usize, rect: Rect) {
+fn add_tooltip(sheet: &mut Sheet, log: &PlacedLog, column_index: usize, rect: Rect) {
     let (replica, column) = (log.replica, &log.replica.strip.columns[column_index]);
     let (what, click) = match &column.content {
         ColumnContent::Record {
@@ -115,7 +115,7 @@ fn note(sheet: &mut Sheet, log: &PlacedLog, column_index: usize, rect: Rect) {
                     .strip
                     .is_freed(column_index)
                     .then_some("only in the remote store"))
-                .or(replica.outcomes[column_index].map(Outcome::label));
+                .or(replica.outcomes[column_index].map(BracketOutcome::label));
             // Only the records of real clients have a content to show.
             let click = if sheet.run.is_live() {
                 Click::on(Target::Record(*id))
@@ -137,7 +137,7 @@ fn note(sheet: &mut Sheet, log: &PlacedLog, column_index: usize, rect: Rect) {
         (first, last) if first == last => format!("Offset {}, {what}", grouped(first)),
         (first, last) => format!("Offsets {} to {}, {what}", grouped(first), grouped(last)),
     };
-    sheet.thing(format!("entry-{}-{column_index}", log.id), rect, tooltip, click);
+    sheet.hotspot(format!("entry-{}-{column_index}", log.id), rect, tooltip, click);
     if log.topic.is_shown && replica.is_read {
         let (pointed, index) = (sheet.shown.pointed.clone(), replica.id.0.index);
         let is_here =

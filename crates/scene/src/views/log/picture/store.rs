@@ -30,7 +30,7 @@ pub(super) fn draw_head(sheet: &mut Sheet, log: &PlacedLog, symptom: Option<&str
     let mut text = format!("The remote store has {segments} of P{}.", log.replica.id.0.index);
     text.extend(symptom.map(|symptom| format!(" Its trouble: {symptom}.")));
     sheet.say(text.clone());
-    sheet.thing(format!("log-{}", log.id), head, text, Click::NOTHING);
+    sheet.hotspot(format!("log-{}", log.id), head, text, Click::NOTHING);
 }
 
 /// Draws the symbols in the remote store's lane: a no-entry sign if it has a symptom, and a bin if all its segments are

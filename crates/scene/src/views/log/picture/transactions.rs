@@ -2,15 +2,15 @@
 
 use super::layout::PlacedLog;
 use crate::drawing::Sheet;
-use crate::views::log::brackets::Outcome;
+use crate::views::log::brackets::BracketOutcome;
 use partitura_draw::{Ink, PathData, Point, Rect, text_at};
 use partitura_lesson::IntendedSymptom;
 
-pub(super) fn outcome_ink(sheet: &Sheet, outcome: Outcome) -> Ink {
+pub(super) fn outcome_ink(sheet: &Sheet, outcome: BracketOutcome) -> Ink {
     match outcome {
-        Outcome::Open | Outcome::Decided => Ink::Warn,
-        Outcome::Committed => Ink::Ok,
-        Outcome::Aborted => sheet.shown.ink_of(IntendedSymptom::Aborted),
+        BracketOutcome::Open | BracketOutcome::Decided => Ink::Warn,
+        BracketOutcome::Committed => Ink::Ok,
+        BracketOutcome::Aborted => sheet.shown.ink_of(IntendedSymptom::Aborted),
     }
 }
 
@@ -46,7 +46,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             ..row
         };
         let (rect, ink) = (log.span(one.columns.clone(), level), outcome_ink(sheet, one.outcome));
-        let is_open = matches!(one.outcome, Outcome::Open | Outcome::Decided);
+        let is_open = matches!(one.outcome, BracketOutcome::Open | BracketOutcome::Decided);
         shapes.push(ink.stroke(2.0).path(bracket(rect, is_open)));
         let label = text_at(
             rect.x + 6.0,

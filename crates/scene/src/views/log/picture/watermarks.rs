@@ -8,10 +8,10 @@ use partitura_lesson::Detail;
 
 /// Draws the last stable offset as a thick line, and shades the area `behind` it.
 pub(super) fn last_stable(behind: Rect) -> [Shape; 2] {
-    let wall = PathData::lines(&[(behind.x, behind.y), (behind.x, behind.bottom())]);
+    let line = PathData::lines(&[(behind.x, behind.y), (behind.x, behind.bottom())]);
     [
         Ink::Warn.fill().faded(0.14).rect(behind, 0.0),
-        Ink::Warn.stroke(4.0).flat().path(wall),
+        Ink::Warn.stroke(4.0).flat().path(line),
     ]
 }
 

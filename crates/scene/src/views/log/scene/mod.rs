@@ -4,13 +4,13 @@ mod store;
 
 pub(crate) use store::StoreRow;
 
-use super::brackets::{self, Bracket, Outcome};
+use super::brackets::{self, Bracket, BracketOutcome};
 use super::cleanup::{Cleanup, SegmentState, policy};
 use super::lifetimes::{Lifetime, lifetimes};
-use super::readers::Reader;
+use super::readers::GroupReadProgress;
 use super::strip::{COLUMNS, ColumnContent, LogStrip, describe};
 use crate::details::ShownDetails;
-use crate::marks::Pointed;
+use crate::marks::Highlights;
 use crate::palette::Palette;
 use crate::process::ProcessStatus;
 use crate::symptom_marks::TopicMarks;
@@ -39,14 +39,14 @@ pub type OpenedReplica = (PartitionId, BrokerId);
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct LogScene {
     /// All topics if they have at most eight partitions together, and else the shown one.
-    pub(crate) topics: Vec<Topic>,
+    pub(crate) topics: Vec<TopicLogs>,
     /// Whether the segments are drawn as frames.
     pub(crate) has_segments: bool,
 }
 
 /// A topic with the logs of its partitions.
 #[derive(Debug, Clone, PartialEq)]
-pub(crate) struct Topic {
+pub(crate) struct TopicLogs {
     /// The topic's name in Kafka, such as `orders`.
     pub(crate) name: String,
     /// Whether this is the topic that the page shows.
@@ -94,7 +94,7 @@ pub(crate) struct ReplicaLog {
     /// For each column: the time that its record has left. Empty if no bars are drawn.
     pub(crate) lifetimes: Vec<Option<Lifetime>>,
     /// For each column: the outcome of its transaction.
-    pub(crate) outcomes: Vec<Option<Outcome>>,
+    pub(crate) outcomes: Vec<Option<BracketOutcome>>,
     /// The replica's transactions, as far as they are in the strip.
     pub(crate) brackets: Vec<Bracket>,
     /// Whether an unfinished transaction includes this partition.
@@ -103,7 +103,7 @@ pub(crate) struct ReplicaLog {
     /// from consumers.
     pub(crate) lines: [Option<usize>; 2],
     /// The groups that read the partition, at most three. Only the replica that consumers read has any.
-    pub(crate) readers: Vec<Reader>,
+    pub(crate) readers: Vec<GroupReadProgress>,
     /// The log start offset and the log end offset, as text.
     pub(crate) metrics: String,
     /// The size of the log, as text.
@@ -122,7 +122,7 @@ impl LogScene {
     pub(crate) fn from_world(
         shown: Focus,
         palette: &Palette,
-        pointed: &Pointed,
+        pointed: &Highlights,
         symptoms: &Symptoms,
         opened: Option<OpenedReplica>,
     ) -> Self {
@@ -134,7 +134,7 @@ impl LogScene {
             .filter(|topic| all <= PARTITIONS || is_shown(topic))
             .collect();
         let views: Vec<ClusterView> = topics.iter().map(Focus::view).collect();
-        let nothing = Pointed::default();
+        let nothing = Highlights::default();
         let topic = |(topic, view): (&Focus, &ClusterView)| {
             let (world, pointed) = if is_shown(topic) {
                 (shown, pointed)
@@ -259,14 +259,14 @@ struct TopicFacts<'a> {
     world: Focus<'a>,
     view: &'a ClusterView,
     palette: &'a Palette,
-    pointed: &'a Pointed,
+    pointed: &'a Highlights,
     opened: Option<OpenedReplica>,
 }
 
 impl TopicFacts<'_> {
     /// Builds the scene of the topic, with the leaders and the other replicas that are opened or pointed at. If there
     /// are too many partitions, the worst come first, and an opened one is never left out.
-    fn topic(&self, is_shown: bool, symptoms: &Symptoms) -> Topic {
+    fn topic(&self, is_shown: bool, symptoms: &Symptoms) -> TopicLogs {
         let mut partitions: Vec<&PartitionView> = self.view.partitions.iter().collect();
         if partitions.len() > PARTITIONS {
             sort_by_cached_key(&mut partitions, |partition| rank(partition, symptoms));
@@ -305,7 +305,7 @@ impl TopicFacts<'_> {
             .world
             .leader_of(0)
             .map_or(&self.world.topic().log, |leader| leader.log().config());
-        Topic {
+        TopicLogs {
             name: self.world.topic().name.clone(),
             is_shown,
             policy: policy(config),
@@ -349,8 +349,8 @@ impl TopicFacts<'_> {
             .map(|state| state.producer_id)
             .collect();
         let groups = world.groups().filter(|_| is_read);
-        let readers: Vec<Reader> = groups
-            .filter_map(|group| Reader::from_group(group, self.view, id, (&strip, log)))
+        let readers: Vec<GroupReadProgress> = groups
+            .filter_map(|group| GroupReadProgress::from_group(group, self.view, id, (&strip, log)))
             .take(READERS)
             .collect();
         let lines = [(log.last_stable(committed), committed), (committed, log.end())];
@@ -373,7 +373,7 @@ impl TopicFacts<'_> {
             outcomes: strip
                 .columns
                 .iter()
-                .map(|column| Some(Outcome::at(log, column.transaction?, column.offsets.start)))
+                .map(|column| Some(BracketOutcome::at(log, column.transaction?, column.offsets.start)))
                 .collect(),
             brackets: brackets::brackets(&strip, log, &decided),
             is_in_transaction: own().next().is_some(),

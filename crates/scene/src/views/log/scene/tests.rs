@@ -28,7 +28,7 @@ fn at(run: &mut Run, ms: u64, opened: Option<u8>) -> LogScene {
     LogScene::from_world(
         world,
         &Palette::new(world.dictionary(), world.known_keys()),
-        &Pointed::default(),
+        &Highlights::default(),
         &Symptoms::from_run(run),
         opened,
     )
@@ -348,7 +348,7 @@ fn compaction_does_not_change_the_newest_record_of_a_key() {
     let said = |step: usize| {
         let until_us = open_step("user-profiles", step, 0).step().unwrap().until_us();
         let picture = drawing(&open_step("user-profiles", step, until_us - 1), ViewId::Log, WIDE);
-        picture.thing("latest").description.to_lowercase()
+        picture.hotspot("latest").description.to_lowercase()
     };
     assert!(said(1).contains("anna at offset 4, ben at offset 5"), "{}", said(1));
     assert!(said(2).contains("anna at offset 4, ben at offset 5"), "{}", said(2));

@@ -1,16 +1,22 @@
 //! Draws the effects of a migration: a slot for each job, which should get exactly one effect.
 
-use super::Board;
+use super::MigrationLayout;
 use super::model::{Column, Columns};
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
-use crate::views::other_brokers::row::{Job, Row, TileRole, Way, pile_ground};
+use crate::views::other_brokers::row::{Job, ProductRow, TileRole, TileRoute, pile_background};
 use partitura_draw::symbols::{cross_symbol, cylinder};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, text_at};
 use partitura_engine::apps::application::{Migration, MigrationOutcome, MigrationSide};
 use partitura_format::{counted, grouped};
 
-pub(super) fn draw(sheet: &mut Sheet, rows: &mut [Row; 2], board: &Board, columns: &Columns, migration: &Migration) {
+pub(super) fn draw(
+    sheet: &mut Sheet,
+    rows: &mut [ProductRow; 2],
+    board: &MigrationLayout,
+    columns: &Columns,
+    migration: &Migration,
+) {
     let (mut shapes, inside) = cylinder(board.effects, false);
     let name = text_at(
         board.effects.right() - 8.0,
@@ -42,7 +48,7 @@ pub(super) fn draw(sheet: &mut Sheet, rows: &mut [Row; 2], board: &Board, column
 }
 
 /// Draws a line at each cutover, where the jobs of one side end and those of the other begin.
-pub(super) fn draw_cuts(sheet: &mut Sheet, board: &Board, columns: &Columns) {
+pub(super) fn draw_cuts(sheet: &mut Sheet, board: &MigrationLayout, columns: &Columns) {
     let mut shapes = Vec::new();
     for (index, x, column) in board.shown(columns) {
         if index > 0 && columns.list[index - 1].owner != column.owner {
@@ -58,7 +64,13 @@ pub(super) fn draw_cuts(sheet: &mut Sheet, board: &Board, columns: &Columns) {
 }
 
 /// Adds the tiles of a job's effects. Returns their arrows, or the job's empty slot.
-fn draw_column(sheet: &mut Sheet, rows: &mut [Row; 2], board: &Board, column: &Column, slot: Rect) -> Vec<Shape> {
+fn draw_column(
+    sheet: &mut Sheet,
+    rows: &mut [ProductRow; 2],
+    board: &MigrationLayout,
+    column: &Column,
+    slot: Rect,
+) -> Vec<Shape> {
     let (x, mut shapes) = (slot.centre().x, Vec::new());
     let fault = if column.is_twice() {
         Some((
@@ -70,13 +82,13 @@ fn draw_column(sheet: &mut Sheet, rows: &mut [Row; 2], board: &Board, column: &C
         column.is_lost.then_some((slot, "lost", "is lost"))
     };
     if let Some((rect, kind, description)) = fault {
-        shapes.extend(pile_ground(rect, Ink::Bad));
+        shapes.extend(pile_background(rect, Ink::Bad));
         let (subject, sequence) = (sheet.shown.palette.text(column.message.id.0), column.message.id.1);
         let (id, description) = (
             format!("{kind}-{subject}-{sequence}"),
             format!("Job {sequence} about {subject} {description}."),
         );
-        sheet.thing(id, rect, description, Click::NOTHING);
+        sheet.hotspot(id, rect, description, Click::NOTHING);
     }
     if column.is_lost {
         shapes.extend(cross_symbol(slot.centre(), 0.36 * slot.w.min(slot.h), Ink::Bad));
@@ -105,7 +117,7 @@ fn draw_column(sheet: &mut Sheet, rows: &mut [Row; 2], board: &Board, column: &C
                     Job::from(column.message.id),
                     TileRole::Copy,
                     rect,
-                    Way {
+                    TileRoute {
                         entry: &[],
                         onward: &onward,
                     },

@@ -6,9 +6,9 @@ mod effects;
 mod model;
 mod sides;
 
-use super::consumers::OtherSide;
+use super::consumers::ComparedBroker;
 use super::producer;
-use super::row::Row;
+use super::row::ProductRow;
 use crate::drawing::Sheet;
 use model::{Column, Columns};
 use partitura_draw::{Point, Rect, around};
@@ -20,7 +20,7 @@ const PAGE: u64 = 3;
 const ROWS: [u16; 2] = [8, 9];
 
 /// The layout of the migration picture.
-struct Board {
+struct MigrationLayout {
     /// The bounds of the queue and of the log, indexed by side.
     lanes: [Rect; 2],
     effects: Rect,
@@ -33,16 +33,16 @@ struct Board {
     tile: (f64, f64),
 }
 
-pub(super) fn draw(sheet: &mut Sheet, bounds: Rect, queue: &OtherSide) {
+pub(super) fn draw(sheet: &mut Sheet, bounds: Rect, queue: &ComparedBroker) {
     let Some((migration, _)) = sheet.run.world().migration() else {
         return;
     };
     let columns = Columns::new(sheet, migration, queue);
-    let board = Board::new(sheet, bounds, &columns);
+    let board = MigrationLayout::new(sheet, bounds, &columns);
     let size = (1.3 * board.tile.1).min(bounds.right() - board.effects.right() - 4.0);
     let card = Rect::new(bounds.right() - size, bounds.centre().y - size / 2.0, size, size);
     producer::draw(sheet, "migration-producer", card);
-    let mut rows = ROWS.map(|number| Row::new(sheet, number, bounds, card.centre(), board.tile.1));
+    let mut rows = ROWS.map(|number| ProductRow::new(sheet, number, bounds, card.centre(), board.tile.1));
     effects::draw(sheet, &mut rows, &board, &columns, migration);
     for (side, row) in MigrationSide::BOTH.into_iter().zip(&mut rows) {
         sides::draw(sheet, row, &board, &columns, (side, migration), card);
@@ -52,13 +52,13 @@ pub(super) fn draw(sheet: &mut Sheet, bounds: Rect, queue: &OtherSide) {
     queue.add_part(sheet, board.lanes[0], "RabbitMQ is the old side.");
 }
 
-impl Board {
+impl MigrationLayout {
     fn new(sheet: &mut Sheet, bounds: Rect, columns: &Columns) -> Self {
         /// Scales column indexes up for easing, which ignores a movement of less than a few units.
         const SCALE: f64 = 100.0;
         let count: usize = if sheet.is_narrow() { 17 } else { 19 };
         // The bin and the producer take the space of some columns.
-        let (pitch, title) = (bounds.w / (count as f64 + 3.6), Row::title_height(sheet));
+        let (pitch, title) = (bounds.w / (count as f64 + 3.6), ProductRow::title_height(sheet));
         let (left, width) = (bounds.x + 1.4 * pitch, pitch * count as f64);
         let height = (1.15 * pitch).min((bounds.h - 2.0 * title) / 9.0);
         let lane = |y: f64| Rect::new(left - 4.0, y, width + 8.0, 1.35 * height);

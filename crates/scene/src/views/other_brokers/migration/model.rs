@@ -1,7 +1,7 @@
 //! The jobs of a migration around its two readers, in the order in which they were sent.
 
 use crate::drawing::Sheet;
-use crate::views::other_brokers::consumers::OtherSide;
+use crate::views::other_brokers::consumers::ComparedBroker;
 use crate::views::other_brokers::kafka;
 use partitura_engine::apps::application::{MigratedMessage, Migration, MigrationOutcome, MigrationSide};
 use partitura_engine::apps::systems::OtherConsumer;
@@ -45,7 +45,7 @@ pub(super) struct Columns {
 }
 
 impl Columns {
-    pub(super) fn new(sheet: &Sheet, migration: &Migration, queue: &OtherSide) -> Self {
+    pub(super) fn new(sheet: &Sheet, migration: &Migration, queue: &ComparedBroker) -> Self {
         let (recent, earlier) = migration.recent();
         let waiting = in_queue(queue)
             .chain(in_kafka(sheet))
@@ -73,7 +73,7 @@ impl Columns {
     }
 }
 
-fn in_queue<'r>(queue: &OtherSide<'r>) -> impl Iterator<Item = MigratedMessage> + use<'r> {
+fn in_queue<'r>(queue: &ComparedBroker<'r>) -> impl Iterator<Item = MigratedMessage> + use<'r> {
     let model = queue.model;
     let in_work = model
         .consumers()

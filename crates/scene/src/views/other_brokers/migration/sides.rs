@@ -1,19 +1,19 @@
 //! The two sides of a migration: the queue that deletes, the log that keeps, and the reader of each.
 
-use super::Board;
+use super::MigrationLayout;
 use super::model::Columns;
 use crate::drawing::{Click, Sheet};
 use crate::target::Target;
-use crate::views::other_brokers::row::{Job, Row, TileRole, Way, title};
+use crate::views::other_brokers::row::{Job, ProductRow, TileRole, TileRoute, title};
 use crate::views::other_brokers::{icons, producer};
-use partitura_draw::symbols::{Consumer, Mood};
+use partitura_draw::symbols::{ConsumerStatus, ConsumerSymbol};
 use partitura_draw::{Course, Ink, Point, READ_OPACITY, Rect, Shape, around, symbols};
 use partitura_engine::apps::application::{Migration, MigrationOutcome, MigrationSide};
 
 pub(super) fn draw(
     sheet: &mut Sheet,
-    row: &mut Row,
-    board: &Board,
+    row: &mut ProductRow,
+    board: &MigrationLayout,
     columns: &Columns,
     (side, migration): (MigrationSide, &Migration),
     card: Rect,
@@ -25,7 +25,7 @@ pub(super) fn draw(
         Point::new(from.x, lane.centre().y),
         Point::new(lane.right(), lane.centre().y),
     );
-    let inlet = [Course::Upright(from, corner), Course::Arc(corner, end, 0.0)];
+    let inlet = [Course::Vertical(from, corner), Course::Arc(corner, end, 0.0)];
     let is_open = migration.step().writes_to(side);
     // Kafka's samples do not have the jobs that went only to the queue.
     let is_fed = columns
@@ -45,7 +45,7 @@ pub(super) fn draw(
     } else {
         "in the shadow"
     };
-    let half = Row::title_height(sheet) / 2.0;
+    let half = ProductRow::title_height(sheet) / 2.0;
     let start = Point::new(lane.x, if is_queue { lane.y - half } else { lane.bottom() + half });
     shapes.extend(title(sheet, start, lane.w, name, note));
     let x = board.x(reader);
@@ -67,7 +67,7 @@ pub(super) fn draw(
                 job,
                 TileRole::Original,
                 rect,
-                Way {
+                TileRoute {
                     entry: &entry,
                     onward: &[],
                 },
@@ -80,9 +80,13 @@ pub(super) fn draw(
     }
     let (near, far) = board.gap(side);
     let size = (0.78 * (far - near).abs()).min(1.25 * board.pitch);
-    let metric = around(Point::new(x, near + (0.62 * size).copysign(far - near)), size, size);
-    let mood = if owner == side { Mood::Works } else { Mood::Spare };
-    shapes.extend(Consumer::new(mood).shapes(metric.centre(), 0.5 * size));
+    let consumer_bounds = around(Point::new(x, near + (0.62 * size).copysign(far - near)), size, size);
+    let mood = if owner == side {
+        ConsumerStatus::Works
+    } else {
+        ConsumerStatus::Spare
+    };
+    shapes.extend(ConsumerSymbol::new(mood).shapes(consumer_bounds.centre(), 0.5 * size));
     row.layer(sheet, name, shapes);
 
     let description = format!(
@@ -90,18 +94,24 @@ pub(super) fn draw(
         if owner == side { "with effects" } else { note }
     );
     if is_queue {
-        sheet.part("consumers of rabbitmq", metric, description, Click::NOTHING);
+        sheet.part("consumers of rabbitmq", consumer_bounds, description, Click::NOTHING);
     } else {
         let (topic, group) = (sheet.world.topic().name.clone(), sheet.world.group().name().to_owned());
         sheet.part(&topic, lane, "Kafka is the new side.".to_owned(), Click::NOTHING);
-        sheet.target(Target::Group, metric);
-        sheet.part(&group, metric, description, Click::NOTHING);
+        sheet.target(Target::Group, consumer_bounds);
+        sheet.part(&group, consumer_bounds, description, Click::NOTHING);
     }
 }
 
 /// Draws the queue from its reader onwards, because all earlier jobs are deleted. Adds the tile of the last deleted job
 /// to the bin.
-fn draw_queue(sheet: &mut Sheet, row: &mut Row, board: &Board, columns: &Columns, reader: usize) -> Vec<Shape> {
+fn draw_queue(
+    sheet: &mut Sheet,
+    row: &mut ProductRow,
+    board: &MigrationLayout,
+    columns: &Columns,
+    reader: usize,
+) -> Vec<Shape> {
     let (lane, head) = (board.lanes[0], board.x(reader) - 0.56 * board.pitch);
     let width = (0.8 * lane.h).min(1.1 * board.pitch);
     let bin = Rect::new(head - width - 0.18 * board.pitch, lane.y, width, lane.h);
@@ -119,7 +129,7 @@ fn draw_queue(sheet: &mut Sheet, row: &mut Row, board: &Board, columns: &Columns
             Job::from(last.message.id),
             TileRole::Original,
             scrap,
-            Way::default(),
+            TileRoute::default(),
         );
         row.put(sheet, tile.quiet_if(true));
     }

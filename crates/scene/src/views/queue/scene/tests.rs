@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::process::ProcessStatus;
-use crate::views::queue::sharing::ShareDoes;
+use crate::views::queue::sharing::ShareCellState;
 use partitura_engine::base::NodeId;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
@@ -79,8 +79,8 @@ fn a_dead_workers_message_is_delivered_again_after_its_visibility_timeout() {
     played.fault(NodeId::Worker(2), ProcessFault::Crash);
     let after = played.at_ms(4_500);
     let work = after.work.as_ref().unwrap();
-    assert_eq!(work.hands[1].status, ProcessStatus::Crashed);
-    assert_eq!(work.hands[1].status.switch(NodeId::Worker(2)).label, "Start");
+    assert_eq!(work.workers[1].status, ProcessStatus::Crashed);
+    assert_eq!(work.workers[1].status.switch(NodeId::Worker(2)).label, "Start");
     let (stuck, left_us) = work.stuck();
     assert_eq!(stuck, 1);
     assert!((1..3 * SECOND).contains(&left_us), "{left_us}");
@@ -137,22 +137,29 @@ fn each_record_of_a_share_group_shows_its_state() {
     let mut played = Played::with(&[("share.groups", "workers:3"), ("processing.ms", "50")]);
     let scene = played.at_ms(8_000);
     let band = &scene.shares[0];
-    assert_eq!((band.id.as_str(), band.hands.len(), band.rows.len()), ("workers", 3, 3));
+    assert_eq!(
+        (band.id.as_str(), band.members.len(), band.rows.len()),
+        ("workers", 3, 3)
+    );
     for row in &band.rows {
         for cell in &row.cells {
-            assert_eq!(cell.does == ShareDoes::Passed, cell.offset < row.start, "{cell:?}");
+            assert_eq!(
+                cell.state == ShareCellState::Passed,
+                cell.offset < row.start,
+                "{cell:?}"
+            );
         }
     }
     let cells = || band.rows.iter().flat_map(|row| &row.cells);
-    let out = cells().filter(|cell| matches!(cell.does, ShareDoes::Acquired(1..=3, 1..)));
+    let out = cells().filter(|cell| matches!(cell.state, ShareCellState::Acquired(1..=3, 1..)));
     assert!(out.clone().count() > 0);
     assert!(out.clone().all(|cell| cell.delivered == 1));
     played.fault(NodeId::ShareConsumer(1), ProcessFault::Crash);
     let after = played.at_ms(8_100);
-    assert_eq!(after.shares[0].hands[0].status, ProcessStatus::Crashed);
+    assert_eq!(after.shares[0].members[0].status, ProcessStatus::Crashed);
     assert_eq!(metric(&after, "who", 2), "2 of 3 members");
     // Records of partitions that only this member reads wait for its session timeout of 45 s.
     let later = played.at_ms(12_000);
-    assert!(later.shares[0].unread > 0, "{:?}", later.shares[0].hands);
+    assert!(later.shares[0].unread > 0, "{:?}", later.shares[0].members);
     assert_ne!(metric(&later, "held", 2), "0");
 }

@@ -32,7 +32,7 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, columns: &[Column]) {
             draw_client(sheet, columns, away, kind, layout.client(away.0, kind));
         }
     } else if away.1.writes().sent > 0 {
-        sheet.layer("way", way(layout, away.0));
+        sheet.layer("way", failover_arrow(layout, away.0));
         let (from, to) = (away.0.name(), home.0.name());
         sheet.say(format!("The clients have moved from {from} to {to}."));
     } else {
@@ -48,7 +48,7 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, columns: &[Column]) {
 
 /// Draws the failover arrow from the region `from` to the other one. Its label is in the row that the clients have
 /// left.
-fn way(layout: &Layout, from: Region) -> Vec<Shape> {
+fn failover_arrow(layout: &Layout, from: Region) -> Vec<Shape> {
     let end = |region| Point::new(layout.aisle.0, layout.title(region).y);
     let (left, right) = layout.column(Region::West);
     let label = |text: String| text_at(left, end(from).y, layout.font, text).strong();
@@ -97,7 +97,7 @@ fn write_edge(sheet: &mut Sheet, column: &Column, port: Point) -> Vec<Shape> {
     let source = &column.pair.source;
     let last = column.scale.x(source.stored.end.saturating_sub(1));
     let x = last.midpoint(column.scale.x(source.stored.end));
-    let course = [Course::Upright(port, outer_edge(column.source_lane, source.region, x))];
+    let course = [Course::Vertical(port, outer_edge(column.source_lane, source.region, x))];
     let width = (2.0 * f64::from(source.topic.rate()).ln_1p()).min(16.0);
     if column.scale.tiles().is_empty() {
         sheet.stream(&course, width, last_batches(source.log));
@@ -111,7 +111,7 @@ fn read_lines(columns: &[Column], region: Region, port: Point) -> Vec<Shape> {
     for column in columns {
         for (log, lane) in column.logs() {
             if let Some(at) = log.group_at.filter(|_| log.is_read && log.region == region) {
-                let course = Course::Upright(port, outer_edge(lane, region, column.scale.x(at)));
+                let course = Course::Vertical(port, outer_edge(lane, region, column.scale.x(at)));
                 shapes.push(Ink::Text.stroke(1.5).path(course.path()));
             }
         }

@@ -60,8 +60,8 @@ pub(super) fn draw_channel(
         if column.scale.tiles().is_empty() {
             // Dots are drawn in front of all layers, so their route skips MirrorMaker's card.
             let courses = [
-                Course::Upright(from, outer_edge(mirror, origin, x)),
-                Course::Upright(inner_edge(mirror, origin, x), to),
+                Course::Vertical(from, outer_edge(mirror, origin, x)),
+                Course::Vertical(inner_edge(mirror, origin, x), to),
             ];
             sheet.stream(&courses, width, last_batches(pair.remote.log));
             captions.avoid(band);

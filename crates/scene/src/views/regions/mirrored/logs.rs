@@ -100,7 +100,7 @@ fn draw_tiles(sheet: &mut Sheet, layout: &Layout, column: &Column) {
         let tile = new_tile(sheet, origin, id, false, rect).along(route.into_iter().filter(|_| is_new));
         let mut remote = remote_tile(sheet, column, offset, &tile);
         if column.shows_offsets && repeats.iter().any(|stretch| stretch.contains(&offset)) {
-            remote = remote.map(|remote| remote.looking(RecordLook::Again));
+            remote = remote.map(|remote| remote.with_look(RecordLook::Again));
         }
         // Only the tile that has travelled furthest shows the record's name.
         sheet.record(if remote.is_some() { tile.without_name() } else { tile });

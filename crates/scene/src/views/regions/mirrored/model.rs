@@ -1,7 +1,7 @@
 //! A source log and its remote log at one moment. All offsets are expressed as source offsets, so a record has the same
 //! position in both logs.
 
-use super::offsets::{position_in_source, stretches};
+use super::offsets::{matching_ranges, position_in_source};
 use partitura_engine::base::{Micros, NodeId, Offset, PartitionId, System};
 use partitura_engine::log::Log;
 use partitura_engine::sim::{Focus, MirroringCounts, World};
@@ -130,7 +130,7 @@ impl<'w> RegionLog<'w> {
         let view = has_running_consumer(topic).then(|| topic.view());
         let position = view.and_then(|view| view.partitions.get(usize::from(index))?.position);
         let (offsets, at) = (log.start()..log.end(), position.or(committed));
-        let processed = stretches(&offsets, at.unwrap_or(0), |offset| topic.has_handled(partition, offset));
+        let processed = matching_ranges(&offsets, at.unwrap_or(0), |offset| topic.has_handled(partition, offset));
         let latest = &processed[processed.len().saturating_sub(MAX_STRETCHES)..];
         let to_source_range = |stretch: &Range<Offset>| to_source(stretch.start)..to_source(stretch.end);
         Some(Self {

@@ -42,7 +42,7 @@ pub(super) fn position_in_source(source: &Log, remote: &Log, offset: Offset) -> 
 
 /// Returns the ranges of offsets in `all` for which `has` is true, ascending. The offsets are sampled, so a very short
 /// range can be missed unless it includes `near` or the offset before it.
-pub(super) fn stretches(all: &Range<Offset>, near: Offset, has: impl Fn(Offset) -> bool) -> Vec<Range<Offset>> {
+pub(super) fn matching_ranges(all: &Range<Offset>, near: Offset, has: impl Fn(Offset) -> bool) -> Vec<Range<Offset>> {
     let even = (0..PROBES).map(|probe| all.start + all.end.saturating_sub(all.start) * probe / PROBES);
     let edges = [near.saturating_sub(1), near, all.end.saturating_sub(1)];
     let mut probes: Vec<Offset> = even.chain(edges).filter(|offset| all.contains(offset)).collect();
@@ -79,7 +79,7 @@ mod tests {
     fn stretches_have_their_exact_ends() {
         let wanted = [10..4_321, 7_000..7_002, 9_990..10_000];
         let has = |offset| wanted.iter().any(|stretch| stretch.contains(&offset));
-        assert_eq!(stretches(&(10..10_000), 7_002, has), wanted);
-        assert_eq!(stretches(&(5..5), 5, |_| true), []);
+        assert_eq!(matching_ranges(&(10..10_000), 7_002, has), wanted);
+        assert_eq!(matching_ranges(&(5..5), 5, |_| true), []);
     }
 }

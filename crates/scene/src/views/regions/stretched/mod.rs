@@ -74,7 +74,7 @@ fn draw_producer(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
     sheet.target(Target::Producers, rect);
     sheet.say(description.clone());
     sheet
-        .thing("producer".to_owned(), rect, description, Click::NOTHING)
+        .hotspot("producer".to_owned(), rect, description, Click::NOTHING)
         .value = Some(unanswered);
 }
 

@@ -4,7 +4,7 @@ use super::layout::Layout;
 use super::model::{Site, Stretched};
 use crate::drawing::{Click, Sheet};
 use crate::target::Target;
-use partitura_draw::symbols::{Rule, card, crown, lane, machines, ring};
+use partitura_draw::symbols::{CrownState, card, crown, lane, machines, ring};
 use partitura_draw::{Ink, Point, Rect, Shape, around, between, text_at};
 use partitura_engine::base::Offset;
 use partitura_engine::log::{Log, LogEntry};
@@ -47,7 +47,7 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
         let description = format!("Broker {id} in rack {} {state}.", site.rack);
         sheet.target(Target::Broker(site.broker), rect);
         sheet.say(description.clone());
-        sheet.thing(
+        sheet.hotspot(
             format!("site-{id}"),
             rect,
             description,
@@ -75,7 +75,11 @@ fn head(site: &Site, rect: Rect, name: &str, leads: bool, font: f64) -> Vec<Shap
     let title = label(format!("{name}, rack {}", site.rack)).or(label(name.to_owned()), crown_x - 0.6 * size - x);
     shapes.push(Ink::Text.text(title));
     if leads {
-        let rule = if site.is_down { Rule::Toppled } else { Rule::Rules };
+        let rule = if site.is_down {
+            CrownState::Unresponsive
+        } else {
+            CrownState::Active
+        };
         shapes.push(crown(Point::new(crown_x, y), 1.2 * size, rule));
     }
     shapes

@@ -35,7 +35,7 @@ pub(super) fn draw(sheet: &mut Sheet, bounds: Rect, model: &Stretched) {
     sheet.part_bounds("waits", bounds);
     sheet.say(description.clone());
     sheet
-        .thing("part-waits".to_owned(), bounds, description, Click::NOTHING)
+        .hotspot("part-waits".to_owned(), bounds, description, Click::NOTHING)
         .value = last;
 }
 

@@ -1,10 +1,10 @@
 //! The data of the *Retries* view at one moment.
 
+use super::blocked::{BlockingRow, DeadLetterRow, SkippedRow, blocking_rows, letters, skipped};
 use super::cost::{Cost, costs, trials};
 use super::flow::{TopicColumn, columns};
-use super::followed::{Followed, followed};
-use super::standing::{LetterRow, SkippedRow, StandRow, letters, skipped, stands};
-use super::switches::Switches;
+use super::followed::{FollowedRecord, followed};
+use super::switches::FailureControls;
 use crate::palette::Palette;
 use crate::panel::result::Trial;
 use crate::symptom_marks::SymptomMark;
@@ -16,7 +16,7 @@ use partitura_run::{RecordName, Run};
 #[derive(Debug, Clone, PartialEq)]
 pub struct RetriesScene {
     /// The causes of failures, and the policy.
-    pub switches: Switches,
+    pub switches: FailureControls,
     /// Whether any attempt has failed so far.
     pub has_failed: bool,
     /// The columns of the topics, from left to right.
@@ -24,15 +24,15 @@ pub struct RetriesScene {
     /// The worst symptom, on the column of the main topic.
     pub mark: Option<SymptomMark>,
     /// The records that block a partition now.
-    pub stands: Vec<StandRow>,
+    pub blocking: Vec<BlockingRow>,
     /// The last skipped records, the newest first.
     pub skipped: Vec<SkippedRow>,
     /// The first records of the dead-letter topic.
-    pub letters: Vec<LetterRow>,
+    pub letters: Vec<DeadLetterRow>,
     /// The total number of dead letters.
     pub dead: u64,
     /// The record that the user follows, with its history if the run has one.
-    pub chosen: Option<(RecordName, Option<Followed>)>,
+    pub chosen: Option<(RecordName, Option<FollowedRecord>)>,
     /// The costs of the failure policy so far.
     pub costs: Vec<Cost>,
     /// The other policies that the run can be compared with.
@@ -50,10 +50,10 @@ impl RetriesScene {
         chosen: Option<&RecordName>,
     ) -> Self {
         let retries = run.focus().retries();
-        let stands = stands(run, view, palette);
+        let blocking = blocking_rows(run, view, palette);
         let chosen = chosen.map(|name| (name.clone(), followed(run, palette, &retries, name)));
         Self {
-            switches: Switches::from_run(run, view),
+            switches: FailureControls::from_run(run, view),
             has_failed: retries.counters.failed_attempts > 0,
             columns: columns(run, view, palette, &retries),
             mark: SymptomMark::from_worst(symptoms),
@@ -61,9 +61,9 @@ impl RetriesScene {
             letters: letters(&retries, palette, run.now()),
             dead: retries.dead,
             chosen,
-            costs: costs(run, &retries, &stands),
+            costs: costs(run, &retries, &blocking),
             trials: trials(run),
-            stands,
+            blocking,
         }
     }
 }

@@ -132,8 +132,8 @@ fn a_poison_record_becomes_a_dead_letter_and_can_be_sent_back() {
 fn the_stop_policy_blocks_only_the_partition_of_the_failed_record() {
     let mut played = Played::with(&[("failure.policy", "stop"), ("poison", "offset:1:20")]);
     let scene = played.at(10);
-    let [stands] = &scene.stands[..] else {
-        panic!("one blocked record: {:?}", scene.stands)
+    let [stands] = &scene.blocking[..] else {
+        panic!("one blocked record: {:?}", scene.blocking)
     };
     assert_eq!(
         (stands.location.as_str(), stands.what.as_str()),
@@ -146,7 +146,7 @@ fn the_stop_policy_blocks_only_the_partition_of_the_failed_record() {
     assert_eq!(cost(&scene, "waited"), stands.behind);
     played.set("poison", "none");
     let scene = played.at(50);
-    assert!(scene.stands.is_empty());
+    assert!(scene.blocking.is_empty());
     assert!(cost(&scene, "waited") > 50);
 }
 
@@ -160,12 +160,12 @@ fn retries_in_place_block_all_partitions_of_the_consumer() {
     ]);
     let scene = played.at(6);
     assert_eq!(scene.columns.len(), 2, "the topic and the dead letters");
-    let [stands] = &scene.stands[..] else {
-        panic!("one blocked record: {:?}", scene.stands)
+    let [stands] = &scene.blocking[..] else {
+        panic!("one blocked record: {:?}", scene.blocking)
     };
     assert!(stands.what.contains("2 partitions") && stands.behind > 50, "{stands:?}");
     let scene = played.at(40);
-    assert!(scene.stands.is_empty() && scene.dead == 1);
+    assert!(scene.blocking.is_empty() && scene.dead == 1);
     assert!(cost(&scene, "waited") > 100, "{:?}", scene.costs);
 }
 
@@ -176,7 +176,7 @@ fn skipped_records_are_listed() {
     assert_eq!(scene.skipped.len(), 1);
     assert!(scene.skipped[0].location.ends_with("-1 @ 20"), "{:?}", scene.skipped);
     assert_eq!(count(&scene, 0, "skipped"), 1);
-    assert!(scene.stands.is_empty() && scene.columns.len() == 1);
+    assert!(scene.blocking.is_empty() && scene.columns.len() == 1);
 }
 
 #[test]

@@ -49,7 +49,7 @@ impl Click {
 /// An element of a picture that can be clicked, or selected with the keyboard.
 #[derive(Debug, Clone, PartialEq)]
 #[allow(missing_docs)] // Plain data.
-pub struct Thing {
+pub struct Hotspot {
     /// An id that is stable from one layout to the next, such as `lane-3`.
     pub id: String,
     pub click: Click,

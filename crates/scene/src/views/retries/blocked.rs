@@ -11,7 +11,7 @@ use partitura_run::why::node;
 
 /// A record that blocks the ones behind it.
 #[derive(Debug, Clone, PartialEq)]
-pub struct StandRow {
+pub struct BlockingRow {
     /// The record's letter, colour and name.
     pub tile: RecordMark,
     /// The partition and offset as text: `P1 @ 50`.
@@ -21,7 +21,7 @@ pub struct StandRow {
     /// The virtual time of the record's first failure.
     pub since_us: Micros,
     /// The time since the first failure, as text.
-    pub stood: String,
+    pub blocked_for: String,
     /// Failed attempts so far, from 1.
     pub attempts: u32,
     /// The error name of the last failure.
@@ -55,7 +55,7 @@ pub(super) fn unread(view: &ClusterView, index: u16) -> u64 {
 }
 
 /// Returns the records that block a partition now, except those whose consumer no longer owns the partition.
-pub fn stands(run: &Run, view: &ClusterView, palette: &Palette) -> Vec<StandRow> {
+pub fn blocking_rows(run: &Run, view: &ClusterView, palette: &Palette) -> Vec<BlockingRow> {
     let application = &run.focus().group().application;
     let now = run.now();
     let row = |stands: &BlockingRecord| {
@@ -85,12 +85,12 @@ pub fn stands(run: &Run, view: &ClusterView, palette: &Palette) -> Vec<StandRow>
             .filter(|_| application.jitter_percent == 0);
         let in_place = wait_us.map(|wait_us| stands.tried_us + wait_us);
         let next_us = stands.paused_until_us.or(in_place);
-        Some(StandRow {
+        Some(BlockingRow {
             tile: RecordMark::new(palette, stands.subject, stands.sequence),
             location: format!("P{} @ {}", stands.partition.index, stands.offset),
             what,
             since_us: stands.since_us,
-            stood: seconds_down(now.saturating_sub(stands.since_us)),
+            blocked_for: seconds_down(now.saturating_sub(stands.since_us)),
             attempts: stands.attempts,
             error: stands.why.name(),
             next: match next_us.map(|next_us| next_us.saturating_sub(now)) {
@@ -127,7 +127,7 @@ pub fn failure_text(why: FailureWhy) -> &'static str {
     }
 }
 
-impl StandRow {
+impl BlockingRow {
     /// Describes the blocking record in a sentence, for screen readers.
     pub fn description(&self) -> String {
         format!(
@@ -141,7 +141,7 @@ impl StandRow {
 
 /// A record in the dead-letter topic.
 #[derive(Debug, Clone, PartialEq)]
-pub struct LetterRow {
+pub struct DeadLetterRow {
     /// The record's letter, colour and name.
     pub tile: RecordMark,
     /// The record's partition and offset in the dead-letter topic, which a redrive needs.
@@ -161,8 +161,8 @@ pub struct LetterRow {
 }
 
 /// Returns a row for each dead letter in `retries`. The topic may hold more than `retries` lists.
-pub fn letters(retries: &RetriesView, palette: &Palette, now: Micros) -> Vec<LetterRow> {
-    let row = |letter: &partitura_engine::observe::FailedView| LetterRow {
+pub fn letters(retries: &RetriesView, palette: &Palette, now: Micros) -> Vec<DeadLetterRow> {
+    let row = |letter: &partitura_engine::observe::FailedView| DeadLetterRow {
         tile: RecordMark::new(palette, letter.subject, letter.sequence),
         at: (letter.partition, letter.offset),
         error: letter.headers.error.name(),

@@ -2,7 +2,7 @@
 
 use crate::components::svg::px;
 use partitura_draw::{ArrowKey, Rect};
-use partitura_scene::drawing::{Click, Drawing, Thing};
+use partitura_scene::drawing::{Click, Drawing, Hotspot};
 use partitura_scene::target::Target;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -12,7 +12,7 @@ use yew::virtual_dom::Key;
 
 /// A click on an element of a picture, or the same with the keyboard.
 #[derive(Clone)]
-pub struct Choice {
+pub struct PictureClick {
     pub click: Click,
     /// The bounding box of the clicked element.
     pub rect: Rect,
@@ -23,47 +23,47 @@ pub struct Choice {
 }
 
 #[derive(Properties)]
-pub struct ThingsProps {
+pub struct HitAreasProps {
     pub drawing: Rc<Drawing>,
     pub is_playing: bool,
-    pub on_choice: Callback<Choice>,
+    pub on_choice: Callback<PictureClick>,
     /// A short summary of the picture, for its `aria-label`.
     pub label: &'static str,
     /// The DOM id of the picture's text description.
     pub summary: &'static str,
 }
 
-impl PartialEq for ThingsProps {
+impl PartialEq for HitAreasProps {
     fn eq(&self, other: &Self) -> bool {
         let (own, others) = (&self.drawing, &other.drawing);
-        (self.is_playing, own.size, &own.things) == (other.is_playing, others.size, &others.things)
+        (self.is_playing, own.size, &own.hotspots) == (other.is_playing, others.size, &others.hotspots)
     }
 }
 
 /// Renders transparent hit areas over the clickable elements of a picture. One of them is a tab stop, and the arrow
 /// keys move between them.
 #[partitura_component::component]
-pub fn Things(props: &ThingsProps) -> Html {
+pub fn HitAreas(props: &HitAreasProps) -> Html {
     let (focused, hovered, host) = (
         use_state_eq(String::new),
         use_state_eq(|| None::<String>),
         use_node_ref(),
     );
-    let (things, (width, height)) = (&props.drawing.things, props.drawing.size);
-    let first = things
+    let (hotspots, (width, height)) = (&props.drawing.hotspots, props.drawing.size);
+    let first = hotspots
         .iter()
-        .find(|thing| matches!(thing.click.target, Some(Target::Partition(_))))
-        .or(things.first());
-    let stop = things
+        .find(|hotspot| matches!(hotspot.click.target, Some(Target::Partition(_))))
+        .or(hotspots.first());
+    let stop = hotspots
         .iter()
-        .find(|thing| thing.id == *focused)
+        .find(|hotspot| hotspot.id == *focused)
         .or(first)
-        .map(|thing| &thing.id);
+        .map(|hotspot| &hotspot.id);
     let choose = {
         let (drawing, on_choice, focused) = (props.drawing.clone(), props.on_choice.clone(), focused.clone());
         move |event: &Event, at: Option<(f64, f64)>, is_menu: bool| {
             let Some((element, id)) = thing_of(event) else { return };
-            let Some(thing) = drawing.things.iter().find(|thing| thing.id == id) else {
+            let Some(hotspot) = drawing.hotspots.iter().find(|hotspot| hotspot.id == id) else {
                 return;
             };
             event.prevent_default();
@@ -73,9 +73,9 @@ pub fn Things(props: &ThingsProps) -> Html {
             let at = at
                 .filter(|at| *at != (0.0, 0.0))
                 .unwrap_or((beside.left() + 12.0, beside.bottom()));
-            on_choice.emit(Choice {
-                click: thing.click.clone(),
-                rect: thing.rect,
+            on_choice.emit(PictureClick {
+                click: hotspot.click.clone(),
+                rect: hotspot.rect,
                 at,
                 is_menu,
             });
@@ -102,7 +102,7 @@ pub fn Things(props: &ThingsProps) -> Html {
                 choose(&event, None, event.shift_key());
             } else if let Some(step) = ArrowKey::named(&event.key()) {
                 if let Some(next) = drawing.neighbour(&id, step) {
-                    focused.set(drawing.things[next].id.clone());
+                    focused.set(drawing.hotspots[next].id.clone());
                     move_focus(&host, next);
                 }
             } else {
@@ -123,13 +123,13 @@ pub fn Things(props: &ThingsProps) -> Html {
             .filter(|(element, _)| element.matches(":focus-visible") == Ok(true))
             .map(|(_, id)| id)
     });
-    let area = |thing: &Thing| {
-        let mut thing = thing.clone();
+    let area = |hotspot: &Hotspot| {
+        let mut hotspot = hotspot.clone();
         if props.is_playing {
-            thing.metrics.clear();
+            hotspot.metrics.clear();
         }
-        let (key, is_stop) = (Key::from(&*thing.id), Some(&thing.id) == stop);
-        html! { <Area {key} {thing} {is_stop} /> }
+        let (key, is_stop) = (Key::from(&*hotspot.id), Some(&hotspot.id) == stop);
+        html! { <Area {key} {hotspot} {is_stop} /> }
     };
     html! {
         <>
@@ -149,10 +149,10 @@ pub fn Things(props: &ThingsProps) -> Html {
                 onfocusout={leave.reform(FocusEvent::into)}
                 {onkeydown}
             >
-                { for things.iter().map(area) }
+                { for hotspots.iter().map(area) }
             </svg>
-            if let Some(thing) = things.iter().find(|thing| Some(&thing.id) == hovered.as_ref()) {
-                { tip(thing, (width, height)) }
+            if let Some(hotspot) = hotspots.iter().find(|hotspot| Some(&hotspot.id) == hovered.as_ref()) {
+                { tip(hotspot, (width, height)) }
             }
         </>
     }
@@ -160,22 +160,27 @@ pub fn Things(props: &ThingsProps) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct AreaProps {
-    thing: Thing,
+    hotspot: Hotspot,
     is_stop: bool,
 }
 
 #[partitura_component::component]
-fn Area(AreaProps { thing, is_stop }: &AreaProps) -> Html {
-    let [x, y, width, height] = [thing.rect.x, thing.rect.y, thing.rect.w, thing.rect.h].map(px);
+fn Area(
+    AreaProps {
+        hotspot: hotspot,
+        is_stop,
+    }: &AreaProps,
+) -> Html {
+    let [x, y, width, height] = [hotspot.rect.x, hotspot.rect.y, hotspot.rect.w, hotspot.rect.h].map(px);
     html! {
         <rect
             {x} {y} {width} {height}
             rx="9"
-            role={if thing.click == Click::NOTHING { "img" } else { "button" }}
+            role={if hotspot.click == Click::NOTHING { "img" } else { "button" }}
             tabindex={if *is_stop { "0" } else { "-1" }}
-            aria-label={thing.description.clone() + &thing.metrics}
-            data-testid={thing.id.clone()}
-            data-value={thing.value.map(|value| value.to_string())}
+            aria-label={hotspot.description.clone() + &hotspot.metrics}
+            data-testid={hotspot.id.clone()}
+            data-value={hotspot.value.map(|value| value.to_string())}
         />
     }
 }
@@ -198,14 +203,14 @@ fn move_focus(host: &NodeRef, index: usize) {
 
 /// Renders the tooltip below an element, or above it near the lower edge of the picture. Screen readers get the same
 /// text as a label.
-fn tip(thing: &Thing, (width, height): (f64, f64)) -> Html {
+fn tip(hotspot: &Hotspot, (width, height): (f64, f64)) -> Html {
     const SIZE: (f64, f64) = (248.0, 80.0);
     let margin = SIZE.0 / 2.0 + 8.0;
-    let left = thing.rect.centre().x.clamp(margin, (width - margin).max(margin));
-    let end = thing.rect.bottom().min(thing.rect.y + 120.0);
+    let left = hotspot.rect.centre().x.clamp(margin, (width - margin).max(margin));
+    let end = hotspot.rect.bottom().min(hotspot.rect.y + 120.0);
     let above = end + SIZE.1 > height;
-    let top = if above { thing.rect.y - 8.0 } else { end + 8.0 };
+    let top = if above { hotspot.rect.y - 8.0 } else { end + 8.0 };
     let style = format!("left:{left:.0}px;top:{top:.0}px;width:{}px", SIZE.0);
     let class = classes!("stage-tip", above.then_some("above"));
-    html! { <div {class} {style} aria-hidden="true" data-screen-only="">{ &thing.description }{ &thing.metrics }</div> }
+    html! { <div {class} {style} aria-hidden="true" data-screen-only="">{ &hotspot.description }{ &hotspot.metrics }</div> }
 }
