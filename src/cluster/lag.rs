@@ -7,7 +7,7 @@ use crate::components::button::button;
 use crate::components::code_block::code_block;
 use crate::components::form::note;
 use partitura_advisor::diagnosis::Diagnosis;
-use partitura_advisor::remedy::{Advice, CureRun, Effect, PlayedCure};
+use partitura_advisor::remedy::{Advice, Effect, PlayedRemedy, RemedyRun};
 use std::rc::Rc;
 use yew::prelude::*;
 use yewdux::use_dispatch;
@@ -29,8 +29,8 @@ pub fn Lag(props: &LagProps) -> Html {
     let played = report.simulated_problems();
     let card = |diagnosis: &Diagnosis| {
         let advice = props.advice.iter().find(|advice| advice.diagnosis == *diagnosis);
-        let cures = match (advice, diagnosis.group.clone()) {
-            (Some(advice), _) => cures(advice, on_leave),
+        let remedies = match (advice, diagnosis.group.clone()) {
+            (Some(advice), _) => remedies(advice, on_leave),
             _ if played.contains(&diagnosis) => note("Playing its fixes…"),
             (None, Some(group)) => {
                 let choose = dispatch.reduce_mut_callback(move |store| {
@@ -44,7 +44,7 @@ pub fn Lag(props: &LagProps) -> Html {
         html! {
             <div class="cluster-answer">
                 <h4>{ diagnosis.title() }</h4>
-                { cures }
+                { remedies }
                 <p>{ &diagnosis.doubt }{ " " }{ lesson }</p>
             </div>
         }
@@ -52,7 +52,7 @@ pub fn Lag(props: &LagProps) -> Html {
     section("Lag and load", html! { <>{ for report.problems().map(card) }</> })
 }
 
-fn cures(advice: &Advice, on_leave: &Callback<()>) -> Html {
+fn remedies(advice: &Advice, on_leave: &Callback<()>) -> Html {
     let open = advice
         .link
         .as_ref()
@@ -60,24 +60,27 @@ fn cures(advice: &Advice, on_leave: &Callback<()>) -> Html {
     html! {
         <>
             <p data-testid="cluster-advice">{ &advice.summary }{ " " }{ open }</p>
-            { for advice.cures.iter().map(|one| cure(one, on_leave)) }
+            { for advice.remedies.iter().map(|one| remedy(one, on_leave)) }
             if !advice.notes.is_empty() { { note(advice.notes.join(" ")) } }
         </>
     }
 }
 
-fn cure(cure: &PlayedCure, on_leave: &Callback<()>) -> Html {
-    let summary = format!("{}: {}", cure.title(), cure.in_short());
-    let (cure, on_leave) = (cure.clone(), on_leave.clone());
+fn remedy(remedy: &PlayedRemedy, on_leave: &Callback<()>) -> Html {
+    let summary = format!("{}: {}", remedy.title(), remedy.in_short());
+    let (remedy, on_leave) = (remedy.clone(), on_leave.clone());
     let inside = move |()| {
-        let run = |run: &CureRun| {
+        let run = |run: &RemedyRun| {
             html! { <p>{ &run.text }{ " " }{ run_link("Watch both runs", &run.link, &on_leave) }</p> }
         };
-        let command = cure.command.as_ref().filter(|_| cure.best_effect() == Effect::Helps);
+        let command = remedy
+            .command
+            .as_ref()
+            .filter(|_| remedy.best_effect() == Effect::Helps);
         html! {
             <div class="cluster-steps">
-                { for cure.runs.iter().map(run) }
-                <p>{ format!("Its price: {}", cure.price) }</p>
+                { for remedy.runs.iter().map(run) }
+                <p>{ format!("Its price: {}", remedy.price) }</p>
                 if let Some(command) = command { <div class="cluster-step">{ code_block(command) }</div> }
             </div>
         }

@@ -84,7 +84,7 @@ pub fn steps(instructions: &Instructions) -> Html {
         let instructions = instructions.clone();
         Callback::from(move |_| {
             let markdown = instructions.to_markdown(&home());
-            save("cure.md", "text/markdown", markdown.as_str());
+            save("fix.md", "text/markdown", markdown.as_str());
         })
     };
     html! {

@@ -22,7 +22,7 @@ pub struct RisksProps {
 pub fn Risks(props: &RisksProps) -> Html {
     let (dispatch, report, on_leave) = (use_dispatch::<ClusterStore>(), &props.report, &props.on_leave);
     let Progress { advice, verdicts, runs } = props.progress.clone();
-    let waits_for_cures = advice.len() < report.simulated_problems().len();
+    let waits_for_remedies = advice.len() < report.simulated_problems().len();
     let (all, done) = (report.risks.len(), verdicts.len());
     let card = |index: usize| {
         let key = report.risks[index].rule.title;
@@ -38,7 +38,7 @@ pub fn Risks(props: &RisksProps) -> Html {
             save("cluster.json", "application/json", json.as_str());
         })
     };
-    let status = if waits_for_cures {
+    let status = if waits_for_remedies {
         "Playing the fixes for the lag first…".to_owned()
     } else if done < all {
         format!("Playing risk {} of {all}…", done + 1)
@@ -46,7 +46,7 @@ pub fn Risks(props: &RisksProps) -> Html {
         report.about_verdicts(&verdicts)
     };
     let (all_runs, played_runs) = (2 * RUNS * all, 2 * RUNS * done + runs);
-    let is_playing = waits_for_cures || done < all;
+    let is_playing = waits_for_remedies || done < all;
     let two_hashes = "Both Java and librdkafka (Python, Go, .NET, kcat) write one topic";
     let inside = html! {
         <>
@@ -90,12 +90,14 @@ fn RiskCard(
     };
     let (outcome, tag) = match verdict.as_ref().map(|verdict| verdict.outcome) {
         None => ("open", "Not played yet"),
-        Some(ProofOutcome::Cured | ProofOutcome::NotCured) if risk.rule.harm.loses_records => ("loss", "Loses records"),
-        Some(ProofOutcome::Cured | ProofOutcome::NotCured) => ("harm", "Confirmed"),
+        Some(ProofOutcome::Remedied | ProofOutcome::NotRemedied) if risk.rule.harm.loses_records => {
+            ("loss", "Loses records")
+        }
+        Some(ProofOutcome::Remedied | ProofOutcome::NotRemedied) => ("harm", "Confirmed"),
         Some(ProofOutcome::NotConfirmed) => ("open", "Not confirmed"),
         Some(ProofOutcome::NotPlayed) => ("open", "Not played"),
     };
-    let cure = {
+    let remedy = {
         let (report, index, verdict) = (report.clone(), *index, verdict.clone());
         move |()| steps(&report.risks[index].instructions(&report, verdict.as_ref()))
     };
@@ -116,12 +118,12 @@ fn RiskCard(
                 if let Some(verdict) = verdict.as_ref().filter(|verdict| verdict.outcome != ProofOutcome::NotPlayed) {
                     <div class="cluster-runs" aria-hidden="true">
                         { runs("as it is", verdict.harmed) }
-                        { runs("cured", verdict.harmed_with_cure) }
+                        { runs("remedied", verdict.harmed_with_remedy) }
                     </div>
                 }
             </div>
             { for risk.cautions(&report.state).into_iter().map(warning) }
-            <Folded summary={format!("The fix: {}", risk.cure_text())} inside={cure} />
+            <Folded summary={format!("The fix: {}", risk.remedy_text())} inside={remedy} />
         </li>
     }
 }

@@ -89,7 +89,7 @@ test("a question opens two runs, and the dialog is there again after going back"
   await expect(id(page, "cluster-groups")).toBeVisible();
 });
 
-test("a hot partition gets its cures, and each opens as two runs", async ({ page }) => {
+test("a hot partition gets its remedies, and each opens as two runs", async ({ page }) => {
   await start(page);
   await paste(page, file("pastes/hot-partition-in-offsets.txt"));
   await expect(id(page, "cluster-now")).toContainText(/A hot partition is likely.*94 %/);
@@ -229,18 +229,18 @@ async function expectEqualAnswers(page, lists) {
   }
 }
 
-test("a cure and a compose file can be taken home, and have no key", async ({ page }) => {
+test("a remedy and a compose file can be taken home, and have no key", async ({ page }) => {
   await start(page);
   await paste(page, `${file("pastes/healthy.txt")}export TOKEN MADEUP-1\n`);
   await expect(id(page, "cluster-read")).toContainText("Line 5 was not read.");
   await paste(page, file("pastes/api-keys.json"));
   await press(page, "6 partitions");
   await page.getByText("How to do it").click();
-  const cure = readFileSync(await saved(page, "Download"), "utf8");
-  expect(cure).toMatch(/one key alone.*\(http.*#v1.*cannot be undone.*--partitions 6/s);
+  const remedy = readFileSync(await saved(page, "Download"), "utf8");
+  expect(remedy).toMatch(/one key alone.*\(http.*#v1.*cannot be undone.*--partitions 6/s);
   const compose = readFileSync(await saved(page, "Download as a compose file"), "utf8");
   expect(compose).toContain("--replica-assignment 1:2:3,2:3:1,3:1:2");
-  expect(cure + compose + (await dialog(page).innerHTML())).not.toMatch(SECRETS);
+  expect(remedy + compose + (await dialog(page).innerHTML())).not.toMatch(SECRETS);
   await press(page, "Open it in the simulator");
   await arrive(page);
   await expect(page.getByText("This is your topic")).toBeVisible();

@@ -25,7 +25,8 @@ struct ReportJson<'r> {
     groups: BTreeMap<&'r str, Value>,
     settings: BTreeMap<&'static str, &'r str>,
     warnings: Vec<&'static str>,
-    cures: Vec<Value>,
+    #[serde(rename = "cures")]
+    remedies: Vec<Value>,
     is_broken: bool,
     now: Vec<Value>,
     diagnoses: Vec<Value>,
@@ -82,11 +83,11 @@ impl Report {
             groups: self.groups_json(),
             settings,
             warnings: self.risks.iter().map(|risk| risk.rule.title).collect(),
-            cures: self
+            remedies: self
                 .risks
                 .iter()
                 .zip(verdicts)
-                .map(|(risk, verdict)| self.cure_json(risk, verdict))
+                .map(|(risk, verdict)| self.remedy_json(risk, verdict))
                 .collect(),
             is_broken: self.now.is_broken(),
             now: self.now.findings.iter().map(finding).collect(),
@@ -164,7 +165,7 @@ impl Report {
         by_name.into_iter().map(|(name, loads)| (name, json(loads))).collect()
     }
 
-    fn cure_json(&self, risk: &Risk, verdict: &Verdict) -> Value {
+    fn remedy_json(&self, risk: &Risk, verdict: &Verdict) -> Value {
         let subjects = risk
             .cases
             .iter()
@@ -173,12 +174,12 @@ impl Report {
             "warning": risk.rule.title,
             "of": subjects.collect::<Vec<_>>(),
             "is_confirmed": verdict.is_confirmed(),
-            "is_cured": verdict.outcome == ProofOutcome::Cured,
+            "is_cured": verdict.outcome == ProofOutcome::Remedied,
             "runs": if verdict.outcome == ProofOutcome::NotPlayed { 0 } else { crate::proof::RUNS },
             "harmed": verdict.harmed,
-            "harmed_with_cure": verdict.harmed_with_cure,
+            "harmed_with_cure": verdict.harmed_with_remedy,
             "verdict": verdict.text,
-            "cure": risk.cure_text(),
+            "cure": risk.remedy_text(),
             "cautions": risk.cautions(&self.state),
             "link": verdict.link,
             "markdown": risk.instructions(self, Some(verdict)).to_markdown(""),

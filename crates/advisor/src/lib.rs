@@ -3,7 +3,7 @@
 //!
 //! A [`Session`] [parses](read) pasted texts into a [`cluster`]. Its [`Report`] completes the [`state`] of that
 //! cluster, and has all results that need no simulation: what is broken [`now`], the [`load`] of each group, what stops
-//! with each [`failure`], and each [`risk`] with its [`cure`]. The [`instructions`] are the commands that apply a
+//! with each [`failure`], and each [`risk`] with its [`remedy`]. The [`instructions`] are the commands that apply a
 //! remedy. A [`proof`] of a risk, a [`question`], and the [`remedy`] for each [`diagnosis`] of a lag all produce
 //! trials. The caller runs them wherever it likes, and passes the outcomes back for a verdict or an answer.
 //!
@@ -16,7 +16,6 @@
 mod client_check;
 pub mod cluster;
 mod compose;
-pub mod cure;
 pub mod diagnosis;
 pub mod failure;
 pub mod instructions;
@@ -31,6 +30,7 @@ pub mod question;
 pub mod read;
 pub mod real_kafka;
 pub mod remedy;
+pub mod remedy_plan;
 mod report;
 pub mod risk;
 mod session;

@@ -1,10 +1,10 @@
 //! *An interviewer would object*: applies the risk rules of *Your cluster* to a design.
 
 use crate::cluster::{Client, Cluster, Notation, Role, Settings, Topic};
-use crate::cure::Subject;
 use crate::phrases::and_list;
 use crate::proof::Proof;
 use crate::real_kafka::has_producers;
+use crate::remedy_plan::Subject;
 use crate::report::{Choices, Report};
 use crate::risk::Risk;
 use partitura_engine::setup::{Scope, Setting, Setup};
@@ -45,7 +45,7 @@ impl Objection {
                 Some(remark) if is_of_a_group && !case.change.settings.iter().all(is_of_the_client) => {
                     format!("This concerns {whom}. {remark}")
                 }
-                _ => format!("Give {whom} {}.", risk.cure_text()),
+                _ => format!("Give {whom} {}.", risk.remedy_text()),
             };
             Ok(Proof::new(&report, risk)?.first_harm()?.map(|link| Self {
                 title: risk.rule.title.to_owned(),

@@ -2,8 +2,8 @@
 //! step by step in the order of its commands. Then both get the same faults.
 
 use crate::cluster::{NodeNumber, Notation, Role, Settings};
-use crate::cure::Subject;
 use crate::phrases::count;
+use crate::remedy_plan::Subject;
 use crate::report::Report;
 use crate::risk::{Case, Check, FaultContext, Risk, Rule, broker_settings};
 use crate::stage::{READY_MS, Stage, StageSelection, can_be_reached, leader_first, set_producer};
@@ -42,7 +42,7 @@ pub struct Verdict {
     pub harmed: usize,
     /// The number of runs with the remedy in which harm occurred. This includes runs in which the remedy itself stops
     /// writes.
-    pub harmed_with_cure: usize,
+    pub harmed_with_remedy: usize,
     /// The outcome in sentences.
     pub text: String,
     /// The link, without `#`, to a pair in which only the run without the remedy is harmed. `None` if there is no such
@@ -54,9 +54,9 @@ pub struct Verdict {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ProofOutcome {
     /// The harm occurred without the remedy, and never with it.
-    Cured,
+    Remedied,
     /// The harm occurred both without the remedy and with it.
-    NotCured,
+    NotRemedied,
     /// The harm never occurred without the remedy.
     NotConfirmed,
     /// The simulator cannot reproduce this case.
@@ -116,7 +116,7 @@ impl Proof {
             let is_like = |other: &&Case| {
                 matches!(case.subject, Subject::Topic(_))
                     && other.change == case.change
-                    && other.cure.is_like(&case.cure)
+                    && other.remedy.is_like(&case.remedy)
             };
             if kinds.len() < RUNS && !kinds.iter().any(is_like) {
                 kinds.push(case);
@@ -162,7 +162,7 @@ impl Proof {
     }
 
     fn judge(&self, outcomes: &[TrialOutcome]) -> Result<Verdict, String> {
-        let (mut harmed, mut harmed_with_cure, mut shown) = (0, 0, None);
+        let (mut harmed, mut harmed_with_remedy, mut shown) = (0, 0, None);
         for (turn, pair) in self.pairs.iter().enumerate() {
             let (left, right) = (readings(outcomes.get(2 * turn))?, readings(outcomes.get(2 * turn + 1))?);
             // The other rules run on an example cluster, which their fault scenario may change.
@@ -176,27 +176,27 @@ impl Proof {
             {
                 return Err("The replicas of a run did not catch up before its trouble.".to_owned());
             }
-            let during_cure = left[1].partitions.iter().zip(&right[1].partitions);
-            let cure_stops = during_cure
+            let during_remedy = left[1].partitions.iter().zip(&right[1].partitions);
+            let remedy_stops = during_remedy
                 .into_iter()
                 .any(|(left, right)| left.stopped_us == 0 && right.stopped_us > 0);
             let is_harmed = self.rule.harm.has_occurred(&left[1], &left[2]);
-            let is_harmed_with_cure = cure_stops || self.rule.harm.has_occurred(&right[1], &right[2]);
+            let is_harmed_with_remedy = remedy_stops || self.rule.harm.has_occurred(&right[1], &right[2]);
             harmed += usize::from(is_harmed);
-            harmed_with_cure += usize::from(is_harmed_with_cure);
-            shown = shown.or((is_harmed && !is_harmed_with_cure).then_some(pair));
+            harmed_with_remedy += usize::from(is_harmed_with_remedy);
+            shown = shown.or((is_harmed && !is_harmed_with_remedy).then_some(pair));
         }
-        let (outcome, meaning) = match harmed_with_cure {
+        let (outcome, meaning) = match harmed_with_remedy {
             _ if harmed == 0 => (ProofOutcome::NotConfirmed, " The runs do not confirm this risk."),
-            0 => (ProofOutcome::Cured, ""),
-            _ => (ProofOutcome::NotCured, " So the fix is not enough."),
+            0 => (ProofOutcome::Remedied, ""),
+            _ => (ProofOutcome::NotRemedied, " So the fix is not enough."),
         };
         let harm = self.rule.harm.phrase;
         Ok(Verdict {
             outcome,
             harmed,
-            harmed_with_cure,
-            text: format!("{harmed} of {RUNS} runs {harm}. With the fix: {harmed_with_cure} of {RUNS}.{meaning}"),
+            harmed_with_remedy,
+            text: format!("{harmed} of {RUNS} runs {harm}. With the fix: {harmed_with_remedy} of {RUNS}.{meaning}"),
             link: shown.map(|pair| pair.link(self.rule)).transpose()?,
         })
     }
@@ -214,7 +214,7 @@ impl Verdict {
         Self {
             outcome: ProofOutcome::NotPlayed,
             harmed: 0,
-            harmed_with_cure: 0,
+            harmed_with_remedy: 0,
             text: format!("This could not be played: {}.", reason.trim_end_matches('.')),
             link: None,
         }
@@ -222,7 +222,7 @@ impl Verdict {
 
     /// Whether the runs have shown the harm.
     pub fn is_confirmed(&self) -> bool {
-        matches!(self.outcome, ProofOutcome::Cured | ProofOutcome::NotCured)
+        matches!(self.outcome, ProofOutcome::Remedied | ProofOutcome::NotRemedied)
     }
 }
 
@@ -269,7 +269,7 @@ fn stage(
     chosen.extend(by_need.first().filter(|first| !concerns(topic, first)));
     let partitions = chosen
         .into_iter()
-        .map(|partition| (partition, case.cure.replicas_after(partition.index)));
+        .map(|partition| (partition, case.remedy.replicas_after(partition.index)));
     let stage = Stage::new(
         &report.state,
         topic,
@@ -297,7 +297,7 @@ impl Pair {
     fn new(report: &Report, rule: &Rule, case: &Case, stage: &Stage, replicas: &[NodeNumber], pair_index: u64) -> Self {
         let mut scripts = [stage.script.clone(), stage.script.clone()];
         let settled_ms = match case.subject {
-            Subject::Topic(_) => case.cure.play(stage, &mut scripts),
+            Subject::Topic(_) => case.remedy.play(stage, &mut scripts),
             _ => READY_MS,
         };
         let at_ms = settled_ms + 100 + pair_index * 137;
@@ -313,10 +313,10 @@ impl Pair {
         let client = client.unwrap_or_else(|| Settings::new(Role::Consumer, Notation::default()));
         let brokers = broker_settings(&report.cluster, &report.state);
         let mut until_ms = at_ms;
-        for (script, is_cured) in scripts.iter_mut().zip([false, true]) {
+        for (script, is_remedied) in scripts.iter_mut().zip([false, true]) {
             let (brokers, client) = match case.subject {
-                Subject::Brokers if is_cured => (&case.change.applied_to(&brokers), &client),
-                Subject::Client(_) if is_cured => (&brokers, &case.change.applied_to(&client)),
+                Subject::Brokers if is_remedied => (&case.change.applied_to(&brokers), &client),
+                Subject::Client(_) if is_remedied => (&brokers, &case.change.applied_to(&client)),
                 _ => (&brokers, &client),
             };
             script.seed = pair_index + 1;
@@ -331,7 +331,7 @@ impl Pair {
                 brokers,
                 client,
                 quorum: report.state.brokers.quorum.as_ref(),
-                is_cured,
+                is_remedied,
                 real_rate: rate_of_a_fetcher(report).map(|rate| rate * stage.partitions.len() as f64),
             });
             until_ms = until_ms.max(at_ms + seconds * 1_000);
@@ -351,7 +351,7 @@ impl Pair {
              their end. Drag the timeline back to watch them.",
             rule.fault_description,
             rule.harm.phrase,
-            crate::phrases::and_list(case.cure.changes()),
+            crate::phrases::and_list(case.remedy.changes()),
         );
         let moments_us = [READY_MS, at_ms - 1, until_ms].map(|ms| ms * 1_000);
         Self {

@@ -48,8 +48,8 @@ fn a_fault_now_or_a_confirmed_warning_ends_with_1() {
 }
 
 #[test]
-fn a_diagnosis_ends_with_1_and_has_its_cures() {
-    for (name, cause, cure) in [
+fn a_diagnosis_ends_with_1_and_has_its_remedies() {
+    for (name, cause, remedy) in [
         (
             "lag-grows-everywhere.txt",
             "too_slow",
@@ -68,7 +68,7 @@ fn a_diagnosis_ends_with_1_and_has_its_cures() {
     ] {
         let (status, text, _) = advise(&[name], "");
         assert!(
-            status == 1 && text.contains(cure) && text.contains("Open it in "),
+            status == 1 && text.contains(remedy) && text.contains("Open it in "),
             "{text}"
         );
         let json: serde_json::Value = serde_json::from_str(&advise(&["--json", name], "").1).unwrap();
@@ -102,7 +102,7 @@ fn a_refused_file_ends_with_2_and_the_others_are_still_answered() {
 }
 
 #[test]
-fn json_begins_with_the_facts_and_then_has_the_cures() {
+fn json_begins_with_the_facts_and_then_has_the_remedies() {
     let (_, json, _) = advise(&["--json", "minimum-above-copies.txt"], "");
     let fields: Vec<&str> = json
         .lines()

@@ -310,7 +310,7 @@ fn the_merge_step_does_not_wait_for_records_that_send_rejected() {
 }
 
 prop_compose! {
-    fn any_cure()(
+    fn any_remedy()(
         seed: u64,
         rule in prop_oneof![
             (1u32..=20).prop_map(|k| format!("salt:{k}")),
@@ -342,7 +342,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 32, ..ProptestConfig::default() })]
 
     #[test]
-    fn no_remedy_for_a_hot_key_loses_records((setup, shards, later) in any_cure()) {
+    fn no_remedy_for_a_hot_key_loses_records((setup, shards, later) in any_remedy()) {
         let mut world = World::new(&setup);
         if let Some((at, command)) = later {
             world.schedule(at, command);

@@ -194,8 +194,8 @@ impl JobRunner {
         let (text, progress) = (pieces.concat(), export.progress());
         self.exported_bytes += text.len();
         if self.exported_bytes > MAX_EXPORT_BYTES {
-            let cure = "The command line can write it: partitura run --trace.";
-            return Err(format!("This file would be larger than 1 GB. {cure}"));
+            let remedy = "The command line can write it: partitura run --trace.";
+            return Err(format!("This file would be larger than 1 GB. {remedy}"));
         }
         Ok(JobReply::Piece { text, progress })
     }

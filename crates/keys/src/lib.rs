@@ -47,7 +47,7 @@ pub use keys::{KeyIndex, Keys, ONE, Tally, Weight};
 pub use layout::{DecimalMark, Field, Format, KeyForm, Layout, SEPARATORS};
 pub use moved::{Move, Moved, moved};
 pub use one_topic::{
-    ClientCompatibility, CompatibleClients, Cure, about_sometimes, by_language, one_topic, unique_name,
+    AgreeingSetting, ClientCompatibility, CompatibleClients, about_sometimes, by_language, one_topic, unique_name,
 };
 pub use partitioner::{Partitioner, PartitionerSource};
 pub use partitura_engine::client::producer::clients::Client;

@@ -17,7 +17,7 @@ pub struct CompatibleClients {
 
 /// A setting that makes clients agree with Java's client.
 #[derive(Clone, Debug, Eq, PartialEq)]
-pub struct Cure {
+pub struct AgreeingSetting {
     /// The setting; `None` for clients without one, whose application has to choose the partition itself.
     pub setting: Option<&'static str>,
     /// The clients that need this remedy to agree with Java's client.
@@ -32,7 +32,7 @@ pub struct ClientCompatibility {
     /// The groups of clients that agree: first the group of Java's client, then the others by size.
     pub compatible_groups: Vec<CompatibleClients>,
     /// The settings that make other clients agree with Java's client.
-    pub cures: Vec<Cure>,
+    pub remedies: Vec<AgreeingSetting>,
     /// Clients that agree with Java's client only for some numbers of partitions.
     pub sometimes: Vec<(HashAgreement, Vec<Client>)>,
 }
@@ -46,7 +46,7 @@ pub fn one_topic(partitions: u32) -> ClientCompatibility {
             hash: KeyHash::JAVA,
             clients: Vec::new(),
         }],
-        cures: Vec::new(),
+        remedies: Vec::new(),
         sometimes: Vec::new(),
     };
     for client in Client::all().filter(|client| client.is_default()) {
@@ -55,7 +55,7 @@ pub fn one_topic(partitions: u32) -> ClientCompatibility {
         }
         let agreement = client.agreement_with_java().unwrap_or(HashAgreement::Never);
         if !agreement.holds_with(partitions) {
-            answer.cure(client);
+            answer.remedy(client);
         }
         if matches!(agreement, HashAgreement::PowersOfTwo | HashAgreement::UpToTwo) {
             let known = answer.sometimes.iter_mut().find(|(known, _)| *known == agreement);
@@ -68,8 +68,8 @@ pub fn one_topic(partitions: u32) -> ClientCompatibility {
     // The group of Java's client stays first, and the others are sorted by size. Clients without a setting come last.
     let others = answer.compatible_groups.get_mut(1..).unwrap_or_default();
     sort_by_key(others, |circle| usize::MAX - circle.clients.len());
-    sort_by_key(&mut answer.cures, |cure| {
-        (cure.setting.is_none(), usize::MAX - cure.clients.len())
+    sort_by_key(&mut answer.remedies, |remedy| {
+        (remedy.setting.is_none(), usize::MAX - remedy.clients.len())
     });
     answer
 }
@@ -87,11 +87,11 @@ impl ClientCompatibility {
         }
     }
 
-    fn cure(&mut self, client: Client) {
-        let setting = client.to_agree_with_java().map(|cure| cure.setting.text);
-        match self.cures.iter_mut().find(|cure| cure.setting == setting) {
-            Some(cure) => cure.clients.push(client),
-            None => self.cures.push(Cure {
+    fn remedy(&mut self, client: Client) {
+        let setting = client.to_agree_with_java().map(|remedy| remedy.setting.text);
+        match self.remedies.iter_mut().find(|remedy| remedy.setting == setting) {
+            Some(remedy) => remedy.clients.push(client),
+            None => self.remedies.push(AgreeingSetting {
                 setting,
                 clients: vec![client],
             }),
@@ -187,11 +187,11 @@ mod tests {
         let is_with_java = |partitions| {
             let topic = one_topic(partitions);
             let with_java = names(&topic.compatible_groups[0].clients).contains(&"@platformatic/kafka");
-            let is_cured = topic
-                .cures
+            let is_remedied = topic
+                .remedies
                 .iter()
-                .any(|cure| names(&cure.clients).contains(&"@platformatic/kafka"));
-            assert_ne!(with_java, is_cured, "{partitions}");
+                .any(|remedy| names(&remedy.clients).contains(&"@platformatic/kafka"));
+            assert_ne!(with_java, is_remedied, "{partitions}");
             assert_eq!(topic.sometimes.len(), 1);
             assert_eq!(topic.sometimes[0].0, HashAgreement::PowersOfTwo);
             with_java
@@ -201,13 +201,13 @@ mod tests {
 
     #[test]
     fn one_setting_makes_all_librdkafka_clients_agree_with_java() {
-        let cures = one_topic(6).cures;
-        let cure = cures
+        let remedies = one_topic(6).remedies;
+        let remedy = remedies
             .iter()
-            .find(|cure| cure.setting == Some("partitioner=murmur2_random"));
-        let cured = names(&cure.expect("there is one").clients);
-        assert_eq!(cured.len(), 5, "{cured:?}");
-        let none = cures.iter().find(|cure| cure.setting.is_none());
+            .find(|remedy| remedy.setting == Some("partitioner=murmur2_random"));
+        let remedied = names(&remedy.expect("there is one").clients);
+        assert_eq!(remedied.len(), 5, "{remedied:?}");
+        let none = remedies.iter().find(|remedy| remedy.setting.is_none());
         assert!(names(&none.expect("there are some").clients).contains(&"rskafka"));
     }
 

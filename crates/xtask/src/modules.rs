@@ -248,7 +248,7 @@ mod tests {
         "failure",
         "now",
         "stage",
-        "cure",
+        "remedy_plan",
         "risk",
         "report",
         "proof",

@@ -89,12 +89,12 @@ pub fn WhyPanel(props: &WhyProps) -> Html {
 fn cause_item(cause: &Cause, first: bool, props: &WhyProps) -> Html {
     let at = cause.at_us;
     let (to_the_milli, micros) = clock_us(at);
-    let cure = props
+    let remedy = props
         .explanation
         .permission
         .as_ref()
         .filter(|_| first)
-        .map(PermissionStatus::cure);
+        .map(PermissionStatus::remedy);
     let settings = cause.settings.iter().filter_map(|name| {
         let (_, value) = props.explanation.values.iter().find(|(of, _)| of == name)?;
         let name = *name;
@@ -112,8 +112,8 @@ fn cause_item(cause: &Cause, first: bool, props: &WhyProps) -> Html {
     html! {
         <li key={cause.id}>
             if first { <h2>{ &cause.sentence }</h2> } else { <p>{ &cause.sentence }</p> }
-            if let Some((sentence, command)) = cure {
-                <p class="cure" data-testid="why-right">{ sentence }{ " " }<code>{ command }</code></p>
+            if let Some((sentence, command)) = remedy {
+                <p class="remedy" data-testid="why-right">{ sentence }{ " " }<code>{ command }</code></p>
             }
             <p class="facts">
                 <button

@@ -2,7 +2,7 @@
 
 use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use partitura_engine::observe::Drain;
-use partitura_scene::panel::lag::{LagRow, cures, rows, sum};
+use partitura_scene::panel::lag::{LagRow, remedies, rows, sum};
 use std::iter::once;
 use yew::{Html, html};
 
@@ -32,7 +32,7 @@ pub fn lag_table(drains: &[Drain]) -> Html {
                 </span>
             </summary>
             <DataTable ruled=true {head} {rows} />
-            { for cures(drains).iter().map(|cure| html! { <p class="lag-cure">{ *cure }</p> }) }
+            { for remedies(drains).iter().map(|remedy| html! { <p class="lag-remedy">{ *remedy }</p> }) }
         </details>
     }
 }

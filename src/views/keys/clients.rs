@@ -77,11 +77,11 @@ fn client(row: &ClientRow) -> Html {
 fn one_topic_part(n: u32) -> Html {
     let ClientCompatibility {
         compatible_groups,
-        cures,
+        remedies,
         sometimes,
         ..
     } = one_topic(n);
-    let cure = |setting: Option<&'static str>| match setting {
+    let remedy = |setting: Option<&'static str>| match setting {
         Some(setting) => html! { <code>{ setting }</code> },
         None => html! { "no setting: choose the partition yourself" },
     };
@@ -92,9 +92,9 @@ fn one_topic_part(n: u32) -> Html {
             <dl>{ for compatible_groups.iter().map(|circle| html! {
                 <><dt>{ circle.hash.name() }</dt><dd>{ by_language(&circle.clients) }</dd></>
             }) }</dl>
-            if !cures.is_empty() { <p>{ "To agree with Java’s client, set:" }</p> }
-            <dl>{ for cures.iter().map(|cured| html! {
-                <><dt>{ cure(cured.setting) }</dt><dd>{ by_language(&cured.clients) }</dd></>
+            if !remedies.is_empty() { <p>{ "To agree with Java’s client, set:" }</p> }
+            <dl>{ for remedies.iter().map(|remedied| html! {
+                <><dt>{ remedy(remedied.setting) }</dt><dd>{ by_language(&remedied.clients) }</dd></>
             }) }</dl>
             { for sometimes.iter().map(|(agreement, clients)| html! {
                 <p>{ about_sometimes(*agreement, clients, n) }</p>

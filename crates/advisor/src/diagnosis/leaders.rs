@@ -73,7 +73,7 @@ fn of_topics(topics: &[&TopicState]) -> Option<Diagnosis> {
     let only = topics.first().filter(|_| topics.len() == 1);
     let of = only.map(|topic| format!(" of {}", topic.name)).unwrap_or_default();
     let own = only.into_iter().flat_map(|topic| led(topic, Some(broker)));
-    let cure = match waiting.count() {
+    let remedy = match waiting.count() {
         0 => {
             "No other broker that is in sync is a preferred leader, so a preferred election changes nothing.".to_owned()
         }
@@ -91,7 +91,10 @@ fn of_topics(topics: &[&TopicState]) -> Option<Diagnosis> {
         group: None,
         topic: only.map(|topic| topic.name.clone()).unwrap_or_default(),
         partitions: own.map(|partition| partition.index).collect(),
-        text: format!("Broker {broker} leads {which} {}{of}. {cure}", count(all, "partition")),
+        text: format!(
+            "Broker {broker} leads {which} {}{of}. {remedy}",
+            count(all, "partition")
+        ),
         doubt:
             "The paste does not show how busy that broker is. With auto.leader.rebalance.enable=true, the controller \
                 holds a preferred election by itself, every 5 minutes by default."

@@ -3,9 +3,9 @@
 use super::shared_step::SharedStep;
 use super::{Block, Instructions};
 use crate::cluster::{CodeBlock, KafkaVersion, Notation};
-use crate::cure::{Move, Step};
 use crate::phrases;
 use crate::proof::Verdict;
+use crate::remedy_plan::{Move, Step};
 use crate::report::Report;
 use crate::risk::Risk;
 use crate::state::{TopicOrigin, TopicState};
@@ -84,7 +84,7 @@ impl Risk {
         let remark = self
             .rule
             .remark
-            .filter(|_| !self.cases[0].cure.steps.iter().any(is_for_topic));
+            .filter(|_| !self.cases[0].remedy.steps.iter().any(is_for_topic));
         let cautions = self.cautions(&report.state).into_iter().map(text);
         Instructions {
             title: self.rule.title.to_owned(),

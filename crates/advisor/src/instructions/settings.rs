@@ -5,8 +5,8 @@ use super::commands::{SERVER, StepInstructions, for_each, names, shell, text};
 use super::shared_step::SharedStep;
 use crate::client_check::number_or_default;
 use crate::cluster::{ClientLibrary, Role, Settings, Topic, ValueOrigin};
-use crate::cure::{Step, Subject};
 use crate::phrases;
+use crate::remedy_plan::{Step, Subject};
 use crate::report::Report;
 use crate::risk::broker_settings;
 use crate::state::{TopicOrigin, TopicState};
@@ -99,8 +99,8 @@ fn fits_brokers(report: &Report, topics: &[&TopicState], (name, value): NewValue
         let pasted = report.cluster.topics.get(&topic.name);
         pasted.is_some_and(|pasted| pasted.settings.get(name).is_none())
     };
-    let cured: BTreeSet<&String> = topics.iter().map(|topic| &topic.name).collect();
-    let fits = |topic: &TopicState| match cured.contains(&topic.name) {
+    let remedied: BTreeSet<&String> = topics.iter().map(|topic| &topic.name).collect();
+    let fits = |topic: &TopicState| match remedied.contains(&topic.name) {
         true => inherits(topic),
         false => !inherits(topic) || (topic.min_isr_or_default()..topic.fewest_replicas()).contains(&minimum),
     };

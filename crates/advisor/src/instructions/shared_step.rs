@@ -2,7 +2,7 @@
 
 use super::settings::PreviousValue;
 use crate::cluster::{CodeBlock, Syntax};
-use crate::cure::{Move, Step, Subject};
+use crate::remedy_plan::{Move, Step, Subject};
 use crate::report::Report;
 use crate::risk::Risk;
 use crate::state::TopicState;
@@ -42,7 +42,7 @@ impl<'r> SharedStep<'r> {
     /// Merges the steps of all remedies of `risk`. The steps of each remedy keep their order.
     pub(super) fn all(risk: &'r Risk, report: &'r Report) -> Vec<Self> {
         let mut all: Vec<(Wording, Self)> = Vec::new();
-        for steps in risk.cases.iter().map(|case| &case.cure.steps) {
+        for steps in risk.cases.iter().map(|case| &case.remedy.steps) {
             for index in 0..steps.len() {
                 let own = Self::new(report, steps, index);
                 let wording = own.wording(report);

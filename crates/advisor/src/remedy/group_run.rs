@@ -196,7 +196,7 @@ impl<'r> GroupRun<'r> {
         if factor > 1.05 {
             notes.push(format!("One record of a run stands for {factor:.1} of yours."));
         }
-        let remedies = self.cures();
+        let remedies = self.candidates();
         if !remedies.is_empty() {
             notes.push("The runs of the fixes begin without a lag.".to_owned());
         }
@@ -321,8 +321,8 @@ pub(super) fn keeps_up(run: FirstAndLastReading) -> bool {
 
 /// Compares lag growth with and without a remedy. Returns the effect, and a clause with the numbers. `scale` converts
 /// the growth over a run into real records per second.
-pub(super) fn judge(as_it_is: FirstAndLastReading, cured: FirstAndLastReading, scale: f64) -> (Effect, String) {
-    let (before, after) = (growth(as_it_is), growth(cured));
+pub(super) fn judge(as_it_is: FirstAndLastReading, remedied: FirstAndLastReading, scale: f64) -> (Effect, String) {
+    let (before, after) = (growth(as_it_is), growth(remedied));
     let (was, is) = (per_second(before * scale), per_second(after * scale));
     if after <= NOISE_RECORDS.max(before / 100.0) {
         (

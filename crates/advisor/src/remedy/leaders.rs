@@ -124,11 +124,11 @@ fn reassignment(all: &[(&str, &PartitionNow)], orders: &[Vec<NodeNumber>]) -> St
 
 /// Compares the busiest broker's leader count with and without a remedy. Returns the effect, and a clause with the
 /// numbers.
-pub(super) fn judge([_, as_it_is]: FirstAndLastReading, [_, cured]: FirstAndLastReading) -> (Effect, String) {
+pub(super) fn judge([_, as_it_is]: FirstAndLastReading, [_, remedied]: FirstAndLastReading) -> (Effect, String) {
     let max_led =
         |end: &Reading| most_led(end.partitions.iter().filter_map(|one| one.leader)).map_or(0, |(_, max_led)| max_led);
-    let (before, after, all) = (max_led(as_it_is), max_led(cured), cured.partitions.len());
-    let brokers: BTreeSet<&NodeNumber> = cured.partitions.iter().flat_map(|one| &one.isr).collect();
+    let (before, after, all) = (max_led(as_it_is), max_led(remedied), remedied.partitions.len());
+    let brokers: BTreeSet<&NodeNumber> = remedied.partitions.iter().flat_map(|one| &one.isr).collect();
     let fair = all.div_ceil(brokers.len().max(1));
     if after >= before {
         return (

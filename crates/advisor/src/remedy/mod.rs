@@ -1,7 +1,7 @@
 //! Tests the remedies for a [`Diagnosis`]. The pasted state is simulated once unchanged and once with each remedy, to
 //! see which ones help.
 
-mod group_cures;
+mod group_remedies;
 mod group_run;
 mod leaders;
 
@@ -66,12 +66,13 @@ pub struct Advice {
     /// The link to a run that recreates the pasted state, without the leading `#`. `None` if the simulation failed.
     pub link: Option<String>,
     /// The simulated remedies, the most effective first.
-    pub cures: Vec<PlayedCure>,
+    #[serde(rename = "cures")]
+    pub remedies: Vec<PlayedRemedy>,
 }
 
 /// A remedy with the results of its simulations.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct PlayedCure {
+pub struct PlayedRemedy {
     /// The name of the remedy, such as `4 workers in each consumer`.
     pub label: String,
     /// The costs and trade-offs of the remedy, in sentences.
@@ -79,12 +80,12 @@ pub struct PlayedCure {
     /// The shell commands that apply the remedy, if Kafka's tools can do it.
     pub command: Option<String>,
     /// The results, one for each explanation that the paste allows.
-    pub runs: Vec<CureRun>,
+    pub runs: Vec<RemedyRun>,
 }
 
 /// The result of one run with a remedy, compared with the baseline run.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct CureRun {
+pub struct RemedyRun {
     /// How much the remedy helped.
     pub effect: Effect,
     /// The effect of the remedy as a sentence, with its numbers.
@@ -155,8 +156,8 @@ impl Remedies {
     pub fn trials(&self) -> Vec<Trial> {
         let cases = self.cases.iter().filter(|_| !self.remedies.is_empty());
         let scripts = cases.flat_map(|(_, script)| {
-            let cured = self.remedies.iter().map(|remedy| remedy.applied_to(script));
-            [script.clone()].into_iter().chain(cured)
+            let remedied = self.remedies.iter().map(|remedy| remedy.applied_to(script));
+            [script.clone()].into_iter().chain(remedied)
         });
         let moments_us = vec![READY_MS * 1_000, READY_MS * 1_000 + self.seconds * 1_000_000];
         let trial = |script| Trial {
@@ -171,15 +172,15 @@ impl Remedies {
     /// # Errors
     /// A sentence if a run could not be played.
     pub fn advice(&self, outcomes: &[TrialOutcome]) -> Result<Advice, String> {
-        let cure = |remedy: &Remedy| PlayedCure {
+        let played = |remedy: &Remedy| PlayedRemedy {
             label: remedy.label.clone(),
             price: remedy.kind.trade_off(),
             command: remedy.command.clone(),
             runs: Vec::new(),
         };
-        let mut cures: Vec<PlayedCure> = self.remedies.iter().map(cure).collect();
+        let mut remedies: Vec<PlayedRemedy> = self.remedies.iter().map(played).collect();
         let mut summary = Vec::new();
-        for ((case, script), outcomes) in self.cases.iter().zip(outcomes.chunks(1 + cures.len())) {
+        for ((case, script), outcomes) in self.cases.iter().zip(outcomes.chunks(1 + remedies.len())) {
             let in_case = |text: &str| match *case {
                 "" => partitura_format::capitalised(text),
                 _ => format!("{case}, {text}"),
@@ -194,11 +195,11 @@ impl Remedies {
                 ));
                 continue;
             }
-            for (index, (remedy, cure)) in self.remedies.iter().zip(&mut cures).enumerate() {
-                let cured = ends(outcomes.get(1 + index))?;
+            for (index, (remedy, played)) in self.remedies.iter().zip(&mut remedies).enumerate() {
+                let remedied = ends(outcomes.get(1 + index))?;
                 let (effect, metrics) = match self.gauge {
-                    Gauge::Lag { factor } => group_run::judge(as_it_is, cured, factor / self.seconds as f64),
-                    Gauge::Leaders => leaders::judge(as_it_is, cured),
+                    Gauge::Lag { factor } => group_run::judge(as_it_is, remedied, factor / self.seconds as f64),
+                    Gauge::Leaders => leaders::judge(as_it_is, remedied),
                 };
                 let text = in_case(&format!("{}: {metrics}.", effect.label()));
                 let task = self.task(&format!(
@@ -206,7 +207,7 @@ impl Remedies {
                     remedy.label
                 ));
                 let link = script.link(Some(&remedy.applied_to(script)), READY_MS * 1_000, &task)?;
-                cure.runs.push(CureRun { effect, text, link });
+                played.runs.push(RemedyRun { effect, text, link });
                 helping.extend((effect == Effect::Helps).then_some(remedy.label.as_str()));
             }
             summary.push(in_case(&match helping.as_slice() {
@@ -215,16 +216,16 @@ impl Remedies {
                 _ => format!("each of these helps: {}.", helping.join("; ")),
             }));
         }
-        cures.retain(|cure| !cure.runs.is_empty());
-        let worst_effect = |cure: &PlayedCure| cure.runs.iter().map(|run| run.effect).max();
-        tiny_sort::stable::sort_by_key(&mut cures, |cure| (cure.best_effect(), worst_effect(cure)));
+        remedies.retain(|played| !played.runs.is_empty());
+        let worst_effect = |played: &PlayedRemedy| played.runs.iter().map(|run| run.effect).max();
+        tiny_sort::stable::sort_by_key(&mut remedies, |played| (played.best_effect(), worst_effect(played)));
         let task = self.task(&self.diagnosis.text);
         Ok(Advice {
             diagnosis: self.diagnosis.clone(),
             summary: summary.join(" "),
             notes: self.notes.clone(),
             link: Some(self.present.link(None, READY_MS * 1_000, &task)?),
-            cures,
+            remedies,
         })
     }
 
@@ -284,12 +285,12 @@ impl Advice {
             summary: format!("This could not be played: {}.", reason.trim_end_matches('.')),
             notes: Vec::new(),
             link: None,
-            cures: Vec::new(),
+            remedies: Vec::new(),
         }
     }
 }
 
-impl PlayedCure {
+impl PlayedRemedy {
     /// Returns the best effect that the remedy had in any of its runs.
     pub fn best_effect(&self) -> Effect {
         let effects = self.runs.iter().map(|run| run.effect);

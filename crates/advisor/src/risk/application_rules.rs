@@ -4,7 +4,7 @@
 use super::rule::{Check, Criterion, Harm, Rule};
 use crate::client_check::number_or_default;
 use crate::cluster::{Role, Settings};
-use crate::cure::Change;
+use crate::remedy_plan::Change;
 use crate::stage::set_all;
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::{Setting, Setup};

@@ -1,7 +1,7 @@
 //! The rules about the settings of brokers, and about the controllers.
 
 use super::rule::{Check, Criterion, Harm, Rule};
-use crate::cure::Change;
+use crate::remedy_plan::Change;
 use crate::state::ClusterState;
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::Setting;
@@ -25,7 +25,7 @@ pub(super) static RULES: [Rule; 5] = [
                 at_ms,
                 format!("alter-configs:topics/{}:min.insync.replicas", topic.as_str()),
             );
-            if moment.is_cured {
+            if moment.is_remedied {
                 script.act(at_ms, "alter-configs:brokers/:min.insync.replicas=2");
             }
             script.act(at_ms + 200, "finalize:4.4");
@@ -45,7 +45,7 @@ pub(super) static RULES: [Rule; 5] = [
         harm: Harm::new("stopped writes for more than 20 s", Criterion::Stops(20)),
         check: Check::Controllers(|quorum| quorum.size < 3),
         inject_faults: |moment| {
-            let real = moment.quorum.filter(|_| !moment.is_cured);
+            let real = moment.quorum.filter(|_| !moment.is_remedied);
             let is_combined = moment.quorum.is_some_and(|quorum| !quorum.combined.is_empty());
             moment
                 .script

@@ -3,7 +3,7 @@
 use super::rule::{Check, Criterion, Harm, Rule};
 use crate::client_check::number_or_default;
 use crate::cluster::{Role, Settings};
-use crate::cure::Change;
+use crate::remedy_plan::Change;
 use crate::stage::assign_replicas;
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::Setting;
@@ -11,7 +11,7 @@ use partitura_engine::setup::Setting;
 /// Above this utilization on a normal day, a group has too little headroom.
 const MAX_UTILIZATION_PERCENT: u64 = 80;
 /// The consumer utilization that a remedy aims for.
-const CURED_UTILIZATION_PERCENT: u64 = 50;
+const REMEDIED_UTILIZATION_PERCENT: u64 = 50;
 /// The processing time per record in the runs of these rules. At 10 ms, the records per second equal the utilization in
 /// percent.
 const PROCESSING_MS: u64 = 10;
@@ -76,7 +76,7 @@ pub(super) static RULES: [Rule; 3] = [
         harm: FALLS_BEHIND,
         check: Check::Client(Role::Consumer, |client, _| {
             let percent = utilization_percent(&client.settings).filter(|percent| *percent > MAX_UTILIZATION_PERCENT)?;
-            let consumers = (busy_consumers(&client.settings)? * percent).div_ceil(CURED_UTILIZATION_PERCENT);
+            let consumers = (busy_consumers(&client.settings)? * percent).div_ceil(REMEDIED_UTILIZATION_PERCENT);
             let change = Change::default().with(Setting::CONSUMERS, consumers);
             Some(change.with(Setting::PARTITIONS, consumers))
         }),

@@ -3,7 +3,7 @@
 use super::rule::{Check, Criterion, Harm, Rule};
 use crate::client_check::number_or_default;
 use crate::cluster::{ClientLibrary, Role, Settings, Syntax};
-use crate::cure::Change;
+use crate::remedy_plan::Change;
 use crate::stage::{keys_for, set_all};
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::Setting;

@@ -14,8 +14,8 @@ pub(crate) use rule::{Check, FaultContext};
 pub use rule::{Harm, Rule};
 
 use crate::cluster::{Cluster, Settings};
-use crate::cure::{Change, Cure, Planner, Subject};
 use crate::phrases::{self, and_list};
+use crate::remedy_plan::{Change, Planner, RemedyPlan, Subject};
 use crate::state::{ClusterState, OFFSETS_TOPIC, TopicOrigin, TopicState};
 use broker_rules::OFFSETS_REPLICATION_FACTOR;
 use partitura_engine::setup::Setting;
@@ -55,7 +55,7 @@ pub struct Case {
     /// The change of settings or replication factor that removes the risk.
     pub change: Change,
     /// The steps that apply `change` to the real cluster.
-    pub cure: Cure,
+    pub remedy: RemedyPlan,
 }
 
 impl Risk {
@@ -65,12 +65,12 @@ impl Risk {
         let brokers = broker_settings(cluster, state);
         let risk = |rule: &'static Rule| {
             let changes: Vec<(Subject, Change)> = match rule.check {
-                Check::Topic { concerns, cure } => {
+                Check::Topic { concerns, remedy } => {
                     let suspect = |(index, topic): (usize, &TopicState)| {
                         let topic = topic.after_reassignment(&state.brokers);
                         let is_suspect = !cluster.deleted_topics.contains(&topic.name)
                             && topic.partitions.iter().any(|partition| concerns(&topic, partition));
-                        is_suspect.then(|| (Subject::Topic(index), cure(&topic)))
+                        is_suspect.then(|| (Subject::Topic(index), remedy(&topic)))
                     };
                     state.topics.iter().enumerate().filter_map(suspect).collect()
                 }
@@ -111,12 +111,12 @@ impl Risk {
             };
             let mut planner = (!changes.is_empty()).then(|| Planner::new(state))?;
             let case = |(subject, change): (Subject, Change)| Case {
-                cure: match offsets_topic(state).filter(|_| change.sets(OFFSETS_REPLICATION_FACTOR)) {
-                    Some((index, topic)) => planner.cure(
+                remedy: match offsets_topic(state).filter(|_| change.sets(OFFSETS_REPLICATION_FACTOR)) {
+                    Some((index, topic)) => planner.remedy(
                         Subject::Topic(index),
                         &topic_rules::safe_replication(&topic.after_reassignment(&state.brokers)),
                     ),
-                    None => planner.cure(subject, &change),
+                    None => planner.remedy(subject, &change),
                 },
                 subject,
                 change,
@@ -140,9 +140,9 @@ impl Risk {
     }
 
     /// Summarises the changes that the remedies make, such as `3 replicas and min.insync.replicas=2`.
-    pub fn cure_text(&self) -> String {
+    pub fn remedy_text(&self) -> String {
         let mut changes: Vec<String> = Vec::new();
-        for change in self.cases.iter().flat_map(|case| case.cure.changes()) {
+        for change in self.cases.iter().flat_map(|case| case.remedy.changes()) {
             if !changes.contains(&change) {
                 changes.push(change);
             }
@@ -153,8 +153,8 @@ impl Risk {
     /// Returns warnings to read before applying the remedy, such as that it needs another broker or would stop writes
     /// now.
     pub fn cautions(&self, state: &ClusterState) -> Vec<String> {
-        let cures: Vec<&Cure> = self.cases.iter().map(|case| &case.cure).collect();
-        crate::cure::cautions(&cures, state)
+        let remedies: Vec<&RemedyPlan> = self.cases.iter().map(|case| &case.remedy).collect();
+        crate::remedy_plan::cautions(&remedies, state)
     }
 }
 

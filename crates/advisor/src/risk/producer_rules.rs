@@ -4,7 +4,7 @@
 use super::rule::{Check, Criterion, Harm, Rule};
 use crate::client_check::{is_idempotent, number_or_default};
 use crate::cluster::{Role, Settings};
-use crate::cure::Change;
+use crate::remedy_plan::Change;
 use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::Setting;
@@ -106,7 +106,7 @@ pub(super) static RULES: [Rule; 5] = [
         ),
         check: Check::TwoHashes,
         inject_faults: |moment| {
-            let second = if moment.is_cured {
+            let second = if moment.is_remedied {
                 "murmur2_random"
             } else {
                 "consistent_random"
@@ -166,14 +166,14 @@ fn longer_retries(settings: &Settings, brokers: &Settings) -> Change {
 fn without_new_duplicates(change: Change, settings: &Settings) -> Change {
     // With `acks=0` and `retries=0`, duplicates appear only after both remedies. Idempotence needs both too, so each
     // remedy makes all three changes.
-    let cured = change.applied_to(settings);
+    let remedied = change.applied_to(settings);
     let lacks_both = settings.value(Setting::ACKS) == Some("0") && settings.value(Setting::RETRIES) == Some("0");
     if lacks_both && settings.value(Setting::ENABLE_IDEMPOTENCE) == Some("false") {
         let change = change
-            .with_if(cured.value(Setting::ACKS) == Some("0"), Setting::ACKS, "all")
-            .with_if(has_few_retries(&cured), Setting::RETRIES, i32::MAX);
+            .with_if(remedied.value(Setting::ACKS) == Some("0"), Setting::ACKS, "all")
+            .with_if(has_few_retries(&remedied), Setting::RETRIES, i32::MAX);
         with_idempotence(change, settings)
-    } else if !can_duplicate(settings) && can_duplicate(&cured) {
+    } else if !can_duplicate(settings) && can_duplicate(&remedied) {
         with_idempotence(change, settings)
     } else {
         change

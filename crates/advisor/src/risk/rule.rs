@@ -2,7 +2,7 @@
 //! it does harm.
 
 use crate::cluster::{Client, NodeNumber, Role, Settings};
-use crate::cure::Change;
+use crate::remedy_plan::Change;
 use crate::state::{PartitionNow, Quorum, TopicState};
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::Setting;
@@ -29,7 +29,7 @@ pub(crate) enum Check {
     /// Checks each topic, and flags it if `concerns` is true for one of its partitions.
     Topic {
         concerns: fn(&TopicState, &PartitionNow) -> bool,
-        cure: fn(&TopicState) -> Change,
+        remedy: fn(&TopicState) -> Change,
     },
     /// Checks the broker settings.
     Brokers(fn(&Settings) -> Option<Change>),
@@ -58,7 +58,7 @@ pub(crate) struct FaultContext<'m> {
     /// The controller quorum of the real cluster, if it is known.
     pub(crate) quorum: Option<&'m Quorum>,
     /// Whether this is the run with the remedy.
-    pub(crate) is_cured: bool,
+    pub(crate) is_remedied: bool,
     /// The records per second at which a fetch of the run fills as fast as a real one, if the real rate is known.
     pub(crate) real_rate: Option<f64>,
 }

@@ -1,7 +1,7 @@
 //! The rules about the replicas and the settings of a topic. Their runs have producers with `acks=all`.
 
 use super::rule::{Check, FaultContext, Harm, Rule};
-use crate::cure::Change;
+use crate::remedy_plan::Change;
 use crate::state::TopicState;
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::Setting;
@@ -19,7 +19,7 @@ pub(super) static RULES: [Rule; 6] = [
         harm: Harm::LOST,
         check: Check::Topic {
             concerns: |topic, partition| topic.replication_factor.is_some() && partition.replica_count() == 1,
-            cure: safe_replication,
+            remedy: safe_replication,
         },
         inject_faults: |moment| {
             let leader = &moment.replicas[..1];
@@ -38,7 +38,7 @@ pub(super) static RULES: [Rule; 6] = [
                 topic.replication_factor.is_some()
                     && (2..=topic.min_isr_or_default()).contains(&partition.replica_count())
             },
-            cure: safe_replication,
+            remedy: safe_replication,
         },
         inject_faults: |moment| {
             moment.act(0, "stop", &moment.replicas[..1]);
@@ -52,7 +52,7 @@ pub(super) static RULES: [Rule; 6] = [
         harm: Harm::LOST,
         check: Check::Topic {
             concerns: |topic, partition| topic.min_isr == Some(1) && partition.replica_count() > 1,
-            cure: safe_replication,
+            remedy: safe_replication,
         },
         inject_faults: |moment| {
             let (leader, followers) = moment.replicas.split_at(1);
@@ -69,7 +69,7 @@ pub(super) static RULES: [Rule; 6] = [
         harm: Harm::LOST,
         check: Check::Topic {
             concerns: |topic, partition| topic.is_unclean && partition.replica_count() > 1,
-            cure: |_| Change::default().with(Setting::UNCLEAN_LEADER_ELECTION_ENABLE, false),
+            remedy: |_| Change::default().with(Setting::UNCLEAN_LEADER_ELECTION_ENABLE, false),
         },
         inject_faults: |moment| {
             let (others, follower) = moment.replicas.split_at(moment.replicas.len() - 1);
@@ -89,7 +89,7 @@ pub(super) static RULES: [Rule; 6] = [
         harm: DELETED,
         check: Check::Topic {
             concerns: |topic, _| topic.retention_ms.is_some_and(|ms| ms < SHORT_RETENTION_MS),
-            cure: |_| Change::default().with(Setting::RETENTION_MS, Setting::RETENTION_MS.default()),
+            remedy: |_| Change::default().with(Setting::RETENTION_MS, Setting::RETENTION_MS.default()),
         },
         inject_faults: |moment| outlast_retention(moment, Setting::RETENTION_MS),
         remark: Some("The disks need room for seven days then."),
@@ -100,7 +100,7 @@ pub(super) static RULES: [Rule; 6] = [
         harm: DELETED,
         check: Check::Topic {
             concerns: |topic, _| topic.retention_bytes.is_some_and(|bytes| bytes < SMALL_RETENTION_BYTES),
-            cure: |_| Change::default().with(Setting::RETENTION_BYTES, -1),
+            remedy: |_| Change::default().with(Setting::RETENTION_BYTES, -1),
         },
         inject_faults: |moment| outlast_retention(moment, Setting::RETENTION_BYTES),
         remark: Some("Only retention.ms limits the size of the topic then."),

@@ -1,4 +1,4 @@
-//! On random clusters, the table says what the runs do, and each cure cures without stopping a write.
+//! On random clusters, the table says what the runs do, and each remedy remedies without stopping a write.
 
 use crate::{describe, report};
 use partitura_advisor::Report;
@@ -152,17 +152,17 @@ proptest! {
     #![proptest_config(config(60))]
 
     #[test]
-    fn a_cure_stops_no_write_and_ends_the_harm(texts in cluster(), pair in 0..partitura_advisor::proof::RUNS) {
+    fn a_remedy_stops_no_write_and_ends_the_harm(texts in cluster(), pair in 0..partitura_advisor::proof::RUNS) {
         let report = report_on(&texts);
         for risk in &report.risks {
             let proof = Proof::new(&report, risk).unwrap();
             let played: Vec<_> = proof.trials().skip(2 * pair).take(2).map(|trial| trial.play().unwrap()).collect();
             let (left, right, title) = (&played[0], &played[1], risk.rule.title);
             for (left, right) in left[1].partitions.iter().zip(&right[1].partitions) {
-                prop_assert!(left.stopped_us > 0 || right.stopped_us == 0, "the cure of {} stops writes", title);
+                prop_assert!(left.stopped_us > 0 || right.stopped_us == 0, "the remedy of {} stops writes", title);
                 prop_assert_eq!(right.isr.len(), right.replicas.len(), "{}: a replica is not in sync", title);
             }
-            prop_assert!(!risk.rule.harm.has_occurred(&right[1], &right[2]), "{} is not cured", title);
+            prop_assert!(!risk.rule.harm.has_occurred(&right[1], &right[2]), "{} is not remedied", title);
         }
     }
 }

@@ -89,7 +89,7 @@ fn check(name: &str, says: &[&str]) {
     for (risk, verdict) in report.risks.iter().zip(&verdicts) {
         assert_eq!(
             verdict.outcome,
-            ProofOutcome::Cured,
+            ProofOutcome::Remedied,
             "{}: {}",
             risk.rule.title,
             verdict.text

@@ -1,22 +1,27 @@
-//! A cure fits the file that was pasted and its version, and is said once.
+//! A remedy fits the file that was pasted and its version, and is said once.
 
-use crate::{assert_has, cure, describe, file, prove, report};
+use crate::{assert_has, describe, file, prove, remedy, report};
 use partitura_advisor::Report;
 use partitura_advisor::proof::ProofOutcome;
 
 const ONE_REPLICA: &str = "Only one replica";
 
-/// Each warning with its subjects. The runs must confirm it, and its cure.
+/// Each warning with its subjects. The runs must confirm it, and its remedy.
 fn warnings(report: &Report) -> Vec<String> {
     let warning = |risk: &partitura_advisor::risk::Risk| {
-        assert_eq!(prove(report, risk).outcome, ProofOutcome::Cured, "{}", risk.rule.title);
+        assert_eq!(
+            prove(report, risk).outcome,
+            ProofOutcome::Remedied,
+            "{}",
+            risk.rule.title
+        );
         format!("{}: {}", risk.rule.title, risk.subjects(&report.cluster, &report.state))
     };
     report.risks.iter().map(warning).collect()
 }
 
 #[test]
-fn a_cure_has_the_key_that_its_chart_takes() {
+fn a_remedy_has_the_key_that_its_chart_takes() {
     let nodes = "controller:\n  replicaCount: 3\nlisteners:\n  client: {protocol: PLAINTEXT}\n";
     let (old, new) = (
         "extraConfig: |\n  min.insync.replicas=2",
@@ -49,16 +54,16 @@ fn a_cure_has_the_key_that_its_chart_takes() {
         ),
     ] {
         let report = report(&[&values]);
-        let (cure, cautions) = (cure(&report, ONE_REPLICA), report.receipts[0].cautions.concat());
+        let (remedy, cautions) = (remedy(&report, ONE_REPLICA), report.receipts[0].cautions.concat());
         assert_eq!(
-            (cure.contains(old), cure.contains(new)),
+            (remedy.contains(old), remedy.contains(new)),
             (has_old, has_new),
-            "{values}\n{cure}"
+            "{values}\n{remedy}"
         );
         assert_eq!(
-            cure.contains("KAFKA_CFG_MIN_INSYNC_REPLICAS"),
+            remedy.contains("KAFKA_CFG_MIN_INSYNC_REPLICAS"),
             !has_old && !has_new,
-            "{cure}"
+            "{remedy}"
         );
         assert_eq!(cautions.contains("helm list"), has_old && has_new, "{values}");
     }
@@ -73,15 +78,15 @@ fn a_key_that_the_chart_ignores_hides_no_risk() {
         &["ignores overrideConfiguration"],
     );
     assert_has(
-        &cure(&report, ONE_REPLICA),
+        &remedy(&report, ONE_REPLICA),
         &["extraConfig: |\n  default.replication.factor=3"],
     );
 }
 
 #[test]
-fn two_keys_cure_all_provisioned_topics() {
+fn two_keys_remedy_all_provisioned_topics() {
     let values = file("pastes/many-provisioned-topics.yaml");
-    let all = cure(&report(&[&values]), ONE_REPLICA);
+    let all = remedy(&report(&[&values]), ONE_REPLICA);
     let shared = "kafka:\n  provisioning:\n    replicationFactor: 3";
     assert_has(
         &all,
@@ -96,7 +101,7 @@ fn two_keys_cure_all_provisioned_topics() {
     assert_eq!(all.matches("replicationFactor: 3").count(), 1);
 
     // The brokers' minimum would stop this topic at each restart.
-    let mixed = cure(
+    let mixed = remedy(
         &report(&[&(values + "      - {name: two, replicationFactor: 2}\n")]),
         ONE_REPLICA,
     );
@@ -108,7 +113,7 @@ fn two_keys_cure_all_provisioned_topics() {
 }
 
 #[test]
-fn more_topics_make_no_cure_longer_but_for_their_replicas() {
+fn more_topics_make_no_remedy_longer_but_for_their_replicas() {
     type TopicText = fn(&str) -> String;
     let forms: [(TopicText, usize); 4] = [
         (|name| describe(name, "min.insync.replicas=1", &["1", "2", "3"]), 2),
@@ -135,7 +140,7 @@ fn more_topics_make_no_cure_longer_but_for_their_replicas() {
     for (form, lines_for_each) in forms {
         let [few, many] = [2, 42].map(|count| {
             let text: String = (0..count).map(|number| form(&format!("t{number}"))).collect();
-            cure(&report(&[&text]), ONE_REPLICA)
+            remedy(&report(&[&text]), ONE_REPLICA)
         });
         assert_eq!(many.lines().count(), few.lines().count() + 40 * lines_for_each, "{few}");
         assert_has(&many, &["t41", "t41", "min.insync.replicas", "## Check"]);
@@ -146,13 +151,13 @@ fn more_topics_make_no_cure_longer_but_for_their_replicas() {
 fn a_minimum_for_the_brokers_waits_for_the_offsets_topic() {
     let first = "__consumer_offsets gets this minimum";
     assert!(
-        cure(
+        remedy(
             &report(&["offsets.topic.replication.factor=1\ndefault.replication.factor=1"]),
             ONE_REPLICA
         )
         .contains(first)
     );
-    assert!(!cure(&report(&["default.replication.factor=1"]), ONE_REPLICA).contains(first));
+    assert!(!remedy(&report(&["default.replication.factor=1"]), ONE_REPLICA).contains(first));
 }
 
 #[test]
@@ -170,13 +175,13 @@ fn a_script_gives_its_topics() {
         ]
     );
     assert_has(
-        &cure(&report, ONE_REPLICA),
+        &remedy(&report, ONE_REPLICA),
         &["--replication-factor 3", "--config min.insync.replicas=2"],
     );
 }
 
 #[test]
-fn the_settings_of_dotnet_get_cures_with_its_names() {
+fn the_settings_of_dotnet_get_remedies_with_its_names() {
     let report = report(&[&file("pastes/appsettings.json")]);
     assert_eq!(
         warnings(&report),
@@ -189,13 +194,13 @@ fn the_settings_of_dotnet_get_cures_with_its_names() {
         ]
     );
     let acks = "\"Kafka\": {\n  \"Producer\": {\n    \"Acks\": \"All\"\n  }\n}";
-    assert_has(&cure(&report, "acks is not all"), &[acks, "## Undo", "\"Acks\": 1"]);
+    assert_has(&remedy(&report, "acks is not all"), &[acks, "## Undo", "\"Acks\": 1"]);
     assert_has(
-        &cure(&report, "Few retries"),
+        &remedy(&report, "Few retries"),
         &["\"MessageSendMaxRetries\": 2147483647"],
     );
     assert_has(
-        &cure(&report, "auto.offset.reset=latest"),
+        &remedy(&report, "auto.offset.reset=latest"),
         &["\"AutoOffsetReset\": \"Earliest\""],
     );
 }
@@ -209,11 +214,11 @@ fn librdkafka_must_store_each_offset_after_the_work() {
     let early = report(&[&text]);
     assert_eq!(warnings(&early), [format!("{title}: The consumer")]);
     assert_has(
-        &cure(&early, title),
+        &remedy(&early, title),
         &["enable.auto.offset.store=false", "store each offset after the work"],
     );
     assert_has(
-        &cure(&report(&[&file("pastes/appsettings.json")]), title),
+        &remedy(&report(&[&file("pastes/appsettings.json")]), title),
         &["\"EnableAutoOffsetStore\": false"],
     );
     for safe in [

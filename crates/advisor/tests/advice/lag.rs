@@ -1,4 +1,4 @@
-//! Why a group lags, and which cure helps.
+//! Why a group lags, and which remedy helps.
 
 use crate::{assert_has, describe, file, plain, report, sound};
 use partitura_advisor::Report;
@@ -66,7 +66,11 @@ pub(crate) fn advice(report: &Report) -> Vec<Advice> {
     let all: Vec<Advice> = report.simulated_problems().into_iter().map(advise).collect();
     for advice in &all {
         let present = advice.link.as_ref().unwrap_or_else(|| panic!("{}", advice.summary));
-        let links = advice.cures.iter().flat_map(|cure| &cure.runs).map(|run| &run.link);
+        let links = advice
+            .remedies
+            .iter()
+            .flat_map(|remedy| &remedy.runs)
+            .map(|run| &run.link);
         let view_id = advice.diagnosis.group.as_ref().map(|_| ViewId::Flow);
         for (link, problems) in links.chain([present]).map(|link| Link::parse(link)) {
             assert!(problems.is_empty() && link.view_id == view_id);
@@ -75,16 +79,18 @@ pub(crate) fn advice(report: &Report) -> Vec<Advice> {
     all
 }
 
-/// The cures that help against the first diagnosis, in each of its cases.
+/// The remedies that help against the first diagnosis, in each of its cases.
 fn helping(report: &Report) -> Vec<Vec<String>> {
-    let cures = advice(report).remove(0).cures;
+    let remedies = advice(report).remove(0).remedies;
     let in_case = |case: usize| {
-        let helping = cures.iter().filter(|cure| cure.runs[case].effect == Effect::Helps);
-        let mut labels: Vec<String> = helping.map(|cure| cure.label.clone()).collect();
+        let helping = remedies
+            .iter()
+            .filter(|remedy| remedy.runs[case].effect == Effect::Helps);
+        let mut labels: Vec<String> = helping.map(|remedy| remedy.label.clone()).collect();
         labels.sort_unstable();
         labels
     };
-    (0..cures[0].runs.len()).map(in_case).collect()
+    (0..remedies[0].runs.len()).map(in_case).collect()
 }
 
 #[test]
@@ -113,7 +119,7 @@ fn a_group_that_is_too_slow_needs_partitions_for_more_consumers() {
 }
 
 #[test]
-fn end_offsets_show_a_hot_partition_and_its_cure_depends_on_the_keys() {
+fn end_offsets_show_a_hot_partition_and_its_remedy_depends_on_the_keys() {
     let report = report(&[&file("pastes/hot-partition-in-offsets.txt")]);
     assert_eq!(causes(&report), [Cause::HotPartition]);
     assert_has(
@@ -155,9 +161,12 @@ fn pasted_keys_say_that_it_is_one_key() {
         &said(&report),
         &["Partition 17", "1 304 per second", "only 999", "grows by 744"],
     );
-    let [cures] = helping(&report).try_into().unwrap();
-    let helps = |word| cures.iter().any(|cure| cure.contains(word));
-    assert!(helps("salt") && !helps("workers") && !helps("partitions"), "{cures:?}");
+    let [remedies] = helping(&report).try_into().unwrap();
+    let helps = |word| remedies.iter().any(|remedy| remedy.contains(word));
+    assert!(
+        helps("salt") && !helps("workers") && !helps("partitions"),
+        "{remedies:?}"
+    );
 }
 
 #[test]
@@ -172,9 +181,9 @@ fn a_preferred_election_gives_the_leaders_back() {
         ],
     );
     assert!(report.now.findings.iter().all(|finding| finding.health != Health::Well));
-    let [cure] = advice(&report).remove(0).cures.try_into().unwrap();
-    assert_has(&cure.runs[0].text, &["It helps", "2 of 6 partitions instead of 6"]);
-    assert_has(&cure.command.unwrap(), &["--election-type PREFERRED"]);
+    let [remedy] = advice(&report).remove(0).remedies.try_into().unwrap();
+    assert_has(&remedy.runs[0].text, &["It helps", "2 of 6 partitions instead of 6"]);
+    assert_has(&remedy.command.unwrap(), &["--election-type PREFERRED"]);
 }
 
 #[test]
@@ -272,7 +281,10 @@ fn a_group_reads_no_more_with_members_or_without() {
     assert_has(&said(&empty), &["it has no members", "grows by 100 per second"]);
     assert_eq!(helping(&empty), [["starting 2 consumers"]]);
     let hanging = twice(&[("a", 900, 50, 0), ("b", 900, 50, 0)]);
-    assert!(advice(&hanging)[0].cures.is_empty(), "further consumers would be idle");
+    assert!(
+        advice(&hanging)[0].remedies.is_empty(),
+        "further consumers would be idle"
+    );
     for report in [empty, hanging, once(&[("-", 10, 900), ("-", 10, 900)])] {
         assert_eq!(causes(&report), [Cause::NotReading]);
     }
@@ -282,7 +294,7 @@ fn a_group_reads_no_more_with_members_or_without() {
 fn idle_consumers_are_named() {
     let report = report(&[&file("pastes/group-idle-members.txt")]);
     assert_eq!(causes(&report), [Cause::IdleConsumers]);
-    assert!(advice(&report)[0].cures.is_empty());
+    assert!(advice(&report)[0].remedies.is_empty());
 }
 
 #[test]

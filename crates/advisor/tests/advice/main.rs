@@ -1,14 +1,14 @@
 //! What the advisor answers. `tests/formats` tests how it reads.
 
-mod after_cures;
+mod after_remedies;
 mod agreement;
 mod answers;
-mod cures;
 mod files;
 mod lag;
 mod now;
 mod questions;
 mod real_kafka;
+mod remedies;
 mod rules;
 mod secrets;
 
@@ -85,8 +85,8 @@ fn prove(report: &Report, risk: &Risk) -> Verdict {
     report.prove(risk, |trials| trials.into_iter().map(Trial::play).collect())
 }
 
-/// The cure of a risk as Markdown.
-fn cure(report: &Report, title: &str) -> String {
+/// The remedy of a risk as Markdown.
+fn remedy(report: &Report, title: &str) -> String {
     risk(report, title).instructions(report, None).to_markdown("")
 }
 

@@ -233,7 +233,7 @@ fn a_describe_counts_before_a_file_in_either_order_and_the_difference_is_named()
             &findings(&report),
             &["replicas 1 instead of 3 and min.insync.replicas 2 instead of 1"],
         );
-        assert!(crate::cure(&report, "min.insync.replicas=1").contains("KafkaTopic"));
+        assert!(crate::remedy(&report, "min.insync.replicas=1").contains("KafkaTopic"));
     }
 }
 
@@ -256,7 +256,7 @@ fn a_controller_that_does_not_answer_is_missing_from_each_majority() {
 }
 
 #[test]
-fn a_topic_that_is_being_deleted_gets_no_cure() {
+fn a_topic_that_is_being_deleted_gets_no_remedy() {
     let deleted = "Topic:old\tPartitionCount:1\tReplicationFactor:1\tConfigs:\tMarkedForDeletion:true\n\tTopic: \
                    old\tPartition: 0\tLeader: -1\tReplicas: 4\tIsr: \tMarkedForDeletion: true\n";
     let report = report(&[&format!("{deleted}{}", sound())]);

@@ -1,4 +1,5 @@
-//! Each rule fires on one paste, where its runs confirm it and its cure cures. On a paste beside it, it does not fire.
+//! Each rule fires on one paste, where its runs confirm it and its remedy remedies. On a paste beside it, it does not
+//! fire.
 
 use crate::{describe, prove, risk, session, sound};
 use partitura_advisor::proof::ProofOutcome;
@@ -95,7 +96,7 @@ fn one_or_two_controllers_stop_writes_in_either_role() {
     ] {
         let report = crate::report(&[&text]);
         let verdict = prove(&report, risk(&report, "Fewer than three controllers"));
-        assert_eq!((verdict.harmed, verdict.harmed_with_cure), (20, 0), "{text}");
+        assert_eq!((verdict.harmed, verdict.harmed_with_remedy), (20, 0), "{text}");
     }
 }
 
@@ -151,7 +152,7 @@ fn check_fires(title: &str, input: &Input) {
     let report = input.report();
     let risk = risk(&report, title);
     let verdict = prove(&report, risk);
-    assert_eq!(verdict.outcome, ProofOutcome::Cured, "{}", verdict.text);
+    assert_eq!(verdict.outcome, ProofOutcome::Remedied, "{}", verdict.text);
 
     // The link opens a pair that was played: event for event the same runs.
     let (link, problems) = Link::parse(&verdict.link.unwrap());
@@ -224,8 +225,8 @@ fn an_offsets_topic_that_exists_counts_instead_of_the_setting() {
     );
     let report = crate::report(&[&describe("__consumer_offsets", "", &["1", "2", "3"])]);
     for title in [title, "Only one replica"] {
-        assert_eq!(prove(&report, risk(&report, title)).outcome, ProofOutcome::Cured);
-        assert!(crate::cure(&report, title).contains("__consumer_offsets-more.json"));
+        assert_eq!(prove(&report, risk(&report, title)).outcome, ProofOutcome::Remedied);
+        assert!(crate::remedy(&report, title).contains("__consumer_offsets-more.json"));
     }
 }
 

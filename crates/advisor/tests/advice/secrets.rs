@@ -14,17 +14,17 @@ fn all_texts(report: &Report) -> String {
         .map(|question| answer(report, question))
         .collect();
     let advice = crate::lag::advice(report);
-    let of_cures = advice
+    let of_remedies = advice
         .iter()
-        .flat_map(|advice| &advice.cures)
-        .flat_map(|cure| &cure.runs);
+        .flat_map(|advice| &advice.remedies)
+        .flat_map(|remedy| &remedy.runs);
     let links = verdicts
         .iter()
         .map(|verdict| verdict.link.clone())
         .chain(answers.iter().map(|answer| answer.link.clone()));
     let links: Vec<_> = links
         .flatten()
-        .chain(of_cures.map(|run| run.link.clone()))
+        .chain(of_remedies.map(|run| run.link.clone()))
         .chain(topic_link(report, &topic.name))
         .map(|link| Link::parse(&link).0)
         .collect();

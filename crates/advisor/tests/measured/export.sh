@@ -1,14 +1,14 @@
 #!/usr/bin/env bash
-# Do the exports of "Your cluster" work on a real Kafka 4.4.0, and do the cures cure?
+# Do the exports of "Your cluster" work on a real Kafka 4.4.0, and do the remedies work?
 #
 # It starts the services of an exported compose file as Java processes, and creates topics with the exported commands. For each
-# topic it shows the harm, gives the real describe to `partitura advise`, and runs "Do" of the cure. Then it shows that the harm
+# topic it shows the harm, gives the real describe to `partitura advise`, and runs "Do" of the remedy. Then it shows that the harm
 # and the warning are gone, runs "Undo", and checks that the topic is as before.
 #
-# It also adds partitions as exported, restarts a broker with the cures of brokers, and gives the cures of clients to Kafka's
+# It also adds partitions as exported, restarts a broker with the remedies of brokers, and gives the remedies of clients to Kafka's
 # ProducerConfig and ConsumerConfig.
 #
-# Output seen: a line that ends in "cured and undone" for each of five topics and for the brokers' minimum, the new partitions,
+# Output seen: a line that ends in "remedied and undone" for each of five topics and for the brokers' minimum, the new partitions,
 # and "takes" for three settings of brokers and eight of clients. It takes about three minutes.
 #
 # Needs Rust, Java 17 with javac, Maven and Python 3.
@@ -92,22 +92,22 @@ state() {
 # The partitions that refuse a write with acks=all.
 refusing() { "${JAVA[@]}" Write "$BOOTSTRAP" "$@" 2>> tools.log; }
 # The Markdown of one warning in a JSON report; nothing if it has no such warning.
-cure_in() { python3 -c 'import json, sys; print(*(c["markdown"] for c in json.load(sys.stdin)["cures"] if sys.argv[1] in ("", c["warning"])))' "$1"; }
-# The cure that the real describe of a topic gives. The other topic only shows all brokers.
-cure_for() { { describe "$1"; describe sound; } | advise --json - | cure_in "$2"; }
-# The shell blocks of one part of a cure.
+remedy_in() { python3 -c 'import json, sys; print(*(c["markdown"] for c in json.load(sys.stdin)["cures"] if sys.argv[1] in ("", c["warning"])))' "$1"; }
+# The remedy that the real describe of a topic gives. The other topic only shows all brokers.
+remedy_for() { { describe "$1"; describe sound; } | advise --json - | remedy_in "$2"; }
+# The shell blocks of one part of a remedy.
 part() { awk -v part="$2" '/^##+ / { own = $2 == part } /^```/ { inside = $0 == "```sh"; next } own && inside' "$1"; }
 find_cure() {
   original=$(state "$1")
-  cure_for "$1" "$2" > cure.md
-  grep -q 'With the cure: 0 of 20' cure.md || fail "$1 has no proven cure for: $2"
+  remedy_for "$1" "$2" > remedy.md
+  grep -q 'With the fix: 0 of 20' remedy.md || fail "$1 has no proven remedy for: $2"
 }
 undo() {
-  [[ -z $(cure_for "$1" "$2") ]] || fail "$1 still has the warning: $2"
+  [[ -z $(remedy_for "$1" "$2") ]] || fail "$1 still has the warning: $2"
   [[ $(state "$1") != *throttled* ]] || fail "$1 is still throttled"
-  eval "$(part cure.md Undo)" > /dev/null
+  eval "$(part remedy.md Undo)" > /dev/null
   [[ $(state "$1") == "$original" ]] || fail "$1 is not as before: $(state "$1") instead of $original"
-  echo "$1: $3; cured and undone"
+  echo "$1: $3; remedied and undone"
 }
 
 # shellcheck disable=SC2046
@@ -120,7 +120,7 @@ stop 3
 [[ $(refusing bakery.ledger) == "1 2" ]] || fail "a stopped broker does not stop bakery.ledger"
 start 3
 find_cure bakery.ledger "$warning"
-eval "$(part cure.md Do)" > /dev/null
+eval "$(part remedy.md Do)" > /dev/null
 stop 3
 [[ -z $(refusing bakery.ledger) ]] || fail "a stopped broker still stops bakery.ledger"
 start 3
@@ -131,13 +131,13 @@ warning="min.insync.replicas=1"
 create --create --topic bakery.vans --replica-assignment 1:2:3
 stop 2 3
 find_cure bakery.vans "$warning"
-grep -q 'Do not change the setting now' cure.md || fail "the cure of bakery.vans has no caution"
-eval "$(part cure.md Do)" > /dev/null &
+grep -q 'Do not change the setting now' remedy.md || fail "the remedy of bakery.vans has no caution"
+eval "$(part remedy.md Do)" > /dev/null &
 curing=$!
-[[ -z $(refusing bakery.vans 15) ]] || fail "the cure stops bakery.vans"
+[[ -z $(refusing bakery.vans 15) ]] || fail "the remedy stops bakery.vans"
 start 2 3
 wait $curing
-[[ -z $(refusing bakery.vans) ]] || fail "bakery.vans takes no write after its cure"
+[[ -z $(refusing bakery.vans) ]] || fail "bakery.vans takes no write after its remedy"
 stop 2 3
 [[ $(refusing bakery.vans) == 0 ]] || fail "bakery.vans still acknowledges a record that has one copy"
 start 2 3
@@ -150,19 +150,19 @@ create --create --topic bakery.recipes --replica-assignment 1,2 --config min.ins
 find_cure bakery.recipes "Only one replica"
 refusing bakery.recipes 30 > refused &
 writing=$!
-eval "$(part cure.md Do)" > /dev/null
+eval "$(part remedy.md Do)" > /dev/null
 wait $writing
-[[ -z $(< refused) ]] || fail "the cure stops bakery.recipes"
+[[ -z $(< refused) ]] || fail "the remedy stops bakery.recipes"
 undo bakery.recipes "Only one replica" "no write was refused while the copies caught up"
 
 create --create --topic bakery.notes --replica-assignment 1,2,3
 find_cure bakery.notes "Only one replica"
-eval "$(part cure.md Do)" > /dev/null
+eval "$(part remedy.md Do)" > /dev/null
 undo bakery.notes "Only one replica" "three copies and a minimum of two"
 
 create --create --topic bakery.tills --replica-assignment 1:2:3 --config unclean.leader.election.enable=true
 find_cure bakery.tills "Unclean leader election"
-eval "$(part cure.md Do)" > /dev/null
+eval "$(part remedy.md Do)" > /dev/null
 undo bakery.tills "Unclean leader election" "no unclean election"
 
 topics --describe --topic bakery.notes | advise --what-if bakery.notes - "$tests/harbour/scan-keys.csv" | sed -n '/^## 6 partitions/,$p' > more.md
@@ -172,31 +172,31 @@ echo "bakery.notes: 6 partitions"
 
 # The brokers' minimum is dynamic in a cluster that runs, so their files alone would not change it.
 minimum() { topics --describe --topic bakery.vans | grep -o 'min.insync.replicas=[0-9]*'; }
-echo min.insync.replicas=1 | advise --json - | cure_in "min.insync.replicas=1" > brokers.md
+echo min.insync.replicas=1 | advise --json - | remedy_in "min.insync.replicas=1" > brokers.md
 eval "$(part brokers.md Do)" > /dev/null
 [[ $(minimum) == *=2 ]] || fail "a topic does not inherit the new minimum"
 eval "$(part brokers.md Undo)" > /dev/null
 [[ $(minimum) == *=1 ]] || fail "the brokers' minimum is not as before"
-echo "the brokers' minimum: cured and undone"
+echo "the brokers' minimum: remedied and undone"
 
-# The properties that the cures set, for a file of harmful ones.
-cured() { advise --json "$1" | cure_in "" | awk '/^##+ / { own = $2 == "Do" } /^```/ { inside = $0 == "```properties"; next } own && inside' | sort -u; }
+# The properties that the remedies set, for a file of harmful ones.
+remedied() { advise --json "$1" | remedy_in "" | awk '/^##+ / { own = $2 == "Do" } /^```/ { inside = $0 == "```properties"; next } own && inside' | sort -u; }
 
 printf '%s\n' controlled.shutdown.enable=false offsets.topic.replication.factor=1 broker.session.timeout.ms=18000 > broker.harmful
 stop 3
-cured broker.harmful | tee broker.cure >> broker-3.properties
+remedied broker.harmful | tee broker.remedy >> broker-3.properties
 start 3
 all=$(kafka-configs.sh --bootstrap-server "$BOOTSTRAP" --describe --broker 3 --all)
 while read -r setting; do
   grep -q "STATIC_BROKER_CONFIG:$setting" <<< "$all" || fail "broker 3 lacks $setting"
   echo "broker 3 takes $setting"
-done < broker.cure
+done < broker.remedy
 
 printf '%s\n' acks=1 enable.idempotence=false retries=3 delivery.timeout.ms=8000 request.timeout.ms=5000 \
   max.in.flight.requests.per.connection=10 > producer.harmful
 printf '%s\n' group.id=app auto.offset.reset=latest max.poll.records=2000 max.poll.interval.ms=60000 \
   fetch.min.bytes=65536 > consumer.harmful
 for role in producer consumer; do
-  cured $role.harmful > $role.cure
-  "${JAVA[@]}" Check $role $role.harmful $role.cure 2>> tools.log || fail "a $role refuses $(< $role.cure)"
+  remedied $role.harmful > $role.remedy
+  "${JAVA[@]}" Check $role $role.harmful $role.remedy 2>> tools.log || fail "a $role refuses $(< $role.remedy)"
 done

@@ -18,7 +18,7 @@ use std::path::{Path, PathBuf};
 /// harm.
 ///
 /// It reads the output of Kafka's tools, kcat and rpk; compose files, Strimzi resources and Helm values; and the
-/// settings of brokers and clients. Several files add up. Each risk is played 20 times, with and without its cure.
+/// settings of brokers and clients. Several files add up. Each risk is played 20 times, with and without its remedy.
 ///
 /// Exit status: 0 if all is well, 1 if something is broken or works badly now, or a warning is confirmed, 2 if a file
 /// is refused.
@@ -42,7 +42,7 @@ pub(crate) struct Args {
     /// Also answers the questions of "What if" for this topic
     #[arg(long, value_name = "TOPIC", conflicts_with = "json")]
     what_if: Option<String>,
-    /// The group whose cures are played, and whose load "What if" has [default: the one with the largest lag]
+    /// The group whose remedies are played, and whose load "What if" has [default: the one with the largest lag]
     #[arg(long, value_name = "NAME")]
     group: Option<String>,
     /// Prints a compose file with the brokers and this topic, instead of the report

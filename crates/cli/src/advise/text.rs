@@ -99,13 +99,13 @@ fn lag_and_load(report: &Report, advice: &[Advice]) -> Vec<String> {
                 .iter()
                 .map(|link| format!("{}: #{link}", advice.link_title())),
         );
-        for cure in &advice.cures {
-            lines.push(format!("### {}", cure.title()));
-            lines.extend(cure.runs.iter().map(|run| run.text.clone()));
-            lines.push(format!("Its price: {}", cure.price));
-            let command = cure.command.iter().filter(|_| cure.best_effect() == Effect::Helps);
+        for remedy in &advice.remedies {
+            lines.push(format!("### {}", remedy.title()));
+            lines.extend(remedy.runs.iter().map(|run| run.text.clone()));
+            lines.push(format!("Its price: {}", remedy.price));
+            let command = remedy.command.iter().filter(|_| remedy.best_effect() == Effect::Helps);
             lines.extend(command.map(|command| format!("```sh\n{command}\n```")));
-            let best = cure.runs.iter().min_by_key(|run| run.effect);
+            let best = remedy.runs.iter().min_by_key(|run| run.effect);
             lines.extend(best.map(|run| format!("Watch it: #{}", run.link)));
         }
     }
@@ -160,7 +160,7 @@ fn risk(report: &Report, risk: &Risk, verdict: &Verdict) -> Vec<String> {
         format!("## {}", risk.rule.title),
         risk.subjects(&report.cluster, &report.state),
         format!("{} {}", risk.rule.fault_description, verdict.text),
-        format!("The fix: {}", risk.cure_text()),
+        format!("The fix: {}", risk.remedy_text()),
     ];
     lines.extend(steps(&risk.instructions(report, Some(verdict))));
     lines.extend(verdict.link.iter().map(|link| format!("Watch it: #{link}")));

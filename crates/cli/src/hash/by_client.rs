@@ -75,7 +75,7 @@ pub(super) fn entries<'a>(key: &Key<'a>, partitions: u32) -> impl Iterator<Item 
             to_agree_with_java: client
                 .to_agree_with_java()
                 .filter(|_| !agrees_with_java)
-                .map(|cure| cure.setting.text),
+                .map(|remedy| remedy.setting.text),
             without_key: partitioner.without_key.about(),
             partition_without_key: partitioner.partition_without_key(partitions),
             partitioner_class: Some(partitioner.name).filter(|name| !name.is_empty()),
@@ -116,7 +116,7 @@ pub(super) fn table(key: &Key, partitions: u32) -> io::Result<String> {
 pub(super) fn advice(partitions: u32) -> String {
     let ClientCompatibility {
         compatible_groups,
-        cures,
+        remedies,
         sometimes,
         ..
     } = one_topic(partitions);
@@ -124,16 +124,16 @@ pub(super) fn advice(partitions: u32) -> String {
     for circle in &compatible_groups {
         let _ = writeln!(text, "  {}\n{}", circle.hash.name(), listed(&circle.clients));
     }
-    if !cures.is_empty() {
+    if !remedies.is_empty() {
         text.push_str("\nTo agree with Java's client, set:\n");
     }
-    for cure in &cures {
-        let _ = match cure.setting {
-            Some(setting) => writeln!(text, "  {setting}\n{}", listed(&cure.clients)),
+    for remedy in &remedies {
+        let _ = match remedy.setting {
+            Some(setting) => writeln!(text, "  {setting}\n{}", listed(&remedy.clients)),
             None => writeln!(
                 text,
                 "  no setting does it: give each record its partition, (murmur2(key) & 0x7fffffff) % {partitions}\n{}",
-                listed(&cure.clients)
+                listed(&remedy.clients)
             ),
         };
     }

@@ -70,7 +70,7 @@ pub(crate) fn read<'a>(
 
 /// Returns a message that says where `setting` belongs, or `None` if it is allowed in a table of this scope.
 fn misplaced(setting: &Setting, table: Scope) -> Option<String> {
-    let cure = match setting.scope() {
+    let remedy = match setting.scope() {
         Scope::Topic if setting.is_name() && table == Scope::Group => "write group.topics",
         _ if setting.is_name() => "a table has its name in \"name\"",
         scope if scope == table || setting.was_of_group() => return None,
@@ -79,7 +79,7 @@ fn misplaced(setting: &Setting, table: Scope) -> Option<String> {
         Scope::Group => "write it below [[group]] or [settings]",
     };
     Some(format!(
-        "{} is no setting of one {}: {cure}",
+        "{} is no setting of one {}: {remedy}",
         setting.name,
         table.name()
     ))

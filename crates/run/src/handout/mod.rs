@@ -115,8 +115,9 @@ impl OpenRun {
     pub fn record_in(&self, draft: &mut Draft) -> Result<Option<String>, String> {
         let (file, lacking) = self.plan.to_file()?;
         draft.take_run(&file)?;
-        let cure = "Send them with a key, and leave the partition open.";
-        Ok((lacking > 0).then(|| format!("A file cannot hold {lacking} of the records that you sent by hand. {cure}")))
+        let remedy = "Send them with a key, and leave the partition open.";
+        Ok((lacking > 0)
+            .then(|| format!("A file cannot hold {lacking} of the records that you sent by hand. {remedy}")))
     }
 
     /// Creates an editable draft from the lesson's `file` and the changes on the page. The steps are kept if the page

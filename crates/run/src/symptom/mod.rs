@@ -15,7 +15,7 @@ mod producers;
 mod security;
 mod systems;
 
-pub use bottleneck::{BROKER_LIMIT_PERMILLE, Bottleneck, BottleneckCause, ConsumerLoad, Cure, capacity_factor};
+pub use bottleneck::{BROKER_LIMIT_PERMILLE, Bottleneck, BottleneckCause, ConsumerLoad, Remedy, capacity_factor};
 pub use cluster::is_cut_off;
 pub use heat::Heat;
 pub use kind::{Severity, SymptomArea, SymptomKind};

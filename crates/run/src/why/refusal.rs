@@ -98,7 +98,7 @@ impl PermissionStatus {
 
     /// Returns an explanation of the problem and its remedy, and the command that applies the remedy. The command is
     /// empty if the user has the permission by now.
-    pub fn cure(&self) -> (String, String) {
+    pub fn remedy(&self) -> (String, String) {
         let (rest, command) = match &self.deny {
             Some(deny) => (
                 ". A Deny beats each Allow. This command removes it:",

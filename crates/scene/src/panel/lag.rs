@@ -69,7 +69,7 @@ pub fn sum(all: &[Drain]) -> LagRow {
 
 /// A remedy for a lag that never shrinks, by its reason.
 #[must_use]
-pub fn cure(why: NoDrainReason) -> &'static str {
+pub fn remedy(why: NoDrainReason) -> &'static str {
     match why {
         NoDrainReason::NoLeader => "It needs a leader. Start its brokers.",
         NoDrainReason::NoOwner => "It needs a consumer. The group has none, or it is rebalancing.",
@@ -83,13 +83,13 @@ pub fn cure(why: NoDrainReason) -> &'static str {
 
 /// Returns the remedies for all lags in `all` that never drain, without duplicates.
 #[must_use]
-pub fn cures(all: &[Drain]) -> Vec<&'static str> {
+pub fn remedies(all: &[Drain]) -> Vec<&'static str> {
     let mut said = Vec::new();
     for drain in all {
         if let DrainTime::Never(why) = drain.when
-            && !said.contains(&cure(why))
+            && !said.contains(&remedy(why))
         {
-            said.push(cure(why));
+            said.push(remedy(why));
         }
     }
     said
@@ -135,7 +135,7 @@ mod tests {
         .map(|(p, why)| drain(p as u16, 5, DrainTime::Never(why)))
         .collect();
         assert!(rows(&all).iter().all(|row| row.gone == "never" && row.reason.is_some()));
-        assert_eq!(cures(&all).len(), 4);
-        assert!(cures(&[drain(0, 0, DrainTime::Empty)]).is_empty());
+        assert_eq!(remedies(&all).len(), 4);
+        assert!(remedies(&[drain(0, 0, DrainTime::Empty)]).is_empty());
     }
 }

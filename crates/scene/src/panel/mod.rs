@@ -1,11 +1,11 @@
 //! What the panel shows: the settings, the lag, and the result of a run.
 
 pub mod about;
-mod cures;
 pub mod events;
 pub mod lag;
 pub mod lesson_settings;
 pub mod read;
+mod remedies;
 pub mod result;
 pub mod scale;
 pub mod setting_forms;

@@ -342,7 +342,11 @@ pub fn trials(first: &Plan, shown: &Run, bottleneck: Option<&Bottleneck>) -> Vec
     let mut trials = variants(first);
     if let Some(bottleneck) = bottleneck {
         let is_playable = |trial: &Trial| trial.plan(first).is_ok_and(|plan| plan.setup().is_ok());
-        trials.extend(super::cures::cures(shown, bottleneck).into_iter().filter(is_playable));
+        trials.extend(
+            super::remedies::remedies(shown, bottleneck)
+                .into_iter()
+                .filter(is_playable),
+        );
         return trials;
     }
     for (setting, values) in TRIED {

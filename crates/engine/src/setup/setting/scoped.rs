@@ -258,7 +258,7 @@ fn leave_other_protocol(
 /// are missing; if it is set explicitly, the producer does not start
 /// (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`).
 fn keeps_idempotence(producer: &ProducerConfig) -> Result<(), String> {
-    let (wrong, cure) = if !producer.enable_idempotence {
+    let (wrong, remedy) = if !producer.enable_idempotence {
         return Ok(());
     } else if producer.acks != Acks::All {
         (format!("acks={}", producer.acks.as_str()), "set acks to all")
@@ -268,6 +268,6 @@ fn keeps_idempotence(producer: &ProducerConfig) -> Result<(), String> {
         return Ok(());
     };
     Err(format!(
-        "Kafka refuses enable.idempotence=true together with {wrong}: {cure}, or enable.idempotence to false"
+        "Kafka refuses enable.idempotence=true together with {wrong}: {remedy}, or enable.idempotence to false"
     ))
 }

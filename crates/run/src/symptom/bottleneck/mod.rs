@@ -1,13 +1,13 @@
 //! Finds out why a group falls behind. It reads one snapshot of a world, and needs neither a run nor its projections.
 
 mod cause;
-mod cures;
 mod overload;
+mod remedies;
 mod write_rates;
 
 pub use cause::BottleneckCause;
-pub use cures::{Cure, factor as capacity_factor};
 pub use overload::{BROKER_LIMIT_PERMILLE, ConsumerLoad};
+pub use remedies::{Remedy, factor as capacity_factor};
 
 use super::{process_symptom, records_wait};
 use partitura_engine::apps::application::FailurePolicy;

@@ -150,7 +150,7 @@ fn no_view_looks_healthy_during_a_fault() {
 fn all_views_look_healthy_without_a_fault_and_after_its_end() {
     let healed = FAULTS
         .iter()
-        .map(|(settings, fault, _, cure)| format!("{settings}{};{}", at(5, fault), at(13, cure)));
+        .map(|(settings, fault, _, remedy)| format!("{settings}{};{}", at(5, fault), at(13, remedy)));
     for parts in healed.chain(["linger.ms=100".to_owned()]) {
         // A group waits for 45 s before it gives up on a member.
         let playback = play(&parts, 90);

@@ -125,7 +125,7 @@ fn why_names_the_right_that_helps_and_not_the_one_that_the_broker_has_asked_for(
     let playback = open(&format!("{SECURED};credentials=read-only"), 4 * SECOND);
     let kinds: [fn(&Fact) -> bool; 2] = [is_exception, |fact| matches!(fact, Fact::Denied { .. })];
     for kind in kinds {
-        let (sentence, command) = why_last(&playback, kind).permission.unwrap().cure();
+        let (sentence, command) = why_last(&playback, kind).permission.unwrap().remedy();
         assert!(
             sentence.starts_with("The user shop lacks Write on the topic orders"),
             "{sentence}"
@@ -159,7 +159,7 @@ fn why_says_that_a_deny_is_the_reason() {
         &format!("{SECURED};@5.000=add-acl:billing:operation=All,topic=ord,prefixed,deny"),
         8 * SECOND,
     );
-    let (sentence, command) = why_last(&playback, is_exception).permission.unwrap().cure();
+    let (sentence, command) = why_last(&playback, is_exception).permission.unwrap().remedy();
     assert!(sentence.starts_with("A Deny forbids the user billing"), "{sentence}");
     assert!(
         command.contains("--remove --force --deny-principal User:billing --operation All --topic ord "),

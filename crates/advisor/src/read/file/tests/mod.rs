@@ -2,9 +2,9 @@
 
 mod clients;
 mod clusters;
-mod cures;
 mod dotnet;
 mod limits;
+mod remedies;
 mod scripts;
 mod spring;
 mod syntax;

@@ -117,8 +117,10 @@ mod tests {
         found.unwrap_or_else(|| panic!("{name} {setting}"))
     }
 
-    fn cure(name: &str, setting: &str) -> Option<&'static str> {
-        client(name, setting).to_agree_with_java().map(|cure| cure.setting.text)
+    fn remedy(name: &str, setting: &str) -> Option<&'static str> {
+        client(name, setting)
+            .to_agree_with_java()
+            .map(|remedy| remedy.setting.text)
     }
 
     #[test]
@@ -132,29 +134,29 @@ mod tests {
             let other = Client::all().find(|client| {
                 client.library.name == name && client.agreement_with_java() != Some(HashAgreement::Always)
             });
-            let cure = other.and_then(Client::to_agree_with_java);
+            let remedy = other.and_then(Client::to_agree_with_java);
             assert_eq!(
-                cure.map(|cure| cure.setting.text),
+                remedy.map(|remedy| remedy.setting.text),
                 Some("partitioner=murmur2_random"),
                 "{name}"
             );
         }
-        assert_eq!(cure("sarama", "default"), Some("NewMurmur2Partitioner"));
-        assert_eq!(cure("kafka-go (segmentio)", "default"), Some("Murmur2Balancer{}"));
+        assert_eq!(remedy("sarama", "default"), Some("NewMurmur2Partitioner"));
+        assert_eq!(remedy("kafka-go (segmentio)", "default"), Some("Murmur2Balancer{}"));
         assert_eq!(
-            cure("kafka-go (segmentio)", "CRC32Balancer{Con"),
+            remedy("kafka-go (segmentio)", "CRC32Balancer{Con"),
             Some("Murmur2Balancer{Consistent: true}")
         );
         assert_eq!(
-            cure("franz-go", "StickyKeyPartitioner(SaramaH"),
+            remedy("franz-go", "StickyKeyPartitioner(SaramaH"),
             Some("StickyKeyPartitioner(nil)")
         );
         assert!(
-            cure("kafkajs", "Producer (same")
+            remedy("kafkajs", "Producer (same")
                 .unwrap()
                 .contains("DefaultPartitioner in 2.x")
         );
-        assert_eq!(cure("pykafka", "Topic"), None);
+        assert_eq!(remedy("pykafka", "Topic"), None);
     }
 
     #[test]

@@ -1,10 +1,10 @@
-//! A cure is written as its file writes settings, so the reader must read it again.
+//! A remedy is written as its file writes settings, so the reader must read it again.
 
 use super::{fixture, read};
 use crate::cluster::{Cluster, Partition, Settings};
 
 /// The lines that change a setting, or add it.
-fn cure(settings: &Settings, name: &str, value: &str) -> String {
+fn remedy(settings: &Settings, name: &str, value: &str) -> String {
     match settings.get(name) {
         Some(kept) => kept.notation.block(&kept.key, value).text,
         None => settings.notation.block(&settings.notation.key(name), value).text,
@@ -12,7 +12,7 @@ fn cure(settings: &Settings, name: &str, value: &str) -> String {
 }
 
 #[test]
-fn a_cure_for_a_client_is_read_again() {
+fn a_remedy_for_a_client_is_read_again() {
     let files = [
         "spring-dotted.yml",
         "spring-cloud-stream.yml",
@@ -31,7 +31,7 @@ fn a_cure_for_a_client_is_read_again() {
                 .into_iter()
                 .filter(|(name, _)| client.settings.role.settings().contains(name))
             {
-                let lines = cure(&client.settings, name, value);
+                let lines = remedy(&client.settings, name, value);
                 let again = read(&lines).cluster.clients;
                 assert!(
                     again.iter().any(|client| client.settings.value(name) == Some(value)),
@@ -43,8 +43,8 @@ fn a_cure_for_a_client_is_read_again() {
 }
 
 #[test]
-fn a_cure_has_the_form_of_its_file() {
-    let of_brokers = |file: &str, name| cure(&fixture(file).cluster.brokers.settings, name, "2");
+fn a_remedy_has_the_form_of_its_file() {
+    let of_brokers = |file: &str, name| remedy(&fixture(file).cluster.brokers.settings, name, "2");
     assert_eq!(
         of_brokers("pastes/helm-values.yaml", "min.insync.replicas"),
         "extraConfig: |\n  min.insync.replicas=2"
@@ -60,13 +60,13 @@ fn a_cure_has_the_form_of_its_file() {
     let clients = fixture("harbour/application.yml").cluster.clients;
     let [producer, consumer] = [0, 1].map(|index| &clients.iter().nth(index).unwrap().settings);
     assert_eq!(
-        cure(producer, "acks", "all"),
+        remedy(producer, "acks", "all"),
         "spring:\n  kafka:\n    producer:\n      acks: \"all\""
     );
-    assert!(cure(consumer, "partition.assignment.strategy", "sticky").ends_with("consumer.StickyAssignor\""));
+    assert!(remedy(consumer, "partition.assignment.strategy", "sticky").ends_with("consumer.StickyAssignor\""));
     let topic = &fixture("pastes/topics.tf").cluster.topics["bakery.crusts"].settings;
     assert_eq!(
-        cure(topic, "min.insync.replicas", "1"),
+        remedy(topic, "min.insync.replicas", "1"),
         "config = {\n  \"min.insync.replicas\" = \"1\"\n}"
     );
     assert_eq!(

@@ -8,14 +8,14 @@ use partitura_engine::sim::{Focus, World};
 
 /// One way to end a bottleneck.
 #[derive(Debug, Clone)]
-pub struct Cure {
+pub struct Remedy {
     /// The entry of the catalogue, which has the trade-off.
     pub kind: RemedyKind,
     /// The new settings of the bottleneck's topic, its group or the cluster.
     pub settings: Vec<SettingChange>,
 }
 
-impl Cure {
+impl Remedy {
     fn new(kind: RemedyKind, settings: Vec<SettingChange>) -> Self {
         Self { kind, settings }
     }
@@ -25,20 +25,20 @@ impl Bottleneck {
     /// Returns alternative remedies, each of which would remove the bottleneck by itself. A remedy may exceed the
     /// limits of a run.
     #[must_use]
-    pub fn cures(&self, world: &World) -> Vec<Cure> {
+    pub fn remedies(&self, world: &World) -> Vec<Remedy> {
         let focus = world.on(self.topic, self.group);
-        let cures = match self.cause {
+        let remedies = match self.cause {
             BottleneckCause::HotKey => [spread(focus), faster(focus)],
             BottleneckCause::TooFewPartitions => [spread(focus), more_workers(focus).or_else(|| faster(focus))],
             BottleneckCause::TooFewConsumers => [more_consumers(focus), faster(focus)],
             BottleneckCause::Blocked | BottleneckCause::Retries => {
                 let settings = vec![(Setting::FAILURE_POLICY, "retry-topics".to_owned())];
-                [Some(Cure::new(RemedyKind::RetryTopics, settings)), None]
+                [Some(Remedy::new(RemedyKind::RetryTopics, settings)), None]
             }
             BottleneckCause::Brokers => [more_brokers(focus), None],
             _ => [None, None],
         };
-        cures.into_iter().flatten().collect()
+        remedies.into_iter().flatten().collect()
     }
 }
 
@@ -58,7 +58,7 @@ fn heats(focus: Focus) -> impl Iterator<Item = u64> {
 
 /// Returns a remedy that adds enough partitions and consumers for the load, and salts the keys to reach them all.
 /// `None` if the topic has no workload of its own.
-fn spread(focus: Focus) -> Option<Cure> {
+fn spread(focus: Focus) -> Option<Remedy> {
     // The key setting has no effect on a topic that an application writes.
     if focus.rate() == 0 {
         return None;
@@ -66,23 +66,23 @@ fn spread(focus: Focus) -> Option<Cure> {
     let count = factor(heats(focus).sum()).max(focus.partition_count().into());
     let sizes = [Setting::PARTITIONS, Setting::CONSUMERS].map(|setting| (setting, count.to_string()));
     if *focus.key_rule() == KeyRule::None {
-        return Some(Cure::new(RemedyKind::MorePartitions, sizes.into()));
+        return Some(Remedy::new(RemedyKind::MorePartitions, sizes.into()));
     }
     let settings = [remedy::salt()].into_iter().chain(sizes).collect();
-    Some(Cure::new(RemedyKind::Salt, settings))
+    Some(Remedy::new(RemedyKind::Salt, settings))
 }
 
 /// One consumer for each partition of the group's largest topic.
-fn more_consumers(focus: Focus) -> Option<Cure> {
+fn more_consumers(focus: Focus) -> Option<Remedy> {
     let topics = focus.setup().topics_of(focus.group).into_iter();
     let partitions = topics.map(|topic| focus.on_topic(topic).partition_count()).max()?;
     let settings = vec![(Setting::CONSUMERS, partitions.to_string())];
-    Some(Cure::new(RemedyKind::MoreConsumers, settings))
+    Some(Remedy::new(RemedyKind::MoreConsumers, settings))
 }
 
 /// Returns a remedy that adds workers, or `None` if the application cannot have workers or needs more than a run
 /// allows.
-fn more_workers(focus: Focus) -> Option<Cure> {
+fn more_workers(focus: Focus) -> Option<Remedy> {
     let workers = u64::from(focus.group().application.workers) * factor(heats(focus).max()?);
     let settings = vec![
         (Setting::WORKERS, workers.to_string()),
@@ -93,20 +93,20 @@ fn more_workers(focus: Focus) -> Option<Cure> {
         setting.of(focus.group().name()).apply(value, &mut setup).ok()?;
     }
     validate(&setup).ok()?;
-    Some(Cure::new(RemedyKind::Workers, settings))
+    Some(Remedy::new(RemedyKind::Workers, settings))
 }
 
-fn faster(focus: Focus) -> Option<Cure> {
+fn faster(focus: Focus) -> Option<Remedy> {
     let each_us = focus.group().application.processing_us / factor(heats(focus).max()?);
     let each_ms = format!("{}.{:03}", each_us / 1_000, each_us % 1_000);
-    Some(Cure::new(
+    Some(Remedy::new(
         RemedyKind::FasterWork,
         vec![(Setting::PROCESSING_MS, each_ms)],
     ))
 }
 
 /// Returns a remedy that adds brokers, and enough partitions for the new brokers to get some.
-fn more_brokers(focus: Focus) -> Option<Cure> {
+fn more_brokers(focus: Focus) -> Option<Remedy> {
     let heat = focus
         .view()
         .brokers
@@ -119,5 +119,5 @@ fn more_brokers(focus: Focus) -> Option<Cure> {
         (Setting::BROKERS, brokers.to_string()),
         (Setting::PARTITIONS, partitions.to_string()),
     ];
-    Some(Cure::new(RemedyKind::MoreBrokers, settings))
+    Some(Remedy::new(RemedyKind::MoreBrokers, settings))
 }

@@ -1,6 +1,6 @@
 //! Plans the steps of a remedy, in an order that stops no writes.
 
-use super::{Change, Cure, Move, Step, Subject};
+use super::{Change, Move, RemedyPlan, Step, Subject};
 use crate::cluster::NodeNumber;
 use crate::failure::zones;
 use crate::state::{ClusterState, PartitionNow, TopicOrigin, TopicState};
@@ -29,8 +29,8 @@ impl<'s> Planner<'s> {
         }
     }
 
-    pub(crate) fn cure(&mut self, subject: Subject, change: &Change) -> Cure {
-        let mut cure = Cure::default();
+    pub(crate) fn remedy(&mut self, subject: Subject, change: &Change) -> RemedyPlan {
+        let mut remedy = RemedyPlan::default();
         let offsets_replication_factor = change
             .value(Setting::OFFSETS_TOPIC_REPLICATION_FACTOR)
             .and_then(|replica_count| replica_count.parse().ok());
@@ -41,26 +41,26 @@ impl<'s> Planner<'s> {
             .saturating_sub(self.state.brokers.ids.len());
         let new_brokers = self.state.brokers.free_ids(missing);
         if missing > 0 {
-            cure.steps.push(Step::AddBrokers(new_brokers.clone()));
+            remedy.steps.push(Step::AddBrokers(new_brokers.clone()));
         }
         match subject {
-            Subject::Topic(index) => self.cure_topic(&mut cure, index, change, &new_brokers),
+            Subject::Topic(index) => self.remedy_topic(&mut remedy, index, change, &new_brokers),
             Subject::Controllers if let Some(minimum) = change.value(MINIMUM) => {
-                cure.steps.push(Step::SetClusterMinIsr(minimum.to_owned()));
+                remedy.steps.push(Step::SetClusterMinIsr(minimum.to_owned()));
             }
-            Subject::Controllers => cure.steps.push(Step::AddControllers),
-            Subject::Librdkafka => cure.steps.push(Step::HashLikeJava),
+            Subject::Controllers => remedy.steps.push(Step::AddControllers),
+            Subject::Librdkafka => remedy.steps.push(Step::HashLikeJava),
             Subject::Brokers | Subject::Client(_) => {
-                self.check_topics(&mut cure, subject, change);
-                cure.steps.extend(settings(subject, change, false));
+                self.check_topics(&mut remedy, subject, change);
+                remedy.steps.extend(settings(subject, change, false));
             }
         }
-        cure
+        remedy
     }
 
-    /// Records in `cure` the partitions whose writes a broker restart or a switch to `acks=all` would stop. Adds a
+    /// Records in `remedy` the partitions whose writes a broker restart or a switch to `acks=all` would stop. Adds a
     /// repair step first if needed.
-    fn check_topics(&self, cure: &mut Cure, subject: Subject, change: &Change) {
+    fn check_topics(&self, remedy: &mut RemedyPlan, subject: Subject, change: &Change) {
         let mut is_unwell = false;
         for topic in self
             .state
@@ -71,20 +71,20 @@ impl<'s> Planner<'s> {
             for partition in &topic.partitions {
                 let needed = topic.required_isr(partition, self.state.version);
                 if change.sets(Setting::ACKS) && partition.leader.is_some() && partition.isr.len() < needed {
-                    cure.would_stop.push(&topic.name, partition.index);
+                    remedy.would_stop.push(&topic.name, partition.index);
                 }
                 if subject == Subject::Brokers && partition.replica_count() <= needed {
-                    cure.stopped_by_restart.push(&topic.name, partition.index);
+                    remedy.stopped_by_restart.push(&topic.name, partition.index);
                 }
                 is_unwell |= !partition.is_healthy();
             }
         }
-        if is_unwell && (subject == Subject::Brokers || !cure.would_stop.is_empty()) {
-            cure.steps.insert(0, Step::Repair { topic: None });
+        if is_unwell && (subject == Subject::Brokers || !remedy.would_stop.is_empty()) {
+            remedy.steps.insert(0, Step::Repair { topic: None });
         }
     }
 
-    fn cure_topic(&mut self, cure: &mut Cure, index: usize, change: &Change, new_brokers: &[NodeNumber]) {
+    fn remedy_topic(&mut self, remedy: &mut RemedyPlan, index: usize, change: &Change, new_brokers: &[NodeNumber]) {
         let (topic, subject) = (&self.state.topics[index], Subject::Topic(index));
         let exists = topic.origin == TopicOrigin::Described;
         let settled = topic.after_reassignment(&self.state.brokers);
@@ -95,8 +95,8 @@ impl<'s> Planner<'s> {
             .value(MINIMUM)
             .and_then(|minimum| minimum.parse().ok())
             .unwrap_or(topic.min_isr_or_default());
-        if exists && self.needs_repair(cure, topic, &moves, minimum) {
-            cure.steps.insert(0, Step::Repair { topic: Some(index) });
+        if exists && self.needs_repair(remedy, topic, &moves, minimum) {
+            remedy.steps.insert(0, Step::Repair { topic: Some(index) });
         }
         let mut settings: Vec<Step> = settings(subject, change, exists).collect();
         let set_minimum = |value: usize| Step::Set {
@@ -109,24 +109,24 @@ impl<'s> Planner<'s> {
         // (`Partition.effectiveMinIsr`).
         let fewest = moves.iter().map(|one| one.before.len()).min();
         if let Some(fewest) = fewest.filter(|fewest| exists && *fewest < topic.min_isr_or_default()) {
-            cure.steps.push(set_minimum(fewest.min(minimum)));
+            remedy.steps.push(set_minimum(fewest.min(minimum)));
             settings.retain(|step| *step != set_minimum(minimum));
             settings.extend((fewest < minimum).then(|| set_minimum(minimum)));
         }
         if let Some(replica_count) = change.min_replicas {
-            cure.steps.push(Step::AddReplicas {
+            remedy.steps.push(Step::AddReplicas {
                 topic: index,
                 replica_count,
                 is_reassignment: exists,
                 moves,
             });
         }
-        cure.steps.extend(settings);
+        remedy.steps.extend(settings);
     }
 
-    /// Whether the remedy must first wait for brokers to start and replicas to catch up. Records in `cure` the
+    /// Whether the remedy must first wait for brokers to start and replicas to catch up. Records in `remedy` the
     /// partitions that would otherwise stop or stay offline.
-    fn needs_repair(&self, cure: &mut Cure, topic: &TopicState, moves: &[Move], minimum: usize) -> bool {
+    fn needs_repair(&self, remedy: &mut RemedyPlan, topic: &TopicState, moves: &[Move], minimum: usize) -> bool {
         let mut must_wait = false;
         for partition in &topic.partitions {
             let moved = moves
@@ -142,7 +142,7 @@ impl<'s> Planner<'s> {
             let accepts =
                 partition.leader.is_some() && partition.isr.len() >= topic.required_isr(partition, self.state.version);
             if accepts && partition.isr.len() + running < needed {
-                cure.would_stop.push(&topic.name, partition.index);
+                remedy.would_stop.push(&topic.name, partition.index);
             }
             // A reassignment ends only when all its replicas are in sync.
             must_wait |= moved.is_some() && (!partition.is_healthy() || running < added_replicas.len());
@@ -151,11 +151,11 @@ impl<'s> Planner<'s> {
             if minimum != topic.min_isr_or_default() || !moves.is_empty() {
                 must_wait |= partition.leader.is_none() || !partition.elr.is_empty();
                 if partition.leader.is_none() && !partition.elr.is_empty() && minimum != topic.min_isr_or_default() {
-                    cure.would_stay_offline.push(&topic.name, partition.index);
+                    remedy.would_stay_offline.push(&topic.name, partition.index);
                 }
             }
         }
-        must_wait || !cure.would_stop.is_empty()
+        must_wait || !remedy.would_stop.is_empty()
     }
 
     /// Assigns new replicas until each partition has `replica_count`. Prefers running brokers, then those in other

@@ -4,20 +4,20 @@ use super::result::Trial;
 use partitura_engine::setup::Scope;
 use partitura_engine::sim::Focus;
 use partitura_run::Run;
-use partitura_run::symptom::{Bottleneck, Cure};
+use partitura_run::symptom::{Bottleneck, Remedy};
 
 /// Returns a trial for each remedy for `bottleneck`. A trial may exceed the limits of a run.
-pub(super) fn cures(run: &Run, bottleneck: &Bottleneck) -> Vec<Trial> {
+pub(super) fn remedies(run: &Run, bottleneck: &Bottleneck) -> Vec<Trial> {
     let focus = run.world().on(bottleneck.topic, bottleneck.group);
-    let cures = bottleneck.cures(run.world()).into_iter();
-    cures.filter_map(|cure| trial(run, focus, cure)).collect()
+    let remedies = bottleneck.remedies(run.world()).into_iter();
+    remedies.filter_map(|remedy| trial(run, focus, remedy)).collect()
 }
 
 /// Builds the trial that applies a remedy. `None` if it would change nothing, or has an invalid value.
-fn trial(run: &Run, focus: Focus, cure: Cure) -> Option<Trial> {
+fn trial(run: &Run, focus: Focus, remedy: Remedy) -> Option<Trial> {
     let is_shown = (run.focus().topic, run.focus().group) == (focus.topic, focus.group);
     let (mut settings, mut after, mut before) = (Vec::new(), Vec::new(), Vec::new());
-    for (setting, value) in cure.settings {
+    for (setting, value) in remedy.settings {
         let scoped = match setting.scope() {
             Scope::Topic if !is_shown => setting.of(&focus.topic().name),
             Scope::Group if !is_shown => setting.of(focus.group().name()),
@@ -34,7 +34,7 @@ fn trial(run: &Run, focus: Focus, cure: Cure) -> Option<Trial> {
         return None;
     }
     let mut trial = Trial::new(&after.join(", "), &before.join(", "), settings);
-    trial.about = format!("Trade-off: {}", cure.kind.trade_off());
+    trial.about = format!("Trade-off: {}", remedy.kind.trade_off());
     Some(trial)
 }
 
@@ -67,8 +67,8 @@ mod tests {
             assert!(!offered.is_empty(), "{parts}");
             for trial in offered {
                 assert!(trial.about.starts_with("Trade-off: "), "{parts} with {}", trial.title);
-                let cured = played(trial.plan(run.plan()).unwrap());
-                assert_eq!(cured.bottleneck(), None, "{parts} with {}", trial.title);
+                let remedied = played(trial.plan(run.plan()).unwrap());
+                assert_eq!(remedied.bottleneck(), None, "{parts} with {}", trial.title);
             }
         }
     }

@@ -1,9 +1,9 @@
-//! A cure brings no new warning, and after all cures none is left.
+//! A remedy brings no new warning, and after all remedies none is left.
 
 use crate::{describe, file, session};
 use partitura_advisor::Report;
 use partitura_advisor::cluster::{Client, Clients, Cluster, Leader, Settings, ValueOrigin};
-use partitura_advisor::cure::{Step, Subject};
+use partitura_advisor::remedy_plan::{Step, Subject};
 use partitura_advisor::risk::Risk;
 use partitura_advisor::state::ClusterState;
 
@@ -72,10 +72,10 @@ fn warnings<'r>(risks: impl IntoIterator<Item = &'r Risk>) -> Vec<(&'static str,
     risks.into_iter().flat_map(cases).collect()
 }
 
-fn warnings_after(report: &Report, cured: &[Risk]) -> Vec<(&'static str, Subject)> {
+fn warnings_after(report: &Report, remedied: &[Risk]) -> Vec<(&'static str, Subject)> {
     let mut cluster = Cluster::clone(&report.cluster);
-    for case in cured.iter().flat_map(|risk| &risk.cases) {
-        case.cure
+    for case in remedied.iter().flat_map(|risk| &risk.cases) {
+        case.remedy
             .steps
             .iter()
             .for_each(|step| take(step, &mut cluster, &report.state));
@@ -84,7 +84,7 @@ fn warnings_after(report: &Report, cured: &[Risk]) -> Vec<(&'static str, Subject
 }
 
 #[test]
-fn after_a_cure_no_other_rule_warns() {
+fn after_a_remedy_no_other_rule_warns() {
     let mut texts = vec![
         describe("t", "unclean.leader.election.enable=true", &["1", "2", "3"]),
         describe("t", "", &["2,1/1/Adding Replicas: 2\tRemoving Replicas: 1\tElr: "]),
@@ -98,7 +98,7 @@ fn after_a_cure_no_other_rule_warns() {
             texts.push(file(&format!("{folder}/{}", entry.unwrap().file_name().display())));
         }
     }
-    let mut cures = 0;
+    let mut remedies = 0;
     for text in &texts {
         let report = session(&[text]).report();
         for risk in &report.risks {
@@ -106,10 +106,14 @@ fn after_a_cure_no_other_rule_warns() {
             others.retain(|(title, _)| *title != risk.rule.title);
             let mut new = warnings_after(&report, std::slice::from_ref(risk));
             new.retain(|warning| !others.contains(warning));
-            assert_eq!(new, [], "after the cure of {} in\n{text}", risk.rule.title);
-            cures += 1;
+            assert_eq!(new, [], "after the remedy of {} in\n{text}", risk.rule.title);
+            remedies += 1;
         }
-        assert_eq!(warnings_after(&report, &report.risks), [], "after all cures in\n{text}");
+        assert_eq!(
+            warnings_after(&report, &report.risks),
+            [],
+            "after all remedies in\n{text}"
+        );
     }
-    assert!(cures > 50, "{cures}");
+    assert!(remedies > 50, "{remedies}");
 }

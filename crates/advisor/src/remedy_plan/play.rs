@@ -1,6 +1,6 @@
 //! Turns the steps of a topic's remedy into the actions of a simulated run.
 
-use super::{Cure, Step};
+use super::{RemedyPlan, Step};
 use crate::stage::{READY_MS, Stage, assign_replicas};
 use partitura_format::joined;
 use partitura_run::trial::Script;
@@ -8,7 +8,7 @@ use partitura_run::trial::Script;
 /// The time allowed for one command. The logs of a simulated run are short, so a new replica is soon in sync.
 const STEP_MS: u64 = 1_500;
 
-impl Cure {
+impl RemedyPlan {
     /// Adds the remedy's steps to the script `right`. In both scripts, brokers that are down start and replicas catch
     /// up: at the repair step if there is one, otherwise at the end. Returns the time in milliseconds from which both
     /// runs are healthy.

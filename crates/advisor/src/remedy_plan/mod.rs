@@ -43,7 +43,7 @@ pub struct Change {
 
 /// A remedy: the steps that make a [`Change`] safely, and the partitions that the change puts at risk.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Cure {
+pub struct RemedyPlan {
     /// The steps, in the order in which to take them.
     pub steps: Vec<Step>,
     /// The partitions whose writes would stop if the change were made now, without [`Step::Repair`].
@@ -155,7 +155,7 @@ impl Change {
     }
 }
 
-impl Cure {
+impl RemedyPlan {
     /// Lists the net changes that the remedy makes, such as `3 replicas` and `min.insync.replicas=2`.
     pub fn changes(&self) -> Vec<String> {
         let is_set_again = |index: usize, name: &str| {
@@ -197,12 +197,15 @@ impl Cure {
 }
 
 /// Returns the warnings that the user must read before applying these remedies.
-pub(crate) fn cautions(cures: &[&Cure], state: &ClusterState) -> Vec<String> {
+pub(crate) fn cautions(remedies: &[&RemedyPlan], state: &ClusterState) -> Vec<String> {
     let mut cautions = Vec::new();
-    let added = cures.iter().flat_map(|cure| &cure.steps).filter_map(|step| match step {
-        Step::AddBrokers(ids) => Some(ids.len()),
-        _ => None,
-    });
+    let added = remedies
+        .iter()
+        .flat_map(|remedy| &remedy.steps)
+        .filter_map(|step| match step {
+            Step::AddBrokers(ids) => Some(ids.len()),
+            _ => None,
+        });
     if let Some(added) = added.max() {
         let known = state.brokers.ids.len();
         let needed = if (known, added) == (2, 1) {
@@ -213,10 +216,10 @@ pub(crate) fn cautions(cures: &[&Cure], state: &ClusterState) -> Vec<String> {
         cautions.push(format!("The fix needs {needed}. The paste shows only {known}."));
     }
     // The remedies of several clients can list the same partitions, so the lists are merged.
-    let together = |list: fn(&Cure) -> &PartitionList| {
-        let topics: BTreeMap<_, _> = cures
+    let together = |list: fn(&RemedyPlan) -> &PartitionList| {
+        let topics: BTreeMap<_, _> = remedies
             .iter()
-            .flat_map(|cure| list(cure).topics.iter().cloned())
+            .flat_map(|remedy| list(remedy).topics.iter().cloned())
             .collect();
         let list = PartitionList {
             topics: topics.into_iter().collect(),
@@ -225,7 +228,7 @@ pub(crate) fn cautions(cures: &[&Cure], state: &ClusterState) -> Vec<String> {
         let more = if is_cut && list.topics.len() > 3 { "; …" } else { "" };
         (!list.is_empty()).then(|| (list.len(), format!("{}{more}", named.join("; "))))
     };
-    if let Some((partitions, named)) = together(|cure| &cure.would_stop) {
+    if let Some((partitions, named)) = together(|remedy| &remedy.would_stop) {
         let is_above = |topic: &TopicState| topic.min_isr_or_default() > topic.fewest_replicas();
         let is_never_enough = state.version == Some(KafkaVersion::Before37) && state.topics.iter().any(is_above);
         cautions.push(format!(
@@ -244,14 +247,14 @@ pub(crate) fn cautions(cures: &[&Cure], state: &ClusterState) -> Vec<String> {
             },
         ));
     }
-    if let Some((partitions, named)) = together(|cure| &cure.would_stay_offline) {
+    if let Some((partitions, named)) = together(|remedy| &remedy.would_stay_offline) {
         cautions.push(format!(
             "Do not change the minimum while a partition is offline. The controller would forget which replicas may \
              lead, and {} would stay offline until an unclean election ({named}).",
             count(partitions, "partition"),
         ));
     }
-    if let Some((partitions, named)) = together(|cure| &cure.stopped_by_restart) {
+    if let Some((partitions, named)) = together(|remedy| &remedy.stopped_by_restart) {
         cautions.push(format!(
             "The brokers must restart for this. That stops writes in {}, because each replica is needed there \
              ({named}). Fix these topics first.",

@@ -1,27 +1,27 @@
-//! The steps of cures, and that the runs find a cure out if it does not cure.
+//! The steps of remedies, and that the runs find a remedy out if it does not remedy.
 
-use crate::{assert_has, cure, describe, file, prove, report, risk, sound};
+use crate::{assert_has, describe, file, prove, remedy, report, risk, sound};
 use partitura_advisor::Report;
-use partitura_advisor::cure::Step;
 use partitura_advisor::proof::ProofOutcome;
+use partitura_advisor::remedy_plan::Step;
 use partitura_engine::setup::Setting;
 
 const EVERY_REPLICA: &str = "min.insync.replicas needs every replica";
 const MINIMUM_OF_ONE: &str = "min.insync.replicas=1";
 
-/// The standing of a risk whose cure has lost some steps, or has them in another order.
+/// The standing of a risk whose remedy has lost some steps, or has them in another order.
 fn outcome_with(mut report: Report, title: &str, spoil: impl Fn(&mut Vec<Step>)) -> ProofOutcome {
-    assert_eq!(prove(&report, risk(&report, title)).outcome, ProofOutcome::Cured);
+    assert_eq!(prove(&report, risk(&report, title)).outcome, ProofOutcome::Remedied);
     let index = report.risks.iter().position(|risk| risk.rule.title == title).unwrap();
-    spoil(&mut report.risks[index].cases[0].cure.steps);
+    spoil(&mut report.risks[index].cases[0].remedy.steps);
     prove(&report, &report.risks[index]).outcome
 }
 
 #[test]
-fn more_copies_alone_do_not_cure_a_minimum_of_three() {
+fn more_copies_alone_do_not_remedy_a_minimum_of_three() {
     let report = report(&[&file("pastes/minimum-above-copies.txt")]);
     assert_has(
-        &cure(&report, EVERY_REPLICA),
+        &remedy(&report, EVERY_REPLICA),
         &[
             "## Do",
             "min.insync.replicas=2",
@@ -34,7 +34,7 @@ fn more_copies_alone_do_not_cure_a_minimum_of_three() {
     let only_replicas = |steps: &mut Vec<Step>| steps.retain(|step| matches!(step, Step::AddReplicas { .. }));
     assert_eq!(
         outcome_with(report, EVERY_REPLICA, only_replicas),
-        ProofOutcome::NotCured
+        ProofOutcome::NotRemedied
     );
 }
 
@@ -47,10 +47,10 @@ fn a_higher_minimum_waits_for_the_copies() {
         "--under-replicated-partitions",
         "--add-config min.insync.replicas=2",
     ];
-    assert_has(&cure(&report, MINIMUM_OF_ONE), &parts);
+    assert_has(&remedy(&report, MINIMUM_OF_ONE), &parts);
     assert_eq!(
         outcome_with(report, MINIMUM_OF_ONE, |steps| _ = steps.remove(0)),
-        ProofOutcome::NotCured
+        ProofOutcome::NotRemedied
     );
 }
 
@@ -58,7 +58,7 @@ fn a_higher_minimum_waits_for_the_copies() {
 fn a_minimum_above_the_copies_is_lowered_while_new_ones_catch_up() {
     let report = report(&[&describe("t", "min.insync.replicas=2", &["1", "2", "3"])]);
     assert_has(
-        &cure(&report, "Only one replica"),
+        &remedy(&report, "Only one replica"),
         &[
             "--add-config min.insync.replicas=1",
             "--execute",
@@ -69,7 +69,7 @@ fn a_minimum_above_the_copies_is_lowered_while_new_ones_catch_up() {
     let only_replicas = |steps: &mut Vec<Step>| steps.retain(|step| matches!(step, Step::AddReplicas { .. }));
     assert_eq!(
         outcome_with(report, "Only one replica", only_replicas),
-        ProofOutcome::NotCured
+        ProofOutcome::NotRemedied
     );
 }
 
@@ -82,8 +82,8 @@ fn acks_all_waits_for_a_partition_that_is_below_its_minimum() {
         "Start broker 3",
         "acks=all",
     ];
-    assert_has(&cure(&broken, "acks is not all"), &parts);
-    assert!(!cure(&report(&[&sound(), "acks=1"]), "acks is not all").contains("Do not"));
+    assert_has(&remedy(&broken, "acks is not all"), &parts);
+    assert!(!remedy(&report(&[&sound(), "acks=1"]), "acks is not all").contains("Do not"));
 }
 
 #[test]
@@ -91,7 +91,7 @@ fn a_restart_of_the_brokers_names_the_partitions_that_it_stops() {
     let (title, setting) = ("No controlled shutdown", "controlled.shutdown.enable=false");
     let broken = report(&[&file("pastes/now-broker-down.txt"), setting]);
     assert_has(
-        &cure(&broken, title),
+        &remedy(&broken, title),
         &[
             "must restart",
             "bakery.invoices: P0, P1",
@@ -99,14 +99,14 @@ fn a_restart_of_the_brokers_names_the_partitions_that_it_stops() {
             "enable=true",
         ],
     );
-    assert!(!cure(&report(&[&sound(), setting]), title).contains("must restart"));
+    assert!(!remedy(&report(&[&sound(), setting]), title).contains("must restart"));
 }
 
 #[test]
 fn the_undoing_knows_whether_a_topic_had_the_value_itself() {
     let topic = describe("t", "min.insync.replicas=1", &["1,2,3"]);
     let undo = |texts: &[&str]| {
-        cure(&report(texts), MINIMUM_OF_ONE)
+        remedy(&report(texts), MINIMUM_OF_ONE)
             .split_once("## Undo")
             .unwrap()
             .1
@@ -126,10 +126,10 @@ fn the_undoing_knows_whether_a_topic_had_the_value_itself() {
 #[test]
 fn a_dead_broker_gets_no_copy() {
     let others = describe("u", "min.insync.replicas=2", &["1,2,3/1,3", "4,2,3/4,3"]);
-    let cure = cure(&report(&[&describe("t", "", &["1"]), &others]), "Only one replica");
+    let remedy = remedy(&report(&[&describe("t", "", &["1"]), &others]), "Only one replica");
     assert!(
-        cure.contains(r#""replicas":[1,3,4]"#) && !cure.contains("Start broker"),
-        "{cure}"
+        remedy.contains(r#""replicas":[1,3,4]"#) && !remedy.contains("Start broker"),
+        "{remedy}"
     );
 }
 
@@ -141,7 +141,7 @@ fn new_copies_go_to_other_zones_and_are_spread() {
         .risks
         .iter()
         .flat_map(|risk| &risk.cases)
-        .flat_map(|case| &case.cure.steps);
+        .flat_map(|case| &case.remedy.steps);
     let moves: Vec<_> = steps
         .filter_map(|step| {
             if let Step::AddReplicas { moves, .. } = step {
@@ -173,10 +173,10 @@ fn new_copies_go_to_other_zones_and_are_spread() {
 
 #[test]
 fn only_the_partitions_with_too_few_copies_move() {
-    let cure = cure(&report(&[&file("pastes/unequal-copies.txt")]), "Only one replica");
+    let remedy = remedy(&report(&[&file("pastes/unequal-copies.txt")]), "Only one replica");
     assert!(
-        cure.contains(r#""partition":2"#) && !cure.contains(r#""partition":1"#),
-        "{cure}"
+        remedy.contains(r#""partition":2"#) && !remedy.contains(r#""partition":1"#),
+        "{remedy}"
     );
 }
 
@@ -185,12 +185,12 @@ fn a_reassignment_that_is_under_way_ends_first() {
     let moving = describe("t", "", &["2,1/1/Adding Replicas: 2\tRemoving Replicas: 1\tElr: "]);
     let report = report(&[&moving, &describe("u", "min.insync.replicas=2", &["1,2,3"])]);
     assert_has(
-        &cure(&report, "Only one replica"),
+        &remedy(&report, "Only one replica"),
         &["under way", r#""replicas":[2,1,3]"#, "## Undo", r#""replicas":[2]"#],
     );
     assert_eq!(
         prove(&report, risk(&report, "Only one replica")).outcome,
-        ProofOutcome::Cured
+        ProofOutcome::Remedied
     );
 }
 
@@ -202,27 +202,27 @@ fn the_rules_are_about_the_replicas_that_a_reassignment_leaves() {
         &["1,2,3/1/Adding Replicas: 2,3\tRemoving Replicas: \tElr: "],
     )]);
     assert_eq!(growing.risks.len(), 1);
-    let minimum = cure(&growing, MINIMUM_OF_ONE);
+    let minimum = remedy(&growing, MINIMUM_OF_ONE);
     assert_has(
         &minimum,
         &["Do not change the setting now", "under way", "min.insync.replicas=2"],
     );
     assert!(!minimum.contains("--execute"), "{minimum}");
-    assert_eq!(prove(&growing, &growing.risks[0]).outcome, ProofOutcome::Cured);
+    assert_eq!(prove(&growing, &growing.risks[0]).outcome, ProofOutcome::Remedied);
 
     let moving = "1,4,2,3/1,2,3/Adding Replicas: 4\tRemoving Replicas: 2,3\tElr: ";
     let shrinking = report(&[&describe("t", "min.insync.replicas=2", &[moving])]);
     assert_has(
-        &cure(&shrinking, EVERY_REPLICA),
+        &remedy(&shrinking, EVERY_REPLICA),
         &["under way", r#""replicas":[1,4,2]"#],
     );
 }
 
 #[test]
-fn a_cure_is_written_as_the_pasted_file_writes_settings() {
+fn a_remedy_is_written_as_the_pasted_file_writes_settings() {
     let strimzi = "apiVersion: v1\nkind: List\nitems:\n- { apiVersion: kafka.strimzi.io/v1, kind: KafkaTopic, \
                    metadata: { name: t } }";
-    let of_topic = cure(&report(&[strimzi, &describe("t", "", &["1,2,3"])]), MINIMUM_OF_ONE);
+    let of_topic = remedy(&report(&[strimzi, &describe("t", "", &["1,2,3"])]), MINIMUM_OF_ONE);
     assert_has(
         &of_topic,
         &[
@@ -230,7 +230,7 @@ fn a_cure_is_written_as_the_pasted_file_writes_settings() {
             "spec:\n  config:\n    min.insync.replicas: \"2\"",
         ],
     );
-    let of_brokers = cure(&report(&[&file("pastes/compose-three.yml")]), EVERY_REPLICA);
+    let of_brokers = remedy(&report(&[&file("pastes/compose-three.yml")]), EVERY_REPLICA);
     assert_has(
         &of_brokers,
         &[
@@ -240,7 +240,7 @@ fn a_cure_is_written_as_the_pasted_file_writes_settings() {
             "KAFKA_MIN_INSYNC_REPLICAS: \"3\"",
         ],
     );
-    let of_client = cure(
+    let of_client = remedy(
         &report(&[&sound(), &file("pastes/librdkafka.properties")]),
         "acks is not all",
     );
@@ -252,7 +252,7 @@ fn a_cure_is_written_as_the_pasted_file_writes_settings() {
 
 #[test]
 fn settings_that_need_each_other_come_with_one_restart() {
-    let idempotence = cure(&report(&["acks=1"]), "The producer is not idempotent");
+    let idempotence = remedy(&report(&["acks=1"]), "The producer is not idempotent");
     assert_eq!(idempotence.matches("restart").count(), 1);
     assert_has(
         &idempotence,
@@ -264,16 +264,16 @@ fn settings_that_need_each_other_come_with_one_restart() {
 fn the_first_retries_come_with_idempotence() {
     let report = report(&["retries=0\nenable.idempotence=false"]);
     assert_eq!(
-        risk(&report, "Few retries").cure_text(),
+        risk(&report, "Few retries").remedy_text(),
         "retries=2147483647 and enable.idempotence=true"
     );
 }
 
 #[test]
 fn a_default_of_the_brokers_is_also_set_where_it_wins_over_their_files() {
-    let cure = cure(&report(&[&file("pastes/compose-three.yml")]), EVERY_REPLICA);
+    let remedy = remedy(&report(&[&file("pastes/compose-three.yml")]), EVERY_REPLICA);
     assert_has(
-        &cure,
+        &remedy,
         &[
             "broker and controller",
             "--entity-default --alter --add-config min.insync.replicas=2",
@@ -285,8 +285,8 @@ fn a_default_of_the_brokers_is_also_set_where_it_wins_over_their_files() {
 #[test]
 fn an_interval_that_no_record_fits_into_is_raised() {
     let report = report(&["max.poll.interval.ms=10"]);
-    assert_eq!(report.risks[0].cure_text(), "max.poll.interval.ms=300000");
-    assert_eq!(prove(&report, &report.risks[0]).outcome, ProofOutcome::Cured);
+    assert_eq!(report.risks[0].remedy_text(), "max.poll.interval.ms=300000");
+    assert_eq!(prove(&report, &report.risks[0]).outcome, ProofOutcome::Remedied);
 }
 
 #[test]
@@ -295,7 +295,7 @@ fn a_partition_that_no_run_can_reach_leaves_the_others_to_play() {
     let report = report(&[&describe("t", configs, &["1,2", "3,2//Elr: 3"])]);
     assert_eq!(
         prove(&report, risk(&report, EVERY_REPLICA)).outcome,
-        ProofOutcome::Cured
+        ProofOutcome::Remedied
     );
 }
 
@@ -303,7 +303,7 @@ fn a_partition_that_no_run_can_reach_leaves_the_others_to_play() {
 fn a_lower_minimum_waits_for_an_offline_partition() {
     let report = report(&[&describe("t", "min.insync.replicas=3", &["3,7,1//Elr: 7"])]);
     assert_has(
-        &cure(&report, EVERY_REPLICA),
+        &remedy(&report, EVERY_REPLICA),
         &[
             "would stay offline",
             "Start brokers 1, 3 and 7",
@@ -312,12 +312,12 @@ fn a_lower_minimum_waits_for_an_offline_partition() {
     );
     assert_eq!(
         outcome_with(report, EVERY_REPLICA, |steps| _ = steps.remove(0)),
-        ProofOutcome::NotCured
+        ProofOutcome::NotRemedied
     );
 }
 
 #[test]
-fn each_kind_of_cure_of_a_risk_is_played() {
+fn each_kind_of_remedy_of_a_risk_is_played() {
     let (two, three) = (
         describe("two", "min.insync.replicas=2", &["1,2"]),
         describe("three", "min.insync.replicas=3", &["1,2,3"]),

@@ -15,7 +15,7 @@ const BATCH_SIZE: u32 = 100;
 impl GroupRun<'_> {
     /// Returns the remedies to simulate for the diagnosis. They include those that people try in vain, so that the runs
     /// can show that.
-    pub(super) fn cures(&self) -> Vec<Remedy> {
+    pub(super) fn candidates(&self) -> Vec<Remedy> {
         match self.diagnosis.cause {
             Cause::HotPartition | Cause::TooSlow | Cause::UnevenMembers | Cause::UnexplainedLag => vec![
                 self.more_consumers(),
