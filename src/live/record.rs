@@ -34,7 +34,7 @@ struct ContentProps {
 }
 
 #[partitura_component::component]
-fn Content(&ContentProps { location: location }: &ContentProps) -> Html {
+fn Content(&ContentProps { location }: &ContentProps) -> Html {
     let answer = use_state(|| None::<Result<Record, String>>);
     use_effect_with(location, {
         let answer = answer.clone();

@@ -165,12 +165,7 @@ struct AreaProps {
 }
 
 #[partitura_component::component]
-fn Area(
-    AreaProps {
-        hotspot: hotspot,
-        is_stop,
-    }: &AreaProps,
-) -> Html {
+fn Area(AreaProps { hotspot, is_stop }: &AreaProps) -> Html {
     let [x, y, width, height] = [hotspot.rect.x, hotspot.rect.y, hotspot.rect.w, hotspot.rect.h].map(px);
     html! {
         <rect
