@@ -182,10 +182,10 @@ function explain(error) {
   console.error(error);
   const loading = document.getElementById("loading");
   if (!loading) return; // The app is on the screen, and speaks for itself.
-  for (const trouble of document.querySelectorAll(".loading-trouble")) {
-    trouble.querySelector("p").textContent = `Partitura could not start. ${error.message}`;
-    trouble.querySelector("button").onclick = () => location.reload();
-    trouble.hidden = false;
+  for (const notice of document.querySelectorAll(".loading-error")) {
+    notice.querySelector("p").textContent = `Partitura could not start. ${error.message}`;
+    notice.querySelector("button").onclick = () => location.reload();
+    notice.hidden = false;
   }
   loading.dataset.failed = "";
 }

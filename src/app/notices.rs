@@ -20,7 +20,7 @@ pub(super) fn Toast() -> Html {
         move || drop(timer)
     });
     html! {
-        <div class="toast-place" role="status" aria-live="polite" data-testid="toast">
+        <div class="toast-area" role="status" aria-live="polite" data-testid="toast">
             if let Some(text) = &notices.toast { <p class="toast">{ text }</p> }
         </div>
     }

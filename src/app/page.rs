@@ -104,7 +104,7 @@ fn Stage() -> Html {
     let (playback, on_intent) = (&context.read().playback, context.on_intent());
     let (shown, has_picture) = (context.shown(Side::Left), !awaits_picture(&context.read()));
     html! {
-        <main class="place-stage" tabindex="-1">
+        <main class="stage-area" tabindex="-1">
             <Presets />
             <LiveBar />
             <BackBar />

@@ -47,7 +47,7 @@ pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
         _ => return Err(format!("an article cannot show the view {}.", view.title())),
     };
     let class = classes!(
-        "place-stage",
+        "stage-area",
         playback.is_asking().then_some("is-asking"),
         has_panel.then_some("has-panel")
     );

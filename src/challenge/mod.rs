@@ -143,7 +143,7 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
                     if let Some(task) = page.task().filter(|task| !task.text.is_empty()) { <p>{ &task.text }</p> }
                 }
                 <h3 class="eyebrow" aria-live="polite" data-testid="verdict">{ heading }</h3>
-                <ol class="demands">{ for requirements }</ol>
+                <ol class="requirements">{ for requirements }</ol>
                 if let Some(test) = examination.filter(|_| is_judged && !has_passed) {
                     { test.objections.as_deref().map(objections::view) }
                 }

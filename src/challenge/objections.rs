@@ -10,12 +10,12 @@ pub(super) fn view(objections: &[Objection]) -> Html {
             <h3 class="eyebrow">{ "An interviewer would object" }</h3>
             <ul data-testid="objections">
                 for Objection { title, text, link } in objections {
-                    <li class="demand" data-state="objected">
+                    <li class="requirement" data-state="objected">
                         <i aria-hidden="true">{ "!" }</i>
                         <h4>{ title }</h4>
                         <p>{ text }</p>
                         // In another tab, so that the design stays open.
-                        <p class="demand-ways">
+                        <p class="requirement-ways">
                             <a class="link" href={format!("#{link}")} target="_blank">{ "See the harm" }</a>
                         </p>
                     </li>

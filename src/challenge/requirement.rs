@@ -55,7 +55,7 @@ pub(super) fn RequirementRow(props: &RequirementRowProps) -> Html {
     let hint = verdict.and_then(|verdict| verdict.hint_text(requirement, &scenario.glossary));
     let is_failed = state == "failed";
     html! {
-        <li class={classes!("demand", (props.is_stale && verdict.is_some()).then_some("is-stale"))} data-state={state}
+        <li class={classes!("requirement", (props.is_stale && verdict.is_some()).then_some("is-stale"))} data-state={state}
             data-testid={format!("demand-{}", props.index + 1)}>
             <i aria-hidden="true">{ icon.map(icon_svg) }</i>
             <details open={state != "met"}>
@@ -69,11 +69,11 @@ pub(super) fn RequirementRow(props: &RequirementRowProps) -> Html {
                 </p>
             </details>
             if is_failed {
-                <p class="demand-terms">{ requirement_terms(challenge, requirement) }</p>
-                <p class="demand-ways">{ watch }{ hint.is_some().then(|| toggle.text("Hint")) }</p>
+                <p class="requirement-terms">{ requirement_terms(challenge, requirement) }</p>
+                <p class="requirement-ways">{ watch }{ hint.is_some().then(|| toggle.text("Hint")) }</p>
             }
             if let Some(hint) = hint.filter(|_| *has_hint) {
-                <p class="demand-hint" data-testid="hint-text">
+                <p class="requirement-hint" data-testid="hint-text">
                     { prose(&hint, &scenario.glossary) }
                     if let Some(id) = verdict.and_then(|verdict| verdict.lesson(requirement)) {
                         { " Lesson: " }

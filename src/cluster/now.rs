@@ -83,7 +83,7 @@ fn broker(broker: &BrokerReplicas, per_square: usize) -> Html {
 }
 
 fn square(kind: &'static str) -> Html {
-    html! { <i class="cluster-copy" data-kind={kind} /> }
+    html! { <i class="cluster-replica" data-kind={kind} /> }
 }
 
 fn legend(brokers: &[BrokerReplicas], per_square: usize) -> Html {

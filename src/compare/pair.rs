@@ -23,7 +23,7 @@ pub fn Pair() -> Html {
             <div class="panes">{ choice("View", "pane", &panes) }</div>
             <OneSide side={Side::Left} />
             <OneSide side={Side::Right} />
-            <details class="fold-figures" open=true data-screen-only="">
+            <details class="fold-metrics" open=true data-screen-only="">
                 <summary data-testid="fold-figures">{ "Figures" }</summary>
             </details>
             <ComparisonTable />

@@ -6,7 +6,7 @@ use wasm_bindgen::JsCast;
 
 /// Focuses the open view, so that the next Tab moves into it.
 pub fn focus_stage() {
-    if let Ok(Some(view)) = document().query_selector(".place-stage, .keys-view") {
+    if let Ok(Some(view)) = document().query_selector(".stage-area, .keys-view") {
         focus_in_place(view.unchecked_ref());
     }
 }

@@ -46,7 +46,7 @@ partitura_format::table! {
 pub fn icon_svg(icon: Icon) -> Html {
     let (line, fill) = icon.row();
     html! {
-        <svg class="sign" viewBox="0 0 16 16" width="16" height="16" aria-hidden="true" focusable="false">
+        <svg class="icon" viewBox="0 0 16 16" width="16" height="16" aria-hidden="true" focusable="false">
             if !fill.is_empty() { <path d={fill} fill="currentColor" /> }
             if !line.is_empty() {
                 <path

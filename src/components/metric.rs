@@ -72,17 +72,17 @@ pub fn Metric(props: &MetricProps) -> Html {
         MetricValue::Count(count) => (grouped(*count), Some(count.to_string())),
         MetricValue::Text(text) => (text.clone(), None),
     };
-    let class = classes!("figure-value", props.mono.then_some("mono"));
+    let class = classes!("metric-value", props.mono.then_some("mono"));
     let value = html! { <@{value_tag} {class} data-testid={props.value_id.clone()} data-value={exact}>{ text }</@> };
-    let name = html! { if let Some(name) = &props.name { <@{name_tag} class="figure-name">{ name }</@> } };
+    let name = html! { if let Some(name) = &props.name { <@{name_tag} class="metric-name">{ name }</@> } };
     html! {
         <@{whole_tag}
-            class={classes!("figure", props.warns.then_some("warns"))}
+            class={classes!("metric", props.warns.then_some("warns"))}
             title={props.title.clone()}
             data-testid={props.test_id.clone()}
         >
             if props.form == MetricForm::ValueFirst { { value }{ " " }{ name } } else { { name }{ value } }
-            if let Some(note) = &props.note { <@{note_tag} class="figure-note">{ note }</@> }
+            if let Some(note) = &props.note { <@{note_tag} class="metric-note">{ note }</@> }
         </@>
     }
 }

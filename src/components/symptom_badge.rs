@@ -7,7 +7,7 @@ use yew::{Html, classes, html};
 pub fn symptom_badge(mark: Option<&SymptomMark>) -> Html {
     let Some(mark) = mark else { return Html::default() };
     html! {
-        <span class={classes!("trouble-badge", mark.severity.class())} title={mark.sentence.clone()}>
+        <span class={classes!("symptom-badge", mark.severity.class())} title={mark.sentence.clone()}>
             <i aria-hidden="true">{ mark.severity.symbol() }</i>{ &mark.label }
         </span>
     }

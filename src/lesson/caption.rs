@@ -41,7 +41,7 @@ fn LineAndMetric() -> Html {
 pub fn metric(playback: &Playback) -> Html {
     html! {
         if let Some((name, value)) = playback.metric() {
-            <p class="step-figure" data-testid="figure">
+            <p class="step-metric" data-testid="figure">
                 <Metric form={MetricForm::NameFirst} name={name.to_owned()} {value} />
             </p>
         }

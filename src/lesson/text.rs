@@ -94,10 +94,10 @@ pub fn position(playback: &Playback, path: Option<PathId>) -> Html {
         <>
             <p class="eyebrow" data-testid="step-number">
                 if let Some((lesson_number, of)) = lesson_number {
-                    <a href={PathPage::Plan.address()} class="path-place">{ format!("Lesson {lesson_number} of {of}") }</a>
+                    <a href={PathPage::Plan.address()} class="path-position">{ format!("Lesson {lesson_number} of {of}") }</a>
                     { " · " }
                 } else if let Some([_, href, label]) = path.map(PathId::row) {
-                    <a {href} class="path-place">{ label }</a>
+                    <a {href} class="path-position">{ label }</a>
                     { " · " }
                 }
                 if is_summary { { "Summary" } } else { <span>{ format!("Step {} of {count}", number + 1) }</span> }
@@ -141,7 +141,7 @@ fn score(shown: &LessonTextModel) -> Html {
                 <h3>{ format!("You guessed {right} of {} right.", judged.len()) }</h3>
                 if right < judged.len() && !shown.is_file {
                     <p>
-                        { "Tomorrow the " }<a class="path-place" href="#practice">{ "flashcards" }</a>{ " ask what you missed." }
+                        { "Tomorrow the " }<a class="path-position" href="#practice">{ "flashcards" }</a>{ " ask what you missed." }
                     </p>
                 }
             </section>

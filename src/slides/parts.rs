@@ -36,7 +36,7 @@ pub(super) fn caption(playback: &Playback, symptoms: &Symptoms) -> Html {
 
 /// Renders the slide's metric. A click switches to the next metric, unless the step has fixed it.
 pub(super) fn number((name, value): (&str, String), is_fixed: bool, on: &Callback<Msg>) -> Html {
-    let metric = button("step-figure", "figure").disabled(is_fixed);
+    let metric = button("step-metric", "figure").disabled(is_fixed);
     let metric = metric.on(on.reform(|_| Msg::NextNumber));
     metric.html(html! { <Metric form={MetricForm::NameFirst} name={name.to_owned()} {value} /> })
 }

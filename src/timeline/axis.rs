@@ -235,7 +235,7 @@ pub(super) fn look_of(kind: MarkKind) -> (Icon, &'static str, &'static str) {
         MarkKind::Leader => (Icon::Crown, "leader", "leader"),
         MarkKind::Rebalance => (Icon::Swap, "group", "rebalance"),
         MarkKind::Stable => (Icon::Check, "group", "stable"),
-        MarkKind::Symptom => (Icon::Alert, "problem", "trouble"),
+        MarkKind::Symptom => (Icon::Alert, "problem", "symptom"),
     }
 }
 

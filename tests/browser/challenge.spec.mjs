@@ -33,7 +33,7 @@ test("a click counter goes from failing to passing without All settings", async 
   await choose(page, "replication.factor", 3);
   await testDesign(page);
 
-  await expect(page.locator(".demand").first()).toHaveAttribute("data-state", "failed");
+  await expect(page.locator(".requirement").first()).toHaveAttribute("data-state", "failed");
   await expect(id(page, "objections").getByRole("heading")).toHaveText([
     "min.insync.replicas=1",
     "No DLQ for a poison pill",

@@ -124,7 +124,7 @@ async function recordStep(page, title, act) {
 }
 
 test("a click on a part of the picture marks it, in each view that has parts", async ({ page }) => {
-  const labels = page.locator(".place-stage [data-lesson-label]");
+  const labels = page.locator(".stage-area [data-lesson-label]");
   // The cursor in a new label folds all other parts.
   const show = async (view) => {
     await unfold(page, "What it shows");

@@ -62,7 +62,7 @@ const test = base.extend({
   },
 });
 
-const stage = (page) => page.locator(".place-stage");
+const stage = (page) => page.locator(".stage-area");
 const status = async (server) => (await fetch(new URL("/api/status", server.address))).json();
 
 /** Waits until the page has compared a digest from after this moment, and has found no difference. */

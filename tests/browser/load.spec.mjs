@@ -7,7 +7,7 @@ import { expect, expectAccessible, holdWasm, id, open, playUntil, test } from ".
 import { production, smoke } from "./tags.mjs";
 
 const loading = (page) => page.locator("#loading");
-const trouble = (page) => page.getByRole("alert").filter({ visible: true });
+const loadError = (page) => page.getByRole("alert").filter({ visible: true });
 
 test("the app loads from a subfolder of a static host", smoke, async ({ page, site }) => {
   const asked = [];
@@ -50,7 +50,7 @@ test("a failed download of the wasm is explained, and can be tried again", async
   complaints.allow(/ERR_FAILED|did not arrive/);
   await page.route("**/*.wasm", (route) => route.abort());
   await page.goto("./#v1;seed=42");
-  await expect(trouble(page)).toContainText("did not arrive");
+  await expect(loadError(page)).toContainText("did not arrive");
   await expect(page.getByRole("status")).toBeHidden();
   await expectAccessible(page);
 
@@ -67,7 +67,7 @@ test("only the opened lesson is loaded, and a failed download is explained", asy
   const lessons = "**/*.toml";
   await page.route(lessons, (route) => route.abort());
   await page.goto("./#v1;scenario=broker-dies");
-  await expect(trouble(page)).toContainText("The lesson did not arrive");
+  await expect(loadError(page)).toContainText("The lesson did not arrive");
   await page.unroute(lessons);
   await page.getByRole("button", { name: "Try again" }).click();
   await expect(id(page, "step-title")).toHaveText("Broker 3 is killed");
@@ -104,14 +104,14 @@ test("a wasm that is missing on the host is explained", async ({ page, complaint
   complaints.allow(/404|did not arrive/);
   await page.route("**/*.wasm", (route) => route.fulfill({ status: 404 }));
   await page.goto("./");
-  await expect(trouble(page)).toContainText("status 404");
+  await expect(loadError(page)).toContainText("status 404");
 });
 
 test("a browser without WebAssembly gets an explanation", async ({ page, complaints }) => {
   complaints.allow(/no WebAssembly/);
   await page.addInitScript(() => delete globalThis.WebAssembly);
   await page.goto("./");
-  await expect(trouble(page)).toContainText("This browser has no WebAssembly");
+  await expect(loadError(page)).toContainText("This browser has no WebAssembly");
 });
 
 test.describe("without scripts", () => {

@@ -22,7 +22,7 @@ export async function unseenMarks() {
   function isInView(element) {
     const seen = { left: 0, top: 0, right: innerWidth, bottom: innerHeight };
     for (let outer = element.parentElement; outer !== document.body; outer = outer.parentElement) {
-      if (getComputedStyle(outer).overflowY === "visible" && !outer.matches(".place-stage")) continue;
+      if (getComputedStyle(outer).overflowY === "visible" && !outer.matches(".stage-area")) continue;
       const box = outer.getBoundingClientRect();
       for (const side of ["left", "top"]) seen[side] = Math.max(seen[side], box[side]);
       for (const side of ["right", "bottom"]) seen[side] = Math.min(seen[side], box[side]);
@@ -37,7 +37,7 @@ export async function unseenMarks() {
 
   /** What is wrong with a mark now; `null` if nothing is. A narrow picture may shorten a label, or break it in two. */
   function problemOf({ name, label }) {
-    const areas = all(".place-stage [data-mark]").filter((area) => area.dataset.mark === name);
+    const areas = all(".stage-area [data-mark]").filter((area) => area.dataset.mark === name);
     if (areas.length === 0) return "is not drawn";
     if (!areas.some(isInView)) return "is out of view";
     if (label === undefined) return null;
@@ -48,7 +48,7 @@ export async function unseenMarks() {
       says(text) || (plain(label).startsWith(`${plain(text)} `) && says(`${text} ${next?.textContent}`));
     // The label of a record can be a part of the picture, as in the list of what was read.
     const texts = name.startsWith("record ") ? "text" : "[data-lesson-label] text";
-    const labels = all(`.place-stage ${texts}`).filter(isLabel);
+    const labels = all(`.stage-area ${texts}`).filter(isLabel);
     if (labels.length === 0) return `has no label "${label}"`;
     return labels.some(isInView) ? null : `has its label "${label}" out of view`;
   }

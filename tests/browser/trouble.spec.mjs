@@ -11,7 +11,7 @@ const VIEWS = ["system", "flow", "brokers", "log", "groups", "retries", "queue",
 const DRAWN = ["flow", "brokers", "log"];
 
 const faults = (page) =>
-  page.locator("main :is(.trouble-badge.bad, [data-testid=trouble-bad])").filter({ visible: true });
+  page.locator("main :is(.symptom-badge.bad, [data-testid=trouble-bad])").filter({ visible: true });
 
 async function expectInAllViews(page, link, sentence, check) {
   for (const view of VIEWS) {
@@ -55,7 +55,7 @@ test("a healthy run has no trouble in any view", async ({ page }) => {
   for (const view of VIEWS) {
     await open(page, `${RUN};at=12;room=${view}`);
     await expect(id(page, "caption")).toHaveClass(/\bgood\b/);
-    await expect(page.locator(".trouble-badge, [data-testid^=trouble-]")).toHaveCount(0);
+    await expect(page.locator(".symptom-badge, [data-testid^=trouble-]")).toHaveCount(0);
   }
 });
 

@@ -92,7 +92,7 @@ fn line(ReportLine { title, mistake, .. }: &ReportLine) -> Html {
         Some(_) => ("failed", Icon::Close, "Wrong: "),
     };
     html! {
-        <li class="demand" data-state={state}>
+        <li class="requirement" data-state={state}>
             <i aria-hidden="true">{ icon_svg(icon) }</i>
             <span class="visually-hidden">{ word }</span>{ prose(title) }
             if let Some(mistake) = mistake { <p>{ prose(mistake) }</p> }

@@ -31,7 +31,7 @@ pub fn DrawingView(&DrawingViewProps { view, side }: &DrawingViewProps) -> Html 
     let container = use_node_ref();
     let size = use_size(container.clone());
     html! {
-        <div class="drawing-room" ref={container} data-picture="">
+        <div class="drawing-area" ref={container} data-picture="">
             // The key resets the animation, so that no record moves from one view into the next.
             { for size.map(|size| html! { <DrawnPicture key={view.name()} {view} {side} {size} /> }) }
         </div>

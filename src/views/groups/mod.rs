@@ -141,7 +141,7 @@ fn metrics(metrics: &[GroupMetric]) -> Html {
             />
         }
     };
-    html! { <dl class="groups-figures">{ for metrics.iter().map(one) }</dl> }
+    html! { <dl class="groups-metrics">{ for metrics.iter().map(one) }</dl> }
 }
 
 /// Renders buttons that compare this run side by side with the same run under another assignor.

@@ -39,7 +39,7 @@ impl Explorer {
                             { self.about_bars(props) }
                             { " Each bar is the share of the load that a partition gets. The line is a fair share." }
                         </p>
-                        <p class="keys-trouble"><RunSymptom /></p>
+                        <p class="keys-symptom"><RunSymptom /></p>
                     </div>
                     <div class="keys-count">
                         { stepper("Partitions", "keys-n", n, MAX_PARTITIONS, &set) }
