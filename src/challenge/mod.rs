@@ -90,8 +90,8 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
         .filter(|one| one.state == RequirementState::Met)
         .count();
     let heading = match examination {
-        None if clarifications.is_some() => "The demands that you have asked about".to_owned(),
-        None => "The demands".to_owned(),
+        None if clarifications.is_some() => "The requirements that you have asked about".to_owned(),
+        None => "The requirements".to_owned(),
         Some(_) if !is_current => "You have changed the design: test it again".to_owned(),
         Some(test) if test.played() < test.runs() => format!("Played {} of {} runs", test.played(), test.runs()),
         Some(_) => format!("Your design passes {met} of {}", challenge.requirements.len()),
@@ -130,7 +130,7 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
     }));
     html! {
         <aside class="panel left challenge" aria-label="The challenge" data-testid="challenge">
-            <div class="challenge-body" ref={body} tabindex="0" role="group" aria-label="Task and demands">
+            <div class="challenge-body" ref={body} tabindex="0" role="group" aria-label="Task and requirements">
                 <p class="eyebrow">{ format!("Challenge{index} · {}", challenge.level.name()) }</p>
                 <h2>{ &scenario.title }</h2>
                 if let Some(examination) = examination.filter(|_| has_passed) {
@@ -162,7 +162,7 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
                     { format!("{budget} a month{best}") }
                 </p>
                 <div class="challenge-buttons">
-                    <task::TaskButton title={scenario.title.clone()} {task} demands={terms} />
+                    <task::TaskButton title={scenario.title.clone()} {task} requirements={terms} />
                     { test.text(if is_busy { "Testing…" } else { "Test my design" }) }
                 </div>
             </div>

@@ -42,7 +42,7 @@ pub(super) fn view(
         <section class="challenge-result" aria-label="Result" data-testid="challenge-result">
             <p class="challenge-passed">
                 <b>
-                    { if examination.is_good() { "Your design passes. " } else { "Your design meets the demands. " } }
+                    { if examination.is_good() { "Your design passes. " } else { "Your design meets the requirements. " } }
                 </b>
                 { format!("It costs {} for {}{beside}.", dollars(cost.total), cost.parts()) }
             </p>

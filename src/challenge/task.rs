@@ -10,7 +10,7 @@ pub(super) struct TaskButtonProps {
     pub title: AttrValue,
     pub task: Html,
     /// The title and the description of each requirement that the candidate knows.
-    pub demands: Vec<(String, String)>,
+    pub requirements: Vec<(String, String)>,
 }
 
 #[partitura_component::component]
@@ -27,7 +27,7 @@ pub(super) fn TaskButton(props: &TaskButtonProps) -> Html {
                 <Dialog title={props.title.clone()} class="task-dialog" id="task" on_close={set_open.reform(|()| false)}>
                     <p>{ props.task.clone() }</p>
                     <ul tabindex="0">
-                        for (title, terms) in &props.demands { <li class="requirement"><h3>{ title }</h3><p>{ terms }</p></li> }
+                        for (title, terms) in &props.requirements { <li class="requirement"><h3>{ title }</h3><p>{ terms }</p></li> }
                     </ul>
                 </Dialog>
             }

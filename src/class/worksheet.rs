@@ -93,7 +93,7 @@ fn challenge(id: &str, has_answers: bool) -> Option<Html> {
     let scenario = Scenario::built_in(id)?;
     Some(html! {
         <>
-            <p>{ scenario.summary.to_string() }{ " Which choice of your design meets each demand?" }</p>
+            <p>{ scenario.summary.to_string() }{ " Which choice of your design meets each requirement?" }</p>
             if has_answers {
                 <p><b>{ "Many designs pass. This is the cheapest that we know:" }</b></p>
                 { answers(id) }

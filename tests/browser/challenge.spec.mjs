@@ -1,4 +1,4 @@
-// A challenge: from a failing design to a passing one, what a red demand offers, and what a design that passes gets.
+// A challenge: from a failing design to a passing one, what a red requirement offers, and what a design that passes gets.
 
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
@@ -98,7 +98,7 @@ test("the file of a design opens on its challenge, whose workload cannot be chan
   await expect(id(page, "settings")).toContainText("the challenge gives it");
 });
 
-test("on a phone, the test brings the demands into view", async ({ page }) => {
+test("on a phone, the test brings the requirements into view", async ({ page }) => {
   await page.setViewportSize(phone);
   await visit(page, "./#v1;scenario=ad-clicks");
   await expect(id(page, "demand-1")).not.toBeInViewport();

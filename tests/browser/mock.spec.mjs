@@ -64,7 +64,7 @@ test("a candidate on a phone goes from one button to a report, which prints and 
   await expect(id(page, "lessons-to-take").getByRole("link")).toHaveCount(3);
   await expect(id(page, "sentences").getByRole("listitem")).toHaveCount(5);
   for (const words of [
-    "you asked about 1 of 7 demands",
+    "you asked about 1 of 7",
     "The first test met 1 of 7",
     "You used 1 hint",
     "Your own ticks, which do not count: 1 of 2",

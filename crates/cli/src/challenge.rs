@@ -21,10 +21,10 @@ use std::path::Path;
 use std::rc::Rc;
 use std::sync::{Mutex, PoisonError};
 
-/// Test a design against the demands of a challenge
+/// Test a design against the requirements of a challenge
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "Exit status: 0 when the design meets all demands, 1 when it does not, 2 when the input is wrong.\n\n\
+    after_help = "Exit status: 0 when the design meets all requirements, 1 when it does not, 2 when the input is wrong.\n\n\
                   Example: partitura challenge ad-clicks 'https://example.org/#v1;scenario=ad-clicks;brokers=4'\n\n\
                   challenges/README.md describes the files, and each field of --json."
 )]
@@ -144,7 +144,7 @@ fn as_text(examination: &Examination, plan: &Plan) -> String {
     let (challenge, verdicts) = (&examination.design.challenge, examination.verdicts());
     let met = verdicts.iter().filter(|one| one.state == RequirementState::Met).count();
     let (title, all) = (&plan.scenario.title, verdicts.len());
-    let mut text = format!("{title}: the design meets {met} of {all} demands.\n\n");
+    let mut text = format!("{title}: the design meets {met} of {all} requirements.\n\n");
     for (requirement, verdict) in challenge.requirements.iter().zip(&verdicts) {
         let is_met = verdict.state == RequirementState::Met;
         let mark = if is_met { "pass" } else { "FAIL" };

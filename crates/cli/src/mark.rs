@@ -75,7 +75,7 @@ fn read(source: impl Read) -> std::io::Result<String> {
 
 fn as_text(sheet: &MarkSheet) -> String {
     let numbers: Vec<String> = (1..=sheet.columns.len()).map(|number| number.to_string()).collect();
-    let head: Vec<&str> = ["name", "guesses made", "demands met"]
+    let head: Vec<&str> = ["name", "guesses made", "requirements met"]
         .into_iter()
         .chain(numbers.iter().map(String::as_str))
         .collect();

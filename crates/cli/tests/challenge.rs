@@ -55,7 +55,7 @@ fn a_design_that_passes_gets_its_cost_its_sentences_and_the_follow_up_questions(
     let text = String::from_utf8(output.stdout).unwrap();
     assert_eq!(output.status.code(), Some(0), "{text}");
     for part in [
-        "meets 8 of 8 demands",
+        "meets 8 of 8 requirements",
         "It costs $398 a month",
         "- The partition key is the customer",
         "- Two brokers die at once: it fails.",

@@ -1,4 +1,5 @@
-//! Each challenge has designs that pass, and for each demand a plausible one that fails on it. They are in `designs/`.
+//! Each challenge has designs that pass, and for each requirement a plausible one that fails on it. They are in
+//! `designs/`.
 
 use partitura_board::plan_with_design;
 use partitura_design::judge::{
@@ -14,7 +15,7 @@ use std::path::Path;
 use std::rc::Rc;
 
 /// The name, the text and the plan of each file whose name begins so. A line `# Challenge: OLD => NEW` changes the
-/// challenge, for a cause that no built-in demand meets.
+/// challenge, for a cause that no built-in requirement meets.
 fn designs(id: &str, prefix: &str) -> Vec<(String, String, Plan)> {
     let (_, file) = CHALLENGES.iter().find(|(known, _)| *known == id).unwrap();
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/designs").join(id);
@@ -46,7 +47,7 @@ fn designs(id: &str, prefix: &str) -> Vec<(String, String, Plan)> {
     names.filter(|name| name.starts_with(prefix)).map(read).collect()
 }
 
-/// Plays the runs of one demand until it fails.
+/// Plays the runs of one requirement until it fails.
 fn verdict_on(requirement: usize, plan: &Plan) -> RequirementVerdict {
     let design = Design::new(plan).unwrap();
     let challenge = design.challenge.clone();
@@ -146,7 +147,7 @@ fn each_demand_fails_for_its_reason_and_each_hint_makes_one_pass() {
             problems.extend(
                 designs
                     .is_empty()
-                    .then(|| format!("{id}: no design fails on demand {}", requirement + 1)),
+                    .then(|| format!("{id}: no design fails on requirement {}", requirement + 1)),
             );
             for (name, text, plan) in designs {
                 match check_failure(requirement, &text, plan) {
@@ -174,7 +175,8 @@ fn each_hint_has_a_lesson_and_names_only_what_a_design_can_change() {
     }
 }
 
-/// The line `# Objections: …` has their titles. A file `objected-…` meets all demands, and still has nothing to say.
+/// The line `# Objections: …` has their titles. A file `objected-…` meets all requirements, and still has nothing to
+/// say.
 fn an_interviewer_objects(id: &str) {
     for (name, text, plan) in designs(id, "") {
         let Some(wanted) = line(&text, "Objections") else {

@@ -93,7 +93,7 @@ pub const PARTS: [ClassPart; 7] = [
         id: Some("comments"),
         steps: None,
         slide: "Open the last part of your assignment. Give each sink its own consumers, and press Test my design. \
-                Each failed demand has a hint.",
+                Each failed requirement has a hint.",
         notes: "Say that each sink gets its own consumer group, and that both groups read the same topic. Then the \
                 pairs test, and follow the hints. One design that passes:",
     },

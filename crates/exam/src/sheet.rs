@@ -251,7 +251,7 @@ impl MarkSheet {
         let [questions, requirements] = self.count(|_| true);
         [
             format!("Guesses made, of {questions}"),
-            format!("Demands met, of {requirements}"),
+            format!("Requirements met, of {requirements}"),
         ]
     }
 

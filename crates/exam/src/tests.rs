@@ -71,7 +71,7 @@ fn first_guesses_and_designs_are_marked_and_copies_are_flagged() {
     );
     // Anna's guess was right, and Emil's was wrong.
     assert_eq!([0, 3, 4].map(|row| sheet.totals(row)), [[1, 6], [0, 0], [1, 6]]);
-    assert_eq!(sheet.total_titles(), ["Guesses made, of 1", "Demands met, of 6"]);
+    assert_eq!(sheet.total_titles(), ["Guesses made, of 1", "Requirements met, of 6"]);
     assert!(sheet.rows[0].notes.is_empty());
     assert_eq!(sheet.rows[1].notes, ["The same design for payments as no. 3."]);
     assert!(sheet.rows[3].notes[0].contains("the challenge gives processing.ms"));

@@ -55,7 +55,7 @@ fn main() -> Result<ExitCode, Box<dyn Error>> {
             println!("{failure}{}", plan.scenario.write_design(&design.setup));
         }
     }
-    println!("{varied} variants, {passed} passed without an objection, {broken} of those broke a demand");
+    println!("{varied} variants, {passed} passed without an objection, {broken} of those broke a requirement");
     Ok(ExitCode::from(u8::from(broken > 0)))
 }
 

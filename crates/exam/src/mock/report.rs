@@ -57,7 +57,7 @@ impl MockReport {
             right_follow_ups: right(&follow_ups),
         };
         let design = (
-            format!("Design: {} demands met", score(&requirements)),
+            format!("Design: {} requirements met", score(&requirements)),
             [effort(interview, &challenge, runs), requirements, objections(runs)].concat(),
         );
         let ticks = (
@@ -69,7 +69,7 @@ impl MockReport {
             None => vec![design, ticks],
             Some(_) => vec![
                 (
-                    format!("Requirements: you asked about {} of {all} demands", all - unasked.len()),
+                    format!("Requirements: you asked about {} of {all}", all - unasked.len()),
                     unasked,
                 ),
                 ("Estimate".to_owned(), estimate),

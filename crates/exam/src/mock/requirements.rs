@@ -19,7 +19,7 @@ partitura_format::table! {
         /// The question uncovers the limits on latency.
         Latency = ["How soon must each {} arrive?", "There is no limit on latency."],
         /// The question uncovers the requirements that are tested with a broker or a consumer that dies.
-        Durability = ["May we lose {}s when a machine dies?", "No demand is about that."],
+        Durability = ["May we lose {}s when a machine dies?", "No requirement is about that."],
         /// The question uncovers nothing.
         Partitions = ["How many partitions should I use?", "That is for you to decide."],
         /// The question uncovers the limits on duplicates.

@@ -33,7 +33,7 @@ pub const RUBRIC: [(Level, &[Criterion]); 3] = [
     (
         Level::Junior,
         &[
-            criterion("The final design fails at most two demands.", |one| {
+            criterion("The final design fails at most two requirements.", |one| {
                 one.last_failures <= 2
             }),
             criterion("At least one follow-up is right.", |one| one.right_follow_ups >= 1),
@@ -42,11 +42,11 @@ pub const RUBRIC: [(Level, &[Criterion]); 3] = [
     (
         Level::Senior,
         &[
-            criterion("Your questions miss at most two demands.", |one| one.unasked <= 2),
-            criterion("The first test fails at most two demands.", |one| {
+            criterion("Your questions miss at most two requirements.", |one| one.unasked <= 2),
+            criterion("The first test fails at most two requirements.", |one| {
                 one.first_failures <= 2
             }),
-            criterion("The final design meets all demands.", |one| one.last_failures == 0),
+            criterion("The final design meets all requirements.", |one| one.last_failures == 0),
             criterion("You use at most two hints.", |one| one.hints <= 2),
             criterion("At least two follow-ups are right.", |one| one.right_follow_ups >= 2),
         ],
@@ -54,14 +54,15 @@ pub const RUBRIC: [(Level, &[Criterion]); 3] = [
     (
         Level::Staff,
         &[
-            criterion("Your questions uncover all demands.", |one| one.unasked == 0),
+            criterion("Your questions uncover all requirements.", |one| one.unasked == 0),
             criterion("The estimate is in range.", |one| one.is_estimate_right),
-            criterion("The first test fails at most one demand.", |one| {
+            criterion("The first test fails at most one requirement.", |one| {
                 one.first_failures <= 1
             }),
-            criterion("The final design meets all demands, without an objection.", |one| {
-                one.last_failures + one.objections == 0
-            }),
+            criterion(
+                "The final design meets all requirements, without an objection.",
+                |one| one.last_failures + one.objections == 0,
+            ),
             criterion("You use no hint.", |one| one.hints == 0),
             criterion("At least three follow-ups are right.", |one| one.right_follow_ups >= 3),
         ],

@@ -164,7 +164,7 @@ fn the_report_ranks_candidates_by_their_first_test_and_their_hints() {
     assert_eq!(
         report.next_level.unwrap().1,
         [
-            "The first test fails at most two demands.",
+            "The first test fails at most two requirements.",
             "You use at most two hints."
         ]
     );
