@@ -24,7 +24,7 @@ pub fn Pair() -> Html {
             <OneSide side={Side::Left} />
             <OneSide side={Side::Right} />
             <details class="fold-metrics" open=true data-screen-only="">
-                <summary data-testid="fold-figures">{ "Figures" }</summary>
+                <summary data-testid="fold-figures">{ "Metrics" }</summary>
             </details>
             <ComparisonTable />
         </div>

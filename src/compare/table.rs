@@ -39,14 +39,14 @@ pub fn ComparisonTable() -> Html {
             .text(text)
     };
     let switch = match *chosen {
-        ChosenMetrics::Differing => switch("Show equal figures, too", ChosenMetrics::All),
+        ChosenMetrics::Differing => switch("Show equal metrics, too", ChosenMetrics::All),
         ChosenMetrics::All => switch("Show only what differs", ChosenMetrics::Differing),
         ChosenMetrics::Only(_) if table.groups.is_empty() => return Html::default(),
         ChosenMetrics::Only(_) => Html::default(),
     };
     html! {
         <section class="compared" aria-label="Comparison" data-screen-only="" data-testid="compared" tabindex="0">
-            if table.groups.is_empty() { <p class="empty">{ "No figure differs so far." }</p> }
+            if table.groups.is_empty() { <p class="empty">{ "No metric differs so far." }</p> }
             <>{ for table.groups.iter().map(group) }</>
             { switch }
         </section>

@@ -14,7 +14,7 @@ pub struct ProofBarProps {
 }
 
 /// Renders the bar above a question's run. Limits the comparison table to the metrics that the answer is about, until
-/// *All figures* is pressed.
+/// *All metrics* is pressed.
 #[partitura_component::component]
 pub fn ProofBar(ProofBarProps { question, way_back }: &ProofBarProps) -> Html {
     let bar = use_first_focus(());
@@ -45,7 +45,7 @@ pub fn ProofBar(ProofBarProps { question, way_back }: &ProofBarProps) -> Html {
             <p class="proof-text">{ prose(&question.see) }</p>
             if measures.is_some() {
                 <button class="quiet" onclick={move |_| shows_all.set(has_few)}>
-                    { if has_few { "All figures" } else { "Fewer figures" } }
+                    { if has_few { "All metrics" } else { "Fewer metrics" } }
                 </button>
             }
         </aside>

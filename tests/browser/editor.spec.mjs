@@ -192,12 +192,12 @@ test("a figure and a question take their number from what changes in the step", 
   await expect(id(page, "setting-keys").locator(":checked")).toHaveText("one hot key");
   await expect(id(page, "setting-processing-ms")).toHaveValue("200");
 
-  await unfold(page, /^Figure/);
+  await unfold(page, /^Metric/);
   await changes.getByRole("button", { name: /^lag \d/ }).click();
-  await expect(field(page, "Name of the figure")).toHaveValue("Lag");
-  await field(page, "Name of the figure").fill("Waiting");
+  await expect(field(page, "Name of the metric")).toHaveValue("Lag");
+  await field(page, "Name of the metric").fill("Waiting");
   await expectAccessible(page);
-  await unfold(page, /^Figure/);
+  await unfold(page, /^Metric/);
   await press(page, "Ask for a number");
   await changes.getByRole("button", { name: /^lag \d/ }).click();
   await expect(editorOf(page).getByLabel("The number that decides")).toHaveValue("lag");

@@ -123,7 +123,7 @@ test("a playing flow prints on one page, dark on white, with its lanes and its n
   await page.emulateMedia({ media: null });
 });
 
-test("picture, step and figures print on one page, dark on white", async ({ page }) => {
+test("picture, step and metrics print on one page, dark on white", async ({ page }) => {
   await page.emulateMedia({ colorScheme: "dark" });
   await openInBrokers(page, "./#v1;scenario=celebrity-ad;step=2");
   for (const landscape of [true, false]) {

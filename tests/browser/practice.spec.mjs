@@ -165,7 +165,7 @@ test.describe("on a phone", () => {
     await arrive(page);
     await expect(page.getByRole("row", { name: /^acknowledged and lost/ })).toContainText("517");
     await expect(id(page, "left-skew")).toBeHidden();
-    await button(page, "All figures").click();
+    await button(page, "All metrics").click();
     await expect(id(page, "left-skew")).toBeVisible();
     await expectNothingSticksOut(page);
     await page.goBack();

@@ -1,4 +1,4 @@
-//! Saves a whole run as *Figures as CSV* or *Trace as JSON Lines*. The worker writes the file, and a dialog shows the
+//! Saves a whole run as *Metrics as CSV* or *Trace as JSON Lines*. The worker writes the file, and a dialog shows the
 //! progress.
 
 use crate::browser::save;

@@ -82,14 +82,14 @@ impl Fields<'_> {
 
     pub(super) fn metric_form(&self, step: usize) -> Html {
         let metric = FieldPath::step(step).key("figure");
-        let name = self.text_props("Name of the figure", &metric.key("name"));
+        let name = self.text_props("Name of the metric", &metric.key("name"));
         let aside = Some(name.value.clone()).filter(|name| !name.is_empty());
         let content = if self.draft.has(&metric) {
             html! {
                 <>
                     <TextField max_length={Metric::LONGEST_NAME} ..name />
                     { self.measure_form("The number above the picture", step, vec![metric.clone()]) }
-                    { self.remover("Remove the figure", "The figure", &metric) }
+                    { self.remover("Remove the metric", "The metric", &metric) }
                 </>
             }
         } else {
@@ -107,7 +107,7 @@ impl Fields<'_> {
         };
         self.part(
             &part_name(step),
-            "Figure",
+            "Metric",
             aside.as_deref().unwrap_or("optional"),
             content,
         )

@@ -11,7 +11,7 @@ pub(super) fn metrics(rows: &[QueueMetricRow]) -> Html {
     let head: Vec<_> = once(TableCell::default())
         .chain(headings(QueueMetricRow::columns()))
         .collect();
-    let title = Html::from("This run in figures");
+    let title = Html::from("This run in metrics");
     html! {
         <Band class="q-compare" label="Comparison" {title} test_id="queue-figures">
             <DataTable ruled=true {head} rows={rows.iter().map(row).collect::<Vec<_>>()} />

@@ -10,7 +10,7 @@ pub(super) fn unbalanced(focus: Focus, checker: &Checker) -> Option<String> {
     let (balance, group) = (focus.balance()?, focus.group().name());
     if checker.applies("each-record-is-counted", None) && balance.uncounted > 0 {
         return Some(format!(
-            "{} records of {group} are in no figure: {balance:?}",
+            "{} records of {group} are in no metric: {balance:?}",
             balance.uncounted
         ));
     }

@@ -66,7 +66,7 @@ const OTHERS: [(&str, &str); 33] = [
     ),
     (
         "kafka-client-metrics kafka-jmx jconsole jmxterm",
-        "JMX and client metrics are not simulated. The picture and its charts show the figures of the run.",
+        "JMX and client metrics are not simulated. The picture and its charts show the metrics of the run.",
     ),
     (
         "kafka-groups",

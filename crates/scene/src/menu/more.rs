@@ -18,7 +18,7 @@ partitura_format::table! {
         /// Opens the files that build this design on a real Kafka.
         RealKafka = ["Export to a real Kafka", "The commands for its topics, its client settings, and a compose file."],
         /// Opens the browser's print dialog.
-        Print = ["Print", "Picture, step and figures on one page."],
+        Print = ["Print", "Picture, step and metrics on one page."],
         /// Puts an `<iframe>` of this run on the clipboard.
         Embed = ["Copy the embed code", "An iframe for slides or a web page."],
         /// Puts a PNG of the open view on the clipboard.
@@ -28,7 +28,7 @@ partitura_format::table! {
         /// Downloads the open view as pixels.
         Png = ["Picture as PNG", ""],
         /// Plays the whole run again, and downloads its measures.
-        Metrics = ["Figures as CSV", "One line for each second of the run."],
+        Metrics = ["Metrics as CSV", "One line for each second of the run."],
         /// Plays the whole run again, and downloads its events.
         Trace = ["Trace as JSON Lines", "Every event of the run, with its cause."],
         /// Downloads the app as one HTML file.
