@@ -61,7 +61,7 @@ pub(super) fn view(
                     if !examination.is_over() {
                         <li>{ "The follow-up questions are being played." }</li>
                     } else if !follow_ups.iter().any(|one| is_failed(&one)) {
-                        <li>{ "The challenge has no further trouble that it fails in." }</li>
+                        <li>{ "The challenge has no further fault that it fails in." }</li>
                     }
                 </ul>
                 if !survived.is_empty() {

@@ -65,7 +65,7 @@ pub fn WatchedMetric() -> Html {
         _ => None,
     }
     .filter(|_| state.is_watched_from_path)
-    .unwrap_or_else(|| end.text("End the trouble"));
+    .unwrap_or_else(|| end.text("End the fault"));
     let metric = replay.report.as_ref().map(|report| {
         let (label, value) = flaw_metric(report, amount);
         html! {

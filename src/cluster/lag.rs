@@ -80,7 +80,7 @@ fn remedy(remedy: &PlayedRemedy, on_leave: &Callback<()>) -> Html {
         html! {
             <div class="cluster-steps">
                 { for remedy.runs.iter().map(run) }
-                <p>{ format!("Its price: {}", remedy.price) }</p>
+                <p>{ format!("Trade-off: {}", remedy.price) }</p>
                 if let Some(command) = command { <div class="cluster-step">{ code_block(command) }</div> }
             </div>
         }

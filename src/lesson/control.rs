@@ -156,7 +156,7 @@ pub fn live_text(playback: &Playback, on_intent: &Callback<Intent>) -> Option<Ht
 pub fn back_to_lesson_button(class: &'static str, on_intent: &Callback<Intent>) -> Html {
     let back = button(class, "back-to-story").screen_only();
     back.on(on_intent.reform(|_| Intent::BackToLesson))
-        .text("Back to the story")
+        .text("Back to the lesson")
 }
 
 /// On a phone, scrolls to the step's control if its end is below the text that is in view. Returns whether it has

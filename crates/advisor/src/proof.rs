@@ -174,7 +174,7 @@ impl Proof {
                 .iter()
                 .any(|partition| partition.isr.len() < partition.replicas.len())
             {
-                return Err("The replicas of a run did not catch up before its trouble.".to_owned());
+                return Err("The replicas of a run did not catch up before its fault.".to_owned());
             }
             let during_remedy = left[1].partitions.iter().zip(&right[1].partitions);
             let remedy_stops = during_remedy

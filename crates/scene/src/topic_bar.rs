@@ -79,13 +79,13 @@ impl TopicBar {
         Self { buttons, others }
     }
 
-    /// Summarises the topics without a button: `8 more topics, 2 in trouble`. `None` if there are none.
+    /// Summarises the topics without a button: `8 more topics, 2 with a problem`. `None` if there are none.
     pub fn summary(&self) -> Option<String> {
         let more = counted(self.others.len() as u64, "more topic");
         match self.others.iter().filter(|entry| entry.mark.is_some()).count() {
             _ if self.others.is_empty() => None,
             0 => Some(more),
-            affected => Some(format!("{more}, {affected} in trouble")),
+            affected => Some(format!("{more}, {affected} with a problem")),
         }
     }
 }
@@ -129,6 +129,6 @@ mod tests {
         let (fault, warning) = (Severity::Fault, Severity::Warning);
         let bar = bar(12, 7, &[(2, warning), (3, warning), (9, fault), (11, fault)]);
         assert_eq!(names(&bar), ["9", "11", "2", "7"]);
-        assert_eq!(bar.summary().unwrap(), "8 more topics, 1 in trouble");
+        assert_eq!(bar.summary().unwrap(), "8 more topics, 1 with a problem");
     }
 }

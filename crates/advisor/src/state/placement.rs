@@ -140,7 +140,7 @@ impl<'c> Placer<'c> {
             .max(1);
         self.replicas_left = self.replicas_left.saturating_sub(partitions * replication_factor);
         let placed = place(&mut self.random, partitions, replication_factor, &self.usable);
-        let placed = placed.expect("invariant copies-fit: there is a broker for each replica, and none is fenced");
+        let placed = placed.expect("invariant replicas-fit: there is a broker for each replica, and none is fenced");
         let is_down = |broker| self.brokers.is_down(broker);
         let partition = |(index, replicas)| {
             let partition = crate::cluster::Partition {

@@ -102,7 +102,7 @@ fn lag_and_load(report: &Report, advice: &[Advice]) -> Vec<String> {
         for remedy in &advice.remedies {
             lines.push(format!("### {}", remedy.title()));
             lines.extend(remedy.runs.iter().map(|run| run.text.clone()));
-            lines.push(format!("Its price: {}", remedy.price));
+            lines.push(format!("Trade-off: {}", remedy.price));
             let command = remedy.command.iter().filter(|_| remedy.best_effect() == Effect::Helps);
             lines.extend(command.map(|command| format!("```sh\n{command}\n```")));
             let best = remedy.runs.iter().min_by_key(|run| run.effect);

@@ -91,15 +91,15 @@ impl Examiner {
         let fault_scenario = challenge
             .fault_scenarios
             .get(run.fault_scenario)
-            .ok_or("the challenge has no such trouble")?;
+            .ok_or("the challenge has no such fault scenario")?;
         self.healthy.take_if(|healthy| healthy.world.setup().seed != run.seed);
         let healthy = self
             .healthy
             .get_or_insert_with(|| RunningTest::healthy(design, run.seed));
         let mut playing = healthy.clone();
         let arrivals = playing.play_fault_scenario(design, fault_scenario);
-        let arrivals =
-            arrivals.map_err(|problem| format!("the trouble {} cannot be played: {problem}", fault_scenario.id))?;
+        let arrivals = arrivals
+            .map_err(|problem| format!("the fault scenario {} cannot be played: {problem}", fault_scenario.id))?;
         let played = FinishedRun {
             design,
             healthy,

@@ -254,7 +254,7 @@ impl Symptoms {
         const MAX: usize = 4;
         let kinds = self.list.chunk_by(|a, b| (a.kind, a.severity) == (b.kind, b.severity));
         let sentences: Vec<String> = kinds.take(MAX).map(|alike| self.summed_up(&alike[0])).collect();
-        (!sentences.is_empty()).then(|| format!("Trouble: {}.", sentences.join(". ")))
+        (!sentences.is_empty()).then(|| format!("Problem: {}.", sentences.join(". ")))
     }
 }
 

@@ -168,5 +168,5 @@ fn symptoms_of_one_kind_are_summed_up() {
     let records: u64 = symptoms.iter().map(|symptom| symptom.size).sum();
     let sentence = format!("3 partitions fall behind: {records} records wait");
     assert_eq!(symptoms.summed_up(symptoms.worst().unwrap()), sentence);
-    assert_eq!(symptoms.description(), Some(format!("Trouble: {sentence}.")));
+    assert_eq!(symptoms.description(), Some(format!("Problem: {sentence}.")));
 }

@@ -189,7 +189,7 @@ impl StatusLine {
             .any(|symptom| is_worse(symptom) && !is_explained(symptom));
         (!has_worse && !playback.intended().has(explained)).then(|| Self {
             tone: HeadlineTone::Bad,
-            announcement: "Trouble: this design falls behind.".to_owned(),
+            announcement: "Problem: this design falls behind.".to_owned(),
             ..Self::plain(&bottleneck.headline(run))
         })
     }
@@ -213,7 +213,7 @@ impl StatusLine {
             },
             text: symptoms.summed_up(symptom),
             at_us: None,
-            announcement: [format!("Trouble: {}.", symptom.kind.label())]
+            announcement: [format!("Problem: {}.", symptom.kind.label())]
                 .into_iter()
                 .chain(news)
                 .collect(),

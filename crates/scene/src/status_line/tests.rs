@@ -39,7 +39,7 @@ fn a_new_leader_is_no_good_news_while_its_partition_stores_nothing() {
     assert_eq!(line.tone, HeadlineTone::Bad);
     assert!(line.text.ends_with(" records wait for broker 1"), "{line:?}");
     assert_eq!(line.beside.as_deref(), Some("Broker 2 now leads P1"));
-    assert_eq!(line.announcement, "Trouble: writes wait. Broker 2 now leads P1.");
+    assert_eq!(line.announcement, "Problem: writes wait. Broker 2 now leads P1.");
 }
 
 #[test]

@@ -56,7 +56,7 @@ config! {
         /// Whether the service registers its schema in a schema registry. Its records then have only the schema's id.
         #[setting(1820, schema.registry, Systems, Choice(&["off", "on"]))]
         pub has_registry: bool = false,
-        /// What the registry demands of a new schema. BACKWARD: it can read the old records. FORWARD: the old schema
+        /// What the registry requires of a new schema. BACKWARD: it can read the old records. FORWARD: the old schema
         /// can read its records. FULL: both.
         #[setting(1825, schema.compatibility.level, Systems, Choice(&["BACKWARD", "FORWARD", "FULL", "NONE"]))]
         pub compatibility: Compatibility = Compatibility::Backward,

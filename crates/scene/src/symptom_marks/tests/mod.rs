@@ -1,4 +1,4 @@
-//! Plays every kind of fault, and demands that no view looks healthy. Each view answers from what its scene draws.
+//! Plays every kind of fault, and checks that no view looks healthy. Each view answers from what its scene draws.
 
 mod intended;
 mod looks;
