@@ -167,7 +167,7 @@ fn to_json(size: &ClusterSize) -> Value {
         "brokers": size.brokers,
         "partitions": size.partitions,
         "consumers": size.consumers,
-        "brokers_set_by": size.brokers_reason(),
+        "brokers_set_by": size.brokers_set_by().map_or("copies", BrokerResource::name),
         "partitions_set_by": size.partitions_reason(),
         "brokers_for": Map::from_iter(BrokerResource::ALL.map(need)),
         "stored_bytes": size.load.stored,

@@ -45,7 +45,11 @@ impl Explorer {
 }
 
 fn partition_row(row: &ClientPartitionRow, is_open: bool) -> Html {
-    let class = if row.is_javas { "keys-placement" } else { "keys-placement other" };
+    let class = if row.is_javas {
+        "keys-placement"
+    } else {
+        "keys-placement other"
+    };
     html! {
         <details key={row.partition.clone()} {class} open={is_open}>
             <summary>

@@ -100,7 +100,7 @@ impl ClusterSize {
     }
 
     /// Returns the name of the factor that determines the number of brokers: a resource, or the replication factor.
-    pub fn brokers_reason(&self) -> &'static str {
+    fn brokers_reason(&self) -> &'static str {
         self.brokers_set_by().map_or("replication factor", BrokerResource::name)
     }
 
