@@ -20,7 +20,7 @@ const BILLING: [(&str, &str); 13] = [
     ("billing/output.topic", "invoices"),
     ("mail/group.topics", "invoices"),
 ];
-/// Its retry consumers are c2 and c3.
+/// The setting that gives `billing` retry topics. Their consumers are c2 and c3.
 const RETRIES: (&str, &str) = ("billing/failure.policy", "retry-topics");
 
 fn played(settings: &[(&str, &str)], actions: &[(u64, &str)]) -> World {

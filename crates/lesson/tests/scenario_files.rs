@@ -36,7 +36,7 @@ fn every_file_in_the_folder_is_built_in_and_keeps_its_promises() {
 /// A variant can be checked early. But its zeros are promises, such as "nothing is lost", and the page plays it to the end.
 #[test]
 fn a_zero_of_a_variant_holds_at_the_end_of_the_run() {
-    /// These zeros say "not yet", or "not now".
+    /// The metrics that describe one moment, so that a zero only says "not yet", or "not now".
     const OF_A_MOMENT: [&str; 4] = ["consumers", "unprocessed", "sqs_processed", "pulsar_processed"];
     let wrong = BUILT_IN.par_iter().flat_map_iter(|(id, _)| {
         let mut scenario = Scenario::built_in(id).unwrap();

@@ -43,7 +43,7 @@ pub struct Headline {
     pub tone: HeadlineTone,
     /// One short sentence without a full stop: `Broker 3 crashed`.
     pub text: String,
-    /// Of two events in the same microsecond, the higher rank is shown, and of equal ranks the last one.
+    /// The priority among events in the same microsecond. The highest rank is shown, and the last of equal ranks.
     rank: u8,
     /// The symptom by which a lesson can declare this event to be intended, if any.
     symptom: Option<IntendedSymptom>,

@@ -1,9 +1,12 @@
-//! Tests that no item is named with a word that the project has replaced with the field's term.
+//! Tests that no item is named with a word that the project has replaced with the field's term, and that no doc
+//! comment begins with a pronoun.
 
 use crate::source;
 
 /// Each retired word, with the term to use.
-const RETIRED: [(&str, &str); 7] = [
+const RETIRED: [(&str, &str); 9] = [
+    ("ailment", "problem"),
+    ("cure", "remedy"),
     ("doctor", "corrupt"),
     ("fate", "outcome"),
     ("habit", "quirk"),
@@ -64,6 +67,39 @@ fn no_name_has_a_retired_word() {
         for name in declared_names(&source.code()) {
             found.extend(replacement(name).map(|term| format!("{}: {name}, use {term}", source.path)));
         }
+    }
+    assert_eq!(found, Vec::<String>::new());
+}
+
+/// Returns the numbers of the lines where a doc comment begins with a pronoun. Rustdoc shows such a comment without the
+/// item above it, to which the pronoun refers.
+fn comments_without_subject(text: &str) -> Vec<usize> {
+    const PRONOUNS: [&str; 8] = ["It", "Its", "Of", "That", "Their", "These", "They", "Those"];
+    let mut found = Vec::new();
+    let mut is_in_comment = false;
+    for (number, line) in (1..).zip(text.lines()) {
+        let comment = line.trim_start().strip_prefix("///");
+        let first_word = comment.and_then(|comment| comment.trim_start().split([' ', ',', '.']).next());
+        if !is_in_comment && first_word.is_some_and(|word| PRONOUNS.contains(&word)) {
+            found.push(number);
+        }
+        is_in_comment = comment.is_some();
+    }
+    found
+}
+
+#[test]
+fn only_the_first_line_of_a_comment_needs_a_subject() {
+    let text = "/// The leader.\n/// It appends.\nleader: u8,\n/// That of the follower.\nepoch: u8,\n/// Items.";
+    assert_eq!(comments_without_subject(text), [4]);
+}
+
+#[test]
+fn no_doc_comment_begins_with_a_pronoun() {
+    let mut found = Vec::new();
+    for source in source::all().unwrap() {
+        let lines = comments_without_subject(&source.text);
+        found.extend(lines.into_iter().map(|line| format!("{}:{line}", source.path)));
     }
     assert_eq!(found, Vec::<String>::new());
 }

@@ -42,7 +42,7 @@ pub struct Question {
 /// The change that a what-if question simulates.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum WhatIf {
-    /// These brokers are killed together.
+    /// A failure in which the given brokers are killed together.
     Failure(Vec<NodeNumber>),
     /// All brokers restart, one after the other.
     Restart,

@@ -19,7 +19,7 @@ pub(crate) use with;
 
 /// To the topic `t`, in the bytes of the consumer protocol.
 pub(crate) const SUBSCRIPTION: &[u8] = b"\0\0\0\0\0\x01\0\x01t\xff\xff\xff\xff";
-/// Of its partition 0.
+/// A serialized consumer assignment with partition 0 of the topic `t`.
 pub(crate) const ASSIGNMENT: &[u8] = b"\0\0\0\0\0\x01\0\x01t\0\0\0\x01\0\0\0\0\xff\xff\xff\xff";
 
 /// What a client has learned from earlier responses.

@@ -46,7 +46,7 @@ pub(crate) enum ListOperator {
 pub(crate) enum ShellParseError {
     /// A quote, a here-document, a loop or a `\` continues on the next line.
     Incomplete,
-    /// These commands in a `$(…)` must run first, because parsing needs their output.
+    /// The commands in a `$(…)` must run first, because parsing needs their output.
     NeedsSubstitution(String),
     Invalid(&'static str),
 }

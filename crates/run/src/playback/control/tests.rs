@@ -282,7 +282,7 @@ mod sweep {
 
 /// Tries each control of these lessons. Fails if one changes nothing, or does not have exactly one outcome.
 fn assert_controls_work(lessons: impl Iterator<Item = &'static str>) {
-    /// Of a longer slider, the ends and the values between them at equal distances.
+    /// The maximum number of a slider's values that are tried: its ends, and evenly spaced values between them.
     const MAX_TRIED: usize = 5;
     let (mut wrong, mut tried) = (Vec::new(), 0);
     for id in lessons {
