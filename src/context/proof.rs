@@ -27,7 +27,8 @@ impl ProofState {
         restored
     }
 
-    /// Updates whether the proof is open, after the page has opened a URL.
+    /// After the page has opened a URL, updates whether it still shows the run that proves a practice question's
+    /// answer.
     pub(super) fn follow_address(&mut self) {
         self.is_open = self.is_unchanged();
         self.store();

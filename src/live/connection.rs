@@ -55,7 +55,7 @@ async fn follow(context: RunContext) {
     }
 }
 
-/// Follows one run of the server.
+/// Polls `partitura serve` for the journal of its run, and starts over when the server has begun another run.
 #[derive(Default)]
 struct JournalFollower {
     /// The id of the server's run. `None` before the first response.

@@ -7,9 +7,9 @@ use tiny_sort::stable::sort_by_key;
 /// A directed edge of the board, along which records flow from one part to another.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Connection {
-    /// The part that writes, or the topic that is read.
+    /// The start of the arrow on the design board: the component that writes, or the topic that is read.
     pub from: PartId,
-    /// The part that reads, or that is written.
+    /// The end of the arrow on the design board: the component that reads, or the topic or database that is written.
     pub to: PartId,
 }
 

@@ -5,7 +5,7 @@ use partitura_keys::{Field, Format, Import, Importer, Layout, SaltWhich, detect,
 use std::fmt::Write as _;
 
 const ROWS: u64 = 1_000_000;
-/// As the page pushes them.
+/// The bytes in one chunk of a file, as the page passes them to the importer.
 const CHUNK: usize = 64 << 10;
 
 fn main() {

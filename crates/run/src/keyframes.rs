@@ -30,7 +30,7 @@ pub(super) struct Keyframes {
     all: Vec<Keyframe>,
     /// The memory budget of all keyframes; 0 if none are kept.
     max_bytes: usize,
-    /// The virtual time up to which the memory budget must last.
+    /// The virtual time up to which keyframes are planned. They are spaced so that they fit in `max_bytes` until then.
     until_us: Micros,
     /// The event count at which the next keyframe is due.
     next: u64,
@@ -81,7 +81,7 @@ impl Keyframes {
         self.thin_out();
     }
 
-    /// Drops every other keyframe until they fit.
+    /// Drops every other keyframe until the rest fit in the memory budget.
     fn thin_out(&mut self) {
         while self.bytes() > self.max_bytes {
             let mut stays = true;

@@ -95,7 +95,7 @@ impl Outlook {
         self.found.as_ref()
     }
 
-    /// Plays on while `may_go_on` allows. Returns whether there is more to play.
+    /// Simulates the cloned run further, as long as `may_go_on` returns true. Returns whether it has more to simulate.
     pub fn play(&mut self, mut may_go_on: impl FnMut() -> bool) -> bool {
         /// Virtual time between two looks at new events.
         const SLICE_US: Micros = 50_000;

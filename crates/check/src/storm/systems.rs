@@ -10,7 +10,7 @@ use partitura_engine::setup::{Setting, Setup, parse_action};
 use partitura_engine::sim::Command;
 use partitura_engine::trace::ProcessFault;
 
-/// Percentage of storms with one of these external systems.
+/// The percentage of storms (random fault runs) that include a system around Kafka, such as a stream application.
 const PERCENT: u32 = 40;
 /// The topic of the external system. `GROUP` reads it.
 const TOPIC: &str = "bookings";

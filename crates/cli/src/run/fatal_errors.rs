@@ -13,7 +13,7 @@ pub(super) struct EndedProcess {
     /// The region of the process. `None` unless the run has two regions.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) region: Option<&'static str>,
-    /// The time of the first such error.
+    /// The time at which the fatal error first stopped the process.
     pub(super) at_us: Micros,
     pub(super) reason: String,
     pub(super) times: u64,

@@ -49,7 +49,7 @@ pub(crate) struct Args {
     /// Speak TLS with this certificate and its issuers, as PEM
     #[arg(long, value_name = "FILE", requires = "tls_key")]
     tls_cert: Option<PathBuf>,
-    /// The private key of that certificate, as PEM
+    /// The private key of the TLS certificate, as PEM
     #[arg(long, value_name = "FILE", requires = "tls_cert")]
     tls_key: Option<PathBuf>,
     /// The folder of a built page, in the place of the program's own

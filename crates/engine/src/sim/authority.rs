@@ -54,8 +54,8 @@ impl World {
         chosen.unwrap_or(&self.nodes.controllers[0].0)
     }
 
-    /// The metadata image of the authoritative controller, or the image of a later leader that has died or was paused.
-    /// The second case occurs when the only active controller is cut off, while another one was elected and died.
+    /// The newest metadata image that a controller has committed. It is usually the active controller's. If that one is
+    /// cut off, it can be the image of a controller that was elected later, and has since died or been paused.
     pub(crate) fn image(&self) -> &MetadataImage {
         self.latest().1
     }

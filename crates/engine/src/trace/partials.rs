@@ -34,7 +34,7 @@ pub(super) struct Partials {
 struct Sum {
     /// Keys of the subject that have a count.
     keys: Vec<KeyId>,
-    /// Number of counts that are not zero.
+    /// The number of partial counts that make up the sum. Partial counts of zero are left out.
     partials: u32,
     /// Records counted under the subject itself, before a rule spread it over several keys.
     before: u64,

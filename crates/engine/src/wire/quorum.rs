@@ -90,7 +90,7 @@ pub struct FetchMetadataResponse {
 #[derive(Debug, Clone)]
 #[allow(missing_docs)] // Plain data.
 pub struct MetadataEntry {
-    /// The epoch of the controller that wrote it.
+    /// The epoch of the controller that wrote the entry.
     pub epoch: QuorumEpoch,
     /// The event that led to the record.
     pub cause: EventId,

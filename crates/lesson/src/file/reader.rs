@@ -13,7 +13,7 @@ use toml::de::{DeTable, DeValue};
 /// Maximum size of a file, in bytes.
 pub(crate) const MAX_FILE_BYTES: usize = 4 << 20;
 
-/// A table of the file.
+/// A table of a TOML file, whose fields are read one by one.
 #[derive(Debug, Clone)]
 pub(crate) struct Table<'a> {
     source: &'a str,

@@ -90,7 +90,7 @@ pub struct Playback {
 pub struct Seek {
     /// The virtual time at which the seek began, for a progress bar.
     pub from: Micros,
-    /// The virtual time at which the seek ends. For a search, this is the limit.
+    /// The virtual time to which the playback jumps. When it looks for an event, the time at which it gives up.
     pub to: Micros,
     /// Whether the run is played afterwards.
     pub play: bool,

@@ -11,7 +11,7 @@ use partitura_run::real_client;
 /// The audit of real clients' records that `partitura serve` reports, at the time that the picture shows.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Verdict {
-    /// The sums over all topics.
+    /// The number of records with each outcome, such as lost or duplicated, summed over all topics.
     pub lines: Vec<VerdictLine>,
     /// The sums of each topic. Empty if there is only one.
     pub topics: Vec<ExternalTopicReport>,

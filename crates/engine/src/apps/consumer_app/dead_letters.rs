@@ -55,7 +55,8 @@ impl ConsumerApp {
         &self.state.letters.letters
     }
 
-    /// Adds the records of the last poll to the held dead letters. Pauses their partition if the limit is reached.
+    /// Keeps the polled records of the dead-letter topic in memory, until a user redrives them. Pauses their partition
+    /// once `DeadLetters::MAX` are kept.
     pub(super) fn take_dead_letters(&mut self, ctx: &mut AppCtx) {
         let letters = &mut self.state.letters.letters;
         letters.retain(|letter| self.consumer.slot(letter.partition).is_some());

@@ -94,7 +94,7 @@ config! {
         /// to the disk. A power cut loses what is younger.
         #[setting(396, vm.dirty_expire_centisecs, Cluster, number(0, 360_000))]
         pub dirty_expire_cs: u32 = 3_000,
-        /// How often Linux looks for such files, in hundredths of a second.
+        /// How often Linux looks for dirty files to write back, in hundredths of a second.
         #[setting(406, vm.dirty_writeback_centisecs, Cluster, number(1, 360_000))]
         pub dirty_writeback_cs: u32 = 500,
         /// The size of each broker's only disk; 0 for no limit. A broker whose disk is full ends at its next write.

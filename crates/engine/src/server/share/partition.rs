@@ -43,7 +43,7 @@ pub struct Transition {
     pub first: Offset,
     /// Number of records.
     pub records: u32,
-    /// The highest delivery count of these records.
+    /// The highest delivery count among the records whose state changes.
     pub delivery_count: u16,
     /// The member that held the records.
     pub member: ShareMember,

@@ -25,7 +25,7 @@ const WEST_EVENTS: usize = 4_096;
 #[derive(Debug, Clone)]
 struct Crossing {
     arrival_us: Micros,
-    /// The broker that sends or receives it.
+    /// The broker that sends or receives the message between the regions.
     broker: BrokerId,
     message: Message,
 }

@@ -211,7 +211,7 @@ impl Link {
 }
 
 impl LinkFaults {
-    /// Extra delay of a message because of these faults.
+    /// The extra delay that the link's faults add to a message, in microseconds.
     fn detour(&self, random: &mut Random) -> Micros {
         let mut detour = self.delay_us;
         if self.loss_permille > 0 {

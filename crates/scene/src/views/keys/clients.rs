@@ -17,7 +17,7 @@ pub struct ClientPartitionRow {
     pub clients: Vec<ClientRow>,
 }
 
-/// A client with one of its settings.
+/// A row in the table of client libraries: a library, and the setting that selects one of its partitioners.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ClientRow {
     /// The name of the library.
@@ -154,7 +154,7 @@ pub fn verdict(key: &[u8], partitions: u32) -> (bool, String) {
     (true, text)
 }
 
-/// The common name of these clients, or their names.
+/// Returns the common name of `clients` if they have one, or else lists their names.
 fn with(clients: &[Client]) -> String {
     if clients.len() > 1 && clients.iter().all(|client| client.library.has_librdkafka) {
         return "librdkafka’s default".to_owned();

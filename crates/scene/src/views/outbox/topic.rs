@@ -112,7 +112,8 @@ pub(super) fn draw_events(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     sheet.layer("events", shapes);
 }
 
-/// Adds the tiles of a request's effects in the group at `column`, and returns the shapes behind them.
+/// Adds a tile for each side effect that one request has had in the consumer group at `column`. Returns the shapes
+/// behind the tiles.
 fn effects(
     sheet: &mut Sheet,
     model: &Model,

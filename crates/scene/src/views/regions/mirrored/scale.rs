@@ -60,7 +60,7 @@ impl Scale {
         self.offsets.start + self.bar.0.ceil() as u64..self.offsets.end
     }
 
-    /// The part of a lane that has those offsets.
+    /// Returns the part of `lane` that shows `offsets`.
     pub(super) fn stretch(&self, lane: Rect, offsets: &Range<Offset>) -> Rect {
         let x = self.x(offsets.start);
         Rect::new(x, lane.y, (self.x(offsets.end) - x).max(0.0), lane.h)
