@@ -1,4 +1,4 @@
-//! Seeking in time, and the idle-time work that makes it fast.
+//! Seeking in time (time travel), and the idle-time work that makes it fast.
 //!
 //! A *scout* is a clone of the run that plays ahead in the background, and leaves keyframes. After a seek, another
 //! clone replays the earlier events, because a keyframe does not contain them.

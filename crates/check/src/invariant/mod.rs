@@ -1,4 +1,4 @@
-//! The invariants, one per file.
+//! The safety invariants, one per file. They are the test oracle of the storms.
 
 mod aborted_stays_unread;
 mod acknowledged_survive;

@@ -1,4 +1,7 @@
 //! Generates a random storm from its seed.
+//!
+//! Each storm uses only some features, and prefers one kind of fault (swarm testing). Rare paths are reached through
+//! random settings and faults: the engine has no hooks like FoundationDB's `BUGGIFY`.
 
 use super::applications::Applications;
 use super::groups::Groups;

@@ -1,4 +1,4 @@
-//! The faults of a storm.
+//! The faults of a storm, drawn at random. Jepsen calls this part the nemesis.
 
 use super::draw::{StormRng, Theme};
 use super::target::StormTarget;

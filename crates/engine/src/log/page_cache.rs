@@ -2,6 +2,8 @@
 //!
 //! An append writes to the page cache. The records reach the disk when Kafka flushes the log (fsync), or when the
 //! operating system writes them back. Kafka knows only of its own flushes.
+//!
+//! A power cut loses whole batches. Torn writes are not simulated.
 
 use super::Log;
 use crate::base::{Micros, Offset};

@@ -1,4 +1,5 @@
-//! The world: virtual time, the event queue, the network, and the loop that hands inputs to nodes.
+//! The world, a discrete-event simulation: virtual time, the event queue, the network, and the loop that hands inputs
+//! to nodes.
 //!
 //! **Invariant:** only `observe` depends on the world; a node sees only a [`Ctx`].
 

@@ -18,7 +18,7 @@ pub struct Reads {
     pub out_of_order: u64,
     /// Sum of the latencies of processed records, from `send()` to the end of processing.
     pub latency_sum_us: u64,
-    /// The distribution of the end-to-end latencies of the records that were read.
+    /// The distribution of the latencies of processed records, from `send()` to the end of processing.
     pub latency: LatencyHistogram,
     /// The sums of each partition, without the records of retry topics.
     pub partitions: Vec<PartitionReads>,

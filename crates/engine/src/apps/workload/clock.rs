@@ -1,4 +1,4 @@
-//! The timestamps that an application gives its records.
+//! The timestamps that an application gives its records, and the clock skew of a producer whose clock is wrong.
 
 use crate::base::{Micros, Random};
 use crate::log::{Timestamp, millis_since_1970, timestamp_from_millis};

@@ -1,4 +1,4 @@
-//! The workload: rates, bursts, key distributions, and records that a scenario lists.
+//! The workload generator: rates, bursts, key distributions, and records that a scenario lists.
 
 mod clock;
 mod key_rule;

@@ -1,5 +1,5 @@
 //! The transitions of a transactional id (`TransactionCoordinator`, `TransactionMetadata`). Each rule returns the next
-//! state, which counts only once it is committed in `__transaction_state`.
+//! state, which counts only once it is committed in `__transaction_state`. A new producer epoch fences zombies.
 
 use crate::base::{ErrorCode, Micros, ProducerEpoch, ProducerId};
 use crate::log::{TransactionMetadata, TransactionState};
