@@ -233,7 +233,8 @@ pub fn context_of(canvas: &HtmlCanvasElement) -> Option<CanvasRenderingContext2d
 /// Returns whether the size is new.
 pub fn clear(context: &CanvasRenderingContext2d, size: (f64, f64), zoom: f64) -> bool {
     let scale = window().device_pixel_ratio().clamp(1.0, 3.0) * zoom;
-    let (width, height) = ((size.0 * scale).ceil() as u32, (size.1 * scale).ceil() as u32);
+    let width = (size.0 * scale).ceil() as u32;
+    let height = (size.1 * scale).ceil() as u32;
     let canvas = context.canvas();
     let resized = canvas.filter(|canvas| (canvas.width(), canvas.height()) != (width, height));
     if let Some(canvas) = &resized {

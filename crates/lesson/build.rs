@@ -88,7 +88,8 @@ fn built_in(index: &DeValue) -> Outcome<String> {
 fn subjects(index: &DeValue) -> Outcome<String> {
     let mut code = "/// All subjects, the basics first.\npub static SUBJECTS: &[Subject] = &[".to_owned();
     for subject in list(index, "subject")? {
-        let (id, title) = (text(subject, "id")?, text(subject, "title")?);
+        let id = text(subject, "id")?;
+        let title = text(subject, "title")?;
         let files = texts(field(subject, "questions")?, "questions")?;
         write!(
             code,
@@ -104,7 +105,9 @@ fn subjects(index: &DeValue) -> Outcome<String> {
 }
 
 fn listed_lesson(id: &str, lesson: &DeValue) -> Outcome<String> {
-    let (question, term, words) = (question(lesson), text(lesson, "term")?, text(lesson, "words")?);
+    let question = question(lesson);
+    let term = text(lesson, "term")?;
+    let words = text(lesson, "words")?;
     let level = match text(lesson, "level")? {
         "junior" => "Level::Junior",
         "senior" => "Level::Senior",

@@ -34,7 +34,8 @@ pub(super) fn AddressBar() -> Html {
             timer.take();
             context.write_address();
         } else if timer.borrow().is_none() {
-            let (context, ended) = (context.clone(), timer.clone());
+            let context = context.clone();
+            let ended = timer.clone();
             let write = move || {
                 ended.take();
                 context.write_address();

@@ -217,7 +217,8 @@ fn publish_keyframes(playback: &Playback) {
 
 /// Writes a metric on the root element, for measurements. The frame time is in milliseconds.
 fn publish(name: &str, metric: impl Display) {
-    let (root, metric) = (gloo::utils::document_element(), metric.to_string());
+    let root = gloo::utils::document_element();
+    let metric = metric.to_string();
     if root.get_attribute(name).as_ref() != Some(&metric) {
         let _ = root.set_attribute(name, &metric);
     }

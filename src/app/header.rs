@@ -16,7 +16,8 @@ use yew::prelude::*;
 pub(super) fn Header() -> Html {
     let context = use_run(Pace::Controls);
     let page = context.read();
-    let (is_lab, scenario) = (page.layout.is_lab, page.playback.run().scenario());
+    let is_lab = page.layout.is_lab;
+    let scenario = page.playback.run().scenario();
     let name = scenario
         .question
         .as_ref()

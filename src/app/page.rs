@@ -28,7 +28,8 @@ use yew::prelude::*;
 #[partitura_component::component]
 pub(super) fn Page() -> Html {
     let context = use_run(Pace::Controls);
-    let (page, shown) = (context.read(), context.shown(Side::Left));
+    let page = context.read();
+    let shown = context.shown(Side::Left);
     let layout = &page.layout;
     let is_interview = page.is_interview();
     let has_panel = !is_interview && panel::is_needed(layout, &shown.pointed);
@@ -101,8 +102,10 @@ fn use_focus_in_view(view: ViewId) {
 #[partitura_component::component]
 fn Stage() -> Html {
     let context = use_run(Pace::Controls);
-    let (playback, on_intent) = (&context.read().playback, context.on_intent());
-    let (shown, has_picture) = (context.shown(Side::Left), !awaits_picture(&context.read()));
+    let playback = &context.read().playback;
+    let on_intent = context.on_intent();
+    let shown = context.shown(Side::Left);
+    let has_picture = !awaits_picture(&context.read());
     html! {
         <main class="stage-area" tabindex="-1">
             <Presets />
@@ -127,14 +130,16 @@ fn Seeking() -> Html {
     /// A seek over less virtual time than this takes only a few frames, and shows no progress bar.
     const SHORT_US: Micros = 500_000;
     let context = use_run(Pace::Progress);
-    let (playback, on_intent) = (&context.read().playback, context.on_intent());
+    let playback = &context.read().playback;
+    let on_intent = context.on_intent();
     let Some(seek) = playback
         .seek()
         .filter(|seek| seek.to.saturating_sub(seek.from) > SHORT_US)
     else {
         return Html::default();
     };
-    let (done, whole) = (playback.run().now().saturating_sub(seek.from), seek.to - seek.from);
+    let done = playback.run().now().saturating_sub(seek.from);
+    let whole = seek.to - seek.from;
     let stop = on_intent.reform(|_| Intent::StopSeeking);
     html! {
         <div class="seeking-anchor">

@@ -33,10 +33,12 @@ fn draw_now() {
 pub(super) fn Paper() -> Html {
     let is_printing = use_state_eq(|| false);
     let context = use_run(if *is_printing { Pace::Controls } else { Pace::Still });
-    let (theme, setter) = (use_dispatch::<Theme>(), is_printing.setter());
+    let theme = use_dispatch::<Theme>();
+    let setter = is_printing.setter();
     use_effect_with((), move |()| {
         let listeners = [("beforeprint", true), ("afterprint", false)].map(|(event, is_printing)| {
-            let (theme, setter) = (theme.clone(), setter.clone());
+            let theme = theme.clone();
+            let setter = setter.clone();
             EventListener::new(&gloo::utils::window(), event, move |_| {
                 // Paper is white, whatever the theme is.
                 if is_printing { Theme::Light } else { *theme.get() }.apply();
@@ -50,7 +52,8 @@ pub(super) fn Paper() -> Html {
     if !*is_printing || !page.layout.view.is_of_the_run() {
         return Html::default();
     }
-    let (run, scenario) = (page.playback.run(), page.playback.run().scenario());
+    let run = page.playback.run();
+    let scenario = page.playback.run().scenario();
     html! {
         <div class={if page.playback.is_comparing() { "paper" } else { "paper of-one" }}>
             <h1>

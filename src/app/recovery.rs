@@ -28,7 +28,8 @@ pub(super) fn use_recovery() {
 /// Returns the link to the start of the open step, or else to the start of the run with all of the user's changes.
 /// `None` if the current URL is enough: the editor saves its draft itself, and a live run is on its server.
 fn link(page: &PageState) -> Option<Link> {
-    let (playback, layout) = (&page.playback, &page.layout);
+    let playback = &page.playback;
+    let layout = &page.layout;
     if layout.is_at_start || layout.is_editing || playback.run().is_live() {
         return None;
     }

@@ -56,7 +56,8 @@ pub(super) fn listen(context: &RunContext) -> Keyboard {
     let origin = Rc::new(FocusOrigin::default());
     let window = gloo::utils::window();
     let on_key = |phase: EventListenerPhase| {
-        let (context, origin) = (context.clone(), origin.clone());
+        let context = context.clone();
+        let origin = origin.clone();
         let options = EventListenerOptions { phase, passive: false };
         EventListener::new_with_options(&window, "keydown", options, move |event: &Event| {
             if let Some(event) = event.dyn_ref::<KeyboardEvent>() {
@@ -64,7 +65,8 @@ pub(super) fn listen(context: &RunContext) -> Keyboard {
             }
         })
     };
-    let (first, last) = (on_key(EventListenerPhase::Capture), on_key(EventListenerPhase::Bubble));
+    let first = on_key(EventListenerPhase::Capture);
+    let last = on_key(EventListenerPhase::Bubble);
     let pointer = EventListener::new(&window, "pointerdown", move |event| {
         origin.is_clicked.set(true);
         origin
@@ -120,10 +122,8 @@ fn is_within(event: &Event, selector: &str) -> bool {
 
 fn press(context: &RunContext, key: Key) {
     let page = context.read();
-    let (speed, has_slide) = (
-        page.playback.speed(),
-        page.layout.is_presenting && !page.layout.is_at_start,
-    );
+    let speed = page.playback.speed();
+    let has_slide = page.layout.is_presenting && !page.layout.is_at_start;
     let is_choice = matches!(key, Key::Choice(number) if number <= choices(&page));
     let view = page.layout.view;
     drop(page);

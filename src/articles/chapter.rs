@@ -16,10 +16,8 @@ const DESCRIPTION: usize = 160;
 
 /// Renders the handbook chapter `id` as an article. An empty id gives the table of contents.
 pub(super) fn article(id: &str) -> Result<Article, String> {
-    let (files, address) = (
-        Rc::new(block_on(files::load(id.to_owned()))?),
-        HandbookAddress::new(id, ""),
-    );
+    let files = Rc::new(block_on(files::load(id.to_owned()))?);
+    let address = HandbookAddress::new(id, "");
     let first_paragraph = files
         .chapter
         .sections

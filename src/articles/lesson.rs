@@ -14,7 +14,8 @@ use yew::html;
 pub(super) fn article(id: &str) -> Result<(Article, StaticPicture), String> {
     let lesson = Scenario::built_in(id).ok_or("its file has a mistake.")?;
     let mut pictures = StepPictures::new(lesson.clone())?;
-    let (mut sections, mut previews) = (Vec::new(), Vec::new());
+    let mut sections = Vec::new();
+    let mut previews = Vec::new();
     for (number, step) in lesson.steps.iter().enumerate() {
         pictures.execute(Intent::GoToStep(number));
         sections.push(step::played(step, &mut pictures)?);

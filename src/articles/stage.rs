@@ -25,7 +25,8 @@ const METRIC_HEIGHT: f64 = 23.0;
 /// Renders the lesson's picture at its current moment. `Err` if an article cannot show its view.
 pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
     let playback = pictures.playback();
-    let (run, view) = (playback.run(), playback.step_view());
+    let run = playback.run();
+    let view = playback.step_view();
     let shown = ShownRun::from_playback(playback, Side::Left, true, &ShownRun::default());
     let has_panel = panel::is_needed(&PageLayout::default(), &shown.pointed);
     let has_topics = run.world().setup().topics.len() > 1 && PageState::view_has_topic_bar(view, playback);

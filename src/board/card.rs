@@ -24,11 +24,13 @@ pub(super) struct PartCardProps {
 
 #[partitura_component::component]
 pub(super) fn PartCard(PartCardProps { card }: &PartCardProps) -> Html {
-    let (context, node) = (use_run(Pace::Still), use_node_ref());
+    let context = use_run(Pace::Still);
+    let node = use_node_ref();
     use_focus(&node, card);
     use_dismissal(&context);
     let page = context.read();
-    let (run, board) = (page.playback.run(), Board::from_run(page.playback.run()));
+    let run = page.playback.run();
+    let board = Board::from_run(page.playback.run());
     let onkeydown = context.callback(|context, event: KeyboardEvent| {
         // Undo still works. The other shortcuts of the page would take the keys of the fields.
         if !event.ctrl_key() && !event.meta_key() {
@@ -128,7 +130,8 @@ pub(super) fn selection_of(part: Option<&PartId>, run: &Run, board: &Board) -> O
     let Some(id) = part else {
         return Some(run.selection().clone());
     };
-    let (setup, home) = (run.setup(), board.part(id)?.home?);
+    let setup = run.setup();
+    let home = board.part(id)?.home?;
     let group = (id.is_group() || id.kind == PartKind::Database).then_some(home);
     let topic = group.map_or(home, |group| setup.topics_of(group)[0]);
     Some(Selection {
@@ -152,7 +155,8 @@ fn use_focus(node: &NodeRef, card: &OpenCard) {
             }
         }
     });
-    let (node, is_new) = (node.clone(), use_mut_ref(|| card.is_new));
+    let node = node.clone();
+    let is_new = use_mut_ref(|| card.is_new);
     use_effect_with(card.offers.is_some(), move |_| {
         // The click that opened the card moves the focus, so wait until it has done so.
         let timer = Timeout::new(0, move || {

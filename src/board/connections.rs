@@ -25,7 +25,8 @@ pub(super) fn list(context: &RunContext, board: &Board, id: &PartId) -> Html {
             });
             html! { <span class="board-chip">{ &other.name }{ cut }</span> }
         };
-        let (own, is_needed) = (id.clone(), others.is_empty());
+        let own = id.clone();
+        let is_needed = others.is_empty();
         let connect = button(if is_needed { "quiet is-needed" } else { "ghost" }, test_id)
             .label(format!("Connect: {verb}"))
             .on(context.callback(move |context, _| begin(context, &own, direction, is_needed)));

@@ -16,7 +16,8 @@ pub struct BoardMarksProps {
 
 #[partitura_component::component]
 pub fn BoardMarks(BoardMarksProps { part_bounds }: &BoardMarksProps) -> Html {
-    let (context, state) = (use_run(Pace::Still), use_store_value::<BoardState>());
+    let context = use_run(Pace::Still);
+    let state = use_store_value::<BoardState>();
     // A card belongs to its board, and to the run that it was opened in.
     let scenario = context.read().playback.run().scenario().id.clone();
     use_effect_with(scenario, {

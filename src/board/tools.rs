@@ -20,7 +20,8 @@ const KINDS: [(PartKind, &str); 5] = [
 pub fn BoardTools() -> Html {
     let context = use_run(Pace::Still);
     let page = context.read();
-    let (run, board) = (page.playback.run(), Board::from_run(page.playback.run()));
+    let run = page.playback.run();
+    let board = Board::from_run(page.playback.run());
     let add = |(kind, name): (PartKind, &str)| {
         button("ghost", format!("add-{}", kind.name()))
             .label(format!("Add: {name}"))

@@ -37,12 +37,14 @@ pub struct ChallengePanelProps {
 
 #[partitura_component::component]
 pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
-    let (context, state) = (use_run(Pace::Still), use_store_value::<TestState>());
+    let context = use_run(Pace::Still);
+    let state = use_store_value::<TestState>();
     let (on_test, is_testing) = test::use_test(&context);
     let body = use_node_ref();
     let clarifications = use_clarifications(&context);
     let page = context.read();
-    let (plan, scenario) = (page.playback.run().plan(), page.playback.run().scenario());
+    let plan = page.playback.run().plan();
+    let scenario = page.playback.run().scenario();
     // A test from before the interview would reveal the requirements.
     let tested = state.of(plan).filter(|_| clarifications.is_none());
     let is_current = tested.is_some_and(|test| test.plan == plan.only_settings());
@@ -109,7 +111,8 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
         let verdict = verdicts.as_ref().map(|verdicts| verdicts[index].clone());
         html! { <requirement::RequirementRow key={index} {index} requirement={own.clone()} {verdict} is_stale={!is_current} /> }
     });
-    let (cost, is_busy) = (design.cost(), is_testing && is_current && !has_passed);
+    let cost = design.cost();
+    let is_busy = is_testing && is_current && !has_passed;
     let budget = known().find_map(|(_, requirement)| match requirement.test {
         RequirementTest::Cost(max_cost) => Some(format!(" of {}", dollars(max_cost))),
         RequirementTest::Played { .. } => None,

@@ -49,7 +49,9 @@ pub fn use_design_on(path: PathId, keep: fn(&RunContext, &str, String)) {
     let context = use_run(Pace::Still);
     let page = context.read();
     let is_on_path = page.layout.path == Some(path) && page.is_challenge();
-    let (context, is_file, opened) = (context.clone(), page.origin.is_some(), use_mut_ref(|| None));
+    let context = context.clone();
+    let is_file = page.origin.is_some();
+    let opened = use_mut_ref(|| None);
     let plan = page.playback.run().plan();
     // Each opened link has its own scenario instance. The browser's Back button must not restore an older design.
     let is_edit = opened

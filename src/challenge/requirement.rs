@@ -24,8 +24,10 @@ pub(super) struct RequirementRowProps {
 
 #[partitura_component::component]
 pub(super) fn RequirementRow(props: &RequirementRowProps) -> Html {
-    let (context, has_hint) = (use_run(Pace::Still), use_state_eq(|| false));
-    let (page, requirement) = (context.read(), &props.requirement);
+    let context = use_run(Pace::Still);
+    let has_hint = use_state_eq(|| false);
+    let page = context.read();
+    let requirement = &props.requirement;
     let scenario = page.playback.run().scenario();
     let Some(challenge) = &scenario.challenge else {
         return Html::default();
@@ -40,7 +42,8 @@ pub(super) fn RequirementRow(props: &RequirementRowProps) -> Html {
         Some(RequirementState::Open) | None => ("open", None, ""),
     };
     let toggle = {
-        let (has_hint, index) = (has_hint.clone(), props.index);
+        let has_hint = has_hint.clone();
+        let index = props.index;
         button("link", "hint")
             .pressed(*has_hint)
             .on(context.callback(move |context, _| {

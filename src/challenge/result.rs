@@ -19,8 +19,10 @@ pub(super) fn view(
     number: Option<usize>,
     on_more: &Callback<MoreEntry>,
 ) -> Html {
-    let (design, follow_ups) = (&examination.design, examination.follow_ups());
-    let (cost, best) = (design.cost(), design.challenge.best_cost);
+    let design = &examination.design;
+    let follow_ups = examination.follow_ups();
+    let cost = design.cost();
+    let best = design.challenge.best_cost;
     let beside = match cost.total.cmp(&best) {
         _ if !examination.is_good() => String::new(),
         Ordering::Less => format!(", {} less than the best known design", dollars(best - cost.total)),

@@ -40,10 +40,12 @@ impl TestState {
 /// Returns the callback that starts a test, and whether one runs. A new test ends the one before.
 #[hook]
 pub(super) fn use_test(context: &RunContext) -> (Callback<MouseEvent>, bool) {
-    let (task, is_testing) = (use_mut_ref(|| None::<AbortOnDrop>), use_state_eq(|| false));
+    let task = use_mut_ref(|| None::<AbortOnDrop>);
+    let is_testing = use_state_eq(|| false);
     let testing = is_testing.setter();
     let start = context.callback(move |context, _| {
-        let (page, store) = (context.read(), context.dispatch::<TestState>());
+        let page = context.read();
+        let store = context.dispatch::<TestState>();
         let plan = page.playback.run().plan().only_settings();
         let Ok(design) = Design::new(&plan) else { return };
         let sent = SentDesign::new(&plan, page.origin.as_deref());

@@ -36,7 +36,8 @@ pub(super) fn watch_button(context: &RunContext, replay: &Replay) -> Html {
 /// violation. Also makes the playback skip the spans in which the run only waits.
 #[partitura_component::component]
 pub fn WatchedMetric() -> Html {
-    let (context, state) = (use_run(Pace::Picture(Side::Left)), use_store_value::<TestState>());
+    let context = use_run(Pace::Picture(Side::Left));
+    let state = use_store_value::<TestState>();
     let page = context.read();
     let run = page.playback.run();
     let is_shown = |(plan, _): &&(Plan, Replay)| plan.seed == run.plan().seed && plan.actions == run.plan().actions;

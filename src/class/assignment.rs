@@ -23,7 +23,8 @@ pub(super) struct AssignmentPageProps {
 
 #[partitura_component::component]
 pub(super) fn AssignmentPage(AssignmentPageProps { named }: &AssignmentPageProps) -> Html {
-    let (context, kept) = (use_run(Pace::Still), use_store_value::<Kept<Homework>>());
+    let context = use_run(Pace::Still);
+    let kept = use_store_value::<Kept<Homework>>();
     let work = kept.0.on(&named.to_string());
     let begin_again = context.callback(|context, _| {
         if gloo::dialogs::confirm("Forget the guesses and the designs of this assignment?") {
@@ -38,7 +39,8 @@ pub(super) fn AssignmentPage(AssignmentPageProps { named }: &AssignmentPageProps
             false => context.keep(|kept: &mut Homework| kept.open(parts)),
         },
     );
-    let (ids, name) = (named.lessons(), use_state(String::new));
+    let ids = named.lessons();
+    let name = use_state(String::new);
     let lessons = match use_loaded(!named.0.is_empty(), move || library::lessons(ids.clone())) {
         _ if work.assignment.is_empty() => {
             return html! { <main>{ problem("This browser has no assignment. Open the link of your teacher.") }</main> };
@@ -53,7 +55,8 @@ pub(super) fn AssignmentPage(AssignmentPageProps { named }: &AssignmentPageProps
         .map(|id| part(id, lessons.iter().find(|one| one.id == *id), &work))
         .collect();
     let open = parts.iter().filter(|(is_done, _)| !is_done).count();
-    let (value, hand_in) = ((*name).clone(), StudentSubmission::new(&name, work));
+    let value = (*name).clone();
+    let hand_in = StudentSubmission::new(&name, work);
     html! {
         <main class="path">
             { heading("Your assignment") }
@@ -82,10 +85,8 @@ pub(super) fn AssignmentPage(AssignmentPageProps { named }: &AssignmentPageProps
 fn part(id: &str, lesson: Option<&Scenario>, work: &AssignmentWork) -> (bool, Html) {
     let (href, kind, state, is_done) = if let Some(lesson) = lesson {
         let asking = (0..lesson.steps.len()).filter(|step| lesson.steps[*step].ask.is_some());
-        let (all, answered) = (
-            asking.clone().count(),
-            asking.filter_map(|step| work.guess(id, step)).count(),
-        );
+        let all = asking.clone().count();
+        let answered = asking.filter_map(|step| work.guess(id, step)).count();
         let kind = format!("Lesson, {} min", lesson.minutes());
         (
             PathId::Assignment.address_of(id, None),

@@ -45,13 +45,16 @@ fn play(store: Dispatch<Class>) {
 /// Runs all unsolved lessons and unmarked designs on workers, including those that are added meanwhile.
 async fn play_all(store: &Dispatch<Class>) -> Result<(), String> {
     loop {
-        let (lessons, designs) = (store.get().marking.unsolved(), store.get().marking.unplayed());
+        let lessons = store.get().marking.unsolved();
+        let designs = store.get().marking.unplayed();
         let count = worker_count().min(lessons.len() + designs.len());
         if count == 0 {
             return Ok(());
         }
-        let (lessons, designs) = (RefCell::new(lessons.into_iter()), RefCell::new(designs.into_iter()));
-        let (next_lesson, next_design) = (|| lessons.borrow_mut().next(), || designs.borrow_mut().next());
+        let lessons = RefCell::new(lessons.into_iter());
+        let designs = RefCell::new(designs.into_iter());
+        let next_lesson = || lessons.borrow_mut().next();
+        let next_design = || designs.borrow_mut().next();
         let work = async |_| {
             let mut worker = JobWorker::start().await?;
             while let Some(id) = next_lesson() {
@@ -94,7 +97,8 @@ pub(super) struct MarkingPageProps {
 
 #[partitura_component::component]
 pub(super) fn MarkingPage(props: &MarkingPageProps) -> Html {
-    let (context, (class, store)) = (use_run(Pace::Still), use_store::<Class>());
+    let context = use_run(Pace::Still);
+    let (class, store) = use_store::<Class>();
     use_effect_with((props.link.clone(), store.clone()), |(link, store)| {
         if let Some(link) = link {
             add(store, "The link", link);
@@ -112,10 +116,8 @@ pub(super) fn MarkingPage(props: &MarkingPageProps) -> Html {
         event.prevent_default();
         listed(files::dropped(&event))
     });
-    let (marking, hide) = (
-        &class.marking,
-        store.reduce_mut_callback_with(|class, hides| class.hides_names = hides),
-    );
+    let marking = &class.marking;
+    let hide = store.reduce_mut_callback_with(|class, hides| class.hides_names = hides);
     let csv = context.callback(|context, _| {
         save(
             "marks.csv",

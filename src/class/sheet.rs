@@ -12,15 +12,14 @@ pub(super) fn view(context: &RunContext, marking: &Marking, hides_names: bool) -
     let sheet = MarkSheet::new(marking);
     let begins_part = |index: usize| index == 0 || sheet.columns[index - 1].part != sheet.columns[index].part;
     let cell = |row: usize, (index, column): (usize, &MarkColumn)| {
-        let (mark, description) = (&column.marks[row], column.cell_text(row));
+        let mark = &column.marks[row];
+        let description = column.cell_text(row);
         let content = match mark {
             Mark::Failed(marks) if marks.verdicts[column.index].replay.is_some() => {
-                let (marks, hand_in, id, requirement) = (
-                    marks.clone(),
-                    marking.submissions[row].clone(),
-                    column.part,
-                    column.index,
-                );
+                let marks = marks.clone();
+                let hand_in = marking.submissions[row].clone();
+                let id = column.part;
+                let requirement = column.index;
                 let watch = context.callback(move |context, _| {
                     if let Some((file, replay)) =
                         hand_in.work.design(id).zip(marks.verdicts[requirement].replay.as_ref())

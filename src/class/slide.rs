@@ -26,7 +26,8 @@ pub(super) fn ClassSlide(&ClassSlideProps { index }: &ClassSlideProps) -> Html {
         });
         move || drop(listener)
     });
-    let (part, link) = (&PARTS[index], article::address_of(ClassPage::STUDENT));
+    let part = &PARTS[index];
+    let link = article::address_of(ClassPage::STUDENT);
     html! {
         <main class="slide class-slide" data-testid="class-slide">
             <div>

@@ -23,7 +23,8 @@ async fn lessons(ids: Vec<&'static str>, has_answers: bool) -> Result<Vec<(Scena
             .map(|lesson| (lesson, Vec::new()))
             .collect());
     }
-    let (mut worker, mut solved) = (JobWorker::start().await?, Vec::new());
+    let mut worker = JobWorker::start().await?;
+    let mut solved = Vec::new();
     for id in ids {
         solved.push(worker.solve(id).await?);
     }
@@ -32,7 +33,8 @@ async fn lessons(ids: Vec<&'static str>, has_answers: bool) -> Result<Vec<(Scena
 
 #[partitura_component::component]
 pub(super) fn Worksheet(props: &WorksheetProps) -> Html {
-    let (ids, has_answers) = (props.assignment.lessons(), props.has_answers);
+    let ids = props.assignment.lessons();
+    let has_answers = props.has_answers;
     let lessons = match use_loaded(true, move || lessons(ids.clone(), has_answers)) {
         Loaded::Waiting => return waiting("Loading the lessons …"),
         Loaded::Failed(problem, retry) => return html! { <FilesMissing what="The lessons" {problem} {retry} /> },

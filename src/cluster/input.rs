@@ -29,7 +29,9 @@ pub struct PasteBoxProps {
 
 #[partitura_component::component]
 pub fn PasteBox(PasteBoxProps { report, children }: &PasteBoxProps) -> Html {
-    let (dispatch, chooser, area) = (use_dispatch::<ClusterStore>(), use_node_ref(), use_node_ref());
+    let dispatch = use_dispatch::<ClusterStore>();
+    let chooser = use_node_ref();
+    let area = use_node_ref();
     use_effect_with(area.clone(), |area| {
         // Deferred until the dialog has opened, because opening moves the focus.
         let area = area.clone();

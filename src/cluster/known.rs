@@ -13,7 +13,8 @@ const MAX_TOPICS: usize = 8;
 
 #[partitura_component::component]
 pub fn Known(SectionProps { report, .. }: &SectionProps) -> Html {
-    let (clients, topics) = (&report.cluster.clients, report.state.topics.len());
+    let clients = &report.cluster.clients;
+    let topics = report.state.topics.len();
     let on_profile = use_dispatch::<ClusterStore>().reduce_mut_callback_with(|store, profile: String| {
         // The field offers only profiles that exist.
         store.change(|session| _ = session.choose_profile(&profile));

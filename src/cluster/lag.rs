@@ -22,7 +22,9 @@ pub struct LagProps {
 
 #[partitura_component::component]
 pub fn Lag(props: &LagProps) -> Html {
-    let (dispatch, report, on_leave) = (use_dispatch::<ClusterStore>(), &props.report, &props.on_leave);
+    let dispatch = use_dispatch::<ClusterStore>();
+    let report = &props.report;
+    let on_leave = &props.on_leave;
     if report.problems().next().is_none() {
         return Html::default();
     }
@@ -68,7 +70,8 @@ fn remedies(advice: &Advice, on_leave: &Callback<()>) -> Html {
 
 fn remedy(remedy: &PlayedRemedy, on_leave: &Callback<()>) -> Html {
     let summary = format!("{}: {}", remedy.title(), remedy.in_short());
-    let (remedy, on_leave) = (remedy.clone(), on_leave.clone());
+    let remedy = remedy.clone();
+    let on_leave = on_leave.clone();
     let inside = move |()| {
         let run = |run: &RemedyRun| {
             html! { <p>{ &run.text }{ " " }{ run_link("Watch both runs", &run.link, &on_leave) }</p> }

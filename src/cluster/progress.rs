@@ -22,12 +22,11 @@ pub struct Progress {
 
 #[hook]
 pub fn use_progress(report: &SharedReport) -> Progress {
-    let (dispatch, progress) = (
-        use_dispatch::<ClusterStore>(),
-        use_state(|| None::<(SharedReport, Progress)>),
-    );
+    let dispatch = use_dispatch::<ClusterStore>();
+    let progress = use_state(|| None::<(SharedReport, Progress)>);
     use_effect_with(report.clone(), {
-        let (store, progress) = (dispatch.get(), progress.setter());
+        let store = dispatch.get();
+        let progress = progress.setter();
         move |report| {
             let shown = report.clone();
             let show = move |now| progress.set(Some((shown.clone(), now)));
@@ -40,7 +39,8 @@ pub fn use_progress(report: &SharedReport) -> Progress {
 }
 
 async fn play_all(report: SharedReport, store: Rc<ClusterStore>, show: impl Fn(Progress)) {
-    let (mut progress, mut player) = (Progress::default(), TrialRunner { store, worker: None });
+    let mut progress = Progress::default();
+    let mut player = TrialRunner { store, worker: None };
     for diagnosis in report.simulated_problems() {
         let advice = async {
             let remedies = Remedies::new(&report, diagnosis)?;

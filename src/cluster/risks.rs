@@ -20,10 +20,13 @@ pub struct RisksProps {
 
 #[partitura_component::component]
 pub fn Risks(props: &RisksProps) -> Html {
-    let (dispatch, report, on_leave) = (use_dispatch::<ClusterStore>(), &props.report, &props.on_leave);
+    let dispatch = use_dispatch::<ClusterStore>();
+    let report = &props.report;
+    let on_leave = &props.on_leave;
     let Progress { advice, verdicts, runs } = props.progress.clone();
     let waits_for_remedies = advice.len() < report.simulated_problems().len();
-    let (all, done) = (report.risks.len(), verdicts.len());
+    let all = report.risks.len();
+    let done = verdicts.len();
     let card = |index: usize| {
         let key = report.risks[index].rule.title;
         html! { <RiskCard {key} {report} index={index} verdict={verdicts.get(index).cloned()} {on_leave} /> }
@@ -32,7 +35,8 @@ pub fn Risks(props: &RisksProps) -> Html {
         store.change(|session| session.choices.has_two_hashes = is_on);
     });
     let download = {
-        let (report, verdicts) = (report.clone(), verdicts.clone());
+        let report = report.clone();
+        let verdicts = verdicts.clone();
         Callback::from(move |_| {
             let json = report.to_json(&verdicts, &advice);
             save("cluster.json", "application/json", json.as_str());
@@ -45,7 +49,8 @@ pub fn Risks(props: &RisksProps) -> Html {
     } else {
         report.about_verdicts(&verdicts)
     };
-    let (all_runs, played_runs) = (2 * RUNS * all, 2 * RUNS * done + runs);
+    let all_runs = 2 * RUNS * all;
+    let played_runs = 2 * RUNS * done + runs;
     let is_playing = waits_for_remedies || done < all;
     let two_hashes = "Both Java and librdkafka (Python, Go, .NET, kcat) write one topic";
     let inside = html! {
@@ -98,7 +103,9 @@ fn RiskCard(
         Some(ProofOutcome::NotPlayed) => ("open", "Not played"),
     };
     let remedy = {
-        let (report, index, verdict) = (report.clone(), *index, verdict.clone());
+        let report = report.clone();
+        let index = *index;
+        let verdict = verdict.clone();
         move |()| steps(&report.risks[index].instructions(&report, verdict.as_ref()))
     };
     html! {

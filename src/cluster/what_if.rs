@@ -14,7 +14,8 @@ use yewdux::use_dispatch;
 
 #[partitura_component::component]
 pub fn WhatIf(SectionProps { report, on_leave }: &SectionProps) -> Html {
-    let (dispatch, (asked, ask)) = (use_dispatch::<ClusterStore>(), use_question(report));
+    let dispatch = use_dispatch::<ClusterStore>();
+    let (asked, ask) = use_question(report);
     let problem = use_state(|| None::<(SharedReport, String)>);
     let has_all_topics = use_all_topics(report);
     let Some(topic) = report.topic() else {
@@ -38,15 +39,18 @@ pub fn WhatIf(SectionProps { report, on_leave }: &SectionProps) -> Html {
         }
     });
     let question = |question: Question| {
-        let (label, is_asked) = (question.label.clone(), asked.as_ref() == Some(&question));
+        let label = question.label.clone();
+        let is_asked = asked.as_ref() == Some(&question);
         button("quiet", "")
             .pressed(is_asked)
             .on(ask.reform(move |_| question.clone()))
             .text(label)
     };
     let open = {
-        let (report, name, on_leave, problem) =
-            (report.clone(), topic.name.clone(), on_leave.clone(), problem.setter());
+        let report = report.clone();
+        let name = topic.name.clone();
+        let on_leave = on_leave.clone();
+        let problem = problem.setter();
         Callback::from(move |_| match topic_link(&report, &name) {
             Ok(fragment) => {
                 on_leave.emit(());
@@ -101,7 +105,8 @@ pub fn WhatIf(SectionProps { report, on_leave }: &SectionProps) -> Html {
 fn use_all_topics(report: &SharedReport) -> bool {
     const MAX_AT_ONCE: usize = 200;
     const LATER_MS: u32 = 200;
-    let (is_long, has_waited) = (report.state.topics.len() > MAX_AT_ONCE, use_state_eq(|| false));
+    let is_long = report.state.topics.len() > MAX_AT_ONCE;
+    let has_waited = use_state_eq(|| false);
     let setter = has_waited.setter();
     use_effect_with(is_long, move |is_long| {
         let timer = is_long.then(|| Timeout::new(LATER_MS, move || setter.set(true)));
@@ -141,12 +146,14 @@ pub fn Played(
         on_leave,
     }: &PlayedProps,
 ) -> Html {
-    let (answer, container) = (use_state_eq(|| None::<Result<Answer, String>>), use_node_ref());
+    let answer = use_state_eq(|| None::<Result<Answer, String>>);
+    let container = use_node_ref();
     use_effect_with((report.clone(), question.clone()), {
         let answer = answer.setter();
         move |(report, question)| {
             answer.set(None);
-            let (report, question) = (report.clone(), question.clone());
+            let report = report.clone();
+            let question = question.clone();
             let task = question
                 .map(|question| spawn_until_dropped(async move { answer.set(Some(play(&report, &question).await)) }));
             move || drop(task)
@@ -185,7 +192,8 @@ pub fn Played(
 }
 
 async fn play(report: &Report, question: &Question) -> Result<Answer, String> {
-    let (experiment, mut outcomes) = (Experiment::new(report, question)?, Vec::new());
+    let experiment = Experiment::new(report, question)?;
+    let mut outcomes = Vec::new();
     if !experiment.trials.is_empty() {
         let mut worker = JobWorker::start().await?;
         for trial in &experiment.trials {

@@ -68,7 +68,8 @@ fn OneSide(&ViewProps { side }: &ViewProps) -> Html {
 #[partitura_component::component]
 pub fn SideStatus(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Picture(side));
-    let (own, other) = (context.shown(side), context.shown(side.other()));
+    let own = context.shown(side);
+    let other = context.shown(side.other());
     let line = StatusLine::from_playback(&context.read().playback, side, &own.symptoms)
         .map(|line| line.beside_other_run(&own.symptoms, &other.symptoms));
     html! { <div class="side-status">{ line.map(|line| status_line(&line, false)) }</div> }

@@ -18,11 +18,16 @@ struct CopiedCodeProps {
 
 #[partitura_component::component]
 fn CopiedCode(CopiedCodeProps { text }: &CopiedCodeProps) -> Html {
-    let (is_copied, block) = (use_state(|| false), use_node_ref());
+    let is_copied = use_state(|| false);
+    let block = use_node_ref();
     let copy = {
-        let (text, is_copied, block) = (text.clone(), is_copied.setter(), block.clone());
+        let text = text.clone();
+        let is_copied = is_copied.setter();
+        let block = block.clone();
         Callback::from(move |_| {
-            let (text, is_copied, block) = (text.clone(), is_copied.clone(), block.cast::<Element>());
+            let text = text.clone();
+            let is_copied = is_copied.clone();
+            let block = block.cast::<Element>();
             spawn_local(async move {
                 if copy_text(&text).await {
                     is_copied.set(true);

@@ -40,7 +40,9 @@ pub fn Dialog(props: &DialogProps) -> Html {
     // selection that ends on the backdrop also fires a click, so the target of `pointerdown` decides.
     let is_backdrop_pressed = use_mut_ref(|| false);
     let onpointerdown = {
-        let (dialog, is_pressed, closes) = (dialog.clone(), is_backdrop_pressed.clone(), !props.ignores_backdrop);
+        let dialog = dialog.clone();
+        let is_pressed = is_backdrop_pressed.clone();
+        let closes = !props.ignores_backdrop;
         move |event: PointerEvent| _ = is_pressed.replace(closes && event.target_dyn_into() == dialog.get())
     };
     let onclick = {

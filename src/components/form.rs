@@ -34,7 +34,8 @@ fn labelled(label: &AttrValue, control: Html) -> Html {
 
 #[partitura_component::component]
 pub fn TextField(props: &FieldProps) -> Html {
-    let (name, max_length) = (props.name.clone(), props.max_length.map(|max| max.to_string()));
+    let name = props.name.clone();
+    let max_length = props.max_length.map(|max| max.to_string());
     let onchange = props.on_change.reform(drop);
     let text_of_area = |event: InputEvent| event.target_unchecked_into::<HtmlTextAreaElement>().value();
     let text_of_input = |event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value();
@@ -117,7 +118,8 @@ pub fn SelectField(props: &SelectProps) -> Html {
     let select = use_node_ref();
     // Once the person has chosen, the attribute `selected` has no effect.
     use_effect({
-        let (select, value) = (select.clone(), props.value.clone());
+        let select = select.clone();
+        let value = props.value.clone();
         move || {
             select
                 .cast::<HtmlSelectElement>()

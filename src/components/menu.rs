@@ -48,7 +48,8 @@ impl Component for MenuPopup {
             return;
         };
         // The size is known only after rendering.
-        let (at, placed) = (ctx.props().at, list.clone());
+        let at = ctx.props().at;
+        let placed = list.clone();
         keep_inside(&list, at);
         self.on_resize = Some(EventListener::new(&window(), "resize", move |_| {
             keep_inside(&placed, at);
@@ -142,7 +143,8 @@ fn entries(list: &Element) -> Vec<HtmlElement> {
 
 impl MenuPopup {
     fn on_key(&self, props: &MenuProps) -> Callback<KeyboardEvent> {
-        let (list, on_close) = (self.list.clone(), props.on_close.clone());
+        let list = self.list.clone();
+        let on_close = props.on_close.clone();
         Callback::from(move |event: KeyboardEvent| {
             // Key presses in an open menu must not trigger the shortcuts of the page.
             event.stop_propagation();

@@ -41,7 +41,9 @@ fn shape(shape: &Shape) -> Html {
         Shape::Letters { letters, y, size, ink } => {
             let positions: Vec<AttrValue> = letters.iter().map(|(_, x)| px(*x)).collect();
             let positions: Vec<&str> = positions.iter().map(AttrValue::as_str).collect();
-            let (x, y, fill) = (positions.join(" "), px(*y), colour(*ink));
+            let x = positions.join(" ");
+            let y = px(*y);
+            let fill = colour(*ink);
             html! {
                 <text class="heavy" {x} {y} font-size={px(*size)} text-anchor="middle" {fill}>
                     { letters.iter().map(|(letter, _)| letter).collect::<String>() }
@@ -54,11 +56,9 @@ fn shape(shape: &Shape) -> Html {
 fn outlined_shape(outline: &Outline, paint: &Paint) -> Html {
     let fill = paint.fill.map_or(AttrValue::Static("none"), colour);
     let (stroke, edge) = paint.stroke.map(|(ink, width)| (colour(ink), px(width))).unzip();
-    let (dashes, opacity, ends) = (
-        paint.dash_array(),
-        paint.opacity_text(),
-        paint.is_flat.then_some("butt"),
-    );
+    let dashes = paint.dash_array();
+    let opacity = paint.opacity_text();
+    let ends = paint.is_flat.then_some("butt");
     match outline {
         Outline::Rect(rect, corner) => {
             let [x, y, width, height, rx] = [rect.x, rect.y, rect.w, rect.h, *corner].map(px);

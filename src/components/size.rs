@@ -14,7 +14,8 @@ pub fn use_size(element: NodeRef) -> Option<(f64, f64)> {
         let measured = watched.clone();
         let measure = Closure::<dyn FnMut()>::new(move || {
             if let Some(element) = &measured {
-                let (width, height) = (element.client_width(), element.client_height());
+                let width = element.client_width();
+                let height = element.client_height();
                 if width > 0 && height > 0 {
                     found.set(Some((f64::from(width), f64::from(height))));
                 }

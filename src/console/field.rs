@@ -65,7 +65,8 @@ pub struct CommandFieldProps {
 #[partitura_component::component]
 pub fn CommandField(CommandFieldProps { prompt, field, send }: &CommandFieldProps) -> Html {
     let onkeydown = send.filter_reform({
-        let (prompt, field) = (*prompt, field.clone());
+        let prompt = *prompt;
+        let field = field.clone();
         move |event: KeyboardEvent| take_key(&event, prompt, &field).inspect(|_| event.prevent_default())
     });
     let onpaste = send.filter_reform(|event: Event| {

@@ -99,7 +99,8 @@ pub fn Console() -> Html {
 /// that run.
 #[hook]
 fn use_console_address(context: &RunContext) {
-    let (opened_runs, context) = (context.read().counts.subjects, context.clone());
+    let opened_runs = context.read().counts.subjects;
+    let context = context.clone();
     use_effect_with(opened_runs, move |_| {
         if address::is_console() {
             open(&context);

@@ -63,7 +63,8 @@ pub struct ConsoleState {
 impl ConsoleState {
     /// Handles a message. Returns whether the console has to be rendered again.
     pub fn update(&mut self, msg: ConsoleMsg, context: &RunContext) -> bool {
-        let (window, field) = (&mut self.console.window, self.field.clone());
+        let window = &mut self.console.window;
+        let field = self.field.clone();
         match msg {
             ConsoleMsg::Drawn => return self.follow_run(context),
             ConsoleMsg::Opened => {

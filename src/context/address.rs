@@ -221,7 +221,8 @@ fn replace(address: &str) {
 /// Updates an article's URL path to match the current fragment, so that a copied URL does not show another lesson
 /// first. If the start page is needed, reloads, because the HTML of an article does not contain it.
 pub(super) fn follow_with_folder() {
-    let (document, before) = (gloo::utils::document(), article::own_fragment());
+    let document = gloo::utils::document();
+    let before = article::own_fragment();
     if before.is_some() && !is_embedded() {
         replace(&article::address_of(&fragment()));
     }

@@ -77,7 +77,9 @@ where
             if is_loading.replace(true) {
                 return;
             }
-            let (outcome, is_loading, loading) = (outcome.clone(), is_loading.clone(), load());
+            let outcome = outcome.clone();
+            let is_loading = is_loading.clone();
+            let loading = load();
             outcome.set(None);
             spawn_local(async move {
                 let loaded = loading.await.map(Rc::new);
@@ -86,7 +88,8 @@ where
             });
         })
     };
-    let (is_ready, first_start) = (matches!(*outcome, Some(Ok(_))), start.clone());
+    let is_ready = matches!(*outcome, Some(Ok(_)));
+    let first_start = start.clone();
     use_effect_with(is_needed && !is_ready, move |is_missing| {
         if *is_missing {
             first_start.emit(());

@@ -161,7 +161,8 @@ impl RunContext {
     /// Returns how the two compared runs differ, or `None` if there is no comparison.
     pub fn contrast(&self) -> Option<Contrast> {
         let page = self.read();
-        let (left, right) = (page.playback.run(), page.playback.runs().right.as_ref()?);
+        let left = page.playback.run();
+        let right = page.playback.runs().right.as_ref()?;
         let revision = self.0.revisions.get().at(Pace::Picture(Side::Right));
         let mut kept = self.0.contrast.borrow_mut();
         kept.take_if(|(made_at, _)| *made_at != revision);

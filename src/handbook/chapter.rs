@@ -107,7 +107,8 @@ fn section(section: &Section, files: &ChapterFiles) -> Html {
 
 fn moment(HandbookStep { lesson, step, .. }: &HandbookStep, files: &ChapterFiles) -> Option<Html> {
     let file = files.lessons.iter().find(|file| file.id == *lesson)?;
-    let (title, question) = (&file.steps.get(step.checked_sub(1)?)?.title, question_of(lesson)?);
+    let title = &file.steps.get(step.checked_sub(1)?)?.title;
+    let question = question_of(lesson)?;
     Some(html! {
         <li>
             <a href={lesson_address(lesson, Some(*step))}>

@@ -9,10 +9,12 @@ use yewdux::use_store_value;
 
 #[partitura_component::component]
 pub(super) fn PathResult() -> Html {
-    let (heading, kept) = (use_first_focus(()), use_store_value::<Kept<JudgedGuesses>>());
+    let heading = use_first_focus(());
+    let kept = use_store_value::<Kept<JudgedGuesses>>();
     let guesses = || BEFORE_AN_INTERVIEW.iter().flat_map(|lesson| kept.0.of(lesson));
     let missed = || guesses().filter(|guess| !guess.is_right);
-    let (count, wrong) = (guesses().count(), missed().count());
+    let count = guesses().count();
+    let wrong = missed().count();
     let title = match count {
         0 => "You have made no guess yet".to_owned(),
         _ => format!("You guessed {} of {count} right", count - wrong),

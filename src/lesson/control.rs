@@ -21,7 +21,8 @@ pub fn StepControl() -> Html {
     let Some(control) = playback.control() else {
         return Html::default();
     };
-    let (chosen, on_input) = (playback.control_value(), context.on_intent().reform(Intent::Control));
+    let chosen = playback.control_value();
+    let on_input = context.on_intent().reform(Intent::Control);
     let handle = match &control.kind {
         ControlKind::Slider(values) => slider(&control.name, values, chosen, &on_input),
         ControlKind::Choice(values) => choice(&control.name, values, chosen, &on_input),
@@ -40,7 +41,8 @@ pub fn StepControl() -> Html {
 }
 
 fn slider(name: &str, values: &[ControlValue], chosen: Option<usize>, on_input: &Callback<ControlInput>) -> Html {
-    let (position, last) = (chosen.unwrap_or(0), values.len() - 1);
+    let position = chosen.unwrap_or(0);
+    let last = values.len() - 1;
     let label = chosen.map_or("–", |index| &values[index].label);
     let oninput = on_input.reform(|event: InputEvent| {
         ControlInput::Value(event.target_unchecked_into::<HtmlInputElement>().value_as_number() as usize)
@@ -143,7 +145,8 @@ fn describe_action(control: &Control, playback: &Playback) -> Html {
 /// Renders the outcome of the control instead of the step's title and text, which may be false after a change. Returns
 /// `None` before the control is used.
 pub fn live_text(playback: &Playback, on_intent: &Callback<Intent>) -> Option<Html> {
-    let (outcome, control) = (outcome(playback)?, playback.control()?);
+    let outcome = outcome(playback)?;
+    let control = playback.control()?;
     Some(html! {
         <div class="control-live" data-testid="control-live">
             <h2 data-testid="control-outcome">{ outcome }</h2>

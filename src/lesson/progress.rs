@@ -15,7 +15,8 @@ const OPEN: &str = "partitura.open";
 pub fn use_progress() {
     let context = use_run(Pace::Still);
     let page = context.read();
-    let (playback, layout) = (&page.playback, &page.layout);
+    let playback = &page.playback;
+    let layout = &page.layout;
     let is_own = page.origin.is_some() || layout.is_at_start || layout.is_embedded || page.proof.is_unchanged();
     let step = playback
         .step()

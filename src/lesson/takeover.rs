@@ -14,7 +14,8 @@ use yew::prelude::*;
 /// until the run has caught up.
 #[partitura_component::component]
 pub fn Takeover() -> Html {
-    let (context, is_taken) = (use_run(Pace::Controls), use_state(|| false));
+    let context = use_run(Pace::Controls);
+    let is_taken = use_state(|| false);
     let is_seeking = context.read().playback.is_seeking();
     use_effect_with((*is_taken, is_seeking), move |_| {
         let Some(article) = article::element() else { return };

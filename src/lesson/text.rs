@@ -43,8 +43,10 @@ pub fn LessonText() -> Html {
 }
 
 fn view(shown: &LessonTextModel) -> Html {
-    let (playback, scenario) = (shown.playback, shown.playback.run().scenario());
-    let (count, number) = (scenario.steps.len(), playback.step_number());
+    let playback = shown.playback;
+    let scenario = shown.playback.run().scenario();
+    let count = scenario.steps.len();
+    let number = playback.step_number();
     let Some(step) = playback.step() else {
         return Html::default();
     };
@@ -81,8 +83,10 @@ fn view(shown: &LessonTextModel) -> Html {
 
 /// Renders the reader's position in the lesson: the step number and a progress indicator.
 pub fn position(playback: &Playback, path: Option<PathId>) -> Html {
-    let (scenario, is_summary) = (playback.run().scenario(), playback.is_at_summary());
-    let (count, number) = (scenario.steps.len(), playback.step_number());
+    let scenario = playback.run().scenario();
+    let is_summary = playback.is_at_summary();
+    let count = scenario.steps.len();
+    let number = playback.step_number();
     let lesson_number = interview_position(&scenario.id).filter(|_| path == Some(PathId::Interview));
     let name = scenario.question.as_ref().unwrap_or(&scenario.title);
     let beat = |beat: usize| match beat.cmp(&(number + usize::from(is_summary))) {
@@ -163,7 +167,8 @@ pub fn summary(scenario: &Scenario) -> Html {
 /// Renders the explanation of a step, below the verdict on the guess. Only a wrong guess gets a reply, because the
 /// paragraphs already say why the answer is right.
 pub fn step_explanation(step: &Step, scenario: &Scenario, guess: Option<&Guess>) -> Html {
-    let (glossary, guess) = (&scenario.glossary, guess.zip(step.ask.as_ref()));
+    let glossary = &scenario.glossary;
+    let guess = guess.zip(step.ask.as_ref());
     let verdict = guess.and_then(|(guess, ask)| guess.verdict(ask));
     html! {
         <div class="told">

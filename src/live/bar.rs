@@ -26,9 +26,11 @@ pub fn awaits_picture(page: &PageState) -> bool {
 /// Shows the state of the connection to a live server. Renders nothing on other pages.
 #[partitura_component::component]
 pub fn LiveBar() -> Html {
-    let (context, server) = (use_run(Pace::Controls), use_store_value::<ServerState>());
+    let context = use_run(Pace::Controls);
+    let server = use_store_value::<ServerState>();
     let page = context.read();
-    let (playback, feed) = (&page.playback, page.playback.run().feed());
+    let playback = &page.playback;
+    let feed = page.playback.run().feed();
     if feed.is_none() && !address::is_live() {
         return Html::default();
     }

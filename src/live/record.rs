@@ -13,7 +13,8 @@ use yew::prelude::*;
 pub fn RealRecordDialog() -> Html {
     let context = use_run(Pace::Still);
     let page = context.read();
-    let (locations, names) = (&page.layout.real_records, page.playback.run().world().names());
+    let locations = &page.layout.real_records;
+    let names = page.playback.run().world().names();
     if locations.is_empty() {
         return Html::default();
     }

@@ -39,7 +39,9 @@ pub(super) fn Tabs(props: &TabsProps) -> Html {
             >{ tab.row() }</button>
         }
     };
-    let (tabs, count, on_open) = (props.tabs, props.tabs.len(), props.on_open.clone());
+    let tabs = props.tabs;
+    let count = props.tabs.len();
+    let on_open = props.on_open.clone();
     let open = tabs.iter().position(|tab| *tab == props.open).unwrap_or(0);
     let on_key = move |event: KeyboardEvent| {
         let next = match event.key().as_str() {

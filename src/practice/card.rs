@@ -65,7 +65,8 @@ pub fn QuestionCard(props: &QuestionCardProps) -> Html {
 
 /// A callback that sends a message about this question.
 fn send<T: 'static>(props: &QuestionCardProps, msg: fn(String, T) -> ProgressMsg) -> Callback<T> {
-    let (progress, id) = (props.progress.dispatcher(), props.id.clone());
+    let progress = props.progress.dispatcher();
+    let id = props.id.clone();
     Callback::from(move |value| progress.dispatch(msg(id.to_string(), value)))
 }
 
@@ -179,7 +180,9 @@ fn next_button(
     let next = subject.after(&props.id);
     let next = next.map_or(PracticePage::Home, |next| PracticePage::Question(next.id.clone()));
     let onclick = {
-        let (progress, id, in_round) = (props.progress.dispatcher(), props.id.to_string(), props.in_round);
+        let progress = props.progress.dispatcher();
+        let id = props.id.to_string();
+        let in_round = props.in_round;
         Callback::from(move |event: MouseEvent| {
             // The second half of a double click on Reveal must not count as an answer.
             if event.detail() > 1 {

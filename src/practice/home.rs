@@ -31,7 +31,8 @@ pub fn PracticeHome(HomeProps { progress, notice }: &HomeProps) -> Html {
     let subject = |QuestionSubject { id, title, questions }: &QuestionSubject| {
         let statuses = questions.iter().map(|question| progress.memory.status(&question.id));
         let known = statuses.filter(|status| *status == QuestionStatus::Known).count();
-        let (is_open, id) = (open.0.contains(id), id.clone());
+        let is_open = open.0.contains(id);
+        let id = id.clone();
         let ontoggle = dispatch.reduce_mut_callback_with(move |open, event: Event| {
             if event.target_unchecked_into::<Element>().has_attribute("open") {
                 open.0.insert(id.clone());
@@ -139,7 +140,8 @@ fn true_or_false_button(progress: &ProgressHandle) -> Html {
         subject: Some(subject.id.clone()),
         ..progress.memory.options.clone()
     };
-    let (start, progress) = (start_round(progress, || ProgressMsg::StartRound), progress.dispatcher());
+    let start = start_round(progress, || ProgressMsg::StartRound);
+    let progress = progress.dispatcher();
     let onclick = move |event| {
         progress.dispatch(ProgressMsg::Choose(options.clone()));
         start.emit(event);

@@ -36,7 +36,8 @@ use yew::prelude::*;
 pub fn Practice() -> Html {
     let context = use_run(Pace::Still);
     let page = context.read();
-    let (address, proof) = (page.layout.practice(), page.proof.open());
+    let address = page.layout.practice();
+    let proof = page.proof.open();
     match (
         use_loaded(address.is_some() || proof.is_some(), library::questions),
         address,
@@ -87,10 +88,8 @@ fn PracticePages(PracticePagesProps { bank, address }: &PracticePagesProps) -> H
             context.show_proof(proof.clone());
         }
     });
-    let (starts_round, rounds) = (
-        *address == Some(PracticeAddress::Page(PracticePage::PathRound)),
-        progress.dispatcher(),
-    );
+    let starts_round = *address == Some(PracticeAddress::Page(PracticePage::PathRound));
+    let rounds = progress.dispatcher();
     use_effect_with(starts_round, move |starts_round| {
         if *starts_round {
             rounds.dispatch(ProgressMsg::StartPathRound);
@@ -116,7 +115,8 @@ fn page(address: &PracticeAddress, progress: ProgressHandle) -> Html {
     };
     match (address.page(), progress.memory.round().cloned()) {
         (PracticePage::CheatSheet(line), _) => {
-            let (bank, line) = (progress.bank.clone(), line.filter(|_| unknown.is_none()));
+            let bank = progress.bank.clone();
+            let line = line.filter(|_| unknown.is_none());
             html! { <CheatSheetPage key={address.to_string()} {bank} {line} {notice} /> }
         }
         (PracticePage::Mock(shared), _) => html! { <mock::MockPage {progress} {shared} /> },

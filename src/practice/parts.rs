@@ -32,7 +32,8 @@ pub struct ChoiceListProps<T: PartialEq> {
 /// A drop-down list with a label.
 #[partitura_component::component]
 pub fn ChoiceList<T: Clone + PartialEq + 'static>(props: &ChoiceListProps<T>) -> Html {
-    let (options, on_choose) = (props.options.clone(), props.on_choose.clone());
+    let options = props.options.clone();
+    let on_choose = props.on_choose.clone();
     let onchange = move |event: Event| {
         let index = usize::try_from(event.target_unchecked_into::<HtmlSelectElement>().selected_index());
         if let Some((value, _)) = index.ok().and_then(|index| options.get(index)) {

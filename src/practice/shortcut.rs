@@ -24,7 +24,8 @@ pub struct ShortcutProps {
 pub fn use_shortcut(shortcut: &'static str) -> NodeRef {
     let node = use_node_ref();
     use_effect_with((shortcut, node.clone()), |(shortcut, node)| {
-        let (shortcut, node) = (*shortcut, node.clone());
+        let shortcut = *shortcut;
+        let node = node.clone();
         let options = EventListenerOptions::enable_prevent_default();
         let listener = EventListener::new_with_options(&document(), "keydown", options, move |event| {
             if event.dyn_ref().is_some_and(|event| is_pressed(shortcut, event))

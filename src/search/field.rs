@@ -27,7 +27,8 @@ pub(super) struct SearchFieldProps {
 #[partitura_component::component]
 pub(super) fn SearchField(props: &SearchFieldProps) -> Html {
     let (kept, dispatch) = use_store::<KeptIndex>();
-    let (query, container) = (use_state(|| props.query.clone()), use_node_ref());
+    let query = use_state(|| props.query.clone());
+    let container = use_node_ref();
     let load = Callback::from(move |()| index::load(&dispatch));
     use_effect_with(props.takes_focus, |takes_focus| {
         if *takes_focus {
@@ -35,7 +36,8 @@ pub(super) fn SearchField(props: &SearchFieldProps) -> Html {
             spawn_local(async { focus(FIELD_ID) });
         }
     });
-    let (has_query, first_load) = (!query.trim().is_empty(), load.clone());
+    let has_query = !query.trim().is_empty();
+    let first_load = load.clone();
     use_effect_with(has_query, move |has_query| {
         if *has_query {
             first_load.emit(());

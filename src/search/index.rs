@@ -40,7 +40,8 @@ pub(super) fn load(dispatch: &Dispatch<KeptIndex>) {
         Coverage::Partial => dispatch.get().index.clone(),
         Coverage::Loading | Coverage::Complete => return,
     };
-    let (dispatch, coverage) = (dispatch.clone(), Coverage::Loading);
+    let dispatch = dispatch.clone();
+    let coverage = Coverage::Loading;
     dispatch.set(KeptIndex { index, coverage });
     spawn_local(async move {
         let lessons = library::lessons(ListedLesson::all().map(|lesson| lesson.id));

@@ -25,7 +25,8 @@ pub fn open(context: &RunContext) {
     if context.read().layout.shows_start_page() {
         return focus(FIELD_ID);
     }
-    let (dispatch, subject) = (context.dispatch(), context.read().counts.subjects);
+    let dispatch = context.dispatch();
+    let subject = context.read().counts.subjects;
     // Open only after a closing menu has restored the focus, because the dialog later restores it to the same element.
     spawn_local(async move { dispatch.set(OpenSearch(Some(subject))) });
 }

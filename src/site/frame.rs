@@ -38,7 +38,8 @@ pub struct SiteFrameProps {
 #[partitura_component::component]
 pub fn SiteFrame(props: &SiteFrameProps) -> Html {
     use_effect_with(props.section, |section| {
-        let ([.., title], usual) = (section.row(), document().title());
+        let [.., title] = section.row();
+        let usual = document().title();
         // An article already has a better title.
         if article::element().is_none() {
             document().set_title(&format!("{title} · Partitura"));
@@ -54,7 +55,8 @@ pub fn SiteFrame(props: &SiteFrameProps) -> Html {
 /// header.
 pub fn frame(open: SiteSection, search: Html, page: Html) -> Html {
     let link = |section: SiteSection| {
-        let ([address, name, _], current) = (section.row(), (section == open).then_some("page"));
+        let [address, name, _] = section.row();
+        let current = (section == open).then_some("page");
         html! { <a href={address} aria-current={current}>{ name }</a> }
     };
     html! {

@@ -73,7 +73,8 @@ pub fn turn(context: &RunContext, is_forward: bool) {
     let dispatch = context.dispatch::<SlidesState>();
     let show = |beat| dispatch.reduce_mut(|state| state.beat = (beat, context.read().counts.intents));
     let page = context.read();
-    let (beat, part) = (dispatch.get().beat(&page), class_part(&page));
+    let beat = dispatch.get().beat(&page);
+    let part = class_part(&page);
     let is_first_step = page.playback.step_number() == 0;
     let next = match is_forward {
         true => beat.forward(&page.playback, steps(&page)),

@@ -22,8 +22,11 @@ use yewdux::use_store_value;
 pub fn Slide() -> Html {
     let context = use_run(Pace::Controls);
     let state = use_store_value::<SlidesState>();
-    let (page, shown, contrast) = (context.read(), context.shown(Side::Left), context.contrast());
-    let (playback, on) = (&page.playback, context.callback(update));
+    let page = context.read();
+    let shown = context.shown(Side::Left);
+    let contrast = context.contrast();
+    let playback = &page.playback;
+    let on = context.callback(update);
     let chosen = |run: &Run| {
         let (name, value) = number::chosen(run, state.turns);
         parts::number((&name, value), false, &on)

@@ -44,7 +44,10 @@ fn listen(context: &RunContext, pointer: &UseStateSetter<Option<(i32, i32)>>) ->
     let first = |name, handle: Box<dyn FnMut(&Event)>| {
         EventListener::new_with_options(&window(), name, options(EventListenerPhase::Capture), handle)
     };
-    let (context, moved, left, typed) = (context.clone(), pointer.clone(), pointer.clone(), pointer.clone());
+    let context = context.clone();
+    let moved = pointer.clone();
+    let left = pointer.clone();
+    let typed = pointer.clone();
     let on_move = move |event: &Event| moved.set(event.dyn_ref().map(|at: &MouseEvent| (at.client_x(), at.client_y())));
     let on_out = move |event: &Event| {
         if event.dyn_ref().and_then(MouseEvent::related_target).is_none() {

@@ -20,7 +20,8 @@ pub(super) fn Live() -> Html {
     let context = use_run(Pace::Picture(Side::Left));
     let container = use_node_ref();
     let size = use_size(container.clone());
-    let (page, shown) = (context.read(), context.shown(Side::Left));
+    let page = context.read();
+    let shown = context.shown(Side::Left);
     let playback = &page.playback;
     // The still picture stays until the run has reached the clip.
     let has_begun = use_mut_ref(|| false);

@@ -20,7 +20,8 @@ use yew::prelude::*;
 pub fn StartPage() -> Html {
     let context = use_run(Pace::Still);
     use_effect_with(context.clone(), |context| {
-        let (context, options) = (context.clone(), EventListenerOptions::enable_prevent_default());
+        let context = context.clone();
+        let options = EventListenerOptions::enable_prevent_default();
         let button = document().get_element_by_id("open-file");
         let listeners = (
             button.map(|button| EventListener::new(&button, "click", |_| files::ask())),
@@ -68,7 +69,9 @@ fn OwnLessons() -> Html {
     let context = use_run(Pace::Still);
     let redraw = use_force_update();
     let file = |name: String| {
-        let (opened, removed, redraw) = (name.clone(), name.clone(), redraw.clone());
+        let opened = name.clone();
+        let removed = name.clone();
+        let redraw = redraw.clone();
         let open = button("", "").on(context.callback(move |context, _| context.reopen_file(&opened)));
         let label = format!("Remove {name} from this list");
         let remove = button("", "")

@@ -95,7 +95,8 @@ impl Component for Axis {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let (props, shown) = (ctx.props(), &ctx.props().shown);
+        let props = ctx.props();
+        let shown = &ctx.props().shown;
         let marks = if props.plain { &[][..] } else { &shown.marks[..] };
         let placed = place_marks(marks, shown.span_us, self.width);
         html! {
@@ -249,7 +250,8 @@ fn mark(placed: &PlacedMark, props: &AxisProps) -> Html {
     };
     let title = format!("{}: {}{more} ({word})", clock_ms(mark.at_us), mark.label);
     // A future event has no causes to show, so a click seeks to it.
-    let (planned, at_us) = (mark.at_us > props.shown.now_us, mark.at_us);
+    let planned = mark.at_us > props.shown.now_us;
+    let at_us = mark.at_us;
     let onclick = match mark.event {
         _ if planned => Some(props.on_intent.reform(move |_: MouseEvent| Intent::GoToMark(at_us))),
         event => event.map(|event| props.on_why.reform(move |_| event)),
@@ -289,7 +291,8 @@ impl ThemeColours {
         let theme = root.and_then(|root| root.get_attribute("data-theme"));
         if self.theme != theme || self.theme.is_none() {
             let read = theme_values();
-            let (area, lag) = (read("--focus", ""), read("--warn", ""));
+            let area = read("--focus", "");
+            let lag = read("--warn", "");
             *self = Self { theme, area, lag };
         }
     }

@@ -15,7 +15,8 @@ pub(super) fn view(lanes: &[BranchLane], span: Micros, on_intent: &Callback<Inte
         html! { <i class={super::axis::look_of(mark.kind).2} style={format!("left: {:.3}%", percent(mark.at_us, span))} {title}></i> }
     };
     let lane = |(number, lane): (usize, &BranchLane)| {
-        let (from, until) = (percent(lane.from_us, span), percent(lane.until_us, span));
+        let from = percent(lane.from_us, span);
+        let until = percent(lane.until_us, span);
         // The label goes on the side of the line that has more space.
         let class = if from > 100.0 - until { "branch late" } else { "branch" };
         let back = button("", "branch").on(on_intent.reform(move |_| Intent::Return(number)));

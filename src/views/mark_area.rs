@@ -19,7 +19,10 @@ pub fn mark_areas(areas: &[MarkBounds]) -> Html {
     let area = |(index, (name, rect)): (usize, &MarkBounds)| {
         // Areas with the same name are distinguished by their order.
         let earlier = areas[..index].iter().filter(|(other, _)| other == name).count();
-        let (x, y, w, h) = (rect.x, rect.y, rect.w, rect.h);
+        let x = rect.x;
+        let y = rect.y;
+        let w = rect.w;
+        let h = rect.h;
         let style = format!("left:{x:.0}px;top:{y:.0}px;width:{w:.0}px;height:{h:.0}px");
         html! { <MarkArea key={format!("{name} {earlier}")} name={name.clone()} {style} /> }
     };
@@ -36,7 +39,8 @@ struct MarkAreaProps {
 #[partitura_component::component]
 fn MarkArea(MarkAreaProps { name, style }: &MarkAreaProps) -> Html {
     let step = use_run(Pace::Panel).read().playback.step_number();
-    let (area, last) = (use_node_ref(), use_mut_ref(|| None));
+    let area = use_node_ref();
+    let last = use_mut_ref(|| None);
     use_effect({
         let area = area.clone();
         move || {
@@ -67,7 +71,8 @@ impl PositionInView {
     fn measure(area: &Element) -> Option<(Element, Self)> {
         let around = |selector| area.closest(selector).ok().flatten();
         let viewport = around(".clients-room, [data-picture]").filter(|_| around("[data-marking]").is_none())?;
-        let (hotspot, seen) = (area.get_bounding_client_rect(), viewport.get_bounding_client_rect());
+        let hotspot = area.get_bounding_client_rect();
+        let seen = viewport.get_bounding_client_rect();
         let position = Self {
             top: (hotspot.top() - seen.top()).round() as i32 + viewport.scroll_top(),
             height: hotspot.height().round() as i32,

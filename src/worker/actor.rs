@@ -38,10 +38,8 @@ impl Worker for JobActor {
     fn connected(&mut self, scope: &WorkerScope<Self>, page: HandlerId) {
         scope.respond(page, WorkerMessage::Started);
         // `gloo-worker` does not give the page the errors of a worker.
-        let (scope, global) = (
-            scope.clone(),
-            js_sys::global().unchecked_into::<DedicatedWorkerGlobalScope>(),
-        );
+        let scope = scope.clone();
+        let global = js_sys::global().unchecked_into::<DedicatedWorkerGlobalScope>();
         self.on_error = Some(EventListener::once(&global.clone(), "error", move |_| {
             scope.respond(page, WorkerMessage::Died);
             global.close();

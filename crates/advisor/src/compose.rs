@@ -13,7 +13,8 @@ pub(crate) const IMAGE: &str = "apache/kafka:4.4.0";
 /// Returns the compose file for `topic`. If its partitions have different replica counts, all get the smallest, because
 /// Kafka cannot create a topic with unequal counts.
 pub fn compose_file(report: &Report, topic: &TopicState) -> String {
-    let (brokers, zones) = (&report.state.brokers, zones(&report.state));
+    let brokers = &report.state.brokers;
+    let zones = zones(&report.state);
     let controller = brokers.free_ids(1).first().copied().unwrap_or_default();
     let mut shared = vec![
         ("controller.quorum.voters", format!("{controller}@controller:9093")),
@@ -23,10 +24,8 @@ pub fn compose_file(report: &Report, topic: &TopicState) -> String {
             "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT".to_owned(),
         ),
     ];
-    let (settings, offsets) = (
-        &report.cluster.brokers.settings,
-        Setting::OFFSETS_TOPIC_REPLICATION_FACTOR,
-    );
+    let settings = &report.cluster.brokers.settings;
+    let offsets = Setting::OFFSETS_TOPIC_REPLICATION_FACTOR;
     shared.extend(settings.iter().map(|(name, kept)| (name, kept.value.clone())));
     shared.extend(
         settings
@@ -75,7 +74,8 @@ pub fn compose_file(report: &Report, topic: &TopicState) -> String {
     } else {
         ""
     };
-    let (name, first) = (&topic.name, brokers.ids[0]);
+    let name = &topic.name;
+    let first = brokers.ids[0];
     format!(
         "# {name} with the brokers and the placement of your cluster. Start it with: docker compose \
          up\nservices:\n{}{}  create-topic:\n    image: {IMAGE}\n    restart: on-failure # It needs all brokers.\n    \

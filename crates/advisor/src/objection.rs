@@ -30,7 +30,8 @@ impl Objection {
     pub fn all(design: &Setup) -> Result<Vec<Self>, String> {
         let report = Report::from_design(design);
         let objection = |risk: &Risk| {
-            let (description, harm) = (risk.rule.fault_description, risk.rule.harm.phrase);
+            let description = risk.rule.fault_description;
+            let harm = risk.rule.harm.phrase;
             let whom = and_list(
                 risk.cases
                     .iter()

@@ -162,9 +162,12 @@ impl Proof {
     }
 
     fn judge(&self, outcomes: &[TrialOutcome]) -> Result<Verdict, String> {
-        let (mut harmed, mut harmed_with_remedy, mut shown) = (0, 0, None);
+        let mut harmed = 0;
+        let mut harmed_with_remedy = 0;
+        let mut shown = None;
         for (turn, pair) in self.pairs.iter().enumerate() {
-            let (left, right) = (readings(outcomes.get(2 * turn))?, readings(outcomes.get(2 * turn + 1))?);
+            let left = readings(outcomes.get(2 * turn))?;
+            let right = readings(outcomes.get(2 * turn + 1))?;
             // The other rules run on an example cluster, which their fault scenario may change.
             if matches!(self.rule.check, Check::Topic { .. }) {
                 pair.stage.check_present(&left[0])?;
@@ -288,7 +291,8 @@ fn stage(
 
 /// The records per second that one member gets from one broker.
 fn rate_of_a_fetcher(report: &Report) -> Option<f64> {
-    let (load, topic) = (report.group()?, report.topic()?);
+    let load = report.group()?;
+    let topic = report.topic()?;
     let fetchers = (load.members? as usize).saturating_mul(report.state.brokers.ids.len());
     Some(load.rates.as_ref()?.total() / fetchers.clamp(1, topic.partitions.len()) as f64)
 }

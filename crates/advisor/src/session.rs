@@ -40,7 +40,8 @@ impl Session {
                 receipt.sentences.append(&mut paste.remarks);
                 receipt.cautions = paste.cautions;
                 let lines = paste.unread_lines.len();
-                let (line, was) = (for_count(lines, "Line", "Lines"), for_count(lines, "was", "were"));
+                let line = for_count(lines, "Line", "Lines");
+                let was = for_count(lines, "was", "were");
                 receipt
                     .cautions
                     .extend((lines > 0).then(|| format!("{line} {} {was} not read.", and_list(&paste.unread_lines))));

@@ -185,10 +185,8 @@ impl Chooser<'_> {
         );
         choices.extend((!is_endless && application.forwards_records()).then(|| waits.clone()));
         choices.extend(self.isolation());
-        let (is_slow, poll) = (
-            application.processing_us >= 100_000,
-            self.list("Records in one poll", Setting::MAX_POLL_RECORDS, &polls),
-        );
+        let is_slow = application.processing_us >= 100_000;
+        let poll = self.list("Records in one poll", Setting::MAX_POLL_RECORDS, &polls);
         choices.extend(is_slow.then(|| poll.clone()));
         choices.push(self.session());
         choices.push(self.guarantee().unwrap_or_else(|| self.commit()));
@@ -227,7 +225,8 @@ impl Chooser<'_> {
             self.list("What it does", Setting::STREAM_OPERATION, &operations),
             self.number("Instances", Setting::CONSUMERS, Limits::MAX_CONSUMERS.into()),
         ];
-        let (counts, is_count) = (stream.has_counts(), stream.operation == StreamOperation::Count);
+        let counts = stream.has_counts();
+        let is_count = stream.operation == StreamOperation::Count;
         if is_count && stream.window_us > 0 {
             let emits = [
                 ("whenever it changes", "updates"),
@@ -260,10 +259,8 @@ impl Chooser<'_> {
     }
 
     fn failure_of_step(&self) -> Choice {
-        let (group, letters) = (
-            &self.setup.groups[self.home],
-            Setting::ERRORS_DEAD_LETTER_QUEUE_TOPIC_NAME,
-        );
+        let group = &self.setup.groups[self.home];
+        let letters = Setting::ERRORS_DEAD_LETTER_QUEUE_TOPIC_NAME;
         let topic = Some(self.value(letters)).filter(|topic| !topic.is_empty());
         let topic = topic.unwrap_or_else(|| format!("{}-dlq", group.name()));
         let policy = |label, policy, topic| option(label, &[(Setting::FAILURE_POLICY, policy), (letters, topic)]);

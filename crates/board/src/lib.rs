@@ -231,7 +231,8 @@ impl Board {
     /// Whether records can flow from `from` to `to`, directly or through other parts. True if both are the same part.
     #[must_use]
     pub fn reaches(&self, from: &PartId, to: &PartId) -> bool {
-        let (mut reached, mut next) = (vec![from], 0);
+        let mut reached = vec![from];
+        let mut next = 0;
         while let Some(id) = reached.get(next).copied() {
             let new: Vec<&PartId> = self.outputs(id).filter(|id| !reached.contains(id)).collect();
             reached.extend(new);
@@ -281,7 +282,8 @@ impl Board {
 
     /// Returns the name `usual` if no part has it, and otherwise `usual` with the first free numeric suffix.
     fn free_name(&self, usual: &str) -> String {
-        let (mut name, mut number) = (usual.to_owned(), 1);
+        let mut name = usual.to_owned();
+        let mut number = 1;
         while self.parts.iter().any(|part| part.id.name == name) {
             number += 1;
             name = format!("{usual}-{number}");

@@ -63,7 +63,8 @@ impl Chooser<'_> {
         let database = self
             .challenge?
             .database(&self.setup.groups[self.home].downstream.name)?;
-        let (plain, careful) = (pace(database.write_us)?, pace(database.write_us + database.dedup_us)?);
+        let plain = pace(database.write_us)?;
+        let careful = pace(database.write_us + database.dedup_us)?;
         (plain != careful)
             .then(|| format!("To recognise it takes time: a consumer then handles {careful}, not {plain}."))
     }

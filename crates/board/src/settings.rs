@@ -124,7 +124,8 @@ impl Board {
             let own = || Setting::all().filter(|setting| setting.scope() == scope && !setting.is_name());
             for (index, slot) in slots.iter().enumerate() {
                 for setting in own().filter(is_free) {
-                    let (value, of) = (slot.value(setting, old, changes), Some(slot.name.clone()));
+                    let value = slot.value(setting, old, changes);
+                    let of = Some(slot.name.clone());
                     if value != setting.read_of(Some(index), &setup) {
                         let scoped = ScopedSetting { setting, of };
                         scoped.apply(&value, &mut setup)?;

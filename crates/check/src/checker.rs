@@ -94,7 +94,8 @@ impl CheckContext<'_> {
     /// Returns the config of a producer node. A relay (the producer inside a consumer application) has the producer
     /// config of its group's first topic.
     pub(super) fn producer(&self, node: NodeId) -> &ProducerConfig {
-        let (world, setup) = (self.world, self.world.setup());
+        let world = self.world;
+        let setup = self.world.setup();
         let topic = world
             .topic_of(node)
             .or_else(|| {

@@ -180,7 +180,8 @@ impl Script {
 
     /// Records which guarantees an action weakens from now on.
     fn note(&mut self, at: Micros, command: &Command, world: &World) {
-        let (setup, (name, command)) = (world.setup(), command.split());
+        let setup = world.setup();
+        let (name, command) = command.split();
         let name = match command {
             Command::Admin { resource, .. } => Some(&resource.0),
             _ => setup

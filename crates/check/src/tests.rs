@@ -155,7 +155,8 @@ impl Patient {
 
     /// Records a `seek()` of the reader.
     pub(crate) fn set_to(&mut self, offset: Offset) {
-        let (reader, partition) = (self.reader().0, self.partition());
+        let reader = self.reader().0;
+        let partition = self.partition();
         let set = Fact::PositionSet {
             partition,
             offset,

@@ -76,7 +76,8 @@ impl fmt::Display for Violation {
             lines,
             ..
         } = self;
-        let (seconds, micros) = (at / 1_000_000, at % 1_000_000);
+        let seconds = at / 1_000_000;
+        let micros = at % 1_000_000;
         write!(
             f,
             "{invariant} is broken, seed {seed}, at {seconds}.{micros:06}: {message}"

@@ -73,7 +73,8 @@ fn read_challenge(name: &str) -> Result<Scenario, Failure> {
         Some(scenario) => scenario,
         None if Path::new(name).exists() => read_scenario(Path::new(name))?,
         None => {
-            let (hint, all) = (did_you_mean(name, ids), ids.join(", "));
+            let hint = did_you_mean(name, ids);
+            let all = ids.join(", ");
             return Err(Failure::BadInput(format!(
                 "there is no challenge or file {name}{hint}\nChallenges: {all}"
             )));
@@ -111,10 +112,12 @@ fn read_design(challenge: &Rc<Scenario>, design: &str) -> Result<Plan, Failure> 
 /// Simulates all runs of the examination in parallel on all cores.
 fn play(mut examination: Examination) -> Result<Examination, Failure> {
     examination.objections = Some(examination.design.objections().map_err(Failure::BadInput)?);
-    let (design, shared) = (examination.design.clone(), Mutex::new(examination));
+    let design = examination.design.clone();
+    let shared = Mutex::new(examination);
     let lock = || shared.lock().unwrap_or_else(PoisonError::into_inner);
     let results = rayon::broadcast(|_| {
-        let (mut examiner, mut seed) = (Examiner::new(design.clone()), None);
+        let mut examiner = Examiner::new(design.clone());
+        let mut seed = None;
         loop {
             let Some(run) = lock().next_run(seed) else {
                 return Ok(());
@@ -141,9 +144,11 @@ fn watch_link(verdict: &RequirementVerdict, plan: &Plan) -> Option<String> {
 }
 
 fn as_text(examination: &Examination, plan: &Plan) -> String {
-    let (challenge, verdicts) = (&examination.design.challenge, examination.verdicts());
+    let challenge = &examination.design.challenge;
+    let verdicts = examination.verdicts();
     let met = verdicts.iter().filter(|one| one.state == RequirementState::Met).count();
-    let (title, all) = (&plan.scenario.title, verdicts.len());
+    let title = &plan.scenario.title;
+    let all = verdicts.len();
     let mut text = format!("{title}: the design meets {met} of {all} requirements.\n\n");
     for (requirement, verdict) in challenge.requirements.iter().zip(&verdicts) {
         let is_met = verdict.state == RequirementState::Met;
@@ -171,7 +176,8 @@ fn as_text(examination: &Examination, plan: &Plan) -> String {
             .for_each(|one| _ = writeln!(text, "- {}. {}", one.title, one.text));
     }
     let cost = examination.design.cost();
-    let (total, best) = (dollars(cost.total), dollars(challenge.best_cost));
+    let total = dollars(cost.total);
+    let best = dollars(challenge.best_cost);
     let _ = writeln!(text, "\nIt costs {total} a month. The best known design costs {best}.");
     if let Some(sentences) = examination.sentences() {
         text += "\nSay it in the interview:\n";
@@ -214,7 +220,8 @@ fn as_json(examination: &Examination, plan: &Plan) -> Value {
             "watch": watch_link(verdict, plan),
         })
     };
-    let (challenge, cost) = (&examination.design.challenge, examination.design.cost());
+    let challenge = &examination.design.challenge;
+    let cost = examination.design.cost();
     let requirements = challenge
         .requirements
         .iter()

@@ -39,7 +39,9 @@ enum ThemeName {
 
 pub(crate) fn picture(args: &Args) -> Result<(), Failure> {
     let lesson = read_scenario(&args.lesson)?;
-    let (id, steps, step) = (lesson.id.clone(), lesson.steps.len(), args.step);
+    let id = lesson.id.clone();
+    let steps = lesson.steps.len();
+    let step = args.step;
     if !(1..=steps).contains(&step) {
         return Err(Failure::BadInput(match steps {
             0 => format!("{id} has no steps"),

@@ -90,7 +90,8 @@ fn a_retry_consumer_that_sleeps_is_removed_from_its_group() {
 #[test]
 fn a_salt_by_time_only_moves_the_hot_partition() {
     let growing = |until| run("salt-by-time.toml", &["--until", until])["groups"][0]["waits"]["growing"].clone();
-    let (first, last) = (growing("39s"), growing("119s"));
+    let first = growing("39s");
+    let last = growing("119s");
     for growing in [&first, &last] {
         assert_eq!(growing.as_array().map(Vec::len), Some(1), "{growing}");
         assert!(growing[0]["in_per_s"].as_u64() > Some(80), "{growing}");

@@ -88,7 +88,8 @@ fn a_link_that_fails_gets_the_cause_a_hint_and_a_link_to_the_run() {
 #[test]
 fn a_file_with_a_link_gets_the_verdict_of_the_same_design_in_a_file() {
     let file = saved("link.txt", &format!("{}\n", link(DESIGN)));
-    let (of_link, of_file) = (verdict("orders", &file), verdict("orders", PASSES));
+    let of_link = verdict("orders", &file);
+    let of_file = verdict("orders", PASSES);
     assert_eq!(of_link.0, Some(0));
     assert_eq!(of_link.1["sentences"].as_array().unwrap().len(), 5);
     for field in ["cost", "sentences", "demands"] {

@@ -311,7 +311,9 @@ fn only_another_seed_changes_the_summary() {
         let output = partitura(&["run", WORLD_CUP, "--until", "1500ms", "--seed", seed, "--json"]);
         serde_json::from_slice(&output.stdout).unwrap()
     };
-    let (first, again, other) = (json("7"), json("7"), json("8"));
+    let first = json("7");
+    let again = json("7");
+    let other = json("8");
     assert_eq!(first, again);
     assert_ne!(first["digest"], other["digest"]);
     assert_eq!(first["seed"], 7);
@@ -674,10 +676,8 @@ fn keys_reports_shares_moves_and_salting() {
     );
     assert_eq!(report["then"]["only_into_new"], true);
     assert_eq!(report["then"]["expected_permille"], 500);
-    let (before, after) = (
-        &report["salted"]["skew_permille_before"],
-        &report["salted"]["skew_permille"],
-    );
+    let before = &report["salted"]["skew_permille_before"];
+    let after = &report["salted"]["skew_permille"];
     assert!(before.as_u64() > after.as_u64(), "{before} {after}");
     assert_eq!(report["now"]["partitions"].as_array().unwrap().len(), 6);
 
@@ -826,11 +826,9 @@ fn the_name_of_a_built_in_lesson_works_in_any_folder() {
 fn picture_writes_a_whole_svg_in_each_theme_and_at_each_size() {
     let picture =
         |more: &[&str]| stdout(&partitura(&[&["picture", "broker-dies", "--step", "2"], more].concat())).to_owned();
-    let (light, dark, small) = (
-        picture(&[]),
-        picture(&["--theme", "dark"]),
-        picture(&["--size", "390x320"]),
-    );
+    let light = picture(&[]);
+    let dark = picture(&["--theme", "dark"]);
+    let small = picture(&["--size", "390x320"]);
     assert!(
         light.starts_with("<svg xmlns=") && light.trim_end().ends_with("</svg>"),
         "{light}"

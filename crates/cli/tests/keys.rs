@@ -146,7 +146,8 @@ fn report_of_records(name: &str, records: impl Iterator<Item = (u32, String)>) -
     let text: String = records
         .map(|(partition, key)| format!("Partition:{partition}\t{key}\tv\n"))
         .collect();
-    let (path, arguments) = (temporary(name, &text), ["--partitions", "12"]);
+    let path = temporary(name, &text);
+    let arguments = ["--partitions", "12"];
     (
         report(&path, &arguments),
         String::from_utf8(keys(&path, &arguments).stdout).unwrap(),

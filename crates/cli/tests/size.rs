@@ -33,7 +33,8 @@ fn it_prints_what_the_page_says() {
         processing_ms: 2.0,
         ..SizingInputs::default()
     });
-    let (exact, rough) = (printed(EXAMPLE), printed(&format!("{EXAMPLE} --whiteboard")));
+    let exact = printed(EXAMPLE);
+    let rough = printed(&format!("{EXAMPLE} --whiteboard"));
     let has = |text: &str, part: &str| text.contains(&part.replace(THIN_SPACE, " "));
     for text in [&exact, &rough] {
         assert!(text.starts_with(&size.verdict()), "{text}");
@@ -59,7 +60,8 @@ fn it_prints_what_the_page_says() {
 
 #[test]
 fn json_has_the_result_and_help_describes_each_field() {
-    let (result, help) = (object(EXAMPLE), printed("size --help"));
+    let result = object(EXAMPLE);
+    let help = printed("size --help");
     let counts = ["brokers", "partitions", "consumers", "brokers_set_by", "stored_bytes"].map(|name| &result[name]);
     assert_eq!(json!(counts), json!([20, 200, 200, "disk space", 90.72e12]));
     let (_, described) = help.split_once("The object of --json").unwrap();

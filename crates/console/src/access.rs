@@ -87,10 +87,8 @@ impl Call<'_> {
                  'SCRAM-SHA-256=[password=secret]' sets one."
             ));
         }
-        let (address, thrown) = (
-            Self::address(self.broker),
-            JavaException::api("SaslAuthentication", &message),
-        );
+        let address = Self::address(self.broker);
+        let thrown = JavaException::api("SaslAuthentication", &message);
         let line = format!("[{client}] Connection to node -1 ({address}) failed authentication due to: {message}");
         self.log("ERROR", &line, "clients.NetworkClient");
         if client.starts_with("Admin") {

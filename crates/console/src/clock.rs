@@ -16,10 +16,15 @@ pub(crate) fn millis(at_us: Micros) -> i64 {
 
 /// Formats a simulated time as a log timestamp, such as `2026-12-17 18:00:01,500`.
 pub(crate) fn date(at_us: Micros) -> String {
-    let (days, ms) = (millis(at_us) / DAY_MS, millis(at_us) % DAY_MS);
+    let days = millis(at_us) / DAY_MS;
+    let ms = millis(at_us) % DAY_MS;
     let day = Date::from_julian_day((EPOCH_DAY + days) as i32).unwrap_or(Date::MAX);
-    let (year, month, day) = (day.year(), u8::from(day.month()), day.day());
-    let (hour, minute, second) = (ms / 3_600_000, ms / 60_000 % 60, ms / 1_000 % 60);
+    let year = day.year();
+    let month = u8::from(day.month());
+    let day = day.day();
+    let hour = ms / 3_600_000;
+    let minute = ms / 60_000 % 60;
+    let second = ms / 1_000 % 60;
     format!(
         "{year}-{month:02}-{day:02} {hour:02}:{minute:02}:{second:02},{:03}",
         ms % 1_000
@@ -60,7 +65,8 @@ fn numbers(text: &str) -> Option<Vec<i64>> {
 pub(crate) fn parse_duration(text: &str) -> Option<i64> {
     let text = text.to_ascii_uppercase();
     let (days, time) = text.strip_prefix('P')?.split_once('T').unwrap_or((&text[1..], ""));
-    let (mut ms, mut has_part) = (0i64, false);
+    let mut ms = 0i64;
+    let mut has_part = false;
     for (mut rest, units) in [
         (days, &[('D', DAY_MS)][..]),
         (time, &[('H', 3_600_000), ('M', 60_000), ('S', 1_000)]),

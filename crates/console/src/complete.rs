@@ -30,10 +30,8 @@ pub(crate) fn complete(line: &str, world: &World, files: &StringMap) -> Completi
     let start = tool.unwrap_or(if is_in_container { words.len() } else { 0 });
     let mut choices = sorted(candidates(&words[start..], path, world, files));
     choices.retain(|choice| choice.starts_with(begun));
-    let (first, last) = (
-        choices.first().map_or(begun, String::as_str),
-        choices.last().map_or(begun, String::as_str),
-    );
+    let first = choices.first().map_or(begun, String::as_str);
+    let last = choices.last().map_or(begun, String::as_str);
     let common: String = first
         .chars()
         .zip(last.chars())

@@ -35,7 +35,8 @@ impl Options {
     /// Parses the arguments after the tool's name, and ignores those that are not options. With `abbreviations`, a
     /// unique prefix of an option's name is accepted.
     pub(crate) fn parse(table: &'static str, words: &[String], abbreviations: bool) -> Result<Self, JavaException> {
-        let (mut given, mut words) = (Vec::new(), words.iter().peekable());
+        let mut given = Vec::new();
+        let mut words = words.iter().peekable();
         while let Some(word) = words.next().filter(|word| *word != "--") {
             let Some(name) = word
                 .strip_prefix("--")

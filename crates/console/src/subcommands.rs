@@ -42,7 +42,8 @@ impl Syntax {
     /// Parses the arguments into `call.options`, and returns the name of the subcommand. On an error, prints the usage
     /// and exits.
     pub(crate) fn parse(&self, call: &mut Call) -> Outcome<&'static str> {
-        let (mut command, mut given) = (None::<(&'static str, &'static str)>, Options::default());
+        let mut command = None::<(&'static str, &'static str)>;
+        let mut given = Options::default();
         let mut words = call.words.iter().skip(1);
         while let Some(word) = words.next() {
             let fail = |message: &str| Err(self.error(call, command, message));

@@ -4,7 +4,8 @@
 /// cell but to at least 15, `=15` always pads to 15, and a bare name is not padded. Each row has its cells in the same
 /// order, without `|`.
 pub(crate) fn spaced(columns: &str, rows: &[Vec<String>]) -> String {
-    let (mut header, mut widths) = (Vec::new(), Vec::new());
+    let mut header = Vec::new();
+    let mut widths = Vec::new();
     for (index, column) in columns.split('|').enumerate() {
         let (name, min_width) = column.split_once([':', '=']).unwrap_or((column, "0"));
         let longest = if column.contains(':') { longest(rows, index) } else { 0 };

@@ -51,7 +51,8 @@ fn designs(id: &str, prefix: &str) -> Vec<(String, String, Plan)> {
 fn verdict_on(requirement: usize, plan: &Plan) -> RequirementVerdict {
     let design = Design::new(plan).unwrap();
     let challenge = design.challenge.clone();
-    let (mut examiner, mut examination) = (Examiner::new(design.clone()), Examination::new(design));
+    let mut examiner = Examiner::new(design.clone());
+    let mut examination = Examination::new(design);
     for &seed in &challenge.seeds {
         for &fault_scenario in challenge.requirements[requirement].fault_scenarios() {
             if examination.verdicts()[requirement].state == RequirementState::Open {

@@ -24,7 +24,8 @@ fn exercise(design: &Setup) -> Setup {
     (setup.systems.service_rate, setup.systems.offset_flush_interval_us) = (10, SECOND);
     let mut script = vec![(6, Command::ServiceRate(0))];
     for topic in 0..setup.topics.len() {
-        let (has_records, own) = (setup.has_own_records(topic), &mut setup.topics[topic]);
+        let has_records = setup.has_own_records(topic);
+        let own = &mut setup.topics[topic];
         (own.partitions, own.producers_start_us) = (1, SECOND);
         own.workload.rate = Rate {
             per_second: if has_records { 10 } else { 0 },
@@ -107,7 +108,8 @@ fn needs_exactly_its_permissions(name: &str, design: &Setup) {
     let files = design_files(design);
     let script = &files.iter().find(|file| file.name == "grant-rights.sh").unwrap().text;
     let commands: Vec<&str> = script.lines().filter(|line| line.starts_with("kafka-acls")).collect();
-    let (exercise, known) = (exercise(design), design.required_acls());
+    let exercise = exercise(design);
+    let known = design.required_acls();
     let permissions: Vec<&Acl> = known.iter().filter(|acl| commands.contains(&&*acl.command())).collect();
     let only_for_real_streams = 3 * script.matches("A real Kafka Streams").count();
     assert_eq!(

@@ -37,10 +37,8 @@ impl ArrowKey {
     /// if there is none in that direction.
     pub fn next(self, from: Rect, candidates: impl Iterator<Item = Rect>) -> Option<usize> {
         let cost = |(index, candidate): (usize, Rect)| {
-            let (dx, dy) = (
-                candidate.centre().x - from.centre().x,
-                candidate.centre().y - from.centre().y,
-            );
+            let dx = candidate.centre().x - from.centre().x;
+            let dy = candidate.centre().y - from.centre().y;
             let (ahead, aside) = match self {
                 Self::Up => (-dy, dx),
                 Self::Down => (dy, dx),

@@ -62,7 +62,8 @@ impl Rect {
 
     /// Returns the bounding box of both rectangles.
     pub fn union(&self, other: &Rect) -> Rect {
-        let (x, y) = (self.x.min(other.x), self.y.min(other.y));
+        let x = self.x.min(other.x);
+        let y = self.y.min(other.y);
         Rect::new(
             x,
             y,
@@ -102,7 +103,8 @@ pub fn between(from: Point, to: Point, share: f64) -> Point {
 /// draws between `from` and `to`.
 pub fn on_curve(from: Point, to: Point, share: f64) -> Point {
     let t = share;
-    let (along, across) = (t * (1.5 - 1.5 * t + t * t), t * t * (3.0 - 2.0 * t));
+    let along = t * (1.5 - 1.5 * t + t * t);
+    let across = t * t * (3.0 - 2.0 * t);
     Point::new(from.x + (to.x - from.x) * along, from.y + (to.y - from.y) * across)
 }
 

@@ -164,7 +164,8 @@ impl Paint {
 
     /// Returns a rectangle with this paint and the corner radius `corner`.
     pub fn rect(self, rect: Rect, corner: f64) -> Shape {
-        let (w, h) = (rect.w.max(0.0), rect.h.max(0.0));
+        let w = rect.w.max(0.0);
+        let h = rect.h.max(0.0);
         Shape::Painted(
             Outline::Rect(Rect { w, h, ..rect }, corner.min(w / 2.0).min(h / 2.0).max(0.0)),
             self,

@@ -12,7 +12,8 @@ pub fn px(value: f64) -> String {
 pub(crate) fn write_length(text: &mut String, value: f64) {
     // Whole numbers are written much faster than floats.
     let tenths = (value * 10.0).round() as i64;
-    let (sign, size) = (if tenths < 0 { "-" } else { "" }, tenths.unsigned_abs());
+    let sign = if tenths < 0 { "-" } else { "" };
+    let size = tenths.unsigned_abs();
     let _ = match size % 10 {
         0 => write!(text, "{}", tenths / 10),
         rest => write!(text, "{sign}{}.{rest}", size / 10),

@@ -70,7 +70,8 @@ impl PathData {
                 continue;
             };
             let near = |other: Point| between(*point, other, (radius / point.distance(other).max(1e-6)).min(0.5));
-            let (from, to) = (near(before), near(*after));
+            let from = near(before);
+            let to = near(*after);
             path.add('L', &[from.x, from.y])
                 .add('Q', &[point.x, point.y, to.x, to.y]);
         }
@@ -92,13 +93,15 @@ impl PathData {
             let (first, width) = along(0);
             self.add(if side < 0.0 { 'M' } else { 'L' }, &[first.x, first.y + side * width]);
             for index in 1..points.len() {
-                let ((from, from_width), (to, to_width)) = (along(index - 1), along(index));
+                let (from, from_width) = along(index - 1);
+                let (to, to_width) = along(index);
                 // On a slope the two edges move apart sideways, so that the ribbon keeps its width.
                 let slope = ((to.y - from.y) / (to.x - from.x)).clamp(-1.1, 1.1);
                 let max_shift = (to.x - from.x).abs() / 4.0;
                 let shift = (-side * from_width.min(to_width) * slope).clamp(-max_shift, max_shift);
                 let middle = (from.x + to.x) / 2.0 + if shift.is_finite() { shift } else { 0.0 };
-                let (from_y, to_y) = (from.y + side * from_width, to.y + side * to_width);
+                let from_y = from.y + side * from_width;
+                let to_y = to.y + side * to_width;
                 if (from_y - to_y).abs() < 0.05 {
                     self.add('H', &[to.x]);
                 } else {
@@ -112,7 +115,8 @@ impl PathData {
     /// Adds a rectangle with the corner radius `corner`.
     pub fn add_box(&mut self, rect: Rect, corner: f64) {
         let r = corner.min(rect.w / 2.0).min(rect.h / 2.0);
-        let (w, h) = (rect.w - 2.0 * r, rect.h - 2.0 * r);
+        let w = rect.w - 2.0 * r;
+        let h = rect.h - 2.0 * r;
         self.add('M', &[rect.x + r, rect.y]).add('h', &[w]);
         if r > 0.0 {
             self.add('q', &[r, 0.0, r, r]).add('v', &[h]).add('q', &[0.0, r, -r, r]);
@@ -130,7 +134,8 @@ impl PathData {
         path.add('M', &[centre.x, centre.y - radius]);
         // Two halves, because an arc cannot end where it begins.
         for angle in [0.5, 1.0].map(|part| part * share.clamp(0.0, 1.0) * TAU) {
-            let (x, y) = (centre.x + radius * angle.sin(), centre.y - radius * angle.cos());
+            let x = centre.x + radius * angle.sin();
+            let y = centre.y - radius * angle.cos();
             path.add('A', &[radius, radius, 0.0, 0.0, 1.0, x, y]);
         }
         path
@@ -138,7 +143,9 @@ impl PathData {
 
     /// Creates a diagonal cross that extends `radius` to each side of `centre`.
     pub fn cross(centre: Point, radius: f64) -> Self {
-        let (x, y, r) = (centre.x, centre.y, radius);
+        let x = centre.x;
+        let y = centre.y;
+        let r = radius;
         let mut path = Self::lines(&[(x - r, y - r), (x + r, y + r)]);
         path.add_lines(&[(x + r, y - r), (x - r, y + r)]);
         path
@@ -147,7 +154,8 @@ impl PathData {
     /// Adds an arrowhead at `tip` that points away from `from`.
     pub fn add_arrow(&mut self, from: Point, tip: Point, size: f64) {
         let length = from.distance(tip).max(1e-6);
-        let (x, y) = ((tip.x - from.x) / length * size, (tip.y - from.y) / length * size);
+        let x = (tip.x - from.x) / length * size;
+        let y = (tip.y - from.y) / length * size;
         let wing = |side: f64| (tip.x - x + side * y, tip.y - y - side * x);
         self.add_lines(&[wing(0.8), (tip.x, tip.y), wing(-0.8)]);
     }

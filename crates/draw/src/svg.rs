@@ -34,7 +34,8 @@ pub fn svg_file(pictures: &[StaticPicture], theme: Theme) -> String {
     let width = px(pictures.iter().map(|picture| picture.size.0).sum());
     let height = px(pictures.iter().map(|picture| picture.size.1).fold(0.0, f64::max));
     let descriptions: Vec<&str> = pictures.iter().map(|picture| &*picture.description).collect();
-    let (font, paper) = (escaped(theme.value("--sans")), theme.value(Ink::Paper.token()));
+    let font = escaped(theme.value("--sans"));
+    let paper = theme.value(Ink::Paper.token());
     let mut svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" \
          viewBox=\"0 0 {width} {height}\" role=\"img\" font-family=\"{font}\" stroke-linecap=\"round\" \

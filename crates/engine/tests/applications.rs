@@ -64,7 +64,8 @@ fn policy_stop_blocks_the_partition_until_the_bug_is_fixed() {
     let world = run(&setup, 10);
     let writes = world.first().writes();
     let reads = world.first().reads();
-    let (sent, before) = (writes.sent, reads.processed);
+    let sent = writes.sent;
+    let before = reads.processed;
     assert!(before < sent / 2 && reads.retries.failed_attempts > 5);
     setup.commands.push((10 * SECOND, Command::Poison(Vec::new())));
     let world = run(&setup, 12);
@@ -91,7 +92,8 @@ fn retry_topics_do_not_delay_other_records_and_redriven_dead_letters_are_process
     let world = run(&setup, 10);
     let writes = world.first().writes();
     let reads = world.first().reads();
-    let (sent, retries) = (writes.sent, reads.retries);
+    let sent = writes.sent;
+    let retries = reads.retries;
     assert!(retries.dead_letters > 5, "{retries:?}");
     assert_eq!(retries.sent_to_retry, 2 * retries.dead_letters);
     assert_eq!(retries.failed_attempts, 3 * retries.dead_letters);
@@ -125,7 +127,8 @@ fn killed(change: impl FnOnce(&mut ApplicationConfig)) -> Setup {
 #[test]
 fn after_a_crash_processed_but_uncommitted_records_are_repeated() {
     let world = run(&killed(|app| app.commit = CommitStrategy::EachPoll), 60);
-    let (effects, sent) = (world.first().effects(), world.trace().counters().sent);
+    let effects = world.first().effects();
+    let sent = world.trace().counters().sent;
     assert_eq!((effects.applied, effects.lost), (sent, 0));
     assert!(effects.repeated > 0, "{effects:?}");
 }
@@ -133,14 +136,16 @@ fn after_a_crash_processed_but_uncommitted_records_are_repeated() {
 #[test]
 fn after_a_crash_nothing_is_repeated_if_each_record_is_committed() {
     let world = run(&killed(|app| app.commit = CommitStrategy::EachRecord), 60);
-    let (effects, sent) = (world.first().effects(), world.trace().counters().sent);
+    let effects = world.first().effects();
+    let sent = world.trace().counters().sent;
     assert_eq!((effects.applied, effects.lost, effects.repeated), (sent, 0, 0));
 }
 
 #[test]
 fn after_a_crash_committed_but_unprocessed_records_are_lost() {
     let world = run(&killed(|app| app.commit = CommitStrategy::BeforeProcessing), 60);
-    let (effects, sent) = (world.first().effects(), world.trace().counters().sent);
+    let effects = world.first().effects();
+    let sent = world.trace().counters().sent;
     assert!(effects.lost > 0 && effects.repeated == 0, "{effects:?}");
     assert_eq!(effects.applied + effects.lost, sent);
 }
@@ -150,7 +155,8 @@ fn with_a_deduplicating_sink_at_least_once_is_effectively_once() {
     let mut setup = killed(|app| app.commit = CommitStrategy::EachPoll);
     setup.groups[0].downstream.dedup = true;
     let world = run(&setup, 60);
-    let (effects, sent) = (world.first().effects(), world.trace().counters().sent);
+    let effects = world.first().effects();
+    let sent = world.trace().counters().sent;
     assert_eq!((effects.applied, effects.repeated), (sent, 0));
     assert!(effects.ignored > 0);
 }
@@ -233,7 +239,8 @@ fn without_retry_poison_a_broken_record_gets_one_attempt_and_an_outage_is_waited
         setup.commands.push((SECOND, Command::Downstream { down: true }));
         setup.commands.push((3 * SECOND, Command::Downstream { down: false }));
         let world = run(&setup, 30);
-        let (reads, sent) = (world.first().reads(), world.first().writes().sent);
+        let reads = world.first().reads();
+        let sent = world.first().writes().sent;
         assert!(reads.retries.failed_attempts > broken, "{policy:?}");
         let outcomes = (world.first().retries().dead, reads.processed, reads.out_of_order);
         assert_eq!(outcomes, (broken, sent - broken, 0), "{policy:?}");

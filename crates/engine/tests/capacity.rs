@@ -69,7 +69,8 @@ fn a_hot_partition_delays_the_others_on_its_broker() {
     let mut limited = setup(400, 90);
     limited.broker.records_per_s = 300;
     let limited = run(&limited, 16);
-    let (before, after) = (latency_of(&free, 1), latency_of(&limited, 1));
+    let before = latency_of(&free, 1);
+    let after = latency_of(&limited, 1);
     assert!(
         after > 10 * before,
         "the cold one took {before} µs, and takes {after} µs"
@@ -336,7 +337,9 @@ fn a_changed_quota_applies_on_every_broker_during_the_run() {
 fn percentiles_cover_all_processed_records() {
     let world = run(&setup(400, 50), 16);
     let read = |name| Measure::named(name).unwrap().read(world.first(), None, None);
-    let (mean, half, most) = (read("latency_us"), read("p50_us"), read("p99_us"));
+    let mean = read("latency_us");
+    let half = read("p50_us");
+    let most = read("p99_us");
     assert_eq!(world.first().reads().latency.count(), read("processed"));
     assert!(half <= most && half > 0);
     assert!(half < 4 * mean && mean < 4 * half, "{mean} and {half}");

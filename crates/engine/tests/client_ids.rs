@@ -32,7 +32,8 @@ fn growth(world: &mut World, measure: &str, from_s: u64, until_s: u64) -> [u64; 
         world.run_until(second * 1_000_000);
         [0, 1].map(|topic| Readings::new(world.on_topic(topic)).value(Measure::named(measure).unwrap(), None))
     };
-    let (before, after) = (at(from_s), at(until_s));
+    let before = at(from_s);
+    let after = at(until_s);
     [0, 1].map(|topic| after[topic] - before[topic])
 }
 

@@ -51,7 +51,8 @@ fn recorded(seen: &Value) -> Ending {
 /// Plays a story. Its times count from the beginning of the first work.
 fn played(recording: &Value) -> World {
     let number = |name: &str| recording[name].as_u64().unwrap();
-    let (partitions, work_ms) = (number("partitions").to_string(), number("work_ms").to_string());
+    let partitions = number("partitions").to_string();
+    let work_ms = number("work_ms").to_string();
     let mut settings = vec![
         ("consumer.client", recording["client"].as_str().unwrap()),
         ("auto.offset.reset", "earliest"),
@@ -107,12 +108,11 @@ fn each_story_of_a_real_library_ends_the_same_or_has_a_note() {
     assert!(recordings.len() >= 54);
     let mut wrong = Vec::new();
     for recording in recordings {
-        let (name, client) = (
-            recording["story"].as_str().unwrap(),
-            recording["client"].as_str().unwrap(),
-        );
+        let name = recording["story"].as_str().unwrap();
+        let client = recording["client"].as_str().unwrap();
         let world = played(recording);
-        let (here, real) = (ending(&world), recorded(&recording["seen"]));
+        let here = ending(&world);
+        let real = recorded(&recording["seen"]);
         let note = NOT_PLAYED
             .iter()
             .find(|(recording, library, _)| (*recording, *library) == (name, client));

@@ -67,7 +67,8 @@ fn the_remaining_consumers_take_over_after_a_dead_consumers_session_timeout() {
         (1_400_000..=2_010_000).contains(&silence_us),
         "a session after its last heartbeat: {silence_us}"
     );
-    let (dead, heir) = (consumer(&world, C1), consumer(&world, C2));
+    let dead = consumer(&world, C1);
+    let heir = consumer(&world, C2);
     assert_eq!(
         (dead.process, dead.state, dead.owned.len()),
         (ProcessState::Crashed, "crashed", 0)

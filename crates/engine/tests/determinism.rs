@@ -49,7 +49,9 @@ fn run(seed: u64) -> World {
 
 fn faults() -> [(u64, Command); 9] {
     let process = |node, fault| Command::Process { node, fault };
-    let (b2, b4, b5) = (NodeId::Broker(2), NodeId::Broker(4), NodeId::Broker(5));
+    let b2 = NodeId::Broker(2);
+    let b4 = NodeId::Broker(4);
+    let b5 = NodeId::Broker(5);
     let [from, to] = [NodeId::Broker(3), NodeId::Broker(1)].map(NodeSet::only);
     let cut = Command::Cut {
         from,

@@ -46,7 +46,8 @@ fn a_lone_record_waits_until_the_next_fetch_of_the_follower_ends() {
     let latency_ms = |settings: &str| {
         let mut world = zones(settings);
         world.run_until(8_000_000);
-        let (key, value) = (Some("ida".to_owned()), "paid".to_owned());
+        let key = Some("ida".to_owned());
+        let value = "paid".to_owned();
         world.command(&partitura_engine::sim::Command::Send {
             key,
             value,

@@ -325,7 +325,8 @@ prop_compose! {
         started in prop::option::of(300_000u64..900_000),
     ) -> (Setup, u32, Option<(Micros, Command)>) {
         let names: Vec<String> = (0..keys).map(|n| format!("key-{n}")).collect();
-        let (producers, consumers) = (producers.to_string(), consumers.to_string());
+        let producers = producers.to_string();
+        let consumers = consumers.to_string();
         let subjects = if all { "all" } else { "dealt" };
         let at_first = if started.is_some() { "subject" } else { rule.as_str() };
         let setup = setup(seed, &[

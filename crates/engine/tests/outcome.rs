@@ -111,7 +111,8 @@ fn with_acks_all_a_partition_is_available_only_with_enough_running_replicas() {
     let replicas = play(&all, &[], 3 * SECOND).first().view().partitions[0]
         .replicas
         .clone();
-    let (crash, start) = (format!("crash:b{}", replicas[1].0), format!("start:b{}", replicas[1].0));
+    let crash = format!("crash:b{}", replicas[1].0);
+    let start = format!("start:b{}", replicas[1].0);
     let actions = [(5 * SECOND, &*crash), (20 * SECOND, &*start)];
     let outage = play(&all, &actions, 40 * SECOND)
         .first()
@@ -207,11 +208,9 @@ fn commands_without_effect_are_listed_with_their_reason() {
 /// Checks that every acknowledged record has exactly one outcome: processed, dead letter, skipped, never
 /// read, still unread, or lost.
 fn outcomes_add_up(case: &str, world: &World) -> [u64; 6] {
-    let (ledger, effects, counters) = (
-        world.first().ledger(),
-        world.first().effects(),
-        world.trace().counters(),
-    );
+    let ledger = world.first().ledger();
+    let effects = world.first().effects();
+    let counters = world.trace().counters();
     let waiting = world
         .first()
         .view()
@@ -256,10 +255,8 @@ fn every_acknowledged_record_has_one_outcome() {
     let hasty = setup(&[("acks", "1")]);
     let leader = leader(&hasty);
     let others: Vec<String> = (1..=3).filter(|n| *n != leader).map(|n| format!("b{n}")).collect();
-    let (cut, crash) = (
-        format!("cut:b{leader}:{}", others.join(",")),
-        format!("crash:b{leader}"),
-    );
+    let cut = format!("cut:b{leader}:{}", others.join(","));
+    let crash = format!("crash:b{leader}");
     let actions = [(6 * SECOND, &*cut), (6_300_000, &*crash), (6_400_000, "rate:0")];
     let outcomes = outcomes_add_up("a leader that dies alone", &play(&hasty, &actions, 60 * SECOND));
     assert!(outcomes[5] > 0);

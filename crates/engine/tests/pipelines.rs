@@ -124,7 +124,8 @@ fn the_records_of_several_writers_stay_apart_and_keep_their_keys_together() {
         ("invoices/partitions", "5"),
     ];
     let world = played(&settings, &[(12_000, "invoices/rate:0")]);
-    let (orders, invoices) = (ids(&world, "orders"), committed(&world, "invoices"));
+    let orders = ids(&world, "orders");
+    let invoices = committed(&world, "invoices");
     for source in [" via billing", " via shipping"] {
         let all = ids(&world, "invoices").into_iter();
         let own = all.filter_map(|(subject, sequence)| Some((subject.strip_suffix(source)?.to_owned(), sequence)));

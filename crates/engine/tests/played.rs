@@ -51,10 +51,8 @@ pub(crate) fn group<'w>(world: &'w World, name: &str) -> Focus<'w> {
 
 /// The records of a topic that a `read_committed` consumer gets, partition after partition.
 pub(crate) fn committed(world: &World, topic: &str) -> Vec<Stored> {
-    let (topic, texts) = (
-        world.on_topic(world.setup().find_topic(topic).unwrap()),
-        world.dictionary(),
-    );
+    let topic = world.on_topic(world.setup().find_topic(topic).unwrap());
+    let texts = world.dictionary();
     let mut stored = Vec::new();
     for (partition, replica) in topic.longest_logs().enumerate() {
         let log = replica.log();

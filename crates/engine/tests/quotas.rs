@@ -32,8 +32,11 @@ fn throttles_ms(quotas: &[Value], writes: &[Value]) -> Vec<u64> {
     }
     world.run_until(4_000_000);
     for topic in 0..writes.len() {
-        let (key, value, partition) = (None, "v".repeat(200_000), None);
-        let (name, command) = (format!("t{topic}"), Box::new(Command::Send { key, value, partition }));
+        let key = None;
+        let value = "v".repeat(200_000);
+        let partition = None;
+        let name = format!("t{topic}");
+        let command = Box::new(Command::Send { key, value, partition });
         world.command(&Command::For { name, command });
         world.run_until(world.now() + 50_000);
     }

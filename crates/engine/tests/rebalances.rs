@@ -33,7 +33,8 @@ fn is_the_same_story(name: &str) {
 
 fn is_the_same_story_with_names_until(name: &str, named_until_ms: u64) {
     let case = measured(name);
-    let (real, ours) = (case.history(), case.simulate());
+    let real = case.history();
+    let ours = case.simulate();
     for member in ["A", "B", "C"] {
         let steps = |history| steps(history, member, named_until_ms);
         assert_eq!(steps(&ours), steps(&real), "{name}: {member}");

@@ -24,11 +24,9 @@ fn secured(settings: &[(&str, &str)], actions: &[(u64, &str)], until_ms: u64) ->
 
 /// A run in which an ACL is missing from 10 s on, for some seconds. It ends 10 s after that.
 fn without(acl: &str, seconds: u64, settings: &[(&str, &str)]) -> World {
-    let (remove, add, back_ms) = (
-        format!("remove-acl:{acl}"),
-        format!("add-acl:{acl}"),
-        (10 + seconds) * 1_000,
-    );
+    let remove = format!("remove-acl:{acl}");
+    let add = format!("add-acl:{acl}");
+    let back_ms = (10 + seconds) * 1_000;
     secured(settings, &[(10_000, &remove), (back_ms, &add)], back_ms + 10_000)
 }
 
@@ -107,7 +105,8 @@ fn each_record_without_write_fails_or_is_lost() {
     assert!(metric(&world, "acknowledged") > 60);
 
     let describe = (1_000, "add-acl:orders-producer:operation=Describe,topic=orders");
-    let (remove, add) = (format!("remove-acl:{WRITE}"), format!("add-acl:{WRITE}"));
+    let remove = format!("remove-acl:{WRITE}");
+    let add = format!("add-acl:{WRITE}");
     let world = secured(&[("acks", "0")], &[describe, (10_000, &remove), (15_000, &add)], 25_000);
     assert!((18..=22).contains(&metric(&world, "lost")) && metric(&world, "failed") == 0);
 }

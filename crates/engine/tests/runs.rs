@@ -175,7 +175,9 @@ fn bursts_start_and_end_on_time() {
         world.run_until(until);
         world.trace().counters().sent
     };
-    let (before, after, later) = (sent(2_000_000), sent(3_000_000), sent(4_000_000));
+    let before = sent(2_000_000);
+    let after = sent(3_000_000);
+    let later = sent(4_000_000);
     assert!((1_900..2_100).contains(&(after - before)), "{before} {after}");
     assert!((80..120).contains(&(later - after)), "{after} {later}");
 }

@@ -204,7 +204,8 @@ fn in_explicit_mode_randomly_failed_records_are_released_and_delivered_again() {
     world.run_until(10 * SECOND);
     finish(&mut world);
     let sent = observe(&world, "sent");
-    let (failed, released) = (observe(&world, "share_failed"), observe(&world, "share_released"));
+    let failed = observe(&world, "share_failed");
+    let released = observe(&world, "share_released");
     assert!(failed > sent / 10 && failed == released, "{failed} {released} {sent}");
     assert_eq!(
         observe(&world, "share_accepted") + observe(&world, "share_archived"),
@@ -220,7 +221,8 @@ fn in_implicit_mode_failed_records_are_accepted_and_lost() {
     let mut world = world(&[("failure.percent", "20"), ("rate", "20")]);
     world.run_until(10 * SECOND);
     finish(&mut world);
-    let (sent, failed) = (observe(&world, "sent"), observe(&world, "share_failed"));
+    let sent = observe(&world, "sent");
+    let failed = observe(&world, "share_failed");
     assert!(failed > 0);
     assert_eq!(observe(&world, "share_accepted"), sent);
     assert_eq!(observe(&world, "share_processed"), sent - failed);

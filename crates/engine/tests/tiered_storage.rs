@@ -68,7 +68,8 @@ fn a_lag_of_bytes_counts_only_with_a_lag_of_time() {
         ];
         metric(&tiered(&lags, &[], 10_000), "remote_bytes")
     };
-    let (at_once, later) = (copied("0"), copied("-1"));
+    let at_once = copied("0");
+    let later = copied("-1");
     assert!(
         later > 0 && (3_500..5_500).contains(&(at_once - later)),
         "{at_once} {later}"

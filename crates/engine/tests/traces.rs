@@ -137,7 +137,8 @@ fn the_traces_match_the_files() {
         } else if told != below {
             let differs = below.lines().zip(told.lines()).position(|(old, new)| old != new);
             let line = differs.unwrap_or_else(|| below.lines().count().min(told.lines().count()));
-            let (old, new) = (below.lines().nth(line), told.lines().nth(line));
+            let old = below.lines().nth(line);
+            let new = told.lines().nth(line);
             wrong.push(format!(
                 "{}: line {line} below the line is {new:?}, on file {old:?}",
                 path.display()

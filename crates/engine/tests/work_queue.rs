@@ -186,7 +186,8 @@ fn a_visibility_timeout_that_is_too_short_causes_repeated_work() {
     ]);
     world.run_until(20 * SECOND);
     finish(&mut world);
-    let (sent, again) = (observe(&world, "sent"), observe(&world, "queue_processed_again"));
+    let sent = observe(&world, "sent");
+    let again = observe(&world, "queue_processed_again");
     assert!(sent > 10 && again > sent / 2, "{again} of {sent}");
     assert_eq!(
         observe(&world, "queue_late"),

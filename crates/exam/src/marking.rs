@@ -37,7 +37,8 @@ impl Marking {
     /// Adds the submissions whose links are in `text`, skipping duplicates. `source` is the file name for error
     /// messages.
     pub fn add(&mut self, source: &str, text: &str) {
-        let (found, mut surplus) = (StudentSubmission::all_in(text), 0);
+        let found = StudentSubmission::all_in(text);
+        let mut surplus = 0;
         if found.is_empty() {
             self.problems.push(format!("{source} has no link of Hand in."));
         }

@@ -40,7 +40,9 @@ impl StudentSubmission {
     /// Parses every submission link in `text`. A broken one gives an error such as `line 3 (Anna): …`, and so do other
     /// links of the app.
     pub(crate) fn all_in(text: &str) -> Vec<Result<Self, String>> {
-        let (text, mut found, mut line) = (unescaped(text), Vec::new(), 1);
+        let text = unescaped(text);
+        let mut found = Vec::new();
+        let mut line = 1;
         for (index, piece) in text.split('#').enumerate() {
             if let Some(rest) = piece.strip_prefix(&START[1..]) {
                 let name = rest.split([';', '\n']).next().unwrap_or_default();

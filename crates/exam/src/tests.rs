@@ -86,10 +86,8 @@ fn first_guesses_and_designs_are_marked_and_copies_are_flagged() {
 #[test]
 fn a_damaged_entry_is_named_and_the_others_are_read() {
     let [anna, ben, carla] = ["Anna", "Ben Ö", "Carla; #1"].map(|name| link(name, &[], GOOD));
-    let (cut, wrapped) = (
-        &ben[..ben.len() - 5],
-        format!("> {}\r\n> {}", &carla[..70], &carla[70..]),
-    );
+    let cut = &ben[..ben.len() - 5];
+    let wrapped = format!("> {}\r\n> {}", &carla[..70], &carla[70..]);
     let marking = marking(&format!(
         "Here: {anna} thanks\n{cut}\n{wrapped}\n{anna}\nhttps://example.org/#v1;scenario=payments"
     ));
@@ -165,7 +163,8 @@ pub(crate) fn bank() -> QuestionBank {
 
 #[test]
 fn practice_begins_with_the_common_questions_and_each_answer_has_three_points() {
-    let (bank, mut memory) = (bank(), PracticeMemory::default());
+    let bank = bank();
+    let mut memory = PracticeMemory::default();
     memory.options.size = COMMON.len();
     memory.start_round(&bank, &mut Random::named(1, "practice"));
     assert_eq!(memory.round().unwrap().waiting, COMMON);

@@ -91,10 +91,8 @@ mod tests {
     #[test]
     fn names_that_differ_in_several_places_stay_different_and_fit() {
         let name = |number: usize| {
-            let (id, role) = (
-                ["454c4d12", "4f0d9a77"][number % 2],
-                ["producer", "consumer"][number / 4],
-            );
+            let id = ["454c4d12", "4f0d9a77"][number % 2];
+            let role = ["producer", "consumer"][number / 4];
             format!("zähler-{id}-e721-4289-StreamThread-{}-{role}", number / 2 % 2 + 1)
         };
         let names: [String; 8] = std::array::from_fn(name);

@@ -20,7 +20,9 @@ const DAY: u64 = 24 * HOUR;
 /// Formats a timestamp to the second: `00:12`, or `1:00:12` from one hour on.
 #[must_use]
 pub fn clock_s(us: u64) -> String {
-    let (hours, minutes, seconds) = (us / HOUR, us / MINUTE % 60, us / SECOND % 60);
+    let hours = us / HOUR;
+    let minutes = us / MINUTE % 60;
+    let seconds = us / SECOND % 60;
     if hours > 0 {
         format!("{hours}:{minutes:02}:{seconds:02}")
     } else {

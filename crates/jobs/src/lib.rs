@@ -139,7 +139,8 @@ impl ExportJob {
 
     fn start(&self) -> Result<Export, String> {
         let link = Link::from_unpacked(&self.link).map_err(|problem| problem.to_string())?;
-        let (plan, shown_us) = (link.plan(link.lesson()), link.at_us.unwrap_or(0));
+        let plan = link.plan(link.lesson());
+        let shown_us = link.at_us.unwrap_or(0);
         Export::new(plan, link.selection, shown_us, self.furthest_us, self.format)
     }
 }
@@ -191,7 +192,8 @@ impl JobRunner {
         if pieces.is_empty() {
             return Ok(JobReply::ExportEnd);
         }
-        let (text, progress) = (pieces.concat(), export.progress());
+        let text = pieces.concat();
+        let progress = export.progress();
         self.exported_bytes += text.len();
         if self.exported_bytes > MAX_EXPORT_BYTES {
             let remedy = "The command line can write it: partitura run --trace.";
@@ -252,8 +254,10 @@ mod tests {
     }
 
     fn exported(job: ExportJob) -> String {
-        let (mut runner, mut file) = (JobRunner::default(), String::new());
-        let (mut job, mut before) = (Job::StartExport(job), 0.0);
+        let mut runner = JobRunner::default();
+        let mut file = String::new();
+        let mut job = Job::StartExport(job);
+        let mut before = 0.0;
         while let JobReply::Piece { text, progress } = runner.run(&job).unwrap() {
             assert!((before..=1.0).contains(&progress));
             file += &text;
@@ -270,7 +274,8 @@ mod tests {
         ];
         for fragment in fragments {
             let (run, link) = opened(fragment);
-            let (file, format) = (file_of("empty-cluster"), ExportFormat::Trace);
+            let file = file_of("empty-cluster");
+            let format = ExportFormat::Trace;
             let job = ExportJob::new(&run, link.origin.as_deref(), file, 0, format);
             let mut direct = Export::new(run.plan().clone(), run.selection().clone(), run.now(), 0, format).unwrap();
             assert!(exported(job) == std::iter::from_fn(|| direct.piece()).collect::<String>());
@@ -326,7 +331,8 @@ mod tests {
                 .unwrap(),
         });
         let alone = Examiner::new(design).play(broker).unwrap();
-        let (mut worker, sent) = (JobRunner::default(), SentDesign::new(run.plan(), None));
+        let mut worker = JobRunner::default();
+        let sent = SentDesign::new(run.plan(), None);
         worker.run(&Job::Examine(sent.clone(), crash)).unwrap();
         assert_eq!(worker.run(&Job::Examine(sent, broker)), Ok(JobReply::Outcome(alone)));
     }

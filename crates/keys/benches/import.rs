@@ -112,7 +112,8 @@ fn a_million_rows_of_a_list(bencher: Bencher) {
 #[divan::bench(sample_count = 5, sample_size = 1)]
 fn a_million_records_of_the_console_consumer(bencher: Bencher) {
     let text = (0..ROWS).fold(String::new(), |mut text, row| {
-        let (at, key) = (1_700_000_000_000 + row, key(row));
+        let at = 1_700_000_000_000 + row;
+        let key = key(row);
         let _ = writeln!(
             text,
             "CreateTime:{at}\tPartition:{}\tuser-{key}\t{{\"clicks\":{}}}",

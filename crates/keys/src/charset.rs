@@ -178,7 +178,8 @@ mod tests {
         ] {
             let bytes = utf16(text, to);
             for size in 1..7 {
-                let (mut decoder, mut decoded) = (Decoder::new(charset), Vec::new());
+                let mut decoder = Decoder::new(charset);
+                let mut decoded = Vec::new();
                 for chunk in bytes.chunks(size) {
                     decoder.push(chunk, &mut decoded);
                 }
@@ -192,7 +193,8 @@ mod tests {
     fn half_a_character_becomes_one_invalid_byte() {
         let units: [u16; 5] = [0xd83d, 0x61, 0xdc00, 0xd83d, 0x0a];
         let bytes: Vec<u8> = units.into_iter().flat_map(u16::to_le_bytes).chain([7]).collect();
-        let (mut decoder, mut text) = (Decoder::new(Charset::Utf16Le), Vec::new());
+        let mut decoder = Decoder::new(Charset::Utf16Le);
+        let mut text = Vec::new();
         decoder.push(&bytes, &mut text);
         decoder.finish(&mut text);
         assert_eq!(text, b"\xffa\xff\xff\n\xff");

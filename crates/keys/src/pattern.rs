@@ -106,7 +106,8 @@ impl Pattern {
     /// # Errors
     /// Returns a sentence about the error: `%q is not a field; use …`.
     pub fn parse(text: &str) -> Result<Self, String> {
-        let (mut parts, mut before) = (Vec::new(), String::new());
+        let mut parts = Vec::new();
+        let mut before = String::new();
         let mut chars = text.chars();
         while let Some(char) = chars.next() {
             match char {
@@ -174,7 +175,8 @@ impl Pattern {
         let mut cells: Cells<'a> = [&[]; MAX_FIELDS];
         let mut rest = record.strip_suffix(self.after.as_bytes())?;
         // One field is greedy and takes all the text that the others leave: the value, or else the key.
-        let (open, last) = (self.open_field(), self.parts.len() - 1);
+        let open = self.open_field();
+        let last = self.parts.len() - 1;
         for (index, part) in self.parts.iter().enumerate() {
             rest = rest.strip_prefix(part.before.as_bytes())?;
             if part.what == FieldKind::Count {
@@ -251,7 +253,8 @@ fn escaped(chars: &mut std::str::Chars<'_>) -> Option<char> {
         't' => Some('\t'),
         '\\' => Some('\\'),
         'x' => {
-            let (high, low) = (chars.next()?.to_digit(16)?, chars.next()?.to_digit(16)?);
+            let high = chars.next()?.to_digit(16)?;
+            let low = chars.next()?.to_digit(16)?;
             char::from_u32(high * 16 + low).filter(char::is_ascii)
         }
         _ => None,

@@ -176,7 +176,9 @@ fn infer_partitioner(seen: &[Seen<'_>], numbers: &[u32]) -> (u32, PlacedBy) {
             .is_none_or(|partition| *partitions == [partition])
     };
     // If several partitioners match the same number of keys, the first one wins.
-    let (mut best, mut best_fits, mut tried) = (None, 0, 0);
+    let mut best = None;
+    let mut best_fits = 0;
+    let mut tried = 0;
     for n in numbers {
         tried += 1;
         for client in &clients {
@@ -222,7 +224,8 @@ fn two_rules(seen: &[Seen<'_>], numbers: &[u32], clients: &[ClientHash]) -> Opti
         seen.iter().map(|(key, _)| client.partition(key, n)).collect()
     };
     let explain = |one: &[Option<u32>], other: &[Option<u32>]| {
-        let (mut by_one, mut by_other) = (0, 0);
+        let mut by_one = 0;
+        let mut by_other = 0;
         for ((one, other), (_, partitions)) in one.iter().zip(other).zip(seen) {
             if partitions
                 .iter()

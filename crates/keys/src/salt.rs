@@ -45,7 +45,8 @@ pub fn salted(keys: &Keys, partitions: u32, shards: u32, which: SaltWhich) -> Sa
     let mut name = Vec::new();
     let hash = keys.partitioner().key_hash();
     for at in keys.ids().filter(|_| partitions > 0) {
-        let (weight, partition) = (keys.tally(at).weight, keys.partition(at, partitions) as usize);
+        let weight = keys.tally(at).weight;
+        let partition = keys.partition(at, partitions) as usize;
         let whole = weight * Weight::from(shards);
         before[partition] += whole;
         if is_salted[at as usize] {

@@ -106,7 +106,8 @@ impl Keys {
     #[must_use]
     pub fn hottest(&self) -> Option<Hottest> {
         let key = *self.top(1).first()?;
-        let (weight, total) = (self.tally(key).weight, self.total().weight);
+        let weight = self.tally(key).weight;
+        let total = self.total().weight;
         let fits = u64::try_from(total.checked_div(weight)?).unwrap_or(u64::MAX);
         Some(Hottest {
             key,

@@ -11,7 +11,8 @@ const SEED: u32 = 0x9747_b28c;
 /// Computes the inverse of an odd number modulo 2³². Multiplying by the inverse reverses a multiplication by the
 /// number.
 const fn inverse(odd: u32) -> u32 {
-    let (mut found, mut steps) = (odd, 0);
+    let mut found = odd;
+    let mut steps = 0;
     while steps < 5 {
         found = found.wrapping_mul(2_u32.wrapping_sub(odd.wrapping_mul(found)));
         steps += 1;

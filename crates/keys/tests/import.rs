@@ -199,7 +199,8 @@ fn a_quote_that_stays_open_beyond_the_row_limit_is_unfinished() {
         format: Format::CSV,
         ..Layout::list()
     };
-    let (whole, cut) = (import(&text, &layout, text.len()), import(&text, &layout, 100_000));
+    let whole = import(&text, &layout, text.len());
+    let cut = import(&text, &layout, 100_000);
     assert_eq!(
         (whole.keys.len(), whole.rows, whole.bad.count(BadKind::UnfinishedQuote)),
         (10, 900_001, 1)
@@ -221,10 +222,8 @@ fn rows_that_are_too_long_are_skipped_in_every_format() {
             ..Layout::list()
         };
         let text = ["1\n", &"x".repeat(MAX_ROW_BYTES + 10), "\n2\n"].concat();
-        let (whole, cut) = (
-            import(text.as_bytes(), &layout, text.len()),
-            import(text.as_bytes(), &layout, 70_001),
-        );
+        let whole = import(text.as_bytes(), &layout, text.len());
+        let cut = import(text.as_bytes(), &layout, 70_001);
         assert_eq!(key_names(&whole), ["1", "2"], "{format:?}");
         assert_eq!(
             (whole.bad.shown()[0].line, whole.bad.shown()[0].kind),

@@ -392,7 +392,8 @@ fn many_kinds_of_keys_are_read() {
 fn kcat(format: &str, records: &[Record], null: &str, value: impl Fn(usize) -> String) -> String {
     let mut text = String::new();
     for (index, record) in records.iter().enumerate() {
-        let (value, key) = (value(index), record.key.clone().unwrap_or(null.to_owned()));
+        let value = value(index);
+        let key = record.key.clone().unwrap_or(null.to_owned());
         let headers: Vec<String> = record
             .headers
             .iter()
@@ -582,7 +583,8 @@ fn csv_of_web_consoles_and_spreadsheets_is_read() {
                         String::new()
                     };
                     for (index, record) in records.iter().enumerate() {
-                        let (offset, partition) = (record.offset.to_string(), record.partition.to_string());
+                        let offset = record.offset.to_string();
+                        let partition = record.partition.to_string();
                         let key = record.key.as_deref().unwrap_or("");
                         text += &row([&json(index), &offset, key, &partition, &record.at_ms.to_string()]);
                     }

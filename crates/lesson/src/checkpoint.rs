@@ -125,7 +125,9 @@ impl Checkpoint {
             }
             table.read_if_there(name, faults, |value| value.integer(0..=u64::MAX))
         });
-        let (equals, at_least, at_most) = (equals?, at_least?, at_most?);
+        let equals = equals?;
+        let at_least = at_least?;
+        let at_most = at_most?;
         if equals.is_some() == (at_least.is_some() || at_most.is_some()) {
             return Err(faults.add(location.error(NEEDS_BOUNDS.to_owned())));
         }

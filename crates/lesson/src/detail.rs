@@ -72,7 +72,8 @@ impl FromStr for Detail {
         let names = Self::ALL.map(Self::name);
         let found = Self::ALL.into_iter().find(|detail| detail.name() == text);
         found.ok_or_else(|| {
-            let (wrong, hint) = (decimal::shorten(text), did_you_mean(text, names));
+            let wrong = decimal::shorten(text);
+            let hint = did_you_mean(text, names);
             format!("there is no detail \"{wrong}\"{hint} (one of: {})", names.join(", "))
         })
     }

@@ -109,7 +109,8 @@ impl fmt::Display for ShownEvent {
 impl EventPattern {
     fn parse(text: &str, known: &ReferenceScope) -> Result<Self, String> {
         let (name, of) = text.split_once(':').unwrap_or((text, ""));
-        let (name, of) = (name.trim(), of.trim());
+        let name = name.trim();
+        let of = of.trim();
         let names = || EventKind::all().iter().map(|kind| kind.name);
         let Some(kind) = EventKind::all().iter().find(|kind| kind.name == name) else {
             return match parse_action_for(text, &known.setup().broker_ids, known.setup().brokers) {

@@ -125,7 +125,8 @@ impl FromStr for IntendedSymptom {
         let names = Self::ALL.map(Self::name);
         let found = Self::ALL.into_iter().find(|symptom| symptom.name() == text);
         found.ok_or_else(|| {
-            let (wrong, hint) = (decimal::shorten(text), did_you_mean(text, names));
+            let wrong = decimal::shorten(text);
+            let hint = did_you_mean(text, names);
             format!("\"{wrong}\" cannot be intended{hint} (one of: {})", names.join(", "))
         })
     }

@@ -82,7 +82,8 @@ impl Text {
     ///
     /// Returns the mistakes of all paragraphs, as [`Text::parse`] does for one.
     pub(crate) fn parse_paragraphs(source: &str, check_term: CheckTerm) -> Result<Vec<Self>, Vec<TextError>> {
-        let (mut paragraphs, mut errors) = (Vec::new(), Vec::new());
+        let mut paragraphs = Vec::new();
+        let mut errors = Vec::new();
         let mut from = None;
         let mut at = 0;
         let mut close = |from: &mut Option<usize>, end: usize| {

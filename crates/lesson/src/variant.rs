@@ -57,7 +57,8 @@ pub(crate) fn read(
 
 fn read_variant(table: &mut Table, context: &Context, faults: &mut ErrorCollector) -> Result<Variant, ErrorReported> {
     table.only(&FIELDS, faults);
-    let (mut setup, mut doubts) = (context.known.setup().clone(), context.known.doubts().clone());
+    let mut setup = context.known.setup().clone();
+    let mut doubts = context.known.doubts().clone();
     let set = match (table.get("set"), table.get("actions")) {
         (None, Some(_)) => Ok(None),
         _ => table.need("set", faults).map(Some),

@@ -99,7 +99,8 @@ impl Scenario {
         let mut world = World::new(&self.setup);
         // Start values of checkpoints with `since`.
         let mut before: Vec<(FilePosition, u64)> = Vec::new();
-        let (mut steps, mut failures) = (Vec::new(), Vec::new());
+        let mut steps = Vec::new();
+        let mut failures = Vec::new();
         for (number, step) in (1..).zip(&self.steps) {
             world.run_until(step.at_us);
             let later = self.steps[number - 1..].iter().flat_map(|step| &step.checkpoints);
@@ -215,7 +216,8 @@ impl Step {
         }
         let unseen = self.shows.iter().zip(times).filter(|(_, (_, is_seen))| !is_seen);
         wrong.extend(unseen.map(|(shown, (at_us, _))| {
-            let (event, clip) = (shown.to_string(), self.at_us..self.until_us());
+            let event = shown.to_string();
+            let clip = self.at_us..self.until_us();
             (shown.location, FailureKind::NotShown { event, at_us, clip })
         }));
         wrong

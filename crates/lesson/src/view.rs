@@ -11,7 +11,8 @@ pub(crate) fn read(value: &Value) -> FieldResult<&'static str> {
     let name = value.line()?;
     let names = || ViewId::of_the_run().map(ViewId::name);
     names().find(|view| *view == name).ok_or_else(|| {
-        let (wrong, hint) = (decimal::shorten(name), did_you_mean(name, names()));
+        let wrong = decimal::shorten(name);
+        let hint = did_you_mean(name, names());
         value.error(format!(
             "there is no view \"{wrong}\"{hint} (one of: {})",
             joined(names(), ", ")

@@ -63,7 +63,8 @@ impl ViewId {
     /// around at both ends.
     #[must_use]
     pub fn neighbour(self, is_nearer: bool) -> Self {
-        let (count, main_view) = (Self::MAIN.len(), self.main_view());
+        let count = Self::MAIN.len();
+        let main_view = self.main_view();
         let index = Self::MAIN.iter().position(|view| *view == main_view).unwrap_or(0);
         Self::MAIN[(index + if is_nearer { 1 } else { count - 1 }) % count]
     }

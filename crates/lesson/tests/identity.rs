@@ -23,7 +23,8 @@ fn a_translated_offset_skips_no_record() {
     ];
     let run = Played::mirrored(&settings, &actions).until(35);
     let remote = run.0.remote_topic().unwrap();
-    let (in_all, in_east) = (remote.effects(), remote.sink());
+    let in_all = remote.effects();
+    let in_east = remote.sink();
     assert!(
         in_east.applied < in_all.applied,
         "east has passed what west has processed"

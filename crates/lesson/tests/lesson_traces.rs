@@ -79,7 +79,8 @@ impl Story {
 
 fn tell(scenario: &Scenario) -> String {
     let mut world = World::new(&scenario.setup);
-    let (mut story, mut seen) = (Story::default(), 0);
+    let mut story = Story::default();
+    let mut seen = 0;
     let mut step = 0;
     let told: BTreeSet<&str> = OF_THE_STORY.split(' ').collect();
     while world.now() < scenario.until_us {

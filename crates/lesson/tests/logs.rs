@@ -57,7 +57,8 @@ fn a_compressed_batch_is_sooner_through_a_slow_link() {
         let run = Played::new("broker-dies", &settings, &[]).until(15);
         (run.read("page", "p50_us"), run.read("page", "bytes"))
     };
-    let (plain, zstd) = (waited("none"), waited("zstd"));
+    let plain = waited("none");
+    let zstd = waited("zstd");
     // 10 kB take 100 ms to the leader, to a follower, and to the consumer.
     assert!(
         plain.0 > zstd.0 + 250_000 && plain.1 > zstd.1 + 200_000,
@@ -110,7 +111,9 @@ fn a_batch_leaves_its_producer_only_when_it_is_compressed() {
         run.read("page", "longest_ack_ms")
     };
     // Random values stay as large as they are, and gzip needs 11 ns for each byte.
-    let (plain, lz4, gzip) = (slowest_ack_ms("none"), slowest_ack_ms("lz4"), slowest_ack_ms("gzip"));
+    let plain = slowest_ack_ms("none");
+    let lz4 = slowest_ack_ms("lz4");
+    let gzip = slowest_ack_ms("gzip");
     assert!(
         lz4 <= plain + 2 && (plain + 7..=plain + 11).contains(&gzip),
         "{plain}, {lz4}, {gzip} ms"

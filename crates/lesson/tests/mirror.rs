@@ -20,10 +20,8 @@ fn a_group_in_the_middle_of_the_log_repeats_all_that_it_has_read() {
         (66_000, "failover:west"),
     ];
     let run = failover(&[("orders/rate", "200"), (EMIT, "60"), (SYNC, "60")], &actions, 75);
-    let (in_east, in_both) = (
-        run.read("billing", "processed"),
-        run.read("billing", "processed_in_both"),
-    );
+    let in_east = run.read("billing", "processed");
+    let in_both = run.read("billing", "processed_in_both");
     assert!(in_east > 4_900 && in_both == in_east - 1, "{in_both} of {in_east}");
 }
 

@@ -177,7 +177,8 @@ fn only_the_keys_of_a_dead_consumer_move() {
         ("processing.ms", "1"),
     ];
     let run = pulsar("key_shared", &settings, &[(6_000, "crash:c1")]).until(9);
-    let (mut owners, mut moved) = (BTreeMap::new(), 0);
+    let mut owners = BTreeMap::new();
+    let mut moved = 0;
     for (_, key, consumer) in processed(&run, System::Pulsar) {
         if let Some(old) = owners.insert(key, consumer).filter(|old| *old != consumer) {
             assert_eq!(old, 1);
@@ -202,6 +203,7 @@ fn a_dead_broker_of_pulsar_closes_the_ledger_and_costs_51_seconds() {
         assert_eq!(times.filter(|ms| *ms > 7_000).min(), Some(58_200));
         ["pulsar_repeated", "pulsar_processed"].map(|measure| run.read("workers", measure))
     };
-    let ([kept, all], [left, _]) = (repeated("on"), repeated("off"));
+    let [kept, all] = repeated("on");
+    let [left, _] = repeated("off");
     assert!(kept == all && (1..=3).contains(&left), "{kept} and {left} of {all}");
 }

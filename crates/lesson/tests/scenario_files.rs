@@ -126,7 +126,8 @@ fn every_lesson_has_three_steps_and_asks_after_the_first() {
 /// The processing time of each listed record, by its text.
 fn processed_at(scenario: &Scenario) -> BTreeMap<String, u64> {
     let mut world = World::new(&scenario.setup);
-    let (mut texts, mut processed) = (BTreeMap::new(), BTreeMap::new());
+    let mut texts = BTreeMap::new();
+    let mut processed = BTreeMap::new();
     let mut seen = 0;
     while world.now() < scenario.until_us {
         world.run_until(world.now() + 10_000);

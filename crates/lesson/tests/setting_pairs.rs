@@ -10,7 +10,8 @@ fn parse(settings: &str) -> Result<Scenario, String> {
 
 #[test]
 fn a_library_changes_its_defaults_for_idempotence_and_transactions() {
-    let (on, id) = ("enable.idempotence = true", "transactional.id = 'x'");
+    let on = "enable.idempotence = true";
+    let id = "transactional.id = 'x'";
     for (library, with_idempotence, with_id) in [
         ("java", true, true),
         ("kafka-python", true, true),
@@ -81,7 +82,8 @@ fn only_names_of_kafka_continue_another_name_and_the_error_says_to_quote_them() 
     long.sort_unstable();
     assert_eq!(long, ["commit.interval.ms", "transactional.id.expiration.ms"]);
 
-    let (short, long) = ("transactional.id = 'x'", "transactional.id.expiration.ms = 5000");
+    let short = "transactional.id = 'x'";
+    let long = "transactional.id.expiration.ms = 5000";
     for lines in [[short, long], [long, short]] {
         let error = parse(&lines.join("\n")).err().unwrap();
         assert!(

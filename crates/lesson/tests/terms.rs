@@ -13,7 +13,8 @@ fn read(path: &str) -> String {
 
 /// Whether the text has the term as a whole word, perhaps with a regular ending.
 fn uses(text: &str, term: &str) -> bool {
-    let (text, term) = (text.to_lowercase(), term.to_lowercase());
+    let text = text.to_lowercase();
+    let term = term.to_lowercase();
     text.match_indices(&term).any(|(start, _)| {
         let rest = &text[start + term.len()..];
         let ending = rest.split(|letter: char| !letter.is_alphanumeric()).next();
@@ -51,7 +52,8 @@ fn each_common_question_has_its_terms_in_its_answer() {
     let bank = QuestionBank::parse(&QuestionBank::paths().map(|path| read(&path)).collect::<Vec<_>>()).unwrap();
     let mut wrong = Vec::new();
     for question in bank.questions() {
-        let (id, answer) = (&question.id, question.answer.join(" "));
+        let id = &question.id;
+        let answer = question.answer.join(" ");
         if COMMON.contains(&id.as_str()) && question.terms.len() < 3 {
             wrong.push(format!("{id} lists fewer than three terms"));
         }

@@ -48,7 +48,8 @@ fn on<'w>(world: &'w World, topic: &str, group: &str) -> Focus<'w> {
 
 #[track_caller]
 fn assert_all_is_read(focus: Focus) {
-    let (sent, effects) = (focus.writes().sent, focus.effects());
+    let sent = focus.writes().sent;
+    let effects = focus.effects();
     assert!(sent > 0);
     assert_eq!((focus.ledger().acknowledged, focus.ledger().outcomes.lost), (sent, 0));
     assert_eq!((focus.reads().processed, focus.reads().out_of_order), (sent, 0));
@@ -66,7 +67,8 @@ fn the_example_keeps_its_checkpoints_and_can_be_written_again() {
 #[test]
 fn topics_with_the_same_keys_count_their_records_apart() {
     let world = played("payments/rate=10 payments/partitions=5 payments/producers=1", &[]);
-    let (orders, payments) = (on(&world, "orders", "readers"), on(&world, "payments", "billing"));
+    let orders = on(&world, "orders", "readers");
+    let payments = on(&world, "payments", "billing");
     assert_all_is_read(orders);
     assert_all_is_read(payments);
     assert!(orders.writes().sent > 4 * payments.writes().sent);
@@ -158,7 +160,8 @@ fn each_group_has_its_own_failures_and_dead_letters() {
          billing/failure.policy=retry-topics billing/poison=key:a",
         &[],
     );
-    let (readers, billing) = (on(&world, "orders", "readers"), on(&world, "orders", "billing"));
+    let readers = on(&world, "orders", "readers");
+    let billing = on(&world, "orders", "billing");
     assert_all_is_read(readers);
     let poisoned = billing.writes().about(world.dictionary().find_key("a").unwrap()).sent;
     assert_eq!((readers.retries().dead, billing.retries().dead), (0, poisoned));

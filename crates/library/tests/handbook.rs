@@ -49,10 +49,8 @@ fn each_link_leads_to_a_heading_or_a_lesson() {
 
 #[test]
 fn each_chapter_has_moments_and_each_moment_has_its_heading_and_its_step() {
-    let (chapters, moments) = (
-        chapters(),
-        HandbookSteps::parse(&read(&format!("docs/{}", HandbookSteps::PATH))).unwrap(),
-    );
+    let chapters = chapters();
+    let moments = HandbookSteps::parse(&read(&format!("docs/{}", HandbookSteps::PATH))).unwrap();
     for Chapter { id, .. } in &chapters {
         assert!(
             moments.0.iter().any(|moment| moment.chapter == *id),

@@ -114,7 +114,8 @@ impl History {
         let Some(last) = self.marks.iter().rposition(is_new) else {
             return;
         };
-        let (kind, later) = (action(&self.marks[last]), self.marks.split_off(last));
+        let kind = action(&self.marks[last]);
+        let later = self.marks.split_off(last);
         self.marks
             .retain(|mark| action(mark) != kind || mark.at_us + SHORTLY_US < now);
         self.marks.extend(later);

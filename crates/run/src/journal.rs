@@ -154,7 +154,8 @@ impl JournalReader {
     /// If the bytes are not a journal of this version. For a damaged frame, the message names its byte offset.
     pub fn read(&mut self, bytes: &[u8]) -> Result<Vec<JournalEntry>, String> {
         self.unread.extend_from_slice(bytes);
-        let (mut entries, mut read) = (Vec::new(), 0);
+        let mut entries = Vec::new();
+        let mut read = 0;
         if self.header.is_none() {
             let magic = JournalHeader::MAGIC;
             if !magic.starts_with(&self.unread[..self.unread.len().min(magic.len())]) {

@@ -69,7 +69,8 @@ mod tests {
         let mut lag = Lag::default();
         let topic = TopicId(1);
         let mut dictionary = Dictionary::default();
-        let (shown, other) = (dictionary.key("readers"), dictionary.key("billing"));
+        let shown = dictionary.key("readers");
+        let other = dictionary.key("billing");
         let mut absorb = |fact| {
             lag.absorb(
                 &Event {

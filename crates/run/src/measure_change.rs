@@ -41,7 +41,9 @@ impl MeasureChange {
         });
         let mut changes: Vec<(f64, Unit, Self)> = Vec::new();
         for (index, measure) in measures.iter().enumerate() {
-            let (name, before, after) = (measure.name.to_owned(), before[index], after[index]);
+            let name = measure.name.to_owned();
+            let before = before[index];
+            let after = after[index];
             // Several measures count the same records in most runs.
             let is_known =
                 |(.., other): &(f64, Unit, Self)| (other.before, other.after) == (before, after) && after > SMALL;

@@ -105,9 +105,11 @@ impl Outlook {
             if !self.run.advance_to(slice_end, &mut may_go_on) {
                 return true;
             }
-            let (world, topic) = (self.run.focus(), self.run.focus().topic_id());
+            let world = self.run.focus();
+            let topic = self.run.focus().topic_id();
             let mut news = world.trace().since(self.seen);
-            let (awaited, partitions) = (self.awaited, &mut self.partitions);
+            let awaited = self.awaited;
+            let partitions = &mut self.partitions;
             if let Some(event) = news.find(|event| awaited.is(event, topic, partitions) && world.concerns(event)) {
                 // An earlier result is visible without help.
                 if event.at >= self.since_us + Self::SOON_US {

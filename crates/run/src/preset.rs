@@ -85,7 +85,8 @@ impl Preset {
     /// of the user's settings conflicts with the preset.
     pub(crate) fn plans(self, run: &Run, now: Micros) -> Result<PresetPlans, String> {
         let mut script = Script::with_whole_cluster(run, now)?;
-        let (mut from_us, mut until_us) = (script.at_us, None);
+        let mut from_us = script.at_us;
+        let mut until_us = None;
         let crashes = matches!(self, Self::Crash | Self::CompareAcks);
         script.set(&[(Setting::ACKS, if crashes { "1" } else { "all" })])?;
         match self {
@@ -130,7 +131,8 @@ impl PresetPlans {
     /// Builds the plan that cuts `broker` off from the other brokers and crashes it a second later, without changing
     /// any setting.
     pub(crate) fn for_crash(run: &Run, now: Micros, broker: BrokerId) -> Result<Self, String> {
-        let (mut script, id) = (Script::new(run, now), run.world().names().brokers.of(broker));
+        let mut script = Script::new(run, now);
+        let id = run.world().names().brokers.of(broker);
         let from_us = script.at_us;
         let until_us = script.crash_after_cut(&format!("cut:b{id}:b"), &format!("crash:b{id}"))?;
         Ok(script.played(from_us, Some(until_us)))

@@ -9,7 +9,8 @@ const NOTABLE_MS: u64 = 200;
 /// Summarises a real client's activity, such as `wrote 30 records, could not write for at most 8.2 s`.
 #[must_use]
 pub fn summary(client: &ExternalClientReport) -> String {
-    let (seconds, mut parts) = (|ms: u64| seconds_rounded(ms * 1_000), Vec::new());
+    let seconds = |ms: u64| seconds_rounded(ms * 1_000);
+    let mut parts = Vec::new();
     // The sent count includes retries, so the acknowledged count is more meaningful.
     if client.acknowledged > 0 {
         parts.push(format!("wrote {}", counted(client.acknowledged, "record")));

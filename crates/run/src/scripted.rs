@@ -44,7 +44,8 @@ impl Plan {
     /// record becomes a scripted event, which needs a key and cannot name a partition.
     pub fn to_file(&self) -> Result<(String, usize), String> {
         let mut scenario = self.scripted()?;
-        let (setup, mut lacking) = (&mut scenario.setup, 0);
+        let setup = &mut scenario.setup;
+        let mut lacking = 0;
         for (at_us, command) in setup.commands.clone() {
             match command.split() {
                 _ if write_action(&command).is_some() => {}
@@ -57,7 +58,8 @@ impl Plan {
                     },
                 ) => {
                     let topic = topic.and_then(|name| setup.find_topic(name)).unwrap_or(0);
-                    let (key, value) = (key.clone(), value.clone());
+                    let key = key.clone();
+                    let value = value.clone();
                     setup.topics[topic].workload.listed.push(ListedEvent {
                         at_us,
                         key,

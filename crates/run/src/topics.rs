@@ -18,7 +18,8 @@ impl Run {
     /// The chosen topic and group, for a link. It is empty if the plan no longer has that topic, or that group of the
     /// first topic.
     pub(crate) fn known_selection(&self) -> Selection {
-        let (Selection { topic, group }, actions) = (&self.selection, &self.plan.actions);
+        let Selection { topic, group } = &self.selection;
+        let actions = &self.plan.actions;
         let creates = |name: &str| {
             actions
                 .iter()
@@ -93,7 +94,8 @@ impl Run {
 
     /// Changes a setting of the shown topic or group in a plan.
     pub fn set_in(&self, plan: &mut Plan, setting: &'static Setting, value: &str) -> Result<(), String> {
-        let (focus, scoped) = (self.focus(), self.scoped(setting));
+        let focus = self.focus();
+        let scoped = self.scoped(setting);
         // A group that was created during the run has to be there from the start to have settings.
         if setting.scope() == Scope::Group && scoped.index(&plan.configured()?).is_err() {
             add_group(plan, focus.group().name(), 0, &focus.topic().name)?;

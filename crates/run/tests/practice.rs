@@ -57,7 +57,9 @@ fn prove(link: &str, expect: &[ProofCheckpoint]) -> Result<(), String> {
         }
         expect.iter().map(|one| measure(one, &sides, &link.selection)).collect()
     };
-    let (at_start, before, after) = (values_at(0)?, values_at(from)?, values_at(until)?);
+    let at_start = values_at(0)?;
+    let before = values_at(from)?;
+    let after = values_at(until)?;
     if expect.iter().zip(at_start).all(|(one, value)| one.holds(value)) {
         return Err("the checkpoints hold before anything has happened".to_owned());
     }

@@ -27,7 +27,8 @@ fn main() -> Outcome<()> {
         names.extend(BUILT_IN.iter().map(|(id, _)| (*id).to_owned()));
     }
     fs::create_dir_all(&folder)?;
-    let (folder, share) = (&folder, names.len().div_ceil(thread::available_parallelism()?.get()));
+    let folder = &folder;
+    let share = names.len().div_ceil(thread::available_parallelism()?.get());
     let sections = thread::scope(|scope| {
         let draw = |names: &[String]| {
             names
@@ -64,7 +65,8 @@ fn section(folder: &Path, name: &str) -> Outcome<String> {
                 }
             };
             let file = |theme: &str| format!("{name}-{number}-{device}-{theme}.svg");
-            let (light, dark) = (file("light"), file("dark"));
+            let light = file("light");
+            let dark = file("dark");
             fs::write(folder.join(&light), svg_file(&picture, Theme::Light))?;
             fs::write(folder.join(&dark), svg_file(&picture, Theme::Dark))?;
             writeln!(

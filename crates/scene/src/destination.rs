@@ -28,7 +28,8 @@ impl Destination {
     /// Returns the view *Flow* for the topic and group of `focus`. The first group is left unnamed in the link, and so
     /// is the first topic if the group is unnamed.
     pub fn flow(focus: Focus) -> Self {
-        let (topic, group) = (&focus.topic().name, focus.group().name());
+        let topic = &focus.topic().name;
+        let group = focus.group().name();
         let is_first_topic = focus.setup().find_topic(topic) == Some(0);
         let is_first_group = focus.groups().next().is_none_or(|first| first.group().name() == group);
         Self::Flow(Selection {

@@ -29,7 +29,8 @@ impl Palette {
 
     /// Creates the palette of a run. The keys that its lesson highlights get the first colours.
     pub fn from_run(run: &Run) -> Self {
-        let (texts, keys) = (run.world().dictionary(), run.focus().known_keys());
+        let texts = run.world().dictionary();
+        let keys = run.focus().known_keys();
         let pointers = run.scenario().steps.iter().flat_map(|step| &step.highlight);
         let named = pointers.filter_map(|pointer| texts.find_key(pointer.target.key()?));
         let named: BTreeSet<KeyId> = named.collect();
@@ -133,7 +134,8 @@ impl PartialEq for Palette {
 /// to `Z`. So adding a key never relabels another. A small number at the end of a key selects a letter of the alphabet,
 /// so `cart-3` is `C`. A key without a number uses its initials.
 fn labels(keys: &[&str]) -> Vec<String> {
-    let (mut taken, mut spare) = (BTreeSet::new(), (0..).map(letters));
+    let mut taken = BTreeSet::new();
+    let mut spare = (0..).map(letters);
     let label = |key: &&str| {
         let number = &key[key.trim_end_matches(|c: char| c.is_ascii_digit()).len()..];
         let own = match number.parse() {

@@ -29,7 +29,8 @@ impl Session {
             .and_then(|active| active.heard_us(broker.id))
             .filter(|_| broker.unfenced);
         let silence_us = heard_us.map(|heard_us| view.now_us.saturating_sub(heard_us));
-        let (setup, runs) = (world.setup(), ProcessStatus::from(broker.process).runs());
+        let setup = world.setup();
+        let runs = ProcessStatus::from(broker.process).runs();
         let timeout_us = setup.controller.broker_session_timeout_us;
         // The controller checks the sessions eight times per timeout, so a session can reach 0 shortly before its
         // broker is fenced.

@@ -125,7 +125,8 @@ impl ShownRun {
 
     /// Returns the symptoms that a view may label for the topic and group of `other`. They are computed on first use.
     pub fn marked_symptoms_of(&self, run: &Run, other: Focus) -> Rc<Symptoms> {
-        let (shown, key) = (run.focus(), (other.topic, other.group));
+        let shown = run.focus();
+        let key = (other.topic, other.group);
         if self.is_asking || key == (shown.topic, shown.group) {
             return self.marked_symptoms();
         }

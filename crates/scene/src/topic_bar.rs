@@ -44,7 +44,8 @@ impl TopicBar {
     /// Orders the topics as in the setup, or by their worst symptom if there are too many for the buttons. The internal
     /// topics of frameworks come last.
     pub fn new(run: &Run, shown_run: &ShownRun) -> Self {
-        let (shown, names) = (run.focus(), run.world().setup().names(Scope::Topic));
+        let shown = run.focus();
+        let names = run.world().setup().names(Scope::Topic);
         let entries = shown.topics().map(|topic| {
             let is_shown = topic.topic == shown.topic;
             let symptoms = shown_run.marked_symptoms_of(run, if is_shown { shown } else { topic });
@@ -126,7 +127,8 @@ mod tests {
 
     #[test]
     fn of_many_topics_the_worst_come_first_and_the_shown_one_keeps_a_button() {
-        let (fault, warning) = (Severity::Fault, Severity::Warning);
+        let fault = Severity::Fault;
+        let warning = Severity::Warning;
         let bar = bar(12, 7, &[(2, warning), (3, warning), (9, fault), (11, fault)]);
         assert_eq!(names(&bar), ["9", "11", "2", "7"]);
         assert_eq!(bar.summary().unwrap(), "8 more topics, 1 with a problem");

@@ -23,7 +23,8 @@ fn minutes(id: &str) -> u64 {
 fn questions() -> String {
     let mut html = String::new();
     for subject in SUBJECTS {
-        let (title, lessons) = (subject.title, subject.lessons.iter().map(question).collect::<String>());
+        let title = subject.title;
+        let lessons = subject.lessons.iter().map(question).collect::<String>();
         let _ = write!(
             html,
             "          <section>\n            <h3>{title}</h3>\n            <ul>\n{lessons}"
@@ -92,8 +93,10 @@ fn live() -> String {
         .filter(|layer| !layer.id.ends_with("-records"))
         .map(|layer| svg_elements(&layer.shapes, None))
         .collect();
-    let (caption, (width, height)) = (live::caption(&playback, &shown), drawing.size);
-    let (tone, text) = (caption.tone.name(), escaped(&caption.text));
+    let caption = live::caption(&playback, &shown);
+    let (width, height) = drawing.size;
+    let tone = caption.tone.name();
+    let text = escaped(&caption.text);
     let about =
         "A hot key is salted. Its records now go to several partitions, and the pile in front of one consumer drains.";
     format!(

@@ -43,7 +43,8 @@ fn setup_of(text: &str, settings: &[(String, String)]) -> Result<Setup, String> 
 /// # Errors
 /// The message for the first invalid override, prefixed with that override.
 pub fn settings(text: &str, changes: &[&str]) -> Result<Vec<(String, String)>, String> {
-    let (setup, mut settings) = (setup_of(text, &[])?, Vec::<(String, String)>::new());
+    let setup = setup_of(text, &[])?;
+    let mut settings = Vec::<(String, String)>::new();
     let creates_topics = setup.topics.iter().any(|topic| !topic.is_created_by_client)
         || changes.iter().any(|change| change.contains(Setting::CREATED_BY.name));
     for change in changes {

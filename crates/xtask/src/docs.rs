@@ -86,10 +86,8 @@ fn each_file_of_tests_is_run() {
     for (file, _) in files(&[":(glob)crates/*/tests/*.rs"]) {
         let (path, read) = (Path::new(&file), |path| fs::read_to_string(path).unwrap_or_default());
         let name = path.file_stem().unwrap().to_string_lossy();
-        let (all, manifest) = (
-            read(path.with_file_name("all.rs")),
-            read(path.with_file_name("../Cargo.toml")),
-        );
+        let all = read(path.with_file_name("all.rs"));
+        let manifest = read(path.with_file_name("../Cargo.toml"));
         let is_named = name == "all" || all.contains(&format!("mod {name};"));
         if manifest.contains("autotests = false") && !is_named {
             forgotten.push(file);

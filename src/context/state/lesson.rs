@@ -71,7 +71,8 @@ impl PageState {
     /// Opens the tab that the open step points at, and narrows *Read* to the key that it points at.
     pub(super) fn follow_step(&mut self) {
         self.follow_key();
-        let (pointed, layout) = (self.pointed(), &mut self.layout);
+        let pointed = self.pointed();
+        let layout = &mut self.layout;
         if pointed.page {
             let key = pointed.targets.iter().find_map(|target| match target {
                 Target::Key(key) => Some(*key),

@@ -82,7 +82,8 @@ impl PageState {
         let is_setting = matches!(intent, Intent::Set(..) | Intent::SetSeed(_));
         let step = |playback: &Playback| (playback.step_number(), playback.is_asking());
         let topic = |playback: &Playback| playback.run().focus().topic().name.clone();
-        let (step_before, topic_before) = (step(&self.playback), topic(&self.playback));
+        let step_before = step(&self.playback);
+        let topic_before = topic(&self.playback);
 
         // A change of the run leaves the lesson.
         if is_change {

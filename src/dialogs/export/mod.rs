@@ -57,12 +57,14 @@ pub fn start(context: &RunContext, format: ExportFormat) {
 }
 
 async fn write_files(context: &RunContext, format: ExportFormat) -> Result<(), String> {
-    let (state, lesson_file) = (context.dispatch::<ExportState>(), context.lesson_file().await?);
+    let state = context.dispatch::<ExportState>();
+    let lesson_file = context.lesson_file().await?;
     let jobs = jobs(&context.read(), &lesson_file, format);
     for (name, job) in jobs {
         state.reduce_mut(|state| (state.name, state.progress) = (Some(name.clone()), None));
         let mut worker = JobWorker::start().await?;
-        let (pieces, mut job) = (Array::new(), Job::StartExport(job));
+        let pieces = Array::new();
+        let mut job = Job::StartExport(job);
         while let JobReply::Piece { text, progress } = worker.run(job).await? {
             // The browser can keep a Blob on disk.
             pieces.push(gloo::file::Blob::new(text.as_str()).as_ref());
@@ -77,7 +79,8 @@ async fn write_files(context: &RunContext, format: ExportFormat) -> Result<(), S
 
 /// The name of each file, and what the worker needs to write it.
 fn jobs(page: &PageState, lesson_file: &str, format: ExportFormat) -> Vec<(String, ExportJob)> {
-    let (playback, extension) = (&page.playback, format.extension());
+    let playback = &page.playback;
+    let extension = format.extension();
     let jobs = playback.runs().iter().map(|(side, run)| {
         let id = &run.scenario().id;
         let name = match playback.is_comparing() {

@@ -49,7 +49,8 @@ pub fn RealKafkaDialog() -> Html {
             .on(show)
             .text(file.name.clone())
     };
-    let (one, all) = (file.clone(), state.files.clone());
+    let one = file.clone();
+    let all = state.files.clone();
     let save_one = button("quiet", "download-file").on(Callback::from(move |_| download(&one)));
     let save_all = button("quiet", "download-files").on(Callback::from(move |_| all.iter().for_each(download)));
     let on_close = dispatch.set_callback(|()| RealKafkaState::default());

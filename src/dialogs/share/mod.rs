@@ -69,8 +69,11 @@ struct OpenDialogProps {
 
 #[partitura_component::component]
 fn OpenDialog(props: &OpenDialogProps) -> Html {
-    let (context, form) = (use_run(Pace::Still), &props.form);
-    let (status, field, actions) = (use_state(String::new), use_node_ref(), use_node_ref());
+    let context = use_run(Pace::Still);
+    let form = &props.form;
+    let status = use_state(String::new);
+    let field = use_node_ref();
+    let actions = use_node_ref();
     use_effect_with(actions.clone(), |actions| {
         let copy = actions.cast::<HtmlElement>().and_then(|row| row.first_element_child());
         let _ = copy.map(|copy| copy.unchecked_into::<HtmlElement>().focus());
@@ -94,13 +97,18 @@ fn OpenDialog(props: &OpenDialogProps) -> Html {
     let on_task = edit(form, &on_edit, |form, text| form.task.text = text);
     let on_start = edit(form, &on_edit, |form, from_start| form.from_start = from_start);
     let on_copy = Callback::from({
-        let (link, field, status) = (link.clone(), field.clone(), status.setter());
+        let link = link.clone();
+        let field = field.clone();
+        let status = status.setter();
         move |_| spawn_local(copy_link(link.clone(), field.clone(), status.clone()))
     });
     let on_save = context.callback({
-        let (form, status) = (form.clone(), status.setter());
+        let form = form.clone();
+        let status = status.setter();
         move |context, _| {
-            let (context, form, status) = (context.clone(), form.clone(), status.clone());
+            let context = context.clone();
+            let form = form.clone();
+            let status = status.clone();
             spawn_local(async move {
                 let saved = save_file(&context, &form).await;
                 status.set(saved.unwrap_or_else(|problem| format!("No file: {problem}")));

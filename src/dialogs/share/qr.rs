@@ -27,7 +27,8 @@ pub fn QrOffer(QrOfferProps { link, task }: &QrOfferProps) -> Html {
     }
     let only_here = local_address_warning();
     let Some(picture) = &*picture else {
-        let (length, max_bytes) = (link.len(), QrPicture::MAX_BYTES);
+        let length = link.len();
+        let max_bytes = QrPicture::MAX_BYTES;
         let why = format!("It has {length} characters, and a code for the back row holds {max_bytes}.");
         return html! {
             <>

@@ -92,7 +92,8 @@ fn field_id(input: &SizingInput) -> String {
 }
 
 fn field(input: &'static SizingInput, typed: &UseReducerHandle<TypedInputs>) -> Html {
-    let (problem, dispatcher) = (typed.problem(input), typed.dispatcher());
+    let problem = typed.problem(input);
+    let dispatcher = typed.dispatcher();
     let oninput = move |event: InputEvent| {
         dispatcher.dispatch((input, event.target_unchecked_into::<HtmlInputElement>().value()));
     };

@@ -37,14 +37,12 @@ pub fn open_without_run(context: &RunContext) {
 
 fn open_with(context: &RunContext, inputs: SizingInputs, remarks: AttrValue) {
     let subject = context.read().counts.subjects;
-    let (dispatch, start) = (
-        context.dispatch(),
-        RunInputs {
-            inputs,
-            remarks,
-            subject,
-        },
-    );
+    let dispatch = context.dispatch();
+    let start = RunInputs {
+        inputs,
+        remarks,
+        subject,
+    };
     // Deferred until a closing menu has restored the focus, so that the dialog later returns it to the same element.
     spawn_local(async move { dispatch.set(OpenCalculator(Some(start))) });
 }

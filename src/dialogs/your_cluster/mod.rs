@@ -48,7 +48,8 @@ pub fn use_is_open() -> bool {
 /// Loads the program *Your cluster* on request. Shows a placeholder dialog while it loads, or if loading fails.
 #[partitura_component::component]
 pub fn ClusterDialog() -> Html {
-    let ((state, dispatch), context) = (use_store::<ClusterState>(), use_run(Pace::Still));
+    let (state, dispatch) = use_store::<ClusterState>();
+    let context = use_run(Pace::Still);
     use_effect_with(context.read().layout.is_at_start, {
         let dispatch = dispatch.clone();
         move |&is_at_start| {

@@ -55,7 +55,8 @@ impl EditorHandle {
     fn after_check(&self, offers_saving: bool, then: fn(&Self)) {
         self.end_step();
         self.update(|state| state.checks += 1);
-        let (editor, number) = (self.clone(), self.state().checks);
+        let editor = self.clone();
+        let number = self.state().checks;
         spawn_local(async move {
             let (mistakes, warning) = match editor.check(number).await {
                 None => return,

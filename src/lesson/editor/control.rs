@@ -72,7 +72,8 @@ impl Fields<'_> {
                 .collect();
         }
         let field = |index: usize| {
-            let (label, value) = (format!("Value {}", index + 1), values.index(index));
+            let label = format!("Value {}", index + 1);
+            let value = values.index(index);
             if self.draft.is_table(&value) {
                 self.line(&label, &value.key("words"))
             } else {

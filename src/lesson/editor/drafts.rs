@@ -26,10 +26,8 @@ fn option(stored: &StoredDraft) -> (String, String) {
 
 #[partitura_component::component]
 pub(super) fn DraftsForm() -> Html {
-    let (editor, state) = (
-        EditorHandle::new(&use_run(Pace::Still)),
-        use_store_value::<EditorState>(),
-    );
+    let editor = EditorHandle::new(&use_run(Pace::Still));
+    let state = use_store_value::<EditorState>();
     let field = use_node_ref();
     // The list is memoized, because reading all drafts on every keystroke is too slow.
     let key = state.open.as_ref().map(|open| open.key().to_owned());

@@ -19,7 +19,9 @@ pub(super) struct Fields<'a> {
 
 impl Fields<'_> {
     fn props(&self, label: &str, path: &FieldPath, set: fn(&mut Draft, &FieldPath, &str)) -> FieldProps {
-        let (name, value, path) = (path.to_string(), self.draft.text(path), path.clone());
+        let name = path.to_string();
+        let value = self.draft.text(path);
+        let path = path.clone();
         let on_input = self.editor.on_edit(move |draft, text: String| set(draft, &path, &text));
         props!(FieldProps {
             label: label.to_owned(),

@@ -54,7 +54,9 @@ impl Fields<'_> {
     }
 
     fn step_form(&self, index: usize) -> Html {
-        let (editor, step, start_us) = (self.editor, FieldPath::step(index), self.draft.step_start(index));
+        let editor = self.editor;
+        let step = FieldPath::step(index);
+        let start_us = self.draft.step_start(index);
         let more = html! {
             <>
                 { self.lines("Behind “Why?”", &step.key("why"), 3) }
@@ -117,7 +119,9 @@ impl Fields<'_> {
             .chain([("", otherwise)])
             .map(|(value, text)| (value.to_owned(), text.to_owned()));
         let options: Vec<_> = options.collect();
-        let (label, value, name) = (field.label, field.value, field.name);
+        let label = field.label;
+        let value = field.value;
+        let name = field.name;
         html! { <SelectField {label} {options} {value} {name} on_choose={field.on_input} /> }
     }
 

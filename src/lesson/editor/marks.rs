@@ -41,7 +41,8 @@ impl EditorHandle {
 
 impl Fields<'_> {
     pub(super) fn marks_form(&self, step: usize) -> Html {
-        let (editor, marks) = (self.editor, self.draft.marks(step));
+        let editor = self.editor;
+        let marks = self.draft.marks(step);
         let is_marking = self.state.is_marking && self.state.pictured_step() == step;
         let toggle = editor.on(move |editor| match is_marking {
             true => editor.end_marking(),
@@ -62,7 +63,8 @@ impl Fields<'_> {
     }
 
     fn mark_form(&self, DraftHighlight { path, target, .. }: &DraftHighlight) -> Html {
-        let (own, removed) = (path.clone(), path.clone());
+        let own = path.clone();
+        let removed = path.clone();
         let on_input = self
             .editor
             .on_edit(move |draft, label: String| draft.set_mark_label(&own, &label));
@@ -96,7 +98,8 @@ fn PartChooser(PartChooserProps { editor }: &PartChooserProps) -> Html {
     });
     use_effect_with(editor.clone(), |editor| {
         // Listens in the capture phase, so that the clicked part does not handle the click itself.
-        let (editor, first) = (editor.clone(), EventListenerOptions::run_in_capture_phase());
+        let editor = editor.clone();
+        let first = EventListenerOptions::run_in_capture_phase();
         let clicks = EventListener::new_with_options(&document(), "click", first, move |event| {
             if let Some(name) = event.target().and_then(|area| name_of(area.dyn_ref()?)) {
                 event.stop_propagation();

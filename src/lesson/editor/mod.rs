@@ -41,10 +41,8 @@ pub fn use_editor() {
         if storage::was_editing_before_reload() {
             open(context);
         }
-        let (editor, options) = (
-            EditorHandle::new(context),
-            EventListenerOptions::enable_prevent_default(),
-        );
+        let editor = EditorHandle::new(context);
+        let options = EventListenerOptions::enable_prevent_default();
         let warn = EventListener::new_with_options(&gloo::utils::window(), "beforeunload", options, move |event| {
             if editor.state().drafts.has_refused() {
                 event.prevent_default();
@@ -52,7 +50,8 @@ pub fn use_editor() {
         });
         move || drop(warn)
     });
-    let (editor, page) = (EditorHandle::new(&context), context.read());
+    let editor = EditorHandle::new(&context);
+    let page = context.read();
     use_effect_with(page.layout.is_editing, |is_editing| {
         storage::remember_editing(*is_editing);
     });
@@ -61,15 +60,14 @@ pub fn use_editor() {
 
 #[partitura_component::component]
 pub fn Editor() -> Html {
-    let (editor, state) = (
-        EditorHandle::new(&use_run(Pace::Still)),
-        use_store_value::<EditorState>(),
-    );
+    let editor = EditorHandle::new(&use_run(Pace::Still));
+    let state = use_store_value::<EditorState>();
     picture::use_step_picture(&state);
     metric::use_step_changes(&editor, &state);
     let root = use_node_ref();
     use_effect({
-        let (editor, root) = (editor.clone(), root.clone());
+        let editor = editor.clone();
+        let root = root.clone();
         move || editor.move_focus(&root)
     });
     let Some(open) = &state.open else {

@@ -55,7 +55,8 @@ impl EditorHandle {
 
 impl Fields<'_> {
     pub(super) fn picture_form(&self, step: usize) -> Html {
-        let (view, details) = (self.draft.step_view(step), self.draft.step_details(step));
+        let view = self.draft.step_view(step);
+        let details = self.draft.step_details(step);
         let title = |name: &str| ViewId::named(name).map_or("", ViewId::title);
         let options =
             Vec::from_iter(ViewId::of_the_run().map(|view| (view.name().to_owned(), view.title().to_owned())));

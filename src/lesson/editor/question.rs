@@ -100,10 +100,8 @@ impl Fields<'_> {
     }
 
     fn bound_field(&self, label: &str, condition: &FieldPath, bound: &'static str) -> Html {
-        let (field, value) = (
-            self.number_props(label, &condition.key(bound)),
-            self.draft.bound(condition, bound),
-        );
+        let field = self.number_props(label, &condition.key(bound));
+        let value = self.draft.bound(condition, bound);
         let condition = condition.clone();
         let on_input = self
             .editor
@@ -116,7 +114,8 @@ impl Fields<'_> {
             .first()
             .map(|first| self.draft.counted(first))
             .unwrap_or_default();
-        let (editor, changes) = (self.editor.clone(), self.changes_in(step));
+        let editor = self.editor.clone();
+        let changes = self.changes_in(step);
         html! { <MeasureForm {editor} {label} {step} {checkpoints} {counted} {changes} /> }
     }
 }
@@ -134,7 +133,8 @@ struct MeasureFormProps {
 /// The form that chooses the metric for all the given checkpoints, and can show its value in the run.
 #[partitura_component::component]
 fn MeasureForm(props: &MeasureFormProps) -> Html {
-    let (step, counted) = (props.step, &props.counted);
+    let step = props.step;
+    let counted = &props.counted;
     // The result is shown only while the step and the metric are those that it was computed for.
     let result = use_state(|| (step, ObservedMeasure::default(), String::new()));
     let shown = if (result.0, &result.1) == (step, counted) {
@@ -143,12 +143,14 @@ fn MeasureForm(props: &MeasureFormProps) -> Html {
         ""
     };
     let on_show = props.editor.on({
-        let (counted, result) = (counted.clone(), result.setter());
+        let counted = counted.clone();
+        let result = result.setter();
         move |editor| {
             let Some(file) = editor.with_draft(|draft| draft.file_asking_for(step, &counted)) else {
                 return;
             };
-            let (counted, result) = (counted.clone(), result.clone());
+            let counted = counted.clone();
+            let result = result.clone();
             result.set((step, counted.clone(), "Playing the step …".to_owned()));
             spawn_local(async move {
                 let answer = worker::answer_question(file).await;
@@ -158,7 +160,8 @@ fn MeasureForm(props: &MeasureFormProps) -> Html {
         }
     });
     let on_field = |set: fn(&mut ObservedMeasure, String)| {
-        let (checkpoints, counted) = (props.checkpoints.clone(), counted.clone());
+        let checkpoints = props.checkpoints.clone();
+        let counted = counted.clone();
         props.editor.on_edit(move |draft, text| {
             let mut counted = counted.clone();
             set(&mut counted, text);

@@ -12,7 +12,8 @@ use partitura_run::playback::Playback;
 const READY_US: Micros = 4_000_000;
 
 fn recording(page: &PageState) -> StepRecording {
-    let (link, view) = (page.playback.link(), page.layout.view);
+    let link = page.playback.link();
+    let view = page.layout.view;
     StepRecording {
         now_us: link.at_us.unwrap_or(0),
         speed: page.playback.speed(),
@@ -75,7 +76,8 @@ impl EditorHandle {
 
     /// Records the changes of the run in the draft, and extends the step being recorded to the current moment.
     pub(super) fn follow_run(&self) {
-        let (page, state) = (self.context.read(), self.state());
+        let page = self.context.read();
+        let state = self.state();
         let Some(followed) = state.followed.as_ref().filter(|_| page.layout.is_editing) else {
             return;
         };

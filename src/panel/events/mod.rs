@@ -85,7 +85,8 @@ pub(super) fn EventsPanel() -> Html {
             />
         };
     }
-    let (selected, shown) = (page.layout.selected, context.shown(page.layout.side));
+    let selected = page.layout.selected;
+    let shown = context.shown(page.layout.side);
     html! {
         <EventList
             rows={event_rows(page.panel_run(), state.filter, selected)}

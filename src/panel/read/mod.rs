@@ -27,7 +27,8 @@ pub(super) fn ReadPanel() -> Html {
     let context = use_run(Pace::Panel);
     let (state, dispatch) = use_store::<ReadState>();
     let page = context.read();
-    let (run, shown) = (page.panel_run(), context.shown(page.layout.side));
+    let run = page.panel_run();
+    let shown = context.shown(page.layout.side);
     let (_, lesson_request) = page.layout.read_key;
     let (about, _) = state
         .chosen

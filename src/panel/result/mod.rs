@@ -45,7 +45,8 @@ pub(super) fn ResultPanel() -> Html {
     let context = use_run(Pace::Panel);
     let (state, dispatch) = use_store::<ResultState>();
     let page = context.read();
-    let (run, palette) = (page.panel_run(), context.shown(page.layout.side).palette.clone());
+    let run = page.panel_run();
+    let palette = context.shown(page.layout.side).palette.clone();
     let kept = state.tried(&page);
     let is_own_design = !page.playback.is_lesson() && !page.playback.intended().has(IntendedSymptom::Lag);
     let bottleneck = is_own_design.then(|| run.bottleneck()).flatten();
@@ -295,7 +296,8 @@ fn Trials(props: &TrialProps) -> Html {
         return Html::default();
     };
     let on_change = {
-        let (chosen, trials) = (chosen.clone(), props.trials.clone());
+        let chosen = chosen.clone();
+        let trials = props.trials.clone();
         Callback::from(move |event: Event| {
             let chosen_index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
             chosen.set((usize::try_from(chosen_index).unwrap_or(0), trials.clone()));
@@ -303,7 +305,8 @@ fn Trials(props: &TrialProps) -> Html {
     };
     let option =
         |(index, trial): (usize, &Trial)| html! { <option selected={index == chosen_index}>{ &trial.title }</option> };
-    let (beside, about) = (trial.clone(), trial.about.clone());
+    let beside = trial.clone();
+    let about = trial.about.clone();
     let on_try = props.on_try.reform(move |_| trial.clone());
     let on_beside = props.on_beside.reform(move |_| beside.clone());
     html! {

@@ -18,7 +18,8 @@ pub(super) fn section(
         return Html::default();
     }
     let variant = |(trial, is_played): &(Trial, bool)| {
-        let (chosen, is_played) = (trial.clone(), *is_played);
+        let chosen = trial.clone();
+        let is_played = *is_played;
         // A second press would add the variant's actions again.
         let on_press = on_variant.reform(move |_| chosen.clone());
         let on_press = if is_played { Callback::noop() } else { on_press };

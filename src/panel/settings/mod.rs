@@ -336,7 +336,8 @@ fn scroll_to_pointed() -> bool {
     let Some(panel) = row.closest(".panel-body").ok().flatten() else {
         return false;
     };
-    let (row, bounds) = (row.get_bounding_client_rect(), panel.get_bounding_client_rect());
+    let row = row.get_bounding_client_rect();
+    let bounds = panel.get_bounding_client_rect();
     if row.top() < bounds.top() || row.bottom() > bounds.bottom() {
         let to = row.top() - bounds.top() + f64::from(panel.scroll_top()) - bounds.height() / 3.0;
         panel.set_scroll_top(to.max(0.0) as i32);

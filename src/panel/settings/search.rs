@@ -15,7 +15,8 @@ const MAX: usize = 25;
 pub(super) fn field(query: &str, found: Option<usize>, on_query: &Callback<String>) -> Html {
     let oninput = on_query.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
     let onkeydown = {
-        let (on_query, has_query) = (on_query.clone(), !query.is_empty());
+        let on_query = on_query.clone();
+        let has_query = !query.is_empty();
         move |event: KeyboardEvent| match event.key().as_str() {
             "Escape" if has_query => {
                 event.stop_propagation();

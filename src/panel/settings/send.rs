@@ -169,7 +169,8 @@ impl SendForm {
         let hash = murmur2(self.key.as_bytes());
         let positive = to_positive(hash);
         let partition = positive % u32::from(partitions.max(1));
-        let (computed, shown) = (grouped(u64::from(positive)), signed(hash));
+        let computed = grouped(u64::from(positive));
+        let shown = signed(hash);
         let masked = if hash < 0 {
             format!(" & 0x7fffffff = {computed}")
         } else {

@@ -14,7 +14,8 @@ use yewdux::use_store_value;
 
 #[partitura_component::component]
 pub fn MockClock() -> Html {
-    let (context, kept) = (use_run(Pace::Still), use_store_value::<Kept<Option<MockInterview>>>());
+    let context = use_run(Pace::Still);
+    let kept = use_store_value::<Kept<Option<MockInterview>>>();
     use_design_on(PathId::Mock, |context, _, file| {
         note_on_board(context, |one| one.design = file);
     });

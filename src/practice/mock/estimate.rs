@@ -17,7 +17,8 @@ pub(super) struct EstimateCardProps {
 
 #[partitura_component::component]
 pub(super) fn EstimateCard(EstimateCardProps { estimate, given }: &EstimateCardProps) -> Html {
-    let (context, typed) = (use_run(Pace::Still), use_state(String::new));
+    let context = use_run(Pace::Still);
+    let typed = use_state(String::new);
     let give = changing(&context, |one, answer: String| _ = one.estimate.get_or_insert(answer));
     let value = (*typed).clone();
     let onsubmit = give.reform({

@@ -48,7 +48,8 @@ pub(super) fn AfterDesign(
     }: &AfterDesignProps,
 ) -> Html {
     let context = use_run(Pace::Still);
-    let (loading, design) = (context.clone(), MockSubmission::new(interview));
+    let loading = context.clone();
+    let design = MockSubmission::new(interview);
     match (
         use_loaded(true, move || runs_of(loading.clone(), design.clone())),
         interview.stage,

@@ -44,7 +44,8 @@ pub struct MockPageProps {
 
 #[partitura_component::component]
 pub fn MockPage(MockPageProps { progress, shared }: &MockPageProps) -> Html {
-    let (context, kept) = (use_run(Pace::Still), use_store_value::<Kept<Option<MockInterview>>>());
+    let context = use_run(Pace::Still);
+    let kept = use_store_value::<Kept<Option<MockInterview>>>();
     let interview = match shared.as_deref().map(unpack) {
         Some(None) => {
             return html! { <main>{ problem("This link to a report is cut off, or a character is wrong.") }</main> };
@@ -62,7 +63,8 @@ pub fn MockPage(MockPageProps { progress, shared }: &MockPageProps) -> Html {
         let new = shared.is_none().then(|| report::new_interview(&context));
         return html! { <main>{ problem("This interview has a challenge that this version does not know.") }{ new }</main> };
     };
-    let (is_over, progress) = (interview.is_over(), progress.clone());
+    let is_over = interview.is_over();
+    let progress = progress.clone();
     let stage_name = match interview.stage {
         MockStage::Requirements => "Requirements".to_owned(),
         MockStage::Estimate => "Estimate".to_owned(),

@@ -19,7 +19,8 @@ pub(super) struct ClosingQuestionProps {
 
 #[partitura_component::component]
 pub(super) fn ClosingQuestion(ClosingQuestionProps { interview, progress }: &ClosingQuestionProps) -> Html {
-    let (context, made) = (use_run(Pace::Still), use_state(|| None::<MadePoints>));
+    let context = use_run(Pace::Still);
+    let made = use_state(|| None::<MadePoints>);
     let Some(question) = interview
         .questions
         .get(interview.points.len())
@@ -29,12 +30,14 @@ pub(super) fn ClosingQuestion(ClosingQuestionProps { interview, progress }: &Clo
         let skip = changing(&context, |one, _| one.note_points(MadePoints::default()));
         return html! { <ShortcutButton shortcut="Enter" class="strong" text="Next" onclick={skip} /> };
     };
-    let (setter, made) = (made.setter(), *made);
+    let setter = made.setter();
+    let made = *made;
     let on_change = Callback::from(move |made| setter.set(Some(made)));
     let (text, onclick) = match made {
         None => ("Reveal the answer", on_change.reform(|_| MadePoints::default())),
         Some(made) => {
-            let (progress, id) = (progress.dispatcher(), question.id.clone());
+            let progress = progress.dispatcher();
+            let id = question.id.clone();
             let note = changing(&context, move |one, ()| one.note_points(made));
             (
                 "Next",

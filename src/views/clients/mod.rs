@@ -10,8 +10,10 @@ use yew::prelude::*;
 
 #[partitura_component::component]
 pub fn ClientsView(&ViewProps { side }: &ViewProps) -> Html {
-    let (context, chosen) = (use_run(Pace::Controls), use_choices(false).clients);
-    let (page, choices) = (context.read(), context.dispatch::<PictureChoices>());
+    let context = use_run(Pace::Controls);
+    let chosen = use_choices(false).clients;
+    let page = context.read();
+    let choices = context.dispatch::<PictureChoices>();
     let shown = chosen.unwrap_or_else(|| ClientsPicture::from_setup(page.run(side).focus().setup()));
     let choice = |(picture, name): (ClientsPicture, &'static str)| {
         button("quiet", format!("clients-{}", name.to_lowercase().replace(' ', "-")))

@@ -28,10 +28,8 @@ pub(super) fn choose(context: &RunContext, side: Side, choice: PictureClick) {
 }
 
 fn carry_out(context: &RunContext, side: Side, PictureClick { click, at, is_menu, .. }: PictureClick) {
-    let (choices, palette) = (
-        context.dispatch::<PictureChoices>(),
-        context.shown(side).palette.clone(),
-    );
+    let choices = context.dispatch::<PictureChoices>();
+    let palette = context.shown(side).palette.clone();
     let is_presenting = context.read().layout.is_presenting;
     let menu = |target| context.change(|page| page.layout.menu = Some((MenuKind::Thing(target), at)));
     match (click.target, click.leads) {

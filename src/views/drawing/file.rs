@@ -15,7 +15,8 @@ const PIXEL_RATIO: u32 = 2;
 
 /// Returns an SVG file of the picture with its caption, in the page's theme. Two compared runs are side by side.
 pub fn svg(context: &RunContext) -> String {
-    let (page, shown) = (context.read(), context.dispatch::<ShownDrawings>().get());
+    let page = context.read();
+    let shown = context.dispatch::<ShownDrawings>().get();
     let runs = page.playback.runs().iter();
     let still = |(side, run)| {
         let still = shown.of(side)?.still(run);
@@ -44,7 +45,8 @@ pub async fn png(svg: String) -> Result<web_sys::Blob, String> {
 /// Puts the PNG on the clipboard. Returns whether the browser allows that.
 pub async fn copy(svg: String) -> bool {
     // Safari wants the call before the picture is ready, while it still remembers the click.
-    let (clipboard, kinds) = (gloo::utils::window().navigator().clipboard(), Object::new());
+    let clipboard = gloo::utils::window().navigator().clipboard();
+    let kinds = Object::new();
     let _ = Reflect::set(&kinds, &"image/png".into(), &future_to_promise(rasterised(svg)));
     match ClipboardItem::new_with_record_from_str_to_blob_promise(&kinds) {
         Ok(item) if !clipboard.is_undefined() => JsFuture::from(clipboard.write(&Array::of1(&item))).await.is_ok(),
@@ -60,7 +62,8 @@ async fn rasterised(svg: String) -> Result<JsValue, JsValue> {
     canvas.set_width(image.width() * PIXEL_RATIO);
     canvas.set_height(image.height() * PIXEL_RATIO);
     let context = crate::browser::context_of(&canvas).ok_or("The browser has no canvas for the picture.")?;
-    let (width, height) = (canvas.width().into(), canvas.height().into());
+    let width = canvas.width().into();
+    let height = canvas.height().into();
     context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)?;
     let blob = Promise::new(&mut |resolve, reject| {
         if let Err(thrown) = canvas.to_blob(&resolve) {

@@ -35,7 +35,8 @@ pub struct HitAreasProps {
 
 impl PartialEq for HitAreasProps {
     fn eq(&self, other: &Self) -> bool {
-        let (own, others) = (&self.drawing, &other.drawing);
+        let own = &self.drawing;
+        let others = &other.drawing;
         (self.is_playing, own.size, &own.hotspots) == (other.is_playing, others.size, &others.hotspots)
     }
 }
@@ -44,12 +45,11 @@ impl PartialEq for HitAreasProps {
 /// keys move between them.
 #[partitura_component::component]
 pub fn HitAreas(props: &HitAreasProps) -> Html {
-    let (focused, hovered, host) = (
-        use_state_eq(String::new),
-        use_state_eq(|| None::<String>),
-        use_node_ref(),
-    );
-    let (hotspots, (width, height)) = (&props.drawing.hotspots, props.drawing.size);
+    let focused = use_state_eq(String::new);
+    let hovered = use_state_eq(|| None::<String>);
+    let host = use_node_ref();
+    let hotspots = &props.drawing.hotspots;
+    let (width, height) = props.drawing.size;
     let first = hotspots
         .iter()
         .find(|hotspot| matches!(hotspot.click.target, Some(Target::Partition(_))))
@@ -60,7 +60,9 @@ pub fn HitAreas(props: &HitAreasProps) -> Html {
         .or(first)
         .map(|hotspot| &hotspot.id);
     let choose = {
-        let (drawing, on_choice, focused) = (props.drawing.clone(), props.on_choice.clone(), focused.clone());
+        let drawing = props.drawing.clone();
+        let on_choice = props.on_choice.clone();
+        let focused = focused.clone();
         move |event: &Event, at: Option<(f64, f64)>, is_menu: bool| {
             let Some((element, id)) = thing_of(event) else { return };
             let Some(hotspot) = drawing.hotspots.iter().find(|hotspot| hotspot.id == id) else {
@@ -92,7 +94,10 @@ pub fn HitAreas(props: &HitAreasProps) -> Html {
         }
     };
     let onkeydown = {
-        let (drawing, host, choose, focused) = (props.drawing.clone(), host.clone(), choose.clone(), focused.clone());
+        let drawing = props.drawing.clone();
+        let host = host.clone();
+        let choose = choose.clone();
+        let focused = focused.clone();
         move |event: KeyboardEvent| {
             let Some((_, id)) = thing_of(&event) else { return };
             if event.ctrl_key() || event.alt_key() || event.meta_key() {
@@ -117,7 +122,8 @@ pub fn HitAreas(props: &HitAreasProps) -> Html {
         let hovered = hovered.clone();
         Callback::from(move |event: Event| hovered.set(id_of(&event)))
     };
-    let (enter, leave) = (hover(|event| Some(thing_of(event)?.1)), hover(|_| None));
+    let enter = hover(|event| Some(thing_of(event)?.1));
+    let leave = hover(|_| None);
     let by_keyboard = hover(|event| {
         thing_of(event)
             .filter(|(element, _)| element.matches(":focus-visible") == Ok(true))
@@ -128,7 +134,8 @@ pub fn HitAreas(props: &HitAreasProps) -> Html {
         if props.is_playing {
             hotspot.metrics.clear();
         }
-        let (key, is_stop) = (Key::from(&*hotspot.id), Some(&hotspot.id) == stop);
+        let key = Key::from(&*hotspot.id);
+        let is_stop = Some(&hotspot.id) == stop;
         html! { <Area {key} {hotspot} {is_stop} /> }
     };
     html! {

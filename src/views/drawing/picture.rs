@@ -36,9 +36,12 @@ pub struct DrawnPictureProps {
 
 #[partitura_component::component]
 pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
-    let (side, context) = (props.side, use_run(Pace::Picture(props.side)));
+    let side = props.side;
+    let context = use_run(Pace::Picture(props.side));
     let choices = use_choices(props.is_preview);
-    let (animator, update, canvas) = (use_mut_ref(Animator::default), use_force_update(), use_node_ref());
+    let animator = use_mut_ref(Animator::default);
+    let update = use_force_update();
+    let canvas = use_node_ref();
     let described = use_mut_ref(|| (f64::NEG_INFINITY, AttrValue::default()));
     let on_choice = use_memo(side, |&side| {
         context.callback_of(side, move |context, choice| choose(context, side, choice))
@@ -48,7 +51,8 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
         Rc::new(move |drawing, found| drawing.add_under_way(context.read().run(side), found))
     });
     use_effect({
-        let (animator, canvas) = (animator.clone(), canvas.clone());
+        let animator = animator.clone();
+        let canvas = canvas.clone();
         move || {
             if let Some(canvas) = canvas.cast() {
                 Animator::show(&animator, &canvas, Callback::from(move |()| update.force_update()));
@@ -63,7 +67,8 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
             return Html::default();
         };
 
-        let (shown, mut described) = (context.shown(side), described.borrow_mut());
+        let shown = context.shown(side);
+        let mut described = described.borrow_mut();
         let is_playing = playback.is_playing();
         let request = DrawingRequest {
             playback,
@@ -109,7 +114,8 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
 /// Renders a drawing as SVG. Records in flight are included at their destinations, but are only visible in print.
 fn svg(drawing: &Drawing, animator: &RefCell<Animator>) -> Html {
     let draw = |in_flight: bool| drawing.draw_travellers(|tile| animator.borrow().is_in_flight(tile) == in_flight);
-    let ([records, names], [flying, flying_names]) = (draw(false), draw(true));
+    let [records, names] = draw(false);
+    let [flying, flying_names] = draw(true);
     let labels: Rc<[Shape]> = drawing.labels.iter().chain(&*names).cloned().collect();
     let (width, height) = drawing.size;
     let view_box = format!("0 0 {width} {height}");

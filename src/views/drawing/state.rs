@@ -23,8 +23,10 @@ pub struct PictureChoices {
 /// preview gets the defaults.
 #[hook]
 pub fn use_choices(is_preview: bool) -> Choices {
-    let (own, context) = (use_store_value::<PictureChoices>(), use_run(Pace::Still));
-    let (page, own_choices) = (context.read(), own.choices.clone());
+    let own = use_store_value::<PictureChoices>();
+    let context = use_run(Pace::Still);
+    let page = context.read();
+    let own_choices = own.choices.clone();
     if is_preview {
         return Choices {
             is_preview,

@@ -14,7 +14,8 @@ use yew::prelude::*;
 
 #[partitura_component::component]
 pub fn FlowView(&ViewProps { side }: &ViewProps) -> Html {
-    let (context, record) = (use_run(Pace::Controls), use_choices(false).record);
+    let context = use_run(Pace::Controls);
+    let record = use_choices(false).record;
     let on_close = use_memo((), |()| {
         let choices = context.dispatch::<PictureChoices>();
         choices.reduce_mut_callback(|own| own.choices.record = None)

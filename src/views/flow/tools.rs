@@ -55,7 +55,8 @@ pub(super) fn FlowTools(props: &FlowToolsProps) -> Html {
             .text(format!("{} ›", view.title()))
     };
     let share_group = |name: &String| {
-        let (is_shown, chosen) = (own.choices.share_group.as_ref() == Some(name), name.clone());
+        let is_shown = own.choices.share_group.as_ref() == Some(name);
+        let chosen = name.clone();
         let show =
             dispatch.reduce_mut_callback(move |own| own.choices.share_group = (!is_shown).then(|| chosen.clone()));
         let toggle = button("quiet", "show-share-group").title("Show this share group on the same lanes");

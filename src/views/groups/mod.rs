@@ -46,15 +46,15 @@ fn update(context: &RunContext, msg: Msg) {
 #[partitura_component::component]
 pub fn GroupsView(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Picture(side));
-    let (choices, host) = (use_choices(false), use_node_ref());
+    let choices = use_choices(false);
+    let host = use_node_ref();
     let size = use_size(host.clone());
-    let (page, shown) = (context.read(), context.shown(side));
+    let page = context.read();
+    let shown = context.shown(side);
     let scene = &GroupsScene::from_run(page.run(side), &shown.view, &shown.marked_symptoms());
     // A group's history is recorded inside its simulated consumers, so a group of real clients has only the tables.
-    let (is_real, on) = (
-        page.run(side).focus().is_real_group(),
-        &context.callback_of(side, update),
-    );
+    let is_real = page.run(side).focus().is_real_group();
+    let on = &context.callback_of(side, update);
     let picture = size.map(|(width, _)| html! { <DrawnPicture view={ViewId::Groups} {side} size={(width, 120.0)} /> });
     html! {
         <section

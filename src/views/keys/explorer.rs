@@ -194,7 +194,8 @@ impl Explorer {
         if !props.open {
             return;
         }
-        let (n, m) = (self.partition_count(props), self.target_partition_count(props));
+        let n = self.partition_count(props);
+        let m = self.target_partition_count(props);
         let is_own = self.is_own && self.own.is_some();
         let tile = |at: KeyIndex, rank: usize| {
             let of_run = || props.run.tiles.get(at as usize).cloned();
@@ -202,7 +203,8 @@ impl Explorer {
         };
         let keys = self.keys(props);
         let in_file = self.shown_own().and_then(|own| own.in_file(n));
-        let (metrics, change) = (metrics(keys, in_file, n, &tile), change(keys, n, m, &tile));
+        let metrics = metrics(keys, in_file, n, &tile);
+        let change = change(keys, n, m, &tile);
         self.apart = partitura_scene::views::keys::clients::disagreement_text(keys, n);
         (self.metrics, self.change) = (Rc::new(metrics), Rc::new(change));
     }

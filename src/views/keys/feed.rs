@@ -140,7 +140,8 @@ async fn import_rows(
     }
     let (layout, guess) = how.layout(start);
     let mut importer = Importer::new(layout.clone());
-    let (mut from, mut since) = (0, now());
+    let mut from = 0;
+    let mut since = now();
     let mut told = since;
     loop {
         for piece in chunk.chunks(PIECE_BYTES) {

@@ -25,7 +25,8 @@ pub fn KeysView() -> Html {
     let is_open = use_run(Pace::Still).read().layout.view == ViewId::Keys;
     let context = use_run(if is_open { Pace::Controls } else { Pace::Still });
     let kept = use_mut_ref(|| None::<Rc<RunLoad>>);
-    let (page, mut kept) = (context.read(), kept.borrow_mut());
+    let page = context.read();
+    let mut kept = kept.borrow_mut();
     if is_open {
         let shown = context.shown(Side::Left);
         let partitions = shown.view.partitions.len() as u32;

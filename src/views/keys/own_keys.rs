@@ -119,7 +119,8 @@ impl Explorer {
             ExplorerMsg::Read(LayoutChoice::By(layout))
         });
         let with = |to: fn(&mut Layout, Option<Field>)| {
-            let (layout, fields) = (layout.clone(), fields.to_vec());
+            let layout = layout.clone();
+            let fields = fields.to_vec();
             ctx.link().callback(move |event: Event| {
                 let value = event.target_unchecked_into::<HtmlSelectElement>().value();
                 let field = value.parse::<usize>().ok().and_then(|index| fields.get(index));
@@ -128,7 +129,8 @@ impl Explorer {
                 ExplorerMsg::Read(LayoutChoice::Fields(layout))
             })
         };
-        let (of, has_header) = (layout.format.clone(), layout.has_header);
+        let of = layout.format.clone();
+        let has_header = layout.has_header;
         let header = ctx
             .link()
             .callback(move |_: Event| ExplorerMsg::Read(LayoutChoice::Header(of.clone(), !has_header)));

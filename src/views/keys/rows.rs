@@ -24,7 +24,8 @@ const SPACIOUS: usize = 16;
 impl Explorer {
     /// Renders the middle of the view: the load per partition, and the effect of changing the partition count.
     pub(super) fn middle(&self, ctx: &Context<Self>) -> Html {
-        let (props, n) = (ctx.props(), self.partition_count(ctx.props()));
+        let props = ctx.props();
+        let n = self.partition_count(ctx.props());
         let run = props.run.partitions;
         let way = self.key_move(props, n, run.max(1));
         let (here, before) = way.unzip();
@@ -250,11 +251,9 @@ fn of_run(ctx: &Context<Explorer>) -> Html {
 impl Explorer {
     pub(super) fn changing(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
-        let (n, m, change) = (
-            self.partition_count(props),
-            self.target_partition_count(props),
-            &self.change,
-        );
+        let n = self.partition_count(props);
+        let m = self.target_partition_count(props);
+        let change = &self.change;
         let way = match self.key_move(ctx.props(), n, m) {
             None => "–".to_owned(),
             Some((from, to)) if from == to => format!("stays in P{from}"),

@@ -67,7 +67,8 @@ pub(super) fn workers(of: &'static str, hands: &[WorkerSummary], on: &Callback<I
 }
 
 fn worker(hand: &WorkerSummary, on: &Callback<Intent>) -> Html {
-    let (name, state) = (hand.node.to_string(), hand.status.simple_label());
+    let name = hand.node.to_string();
+    let state = hand.status.simple_label();
     let switch = hand.status.switch(hand.node);
     let label = format!("{} {}", switch.label, node(hand.node));
     let has = hand.current.as_ref().map(|(tile, receives)| {

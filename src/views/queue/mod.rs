@@ -21,7 +21,8 @@ use yew::{Callback, Html, html};
 #[partitura_component::component]
 pub fn QueueView(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Picture(side));
-    let (page, shown) = (context.read(), context.shown(side));
+    let page = context.read();
+    let shown = context.shown(side);
     let run = page.run(side);
     let on_intent = context.callback_of(side, move |context, intent| {
         // When two runs are compared, a setting changes only the run whose picture was clicked.

@@ -64,7 +64,8 @@ fn partition(row: &PartitionRow, topic: &TopicBand) -> Html {
 /// Renders a group's progress in one partition: a solid line up to the committed offset, and a thin line up to the
 /// consumer's position.
 fn reach(reach: &QueueGroupProgress, group: &str, shown: usize) -> Html {
-    let ((committed, position), hidden) = (reach.cells, shown.saturating_sub(NARROW));
+    let (committed, position) = reach.cells;
+    let hidden = shown.saturating_sub(NARROW);
     let style = format!("--committed:{committed};--position:{position};--hidden:{hidden}");
     let mut title = format!("{group}: committed {}", grouped(reach.committed));
     if let Some(position) = reach.position {

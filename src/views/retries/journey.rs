@@ -86,7 +86,8 @@ fn topic_visit(visit: &RecordLocation, on: &Callback<Msg>) -> Html {
 }
 
 fn line(line: &RecordEvent, on: &Callback<Msg>) -> Html {
-    let (at, event) = (line.at_us, line.event);
+    let at = line.at_us;
+    let event = line.event;
     let go = button("link mono", "").title("Go to this moment");
     let why = button("link", "journey-why").label(format!("Why: {}", line.what));
     html! {
@@ -111,9 +112,7 @@ fn headers(followed: &FollowedRecord) -> Html {
             TableCell::new(value).class("mono"),
         ])
     };
-    let (head, rows) = (
-        headings(["Header", "Value"]),
-        followed.headers.iter().map(row).collect::<Vec<_>>(),
-    );
+    let head = headings(["Header", "Value"]);
+    let rows = followed.headers.iter().map(row).collect::<Vec<_>>();
     html! { <DataTable ruled=true class="retries-headers" test_id="headers" {head} {rows} /> }
 }

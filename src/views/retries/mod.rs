@@ -44,10 +44,12 @@ fn update(context: &RunContext, msg: Msg) {
 #[partitura_component::component]
 pub fn RetriesView(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Picture(side));
-    let (page, shown) = (context.read(), context.shown(side));
+    let page = context.read();
+    let shown = context.shown(side);
     let run = page.run(side);
     use_unless_seeking(&page.playback, || {
-        let (view, symptoms) = (shown.own_view(run), shown.marked_symptoms());
+        let view = shown.own_view(run);
+        let symptoms = shown.marked_symptoms();
         let scene = RetriesScene::from_run(run, &view, &shown.palette, &symptoms, page.layout.record.as_ref());
         picture(
             &scene,
@@ -68,7 +70,9 @@ pub(super) struct RecordHistoryProps {
 #[partitura_component::component]
 pub(super) fn RecordHistory(RecordHistoryProps { side, name, on_close }: &RecordHistoryProps) -> Html {
     let context = use_run(Pace::Panel);
-    let (page, shown, on_close) = (context.read(), context.shown(*side), on_close.clone());
+    let page = context.read();
+    let shown = context.shown(*side);
+    let on_close = on_close.clone();
     let run = page.run(*side);
     let followed = followed::followed(run, &shown.palette, &run.focus().retries(), name);
     let on = context.callback_of(*side, move |context, msg| match msg {

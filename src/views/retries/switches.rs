@@ -68,7 +68,8 @@ fn causes(switches: &FailureControls, on: &Callback<Msg>) -> Html {
 /// Renders the empty state shown until something fails, with buttons that inject failures.
 pub(super) fn empty_state(switches: &FailureControls, on: &Callback<Msg>) -> Html {
     let make = |id: &'static str, text: &'static str, name: &'static Setting, value: &str| {
-        let (title, value) = (format!("{name} = {value}"), value.to_owned());
+        let title = format!("{name} = {value}");
+        let value = value.to_owned();
         let set = on.reform(move |_| Msg::Intent(Intent::Set(name, value.clone())));
         button("quiet", id).screen_only().title(title).on(set).text(text)
     };

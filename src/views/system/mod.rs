@@ -16,7 +16,8 @@ use yew::prelude::*;
 pub fn SystemView(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Controls);
     let page = context.read();
-    let (view, is_board) = (page.layout.view, board::is_open(&page));
+    let view = page.layout.view;
+    let is_board = board::is_open(&page);
     html! {
         <div class="drawing" data-testid={view.name()}>
             if page.has_picture_tools() {

@@ -77,7 +77,8 @@ pub(super) struct Application<'a> {
 impl ClientFile {
     /// Whether this is a later version of the other file.
     pub(super) fn replaces(&self, other: &Self) -> bool {
-        let (new, old) = (&self.origin, &other.origin);
+        let new = &self.origin;
+        let old = &other.origin;
         let is_same_path = new.path.is_some() && new.path == old.path && new.application == old.application;
         let is_same_text =
             self.facts == other.facts && self.profiles == other.profiles && self.library == other.library;
@@ -86,7 +87,8 @@ impl ClientFile {
 
     fn adds_to(&self, application: &Application) -> bool {
         let first = application.files[0];
-        let (new, old) = (&self.origin, &first.origin);
+        let new = &self.origin;
+        let old = &first.origin;
         let is_same_name = new.application.is_none() || old.application.is_none() || new.application == old.application;
         let is_same_folder = new.folder.is_some() && new.folder == old.folder;
         match self.part {

@@ -14,7 +14,8 @@ pub struct KeySummary {
 impl KeySummary {
     /// The share of each partition, from 0 to 1.
     pub(crate) fn shares(&self, partitions: usize) -> Vec<f64> {
-        let (mut shares, total) = (vec![0.0; partitions], self.weights.iter().sum::<f64>());
+        let mut shares = vec![0.0; partitions];
+        let total = self.weights.iter().sum::<f64>();
         for (hash, weight) in self.hashes.iter().zip(&self.weights) {
             shares[*hash as usize % partitions] += weight / total;
         }

@@ -116,7 +116,8 @@ impl Cluster {
         }
         let count =
             |has_role: fn(&&NodePool) -> bool| pools.values().filter(has_role).map(|pool| pool.replicas).sum::<u32>();
-        let (brokers, controllers) = (count(|pool| pool.is_broker), count(|pool| pool.is_controller));
+        let brokers = count(|pool| pool.is_broker);
+        let controllers = count(|pool| pool.is_controller);
         let combined = count(|pool| pool.is_broker && pool.is_controller);
         self.brokers.count = (brokers > 0).then_some(brokers);
         self.controllers = (controllers > 0).then_some(Controllers {

@@ -128,7 +128,8 @@ impl Notation {
             }
             Syntax::PropertiesInYaml => ("yaml", nested(&path, " |", &format!("{name}={value}"))),
             Syntax::EitherChart => {
-                let (new, old) = (format!("  {name}: \"{value}\""), format!("  {name}={value}"));
+                let new = format!("  {name}: \"{value}\"");
+                let old = format!("  {name}={value}");
                 let lines = [
                     "# Chart 32 or later",
                     "overrideConfiguration:",

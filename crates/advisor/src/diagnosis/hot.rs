@@ -35,7 +35,8 @@ pub(super) fn by_rates(load: &GroupLoad, rates: &Rates) -> Option<Diagnosis> {
     if hot.is_empty() || (owners.is_empty() && rates.total() * f64::from(load.seconds) < MIN_RECORDS) {
         return None;
     }
-    let (group, rate) = (load.label(), hot.iter().map(|index| rates.written[index]).sum());
+    let group = load.label();
+    let rate = hot.iter().map(|index| rates.written[index]).sum();
     let growth: f64 = owners.iter().map(|owner| owner.growth()).sum();
     let limit = owners.iter().map(|owner| owner.committed).reduce(f64::max);
     let (health, effect) = match limit.map(per_second) {
@@ -130,7 +131,8 @@ pub(super) fn by_end_offsets(load: &GroupLoad) -> Option<Diagnosis> {
 
 /// Returns the partitions whose share of `records` is rated `heat` or hotter.
 fn at_least(heat: Heat, records: &BTreeMap<u32, f64>) -> Vec<u32> {
-    let (total, count) = (records.values().sum::<f64>(), records.len());
+    let total = records.values().sum::<f64>();
+    let count = records.len();
     let heat_of = |own: f64| Heat::from_fair_shares((1_000.0 * own / total * count as f64) as u64, count as u64);
     let hot = records.iter().filter(|(_, own)| heat_of(**own) >= heat);
     hot.map(|(index, _)| *index).collect()

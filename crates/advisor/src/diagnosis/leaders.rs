@@ -49,7 +49,8 @@ fn of_topics(topics: &[&TopicState]) -> Option<Diagnosis> {
     let partitions = topics.iter().flat_map(|topic| &topic.partitions);
     let partitions = partitions.filter(|partition| partition.leader.is_some());
     let leaders = partitions.clone().filter_map(|partition| partition.leader);
-    let (all, (broker, max_led)) = (leaders.clone().count(), most_led(leaders.clone())?);
+    let all = leaders.clone().count();
+    let (broker, max_led) = most_led(leaders.clone())?;
     // A broker that is in no ISR cannot lead, and is reported separately.
     let able: BTreeSet<NodeNumber> = partitions.clone().flat_map(|one| one.isr.iter().copied()).collect();
     let brokers = able.len().min(all) as u64;

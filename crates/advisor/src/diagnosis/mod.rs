@@ -189,7 +189,8 @@ fn of_group(load: &GroupLoad) -> Vec<Diagnosis> {
 }
 
 fn idle(load: &GroupLoad) -> Option<Diagnosis> {
-    let (members, idle) = (load.members? as usize, load.idle_members as usize);
+    let members = load.members? as usize;
+    let idle = load.idle_members as usize;
     let text = format!(
         "The group {} has idle consumers: {idle} of its {} {} no partition. A partition has only one owner, so more \
          consumers add no speed.",

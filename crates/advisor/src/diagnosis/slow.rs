@@ -30,7 +30,8 @@ pub(super) fn by_rates(load: &GroupLoad, rates: &Rates, hot: &[u32]) -> Option<D
         .max_by(|one, other| one.growth().total_cmp(&other.growth()))?;
     let mut indexes: Vec<u32> = behind.iter().flat_map(|member| &member.partitions).copied().collect();
     tiny_sort::stable::sort(&mut indexes);
-    let (group, topic) = (load.label(), &load.topic);
+    let group = load.label();
+    let topic = &load.topic;
     let location = match indexes.len() {
         2 if load.lags.len() == 2 => format!("both partitions of {topic}"),
         all @ 3.. if all == load.lags.len() => format!("all {all} partitions of {topic}"),
@@ -49,7 +50,8 @@ pub(super) fn by_rates(load: &GroupLoad, rates: &Rates, hot: &[u32]) -> Option<D
             format!("The lag in {location} is large, and does not shrink."),
         )
     };
-    let (gets, does) = (per_second(worst.written), per_second(worst.committed));
+    let gets = per_second(worst.written);
+    let does = per_second(worst.committed);
     let others = rates.members.iter().filter(|member| member.pace != Pace::FallsBehind);
     let fastest = others.clone().map(|member| member.committed).fold(0.0, f64::max);
     let fewest = others.map(|member| member.partitions.len()).min();

@@ -12,7 +12,8 @@ const WHY_STUCK: &str = "The paste does not show why: a record that fails again 
 /// Diagnoses a stall that the offset snapshots prove: the committed offsets do not advance, or the partitions have no
 /// owner.
 pub(super) fn of(load: &GroupLoad) -> Option<Diagnosis> {
-    let (group, topic) = (load.label(), &load.topic);
+    let group = load.label();
+    let topic = &load.topic;
     let waiting = load.lags.iter().filter(|(_, lag)| **lag >= STUCK_LAG);
     let waiting: Vec<u32> = waiting.map(|(index, _)| *index).collect();
     let growth = load.rates.as_ref().map(Rates::total).filter(|rate| *rate > 0.0);

@@ -125,7 +125,8 @@ fn count_into(rows: &mut [FailureRow], state: &ClusterState) {
             .iter()
             .for_each(|id| rows_of.entry(*id).or_default().push(index));
     }
-    let (mut elections, mut concerned) = (Elections::new(state), Vec::new());
+    let mut elections = Elections::new(state);
+    let mut concerned = Vec::new();
     for topic in state.placed_topics() {
         for partition in &topic.partitions {
             concerned.clear();

@@ -31,7 +31,8 @@ impl Zone {
 /// brokers of one rack never share a partition, unless it has more replicas than there are racks (KIP-36). Returns no
 /// zones unless the placement has exactly that pattern.
 pub fn zones(state: &ClusterState) -> Vec<Zone> {
-    let (ids, racks) = (&state.brokers.ids, &state.brokers.racks);
+    let ids = &state.brokers.ids;
+    let racks = &state.brokers.racks;
     let zone = |brokers: Vec<NodeNumber>, is_guess| Zone {
         name: brokers.iter().find_map(|id| racks.get(id).cloned()),
         brokers,

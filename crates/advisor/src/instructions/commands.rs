@@ -182,7 +182,8 @@ fn controllers(report: &Report) -> StepInstructions {
 /// Returns the instructions to start the brokers that are down and wait until `topics` are in sync. An empty `topics`
 /// means all topics.
 fn repair(report: &Report, topics: &[&TopicState]) -> StepInstructions {
-    let (down, mut change) = (&report.state.brokers.down, Vec::new());
+    let down = &report.state.brokers.down;
+    let mut change = Vec::new();
     let mut partitions = topics.iter().flat_map(|topic| &topic.partitions);
     let is_moving = partitions.any(|partition| partition.is_moving);
     change.extend((!down.is_empty()).then(|| text(format!("Start {} again.", phrases::brokers(down)))));
@@ -228,7 +229,8 @@ fn reassignment(
         let (more, between) = if topics.len() > 1 { ("-etc", ",") } else { ("", ",\n  ") };
         let line = |(topic, moves): (&&TopicState, &&[Move])| {
             let entry = |one: &Move| {
-                let (name, replicas) = (&topic.name, joined(replicas(one), ","));
+                let name = &topic.name;
+                let replicas = joined(replicas(one), ",");
                 format!(
                     r#"{{"topic":"{name}","partition":{},"replicas":[{replicas}]}}"#,
                     one.index
@@ -288,7 +290,8 @@ fn declared_replication_factor(
         let value = replica_count.to_string();
         return super::settings::of_brokers(report, &[(Setting::DEFAULT_REPLICATION_FACTOR.name, &value)]);
     };
-    let (names, notation) = (names(topics), &pasted.settings.notation);
+    let names = names(topics);
+    let notation = &pasted.settings.notation;
     let block = |replica_count: Option<u32>| notation.replication_factor_block(replica_count?).map(Block::Code);
     let change = match block(Some(replica_count as u32)) {
         Some(block) if notation.shares_replication_factor() => {

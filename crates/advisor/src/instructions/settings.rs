@@ -63,7 +63,8 @@ pub(super) fn parts(report: &Report, subject: Subject, new: NewValue, shared: &S
         };
     }
     let (earlier, from_here) = shared.steps.split_at(shared.index);
-    let (earlier, from_here) = (new_values(earlier), new_values(from_here));
+    let earlier = new_values(earlier);
+    let from_here = new_values(from_here);
     // The first step lists all settings together, because a producer may refuse to start with only some of them.
     if !earlier.is_empty() {
         return StepInstructions::default();
@@ -121,13 +122,13 @@ fn offsets_replication_factor(report: &Report) -> usize {
 /// Returns the instructions to change a setting of the topics in `shared`. `first` is the first of them, and all use
 /// its notation.
 fn of_topics(first: &Topic, shared: &SharedStep, (name, value): NewValue) -> StepInstructions {
-    let (notation, topics) = (&first.settings.notation, &shared.topics);
+    let notation = &first.settings.notation;
+    let topics = &shared.topics;
     let former = PreviousValue::new(first, name, &shared.steps[..shared.index]);
     let mut parts = match notation.owner() {
         Some(owner) => {
-            let (names, line) = (names(topics), |value| {
-                Block::Code(notation.block(&notation.key(name), value))
-            });
+            let names = names(topics);
+            let line = |value| Block::Code(notation.block(&notation.key(name), value));
             let each = for_count(topics.len(), "", "each of ");
             StepInstructions {
                 change: vec![text(format!("For {each}{names}, set this in {owner}:")), line(value)],

@@ -250,7 +250,8 @@ impl GroupLoad {
             ));
         }
         if let Some(rates) = self.rates.as_ref().filter(|rates| rates.total() > 0.0) {
-            let (total, (hot, max)) = (rates.total(), rates.hottest());
+            let total = rates.total();
+            let (hot, max) = rates.hottest();
             let mut sentence = format!("{} records come per second", per_second(total));
             if max > 1.2 * total / rates.written.len() as f64 {
                 sentence += &format!(", {} of them to partition {hot}", per_second(max));

@@ -39,7 +39,8 @@ const INTERNAL_TOPICS: [InternalTopic; 2] = [
 pub(super) fn findings(cluster: &Cluster, state: &ClusterState) -> Vec<(Health, String)> {
     let mut findings = Vec::new();
     // A describe shows only the brokers that have replicas, so there may be more.
-    let (brokers, is_exact) = (state.brokers.count.map(u64::from), cluster.brokers.count.is_some());
+    let brokers = state.brokers.count.map(u64::from);
+    let is_exact = cluster.brokers.count.is_some();
     let there_are = |brokers: u64| match is_exact {
         true => format!(
             "there {} only {}",
@@ -81,10 +82,8 @@ pub(super) fn findings(cluster: &Cluster, state: &ClusterState) -> Vec<(Health, 
         .filter(|internal| state.topic(internal.name).is_none())
     {
         let InternalTopic { name, users, .. } = internal;
-        let (wanted, minimum) = (
-            number_or_default(settings, internal.replication_factor),
-            number_or_default(settings, internal.minimum),
-        );
+        let wanted = number_or_default(settings, internal.replication_factor);
+        let minimum = number_or_default(settings, internal.minimum);
         let is_set = settings.get(internal.replication_factor).is_some();
         if let Some(brokers) = brokers.filter(|brokers| cluster.brokers.is_declared && wanted > *brokers) {
             let harm = format!(
@@ -128,10 +127,8 @@ fn difference(cluster: &Cluster, topic: &TopicState) -> Option<String> {
     let declared = cluster.topics.get(&topic.name)?.declared.as_ref()?;
     let number = |number: Option<u32>| number.map(|number| number.to_string());
     let setting = |name| declared.settings.value(name).map(str::to_owned);
-    let (minimum, unclean) = (
-        Setting::MIN_INSYNC_REPLICAS.name,
-        Setting::UNCLEAN_LEADER_ELECTION_ENABLE.name,
-    );
+    let minimum = Setting::MIN_INSYNC_REPLICAS.name;
+    let unclean = Setting::UNCLEAN_LEADER_ELECTION_ENABLE.name;
     let both = [
         (
             "partitions",

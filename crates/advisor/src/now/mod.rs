@@ -129,17 +129,16 @@ impl Now {
     }
 
     fn about_brokers(&mut self, state: &ClusterState) {
-        let (brokers, down) = (&state.brokers, &state.brokers.down);
+        let brokers = &state.brokers;
+        let down = &state.brokers.down;
         if let Some(silent) = brokers
             .quorum
             .as_ref()
             .map(|quorum| &quorum.silent)
             .filter(|silent| !silent.is_empty())
         {
-            let (who, does) = (
-                for_count(silent.len(), "Controller", "Controllers"),
-                for_count(silent.len(), "does", "do"),
-            );
+            let who = for_count(silent.len(), "Controller", "Controllers");
+            let does = for_count(silent.len(), "does", "do");
             self.add_finding(
                 Health::Broken,
                 format!("{who} {} {does} not answer.", phrases::and_list(silent)),
@@ -156,7 +155,8 @@ impl Now {
         if !brokers.knows_down || down.is_empty() {
             return;
         }
-        let (who, are) = (capitalised(&phrases::brokers(down)), for_count(down.len(), "is", "are"));
+        let who = capitalised(&phrases::brokers(down));
+        let are = for_count(down.len(), "is", "are");
         let they_are = for_count(down.len(), "It is", "They are");
         let is_filtered = |topic: &TopicState| {
             topic.origin == TopicOrigin::Described && (topic.partition_count.is_none() || !topic.is_whole())
@@ -186,11 +186,9 @@ impl Now {
             some => format!("{} are", count(some, "partition")),
         };
         let it = |list: &PartitionList, one, several| for_count(list.len(), one, several);
-        let (offline, under_min, under) = (
-            self.offline.clone(),
-            self.under_min_isr.clone(),
-            self.under_replicated.clone(),
-        );
+        let offline = self.offline.clone();
+        let under_min = self.under_min_isr.clone();
+        let under = self.under_replicated.clone();
         let text = format!(
             "{} offline. {} cannot be read or written.",
             subject(&offline),

@@ -24,7 +24,8 @@ impl Experiment<'_> {
     /// # Errors
     /// A message for the user if a run failed, or did not reach the state of the pasted cluster.
     pub fn answer(&self, outcomes: &[TrialOutcome]) -> Result<Answer, String> {
-        let (run, question) = (&self.run, &self.question);
+        let run = &self.run;
+        let question = &self.question;
         let mut sentences = match (&question.what_if, &run.report.cluster.keys) {
             (WhatIf::Partitions(more), Some(keys)) => keys.about_more_partitions(
                 run.topic.partitions.len(),
@@ -188,10 +189,8 @@ impl FinalStates<'_> {
         if let Some((which, number)) =
             self.partitions(|before, after| is_unclean(before, after) && after.lost == before.lost)
         {
-            let (gets, it) = (
-                for_count(number, "gets", "get"),
-                for_count(number, "It loses", "They lose"),
-            );
+            let gets = for_count(number, "gets", "get");
+            let it = for_count(number, "It loses", "They lose");
             sentences.push(format!(
                 "{which} {gets} a leader that was not in sync. {it} the records that this leader lacks."
             ));
@@ -199,7 +198,8 @@ impl FinalStates<'_> {
         if let Some((which, number)) =
             self.partitions(|before, after| after.leader.is_some() && after.lost > before.lost)
         {
-            let (lose, records) = (for_count(number, "loses", "lose"), rounded(self.more(Measure::LOST)));
+            let lose = for_count(number, "loses", "lose");
+            let records = rounded(self.more(Measure::LOST));
             sentences.push(format!(
                 "{which} {lose} acknowledged records that the new leader did not have: {records} in this run."
             ));
@@ -216,10 +216,8 @@ impl FinalStates<'_> {
     }
 
     fn about_restart(&self) -> Vec<String> {
-        let (restarted, unwell) = (
-            self.after.metric(Measure::RESTARTED_BROKERS),
-            self.before.metric(Measure::UNDER_REPLICATED),
-        );
+        let restarted = self.after.metric(Measure::RESTARTED_BROKERS);
+        let unwell = self.before.metric(Measure::UNDER_REPLICATED);
         if unwell > 0 && restarted == 0 {
             let partitions = count(unwell as usize, "partition");
             return vec![format!(
@@ -268,7 +266,8 @@ impl TopicRun<'_> {
             ));
         }
         if self.traffic.factor > 1.0 {
-            let (rate, factor) = (self.traffic.rate, self.traffic.factor);
+            let rate = self.traffic.rate;
+            let factor = self.traffic.factor;
             limits.push(format!(
                 "The run has {rate} records per second, so its counts were multiplied by {factor:.1}."
             ));
@@ -285,7 +284,8 @@ impl TopicRun<'_> {
         let WhatIf::Partitions(more) = what_if else {
             return None;
         };
-        let (name, text) = (&self.topic.name, |text: &str| Block::Text(text.to_owned()));
+        let name = &self.topic.name;
+        let text = |text: &str| Block::Text(text.to_owned());
         let caution = "This cannot be undone. Keys that move lose their order, so let the group catch up first. With \
                        auto.offset.reset=latest, a group can miss the first records of the new partitions.";
         let alter = shell(format!(

@@ -11,7 +11,8 @@ impl KeySummary {
     pub(super) fn about_more_partitions(&self, from: usize, to: usize, rates: Option<&Rates>) -> Vec<String> {
         let largest = |shares: &[f64]| shares.iter().copied().fold(0.0, f64::max);
         let now = self.shares(from);
-        let (max_share, max_share_after) = (largest(&now), largest(&self.shares(to)));
+        let max_share = largest(&now);
+        let max_share_after = largest(&self.shares(to));
         let heaviest = largest(&self.weights) / self.weights.iter().sum::<f64>();
         let distance = |rates: &Rates| -> f64 {
             let real = |index| rates.written.get(&index).map_or(0.0, |rate| rate / rates.total());

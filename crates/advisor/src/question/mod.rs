@@ -182,7 +182,8 @@ impl<'r> TopicRun<'r> {
     fn new(report: &'r Report, topic: &str, failed: &[NodeNumber]) -> Result<Self, String> {
         let state = &report.state;
         let topic = state.topic(topic).ok_or("The topic is not known.")?;
-        let (load, mut elections) = (report.group_of(&topic.name), Elections::new(state));
+        let load = report.group_of(&topic.name);
+        let mut elections = Elections::new(state);
         let mut partitions: Vec<&PartitionNow> = topic.partitions.iter().collect();
         partitions.sort_by_cached_key(|partition| {
             let outcome = elections.outcome(topic, partition, failed);

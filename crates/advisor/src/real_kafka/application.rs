@@ -135,7 +135,8 @@ fn failures(setup: &Setup, group: usize, values: &SettingValues) -> Vec<String> 
         ""
     };
     for tier in 1..=application.tiers() {
-        let (role, wait) = (ConsumerRole::Retry(tier), wait(tier.into()).unwrap_or_default());
+        let role = ConsumerRole::Retry(tier);
+        let wait = wait(tier.into()).unwrap_or_default();
         duties.push(format!(
             "Read {} as the group {}, with auto.offset.reset=earliest{isolation}. Process each record {wait} after it \
              has failed.",

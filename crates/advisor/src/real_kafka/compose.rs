@@ -88,7 +88,8 @@ impl Node {
 }
 
 pub(super) fn file(setup: &Setup) -> DesignFile {
-    let (nodes, values) = (nodes(setup), SettingValues::of_cluster(setup));
+    let nodes = nodes(setup);
+    let values = SettingValues::of_cluster(setup);
     let mut lines = CommentedFile::new("", "The cluster of this design, for one machine.".to_owned());
     lines.comment(&format!(
         "Put {} beside this file, and run: docker compose up",
@@ -218,7 +219,9 @@ fn environment(lines: &mut CommentedFile, indent: &str, settings: &[(impl AsRef<
 fn service(lines: &mut CommentedFile, setup: &Setup, node: &Node) {
     let name = node.name();
     lines.line(format_args!("  {name}:\n    image: {IMAGE}"));
-    let (mut roles, mut listeners, mut own) = (Vec::new(), Vec::new(), Vec::new());
+    let mut roles = Vec::new();
+    let mut listeners = Vec::new();
+    let mut own = Vec::new();
     if let Some(broker) = node.broker {
         let port = FIRST_PORT + u16::from(broker.0) - 1;
         lines.line(format_args!(

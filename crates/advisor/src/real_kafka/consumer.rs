@@ -31,8 +31,10 @@ const SERIALIZATION: &str = "org.apache.kafka.common.serialization";
 /// Generates the config file of a group's consumers, and that of their producer if they have one. Returns no files for
 /// the placeholder group of a topic that nobody reads.
 pub(super) fn of_group(setup: &Setup, group: usize) -> Vec<DesignFile> {
-    let (own, values) = (&setup.groups[group], SettingValues::of_group(setup, group));
-    let (name, application) = (own.name(), &own.application);
+    let own = &setup.groups[group];
+    let values = SettingValues::of_group(setup, group);
+    let name = own.name();
+    let application = &own.application;
     let topics: Vec<&str> = setup
         .topics_of(group)
         .iter()
@@ -141,8 +143,10 @@ fn consumer(lines: &mut CommentedFile, setup: &Setup, group: usize, values: &Set
 }
 
 fn streams(lines: &mut CommentedFile, setup: &Setup, group: usize, values: &SettingValues) {
-    let (own, topic) = (&setup.groups[group], setup.topics_of(group)[0]);
-    let (application, protocol) = (&own.application, own.consumer.protocol);
+    let own = &setup.groups[group];
+    let topic = setup.topics_of(group)[0];
+    let application = &own.application;
+    let protocol = own.consumer.protocol;
     let of_topic = SettingValues::of_topic(setup, topic);
     let is_exactly_once = application.guarantee == Guarantee::ExactlyOnce;
     lines.set("application.id", own.name());
@@ -218,7 +222,8 @@ fn identity(lines: &mut CommentedFile, setup: &Setup, prefix: &str, values: &Set
 
 pub(super) fn of_share_groups(setup: &Setup) -> impl Iterator<Item = DesignFile> {
     setup.share_groups().map(|(topic, group)| {
-        let (name, read) = (&group.name, &setup.topics[topic].name);
+        let name = &group.name;
+        let read = &setup.topics[topic].name;
         let mut lines = CommentedFile::new(
             "",
             format!("The settings of the share group {name}, which reads {read}."),

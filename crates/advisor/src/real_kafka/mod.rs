@@ -62,7 +62,8 @@ fn free_name(stem: &str, files: &[DesignFile]) -> String {
         }
     };
     let stem: String = stem.chars().take(LONGEST_STEM).map(safe).collect();
-    let (mut name, mut number) = (format!("{stem}.properties"), 1);
+    let mut name = format!("{stem}.properties");
+    let mut number = 1;
     while files.iter().any(|file| file.name.eq_ignore_ascii_case(&name)) {
         number += 1;
         name = format!("{stem}-{number}.properties");

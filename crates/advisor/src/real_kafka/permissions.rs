@@ -36,7 +36,8 @@ pub(super) fn script(setup: &Setup) -> DesignFile {
 /// Writes the ACLs that a Kafka Streams application needs for its changelog and repartition topics (see the recording
 /// `streams-internal-topics`).
 fn of_kafka_streams(lines: &mut CommentedFile, setup: &Setup, group: usize) {
-    let (own, user) = (&setup.groups[group], setup.user_of_group(group));
+    let own = &setup.groups[group];
+    let user = setup.user_of_group(group);
     let stream = &own.application.stream;
     let has_topics = stream.is_stateful() || stream.operation == StreamOperation::Repartition;
     if own.consumers > 0 && stream.is_kafka_streams() && has_topics {

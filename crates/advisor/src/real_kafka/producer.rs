@@ -54,7 +54,8 @@ pub(crate) fn has_producers(setup: &Setup, topic: usize) -> bool {
 }
 
 pub(super) fn of_topic(setup: &Setup, topic: usize) -> DesignFile {
-    let (own, values) = (&setup.topics[topic], SettingValues::of_topic(setup, topic));
+    let own = &setup.topics[topic];
+    let values = SettingValues::of_topic(setup, topic);
     let mut lines = CommentedFile::new("", format!("The settings of the producers of {}.", own.name));
     settings(&mut lines, setup, &own.producer, &values);
     if let Some(id) = values.changed(Setting::TRANSACTIONAL_ID) {
@@ -85,7 +86,8 @@ pub(super) fn of_topic(setup: &Setup, topic: usize) -> DesignFile {
 /// Generates the config of the producer that each consumer of `group` uses, based on the producer of the group's first
 /// topic, with `acks=all`. With `is_transactional`, its records and the group's offsets share one transaction.
 pub(super) fn of_group(setup: &Setup, group: usize, is_transactional: bool) -> DesignFile {
-    let (own, topic) = (&setup.groups[group], setup.topics_of(group)[0]);
+    let own = &setup.groups[group];
+    let topic = setup.topics_of(group)[0];
     let mut alone = Setup::new(0, "topic");
     alone.topics[0].producer = setup.topics[topic].producer.clone();
     alone.topics[0].producer.client_id = own.consumer.client_id.clone();

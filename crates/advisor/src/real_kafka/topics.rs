@@ -98,7 +98,8 @@ fn size(setup: &Setup, topic: usize) -> String {
 /// Returns the replication configs of a topic that differ from Kafka's default or from the compose file's, so that the
 /// script works with either.
 fn replication(setup: &Setup, topic: usize) -> Configs {
-    let (own, cluster) = (SettingValues::of_topic(setup, topic), SettingValues::of_cluster(setup));
+    let own = SettingValues::of_topic(setup, topic);
+    let cluster = SettingValues::of_cluster(setup);
     let needed = OF_REPLICATION
         .iter()
         .filter(|setting| own.changed(setting).or(cluster.changed(setting)).is_some());
@@ -108,7 +109,8 @@ fn replication(setup: &Setup, topic: usize) -> Configs {
 /// Writes the commands that create a group's retry topics and dead-letter topic. They are modelled on its first topic,
 /// but without its retention or compaction settings.
 fn side_topics(lines: &mut CommentedFile, setup: &Setup, group: usize) {
-    let (own, like) = (&setup.groups[group], setup.topics_of(group)[0]);
+    let own = &setup.groups[group];
+    let like = setup.topics_of(group)[0];
     if !own.side_roles().is_empty() {
         lines.paragraph(&format!("For the records that fail in the group {}.", own.name()));
     }
@@ -123,7 +125,8 @@ fn side_topics(lines: &mut CommentedFile, setup: &Setup, group: usize) {
 
 fn share_groups(lines: &mut CommentedFile, setup: &Setup) {
     let cluster = SettingValues::of_cluster(setup);
-    let (letters, configs) = (cluster.get(DEAD_LETTERS), cluster.all_changed(OF_SHARE_GROUPS));
+    let letters = cluster.get(DEAD_LETTERS);
+    let configs = cluster.all_changed(OF_SHARE_GROUPS);
     if let Some((like, _)) = setup
         .share_groups()
         .next()
@@ -146,7 +149,8 @@ fn create(lines: &mut CommentedFile, name: &str, size: &str, configs: &[(&str, S
         format!(" \\\n  --config {name}={}", quote(value))
     };
     let (empty, given): (Vec<_>, Vec<_>) = configs.iter().partition(|(_, value)| value.is_empty());
-    let (name, options) = (quote(name), joined(given.into_iter().map(option), ""));
+    let name = quote(name);
+    let options = joined(given.into_iter().map(option), "");
     lines.line(format_args!(
         "kafka-topics.sh {SERVER} --create --if-not-exists \\\n  --topic {name} {size}{options}"
     ));

@@ -173,7 +173,8 @@ impl<'r> GroupRun<'r> {
 
     /// Returns the incoming records per second of the busiest simulated consumer, under the range assignor.
     pub(super) fn busiest_consumer(&self) -> f64 {
-        let (consumers, mut rates) = (self.in_run(self.consumers), self.rates.iter());
+        let consumers = self.in_run(self.consumers);
+        let mut rates = self.rates.iter();
         let owned = |consumer| self.rates.len() / consumers + usize::from(consumer < self.rates.len() % consumers);
         let loads = (0..consumers).map(|consumer| rates.by_ref().take(owned(consumer)).sum());
         loads.fold(0.0, f64::max)
@@ -191,7 +192,8 @@ impl<'r> GroupRun<'r> {
     }
 
     pub(super) fn remedies(mut self) -> Remedies {
-        let (cases, factor) = (self.cases(), self.factor());
+        let cases = self.cases();
+        let factor = self.factor();
         let mut notes = std::mem::take(&mut self.notes);
         if factor > 1.05 {
             notes.push(format!("One record of a run stands for {factor:.1} of yours."));
@@ -238,7 +240,8 @@ impl<'r> GroupRun<'r> {
             .affected_partitions()
             .max_by(|one, other| self.rates[*one].total_cmp(&self.rates[*other]));
         let hottest = hottest.unwrap_or(0);
-        let (index, total) = (self.indexes[hottest] as usize, self.rates.iter().sum::<f64>());
+        let index = self.indexes[hottest] as usize;
+        let total = self.rates.iter().sum::<f64>();
         if let Some(keys) = self.keys {
             let of_partition = keys.shares(self.partitions).get(index).copied().unwrap_or(0.0);
             let real = self.rates[hottest] / total * self.rates.len() as f64 / self.partitions as f64;
@@ -265,7 +268,8 @@ impl<'r> GroupRun<'r> {
     /// Returns the baseline script and the weights of its keys. The first key of each hot partition gets the fraction
     /// `hot_key` of its records.
     fn script(&self, traffic: &Traffic, hot_key: f64) -> (Script, Vec<u64>) {
-        let (mut script, partitions) = (Script::default(), self.rates.len());
+        let mut script = Script::default();
+        let partitions = self.rates.len();
         (script.seed, script.view_id) = (1, Some(ViewId::Flow));
         script.set(Setting::TOPIC, playable_name(&self.load.topic));
         script.set(Setting::PARTITIONS, partitions);
@@ -322,8 +326,10 @@ pub(super) fn keeps_up(run: FirstAndLastReading) -> bool {
 /// Compares lag growth with and without a remedy. Returns the effect, and a clause with the numbers. `scale` converts
 /// the growth over a run into real records per second.
 pub(super) fn judge(as_it_is: FirstAndLastReading, remedied: FirstAndLastReading, scale: f64) -> (Effect, String) {
-    let (before, after) = (growth(as_it_is), growth(remedied));
-    let (was, is) = (per_second(before * scale), per_second(after * scale));
+    let before = growth(as_it_is);
+    let after = growth(remedied);
+    let was = per_second(before * scale);
+    let is = per_second(after * scale);
     if after <= NOISE_RECORDS.max(before / 100.0) {
         (
             Effect::Helps,

@@ -73,7 +73,8 @@ pub(super) fn remedies(report: &Report, diagnosis: &Diagnosis) -> Result<Remedie
             ..Remedy::new(RemedyKind::ReorderReplicas)
         });
     }
-    let (played, all) = (stage.partitions.len(), all.len());
+    let played = stage.partitions.len();
+    let all = all.len();
     let note = (played < all).then(|| format!("The runs have {played} of the {all} partitions."));
     Ok(Remedies {
         diagnosis: diagnosis.clone(),
@@ -112,7 +113,8 @@ fn reassignment(all: &[(&str, &PartitionNow)], orders: &[Vec<NodeNumber>]) -> St
         .zip(orders)
         .filter(|((_, partition), order)| partition.replicas != **order);
     let line = |((topic, partition), order): (&(&str, &PartitionNow), &Vec<NodeNumber>)| {
-        let (index, replicas) = (partition.index, joined(order, ","));
+        let index = partition.index;
+        let replicas = joined(order, ",");
         format!(r#"  {{"topic":"{topic}","partition":{index},"replicas":[{replicas}]}}"#)
     };
     format!(
@@ -127,7 +129,9 @@ fn reassignment(all: &[(&str, &PartitionNow)], orders: &[Vec<NodeNumber>]) -> St
 pub(super) fn judge([_, as_it_is]: FirstAndLastReading, [_, remedied]: FirstAndLastReading) -> (Effect, String) {
     let max_led =
         |end: &Reading| most_led(end.partitions.iter().filter_map(|one| one.leader)).map_or(0, |(_, max_led)| max_led);
-    let (before, after, all) = (max_led(as_it_is), max_led(remedied), remedied.partitions.len());
+    let before = max_led(as_it_is);
+    let after = max_led(remedied);
+    let all = remedied.partitions.len();
     let brokers: BTreeSet<&NodeNumber> = remedied.partitions.iter().flat_map(|one| &one.isr).collect();
     let fair = all.div_ceil(brokers.len().max(1));
     if after >= before {

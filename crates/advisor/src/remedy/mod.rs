@@ -185,7 +185,8 @@ impl Remedies {
                 "" => partitura_format::capitalised(text),
                 _ => format!("{case}, {text}"),
             };
-            let (as_it_is, mut helping) = (ends(outcomes.first())?, Vec::new());
+            let as_it_is = ends(outcomes.first())?;
+            let mut helping = Vec::new();
             if let Gauge::Lag { .. } = self.gauge
                 && group_run::keeps_up(as_it_is)
             {

@@ -85,7 +85,8 @@ impl<'s> Planner<'s> {
     }
 
     fn remedy_topic(&mut self, remedy: &mut RemedyPlan, index: usize, change: &Change, new_brokers: &[NodeNumber]) {
-        let (topic, subject) = (&self.state.topics[index], Subject::Topic(index));
+        let topic = &self.state.topics[index];
+        let subject = Subject::Topic(index);
         let exists = topic.origin == TopicOrigin::Described;
         let settled = topic.after_reassignment(&self.state.brokers);
         let moves = change.min_replicas.map_or_else(Vec::new, |replica_count| {
@@ -167,7 +168,8 @@ impl<'s> Planner<'s> {
                 .flat_map(|(number, zone)| zone.brokers.into_iter().map(move |id| (id, number)))
                 .collect()
         });
-        let (brokers, added) = (&self.state.brokers, &mut self.added);
+        let brokers = &self.state.brokers;
+        let added = &mut self.added;
         let filled = |partition: &PartitionNow| {
             let before: Vec<NodeNumber> = partition
                 .replicas

@@ -30,7 +30,8 @@ pub struct KnownSetting {
 impl Report {
     /// Describes the brokers and the controllers, in sentences for the user.
     pub fn about_brokers(&self) -> Vec<String> {
-        let (brokers, mut sentences) = (&self.state.brokers, Vec::new());
+        let brokers = &self.state.brokers;
+        let mut sentences = Vec::new();
         match brokers.count {
             Some(number) if brokers.knows_ids => sentences.push(format!(
                 "{}: {}.",

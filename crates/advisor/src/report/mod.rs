@@ -155,10 +155,8 @@ impl Report {
         }
         let busiest = by_leader.into_values().fold(0.0, f64::max);
         for quota in &self.cluster.quotas {
-            let (who, does) = (
-                if quota.is_default { "each" } else { "one" },
-                if quota.role == Role::Producer { "write" } else { "read" },
-            );
+            let who = if quota.is_default { "each" } else { "one" };
+            let does = if quota.role == Role::Producer { "write" } else { "read" };
             let bytes = quota.bytes_per_second as f64;
             let mut sentence = format!(
                 "A quota lets {who} client {does} {} bytes per second at each broker.",

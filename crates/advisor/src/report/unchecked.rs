@@ -9,7 +9,8 @@ use partitura_engine::setup::Setting;
 impl Report {
     /// Returns a sentence for each thing that the advisor could not check from the pasted texts.
     pub fn unchecked(&self) -> Vec<String> {
-        let (cluster, state) = (&self.cluster, &self.state);
+        let cluster = &self.cluster;
+        let state = &self.state;
         let topics = |is_meant: fn(&TopicState) -> bool| {
             let named = state
                 .topics

@@ -44,7 +44,8 @@ pub(super) static RULES: [Rule; 7] = [
             Criterion::Above(Measure::FAILED_ATTEMPTS, 2),
         ),
         check: Check::Client(Role::Consumer, |client, _| {
-            let (setting, waits_ms) = (Setting::RETRY_DELAYS_MS, waits_ms(&client.settings)?);
+            let setting = Setting::RETRY_DELAYS_MS;
+            let waits_ms = waits_ms(&client.settings)?;
             let is_hasty = waits_ms.iter().take(2).all(|wait_ms| *wait_ms < 50);
             is_hasty.then(|| Change::default().with(setting, setting.default()))
         }),
@@ -182,7 +183,8 @@ pub(super) static RULES: [Rule; 7] = [
 
 /// Returns the backoff delays between the attempts at one record, or `None` if the setting is invalid.
 fn waits_ms(settings: &Settings) -> Option<Vec<u64>> {
-    let (setting, mut setup) = (Setting::RETRY_DELAYS_MS, Setup::new(0, "topic"));
+    let setting = Setting::RETRY_DELAYS_MS;
+    let mut setup = Setup::new(0, "topic");
     settings
         .value(setting)
         .map_or(Ok(()), |value| setting.apply(value, &mut setup))

@@ -17,7 +17,8 @@ pub(super) static RULES: [Rule; 5] = [
         check: Check::BrokerOnlyMinIsr,
         inject_faults: |moment| {
             let (leader, followers) = moment.replicas.split_at(1);
-            let (script, at_ms) = (&mut *moment.script, moment.at_ms);
+            let script = &mut *moment.script;
+            let at_ms = moment.at_ms;
             script.set(Setting::RELEASE_VERSION, "4.0");
             script.set(Setting::MIN_INSYNC_REPLICAS, 2);
             let topic = ClusterState::example().topics.swap_remove(0).name;

@@ -28,10 +28,8 @@ pub(super) static RULES: [Rule; 3] = [
             (client.settings.number(Setting::PARTITIONS)? == 1).then(|| Change::default().with(Setting::PARTITIONS, 3))
         }),
         inject_faults: |moment| {
-            let (script, partitions) = (
-                &mut *moment.script,
-                number_or_default(moment.client, Setting::PARTITIONS),
-            );
+            let script = &mut *moment.script;
+            let partitions = number_or_default(moment.client, Setting::PARTITIONS);
             script.set(Setting::PARTITIONS, partitions);
             assign_replicas(script, &vec![moment.replicas.to_vec(); partitions as usize]);
             script.set(Setting::CONSUMERS, 1);

@@ -124,10 +124,8 @@ pub(super) static RULES: [Rule; 7] = [
         }),
         inject_faults: |moment| {
             let real = moment.real_rate.unwrap_or(100.0).max(1.0);
-            let (rate, bytes) = (
-                real.min(100.0),
-                number_or_default(moment.client, Setting::FETCH_MIN_BYTES).min(1 << 30),
-            );
+            let rate = real.min(100.0);
+            let bytes = number_or_default(moment.client, Setting::FETCH_MIN_BYTES).min(1 << 30);
             set_all(moment.script, moment.client, |name| {
                 name == Setting::FETCH_MAX_WAIT_MS.name
             });
@@ -196,10 +194,8 @@ pub(super) static RULES: [Rule; 7] = [
         fault_description: "A consumer has nothing to read, and stands still for 60 % of its session timeout, which is 6 s here.",
         harm: Harm::EXPELLED,
         check: Check::Client(Role::Consumer, |client, _| {
-            let (heartbeat_ms, session_ms) = (
-                client.settings.number(Setting::HEARTBEAT_INTERVAL_MS)?,
-                session(&client.settings).1,
-            );
+            let heartbeat_ms = client.settings.number(Setting::HEARTBEAT_INTERVAL_MS)?;
+            let session_ms = session(&client.settings).1;
             // With a heartbeat interval beyond the session timeout, the consumer does not start.
             let is_rare = session_ms / 2 < heartbeat_ms && heartbeat_ms < session_ms;
             // The default of 3 s still fits after the remedy for a long session timeout.

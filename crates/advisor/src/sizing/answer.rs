@@ -61,10 +61,8 @@ impl ClusterSize {
         if self.spare_brokers == 0 {
             return None;
         }
-        let (before, after) = (
-            self.partitions / self.brokers,
-            self.partitions.div_ceil(self.brokers - 1),
-        );
+        let before = self.partitions / self.brokers;
+        let after = self.partitions.div_ceil(self.brokers - 1);
         let of_leaders = [BrokerResource::Cpu, BrokerResource::Records, BrokerResource::Network];
         let is_overloaded =
             |resource| round_to_digits(self.brokers_for(resource) * after as f64, 12) > self.partitions as f64;
@@ -112,7 +110,8 @@ impl ClusterSize {
     /// The main results.
     pub fn metrics(&self) -> [SizeMetric; 6] {
         let load = &self.load;
-        let (brokers_by, partitions_by) = (self.brokers_reason(), self.partitions_reason());
+        let brokers_by = self.brokers_reason();
+        let partitions_by = self.partitions_reason();
         let consumers = if self.inputs.processing_ms > 0.0 {
             "in each group"
         } else {

@@ -36,7 +36,8 @@ impl ClusterSize {
 
     /// Returns all steps of the calculation. Each uses only the inputs and the steps before it.
     pub fn formulas(&self) -> Vec<SizingFormula> {
-        let (given, load) = (&self.inputs, &self.load);
+        let given = &self.inputs;
+        let load = &self.load;
         let for_partitions = PartitionNeed::ALL.map(|need| {
             let (expression, numbers) = need.formula(given, load);
             formula(
@@ -67,8 +68,11 @@ impl ClusterSize {
     }
 
     fn load_formulas(&self) -> [SizingFormula; 8] {
-        let (given, load) = (&self.inputs, &self.load);
-        let (writes, peak, replicas) = (speed(load.writes), speed(load.peak_writes), given.copies);
+        let given = &self.inputs;
+        let load = &self.load;
+        let writes = speed(load.writes);
+        let peak = speed(load.peak_writes);
+        let replicas = given.copies;
         [
             formula(
                 "Writes",
@@ -139,9 +143,11 @@ impl ClusterSize {
     }
 
     fn tiered_formulas(&self) -> [SizingFormula; 2] {
-        let (given, load) = (&self.inputs, &self.load);
+        let given = &self.inputs;
+        let load = &self.load;
         let bytes_of = |days: f64| {
-            let (days, day) = (four_digits_rounded(days), four_digits_rounded(DAY_S));
+            let days = four_digits_rounded(days);
+            let day = four_digits_rounded(DAY_S);
             format!("{} × {days} × {day} s", speed(load.writes))
         };
         [
@@ -166,7 +172,8 @@ impl ClusterSize {
     }
 
     fn count_formulas(&self) -> [SizingFormula; 4] {
-        let (brokers, partitions) = (grouped(self.brokers), grouped(self.partitions));
+        let brokers = grouped(self.brokers);
+        let partitions = grouped(self.partitions);
         let spare = if self.spare_brokers > 0 {
             ", + 1 that is down"
         } else {

@@ -64,7 +64,8 @@ impl BrokerResource {
 
     /// The formula of [`BrokerResource::need`] in words, and with its numbers.
     pub(super) fn formula(self, given: &SizingInputs, load: &ClusterLoad) -> (&'static str, String) {
-        let (incoming, outgoing) = (speed(load.network_in), speed(load.network_out));
+        let incoming = speed(load.network_in);
+        let outgoing = speed(load.network_out);
         match self {
             Self::Cpu => (
                 "(network in + network out ÷ 4) ÷ (vCPUs × speed of a vCPU)",

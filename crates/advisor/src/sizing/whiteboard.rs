@@ -62,13 +62,14 @@ impl ClusterSize {
     }
 
     fn load_steps(&self) -> [(String, String); 5] {
-        let (given, load) = (&self.inputs, &self.load);
-        let (writes, peak, replicas) = (speed(load.writes), speed(load.peak_writes), given.copies);
-        let (daily, stored, day) = (
-            bytes_rounded(load.daily),
-            bytes_rounded(load.stored),
-            four_digits_rounded(ROUGH_DAY_S),
-        );
+        let given = &self.inputs;
+        let load = &self.load;
+        let writes = speed(load.writes);
+        let peak = speed(load.peak_writes);
+        let replicas = given.copies;
+        let daily = bytes_rounded(load.daily);
+        let stored = bytes_rounded(load.stored);
+        let day = four_digits_rounded(ROUGH_DAY_S);
         let compressed = match given.compression {
             ..=1.0 => String::new(),
             ratio => format!(" ÷ {}", four_digits_rounded(ratio)),
@@ -136,7 +137,8 @@ impl ClusterSize {
     }
 
     fn count_steps(&self, exact: &Self) -> [(String, String); 3] {
-        let (given, load) = (&self.inputs, &self.load);
+        let given = &self.inputs;
+        let load = &self.load;
         let short = |value| four_digits_rounded(round_to_digits(value, 3));
         let line = |need: PartitionNeed| {
             let (_, numbers) = need.formula(given, load);

@@ -57,7 +57,9 @@ impl Stage {
     /// # Errors
     /// A message for the user if no partition fits, or there are too many controllers.
     pub(crate) fn new(state: &ClusterState, topic: &TopicState, cast: &StageSelection) -> Result<Self, String> {
-        let (mut partitions, mut brokers, mut actions) = (Vec::new(), BTreeSet::new(), SPARE_ACTIONS);
+        let mut partitions = Vec::new();
+        let mut brokers = BTreeSet::new();
+        let mut actions = SPARE_ACTIONS;
         let max_brokers = usize::from(Limits::MAX_BROKERS);
         for (partition, more) in &cast.partitions {
             let with_it: BTreeSet<NodeNumber> = brokers
@@ -143,7 +145,8 @@ impl Stage {
     }
 
     fn set_topic(&mut self, topic: &TopicState) {
-        let (name, script) = (&self.topic, &mut self.script);
+        let name = &self.topic;
+        let script = &mut self.script;
         script.set(Setting::TOPIC, name);
         script.set(Setting::PARTITIONS, self.partitions.len());
         script.set(Setting::MIN_INSYNC_REPLICAS.of(name), playable_minimum(topic));

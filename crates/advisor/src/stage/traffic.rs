@@ -115,7 +115,8 @@ impl Traffic {
     /// Builds up the lag: the group commits offset 0, the producers write the lag, and then the consumers start. Key
     /// number `k` of the run must be in partition `k` modulo the number of partitions.
     pub(crate) fn fill_lag(&self, script: &mut Script, weights: &[u64]) {
-        let (records, lag) = (self.played_lag(), self.lags.iter().map(|lag| *lag as f64).sum::<f64>());
+        let records = self.played_lag();
+        let lag = self.lags.iter().map(|lag| *lag as f64).sum::<f64>();
         if records < 2.0 {
             return;
         }

@@ -73,7 +73,8 @@ impl BrokerStates {
     }
 
     pub(super) fn from_cluster(cluster: &Cluster) -> Self {
-        let (known, evidence_by_broker) = (&cluster.brokers, evidence_by_broker(cluster));
+        let known = &cluster.brokers;
+        let evidence_by_broker = evidence_by_broker(cluster);
         let is_whole = known.count.is_some_and(|count| count as usize == known.named.len());
         let has_other_declared =
             known.is_declared && is_whole && evidence_by_broker.keys().any(|id| !known.named.contains_key(id));

@@ -148,7 +148,8 @@ impl PartitionNow {
     /// could lead afterwards.
     fn after_reassignment(&self, brokers: &BrokerStates) -> Option<Self> {
         let leader = self.leader.filter(|_| self.is_moving)?;
-        let (mut replicas, mut elr) = (self.replicas.clone(), self.elr.clone());
+        let mut replicas = self.replicas.clone();
+        let mut elr = self.elr.clone();
         replicas.retain(|id| !self.removing.contains(id));
         let is_in_sync = |id: &NodeNumber| self.isr.contains(id) || (self.adding.contains(id) && !brokers.is_down(*id));
         let isr: Vec<NodeNumber> = replicas.iter().copied().filter(is_in_sync).collect();

@@ -52,7 +52,8 @@ fn partition(brokers: Vec<u32>, down: Vec<u32>, minimum: usize) -> impl Strategy
 fn cluster() -> impl Strategy<Value = Vec<String>> {
     let brokers = subsequence(vec![0, 1, 2, 3, 7, 1001], 1..=6);
     (brokers, 1..=3usize, any::<bool>()).prop_flat_map(|(brokers, minimum, is_unclean)| {
-        let (all, number) = (brokers.clone(), brokers.len());
+        let all = brokers.clone();
+        let number = brokers.len();
         let down = prop_oneof![2 => Just(Vec::new()), 1 => subsequence(brokers.clone(), 0..=(number - 1).min(2))];
         let voters = subsequence([brokers.clone(), vec![50, 51]].concat(), 0..=3);
         (down, voters, any::<bool>()).prop_flat_map(move |(down, voters, has_racks)| {
@@ -118,7 +119,8 @@ proptest! {
         let rows: Vec<_> = report.table.rows.iter().filter(|row| !row.is_down).collect();
         // A cluster without a majority of controllers cannot have come into its state in order.
         prop_assume!(!rows.is_empty() && report.state.brokers.has_controller_without(&[]));
-        let (row, topic) = (*row.get(&rows), &report.state.topics[0]);
+        let row = *row.get(&rows);
+        let topic = &report.state.topics[0];
         let what_if = WhatIf::Failure(row.brokers.clone());
         let question = Question { label: String::new(), topic: "t".to_owned(), what_if };
         let experiment = Experiment::new(&report, &question).unwrap();
@@ -157,7 +159,9 @@ proptest! {
         for risk in &report.risks {
             let proof = Proof::new(&report, risk).unwrap();
             let played: Vec<_> = proof.trials().skip(2 * pair).take(2).map(|trial| trial.play().unwrap()).collect();
-            let (left, right, title) = (&played[0], &played[1], risk.rule.title);
+            let left = &played[0];
+            let right = &played[1];
+            let title = risk.rule.title;
             for (left, right) in left[1].partitions.iter().zip(&right[1].partitions) {
                 prop_assert!(left.stopped_us > 0 || right.stopped_us == 0, "the remedy of {} stops writes", title);
                 prop_assert_eq!(right.isr.len(), right.replicas.len(), "{}: a replica is not in sync", title);

@@ -70,7 +70,8 @@ fn each_answer_has_a_test() {
 }
 
 fn check(name: &str, says: &[&str]) {
-    let (wanted, mut session) = (&answers()[name], Session::default());
+    let wanted = &answers()[name];
+    let mut session = Session::default();
     for name in wanted["paste_first"].as_str().into_iter().chain([name]) {
         session.add(file(&format!("pastes/{name}")).as_bytes(), None);
     }

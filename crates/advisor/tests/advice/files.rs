@@ -23,10 +23,8 @@ fn warnings(report: &Report) -> Vec<String> {
 #[test]
 fn a_remedy_has_the_key_that_its_chart_takes() {
     let nodes = "controller:\n  replicaCount: 3\nlisteners:\n  client: {protocol: PLAINTEXT}\n";
-    let (old, new) = (
-        "extraConfig: |\n  min.insync.replicas=2",
-        "overrideConfiguration:\n  min.insync.replicas: \"2\"",
-    );
+    let old = "extraConfig: |\n  min.insync.replicas=2";
+    let new = "overrideConfiguration:\n  min.insync.replicas: \"2\"";
     for (values, has_old, has_new) in [
         (file("pastes/bitnami-before-32.yaml"), true, false),
         (format!("{nodes}zookeeper:\n  enabled: false"), true, false),
@@ -54,7 +52,8 @@ fn a_remedy_has_the_key_that_its_chart_takes() {
         ),
     ] {
         let report = report(&[&values]);
-        let (remedy, cautions) = (remedy(&report, ONE_REPLICA), report.receipts[0].cautions.concat());
+        let remedy = remedy(&report, ONE_REPLICA);
+        let cautions = report.receipts[0].cautions.concat();
         assert_eq!(
             (remedy.contains(old), remedy.contains(new)),
             (has_old, has_new),
@@ -207,10 +206,8 @@ fn the_settings_of_dotnet_get_remedies_with_its_names() {
 
 #[test]
 fn librdkafka_must_store_each_offset_after_the_work() {
-    let (title, text) = (
-        "librdkafka commits a record that is still in work",
-        file("pastes/librdkafka-auto-commit.properties"),
-    );
+    let title = "librdkafka commits a record that is still in work";
+    let text = file("pastes/librdkafka-auto-commit.properties");
     let early = report(&[&text]);
     assert_eq!(warnings(&early), [format!("{title}: The consumer")]);
     assert_has(

@@ -53,7 +53,8 @@ fn describe(name: &str, configs: &str, partitions: &[&str]) -> String {
     for (index, partition) in partitions.iter().enumerate() {
         let mut parts = partition.split('/');
         let replicas = parts.next().unwrap();
-        let (isr, more) = (parts.next().unwrap_or(replicas), parts.next().unwrap_or("Elr: "));
+        let isr = parts.next().unwrap_or(replicas);
+        let more = parts.next().unwrap_or("Elr: ");
         let leader = isr
             .split(',')
             .next()

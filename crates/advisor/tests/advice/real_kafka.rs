@@ -51,10 +51,8 @@ fn the_script_creates_each_topic_with_its_changed_configs_and_those_for_failures
         .iter()
         .map(|words| words.join(" "))
         .collect();
-    let (safe, log) = (
-        "--replication-factor 3 --config min.insync.replicas=2",
-        "--config cleanup.policy=compact --config compression.type=zstd",
-    );
+    let safe = "--replication-factor 3 --config min.insync.replicas=2";
+    let log = "--config cleanup.policy=compact --config compression.type=zstd";
     assert_eq!(
         lines,
         [
@@ -101,11 +99,10 @@ fn a_client_gets_what_it_had_in_the_run_and_comments_for_the_rest() {
     let files = files(
         "acks=1;linger.ms=0.5;key=salt:8:anna;sink.dedup=on;processing.ms=2;partition.assignment.strategy=sticky",
     );
-    let (producer, consumer) = (
-        text(&files, "producer-events.properties"),
-        text(&files, "consumer-app.properties"),
-    );
-    let (of_producer, of_consumer) = (properties(producer), properties(consumer));
+    let producer = text(&files, "producer-events.properties");
+    let consumer = text(&files, "consumer-app.properties");
+    let of_producer = properties(producer);
+    let of_consumer = properties(consumer);
     assert_eq!(
         ["acks", "enable.idempotence", "linger.ms"].map(|name| &*of_producer[name]),
         ["1", "false", "1"]

@@ -88,7 +88,8 @@ fn acks_all_waits_for_a_partition_that_is_below_its_minimum() {
 
 #[test]
 fn a_restart_of_the_brokers_names_the_partitions_that_it_stops() {
-    let (title, setting) = ("No controlled shutdown", "controlled.shutdown.enable=false");
+    let title = "No controlled shutdown";
+    let setting = "controlled.shutdown.enable=false";
     let broken = report(&[&file("pastes/now-broker-down.txt"), setting]);
     assert_has(
         &remedy(&broken, title),
@@ -318,10 +319,8 @@ fn a_lower_minimum_waits_for_an_offline_partition() {
 
 #[test]
 fn each_kind_of_remedy_of_a_risk_is_played() {
-    let (two, three) = (
-        describe("two", "min.insync.replicas=2", &["1,2"]),
-        describe("three", "min.insync.replicas=3", &["1,2,3"]),
-    );
+    let two = describe("two", "min.insync.replicas=2", &["1,2"]);
+    let three = describe("three", "min.insync.replicas=3", &["1,2,3"]);
     let report = report(&[&two, &three]);
     let proof = partitura_advisor::proof::Proof::new(&report, risk(&report, EVERY_REPLICA)).unwrap();
     for topic in ["two", "three"] {

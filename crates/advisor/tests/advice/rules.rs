@@ -179,10 +179,8 @@ fn check_is_silent(title: &str, input: &Input) {
 
 #[test]
 fn each_rule_has_its_tests() {
-    let (mut rules, mut tested) = (
-        Rule::all().iter().map(|rule| rule.title).collect::<Vec<_>>(),
-        TITLES.to_vec(),
-    );
+    let mut rules = Rule::all().iter().map(|rule| rule.title).collect::<Vec<_>>();
+    let mut tested = TITLES.to_vec();
     rules.sort_unstable();
     tested.sort_unstable();
     assert_eq!((rules.len(), rules), (33, tested));
@@ -213,10 +211,8 @@ fn a_risk_of_a_client_does_not_depend_on_the_topic() {
 #[test]
 fn an_offsets_topic_that_exists_counts_instead_of_the_setting() {
     let title = "The offsets topic has one replica";
-    let (setting, three) = (
-        "offsets.topic.replication.factor=1",
-        describe("__consumer_offsets", "", &["1,2,3"]),
-    );
+    let setting = "offsets.topic.replication.factor=1";
+    let three = describe("__consumer_offsets", "", &["1,2,3"]);
     assert!(
         crate::report(&[setting, &three])
             .risks

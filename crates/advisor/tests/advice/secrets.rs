@@ -28,7 +28,8 @@ fn all_texts(report: &Report) -> String {
         .chain(topic_link(report, &topic.name))
         .map(|link| Link::parse(&link).0)
         .collect();
-    let (json, compose) = (report.to_json(&verdicts, &advice), compose_file(report, topic));
+    let json = report.to_json(&verdicts, &advice);
+    let compose = compose_file(report, topic);
     format!(
         "{json} {compose} {answers:?} {links:?} {:?} {:?}",
         report.setting_lists(),

@@ -104,11 +104,9 @@ fn owners_that_are_cut_off_are_not_counted() {
 
 #[test]
 fn readings_count_in_any_order_and_twice() {
-    let (first, second, third) = (
-        reading(0, 50, "- - -"),
-        reading(100, 100, "- - -"),
-        reading(1000, 3700, "c /h c"),
-    );
+    let first = reading(0, 50, "- - -");
+    let second = reading(100, 100, "- - -");
+    let third = reading(1000, 3700, "c /h c");
     let with_pause = format!("$ sleep 2m\n{second}");
     let texts = [&*third, &with_pause, &third, &first];
     for read in [cluster(&texts), cluster(&[&texts.concat()])] {
@@ -151,7 +149,8 @@ fn members_and_state_add_the_idle_members_in_any_order() {
 
 #[test]
 fn a_notice_counts_before_and_behind_its_table() {
-    let (notice, table) = ("Warning: Consumer group 'g' is rebalancing.\n", reading(1, 3, "- - -"));
+    let notice = "Warning: Consumer group 'g' is rebalancing.\n";
+    let table = reading(1, 3, "- - -");
     for text in [format!("{notice}{table}"), format!("{table}{notice}")] {
         assert_eq!(groups(&cluster(&[&text])), [("g", Rebalancing, None, 0, 2)]);
     }

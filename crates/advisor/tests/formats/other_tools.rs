@@ -136,7 +136,8 @@ fn a_plan_has_replicas_and_nothing_else() {
 
 #[test]
 fn of_two_plans_the_current_one_counts() {
-    let (current, proposed) = (plan("1,2"), plan("3,4"));
+    let current = plan("1,2");
+    let proposed = plan("3,4");
     let text = format!(
         "Current partition replica assignment\n{current}\n\nProposed partition reassignment configuration\n{proposed}"
     );

@@ -20,7 +20,8 @@ fn reading(end: u32, rows: usize) -> String {
 #[test]
 fn a_reading_that_is_cut_short_lowers_no_members_and_gives_no_rate() {
     for (first, second) in [(3, 1), (3, 2), (1, 3), (2, 3)] {
-        let (first, second) = (reading(10, first), reading(70, second));
+        let first = reading(10, first);
+        let second = reading(70, second);
         for cluster in [both_ways([&first, &second]), both_ways([&second, &first])].concat() {
             let group = &cluster.groups["g"];
             let sizes = |topic: &str| group.offsets[topic].iter().map(OffsetTable::len).collect::<Vec<_>>();
@@ -73,7 +74,8 @@ fn a_later_description_does_not_erase_what_it_lacks() {
 fn the_brokers_of_a_proposal_exist() {
     let plan =
         |replicas| format!(r#"{{"version":1,"partitions":[{{"topic":"t","partition":0,"replicas":{replicas}}}]}}"#);
-    let (current, proposed) = (plan("[4,5]"), plan("[5,6]"));
+    let current = plan("[4,5]");
+    let proposed = plan("[5,6]");
     let text = format!(
         "Current partition replica assignment\n{current}\nProposed partition reassignment configuration\n{proposed}"
     );

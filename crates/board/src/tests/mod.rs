@@ -282,7 +282,8 @@ proptest! {
             let Some(edit) = drawn_edit(&plan, kind, numbers) else { continue };
             let Ok(edited) = edit.applied_to(&plan) else { continue };
             assert_link_holds(&edited);
-            let (before, after) = (Board::from_plan(&plan).unwrap(), Board::from_plan(&edited).unwrap());
+            let before = Board::from_plan(&plan).unwrap();
+            let after = Board::from_plan(&edited).unwrap();
             let parts = before.parts.len() + usize::from(matches!(edit, Edit::Add(_)));
             prop_assert_eq!(after.parts.len(), parts - usize::from(matches!(edit, Edit::Remove(_))), "{:?}", edit);
             match &edit {

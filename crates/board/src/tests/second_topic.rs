@@ -108,7 +108,8 @@ fn the_account_is_that_of_the_topic_and_the_group_that_are_shown() {
     want(&mut playback, Intent::GoTo(15_000_000));
     let processed = ["payments-readers", "audit"].map(|group| {
         show_group(&mut playback, group);
-        let (projections, focus) = (playback.run().projections(), playback.run().focus());
+        let projections = playback.run().projections();
+        let focus = playback.run().focus();
         assert_eq!(projections.reading.processed(), focus.reads().processed);
         assert_eq!(
             projections.lag(),

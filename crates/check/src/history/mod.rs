@@ -403,7 +403,8 @@ impl History {
     }
 
     fn note_change(&mut self, world: &World, change: &ChangedReplica, seen: EventId) {
-        let (id, now) = (change.partition, change.now);
+        let id = change.partition;
+        let now = change.now;
         let Some(broker) = world.broker_of(change.broker) else {
             return;
         };

@@ -177,7 +177,8 @@ impl SequenceTracker {
         let all = history.committed().iter().chain(uncommitted);
         let own: Vec<&LogEntry> = all.filter(|entry| entry.batch.producer == producer).collect();
         let index = own.iter().rposition(|entry| entry.batch.ordinal == ordinal)?;
-        let (offset, later) = (own[index].base_offset, &own[index + 1..]);
+        let offset = own[index].base_offset;
+        let later = &own[index + 1..];
         let since = |offsets: &BTreeMap<_, Offset>| offsets.get(&(broker, partition)).copied().unwrap_or(0);
         let is_replaced = |next: &&LogEntry| {
             next.base_offset < since(&self.loaded_at)

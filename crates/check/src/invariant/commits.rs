@@ -160,7 +160,8 @@ impl Commits {
 /// connections: after a client has committed elsewhere, its earlier commit may still be stored once the first broker
 /// coordinates the group again. A commit names its generation, but not its coordinator.
 pub(crate) fn overtaken(world: &World, event: EventId, last: EventId) -> bool {
-    let (asked, last) = (requests_of(world, event), requests_of(world, last));
+    let asked = requests_of(world, event);
+    let last = requests_of(world, last);
     let is_before = |asked: &CommitRequest, last: &CommitRequest| asked.event < last.event && asked.of != last.of;
     asked.iter().any(|asked| last.iter().any(|last| is_before(asked, last)))
 }

@@ -12,7 +12,8 @@ use partitura_engine::server::broker::Replica;
 /// markers.
 pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
     for change in moment.changes() {
-        let (id, now) = (change.partition, change.now);
+        let id = change.partition;
+        let now = change.now;
         let Some((history, replica)) = moment.history.partition(id).zip(moment.replica(change.broker, id)) else {
             continue;
         };
@@ -28,7 +29,8 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
                 && moment.applies(history.transaction_waiver())
                 && let Some(offset) = wrongly_removed(entry, history, replica, moment.world.now())
             {
-                let (broker, name) = (change.broker, moment.name_of(id));
+                let broker = change.broker;
+                let name = moment.name_of(id);
                 let message = format!("{broker} lacks {name}@{offset}, which compaction may not remove");
                 return Err(InvariantError::new(message));
             }
@@ -40,7 +42,8 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
 /// Returns the first offset of `entry` that the replica lacks although compaction may not remove it, or `None` if there
 /// is no such offset.
 fn wrongly_removed(entry: &LogEntry, history: &PartitionHistory, replica: &Replica, now: Micros) -> Option<Offset> {
-    let (removal, log) = (history.removal(), &history.script().log);
+    let removal = history.removal();
+    let log = &history.script().log;
     if entry.batch.is_control() {
         let is_needed = (removal.ended_by(entry).iter()).any(|offset| stored_at(replica, *offset).is_some());
         return (is_needed || !removal.is_past_horizon(entry, log, now)).then_some(entry.base_offset);

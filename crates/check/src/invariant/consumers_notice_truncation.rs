@@ -284,7 +284,8 @@ mod tests {
     fn a_consumer_that_seeks_back_notices_no_truncation() {
         let finding = |set_back: Offset| {
             let mut patient = Patient::healthy();
-            let (partition, (reader, end)) = (patient.partition(), patient.reader());
+            let partition = patient.partition();
+            let (reader, end) = patient.reader();
             let batches = patient.batches(patient.leader());
             let mut records = batches.iter().flat_map(|entry| entry.batch.records());
             let last = records.nth(end as usize - 1).expect("it was processed");

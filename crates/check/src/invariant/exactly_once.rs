@@ -32,7 +32,8 @@ pub(crate) fn is_input(entry: &LogEntry, history: &PartitionHistory, focus: Focu
 pub(crate) fn results_of<'a>(entry: &'a LogEntry, output: usize, focus: Focus<'a>) -> impl Iterator<Item = RecordId> {
     let is_own = focus.application_of(entry.batch.producer) == Some(focus.group);
     let source = focus.setup().source_name(focus.group, focus.topic, output);
-    let (records, texts) = (entry.batch.records().iter(), focus.world().dictionary());
+    let records = entry.batch.records().iter();
+    let texts = focus.world().dictionary();
     records.filter(move |_| is_own).filter_map(move |record| {
         let subject = match &source {
             Some(source) => texts.source_of(record.subject).filter(|(_, own)| own == source)?.0,
@@ -45,7 +46,8 @@ pub(crate) fn results_of<'a>(entry: &'a LogEntry, output: usize, focus: Focus<'a
 /// Returns the group's results among the batches that a transaction wrote to one partition, each with the index of its
 /// output topic.
 pub(super) fn results_in(part: &TransactionPart, moment: &CheckContext, focus: Focus) -> Vec<(usize, RecordId)> {
-    let (setup, topic) = (focus.setup(), moment.history.partition(part.partition));
+    let setup = focus.setup();
+    let topic = moment.history.partition(part.partition);
     let mut outputs = setup.outputs_of(focus.group);
     let Some(output) = outputs.find(|output| topic.is_some_and(|topic| topic.topic() == setup.topics[*output].name))
     else {
@@ -60,7 +62,8 @@ pub(super) fn results_in(part: &TransactionPart, moment: &CheckContext, focus: F
 /// lost records. With `transaction.version` 1, it also applies after a late request of one of the group's producers.
 /// The group's retry and dead-letter topics count in the same way.
 pub(crate) fn waiver(input: PartitionId, history: &History, focus: Focus) -> Option<Waiver> {
-    let (setup, group) = (focus.setup(), focus.group());
+    let setup = focus.setup();
+    let group = focus.group();
     let keeps_index =
         group.application.stream.operation == StreamOperation::None && !group.application.forwards_records();
     let of_output = |output: usize| {

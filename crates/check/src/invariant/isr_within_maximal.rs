@@ -58,7 +58,8 @@ mod tests {
     #[test]
     fn an_electable_replica_outside_the_maximal_isr_is_noticed() {
         let mut patient = Patient::healthy();
-        let (leader, follower) = (patient.leader(), patient.follower());
+        let leader = patient.leader();
+        let follower = patient.follower();
         patient.replica(leader).corrupt_isr(&[leader, follower]);
         assert_eq!(patient.diagnosis(), Some("isr-within-maximal"));
     }

@@ -50,7 +50,8 @@ impl Invariant for Rule {
                 _ => continue,
             };
             let focus = world.on_topic(world.topic_of(event.node).unwrap_or(0));
-            let (class, at_first) = (focus.partitioner_of(number), focus.topic().partitions.into());
+            let class = focus.partitioner_of(number);
+            let at_first = focus.topic().partitions.into();
             let ignores_keys = focus.topic().producer.partitioner_ignore_keys;
             let text = world.dictionary().key_text(key);
             let topic = world.authoritative_image().partitions.keys();

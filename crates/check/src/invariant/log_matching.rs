@@ -21,7 +21,8 @@ pub(super) struct Rule {
 impl Invariant for Rule {
     fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         for change in moment.changes() {
-            let (broker, id) = (change.broker, change.partition);
+            let broker = change.broker;
+            let id = change.partition;
             let Some(history) = moment.history.partition(id) else {
                 continue;
             };

@@ -37,7 +37,8 @@ impl Invariant for Rule {
 
 impl Rule {
     fn compare(&mut self, controller: &Controller) -> Result<(), InvariantError> {
-        let (log, number) = (controller.metadata_log(), controller.number());
+        let log = controller.metadata_log();
+        let number = controller.number();
         let (seen, led) = self.matched.get(&number).copied().unwrap_or_default();
         let below = usize::try_from(controller.high_watermark())
             .unwrap_or(usize::MAX)

@@ -30,7 +30,8 @@ impl Invariant for Rule {
                 }
                 moment.count();
                 if let Some((partition, state)) = image.partitions_of(*id).find(|(_, state)| !state.elr.is_empty()) {
-                    let (name, broker) = (moment.name_of(partition), state.elr[0]);
+                    let name = moment.name_of(partition);
+                    let broker = state.elr[0];
                     return Err(InvariantError::new(format!(
                         "{broker} stays eligible for {name} under a new minimum"
                     )));

@@ -13,7 +13,8 @@ pub(super) struct Rule(Sequences<Intervals>);
 impl Invariant for Rule {
     fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         self.0.check(moment, |stored, partition, entry| {
-            let (first, records) = (entry.batch.ordinal, entry.batch.len());
+            let first = entry.batch.ordinal;
+            let records = entry.batch.len();
             if stored.add(first..first.saturating_add(records)) == u64::from(records) {
                 return Ok(());
             }

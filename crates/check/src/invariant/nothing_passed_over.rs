@@ -76,7 +76,8 @@ impl Rule {
     }
 
     fn look(&self, commit: &Commit, moment: &CheckContext) -> Result<(), InvariantError> {
-        let (partition, offset) = (commit.partition, commit.offset);
+        let partition = commit.partition;
+        let offset = commit.offset;
         let Some(gap) = self.gap(&commit.group, partition, offset) else {
             return Ok(());
         };

@@ -291,7 +291,9 @@ mod tests {
     #[test]
     fn workers_end_a_record_in_any_order_but_once() {
         let mut patient = Patient::healthy();
-        let (node, partition, subject) = (NodeId::Consumer(1), patient.partition(), patient.record().subject);
+        let node = NodeId::Consumer(1);
+        let partition = patient.partition();
+        let subject = patient.record().subject;
         let skipped = |offset| Fact::RecordSkipped {
             partition,
             offset,
@@ -312,8 +314,11 @@ mod tests {
     #[test]
     fn a_record_that_is_passed_after_its_copy_has_failed_is_noticed() {
         let mut patient = Patient::healthy();
-        let (partition, (node, offset), subject) = (patient.partition(), patient.reader(), patient.record().subject);
-        let (to, sequence) = (Destination::DeadLetters, 1);
+        let partition = patient.partition();
+        let (node, offset) = patient.reader();
+        let subject = patient.record().subject;
+        let to = Destination::DeadLetters;
+        let sequence = 1;
         let sent_on = Fact::RecordSentOn {
             partition,
             offset,
@@ -343,7 +348,8 @@ mod tests {
     #[test]
     fn a_record_missing_in_its_partition_is_noticed() {
         let mut patient = Patient::healthy();
-        let (partition, leader) = (patient.partition(), patient.leader());
+        let partition = patient.partition();
+        let leader = patient.leader();
         let first = patient.batches(leader)[0].clone();
         let record = first.batch.records()[0];
         let (node, _) = patient.reader();

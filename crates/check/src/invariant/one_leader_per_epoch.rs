@@ -15,7 +15,9 @@ pub(super) struct Rule {
 impl Invariant for Rule {
     fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         for change in moment.changes().filter(|change| change.became_leader()) {
-            let (id, epoch, broker) = (change.partition, change.now.epoch, change.broker);
+            let id = change.partition;
+            let epoch = change.now.epoch;
+            let broker = change.broker;
             let first = *self.leaders.entry((id, epoch)).or_insert(broker);
             moment.count();
             if first != broker {
@@ -36,7 +38,8 @@ mod tests {
     #[test]
     fn two_leaders_of_one_epoch_are_noticed() {
         let mut patient = Patient::healthy();
-        let (leader, follower) = (patient.leader(), patient.follower());
+        let leader = patient.leader();
+        let follower = patient.follower();
         *patient.replica(follower) = patient.replica(leader).clone();
         assert_eq!(patient.diagnosis(), Some("one-leader-per-epoch"));
     }

@@ -31,7 +31,8 @@ impl Invariant for Rule {
             return Ok(());
         }
         for broker in moment.touched_brokers() {
-            let (lists, acls) = (self.applied.entry(broker.id()).or_default(), &broker.image().acls);
+            let lists = self.applied.entry(broker.id()).or_default();
+            let acls = &broker.image().acls;
             if lists.last().is_none_or(|(last, _)| last != acls) {
                 lists
                     .last_mut()
@@ -48,9 +49,12 @@ impl Invariant for Rule {
                 moment.count();
                 let lists = self.applied.get(&access.broker).into_iter().flatten();
                 let mut lists = lists.filter(|(_, until_us)| *until_us >= access.since_us);
-                let (operation, topic) = (access.operation, history.topic());
+                let operation = access.operation;
+                let topic = history.topic();
                 if !lists.any(|(acls, _)| allows(acls, &user, operation, topic, moment.world)) {
-                    let (broker, client, operation) = (access.broker, access.client, operation.name());
+                    let broker = access.broker;
+                    let client = access.client;
+                    let operation = operation.name();
                     let message = format!("{broker} has served {client}, but {user} may not {operation} {topic}");
                     return Err(InvariantError::at(event.id, message));
                 }

@@ -49,7 +49,8 @@ impl Invariant for Rule {
         let Some(queue) = last.and_then(|_| moment.world.work_queue()) else {
             return Ok(());
         };
-        let (waits, delivered) = (self.waits.len() as u64, self.delivered.len() as u64);
+        let waits = self.waits.len() as u64;
+        let delivered = self.delivered.len() as u64;
         if (queue.ready, queue.in_flight) != (waits, delivered) {
             return Err(InvariantError::new(format!(
                 "{waits} messages should wait and {delivered} be with workers, but {} wait and {} are with workers",

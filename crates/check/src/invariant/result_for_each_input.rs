@@ -116,7 +116,8 @@ impl Rule {
 impl GroupInvariant for Rule {
     fn check(&mut self, moment: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
         self.note_events(moment, focus);
-        let (transactions, commits) = (moment.history.transactions(), &moment.history.offsets().committed);
+        let transactions = moment.history.transactions();
+        let commits = &moment.history.offsets().committed;
         if transactions.ended.is_empty() && commits.is_empty() {
             return Ok(());
         }

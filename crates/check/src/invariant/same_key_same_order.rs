@@ -86,7 +86,8 @@ impl GroupInvariant for Rule {
             };
             let waiver = waiver(moment, focus, partition, producer);
             if moment.applies(waiver.or_else(|| (is_late && is_removed()).then_some(Waiver::Removed))) && is_late {
-                let (group, name) = (focus.group().name(), moment.name_of(partition));
+                let group = focus.group().name();
+                let name = moment.name_of(partition);
                 let key = moment.world.dictionary().key_text(key);
                 let message = format!(
                     "{group} handles the record of {key} at {name}@{offset} after the one at {}, which {producer} sent \
@@ -102,7 +103,8 @@ impl GroupInvariant for Rule {
 }
 
 fn waiver(moment: &CheckContext, focus: Focus, partition: PartitionId, producer: NodeId) -> Option<Waiver> {
-    let (group, history) = (focus.group(), moment.history);
+    let group = focus.group();
+    let history = moment.history;
     let is_promised = moment.producer(producer).is_idempotent()
         && !group.consumer.commits_unfinished()
         && (group.application.workers == 1 || group.application.worker_order != WorkerOrder::None)
@@ -125,8 +127,9 @@ mod tests {
     fn a_record_that_overtakes_one_with_its_key_is_noticed() {
         let finding = |order: [u32; 2]| {
             let mut patient = Patient::healthy();
-            let (partition, subject, (reader, offset)) =
-                (patient.partition(), patient.record().subject, patient.reader());
+            let partition = patient.partition();
+            let subject = patient.record().subject;
+            let (reader, offset) = patient.reader();
             for sequence in [1_000, 1_001] {
                 let sent = Fact::RecordSent {
                     partition,

@@ -8,7 +8,8 @@ use partitura_engine::trace::Fact;
 /// deletes the transaction's first record.
 pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
     for part in moment.history.transactions().open() {
-        let (id, first) = (part.partition, part.first_offset());
+        let id = part.partition;
+        let first = part.first_offset();
         let applies = || {
             let history = moment.history.partition(id);
             let is_deleted = history.is_some_and(|history| history.deleted_before() > first);

@@ -40,7 +40,9 @@ impl Applications {
             return None;
         }
         setup.stormy_group_mut().consumers = setup.stormy_group().consumers.max(draw.small(1, 3));
-        let (fails, rewinds, dies) = (draw.percent(75), draw.percent(25), draw.percent(60));
+        let fails = draw.percent(75);
+        let rewinds = draw.percent(25);
+        let dies = draw.percent(60);
         let mut applications = Self {
             draw,
             fails,
@@ -194,7 +196,8 @@ impl Applications {
 
     fn add_rewind(&mut self, setup: &Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
         let at = self.moment(calm_us);
-        let (partition, offset) = (self.draw.below(3) as u16, self.draw.between(0, 300));
+        let partition = self.draw.below(3) as u16;
+        let offset = self.draw.between(0, 300);
         if self.draw.percent(50) {
             let to = match self.draw.below(4) {
                 0 => SeekTo::Earliest,
@@ -211,7 +214,8 @@ impl Applications {
             _ => ResetTo::Offset { partition, offset },
         };
         let chosen = setup.groups.get(1).unwrap_or(setup.stormy_group());
-        let (group, members) = (chosen.name().to_owned(), chosen.consumers);
+        let group = chosen.name().to_owned();
+        let members = chosen.consumers;
         let resize = |consumers| Command::Group {
             group: group.clone(),
             consumers,

@@ -7,7 +7,8 @@ use partitura_engine::wire::Acks;
 /// Describes the problem if a group has records that no metric of the report counts, or records that were lost after a
 /// processing failure although Kafka guarantees to keep them. `None` if all is well.
 pub(super) fn unbalanced(focus: Focus, checker: &Checker) -> Option<String> {
-    let (balance, group) = (focus.balance()?, focus.group().name());
+    let balance = focus.balance()?;
+    let group = focus.group().name();
     if checker.applies("each-record-is-counted", None) && balance.uncounted > 0 {
         return Some(format!(
             "{} records of {group} are in no metric: {balance:?}",

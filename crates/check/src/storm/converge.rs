@@ -111,7 +111,8 @@ pub(super) fn catch_up_waiver(focus: Focus, checker: &Checker) -> Option<Waiver>
     hanging_transaction(focus, checker)
         .or_else(|| input_ends_in_a_gap(focus, checker))
         .or_else(|| {
-            let (history, group) = (checker.history(), focus.group().name());
+            let history = checker.history();
+            let group = focus.group().name();
             let read_again = history.script().has_interrupted(group).then_some(Waiver::ReadAgain);
             let why = history.topic_loss(&focus.topic().name).or(read_again);
             why.filter(|_| follows_in_vain)
@@ -155,8 +156,10 @@ fn follower_in_a_gap(id: PartitionId, world: &World, checker: &Checker) -> Optio
 /// Returns the waiver, if any, under which a group may be blocked by a hanging transaction, whose state or marker was
 /// lost. The transaction can be in the group's input, its offsets, its retry topics, or a topic that it restores from.
 fn hanging_transaction(focus: Focus, checker: &Checker) -> Option<Waiver> {
-    let (group, history) = (focus.group(), checker.history());
-    let (application, offsets) = (&group.application, Vec::from_iter(logs_of(focus)));
+    let group = focus.group();
+    let history = checker.history();
+    let application = &group.application;
+    let offsets = Vec::from_iter(logs_of(focus));
     let beside: Vec<String> = group
         .side_roles()
         .into_iter()
@@ -362,7 +365,8 @@ fn judges_by_position(world: Focus, checker: &Checker) -> bool {
 
 /// Whether an offset commit by one of the group's consumers was denied for a missing permission.
 fn lacked_permission_to_commit(focus: Focus) -> bool {
-    let (world, ids) = (focus.world(), group_ids(focus));
+    let world = focus.world();
+    let ids = group_ids(focus);
     world.trace().since(0).any(|event| match event.fact {
         Fact::CoordinatorRefused {
             api: Api::OffsetCommit,
@@ -396,7 +400,8 @@ fn has_lost_retries(focus: Focus, checker: &Checker) -> bool {
 
 /// Whether a commit of the group was stored after a later one, which can happen on two connections.
 fn was_overtaken(focus: Focus) -> bool {
-    let (world, ids) = (focus.world(), group_ids(focus));
+    let world = focus.world();
+    let ids = group_ids(focus);
     let keys: Vec<_> = ids.iter().map(|id| world.dictionary().find_key(id)).collect();
     let mut last: BTreeMap<_, (Offset, EventId)> = BTreeMap::new();
     world.trace().since(0).any(|event| {
@@ -453,7 +458,8 @@ fn unmerged(world: Focus) -> Option<String> {
 
 /// Describes the problem if a partition has lost acknowledged records and no waiver allows that.
 fn lost_acknowledged(focus: Focus, checker: &Checker) -> Option<String> {
-    let (history, topic) = (checker.history(), focus.topic_id()?);
+    let history = checker.history();
+    let topic = focus.topic_id()?;
     let mut producers = focus.setup().producers_of(focus.topic).map(NodeId::Producer);
     let of_producers = (focus.topic().producer.acks != Acks::All)
         .then_some(Waiver::Settings)

@@ -343,7 +343,8 @@ mod tests {
     /// Tests and findings name storms by their seeds. If another version of `rand` fails here, those are other storms.
     #[test]
     fn a_seed_keeps_its_storm() {
-        let (mut draw, mut known) = (StormRng::named(7, "storm"), Random::named(7, "storm"));
+        let mut draw = StormRng::named(7, "storm");
+        let mut known = Random::named(7, "storm");
         for bound in 0..1_000 {
             assert_eq!(draw.below(bound), known.below(bound));
             let most = u64::from(bound) * 100_000;

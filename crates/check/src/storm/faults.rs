@@ -139,7 +139,8 @@ impl Faults<'_> {
             }
             Kind::SlowDisk => self.slow_disk(at),
             Kind::Cut | Kind::CutOneWay => {
-                let (from, to) = (self.broker(), self.other_end());
+                let from = self.broker();
+                let to = self.other_end();
                 self.cut(at, NodeSet::only(from), to, kind == Kind::Cut);
             }
             Kind::Impair => self.impair(at),

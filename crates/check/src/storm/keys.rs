@@ -46,7 +46,8 @@ impl Keys {
         if !draw.percent(PERCENT) {
             return None;
         }
-        let (quotas, limits) = (draw.percent(40), draw.percent(40));
+        let quotas = draw.percent(40);
+        let limits = draw.percent(40);
         let mut keys = Self { draw, quotas, limits };
         keys.producers(setup);
         other_clients(seed, setup);

@@ -83,7 +83,8 @@ fn power_cuts(setup: &Setup, calm_us: Micros, draw: &mut StormRng) -> Vec<(Micro
 /// Returns timed actions that add a broker, which then gets its share of a topic or replaces another broker. The new
 /// broker may crash meanwhile.
 fn new_broker(setup: &Setup, calm_us: Micros, draw: &mut StormRng) -> Vec<(Micros, String)> {
-    let (new, added_us) = (setup.brokers + 1, draw.between(2_000_000, calm_us / 2));
+    let new = setup.brokers + 1;
+    let added_us = draw.between(2_000_000, calm_us / 2);
     let leaving = draw.percent(60).then(|| draw.small(1, setup.brokers));
     let staying = (1..=new).filter(|broker| Some(*broker) != leaving);
     let staying = Vec::from_iter(staying.map(|broker| broker.to_string())).join(",");

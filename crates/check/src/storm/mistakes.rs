@@ -11,10 +11,8 @@ use partitura_engine::setup::{Setup, validate};
 pub(super) fn add(setup: &mut Setup) {
     let mut draw = StormRng::named(setup.seed, "storm mistakes");
     for index in 0..setup.groups.len() {
-        let (group, application) = (
-            setup.groups[index].name().to_owned(),
-            setup.groups[index].application.clone(),
-        );
+        let group = setup.groups[index].name().to_owned();
+        let application = setup.groups[index].application.clone();
         let may_fail_poll = application.policy == FailurePolicy::Skip || application.policy.seeks_back();
         let choices = [
             ("processing.batch.size", draw.one_of(&["2", "5", "100"]), true, 12),
@@ -33,7 +31,8 @@ pub(super) fn add(setup: &mut Setup) {
     for index in 0..setup.topics.len() {
         let topic = &setup.topics[index];
         if matches!(topic.workload.key, KeyRule::Salt { .. }) && draw.percent(25) {
-            let (name, rule) = (topic.name.clone(), draw.one_of(&["salt:time:100", "salt:time:2000"]));
+            let name = topic.name.clone();
+            let rule = draw.one_of(&["salt:time:100", "salt:time:2000"]);
             set_if_playable(setup, &name, "key", rule);
         }
     }

@@ -83,7 +83,8 @@ fn play_out(storm: &Storm, world: &mut World, checker: &mut Checker) -> Result<(
     // The work done so far, and the time when it last changed.
     let mut work = (0, storm.calm_us);
     let mut redrives = 0;
-    let (mut seen, mut throttled_until) = (0, 0);
+    let mut seen = 0;
+    let mut throttled_until = 0;
     // `send()` handles one record after the other, and may block for `max.block.ms` with each.
     let blocks = storm
         .calm_setup

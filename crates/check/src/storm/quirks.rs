@@ -51,7 +51,8 @@ pub(super) fn add(setup: &mut Setup) {
 
 /// Applies a setting, unless it would make the setup invalid or have no effect.
 fn set_if_it_fits(setup: &mut Setup, name: &str, value: &str) {
-    let (mut tried, setting) = (setup.clone(), ScopedSetting::named(name));
+    let mut tried = setup.clone();
+    let setting = ScopedSetting::named(name);
     let applied = setting.and_then(|setting| setting.apply(value, &mut tried).map(|()| setting));
     let setting = applied.expect("invariant storm-is-within-the-settings");
     if setting.check_effect(&tried).is_ok() && validate(&tried).is_ok() {

@@ -23,7 +23,8 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     let moment = |draw: &mut StormRng| draw.between(3_000_000, calm_us - 3_000_000);
     if draw.percent(FULL_DISK_PERCENT) {
         for _ in 0..draw.small(1, 3) {
-            let (at, broker) = (moment(&mut draw), draw.small(1, setup.brokers));
+            let at = moment(&mut draw);
+            let broker = draw.small(1, setup.brokers);
             let freed_at = at + draw.millis(100, 2_900);
             faults.push((at, action(&format!("full-disk:b{broker}"))));
             faults.push((freed_at, action(&format!("slow-disk:b{broker}:off"))));

@@ -27,7 +27,9 @@ fn batches<'h>(topic: &'h str, history: &'h History) -> impl Iterator<Item = &'h
 /// under any processing guarantee. That includes records that went through its retry topics, and redriven dead letters.
 /// With transactions, all outputs must have the same results. Returns a description of the first violation.
 pub(super) fn unwritten(focus: Focus, checker: &Checker) -> Option<String> {
-    let (application, history, setup) = (&focus.group().application, checker.history(), focus.setup());
+    let application = &focus.group().application;
+    let history = checker.history();
+    let setup = focus.setup();
     let skips = application.policy != FailurePolicy::Stop && !application.has_dead_letters();
     if !application.has_output() || application.stream.is_stateful() || skips || !is_at_work(focus) {
         return None;
@@ -45,7 +47,8 @@ pub(super) fn unwritten(focus: Focus, checker: &Checker) -> Option<String> {
     }
     let mut first = None;
     for output in setup.outputs_of(focus.group) {
-        let (group, topic) = (focus.group().name(), &setup.topics[output].name);
+        let group = focus.group().name();
+        let topic = &setup.topics[output].name;
         let mut results: Vec<RecordId> = batches(topic, history)
             .flat_map(|entry| results_of(entry, output, focus))
             .collect();
@@ -57,7 +60,8 @@ pub(super) fn unwritten(focus: Focus, checker: &Checker) -> Option<String> {
         let mut records = read.flat_map(|entry| entry.batch.records());
         if let Some(record) = records.find(|record| results.binary_search(&(record.subject, record.sequence)).is_err())
         {
-            let (subject, sequence) = (focus.dictionary().key_text(record.subject), record.sequence);
+            let subject = focus.dictionary().key_text(record.subject);
+            let sequence = record.sequence;
             return Some(format!(
                 "{group} has written no result of {subject}#{sequence} to {topic}"
             ));
@@ -101,7 +105,9 @@ fn removal(focus: Focus, history: &History) -> Option<Waiver> {
 /// these totals, too. At-least-once guarantees nothing: a consumer that has lost its partition can write an older count
 /// after a newer one. Returns a description of the violation.
 pub(super) fn wrong_total(merge: Focus, checker: &Checker) -> Option<String> {
-    let (application, history, setup) = (&merge.group().application, checker.history(), merge.setup());
+    let application = &merge.group().application;
+    let history = checker.history();
+    let setup = merge.setup();
     let count_at = |group| merge.world().on(setup.topics_of(group)[0], group);
     let counts = || setup.writers_of(merge.topic).map(count_at);
     let is_merge = application.stream.operation == StreamOperation::Merge;
@@ -126,7 +132,8 @@ pub(super) fn wrong_total(merge: Focus, checker: &Checker) -> Option<String> {
     ) {
         return None;
     }
-    let (name, windows) = (merge.group().name(), Windows::new(&setup.stream_of(merge.group)));
+    let name = merge.group().name();
+    let windows = Windows::new(&setup.stream_of(merge.group));
     let mut expected = Totals::new();
     counts().for_each(|count| add_records(count, windows, history, &mut expected));
     let running = merge

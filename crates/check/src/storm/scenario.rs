@@ -56,7 +56,8 @@ mod tests {
             let scenario = Storm::from_seed(seed).scenario(Some("all-is-well"));
             let text = scenario.to_toml();
             let read = Scenario::parse(&text).unwrap_or_else(|error| panic!("seed {seed}: {error}\n{text}"));
-            let (wanted, found) = (format!("{scenario:#?}"), format!("{read:#?}"));
+            let wanted = format!("{scenario:#?}");
+            let found = format!("{read:#?}");
             let difference = wanted
                 .lines()
                 .zip(found.lines())

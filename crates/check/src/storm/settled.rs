@@ -41,7 +41,8 @@ fn loss(topics: &[&str], checker: &Checker) -> Option<Waiver> {
 /// second write may be missing, but never the first. With an outbox, only the writes that a snapshot has skipped may be
 /// missing.
 fn disagreement(world: &World, checker: &Checker) -> Option<String> {
-    let (both, writes) = (world.agreement()?, world.setup().systems.service_writes);
+    let both = world.agreement()?;
+    let writes = world.setup().systems.service_writes;
     let skipped = world.database().map_or(0, Database::skipped_by_snapshot);
     let is_wrong = both.only_in_database > skipped.into() && writes != ServiceWrites::DatabaseFirst
         || both.only_in_kafka > 0 && writes != ServiceWrites::KafkaFirst;
@@ -53,7 +54,8 @@ fn disagreement(world: &World, checker: &Checker) -> Option<String> {
 /// Checks that MirrorMaker has replicated every record, and that no translated offset skips one. Returns a description
 /// of the violation.
 fn unmirrored(world: &World, checker: &Checker) -> Option<String> {
-    let (source, history) = (world.mirrored()?, checker.history());
+    let source = world.mirrored()?;
+    let history = checker.history();
     let remote_topic = world
         .remote_topic()
         .map_or("", |remote_topic| &remote_topic.topic().name);
@@ -143,7 +145,8 @@ pub(super) fn has_consumer(group: Option<Focus>) -> bool {
 /// is finished once it is processed, dead-lettered or rejected. Returns a description of the violation.
 fn undelivered(world: &World, product: System) -> Option<String> {
     let broker = world.other_broker(product)?;
-    let (metrics, waiting) = (broker.metrics(), broker.waiting());
+    let metrics = broker.metrics();
+    let waiting = broker.waiting();
     let is_served = broker.consumers().iter().any(OtherConsumer::is_up);
     let is_lost = metrics.processed() + metrics.dead + metrics.dropped + waiting < metrics.published;
     (is_lost || is_served && waiting > 0)

@@ -102,7 +102,8 @@ impl Search<'_> {
         let plain = default.clone();
         while self.best.calm_setup.groups.len() > 1 && self.setup(|setup| drop(setup.groups.pop())) {}
         while self.best.calm_setup.topics.len() > 1 && self.setup(|setup| drop(setup.topics.pop())) {}
-        let (producer, consumer) = (ProducerConfig::default(), ConsumerConfig::default());
+        let producer = ProducerConfig::default();
+        let consumer = ConsumerConfig::default();
         self.groups(|group| group.consumers = 0);
         self.groups(|group| group.consumers = group.consumers.min(1));
         self.topics(|topic| topic.producers = topic.producers.min(1));

@@ -31,10 +31,8 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     let kinds: [Kind; 7] = [service, service, stream, stream, other_brokers, regions, operator];
     let possible_faults = draw.one_of(&kinds)(setup, &mut draw);
     for _ in 0..draw.small(1, 5) {
-        let (at, actions) = (
-            draw.between(3_000_000, calm_us - 3_000_000),
-            draw.one_of(&possible_faults),
-        );
+        let at = draw.between(3_000_000, calm_us - 3_000_000);
+        let actions = draw.one_of(&possible_faults);
         for (action, at) in actions.split(' ').zip([at, at + draw.millis(100, 2_900)]) {
             faults.push((at, parse_action(action).expect("invariant storm-has-valid-actions")));
         }

@@ -50,7 +50,8 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
 }
 
 fn tier(topic: usize, setup: &mut Setup, draw: &mut StormRng) {
-    let (name, log) = (setup.topics[topic].name.clone(), &setup.topics[topic].log);
+    let name = setup.topics[topic].name.clone();
+    let log = &setup.topics[topic].log;
     let segment_ms = (log.segment_us / 1_000).min(draw.between(300, 4_000));
     let local_ms = draw
         .between(200, 5_000)

@@ -70,7 +70,8 @@ pub(crate) fn advise(args: &Args) -> Result<(), Failure> {
     let (text, is_unwell) = if let Some(name) = &args.compose {
         (partitura_advisor::compose_file(&report, topic(name)?), false)
     } else {
-        let (verdicts, advice) = (verdicts(&report), advice(&report));
+        let verdicts = verdicts(&report);
+        let advice = advice(&report);
         let text = if args.json {
             report.to_json(&verdicts, &advice) + "\n"
         } else {

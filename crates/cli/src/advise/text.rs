@@ -113,7 +113,8 @@ fn lag_and_load(report: &Report, advice: &[Advice]) -> Vec<String> {
 }
 
 fn failures(report: &Report) -> Vec<String> {
-    let (rows, mut lines) = (&report.table.rows, Vec::new());
+    let rows = &report.table.rows;
+    let mut lines = Vec::new();
     let cells = |row: &FailureRow| {
         let numbers = FAILURE_COLUMNS
             .iter()

@@ -53,7 +53,8 @@ pub(super) struct ClientPartition<'a> {
 /// `Client::all`.
 pub(super) fn entries<'a>(key: &Key<'a>, partitions: u32) -> impl Iterator<Item = ClientPartition<'a>> {
     let placed = |client: Client| {
-        let (library, partitioner) = (client.library, client.partitioner());
+        let library = client.library;
+        let partitioner = client.partitioner();
         let agreement = client.agreement_with_java().unwrap_or(HashAgreement::Never);
         let agrees_with_java = agreement.holds_with(partitions);
         ClientPartition {
@@ -104,7 +105,8 @@ pub(super) fn table(key: &Key, partitions: u32) -> io::Result<String> {
                 last = how;
             }
             let mark = if client.is_default() { '*' } else { ' ' };
-            let (library, setting) = (client.library, client.setting.text);
+            let library = client.library;
+            let setting = client.setting.text;
             let _ = writeln!(text, "    {mark} {} {}: {setting}", library.name, library.version);
         }
     }

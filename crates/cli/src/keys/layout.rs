@@ -190,7 +190,8 @@ pub(super) fn arguments(from: &Layout, to: &Layout) -> String {
     if from.key != to.key {
         return format!("--key {}", field_argument(&to.key));
     }
-    let (now, then) = (&from.key_form, &to.key_form);
+    let now = &from.key_form;
+    let then = &to.key_form;
     let mut arguments = Vec::new();
     if now.encoding != then.encoding {
         arguments.push(format!("--as {}", then.encoding.name()));

@@ -116,7 +116,8 @@ pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Summar
     answers.push(count_of(DeliveryOutcome::InDeadLetters, String::new()));
     answers.push(SummaryLine {
         each: first(&outcome.refused_requests, |request| {
-            let (at, asked) = (format_seconds(request.at_us), &request.asked);
+            let at = format_seconds(request.at_us);
+            let asked = &request.asked;
             format!(
                 "at {at} s  {asked}  {} ({}): {}",
                 request.error, request.error_code, request.reason
@@ -165,7 +166,9 @@ fn waits(waits: &Waits, of_group: &str) -> [SummaryLine; 4] {
         .unowned_partition
         .map(|partition| format!("partition {partition}"));
     let growing = waits.growing.first().map(|lag| {
-        let (partition, arriving, done) = (lag.partition, lag.in_per_s, lag.out_per_s);
+        let partition = lag.partition;
+        let arriving = lag.in_per_s;
+        let done = lag.out_per_s;
         format!("partition {partition} gets {arriving} a second, and {done} are processed")
     });
     [
@@ -191,10 +194,8 @@ fn waits(waits: &Waits, of_group: &str) -> [SummaryLine; 4] {
 
 fn regions(regions: &Regions) -> impl Iterator<Item = SummaryLine> {
     let count = |name: &str, records| Some(SummaryLine::count(name, records, "record", String::new()));
-    let (aborted, twice) = (
-        "they are plain records in the other region",
-        "MirrorMaker has sent them again",
-    );
+    let aborted = "they are plain records in the other region";
+    let twice = "MirrorMaker has sent them again";
     [
         count("processed in both regions", regions.processed_in_both),
         count(&format!("only in {}", regions.written_in), regions.not_mirrored),
@@ -368,7 +369,8 @@ fn rare(outcome: &Outcome) -> impl Iterator<Item = SummaryLine> {
 
 fn unwritable(outcome: &Outcome) -> SummaryLine {
     let about = outcome.longest_unwritable.map(|longest| {
-        let (partition, from) = (longest.partition, time_exact(longest.from_us));
+        let partition = longest.partition;
+        let from = time_exact(longest.from_us);
         match longest.until_us {
             Some(until) => format!("partition {partition}, from {from} to {}", time_exact(until)),
             None => format!("partition {partition}, since {from}"),
@@ -436,7 +438,8 @@ fn first<T>(all: &[T], line: impl Fn(&T) -> String) -> Vec<String> {
 /// Writes the results as aligned lines. Problems have a mark and are bold; the other lines are dim.
 pub(super) fn listed(answers: &[SummaryLine]) -> String {
     let width = |of: fn(&SummaryLine) -> &String| answers.iter().map(|a| of(a).chars().count()).max().unwrap_or(0);
-    let (names, values) = (width(|a| &a.name), width(|a| &a.value));
+    let names = width(|a| &a.name);
+    let values = width(|a| &a.value);
     let mut text = String::new();
     for answer in answers {
         let (mark, style) = if answer.is_quiet {

@@ -180,7 +180,8 @@ fn add_actions(scenario: &mut Scenario, actions: &[String]) -> Result<(), Failur
 
 /// Returns all results, or all errors, one per line.
 fn all<T>(read: impl Iterator<Item = Result<T, String>>) -> Result<Vec<T>, Failure> {
-    let (mut good, mut wrong) = (Vec::new(), Vec::new());
+    let mut good = Vec::new();
+    let mut wrong = Vec::new();
     for read in read {
         match read {
             Ok(read) => good.push(read),

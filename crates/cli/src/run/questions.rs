@@ -19,7 +19,8 @@ pub(super) struct Question {
 /// Returns the lesson's questions with their correct answers, found by playing the clip of each step that has a
 /// question.
 pub(super) fn of(run: &Run) -> Vec<Question> {
-    let (mut playing, mut questions) = (Playing::new(run), Vec::new());
+    let mut playing = Playing::new(run);
+    let mut questions = Vec::new();
     for (number, step) in (1..).zip(&run.scenario.steps) {
         let Some(ask) = &step.ask else { continue };
         playing.run_until(step.at_us);

@@ -179,7 +179,9 @@ fn users(given: &[String]) -> Result<Users, String> {
 
 fn greet(ready: &ServerAddresses) {
     let authority = ready.authority.as_ref().map(|file| format!(" ca {}", file.display()));
-    let (bootstrap, page, authority) = (&ready.bootstrap, &ready.page, authority.unwrap_or_default());
+    let bootstrap = &ready.bootstrap;
+    let page = &ready.page;
+    let authority = authority.unwrap_or_default();
     _ = writeln!(io::stdout(), "ready: bootstrap {bootstrap} page {page}{authority}");
     eprintln!(
         "This is a simulated Kafka for tests and classes. Its data ends with it. For a real one, see partitura export."
@@ -229,7 +231,9 @@ pub(crate) fn is_journal(path: &Path) -> bool {
 pub(crate) fn replay(path: &Path, as_json: bool) -> Result<(), Failure> {
     let bad = |message: String| Failure::BadInput(format!("{}: {message}", path.display()));
     let cannot = |error: io::Error| bad(format!("cannot read it: {error}"));
-    let (mut file, mut replay, mut piece) = (File::open(path).map_err(cannot)?, Replay::default(), vec![0; 1 << 20]);
+    let mut file = File::open(path).map_err(cannot)?;
+    let mut replay = Replay::default();
+    let mut piece = vec![0; 1 << 20];
     while let length @ 1.. = file.read(&mut piece).map_err(cannot)? {
         replay.play(&piece[..length]).map_err(bad)?;
     }

@@ -11,7 +11,8 @@ use std::fmt::Display;
 const NAMED: usize = 5;
 
 pub(super) fn of(verdict: &ServeVerdict) -> String {
-    let (report, metrics) = (&verdict.report, verdict.report.metrics);
+    let report = &verdict.report;
+    let metrics = verdict.report.metrics;
     let mut lines = vec![line("acknowledged", metrics.acknowledged)];
     let repeats = |how: DuplicateKind| line(how.label(), format!("{} ({})", metrics.repeats(how), how.about()));
     lines.push(line(DeliveryOutcome::Lost.label(), metrics.outcomes.lost));
@@ -21,7 +22,8 @@ pub(super) fn of(verdict: &ServeVerdict) -> String {
     lines.extend([DuplicateKind::SameTimestamp, DuplicateKind::NewTimestamp].map(repeats));
     lines.push(line("never fetched", metrics.never_fetched));
     if metrics.sent_without_acks > 0 {
-        let (sent, missing) = (metrics.sent_without_acks, metrics.missing_without_acks);
+        let sent = metrics.sent_without_acks;
+        let missing = metrics.missing_without_acks;
         lines.push(line(
             "with acks=0",
             format!("{sent} sent, {missing} of them not stored"),
@@ -32,21 +34,21 @@ pub(super) fn of(verdict: &ServeVerdict) -> String {
         lines.push(line(DeliveryOutcome::Refused.label(), refused));
     }
     for own in &report.injected {
-        let (error, requests) = (own.error, counted(own.times, &format!("{} request", own.request)));
+        let error = own.error;
+        let requests = counted(own.times, &format!("{} request", own.request));
         lines.push(line("injected", format!("{error} for {requests} of {}", own.client_id)));
     }
     for own in &verdict.not_injected {
-        let (error, requests) = (
-            &own.error,
-            counted(own.times.into(), &format!("{} request", own.request)),
-        );
+        let error = &own.error;
+        let requests = counted(own.times.into(), &format!("{} request", own.request));
         lines.push(line(
             "not injected",
             format!("{error} for {requests} that did not come"),
         ));
     }
     lines.extend(report.clients.iter().map(client));
-    let (played, actions) = (verdict.actions_played, verdict.actions_in_script);
+    let played = verdict.actions_played;
+    let actions = verdict.actions_in_script;
     if played < actions {
         lines.push(line(
             "note",

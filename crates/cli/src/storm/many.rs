@@ -51,7 +51,8 @@ pub(super) fn play_many(seeds: Range<u64>, minutes: Option<u64>, bug: Option<Bug
     std::panic::set_hook(Box::new(|_| {}));
     let began = Instant::now();
     let deadline = minutes.map(|minutes| began + Duration::from_secs(60 * minutes));
-    let (next, sum) = (AtomicU64::new(seeds.start), Mutex::new(Sum::default()));
+    let next = AtomicU64::new(seeds.start);
+    let sum = Mutex::new(Sum::default());
     let count = seeds.end - seeds.start;
     let threads = thread::available_parallelism().map_or(1, usize::from);
     let play = || {

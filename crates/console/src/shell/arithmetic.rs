@@ -14,7 +14,8 @@ pub(super) fn evaluate(text: &str, variables: &StringMap) -> Option<i64> {
             None => word.parse().ok(),
         }
     });
-    let (mut sum, mut product) = (0i64, numbers.next()??);
+    let mut sum = 0i64;
+    let mut product = numbers.next()??;
     for number in numbers {
         match (operators.next()?, number?) {
             ('*', number) => product = product.checked_mul(number)?,

@@ -58,7 +58,8 @@ impl Row<'_> {
     /// Evaluates a comparison such as `$6 > 0`. Compares numerically if both sides are numbers, and otherwise as text.
     fn holds(&self, comparison: &str) -> Outcome<bool> {
         let parts = COMPARISON.captures(comparison).ok_or_else(refusal)?;
-        let (left, right) = (self.value(&parts[1])?, self.value(&parts[3])?);
+        let left = self.value(&parts[1])?;
+        let right = self.value(&parts[3])?;
         let numbers = left.parse::<f64>().ok().zip(right.parse::<f64>().ok());
         let order = numbers.map_or(left.cmp(&right), |(left, right)| left.total_cmp(&right));
         Ok(match order {

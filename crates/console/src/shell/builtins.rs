@@ -90,7 +90,8 @@ fn print(call: &mut Call) -> Outcome {
 
 fn date(call: &mut Call) -> Outcome {
     let now = call.world().now();
-    let (date, millis) = (clock::date(now), clock::millis(now));
+    let date = clock::date(now);
+    let millis = clock::millis(now);
     let format = call.words.iter().find_map(|word| word.strip_prefix('+'));
     let specifiers = [
         ("%F", 0..10),

@@ -190,7 +190,9 @@ fn grace_seconds(words: &[String], are_pods: bool) -> u16 {
 
 /// Translates a container command such as `stop`, `kill` or `restart` into actions on the named brokers.
 fn control_brokers(verb: &str, mut rest: &[String], are_pods: bool, names: &BrokerNames, world: &World) -> Launch {
-    let (mut lines, mut shown, mut named) = (Vec::new(), Vec::new(), Vec::new());
+    let mut lines = Vec::new();
+    let mut shown = Vec::new();
+    let mut named = Vec::new();
     let grace = grace_seconds(rest, are_pods);
     while let [name, after @ ..] = skip_options(rest, "tsnl") {
         rest = after;

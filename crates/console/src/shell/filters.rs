@@ -41,7 +41,9 @@ impl<'w> Flags<'w> {
     /// Parses the arguments. `known` lists the option letters, each followed by `:` if it takes a value. `-5` is short
     /// for `-n 5`.
     pub(crate) fn parse(words: &'w [String], known: &str) -> Outcome<Self> {
-        let (mut given, mut rest, mut next) = (Vec::new(), Vec::new(), words[1..].iter());
+        let mut given = Vec::new();
+        let mut rest = Vec::new();
+        let mut next = words[1..].iter();
         while let Some(word) = next.next() {
             let mut letters = word.strip_prefix('-').unwrap_or_default();
             if letters.is_empty() {
@@ -106,7 +108,8 @@ fn print<T: AsRef<str>>(call: &Call, lines: impl IntoIterator<Item = T>) {
 /// Converts a POSIX basic regular expression to an extended one. In the basic syntax, `\|` is an operator and `|` is a
 /// literal.
 fn extended(basic: &str) -> String {
-    let (mut pattern, mut characters) = (String::new(), basic.chars().peekable());
+    let mut pattern = String::new();
+    let mut characters = basic.chars().peekable();
     let is_swapped = |next: &char| "|(){}+?".contains(*next);
     while let Some(next) = characters.next() {
         match next {
@@ -130,17 +133,16 @@ pub(super) fn grep(call: &mut Call) -> Outcome {
         _ if flags.has('E') || flags.has('P') || call.words[0] == "egrep" => pattern.to_owned(),
         _ => extended(pattern),
     });
-    let (case, edge) = (
-        if flags.has('i') { "(?i)" } else { "" },
-        if flags.has('w') { r"\b" } else { "" },
-    );
+    let case = if flags.has('i') { "(?i)" } else { "" };
+    let edge = if flags.has('w') { r"\b" } else { "" };
     let regex = regex(&format!("{case}{edge}(?:{}){edge}", joined(patterns, "|")))?;
     let text = text(call, &flags.rest)?;
     let lines: Vec<&str> = text.lines().collect();
     let found = (0..lines.len()).filter(|at| regex.is_match(lines[*at]) != flags.has('v'));
     let found: Vec<usize> = found.take(flags.number('m')?.unwrap_or(usize::MAX)).collect();
     let around = flags.number::<usize>('C')?;
-    let (before, after) = (flags.number('B')?.or(around), flags.number('A')?.or(around));
+    let before = flags.number('B')?.or(around);
+    let after = flags.number('A')?.or(around);
     let mut next = 0;
     for at in found.iter().filter(|_| !flags.has('c') && !flags.has('q')) {
         if flags.has('o') {
@@ -162,7 +164,8 @@ pub(super) fn grep(call: &mut Call) -> Outcome {
 pub(super) fn head_or_tail(call: &mut Call) -> Outcome {
     let flags = Flags::parse(call.words, "n:f")?;
     let text = text(call, &flags.rest)?;
-    let (lines, count) = (text.lines(), flags.number::<usize>('n')?.unwrap_or(10));
+    let lines = text.lines();
+    let count = flags.number::<usize>('n')?.unwrap_or(10);
     match flags.value('n') {
         _ if call.words[0] == "head" => print(call, lines.take(count)),
         Some(from) if from.starts_with('+') => print(call, lines.skip(count.saturating_sub(1))),

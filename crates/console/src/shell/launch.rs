@@ -187,7 +187,9 @@ fn watch(mut rest: &[String]) -> Launch {
 }
 
 fn xargs(mut rest: &[String], input: &str) -> Launch {
-    let (mut mark, mut per_command, mut by_lines) = (None, usize::MAX, false);
+    let mut mark = None;
+    let mut per_command = usize::MAX;
+    let mut by_lines = false;
     while let [option, after @ ..] = rest
         && let Some(letters) = option.strip_prefix('-')
     {

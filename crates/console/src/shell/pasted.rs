@@ -50,7 +50,8 @@ pub(super) fn is_windows_path(word: &str) -> bool {
 /// Turns a blog's typographic dashes back into ASCII: `–topic` and `— topic` become `--topic`. A lone dash stays a
 /// separate `--` if `is_command` accepts the next word.
 pub(super) fn mend_dashes(words: Vec<String>, is_command: fn(&str) -> bool) -> Vec<String> {
-    let (mut mended, mut words) = (Vec::new(), words.into_iter().peekable());
+    let mut mended = Vec::new();
+    let mut words = words.into_iter().peekable();
     while let Some(word) = words.next() {
         let (name, value) = word.split_at(word.find('=').unwrap_or(word.len()));
         let is_typographic = name.starts_with(DASHES) && name.contains(&DASHES[1..]) && !name.contains(' ');

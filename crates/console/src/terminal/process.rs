@@ -122,7 +122,8 @@ impl Process {
     }
 
     fn step(&mut self, run: &mut dyn Run, files: &StringMap, is_interrupted: bool) {
-        let (now, refusals) = (run.world().now(), run.world().refused_requests());
+        let now = run.world().now();
+        let refusals = run.world().refused_requests();
         let waited_us = now.saturating_sub(*self.started_us.get_or_insert(now));
         let mut call = Call {
             run,

@@ -256,7 +256,8 @@ impl Script {
             from => from.and_then(|name| find_file(&session.files, &name).map(str::to_owned)),
         };
         let input = input.or(stage.here.take()).or(piped);
-        let (block, words) = (stage.block.take(), std::mem::take(&mut stage.words));
+        let block = stage.block.take();
+        let words = std::mem::take(&mut stage.words);
         (self.stage, self.has_explained_pipe) = (stage, false);
         self.running = match block {
             Some(program) => self.inner(program, input, world).map(Running::Script),
@@ -284,7 +285,8 @@ impl Script {
         if let Some(alias) = session.aliases.get(&words[0]) {
             words.splice(..1, alias.split_whitespace().map(str::to_owned));
         }
-        let (screen, mut container) = (Screen::default(), self.container.clone().or(session.container.clone()));
+        let screen = Screen::default();
+        let mut container = self.container.clone().or(session.container.clone());
         let (note, status) = loop {
             if words.is_empty() {
                 return None;

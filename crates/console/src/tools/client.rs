@@ -35,7 +35,8 @@ pub(super) fn properties(call: &Call, [name, old, file, old_file]: [&str; 4], wa
 /// Returns the properties that are simulated, validated against their [definitions](ConfigDefinition). All others are
 /// dropped, so that no password ends up in a run's link.
 pub(super) fn simulated(call: &Call, properties: &Fields, table: &'static str) -> Result<Fields, JavaException> {
-    let (mut fields, mut others) = (Fields::default(), Vec::new());
+    let mut fields = Fields::default();
+    let mut others = Vec::new();
     let user = call.user_in(properties);
     user.iter().for_each(|user| fields.set(USER, user));
     for (name, value) in properties.iter() {

@@ -142,10 +142,13 @@ impl ConsumerPerfJob {
     fn print(&self, call: &Call, records: u64, bytes: u64, end_us: Micros) {
         let [start, end] = [self.start_us, end_us].map(|at| clock::date(at).replace(',', ":"));
         let since_start = |at_us: Micros| (at_us / 1_000).saturating_sub(self.start_us / 1_000);
-        let (all_ms, join_ms) = (since_start(end_us), self.joined_us.map_or(0, since_start));
-        let (megabytes, fetch_ms) = (bytes as f64 / 1_048_576.0, all_ms.saturating_sub(join_ms));
+        let all_ms = since_start(end_us);
+        let join_ms = self.joined_us.map_or(0, since_start);
+        let megabytes = bytes as f64 / 1_048_576.0;
+        let fetch_ms = all_ms.saturating_sub(join_ms);
         let rates = |ms: u64| [megabytes, records as f64].map(|amount| amount * 1_000.0 / ms.max(1) as f64);
-        let ([all_mb, all_rate], [fetch_mb, fetch_rate]) = (rates(all_ms), rates(fetch_ms));
+        let [all_mb, all_rate] = rates(all_ms);
+        let [fetch_mb, fetch_rate] = rates(fetch_ms);
         call.out(&format!(
             "{start}, {end}, {megabytes:.4}, {all_mb:.4}, {records}, {all_rate:.4}, {join_ms}, {fetch_ms}, \
             {fetch_mb:.4}, {fetch_rate:.4}"

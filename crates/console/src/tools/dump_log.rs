@@ -112,11 +112,9 @@ fn millis(timestamp: Timestamp) -> i64 {
 }
 
 fn index(call: &Call, path: &str, log: &Log, segment_index: usize) {
-    let (indexes, base, is_of_time) = (
-        log.indexes(segment_index),
-        log.segments()[segment_index].base,
-        path.ends_with("timeindex"),
-    );
+    let indexes = log.indexes(segment_index);
+    let base = log.segments()[segment_index].base;
+    let is_of_time = path.ends_with("timeindex");
     if call.options.has("index-sanity-check") {
         return call.out(&format!("{path} passed sanity check."));
     }
@@ -169,7 +167,8 @@ fn batches(call: &Call, log: &Log, index: usize) -> Outcome {
     } else {
         "CreateTime"
     };
-    let (mut position, mut lines) = (0, 0);
+    let mut position = 0;
+    let mut lines = 0;
     for entry in log.entries_between(log.segments()[index].base, log.segment_end(index)) {
         if position + i64::from(entry.batch.size_bytes()) > max_bytes {
             break;
@@ -200,14 +199,17 @@ fn batches(call: &Call, log: &Log, index: usize) -> Outcome {
 }
 
 fn batch_line(entry: &LogEntry, position: i64, kind: &str) -> String {
-    let (batch, first, last) = (&entry.batch, entry.base_offset, entry.end_offset() - 1);
+    let batch = &entry.batch;
+    let first = entry.base_offset;
+    let last = entry.end_offset() - 1;
     let (producer, epoch) = batch.sequence.map_or(("-1".to_owned(), "-1".to_owned()), |own| {
         (own.producer_id.to_string(), own.epoch.to_string())
     });
     let horizon = batch
         .delete_horizon()
         .map_or(".empty".to_owned(), |at| format!("[{}]", millis(at)));
-    let (time, size) = (millis(batch.max_timestamp()), batch.size_bytes());
+    let time = millis(batch.max_timestamp());
+    let size = batch.size_bytes();
     // Like a real CRC, this made-up one is the same on all replicas.
     let [a, b, c, d, ..] = md5::compute(format!("{producer} {} {time} {size}", batch.ordinal)).0;
     format!(
@@ -232,7 +234,8 @@ fn sequence(entry: &LogEntry, offset_delta: u32) -> i64 {
 }
 
 fn records(call: &Call, entry: &LogEntry, kind: &str, has_data: bool) {
-    let (batch, has_metadata) = (&entry.batch, !call.options.has("skip-record-metadata"));
+    let batch = &entry.batch;
+    let has_metadata = !call.options.has("skip-record-metadata");
     if let Some(marker) = batch.marker().filter(|_| has_metadata) {
         call.out(&format!(
             "| offset: {} {kind}: {} keySize: 4 valueSize: 6 sequence: -1 headerKeys: [] endTxnMarker: {} \
@@ -244,7 +247,8 @@ fn records(call: &Call, entry: &LogEntry, kind: &str, has_data: bool) {
         ));
     }
     for (index, record) in batch.records().iter().enumerate() {
-        let (shown, mut line) = (FormattedRecord::from_entry(call, None, entry, index), "|".to_owned());
+        let shown = FormattedRecord::from_entry(call, None, entry, index);
+        let mut line = "|".to_owned();
         if has_metadata {
             let names = shown.headers.iter().filter_map(|header| header.split(':').next());
             line += &format!(

@@ -123,7 +123,8 @@ fn dependencies(call: &Call) -> Outcome {
 
 /// Prints the finalized level of each feature, and the range that the queried node's own Kafka version supports.
 fn describe(call: &Call) -> Outcome {
-    let (world, id) = (call.world(), call.options.number("node-id")?);
+    let world = call.world();
+    let id = call.options.number("node-id")?;
     let (version, levels, epoch) = if call.options.has("bootstrap-controller") {
         call.need_controller("describeFeatures")?;
         let is_named = |one: &&Controller| id == Some(world.setup().controller_id(one.number()).into());

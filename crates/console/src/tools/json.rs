@@ -55,7 +55,8 @@ pub(super) fn topic(item: &Value) -> Result<&str, JavaException> {
 
 /// Reads `{"topic": "orders", "partition": 0}`.
 pub(super) fn partition(item: &Value) -> Result<TopicPartition, JavaException> {
-    let (topic, index) = (topic(item)?, &item["partition"]);
+    let topic = topic(item)?;
+    let index = &item["partition"];
     let wrong = || {
         if index.is_null() {
             missing("partition")

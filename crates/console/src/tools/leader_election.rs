@@ -96,10 +96,8 @@ fn run(call: &mut Call) -> Outcome {
 
 /// Validates the options. Returns the election type and the partitions, where `None` means all partitions.
 fn check(call: &Call) -> Outcome<(&'static str, Option<Vec<TopicPartition>>)> {
-    let (options, fail) = (
-        &call.options,
-        |message: &str| Err(JavaException::failed(message).into()),
-    );
+    let options = &call.options;
+    let fail = |message: &str| Err(JavaException::failed(message).into());
     let missing: Vec<&str> = ["bootstrap-server", "election-type"]
         .into_iter()
         .filter(|name| !options.has(name))

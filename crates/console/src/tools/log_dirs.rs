@@ -66,15 +66,14 @@ fn describe(call: &Call, broker: BrokerId, topics: &str) -> Outcome<String> {
     partitions_by_hash(&mut partitions);
     let describe = |partition: &TopicPartition| {
         let replica = running.replica(call.state(partition)?.0)?;
-        let (size, lag) = (
-            replica.log().bytes(),
-            replica.high_watermark().saturating_sub(replica.log().end()),
-        );
+        let size = replica.log().bytes();
+        let lag = replica.high_watermark().saturating_sub(replica.log().end());
         Some(format!(
             r#"{{"partition":"{partition}","size":{size},"offsetLag":{lag},"isFuture":false}}"#
         ))
     };
-    let (partitions, folder) = (joined(partitions.iter().filter_map(describe), ","), log_dir(id));
+    let partitions = joined(partitions.iter().filter_map(describe), ",");
+    let folder = log_dir(id);
     Ok(format!(
         r#"{{"broker":{id},"logDirs":[{{"partitions":[{partitions}],"error":null,"logDir":"{folder}"}}]}}"#
     ))

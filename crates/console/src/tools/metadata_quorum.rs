@@ -121,10 +121,8 @@ fn status(call: &Call) -> Outcome {
         }
     });
     let voter = |number: u8| {
-        let (id, port) = (
-            call.world().setup().controller_id(number),
-            CONTROLLER_PORT + u32::from(number) - 1,
-        );
+        let id = call.world().setup().controller_id(number);
+        let port = CONTROLLER_PORT + u32::from(number) - 1;
         let directory = match voter_directory(call, id) {
             Some(directory) => format!("\"directoryId\": \"{directory}\", "),
             None => String::new(),

@@ -116,10 +116,8 @@ fn list(call: &Call) -> Outcome {
             "Transaction ID pattern `{pattern}` is not a valid regular expression"
         ))
     })?;
-    let (now, longer_ms) = (
-        millis(call.world().now()),
-        call.options.number("duration-filter")?.unwrap_or(-1),
-    );
+    let now = millis(call.world().now());
+    let longer_ms = call.options.number("duration-filter")?.unwrap_or(-1);
     let mut ids: Vec<String> = call.world().transactions().map(|(id, _)| id.to_string()).collect();
     ids.retain(|id| call.may(AdminApi::DescribeTransactions, id));
     names_by_hash(&mut ids);
@@ -151,13 +149,12 @@ fn describe(call: &Call) -> Outcome {
         return fail_to(&what, &why);
     };
     let started = (state.state != TransactionState::Empty).then(|| millis(state.started_us));
-    let (start, lasted) = (
-        or_none(started),
-        or_none(started.map(|at| millis(call.world().now()) - at)),
-    );
+    let start = or_none(started);
+    let lasted = or_none(started.map(|at| millis(call.world().now()) - at));
     let mut partitions: Vec<_> = state.partitions.iter().filter_map(|id| call.name_of(*id)).collect();
     partitions_by_hash(&mut partitions);
-    let (timeout, partitions) = (state.timeout_us / 1_000, joined(partitions, ","));
+    let timeout = state.timeout_us / 1_000;
+    let partitions = joined(partitions, ",");
     let line = row(&[
         &coordinator,
         &id,
@@ -183,10 +180,8 @@ fn given_partition(call: &Call) -> Outcome<TopicPartition> {
 
 /// Returns the producer states of a partition, from its leader or from the broker given by `--broker-id`.
 fn producers(call: &Call, partition: &TopicPartition) -> Outcome<Vec<(ProducerId, ProducerState)>> {
-    let (what, topic) = (
-        format!("describe producers for partition {partition} on leader"),
-        &partition.topic,
-    );
+    let what = format!("describe producers for partition {partition} on leader");
+    let topic = &partition.topic;
     call.authorize_lookup(partition)
         .or_else(|why| fail_to(&what, &why.message))?;
     if let Err(thrown) = call.authorize(AdminApi::DescribeProducers, topic) {
@@ -245,10 +240,8 @@ fn describe_producers(call: &Call) -> Outcome {
 
 fn abort(call: &mut Call) -> Outcome {
     let partition = given_partition(call)?;
-    let (from, producer) = (
-        call.options.number("start-offset")?,
-        call.options.number("producer-id")?,
-    );
+    let from = call.options.number("start-offset")?;
+    let producer = call.options.number("producer-id")?;
     if from.or(producer).is_none() {
         return fail(
             "The transaction to abort must be identified either with --start-offset (for brokers on 3.0 or above) or with --producer-id, --producer-epoch, and --coordinator-epoch (for older brokers)",
@@ -283,7 +276,8 @@ fn abort(call: &mut Call) -> Outcome {
 /// Prints the hanging transactions: those that are open in a partition although their coordinator has no record of
 /// that.
 fn find_hanging(call: &Call) -> Outcome {
-    let (topic, broker) = (call.options.value("topic")?, call.options.number("broker-id")?);
+    let topic = call.options.value("topic")?;
+    let broker = call.options.number("broker-id")?;
     if topic.is_none() && broker.is_none() {
         return fail(
             "The `find-hanging` command requires either --topic or --broker-id to limit the scope of the search",
@@ -292,10 +286,8 @@ fn find_hanging(call: &Call) -> Outcome {
     if topic.as_ref().is_some_and(|topic| call.partitions(topic).is_empty()) {
         return fail_to("describe 1 topics", "This server does not host this topic-partition.");
     }
-    let (minutes, only) = (
-        call.options.number("max-transaction-timeout")?.unwrap_or(15),
-        call.options.number("partition")?,
-    );
+    let minutes = call.options.number("max-transaction-timeout")?.unwrap_or(15);
+    let only = call.options.number("partition")?;
     let mut rows = Vec::new();
     for partition in topic
         .map_or_else(|| call.topics(), |topic| vec![topic])
@@ -315,7 +307,8 @@ fn find_hanging(call: &Call) -> Outcome {
             continue;
         }
         for (producer, state) in producers(call, &partition)? {
-            let (last, mut known) = (millis(state.last_timestamp_us), call.world().transactions());
+            let last = millis(state.last_timestamp_us);
+            let mut known = call.world().transactions();
             let idle_ms = millis(call.world().now()) - last;
             let is_known = known.any(|(_, own)| own.producer_id == producer && own.partitions.contains(&id));
             if let Some(start) = state

@@ -50,7 +50,8 @@ impl Scrollback {
     /// Appends output. A long text is cut to its end, so that the command above it stays in the scrollback.
     pub(super) fn add(&mut self, kind: OutputKind, text: &str) {
         let start = text.ceil_char_boundary(text.len().saturating_sub(MAX_BYTES / 2));
-        let (number, text) = (self.added, Rc::<str>::from(&text[start..]));
+        let number = self.added;
+        let text = Rc::<str>::from(&text[start..]);
         self.added += 1;
         self.bytes += text.len();
         self.parts.push_back(OutputPart { number, kind, text });

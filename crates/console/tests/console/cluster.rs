@@ -30,7 +30,8 @@ impl Run for Steered<'_> {
         };
         // Each line of a console producer has its own chance.
         value.0.split(|(name, _)| name == "next").try_for_each(|part| {
-            let (resource, value) = (resource.clone(), Fields(part.to_vec()));
+            let resource = resource.clone();
+            let value = Fields(part.to_vec());
             self.0
                 .act(states::as_by_chance(Command::Admin { call, resource, value }))
         })

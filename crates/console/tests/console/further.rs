@@ -10,7 +10,8 @@ pub(crate) fn wrong(file: &str, shown: &[u64]) -> usize {
     let folder = std::path::Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/console"));
     let (description, recordings) = Recording::in_file(&folder.join(file));
     let mut cluster = Cluster::new(&description);
-    let (mut matched, mut wrong) = (0, 0);
+    let mut matched = 0;
+    let mut wrong = 0;
     for recording in &recordings {
         let ours = cluster.play(recording);
         cluster.wait(SECOND);

@@ -26,12 +26,15 @@ fn main() -> ExitCode {
     if shown.is_empty() && std::env::args().skip(1).any(|word| is_other_filter(&word)) {
         return ExitCode::SUCCESS;
     }
-    let (mut all, mut matched, mut wrong) = (0, 0, 0);
+    let mut all = 0;
+    let mut matched = 0;
+    let mut wrong = 0;
     for (name, recordings) in Recording::by_cluster() {
         let mut cluster = Cluster::new(&name);
         for recording in recordings {
             states::prepare(recording.number, &mut cluster);
-            let (ours, real) = (cluster.play(&recording), &recording.printed);
+            let ours = cluster.play(&recording);
+            let real = &recording.printed;
             let is_same = |loosen: fn(&str) -> String| {
                 mask::masked(&recording, &ours, loosen) == mask::masked(&recording, real, loosen)
             };

@@ -39,7 +39,8 @@ pub(crate) fn masked(recording: &Recording, printed: &Printed, loosen: fn(&str) 
         });
         loosen(&text)
     };
-    let (mut out, err) = (mask(&printed.stdout), mask(&printed.stderr));
+    let mut out = mask(&printed.stdout);
+    let err = mask(&printed.stderr);
     if recording.command.contains("-groups") {
         out = in_any_order_of_groups_and_members(&out, recording.command.contains("--list"));
     }

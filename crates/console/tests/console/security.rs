@@ -102,7 +102,8 @@ fn loosened(text: &str) -> String {
 
 /// Sorts the lines of `kafka-acls`, and the operations in a line. An entry stays with its resource.
 fn in_any_order(text: &str) -> String {
-    let (mut lines, mut title) = (Vec::new(), "");
+    let mut lines = Vec::new();
+    let mut title = "";
     for line in loosened(text).split('\n') {
         let is_entry = line.contains("\t(principal");
         title = if is_entry {
@@ -173,10 +174,8 @@ pub(crate) fn wrong() -> usize {
             let mut cluster = start(&session.id);
             results.extend(session.commands.into_iter().map(|typed| matches(&mut cluster, typed)));
         }
-        let (matched, name) = (
-            results.iter().filter(|is_same| **is_same).count(),
-            path.rsplit('/').next(),
-        );
+        let matched = results.iter().filter(|is_same| **is_same).count();
+        let name = path.rsplit('/').next();
         println!(
             "{matched} of {} commands in {}",
             results.len(),

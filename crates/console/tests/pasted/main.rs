@@ -46,7 +46,8 @@ impl Typist {
     /// gets Ctrl-C after 9 s.
     fn paste(&mut self, text: &str) -> String {
         text.lines().for_each(|line| self.terminal.enter(line));
-        let (limit_us, mut endless_us) = (self.world.now() + 400_000_000, 0);
+        let limit_us = self.world.now() + 400_000_000;
+        let mut endless_us = 0;
         while self.terminal.is_busy() {
             assert!(self.world.now() < limit_us, "{text} does not end");
             endless_us = if self.terminal.is_endless() {

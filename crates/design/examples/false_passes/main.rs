@@ -38,7 +38,9 @@ fn main() -> Result<ExitCode, Box<dyn Error>> {
     let mut random = Random::named(seed, "false passes");
     let originals = passing_designs()?;
     let end = Instant::now() + Duration::from_secs(60 * minutes);
-    let (mut varied, mut passed, mut broken) = (0, 0, 0);
+    let mut varied = 0;
+    let mut passed = 0;
+    let mut broken = 0;
     while Instant::now() < end {
         let original = pick(&originals, &mut random);
         let plan = variants::vary(original, &mut random);
@@ -113,7 +115,8 @@ fn break_at_random(design: &Design, random: &mut Random) -> Option<String> {
             .iter()
             .map(|fault_scenario| faults::at_random(fault_scenario, design, random));
         Arc::make_mut(&mut moved.challenge).fault_scenarios = at_random.collect();
-        let (mut examiner, seed) = (Examiner::new(moved), 1_000 + random.below_u64(1_000_000));
+        let mut examiner = Examiner::new(moved);
+        let seed = 1_000 + random.below_u64(1_000_000);
         for (index, fault_scenario) in fault_scenarios.iter().enumerate() {
             if !faults::has_fault(fault_scenario) || design.challenge.requirements_on(index).next().is_none() {
                 continue;

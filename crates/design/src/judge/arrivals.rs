@@ -40,7 +40,8 @@ impl Arrivals {
         dedup: bool,
         until_us: Micros,
     ) -> Self {
-        let (mut arrivals, writes) = (Self::default(), &deliveries.writes[database]);
+        let mut arrivals = Self::default();
+        let writes = &deliveries.writes[database];
         let has_counts = writes.iter().any(|write| write.count_time.is_some());
         match needs {
             DatabaseNeed::Counts if has_counts => arrivals.follow_counts(deliveries, writes, (0, Micros::MAX), dedup),
@@ -65,7 +66,8 @@ impl Arrivals {
         let mut is_there: Vec<Vec<bool>> = deliveries.sent.iter().map(|own| vec![false; own.len()]).collect();
         let mut latest = vec![0; deliveries.sent.len()];
         for write in writes.iter().filter(|write| write.count_time.is_none()) {
-            let (subject, index) = (write.subject.index(), write.sequence.saturating_sub(1) as usize);
+            let subject = write.subject.index();
+            let index = write.sequence.saturating_sub(1) as usize;
             let Some(sent) = deliveries.sent.get(subject).and_then(|own| *own.get(index)?) else {
                 self.note(ViolationKind::Invented, write.at_us, 1);
                 continue;

@@ -30,7 +30,8 @@ pub(super) fn of(flaw: ViolationKind, way: &DeliveryPath, end: &RunningTest, arr
             let has_discarded =
                 |focus: &&Focus| end.deliveries.discarded.iter().any(|(_, group)| *group == focus.group);
             let own = way.groups.iter().find(has_discarded)?.group();
-            let (group, is_step) = (own.name(), own.application.stream.is_kafka_streams());
+            let group = own.name();
+            let is_step = own.application.stream.is_kafka_streams();
             let hint = if is_step {
                 Hint::StepDeadLetters
             } else {
@@ -129,7 +130,8 @@ fn counts_again(step: &Focus) -> bool {
 }
 
 fn of_disorder(way: &DeliveryPath) -> Cause {
-    let (subject, records) = (&way.design.challenge.subject, way.records());
+    let subject = &way.design.challenge.subject;
+    let records = way.records();
     let overtakes = |group: &&Focus| {
         let application = &group.group().application;
         let moves_aside = application.policy == FailurePolicy::RetryTopics && !application.keep_order;

@@ -26,7 +26,8 @@ impl Cost {
     /// topics and DLQs`.
     #[must_use]
     pub fn parts(&self) -> String {
-        let (brokers, consumers) = (counted(self.brokers, "broker"), counted(self.consumers, "consumer"));
+        let brokers = counted(self.brokers, "broker");
+        let consumers = counted(self.consumers, "consumer");
         let replica_noun = if self.replicas == 1 {
             "replica of a partition"
         } else {
@@ -53,7 +54,8 @@ impl Design {
     /// Returns the design's monthly cost, at the prices of its challenge.
     #[must_use]
     pub fn cost(&self) -> Cost {
-        let (setup, prices) = (&self.setup, self.challenge.prices);
+        let setup = &self.setup;
+        let prices = self.challenge.prices;
         let replicas_of = |topic: usize| {
             u64::from(setup.topics[topic].partitions) * u64::from(setup.topics[topic].replication_factor)
         };

@@ -50,7 +50,8 @@ pub(super) struct Deliveries {
 
 impl Deliveries {
     pub(super) fn new(design: &Design) -> Self {
-        let (setup, databases) = (&design.setup, &design.challenge.databases);
+        let setup = &design.setup;
+        let databases = &design.challenge.databases;
         let written = |name: &str| databases.iter().position(|database| database.name == name);
         let counted = (0..setup.topics.len()).filter(|topic| design.has_counts(*topic));
         let mut count_topics: Vec<String> = counted.map(|topic| setup.topics[topic].name.clone()).collect();

@@ -37,7 +37,8 @@ impl<'a> DeliveryPath<'a> {
     /// database.
     pub(super) fn outputs(&self) -> impl Iterator<Item = Focus<'a>> {
         self.groups.iter().flat_map(|group| {
-            let (world, names) = (group.world(), group.group().application.output_topics());
+            let world = group.world();
+            let names = group.group().application.output_topics();
             names.filter_map(move |name| Some(world.on_topic(world.setup().find_topic(name)?)))
         })
     }

@@ -88,7 +88,8 @@ impl Examination {
     /// # Errors
     /// Fails if [`Examiner::play`] fails.
     pub fn play(mut self) -> Result<Self, String> {
-        let (mut examiner, mut seed) = (Examiner::new(self.design.clone()), None);
+        let mut examiner = Examiner::new(self.design.clone());
+        let mut seed = None;
         while let Some(run) = self.next_run(seed) {
             seed = Some(run.seed);
             self.add(examiner.play(run)?);

@@ -87,7 +87,8 @@ impl Examiner {
     /// Returns a message if the challenge has no such fault scenario, or if one of its actions is impossible in this
     /// design.
     pub fn play(&mut self, run: TestRun) -> Result<TestOutcome, String> {
-        let (design, challenge) = (&self.design, &self.design.challenge);
+        let design = &self.design;
+        let challenge = &self.design.challenge;
         let fault_scenario = challenge
             .fault_scenarios
             .get(run.fault_scenario)
@@ -140,12 +141,14 @@ impl FinishedRun<'_> {
     /// Checks the run against one requirement. `limits_for` returns the limits for the database at an index, if it has
     /// any.
     fn finding(&self, requirement: Option<usize>, limits_for: impl Fn(usize) -> Option<ViolationLimits>) -> Finding {
-        let (mut amounts, mut excesses) = (ViolationLimits::new(), Vec::new());
+        let mut amounts = ViolationLimits::new();
+        let mut excesses = Vec::new();
         let can_be =
             |(flaw, _): &(ViolationKind, u64)| *flaw != ViolationKind::Discarded || has_broken_record(&self.end.world);
         for (database, arrivals) in self.arrivals.iter().enumerate() {
             for (flaw, limit) in limits_for(database).into_iter().flatten().filter(can_be) {
-                let (amount, max) = (arrivals.amount(flaw), amounts.entry(flaw).or_default());
+                let amount = arrivals.amount(flaw);
+                let max = amounts.entry(flaw).or_default();
                 *max = amount.max(*max);
                 excesses.extend((amount > limit).then_some((flaw, Reverse(amount), database, limit)));
             }
@@ -159,7 +162,8 @@ impl FinishedRun<'_> {
     }
 
     fn report(&self, database: usize, flaw: ViolationKind, limit: u64) -> FlawReport {
-        let (arrivals, now) = (&self.arrivals[database], self.end.world.now());
+        let arrivals = &self.arrivals[database];
+        let now = self.end.world.now();
         let way = DeliveryPath::new(self.design, &self.design.challenge.databases[database], &self.end.world);
         let cause = causes::of(flaw, &way, self.end, arrivals);
         let waited = || match flaw {
@@ -185,7 +189,8 @@ impl FinishedRun<'_> {
         (sent_us, at_us): (Micros, Micros),
         allowed_us: Micros,
     ) -> Option<Cause> {
-        let (design, start_us) = (self.design, self.healthy.world.now());
+        let design = self.design;
+        let start_us = self.healthy.world.now();
         let step_us = (self.until_us - start_us)
             .div_ceil(MAX_SAMPLES)
             .next_multiple_of(2 * TICK_US);

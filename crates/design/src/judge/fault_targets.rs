@@ -41,7 +41,9 @@ impl FaultTargets {
 
     /// Translates a step of a fault scenario into the commands for this design.
     pub(super) fn commands_of(&self, step: &FaultStep, design: &Design, world: &World) -> Result<Vec<Command>, String> {
-        let (setup, databases, brokers) = (&design.setup, &design.challenge.databases, &self.brokers);
+        let setup = &design.setup;
+        let databases = &design.challenge.databases;
+        let brokers = &self.brokers;
         let chosen = step.database.map_or(&databases[..], |index| &databases[index..=index]);
         let writers = chosen.iter().filter_map(|database| design.writer_of(database));
         let groups: Vec<usize> = match step.database {
@@ -161,7 +163,8 @@ fn next_record(world: &World, topic: usize) -> (u16, Offset) {
         let end = |index| topic.leader_of(index).map_or(0, |leader| leader.log().end());
         Vec::from_iter((0..topic.partition_count()).map(end))
     };
-    let (now, mut ahead) = (ends(world), world.clone());
+    let now = ends(world);
+    let mut ahead = world.clone();
     while ends(&ahead) == now && ahead.now() < world.now() + MAX_LOOK_AHEAD_US {
         ahead.run_until(ahead.now() + LOOK_AHEAD_US);
     }

@@ -28,9 +28,12 @@ pub(super) fn cause(way: &DeliveryPath, end: &RunningTest, arrivals: &Arrivals) 
 
 /// Returns the cause of the loss if the design's topology cannot give the database what it needs.
 fn of_shape(way: &DeliveryPath, arrivals: &Arrivals) -> Option<Cause> {
-    let (design, database) = (way.design, way.database);
-    let (name, needs) = (&database.name, database.needs.description(&design.challenge));
-    let (record, subject) = (&design.challenge.record, &design.challenge.subject);
+    let design = way.design;
+    let database = way.database;
+    let name = &database.name;
+    let needs = database.needs.description(&design.challenge);
+    let record = &design.challenge.record;
+    let subject = &design.challenge.subject;
     let operation = |group: &Focus| group.group().application.stream.operation;
     let counts = || {
         way.groups
@@ -94,9 +97,12 @@ fn of_service(source: Focus) -> Option<Cause> {
 
 /// Returns the cause if a broker failure has made the topic lose records or stop accepting writes.
 fn of_replication(way: &DeliveryPath, focus: Focus) -> Option<Cause> {
-    let (topic, setup, view) = (the_topic(focus), focus.topic(), focus.view());
+    let topic = the_topic(focus);
+    let setup = focus.topic();
+    let view = focus.view();
     let offline = view.partitions.iter().find(|row| row.offline);
-    let (min_insync, acks) = (way.design.min_replicas(focus.topic), way.design.acks(focus.topic));
+    let min_insync = way.design.min_replicas(focus.topic);
+    let acks = way.design.acks(focus.topic);
     let has_lost = read(focus, Measure::LOST) > 0;
     if setup.replication_factor == 1 && (has_lost || offline.is_some()) {
         Some(Hint::MoreReplicas.because(format!("{topic} has one replica, and its broker is gone")))
@@ -122,7 +128,8 @@ fn of_replication(way: &DeliveryPath, focus: Focus) -> Option<Cause> {
 }
 
 fn of_refusals(focus: Focus) -> Option<Cause> {
-    let (refused, setup) = (read(focus, Measure::REFUSED), focus.topic());
+    let refused = read(focus, Measure::REFUSED);
+    let setup = focus.topic();
     let is_keyless = setup.log.cleanup.compact && setup.workload.key == KeyRule::None;
     (refused > 0).then(|| match is_keyless {
         true => Hint::NoCompaction.because(format!(
@@ -137,13 +144,12 @@ fn of_refusals(focus: Focus) -> Option<Cause> {
 
 /// Returns the cause of the loss if the group has given up on records that failed.
 fn of_failures(focus: Focus, end: &RunningTest) -> Option<Cause> {
-    let (group, broken) = (the_group(focus), u64::from(has_broken_record(focus.world())));
+    let group = the_group(focus);
+    let broken = u64::from(has_broken_record(focus.world()));
     let application = &focus.group().application;
     let waits_us: u64 = retry_waits(application).iter().sum();
-    let (mut hint, mut gives_up) = (
-        Hint::WaitOut,
-        format!("{group} gives up after {} of retries", time_exact(waits_us)),
-    );
+    let mut hint = Hint::WaitOut;
+    let mut gives_up = format!("{group} gives up after {} of retries", time_exact(waits_us));
     if application.stream.is_kafka_streams() {
         hint = Hint::PlainWriter;
     } else if application.keep_order && application.tiers() > 1 && end.has_random_failures() {
@@ -174,7 +180,9 @@ fn of_failures(focus: Focus, end: &RunningTest) -> Option<Cause> {
 
 /// Returns the cause of the loss if the group never received the records, or never finished processing them.
 fn of_reading(way: &DeliveryPath, focus: Focus, end: &RunningTest) -> Option<Cause> {
-    let (group, topic, setup) = (the_group(focus), the_topic(focus), focus.group());
+    let group = the_group(focus);
+    let topic = the_topic(focus);
+    let setup = focus.group();
     let is_compacted = focus.topic().log.cleanup.compact && !way.design.has_counts(focus.topic);
     if read(focus, Measure::DELETED_UNREAD) + read(focus, Measure::SKIPPED_BY_RESET) > 0 {
         let has_deleted = (0..focus.topic().partitions).any(|index| {
@@ -198,7 +206,8 @@ fn of_reading(way: &DeliveryPath, focus: Focus, end: &RunningTest) -> Option<Cau
         && read(focus, Measure::STORED) < read(focus, Measure::SENT) + read(focus, Measure::WRITTEN_BY_APPLICATIONS)
     {
         let challenge = &way.design.challenge;
-        let (record, subject) = (&challenge.record, &challenge.subject);
+        let record = &challenge.record;
+        let subject = &challenge.subject;
         Some(Hint::NoCompaction.because(format!(
             "{topic} is compacted, and keeps only the last {record} of each {subject}"
         )))
@@ -216,9 +225,11 @@ fn of_reading(way: &DeliveryPath, focus: Focus, end: &RunningTest) -> Option<Cau
 
 /// Returns the cause of the loss if a stream step received the records but left them out of its counts.
 fn of_counts(way: &DeliveryPath, focus: Focus) -> Option<Cause> {
-    let (group, stream) = (the_group(focus), &focus.group().application.stream);
+    let group = the_group(focus);
+    let stream = &focus.group().application.stream;
     let workload = &way.design.setup.topics[way.design.source()].workload;
-    let (late, grace) = (time_exact(workload.late_us), time_exact(stream.grace_us));
+    let late = time_exact(workload.late_us);
+    let grace = time_exact(stream.grace_us);
     let has_no_late = read(focus, Measure::LATE_RECORDS) == 0;
     if has_no_late && stream.emit == Emit::OnWindowClose && stream.cache_bytes == 0 {
         Some(Hint::Suppress.because(format!(

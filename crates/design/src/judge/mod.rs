@@ -174,10 +174,8 @@ impl Design {
     /// Returns the index of the least durable topic on the path to any database. The first one wins a tie.
     fn weakest_topic(&self) -> usize {
         let strength = |index: &usize| {
-            let (replication_factor, waits_for_all) = (
-                self.setup.topics[*index].replication_factor,
-                self.acks(*index) == Acks::All,
-            );
+            let replication_factor = self.setup.topics[*index].replication_factor;
+            let waits_for_all = self.acks(*index) == Acks::All;
             (
                 replication_factor > 1,
                 waits_for_all,

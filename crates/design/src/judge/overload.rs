@@ -58,7 +58,8 @@ impl OverloadTracker {
         // Consumers commit less often when commits are slow, so a broker that is saturated by commits delays few
         // records.
         let is_full = |(records, _): &&(u64, Cause)| 5 * records >= 4 * design.challenge.broker_records_per_s;
-        let (group, broker) = (self.of_group.as_ref(), self.of_broker.as_ref());
+        let group = self.of_group.as_ref();
+        let broker = self.of_broker.as_ref();
         let worst = group.filter(|(work_us, _)| *work_us >= 2 * allowed_us);
         let worst = worst.or(broker.filter(is_full)).or(group).or(broker);
         worst.map(|(_, cause)| cause.clone())
@@ -67,7 +68,8 @@ impl OverloadTracker {
     /// Returns the records per second appended to each partition of a topic since the first sample, by any writer.
     fn rates_of(&mut self, focus: Focus) -> Vec<f64> {
         let end = |index| focus.leader_of(index).map_or(0, |leader| leader.log().end());
-        let (now, ends) = (focus.now(), (0..focus.topic().partitions).map(end));
+        let now = focus.now();
+        let ends = (0..focus.topic().partitions).map(end);
         let first = self.first_ends.entry(focus.topic);
         let (first_us, first) = first.or_insert_with(|| (now, ends.clone().collect()));
         let seconds = (now - *first_us).max(1) as f64 / 1e6;
@@ -81,7 +83,8 @@ impl OverloadTracker {
     }
 
     fn look_at_brokers(&mut self, design: &Design, world: &World) {
-        let (limit, stored) = (design.challenge.broker_records_per_s, stored_records(world));
+        let limit = design.challenge.broker_records_per_s;
+        let stored = stored_records(world);
         let last = self.stored.replace((world.now(), stored.clone()));
         let Some((last_us, before)) = last.filter(|(last_us, _)| limit > 0 && *last_us < world.now()) else {
             return;
@@ -104,7 +107,8 @@ impl OverloadTracker {
                 parts if parts.len() > 1 => format!(", with {}", listed(parts)),
                 _ => String::new(),
             };
-            let (id, limit) = (design.setup.broker_ids.of(broker), grouped(limit));
+            let id = design.setup.broker_ids.of(broker);
+            let limit = grouped(limit);
             let cause = Hint::MoreBrokers.because(format!(
                 "broker {id} is at its limit of {limit} records a second{parts}"
             ));
@@ -134,7 +138,8 @@ fn stored_records(world: &World) -> StoredRecords {
 
 /// Returns whether a group is overloaded, and why its lag grows. `None` if it has no significant backlog.
 fn of_group(way: &DeliveryPath, focus: Focus, rates: &[f64]) -> Option<(bool, Cause)> {
-    let (setup, rows) = (focus.group(), focus.view().partitions);
+    let setup = focus.group();
+    let rows = focus.view().partitions;
     let each_us = setup.application.processing_us.max(1);
     let row = rows.iter().max_by_key(|row| row.unprocessed)?;
     let bottleneck = Bottleneck::from_focus(focus).filter(|bottleneck| bottleneck.cause != BottleneckCause::Brokers);
@@ -145,10 +150,8 @@ fn of_group(way: &DeliveryPath, focus: Focus, rates: &[f64]) -> Option<(bool, Ca
     let excess = excess(way, focus, row.index, rates);
     let is_overloaded = excess.is_some();
     let (hint, cause) = excess.unwrap_or_else(|| {
-        let (records, each) = (
-            counted(row.unprocessed, &way.design.challenge.record),
-            time_exact(each_us),
-        );
+        let records = counted(row.unprocessed, &way.design.challenge.record);
+        let each = time_exact(each_us);
         (
             Hint::MorePartitions,
             format!("P{} has {records} for one consumer, and each takes {each}", row.index),
@@ -173,7 +176,8 @@ fn of_group(way: &DeliveryPath, focus: Focus, rates: &[f64]) -> Option<(bool, Ca
 /// `rates` are the records per second of each partition since the fault scenario began. A [`Bottleneck`] has only the
 /// rates of the last seconds, which chance can double.
 fn excess(way: &DeliveryPath, focus: Focus, partition: u16, rates: &[f64]) -> Option<(Hint, String)> {
-    let (view, setup) = (focus.view(), focus.group());
+    let view = focus.view();
+    let setup = focus.group();
     let mut members = view.consumers.iter().filter(|one| *one.group == *view.group.id);
     let consumer = members.find(|one| one.owned.iter().any(|own| own.partition == partition))?;
     let rate_of = |partition: u16| rates.get(usize::from(partition)).copied().unwrap_or(0.0);
@@ -217,7 +221,8 @@ fn shared_by(way: &DeliveryPath, focus: Focus, partition: u16) -> String {
 /// Returns a hint and a clause about a design choice that makes a backlog worse, if there is one. `is_uneven` means
 /// that all consumers together would be fast enough.
 fn remark(design: &Design, focus: Focus, is_uneven: bool) -> Option<(Hint, String)> {
-    let (application, topic) = (&focus.group().application, focus.topic());
+    let application = &focus.group().application;
+    let topic = focus.topic();
     let is_keyless = focus.topic == design.source() && topic.workload.key == KeyRule::None && topic.partitions > 1;
     if let Some(writer) = narrow_writer(design, focus.topic).filter(|_| is_uneven) {
         Some((

@@ -55,10 +55,8 @@ impl RunningTest {
     /// Replays the actions of the run `later` from this state, and calls `look` at each of the ascending times
     /// `moments`. Returns the world at the last one.
     pub(super) fn replay(&self, later: &Self, moments: &[Micros], mut look: impl FnMut(&World)) -> World {
-        let (mut world, mut actions) = (
-            self.world.clone(),
-            later.actions[self.actions.len()..].iter().peekable(),
-        );
+        let mut world = self.world.clone();
+        let mut actions = later.actions[self.actions.len()..].iter().peekable();
         for &moment in moments {
             while let Some(action) = actions.next_if(|action| action.at_us <= moment) {
                 world.run_until(action.at_us);
@@ -95,7 +93,8 @@ impl RunningTest {
         let start_us = self.world.now();
         let cast = FaultTargets::new(design, &self.world, &self.deliveries);
         // An extended fault delays all later steps by its extension.
-        let (mut delay_us, mut extension) = (0, None);
+        let mut delay_us = 0;
+        let mut extension = None;
         for step in fault_scenario.steps.iter().chain(&ending(design, fault_scenario)) {
             if let Some((_, longer_us)) = extension.take_if(|(at_us, _)| *at_us < step.at_us) {
                 delay_us += longer_us;
@@ -136,7 +135,8 @@ impl RunningTest {
     }
 
     fn wait_for_records(&mut self, design: &Design, end_us: Micros) {
-        let (mut pause_us, give_up_us) = (2 * TICK_US, self.world.now() + ARRIVAL_TIMEOUT_US);
+        let mut pause_us = 2 * TICK_US;
+        let give_up_us = self.world.now() + ARRIVAL_TIMEOUT_US;
         let is_complete = |arrivals: &Arrivals| arrivals.amount(ViolationKind::Lost) == 0;
         while self.world.now() < give_up_us {
             if self.has_recovered(design) && self.arrivals(design, end_us).iter().all(is_complete) {

@@ -47,7 +47,8 @@ impl Replay {
     /// # Errors
     /// Returns a message if an action cannot be parsed.
     pub fn plan(&self, design: &Plan) -> Result<Plan, String> {
-        let (mut plan, ids) = (design.only_settings(), design.setup()?.broker_ids);
+        let mut plan = design.only_settings();
+        let ids = design.setup()?.broker_ids;
         plan.seed = self.seed;
         for (at_us, text) in &self.actions {
             let command = read_action(text, &ids)?;

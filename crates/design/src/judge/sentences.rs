@@ -66,7 +66,8 @@ impl Design {
 
     /// Describes the usual rate, the peak rate that a requirement tests, and the number of partitions.
     pub(super) fn load(&self) -> String {
-        let (source, usual) = (self.source(), self.usual_rate());
+        let source = self.source();
+        let usual = self.usual_rate();
         let peak = match self.peak_rate() {
             peak if peak > usual => format!(", with a peak of {}", grouped(peak)),
             _ => String::new(),
@@ -102,7 +103,8 @@ impl Design {
             0 | 1 => String::new(),
             workers => format!(" with {workers} worker threads each"),
         };
-        let (sink, write) = (sink(&database.name), time_exact(write_us));
+        let sink = sink(&database.name);
+        let write = time_exact(write_us);
         let size = format!("I give its consumer group {consumers}{workers}");
         match write_us {
             0 => format!("For {sink}, {size}."),
@@ -136,7 +138,8 @@ impl Design {
 
     pub(super) fn key(&self) -> String {
         let topic = &self.setup.topics[self.source()];
-        let (record, subject) = (&self.challenge.record, &self.challenge.subject);
+        let record = &self.challenge.record;
+        let subject = &self.challenge.subject;
         let spread = |how: &str| {
             format!(
                 "{how}, so the {record}s spread over all partitions, and no {subject} can cause a hot partition. The \
@@ -176,7 +179,8 @@ impl Design {
 
     /// Describes the design's durability, which is that of its weakest topic.
     fn durability(&self) -> String {
-        let (index, record) = (self.weakest_topic(), &self.challenge.record);
+        let index = self.weakest_topic();
+        let record = &self.challenge.record;
         let factor = self.setup.topics[index].replication_factor;
         match (self.acks(index), self.min_replicas(index)) {
             _ if factor == 1 => {
@@ -312,7 +316,8 @@ fn stream_step(group: &GroupSetup) -> String {
     let stream = &group.application.stream;
     let work = match stream.operation {
         StreamOperation::Count if stream.window_us > 0 => {
-            let (size, grace) = (time_exact(stream.window_us), time_exact(stream.grace_us));
+            let size = time_exact(stream.window_us);
+            let grace = time_exact(stream.grace_us);
             let emits = match stream.emit {
                 Emit::Updates => "",
                 _ => ", and emits only final counts",
@@ -334,7 +339,8 @@ fn stream_step(group: &GroupSetup) -> String {
 /// Describes how an application handles a failed record. The text begins with "I", so that it can follow "For the mail
 /// sink,".
 fn on_failure(application: &ApplicationConfig, record: &str, is_ordered: bool) -> String {
-    let (stream, waits) = (&application.stream, retry_waits_text(application));
+    let stream = &application.stream;
+    let waits = retry_waits_text(application);
     let has_dlq = application.has_dead_letters() || stream.is_kafka_streams() && !stream.dead_letter_topic.is_empty();
     let (give_up, poison) = match has_dlq {
         true => ("send it to the DLQ", " A poison pill goes straight to the DLQ."),

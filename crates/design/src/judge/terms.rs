@@ -49,11 +49,9 @@ pub fn requirement_terms(challenge: &Challenge, requirement: &Requirement) -> St
 #[must_use]
 pub fn given_terms(challenge: &Challenge) -> Vec<String> {
     let databases = challenge.databases.iter().map(|database| {
-        let (name, needs, write) = (
-            &database.name,
-            database.needs.description(challenge),
-            time_exact(database.write_us),
-        );
+        let name = &database.name;
+        let needs = database.needs.description(challenge);
+        let write = time_exact(database.write_us);
         let dedup = match database.dedup_us {
             0 => String::new(),
             dedup_us => format!(", and {} more if it looks for duplicates", time_exact(dedup_us)),

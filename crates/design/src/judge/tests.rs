@@ -87,7 +87,9 @@ fn missing_records_are_named_by_what_became_of_them() {
 #[test]
 fn two_examiners_get_each_run_once_and_seldom_change_their_seed() {
     let mut examination = Examination::new(Design::new(&plan(PLAIN)).unwrap());
-    let (mut seeds, mut runs, mut changes) = ([None; 2], Vec::new(), 0);
+    let mut seeds = [None; 2];
+    let mut runs = Vec::new();
+    let mut changes = 0;
     while let Some(run) = examination.next_run(seeds[runs.len() % 2]) {
         changes += usize::from(seeds[runs.len() % 2].replace(run.seed) != Some(run.seed));
         runs.push(run);

@@ -76,7 +76,8 @@ impl Design {
     }
 
     fn on_split_key(&self) -> Option<TradeOff> {
-        let (record, subject) = (&self.challenge.record, &self.challenge.subject);
+        let record = &self.challenge.record;
+        let subject = &self.challenge.subject;
         let choice = match self.effective_key() {
             _ if self.partitions() == 1 => return None,
             KeyRule::Subject => return None,

@@ -137,7 +137,8 @@ impl Examination {
 
     fn on_cost(&self, max_cost: u64) -> RequirementVerdict {
         let cost = self.design.cost();
-        let (total, parts) = (dollars(cost.total), cost.parts());
+        let total = dollars(cost.total);
+        let parts = cost.parts();
         let (state, metric, rest) = match cost.total <= max_cost {
             true => (RequirementState::Met, String::new(), format!("{total} for {parts}.")),
             false => (
@@ -173,7 +174,8 @@ pub(super) fn on_runs(
         .iter()
         .filter_map(|(outcome, finding)| Some(((*outcome, *finding), finding.failure.as_ref()?)));
     let worst = (failures.clone()).min_by_key(|(_, report)| (report.flaw, Reverse(report.amount)));
-    let (runs, failed_runs) = (findings.len(), failures.count());
+    let runs = findings.len();
+    let failed_runs = failures.count();
     let (state, metric, rest) = match worst {
         Some((_, report)) => {
             let share = match runs {

@@ -50,7 +50,8 @@ pub(super) fn cause(
 
 /// Returns the reason why writes do not reach the topic, if there is one.
 fn of_writes(focus: Focus) -> Option<Cause> {
-    let (topic, view) = (the_topic(focus), focus.view());
+    let topic = the_topic(focus);
+    let view = focus.view();
     let is_gone = |id| !focus.is_running(NodeId::from(id));
     if let Some(row) = view.partitions.iter().find(|row| row.leader.is_none_or(is_gone)) {
         let partition = format!("P{} of {topic}", row.index);
@@ -91,11 +92,9 @@ fn of_writes(focus: Focus) -> Option<Cause> {
 /// Returns a cause if the group cannot commit, because too few brokers are left for Kafka's internal topics to accept
 /// writes.
 fn of_commits(focus: Focus) -> Option<Cause> {
-    let (group, broker, left) = (
-        the_group(focus),
-        &focus.setup().broker,
-        read(focus, Measure::LIVE_BROKERS),
-    );
+    let group = the_group(focus);
+    let broker = &focus.setup().broker;
+    let left = read(focus, Measure::LIVE_BROKERS);
     let transactions = broker.groups.transactions.min_insync_replicas;
     let offsets = broker.min_insync_replicas.min(focus.setup().brokers);
     let (what, min_brokers) = match focus.group().application.has_transactions() {
@@ -112,7 +111,8 @@ fn of_commits(focus: Focus) -> Option<Cause> {
 
 /// Returns a cause if the group lags because a consumer was evicted, has crashed or has not joined.
 fn of_members(focus: Focus, has_crashed: bool) -> Option<Cause> {
-    let (group, consumer) = (the_group(focus), &focus.group().consumer);
+    let group = the_group(focus);
+    let consumer = &focus.group().consumer;
     let (members, consumers) = members_and_consumers(focus);
     let poll_us = focus.group().application.processing_us * u64::from(consumer.max_poll_records);
     let is_stable = read(focus, Measure::GROUP_STABLE) > 0;
@@ -139,7 +139,8 @@ fn of_members(focus: Focus, has_crashed: bool) -> Option<Cause> {
                 focus.setup().broker.groups.consumer_session_timeout_us,
             ),
         };
-        let (timeout, name) = (time_exact(timeout_us), setting.name);
+        let timeout = time_exact(timeout_us);
+        let name = setting.name;
         let hold = of_counts(focus).filter(|(hold_us, _)| 2 * hold_us > timeout_us);
         let more = hold
             .map(|(_, cause)| cause.words.replacen(&group, ", and", 1))
@@ -153,9 +154,12 @@ fn of_members(focus: Focus, has_crashed: bool) -> Option<Cause> {
 }
 
 fn of_retries(path: &DeliveryPath, focus: Focus) -> Option<ConfiguredDelay> {
-    let (group, application) = (the_group(focus), &focus.group().application);
-    let (waits, waits_text) = (retry_waits(application), retry_waits_text(application));
-    let (failures, all_us) = (read(focus, Measure::FAILED_ATTEMPTS), waits.iter().sum::<Micros>());
+    let group = the_group(focus);
+    let application = &focus.group().application;
+    let waits = retry_waits(application);
+    let waits_text = retry_waits_text(application);
+    let failures = read(focus, Measure::FAILED_ATTEMPTS);
+    let all_us = waits.iter().sum::<Micros>();
     let behind = format!("the {} behind it wait", path.records());
     let is_broken = has_broken_record(focus.world());
     let hint = match is_broken {
@@ -166,7 +170,8 @@ fn of_retries(path: &DeliveryPath, focus: Focus) -> Option<ConfiguredDelay> {
     match application.policy {
         _ if is_broken && !application.retries_poison => None,
         FailurePolicy::RetryTopics if is_broken && application.keep_order => {
-            let (record, subject) = (&path.design.challenge.record, &path.design.challenge.subject);
+            let record = &path.design.challenge.record;
+            let subject = &path.design.challenge.subject;
             let cause =
                 format!("they follow the broken {record} of their {subject} through the retry topics of {group}");
             Some((all_us, hint.because(cause)))
@@ -199,7 +204,8 @@ fn of_retries(path: &DeliveryPath, focus: Focus) -> Option<ConfiguredDelay> {
 /// Returns how long a Kafka Streams aggregation holds back its counts (window, grace period and commit interval), or
 /// `None` if the group has no such aggregation.
 fn of_counts(focus: Focus) -> Option<ConfiguredDelay> {
-    let (group, stream) = (the_group(focus), focus.setup().stream_of(focus.group));
+    let group = the_group(focus);
+    let stream = focus.setup().stream_of(focus.group);
     if !stream.has_counts() || !stream.is_kafka_streams() {
         return None;
     }
@@ -208,7 +214,8 @@ fn of_counts(focus: Focus) -> Option<ConfiguredDelay> {
         Emit::Updates => (0, 0),
         _ => (stream.grace_us, stream.window_us),
     };
-    let (interval, grace) = (time_exact(interval_us), time_exact(grace_us));
+    let interval = time_exact(interval_us);
+    let grace = time_exact(grace_us);
     let cause = match (window_us, interval_us) {
         (0, _) => Hint::CommitOften.because(format!(
             "{group} writes its counts only every {interval} (commit.interval.ms)"
@@ -225,7 +232,8 @@ fn of_counts(focus: Focus) -> Option<ConfiguredDelay> {
 
 fn of_fetches(focus: Focus) -> Option<ConfiguredDelay> {
     let consumer = &focus.group().consumer;
-    let (group, wait_us) = (the_group(focus), consumer.fetch_max_wait_us);
+    let group = the_group(focus);
+    let wait_us = consumer.fetch_max_wait_us;
     let cause = Hint::FetchAtOnce.because(format!(
         "{group} waits up to {} for more records (fetch.min.bytes)",
         time_exact(wait_us)

@@ -53,7 +53,8 @@ impl Design {
         examiner: &mut Examiner,
         random: &mut Random,
     ) -> Result<Option<FollowUp>, String> {
-        let (challenge, fault_scenario) = (&self.challenge, &self.challenge.fault_scenarios[index]);
+        let challenge = &self.challenge;
+        let fault_scenario = &self.challenge.fault_scenarios[index];
         // Without acks=all, chance decides whether a fault loses a record. A question about the trade-off covers that.
         if fault_scenario.has_faults() && self.acks(self.weakest_topic()) != Acks::All {
             return Ok(None);

@@ -100,7 +100,8 @@ impl ConsumerSymbol {
     }
 
     fn inside(&self, centre: Point, radius: f64) -> Vec<Shape> {
-        let (ink, symbol) = (self.ink(), 0.36 * radius);
+        let ink = self.ink();
+        let symbol = 0.36 * radius;
         let own = if self.status == ConsumerStatus::Spare {
             Ink::Faint
         } else {
@@ -151,7 +152,9 @@ impl ConsumerSymbol {
 }
 
 pub(super) fn person(centre: Point, radius: f64, ink: Ink) -> [Shape; 2] {
-    let (bottom, half, mut shoulders) = (centre.y + 0.9 * radius, 0.85 * radius, PathData::default());
+    let bottom = centre.y + 0.9 * radius;
+    let half = 0.85 * radius;
+    let mut shoulders = PathData::default();
     shoulders
         .add('M', &[centre.x - half, bottom])
         .add('A', &[half, 0.82 * radius, 0.0, 0.0, 1.0, centre.x + half, bottom]);
@@ -164,10 +167,8 @@ pub(super) fn person(centre: Point, radius: f64, ink: Ink) -> [Shape; 2] {
 
 fn snail(centre: Point, radius: f64) -> [Shape; 3] {
     const STEPS: u8 = 24;
-    let (shell, pen) = (
-        Point::new(centre.x - 0.24 * radius, centre.y - 0.1 * radius),
-        (0.12 * radius).max(1.0),
-    );
+    let shell = Point::new(centre.x - 0.24 * radius, centre.y - 0.1 * radius);
+    let pen = (0.12 * radius).max(1.0);
     let turn = |step: u8| {
         let share = f64::from(step) / f64::from(STEPS);
         (share * (1.6 * TAU * share).cos(), share * (1.6 * TAU * share).sin())

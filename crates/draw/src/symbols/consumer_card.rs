@@ -80,7 +80,9 @@ impl ConsumerCard {
 
     /// Draws the whole card. Returns its shapes, and the x of the right edge of the space that is left for records.
     pub fn shapes(&self, rect: Rect, has_records: bool) -> (Vec<Shape>, f64) {
-        let (mut shapes, card, ink) = (self.frame(rect), CardLayout(rect), self.symbol.ink());
+        let mut shapes = self.frame(rect);
+        let card = CardLayout(rect);
+        let ink = self.symbol.ink();
         let percent = self.symbol.busy.map(|busy| {
             if busy < 0.005 {
                 "idle".to_owned()
@@ -90,7 +92,8 @@ impl ConsumerCard {
         });
         let timeout = self.timeout.clone().filter(|_| card.has_two_rows());
         let state = timeout.or_else(|| self.notice.clone()).or(percent);
-        let ((left, right), state_ink) = (card.content_span(), if ink == Ink::Ok { Ink::Soft } else { ink });
+        let (left, right) = card.content_span();
+        let state_ink = if ink == Ink::Ok { Ink::Soft } else { ink };
         let state = |y: f64| {
             state
                 .as_ref()

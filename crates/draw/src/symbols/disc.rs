@@ -20,7 +20,8 @@ pub fn tick_symbol(centre: Point, radius: f64) -> [Shape; 2] {
 
 /// Draws a disc with a circular arrow, the icon for something that is repeated.
 pub fn again_symbol(centre: Point, radius: f64) -> [Shape; 2] {
-    let (mut turn, x) = (PathData::arc(centre, 0.52 * radius, 0.75), centre.x - 0.52 * radius);
+    let mut turn = PathData::arc(centre, 0.52 * radius, 0.75);
+    let x = centre.x - 0.52 * radius;
     let tip = Point::new(x, centre.y - 0.2 * radius);
     turn.add_arrow(Point::new(x, centre.y + radius), tip, 0.3 * radius);
     [

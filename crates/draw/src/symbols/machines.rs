@@ -4,7 +4,8 @@ use crate::{Ink, Point, Shape, around};
 
 /// Draws a stack of `count` servers, each with a status light. The stack is `size` pixels wide, and at most as high.
 pub fn machines(centre: Point, size: f64, count: u8, ink: Ink) -> Vec<Shape> {
-    let (pitch, pen) = (size / f64::from(count.max(2)), (0.05 * size).clamp(1.2, 2.5));
+    let pitch = size / f64::from(count.max(2));
+    let pen = (0.05 * size).clamp(1.2, 2.5);
     let one = |index: u8| {
         let y = centre.y + (f64::from(index) - f64::from(count - 1) / 2.0) * pitch;
         let rect = around(Point::new(centre.x, y), size, 0.8 * pitch);

@@ -71,7 +71,8 @@ impl Pile {
             .iter()
             .zip(ends)
             .flat_map(|((in_front, colour, is_quiet), end)| {
-                let (from, to) = ((*in_front).max(self.tiles), end.min(waiting));
+                let from = (*in_front).max(self.tiles);
+                let to = end.min(waiting);
                 let again = again.clamp(from, to.max(from));
                 let own = (
                     again,
@@ -93,7 +94,8 @@ impl Pile {
         front: Point,
         (low, high): (f64, f64),
     ) -> Vec<Shape> {
-        let (start, Point { x: front, y }) = (self.length(self.tiles), front);
+        let start = self.length(self.tiles);
+        let Point { x: front, y } = front;
         let mut paths: BTreeMap<(Ink, bool), PathData> = BTreeMap::new();
         for (from, to, ink, is_quiet) in stretches.filter(|(from, to, ..)| from < to) {
             // Wide stripes are cut, so that the bar looks like the many records that it is.

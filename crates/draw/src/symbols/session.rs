@@ -33,7 +33,8 @@ pub fn session(centre: Point, radius: f64, left: f64, state: SessionState, count
         Ink::Bad
     };
     let mut shapes = ring(centre, 0.87 * radius, left, ink).to_vec();
-    let (pen, width) = ((0.07 * radius).max(1.2), 0.8 * radius);
+    let pen = (0.07 * radius).max(1.2);
+    let width = 0.8 * radius;
     let text = |size: f64, text: &str| text_at(centre.x, centre.y, size.max(10.0), text).strong().middle();
     shapes.push(match (state, countdown) {
         (SessionState::Alive, _) => heart(centre, width),
@@ -56,8 +57,11 @@ pub fn heart(centre: Point, width: f64) -> Shape {
 }
 
 fn heart_outline(centre: Point, width: f64) -> PathData {
-    let (unit, mut path) = (width / 16.0, PathData::default());
-    let (x, y, bow) = (|x: f64| centre.x + x * unit, |y: f64| centre.y + y * unit, 4.2 * unit);
+    let unit = width / 16.0;
+    let mut path = PathData::default();
+    let x = |x: f64| centre.x + x * unit;
+    let y = |y: f64| centre.y + y * unit;
+    let bow = 4.2 * unit;
     path.add('M', &[x(0.0), y(7.0)])
         .add('C', &[x(-5.0), y(3.2), x(-8.0), y(0.4), x(-8.0), y(-3.0)])
         .add('A', &[bow, bow, 0.0, 0.0, 1.0, x(0.0), y(-4.4)])

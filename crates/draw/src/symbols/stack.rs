@@ -76,7 +76,8 @@ impl Stack {
 
     /// Returns the rectangle of the square with the zero-based index `number`.
     pub fn slot(&self, number: u64) -> Rect {
-        let (pitch, middle) = (self.pitch, self.bounds.centre());
+        let pitch = self.pitch;
+        let middle = self.bounds.centre();
         let aside = ((number % self.across) as f64 - self.across as f64 / 2.0) * pitch;
         let deep = (number / self.across + 1) as f64 * pitch;
         let (x, y) = match self.is_lying {

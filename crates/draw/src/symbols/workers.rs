@@ -41,7 +41,8 @@ impl Workers {
     /// Returns the rectangle of the record that the worker with index `worker` processes.
     pub fn slot(&self, worker: usize) -> Rect {
         let rows = self.count.div_ceil(self.columns);
-        let (column, row) = (worker / rows, worker % rows);
+        let column = worker / rows;
+        let row = worker % rows;
         let x = self.bounds.right() - self.pitch * (2.0 * (self.columns - 1 - column) as f64 + 0.5);
         let y = self.bounds.centre().y + self.pitch * (row as f64 - (rows - 1) as f64 / 2.0);
         around(Point::new(x, y), 0.74 * self.pitch, 0.84 * self.pitch)
@@ -50,10 +51,12 @@ impl Workers {
     /// Draws the workers without their records. In a single column, a line leads to each worker from `from`, the right
     /// edge of their consumer's ring.
     pub fn shapes(&self, from: Point, is_busy: impl Fn(usize) -> bool) -> Vec<Shape> {
-        let (mut shapes, mut lines) = (Vec::new(), [PathData::default(), PathData::default()]);
+        let mut shapes = Vec::new();
+        let mut lines = [PathData::default(), PathData::default()];
         for worker in (0..self.count).filter(|_| self.pitch >= Self::MIN_PERSON) {
             let centre = self.slot(worker).centre();
-            let (at, radius) = (Point::new(centre.x - 0.9 * self.pitch, centre.y), 0.32 * self.pitch);
+            let at = Point::new(centre.x - 0.9 * self.pitch, centre.y);
+            let radius = 0.32 * self.pitch;
             shapes.extend(person(at, radius, if is_busy(worker) { Ink::Ok } else { Ink::Faint }));
             if self.columns == 1 {
                 lines[usize::from(is_busy(worker))].add_curve(from, Point::new(at.x - radius - 2.0, at.y));

@@ -37,9 +37,11 @@ impl PegForm {
 impl Peg {
     /// Adds the peg's outline to `path`, on the right of the vertical edge that begins at `top`.
     pub fn add_to(&self, path: &mut PathData, top: Point) {
-        let (size, half) = (self.size, self.size / 2.0);
+        let size = self.size;
+        let half = self.size / 2.0;
         let at = |along: f64, across: f64| (top.x + along * size, top.y + self.below + across * half);
-        let (first, last) = (at(0.0, -1.0), at(0.0, 1.0));
+        let first = at(0.0, -1.0);
+        let last = at(0.0, 1.0);
         match self.form {
             PegForm::Round => {
                 path.add_lines(&[first, at(0.5, -1.0)]);

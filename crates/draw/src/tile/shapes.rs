@@ -83,17 +83,16 @@ impl Tile {
 
     /// Lays out the tile's two texts: its letters and its offset. Each is `None` if it is missing or does not fit.
     fn lines(&self) -> [Option<Line>; 2] {
-        let (Rect { w, h, .. }, y) = (self.rect, self.rect.centre().y);
+        let Rect { w, h, .. } = self.rect;
+        let y = self.rect.centre().y;
         let line = |text: String, size: f64, y: f64| {
             // Shrink the margin before the letters get too small.
             let within = |margin: f64| (w - margin) / text.chars().map(em).sum::<f64>();
             let size = size.min(within(7.0).max(MIN_SIZE)).min(within(1.0));
             (size >= MIN_SIZE && !text.is_empty() && h >= 13.0).then_some(Line { text, size, y })
         };
-        let (letters, size) = (
-            self.mark.letters.clone(),
-            (0.46 * h).clamp(MIN_SIZE, (0.3 * h).clamp(14.0, 20.0)),
-        );
+        let letters = self.mark.letters.clone();
+        let size = (0.46 * h).clamp(MIN_SIZE, (0.3 * h).clamp(14.0, 20.0));
         match self.offset_text() {
             None => [line(letters, size, y), None],
             Some(offset) if letters.is_empty() || h < 25.0 => [None, line(offset, size, y)],
@@ -109,8 +108,10 @@ impl Tile {
 
     /// Draws the tile, without the callout with its name.
     pub fn shapes(&self) -> Vec<Shape> {
-        let (rect, centre) = (self.rect, self.rect.centre());
-        let (key, corner) = (Ink::Key(self.mark.colour), outline::corner(rect));
+        let rect = self.rect;
+        let centre = self.rect.centre();
+        let key = Ink::Key(self.mark.colour);
+        let corner = outline::corner(rect);
         let mut shapes = Vec::new();
         let radius = rect.w.hypot(rect.h) / 2.0 + 3.0;
         if let Some(left) = self.timer {
@@ -218,7 +219,8 @@ impl Tile {
         let Some((frame, text)) = &self.callout else {
             return Vec::new();
         };
-        let (own, at) = (self.rect.centre(), frame.centre());
+        let own = self.rect.centre();
+        let at = frame.centre();
         let edge = match (at.y - own.y).abs() < 4.0 {
             true => (self.rect.x - 2.0, own.y),
             false => (own.x, own.y + (self.rect.h / 2.0 + 2.0).copysign(at.y - own.y)),
@@ -233,11 +235,13 @@ impl Tile {
 
     /// Returns this tile with its centre at `centre`. Its name comes along, but stays within `width`.
     pub(crate) fn moved_to(&self, centre: Point, width: f64) -> Self {
-        let (dx, dy) = (centre.x - self.rect.centre().x, centre.y - self.rect.centre().y);
+        let dx = centre.x - self.rect.centre().x;
+        let dy = centre.y - self.rect.centre().y;
         let moved = |rect: &Rect| Rect::new(rect.x + dx, rect.y + dy, rect.w, rect.h);
         let callout = self.callout.as_ref().map(|(frame, text)| {
             let frame = moved(frame);
-            let (x, y) = (frame.x.min(width - frame.w).max(0.0), frame.y.max(0.0));
+            let x = frame.x.min(width - frame.w).max(0.0);
+            let y = frame.y.max(0.0);
             (Rect { x, y, ..frame }, text.clone())
         });
         Self {
@@ -261,7 +265,8 @@ pub fn draw_tiles<'t>(tiles: impl Iterator<Item = &'t Tile> + Clone) -> Vec<Shap
                 *x += size * em(letter);
                 Some((letter, *x - size * em(letter) / 2.0))
             });
-            let (y, ink) = (y + 0.36 * size, look.paint().1);
+            let y = y + 0.36 * size;
+            let ink = look.paint().1;
             // A row of tiles has up to two lines.
             let same_row = rows.iter_mut().rev().take(2).find_map(|row| match row {
                 Shape::Letters {

@@ -27,7 +27,8 @@ struct Quotas {
 /// Members keep their partitions up to their quota. The remaining partitions go in order to members below `min_quota`,
 /// in turn, and then to those that may have one more.
 pub(super) fn assign(group: &NumberedGroup, claims: &Claims) -> Constrained {
-    let (count, members) = (group.partitions(), group.members.len());
+    let count = group.partitions();
+    let members = group.members.len();
     let mut quotas = Quotas {
         min_quota: count / members,
         max_quota: count.div_ceil(members),

@@ -32,7 +32,8 @@ pub fn assign<Topic: Copy + Eq>(
         if count == 0 {
             continue;
         }
-        let (each, extras) = (partitions / count, partitions % count);
+        let each = partitions / count;
+        let extras = partitions % count;
         let mut next = 0;
         for (index, member) in (0..).zip(subscribers()) {
             let end = next + each + u32::from(index < extras);
@@ -91,7 +92,8 @@ mod tests {
             all.sort_unstable();
             proptest::prop_assert_eq!(all, (0..partitions).collect::<Vec<_>>());
             let shares: Vec<usize> = assignment.iter().map(Vec::len).collect();
-            let (most, least) = (shares.iter().max().unwrap(), shares.iter().min().unwrap());
+            let most = shares.iter().max().unwrap();
+            let least = shares.iter().min().unwrap();
             proptest::prop_assert!(most - least <= 1);
             let blocks = |owned: &Vec<(char, u32)>| owned.windows(2).all(|pair| pair[0].1 + 1 == pair[1].1);
             proptest::prop_assert!(assignment.iter().all(blocks), "consecutive blocks");

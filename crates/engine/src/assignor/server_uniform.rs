@@ -26,11 +26,14 @@ pub fn assign<Topic: Copy + Ord>(
 /// that already have more keep one more; what is left of it goes to the last members. Each member keeps partitions up
 /// to its quota, and the free ones fill up the others in order.
 fn homogeneous(group: &NumberedGroup) -> Owners {
-    let (count, members) = (group.partitions(), group.members.len());
-    let (min_quota, extras) = (count / members, count % members);
+    let count = group.partitions();
+    let members = group.members.len();
+    let min_quota = count / members;
+    let extras = count % members;
     let has_more = |member: usize| group.members[member].owned.len() > min_quota;
     let keeping = (0..members).filter(|&member| has_more(member)).count().min(extras);
-    let (mut keeping_left, mut others_left) = (keeping, members - keeping);
+    let mut keeping_left = keeping;
+    let mut others_left = members - keeping;
     let mut quota = |member: usize| {
         let extra = if keeping_left > 0 && has_more(member) {
             keeping_left -= 1;

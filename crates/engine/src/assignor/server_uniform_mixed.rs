@@ -38,7 +38,8 @@ fn in_order(group: &NumberedGroup) -> Vec<usize> {
     let mut topics: Vec<usize> = group.topics().collect();
     let size = |topic| (group.partitions_of(topic).len(), group.subscribers(topic).count());
     sort_by(&mut topics, |&a, &b| {
-        let ((a_partitions, a_subscribers), (b_partitions, b_subscribers)) = (size(a), size(b));
+        let (a_partitions, a_subscribers) = size(a);
+        let (b_partitions, b_subscribers) = size(b);
         let burden = (b_partitions * a_subscribers).cmp(&(a_partitions * b_subscribers));
         burden.then(a_subscribers.cmp(&b_subscribers))
     });
@@ -128,7 +129,9 @@ impl Balance {
     pub(super) fn new(mut members: Vec<usize>, loads: &[usize]) -> Self {
         sort_by_key(&mut members, |&member| loads[member]);
         let load = |member: Option<&usize>| member.map_or(0, |&member| loads[member] as i64);
-        let (min_load, max_load, count) = (load(members.first()), load(members.last()), members.len());
+        let min_load = load(members.first());
+        let max_load = load(members.last());
+        let count = members.len();
         Self {
             sorted_members: members,
             least_end: 0,

@@ -83,7 +83,8 @@ impl Intervals {
 
     /// The parts of `within` that are not in this set.
     fn gaps<'a>(&'a self, within: &Range<u32>) -> impl Iterator<Item = Range<u32>> + 'a {
-        let (mut at, end) = (within.start, within.end);
+        let mut at = within.start;
+        let end = within.end;
         let from = self.ranges.partition_point(|stretch| stretch.end <= at);
         let mut inside = self.ranges[from..].iter();
         let mut done = false;
@@ -121,7 +122,8 @@ mod tests {
             ranges in proptest::collection::vec((0u32..60, 0u32..12), 0..30),
             others in proptest::collection::vec((0u32..60, 0u32..12), 0..8),
         ) {
-            let (mut ours, mut theirs) = (Intervals::default(), BTreeSet::new());
+            let mut ours = Intervals::default();
+            let mut theirs = BTreeSet::new();
             for (start, length) in ranges {
                 let common: Vec<u32> = ours.common(&(start..start + length)).flatten().collect();
                 let their_common: Vec<u32> = (start..start + length).filter(|n| theirs.contains(n)).collect();
@@ -129,7 +131,8 @@ mod tests {
                 let new = (start..start + length).filter(|n| theirs.insert(*n)).count();
                 prop_assert_eq!(ours.add(start..start + length), new as u64);
             }
-            let (mut other, mut their_other) = (Intervals::default(), BTreeSet::new());
+            let mut other = Intervals::default();
+            let mut their_other = BTreeSet::new();
             for (start, length) in others {
                 other.add(start..start + length);
                 their_other.extend(start..start + length);

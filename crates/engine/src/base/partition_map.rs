@@ -35,7 +35,8 @@ impl<V> PartitionMap<V> {
     where
         V: Default,
     {
-        let (topic, index) = (usize::from(id.topic.0), usize::from(id.index));
+        let topic = usize::from(id.topic.0);
+        let index = usize::from(id.index);
         if topic >= self.topics.len() {
             self.topics.resize_with(topic + 1, Vec::new);
         }

@@ -42,7 +42,8 @@ impl RecordSet {
 
     /// The records that are not in `other`.
     pub(crate) fn without(&self, other: &Self) -> Self {
-        let (mut rest, none) = (Self::default(), Intervals::default());
+        let mut rest = Self::default();
+        let none = Intervals::default();
         for (subject, sequences) in self.by_subject() {
             for range in sequences.without(other.subjects.get(&subject).unwrap_or(&none)) {
                 rest.insert_range(subject, range);
@@ -58,7 +59,8 @@ mod tests {
 
     #[test]
     fn a_record_counts_once() {
-        let (mut ours, mut theirs) = (RecordSet::default(), RecordSet::default());
+        let mut ours = RecordSet::default();
+        let mut theirs = RecordSet::default();
         let are_new = [1, 2, 2, 5].map(|sequence| ours.insert(KeyId::FIRST, sequence));
         assert_eq!(are_new, [true, true, false, true]);
         theirs.insert(KeyId::FIRST, 2);

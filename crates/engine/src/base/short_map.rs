@@ -245,7 +245,8 @@ mod tests {
             steps: Vec<(u8, Option<u16>)>,
             (from, to) in (0u8..=255, 0u8..=255),
         ) {
-            let (mut ours, mut theirs) = (ShortMap::new(), BTreeMap::new());
+            let mut ours = ShortMap::new();
+            let mut theirs = BTreeMap::new();
             for (key, value) in steps {
                 let key = key % 32;
                 match value {

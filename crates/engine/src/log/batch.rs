@@ -300,7 +300,8 @@ impl Batch {
             plain_bytes += record_bytes(0, delta_ms(first), Some(4), Some(6), NO_HEADER_BYTES);
         }
         for &index in indexes {
-            let (record, headers) = (&self.records[index], self.headers().get(index));
+            let record = &self.records[index];
+            let headers = self.headers().get(index);
             extras
                 .coordinator_records
                 .extend(self.coordinator_records().get(index).cloned());

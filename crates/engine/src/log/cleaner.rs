@@ -39,7 +39,8 @@ impl Log {
     pub fn cleanable(&self, high_watermark: Offset, now: Timestamp) -> Cleanable {
         let config = &self.config;
         let first_dirty = self.first_dirty();
-        let (active, dirty_from) = (self.segments.len() - 1, self.segment_of(first_dirty));
+        let active = self.segments.len() - 1;
+        let dirty_from = self.segment_of(first_dirty);
         let dirty = &self.segments[dirty_from..active];
         let lag_us = config.min_compaction_lag_us.cast_signed();
         let young = dirty
@@ -49,7 +50,8 @@ impl Log {
         let until = self.segment_of(limit.min(self.last_stable(high_watermark)).max(first_dirty));
         let bytes = |segments: &[Segment]| segments.iter().map(|segment| u64::from(segment.bytes)).sum::<u64>();
         let clean = self.segments.partition_point(|segment| segment.base < first_dirty);
-        let (clean_bytes, dirty_bytes) = (bytes(&self.segments[..clean]), bytes(&self.segments[dirty_from..until]));
+        let clean_bytes = bytes(&self.segments[..clean]);
+        let dirty_bytes = bytes(&self.segments[dirty_from..until]);
         let oldest = dirty.iter().filter_map(|segment| segment.first_timestamp).min();
         let lags = oldest.zip(config.max_compaction_lag.0);
         let is_late = lags.is_some_and(|(oldest, max_us)| now - oldest > max_us.cast_signed());
@@ -92,12 +94,14 @@ impl Log {
             latest: self.latest_offsets(cleanable),
             transactions: CleanedTransactionMetadata::from_log(self),
         };
-        let (mut kept, mut segments) = (Vec::new(), Vec::new());
+        let mut kept = Vec::new();
+        let mut segments = Vec::new();
         let count = self.segment_of(end);
         let mut first = 0;
         while first < count {
             let last = self.last_of_group(first, count);
-            let (base, from) = (self.segments[first].base, kept.len());
+            let base = self.segments[first].base;
+            let from = kept.len();
             let entries = self.entries_between(base, self.segment_end(last));
             kept.extend(entries.filter_map(|entry| pass.filter(entry, removed)));
             let (mut segment, _) = Segment::from_entries(base, &mut kept[from..].iter(), true, &self.config);
@@ -126,7 +130,8 @@ impl Log {
 
     /// The last offset of each key in the dirty part, without aborted records (`Cleaner.buildOffsetMap`).
     fn latest_offsets(&self, cleanable: &Cleanable) -> BTreeMap<Key, Offset> {
-        let (mut latest, mut transactions) = (BTreeMap::new(), CleanedTransactionMetadata::from_log(self));
+        let mut latest = BTreeMap::new();
+        let mut transactions = CleanedTransactionMetadata::from_log(self);
         for entry in self.entries_between(cleanable.first_dirty, cleanable.first_uncleanable) {
             if transactions.can_discard(entry) {
                 continue;

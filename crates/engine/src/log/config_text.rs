@@ -93,10 +93,12 @@ impl LogConfig {
         let limit = MaxMillis(number.filter(|ms| *ms < CENTURY_MS).map(|ms| ms * 1_000));
         let time = limit.0.unwrap_or(CENTURY_MS * 1_000);
         let size = number.map_or(u32::MAX, |bytes| bytes.min(i32::MAX as u64) as u32);
-        let (signed, is_on) = (text.parse().unwrap_or(-1), text.eq_ignore_ascii_case("true"));
+        let signed = text.parse().unwrap_or(-1);
+        let is_on = text.eq_ignore_ascii_case("true");
         match name {
             "cleanup.policy" => {
-                let (compact, delete) = (text.contains("compact"), text.contains("delete"));
+                let compact = text.contains("compact");
+                let delete = text.contains("delete");
                 self.cleanup = CleanupPolicy { compact, delete };
             }
             "compression.type" => {

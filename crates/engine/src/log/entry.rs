@@ -57,7 +57,8 @@ impl LogEntry {
     pub fn offset_ranges(&self) -> impl Iterator<Item = std::ops::Range<Offset>> {
         let mut index = 0;
         std::iter::from_fn(move || {
-            let (first, length) = (self.offset_at(index), self.stretch_from(index));
+            let first = self.offset_at(index);
+            let length = self.stretch_from(index);
             index += length;
             (length > 0).then(|| first..first + length as u64)
         })

@@ -95,7 +95,8 @@ impl ExternalKey {
                 })
             }
         };
-        let (end, half) = (key.len(), Self::LONGEST_BYTES / 2);
+        let end = key.len();
+        let half = Self::LONGEST_BYTES / 2;
         let text = match end > Self::LONGEST_BYTES {
             true => format!("{}…{}…{:032x}", part(0, half), part(end - half, end), xxh3_128(key)),
             false => part(0, end),
@@ -164,7 +165,8 @@ impl ExternalBatch {
         let timestamps = self.timestamps(arrival);
         let sent_us = times_of_sending(&timestamps, arrival.now);
         let (first_us, last_us) = sent_us.unwrap_or((arrival.now, arrival.now));
-        let (mut records, mut other_keys) = (Vec::with_capacity(self.records.len()), Vec::new());
+        let mut records = Vec::with_capacity(self.records.len());
+        let mut other_keys = Vec::new();
         for (record, timestamp) in self.records.iter().zip(&timestamps) {
             let identity = identify(record.key.as_ref());
             if let Some(key) = record.key.as_ref().filter(|_| identity.is_other_key) {

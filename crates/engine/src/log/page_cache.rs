@@ -106,7 +106,8 @@ impl Log {
     /// without later leader epochs and producer snapshots. If the log start offset is beyond them, the log restarts
     /// empty at that offset. Returns the lost records, if there are any.
     pub(crate) fn lose_page_cache(&mut self, now: Micros) -> Option<super::TruncatedRecords> {
-        let (start, on_disk) = (self.start, self.on_disk(now));
+        let start = self.start;
+        let on_disk = self.on_disk(now);
         let removed = self.truncate_to(on_disk);
         if on_disk < start {
             self.restart_at(start, now);

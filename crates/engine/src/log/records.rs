@@ -29,7 +29,8 @@ impl Records {
     /// Packs a real client's records. Assumes that a record's key, if any, equals its `subject`, and that its value has
     /// no text.
     pub(super) fn pack(records: &[Record]) -> Self {
-        let (mut bytes, mut before) = (Vec::with_capacity(8 * records.len()), [0; 4]);
+        let mut bytes = Vec::with_capacity(8 * records.len());
+        let mut before = [0; 4];
         for record in records {
             let fields = [
                 (record.subject.index() as u64) << 2
@@ -93,7 +94,8 @@ impl Packed {
     }
 
     fn unpack(&self) -> Vec<Record> {
-        let (mut bytes, mut fields) = (self.bytes.iter(), [0_u64; 4]);
+        let mut bytes = self.bytes.iter();
+        let mut fields = [0_u64; 4];
         let next = |_| {
             for field in &mut fields {
                 for (byte, index) in bytes.by_ref().zip(0..) {

@@ -55,7 +55,8 @@ impl Segment {
         is_closed: bool,
         config: &LogConfig,
     ) -> (Self, Indexes) {
-        let (mut segment, mut indexes) = (Self::at(base), Indexes::default());
+        let mut segment = Self::at(base);
+        let mut indexes = Indexes::default();
         for entry in entries {
             let position = segment.bytes;
             segment.add(entry, config);
@@ -80,7 +81,8 @@ impl Segment {
     /// Updates the segment's size, timestamps and index counts for an appended batch (`LogSegment.append`).
     #[inline]
     pub(super) fn add(&mut self, entry: &LogEntry, config: &LogConfig) {
-        let (timestamp, bytes) = (entry.batch.max_timestamp(), entry.batch.size_bytes());
+        let timestamp = entry.batch.max_timestamp();
+        let bytes = entry.batch.size_bytes();
         self.first_timestamp.get_or_insert(timestamp);
         if self.largest.is_none_or(|(largest, _)| timestamp > largest) {
             self.largest = Some((timestamp, entry.end_offset() - 1));

@@ -163,7 +163,8 @@ mod tests {
 
     #[test]
     fn a_small_record_may_follow_an_oversized_one() {
-        let (key, value) = (Some(10), Some(583));
+        let key = Some(10);
+        let value = Some(583);
         let limit = write_limit(500, estimate_upper_bound(key, value, NO_HEADER_BYTES));
         let first = batch_bytes([record_bytes(0, 0, key, value, NO_HEADER_BYTES)]);
         assert_eq!((limit, first), (679, 663));

@@ -32,7 +32,8 @@ impl LogConfig {
     /// The retention limits of the broker's disk, as time in µs and size in bytes: `local.retention.*` if that applies,
     /// else `retention.*`. `None` for no limit.
     pub fn disk_limits(&self) -> [Option<u64>; 2] {
-        let (total, local) = ([self.retention.0, self.retention_bytes.0], self.local_limits());
+        let total = [self.retention.0, self.retention_bytes.0];
+        let local = self.local_limits();
         [0, 1].map(|unit| match local[unit] {
             limit if limit != AS_TOTAL && self.is_copy_enabled() => in_engine_units(limit, unit),
             _ => total[unit],
@@ -74,7 +75,9 @@ impl LogConfig {
     }
 
     fn check_limits(&self, index: usize) -> Result<(), String> {
-        let (unit, total, local) = (UNITS[index], self.total_limits()[index], self.local_limits()[index]);
+        let unit = UNITS[index];
+        let total = self.total_limits()[index];
+        let local = self.local_limits()[index];
         let lag = [self.copy_lag_ms.0, self.copy_lag_bytes.0][index];
         let effective = if local == AS_TOTAL { total } else { local };
         let invalid = format!("Invalid value {local} for configuration local.retention.{unit}: Value must not be");

@@ -58,7 +58,8 @@ impl Log {
         now: Timestamp,
     ) -> Option<RemoteSegment> {
         let index = self.segment_of(self.start.max(from));
-        let (segment, end) = (self.segments[index], self.segments.get(index + 1)?.base);
+        let segment = self.segments[index];
+        let end = self.segments.get(index + 1)?.base;
         let is_due =
             self.config.is_copy_enabled() && end <= self.last_stable(high_watermark) && !self.delays_copy(index, now);
         is_due.then(|| RemoteSegment {
@@ -177,7 +178,8 @@ impl Log {
         [mut start, local_start]: [Offset; 2],
         now: Micros,
     ) {
-        let (mut entries, mut next) = (Vec::<LogEntry>::new(), start);
+        let mut entries = Vec::<LogEntry>::new();
+        let mut next = start;
         for remote in stored {
             let end = remote.shared_end(&last.epochs, local_start).unwrap_or(0);
             let end = end.min(local_start);

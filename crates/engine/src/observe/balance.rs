@@ -49,8 +49,10 @@ impl<'w> Focus<'w> {
             return None;
         }
         let missed = self.missed_within(u64::MAX).records;
-        let (in_dlq, in_retry) = (self.unread_in_dlq(), self.unread_in_retry_topics());
-        let (skipped, lost) = (self.skipped_sets(), self.lost_after_failure());
+        let in_dlq = self.unread_in_dlq();
+        let in_retry = self.unread_in_retry_topics();
+        let skipped = self.skipped_sets();
+        let lost = self.lost_after_failure();
         let unread = self.unread_in_topic(|_| true);
         let mut balance = Balance {
             processed: self.sink_in_all_regions().applied,
@@ -218,7 +220,8 @@ impl<'w> Focus<'w> {
     /// Whether another replica has removed this record. Each replica compacts by itself, so a consumer can pass a gap
     /// at one leader, where a later leader still has the record.
     pub(super) fn was_removed(self, id: PartitionId, entry: &LogEntry, offset: Offset) -> bool {
-        let (writes, batch) = (self.writes(), &entry.batch);
+        let writes = self.writes();
+        let batch = &entry.batch;
         let ordinal = batch.ordinal.saturating_add((offset - entry.base_offset) as u32);
         let lane = writes.ledger.lane(batch.producer, id.index);
         let is_expired =

@@ -48,8 +48,11 @@ impl ConfigSources<'_> {
     /// Returns the broker-level synonyms of a config, in order of precedence. `broker` is the id of the responding
     /// broker, or empty to leave out per-broker values.
     fn of_brokers(self, definition: &ConfigDefinition, broker: &str) -> Vec<(&'static str, String, String)> {
-        let (name, configs, setup) = (definition.synonym(), &self.image.configs, self.setup);
-        let (mut of_cluster, mut fixed) = (configs.get(ALL_BROKERS, &name).map(str::to_owned), None);
+        let name = definition.synonym();
+        let configs = &self.image.configs;
+        let setup = self.setup;
+        let mut of_cluster = configs.get(ALL_BROKERS, &name).map(str::to_owned);
+        let mut fixed = None;
         let sharing = &setup.broker.sharing;
         match &*name {
             // With ELR, the controller writes its static value as the cluster-wide default (KIP-966).
@@ -112,7 +115,8 @@ impl ConfigSources<'_> {
             ("__consumer_offsets", "compression.type") => Some("producer".to_owned()),
             ("__transaction_state", "compression.type") => Some("uncompressed".to_owned()),
             _ => {
-                let (mut as_set, simulated) = (LogConfig::default(), state.log.as_deref().and_then(value_in));
+                let mut as_set = LogConfig::default();
+                let simulated = state.log.as_deref().and_then(value_in);
                 as_set.set_text(name, text);
                 simulated
                     .filter(|value| Some(value) != value_in(&as_set).as_ref())
@@ -153,7 +157,8 @@ impl ConfigSources<'_> {
     /// Describes the dynamically updatable configs of a broker, or the cluster-wide defaults if `broker` is empty.
     pub fn of_broker(self, broker: &str) -> Vec<DescribedConfig> {
         let config = |definition: ConfigDefinition| {
-            let (name, mut synonyms) = (definition.synonym(), self.of_brokers(&definition, broker));
+            let name = definition.synonym();
+            let mut synonyms = self.of_brokers(&definition, broker);
             let mut config = DescribedConfig::new(&name, "null", synonyms.clone());
             if let Some(start @ ("log.retention" | "log.roll")) = name.strip_suffix(".ms") {
                 synonyms.push((DEFAULT, format!("{start}.hours"), "168".to_owned()));

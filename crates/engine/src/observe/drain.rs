@@ -49,7 +49,8 @@ impl Focus<'_> {
     /// Returns the lag of each partition of the topic and the time until it reaches zero, in partition order.
     #[must_use]
     pub fn drain(&self) -> Vec<Drain> {
-        let (owned, real) = (self.owned_partitions(), self.own_real_members());
+        let owned = self.owned_partitions();
+        let real = self.own_real_members();
         let group = self.group_named(self.group().name()).map(|(_, group)| group);
         let drains = self.topic_partitions().map(|(id, state)| {
             let counted = self.writes().partitions.get(usize::from(id.index));

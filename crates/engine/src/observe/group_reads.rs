@@ -27,7 +27,8 @@ impl Focus<'_> {
     #[must_use]
     pub fn group_reads(&self) -> Vec<GroupReads> {
         let groups = self.groups().map(|focus| {
-            let (effects, missed) = (focus.sink_in_all_regions(), focus.missed());
+            let effects = focus.sink_in_all_regions();
+            let missed = focus.missed();
             GroupReads {
                 group: focus.group().name().to_owned(),
                 is_share: false,

@@ -85,7 +85,8 @@ impl<'w> Focus<'w> {
     /// [missed](Self::missed) only once it has passed them. Returns 0 if the group has never read the topic.
     #[must_use]
     pub fn deleted_unread(self) -> u64 {
-        let (name, handled) = (self.group().name(), &self.downstreams[self.group].handled);
+        let name = self.group().name();
+        let handled = &self.downstreams[self.group].handled;
         // Offsets tell nothing about a group that reads the same records in two regions.
         let reads_in_west = self.in_west().is_some_and(|west| west.reads().processed > 0);
         let partitions = self

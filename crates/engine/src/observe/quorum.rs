@@ -21,7 +21,8 @@ impl World {
     /// without a leader.
     #[must_use]
     pub fn quorum_replicas(&self) -> Option<Vec<QuorumReplica>> {
-        let (leader, setup) = (self.quorum_leader()?, self.setup());
+        let leader = self.quorum_leader()?;
+        let setup = self.setup();
         let mut replicas = vec![QuorumReplica {
             id: setup.controller_id(leader.number()),
             log_end: leader.log_end().cast_signed(),

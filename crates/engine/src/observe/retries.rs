@@ -152,7 +152,8 @@ impl Focus<'_> {
         let (here, Some(there)) = (self.sink(), self.in_west().and_then(Focus::applied)) else {
             return self.sink();
         };
-        let (both, there) = (self.applied().map_or(0, |here| here.common(there)), there.metrics());
+        let both = self.applied().map_or(0, |here| here.common(there));
+        let there = there.metrics();
         let ignored = if self.group().downstream.dedup { both } else { 0 };
         SinkMetrics {
             applied: here.applied + there.applied - both,

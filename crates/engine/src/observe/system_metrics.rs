@@ -35,7 +35,8 @@ impl World {
     #[must_use]
     pub fn agreement(&self) -> Option<DatabaseAgreement> {
         let topic = self.on_topic(self.setup.find_topic(&self.setup.systems.service_topic)?);
-        let (mut rows, mut events) = (Sink::default(), Sink::default());
+        let mut rows = Sink::default();
+        let mut events = Sink::default();
         for row in self.database().map_or(&[][..], |database| database.rows()) {
             rows.apply(row.subject, row.sequence, false);
         }
@@ -51,16 +52,15 @@ impl World {
         } else {
             0
         };
-        let (all, expired) = (
-            self.database().map_or(&[][..], |database| database.rows()),
-            &topic.writes().identities.expired,
-        );
+        let all = self.database().map_or(&[][..], |database| database.rows());
+        let expired = &topic.writes().identities.expired;
         let missing = all.iter().filter(|row| {
             let is_due = row.sent_us + grace_us <= self.now && !topic.is_deleted();
             is_due && !events.has(row.subject, row.sequence) && !expired.contains(row.subject, row.sequence)
         });
         let missing_events = missing.count() as u64;
-        let (rows, events) = (rows.metrics(), events.metrics());
+        let rows = rows.metrics();
+        let events = events.metrics();
         Some(DatabaseAgreement {
             rows: rows.applied,
             events: events.applied,

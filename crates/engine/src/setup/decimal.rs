@@ -25,7 +25,8 @@ pub fn parse(text: &str, places: u32) -> Result<u64, String> {
 /// Writes an integer with `places` decimals, the reverse of [`parse`]: with 3 places, 12500 is `12.5`.
 pub fn format(value: u64, places: u32) -> String {
     let one = 10_u64.pow(places);
-    let (whole, fraction) = (value / one, value % one);
+    let whole = value / one;
+    let fraction = value % one;
     if fraction == 0 {
         return whole.to_string();
     }

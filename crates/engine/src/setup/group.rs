@@ -128,7 +128,8 @@ impl Setup {
     /// Returns an unused name for a group that reads `topic`, such as `payments-readers`.
     #[must_use]
     pub fn spare_group_name(&self, topic: &str) -> String {
-        let (mut name, mut number) = (format!("{topic}-readers"), 1);
+        let mut name = format!("{topic}-readers");
+        let mut number = 1;
         while self.has_group_called(&name) {
             number += 1;
             name = format!("{topic}-readers-{number}");
@@ -139,7 +140,8 @@ impl Setup {
     /// Whether a group has no consumers, and is only there because each topic needs a group.
     #[must_use]
     pub fn is_spare_group(&self, group: usize) -> bool {
-        let (own, topic) = (&self.groups[group], &self.topics[self.topics_of(group)[0]]);
+        let own = &self.groups[group];
+        let topic = &self.topics[self.topics_of(group)[0]];
         own.consumers == 0 && own.name().starts_with(&format!("{}-readers", topic.name))
     }
 

@@ -43,7 +43,8 @@ impl Setup {
     /// So the name becomes a part of the subject ([`Dictionary::via`](crate::base::Dictionary::via)).
     #[must_use]
     pub fn source_name(&self, group: usize, input: usize, output: usize) -> Option<String> {
-        let (name, stream) = (self.groups[group].name(), &self.groups[group].application.stream);
+        let name = self.groups[group].name();
+        let stream = &self.groups[group].application.stream;
         let tables = usize::from(stream.operation == StreamOperation::Join);
         if !stream.has_counts() && self.topics_of(group).len() > 1 + tables {
             return Some(format!("{}/{name}", self.topics[input].name));

@@ -147,7 +147,8 @@ impl Setup {
     }
 
     fn needs_of_producers(&self, topic: usize) -> Vec<RequiredAcl> {
-        let (own, mut all) = (&self.topics[topic], Vec::new());
+        let own = &self.topics[topic];
+        let mut all = Vec::new();
         let others = own.own_producers.iter().map(|(_, producer)| producer);
         for producer in [&own.producer].into_iter().chain(others) {
             let user = &self.user_of_producer(topic, producer);
@@ -182,8 +183,10 @@ impl Setup {
     }
 
     fn needs_of_group(&self, group: usize) -> Vec<RequiredAcl> {
-        let (user, own) = (self.user_of_group(group), &self.groups[group]);
-        let (application, mut all) = (&own.application, Vec::new());
+        let user = self.user_of_group(group);
+        let own = &self.groups[group];
+        let application = &own.application;
+        let mut all = Vec::new();
         let mut add = |purpose, operation, kind, name: &str| {
             all.push(needed(purpose, Acl::allow(user, operation, kind, name)));
         };
@@ -248,7 +251,8 @@ impl Setup {
                     Some(Login::PASSWORD),
                 )));
             }
-            let (acl, is_added) = (acl.clone().into(), true);
+            let acl = acl.clone().into();
+            let is_added = true;
             records.push(MetadataRecord::AccessControlEntry { acl, is_added });
         }
         records

@@ -304,7 +304,8 @@ impl World {
     #[inline(always)]
     fn visit(&mut self, id: NodeId, cause: EventId, act: impl FnOnce(Node, Outside, &mut Ctx)) {
         self.touched.add(id);
-        let (topic, group) = (self.trace.statistics.topic_of(id), self.application_of(id));
+        let topic = self.trace.statistics.topic_of(id);
+        let group = self.application_of(id);
         let Some((node, random)) = self.nodes.get(id) else {
             return;
         };
@@ -381,7 +382,9 @@ impl World {
     fn set_timers(&mut self, from: NodeId) {
         let incarnation = self.processes.incarnation(from);
         for (at, timer, cause) in &self.outbox.timers {
-            let (at, timer, cause) = (*at, *timer, *cause);
+            let at = *at;
+            let timer = *timer;
+            let cause = *cause;
             if let (NodeId::Producer(producer), Timer::App(AppTimer::Arrival(schedule))) = (from, timer) {
                 self.queue.push_arrival(at, producer, schedule, cause);
                 continue;

@@ -191,7 +191,8 @@ pub(super) fn new_broker(setup: &Setup, id: BrokerId, version: KafkaVersion) -> 
 
 /// The producers of a topic, each with its random stream.
 pub(super) fn producers_of(setup: &Setup, index: usize) -> Vec<(Producer, Random)> {
-    let (topic, mut producers) = (&setup.topics[index], Vec::new());
+    let topic = &setup.topics[index];
+    let mut producers = Vec::new();
     for (number, ordinal) in setup.producers_of(index).zip(1..) {
         let own = topic.own_producers.iter().find(|(of, _)| *of == ordinal);
         let mut config = own.map_or(&topic.producer, |(_, config)| config).clone();

@@ -58,7 +58,8 @@ impl Partials {
     /// Counts a processed record under its key, or under its subject if it has no key.
     pub(super) fn add(&mut self, consumer: NodeId, key: Option<KeyId>, subject: KeyId) {
         let NodeId::Consumer(number) = consumer else { return };
-        let (consumer, key) = (usize::from(number), key.unwrap_or(subject));
+        let consumer = usize::from(number);
+        let key = key.unwrap_or(subject);
         let count = grown(grown(&mut self.counts, consumer), key.index());
         *count += 1;
         if *count == 1 {

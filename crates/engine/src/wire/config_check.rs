@@ -74,7 +74,8 @@ fn checked(entry: &ConfigEntry) -> Result<ConfigEntry, ErrorCode> {
     let Some(value) = entry.value.as_deref() else {
         return Ok(entry.clone());
     };
-    let (name, as_it_is) = (&*entry.name, || value.to_owned());
+    let name = &*entry.name;
+    let as_it_is = || value.to_owned();
     let value = match entity_type {
         "topics" => check_topic_config(name, value).map_err(|_| ErrorCode::InvalidConfig)?,
         "groups" if name == "share.auto.offset.reset" && value.starts_with("by_duration:") => as_it_is(),

@@ -130,7 +130,8 @@ impl DynamicConfigs {
             return own;
         }
         let of_broker = node_id.map(|id| format!("{ALL_BROKERS}{id}")).unwrap_or_default();
-        let (resource, mut config) = (format!("topics/{topic}"), own.clone());
+        let resource = format!("topics/{topic}");
+        let mut config = own.clone();
         for (synonym, value) in self.of(ALL_BROKERS).chain(self.of(&of_broker)) {
             if let Some(ConfigDefinition { name, .. }) = ConfigDefinition::from_synonym(synonym)
                 && self.get(&resource, name).is_none()

@@ -34,7 +34,8 @@ pub fn check_new_partitions(
         .partitions_of(id)
         .next()
         .map_or(0, |(_, first)| first.replicas.len());
-    let (wanted, given) = (count - before, lists.len() as i64);
+    let wanted = count - before;
+    let given = lists.len() as i64;
     let message = if given != wanted {
         format!("Attempted to add {wanted} additional partition(s), but only {given} assignment(s) were specified.")
     } else if let Some(other) = lists.iter().find(|given| **given != replication_factor) {

@@ -166,7 +166,8 @@ impl Run {
 
     fn tell(&self) -> Told {
         let mut sent: BTreeMap<(NodeId, PartitionId), Vec<Micros>> = BTreeMap::new();
-        let (mut longest_ack_us, mut longest_wait_us) = (0, 0);
+        let mut longest_ack_us = 0;
+        let mut longest_wait_us = 0;
         let mut errors = BTreeMap::new();
         for event in self.world.trace().since(0) {
             match event.fact {

@@ -136,7 +136,8 @@ impl Cluster {
 
     /// The longest time between `from` and `to` without a matching event.
     pub(crate) fn longest_gap(&self, (from, to): (Micros, Micros), is_it: impl Fn(&Event) -> bool) -> Micros {
-        let (mut last, mut longest) = (from, 0);
+        let mut last = from;
+        let mut longest = 0;
         for event in self
             .since(from)
             .take_while(|event| event.at <= to)

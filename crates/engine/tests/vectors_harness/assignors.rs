@@ -53,7 +53,8 @@ fn all_assignors_assign_as_in_kafka() {
         return;
     }
     let mut tally = Tally::new("assignors");
-    let (mut among, mut alike) = (0, 0);
+    let mut among = 0;
+    let mut alike = 0;
     for mut case in files::json::<Case>("assignors.json") {
         // Kafka lists topics in the order of a hash map.
         let outcomes = std::iter::once(&mut case.assignment).chain(&mut case.other_valid_outcomes);

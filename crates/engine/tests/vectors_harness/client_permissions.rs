@@ -77,7 +77,8 @@ impl Client {
             world.command(&Command::for_acl(&acl, true));
         }
         world.run_until(world.now() + SECOND / 2);
-        let (mut consumer, mut producer) = (ConsumerConfig::new("orders"), ProducerConfig::new("orders"));
+        let mut consumer = ConsumerConfig::new("orders");
+        let mut producer = ProducerConfig::new("orders");
         let login = Some(Login::new("alice", Login::PASSWORD));
         if call.starts_with("producer") {
             producer.login = login;
@@ -184,7 +185,8 @@ impl Client {
     /// `None` for a call of the admin client, or another one that the engine does not have.
     fn make(mut self, call: &str) -> Option<Result<(), Exception>> {
         use ConsumerCall::{Assign, Commit, Poll, Position, Seek, Subscribe};
-        let (topics, partition) = (vec!["orders".into()], self.partition);
+        let topics = vec!["orders".into()];
+        let partition = self.partition;
         let assign = Assign(topics.clone(), vec![partition]);
         let start = SeekTo::Offset {
             partition: 0,
@@ -220,7 +222,8 @@ fn each_call_of_a_client_needs_the_recorded_permissions() {
     if files::is_left_out(FILE) {
         return;
     }
-    let (mut tally, world) = (Tally::new("rights of clients"), cluster());
+    let mut tally = Tally::new("rights of clients");
+    let world = cluster();
     let mut calls = files::json::<Call>(FILE);
     calls.retain(|one| one.call.starts_with("producer: ") || one.call.starts_with("consumer: "));
     let mut played = false;

@@ -25,7 +25,8 @@ struct Row {
 }
 
 fn identity(client: Client) -> ([&'static str; 4], bool) {
-    let (library, setting) = (client.library, client.setting);
+    let library = client.library;
+    let setting = client.setting;
     let texts = [library.name, library.version, library.language, setting.text];
     (texts, client.is_default())
 }

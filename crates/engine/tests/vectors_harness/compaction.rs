@@ -19,7 +19,8 @@ fn the_cleaner_leaves_what_kafkas_leaves() {
     let mut tally = Tally::new("compaction");
     for scenario in files::json::<Value>("compaction.json") {
         let mut log = Log::new(log_config(&scenario["config"]).into(), 0);
-        let (mut dictionary, mut high_watermark) = (Dictionary::default(), 0);
+        let mut dictionary = Dictionary::default();
+        let mut high_watermark = 0;
         for (index, op) in scenario["ops"].as_array().expect("a list").iter().enumerate() {
             let now = || micros(&op["t"]).cast_unsigned();
             if op["t"].is_number() {
@@ -54,7 +55,8 @@ fn append(op: &Value, log: &mut Log, dictionary: &mut Dictionary, now: Micros) {
     };
     let mut builder = BatchBuilder::new(now, u32::MAX).with_format(format);
     for pair in op["records"].as_array().expect("a list") {
-        let (key, value) = (pair[0].as_str(), pair[1].as_str());
+        let key = pair[0].as_str();
+        let value = pair[1].as_str();
         let record = Record {
             key: key.and_then(|key| dictionary.key(key)),
             subject: dictionary.key("k").expect("there is room"),

@@ -69,7 +69,8 @@ fn epochs_begin_and_end_as_in_kafka() {
 
 fn replay(ops: &[Op]) -> (Vec<Shown>, Vec<Shown>) {
     let mut log = Log::default();
-    let (mut expected, mut got) = (Vec::new(), Vec::new());
+    let mut expected = Vec::new();
+    let mut got = Vec::new();
     for op in ops {
         match op {
             Op::BecomeLeader { epoch, start_offset } => {

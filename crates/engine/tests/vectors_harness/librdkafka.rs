@@ -13,7 +13,8 @@ fn keys_land_where_librdkafka_puts_them() {
     }
     let mut tally = Tally::new("librdkafka");
     for row in files::csv("librdkafka.csv") {
-        let (name, hex) = (files::cell(&row, "partitioner"), files::cell(&row, "key_hex"));
+        let name = files::cell(&row, "partitioner");
+        let hex = files::cell(&row, "key_hex");
         let hash = ClientHash::ALL.into_iter().find(|hash| hash.name() == name);
         let hash = hash.unwrap_or_else(|| panic!("no partitioner {name}"));
         let key = bytes(hex);

@@ -19,7 +19,8 @@ fn a_log_has_the_segments_of_kafkas() {
     let mut tally = Tally::new("log_segments");
     for scenario in files::json::<Value>("log_segments.json") {
         let config: LogConfig = log_config(&scenario["config"]);
-        let (mut log, mut high_watermark) = (Log::new(config.into(), 0), 0);
+        let mut log = Log::new(config.into(), 0);
+        let mut high_watermark = 0;
         for (index, op) in scenario["ops"].as_array().expect("a list").iter().enumerate() {
             let Some(got) = replay(op, &mut log, &mut high_watermark) else {
                 continue;

@@ -30,7 +30,8 @@ fn keys_hash_and_land_as_in_kafka() {
 
 /// The bytes from the hexadecimal column, which all rows have; where the key is text, both columns must say the same.
 fn key(row: &Row) -> Vec<u8> {
-    let (text, hex) = (files::cell(row, "key"), files::cell(row, "key_hex"));
+    let text = files::cell(row, "key");
+    let hex = files::cell(row, "key_hex");
     let bytes = bytes(hex);
     assert!(
         text == "<binary>" || text.as_bytes() == bytes,

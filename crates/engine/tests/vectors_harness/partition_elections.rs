@@ -62,7 +62,8 @@ fn leaders_are_elected_as_in_kafka() {
             bug: None,
         };
         let mut state = case.initial.state();
-        let (mut expected, mut got) = (Vec::new(), Vec::new());
+        let mut expected = Vec::new();
+        let mut got = Vec::new();
         for (number, step) in case.steps.iter().enumerate() {
             let changed = step.take(&state, rules);
             expected.push((number, &step.event, step.changed, step.partition.clone()));
@@ -88,7 +89,8 @@ impl Step {
     fn take(&self, state: &PartitionState, rules: ElectionRules) -> Option<NextPartitionState> {
         let change = PartitionChange::new(state, rules);
         let broker = BrokerId(self.broker.unwrap_or_default());
-        let (in_sync, eligible) = (state.isr.contains(&broker), state.elr.contains(&broker));
+        let in_sync = state.isr.contains(&broker);
+        let eligible = state.elr.contains(&broker);
         let change = match self.event.as_str() {
             "broker_fenced" if in_sync => change.without(broker),
             "broker_unfenced" if state.leader.is_none() => change,

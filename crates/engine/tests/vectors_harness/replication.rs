@@ -188,7 +188,8 @@ impl Cluster {
     }
 
     fn replay(mut self, steps: Vec<Step>) -> (Vec<Told>, Vec<Told>) {
-        let (mut expected, mut got) = (Vec::new(), Vec::new());
+        let mut expected = Vec::new();
+        let mut got = Vec::new();
         for (index, step) in steps.into_iter().enumerate() {
             let answer = self.perform(&step);
             let Some(state) = step.state else { continue };
@@ -270,7 +271,8 @@ impl Cluster {
 
     /// Asks a replica something that depends on its surroundings.
     fn with<T>(&mut self, number: u8, ask: impl FnOnce(&mut Replica, &ReplicaContext) -> T) -> T {
-        let (now, lag_time_max_us) = (self.now_ms * 1000, self.lag_time_max_ms * 1000);
+        let now = self.now_ms * 1000;
+        let lag_time_max_us = self.lag_time_max_ms * 1000;
         let min_insync_replicas = self.min_insync_replicas;
         let node = self.node(number);
         let around = ReplicaContext {
@@ -368,7 +370,8 @@ impl Cluster {
         }
         let replica = &self.node(leader).replica;
         let readable = replica.readable(wanted, Some(BrokerId(follower)), None);
-        let (high_watermark, end) = (replica.high_watermark(), replica.log().end());
+        let high_watermark = replica.high_watermark();
+        let end = replica.log().end();
         let mut told = json!({ "response_hw": high_watermark, "leader_leo_at_read": end });
         match readable {
             Err(error) => json!({ "error": error.name() }),
@@ -394,7 +397,8 @@ impl Cluster {
     }
 
     fn note_fetch(&mut self, follower: u8, leader: u8, offset: Offset) -> Result<(), ErrorCode> {
-        let (broker, epoch) = (BrokerId(follower), self.registrations[&follower]);
+        let broker = BrokerId(follower);
+        let epoch = self.registrations[&follower];
         let proposal = self.with(leader, |replica, around| {
             let by = FetchingReplica { broker, epoch };
             let is_news = replica.note_fetch(by, offset, 0, around)?;

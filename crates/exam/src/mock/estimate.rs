@@ -46,12 +46,14 @@ impl Estimate {
     }
 
     fn consumers(design: &Design) -> Self {
-        let (peak, record) = (design.peak_rate(), &design.challenge.record);
+        let peak = design.peak_rate();
+        let record = &design.challenge.record;
         let work_us = slowest_work_us(&design.challenge);
         let busy = (peak * work_us) as f64 / 1e6;
         let min = busy.ceil().max(1.0);
         let max = 2.0 * min + 1.0;
-        let (peak, work) = (grouped(peak), time_exact(work_us));
+        let peak = grouped(peak);
+        let work = time_exact(work_us);
         Self {
             question: "How many consumers, and so how many partitions, keep up at the peak?",
             facts: format!(
@@ -69,9 +71,11 @@ impl Estimate {
     }
 
     fn disk(design: &Design) -> Self {
-        let (rate, bytes) = (design.usual_rate(), record_bytes(design));
+        let rate = design.usual_rate();
+        let bytes = record_bytes(design);
         let gigabytes = (rate * bytes * RETENTION_DAYS * SECONDS_PER_DAY * REPLICATION_FACTOR) as f64 / 1e9;
-        let (rate, record) = (grouped(rate), &design.challenge.record);
+        let rate = grouped(rate);
+        let record = &design.challenge.record;
         Self::within_a_factor_of_two(
             "How much disk does the topic need, on all brokers together?",
             format!(
@@ -87,9 +91,11 @@ impl Estimate {
     }
 
     fn throughput(design: &Design) -> Self {
-        let (peak, bytes) = (design.peak_rate(), record_bytes(design));
+        let peak = design.peak_rate();
+        let bytes = record_bytes(design);
         let kilobytes = (peak * bytes * REPLICATION_FACTOR) as f64 / 1e3;
-        let (peak, record) = (grouped(peak), &design.challenge.record);
+        let peak = grouped(peak);
+        let record = &design.challenge.record;
         Self::within_a_factor_of_two(
             "What is the peak write throughput, on all brokers together?",
             format!(

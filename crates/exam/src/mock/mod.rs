@@ -90,12 +90,12 @@ impl MockInterview {
 
     /// Starts an interview with a random challenge of `level`, and random common questions on different subjects.
     pub fn new(level: Level, bank: &QuestionBank, random: &mut impl Rng) -> Self {
-        let (mut common, mut challenges) = (COMMON, CHALLENGES.map(|(id, _)| id));
+        let mut common = COMMON;
+        let mut challenges = CHALLENGES.map(|(id, _)| id);
         common.shuffle(random);
         challenges.shuffle(random);
-        let (mut questions, subject) = (Vec::<String>::new(), |id: &str| {
-            bank.subject_of(id).map(|subject| &subject.id)
-        });
+        let mut questions = Vec::<String>::new();
+        let subject = |id: &str| bank.subject_of(id).map(|subject| &subject.id);
         for id in common
             .into_iter()
             .filter(|id| bank.find(id).is_some_and(|one| one.level == level))

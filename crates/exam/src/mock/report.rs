@@ -226,7 +226,8 @@ fn follow_ups(interview: &MockInterview, runs: &MockRuns) -> Vec<ReportLine> {
 
 fn questions(interview: &MockInterview, bank: &QuestionBank) -> Vec<ReportLine> {
     let line = |(index, id): (usize, &String)| {
-        let (question, made) = (bank.find(id)?, interview.points.get(index).copied().unwrap_or_default());
+        let question = bank.find(id)?;
+        let made = interview.points.get(index).copied().unwrap_or_default();
         Some(ReportLine {
             title: question.question.clone(),
             mistake: (!made.is_known()).then(|| format!("{} of 3 points. {}", made.count(), question.line)),

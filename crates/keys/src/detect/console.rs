@@ -30,7 +30,9 @@ fn begins(record: &str) -> bool {
 }
 
 fn by_example(example: &str, records: &[&str], end: &str) -> Option<Pattern> {
-    let (mut rest, mut parts, mut separator) = (example, Vec::new(), "");
+    let mut rest = example;
+    let mut parts = Vec::new();
+    let mut separator = "";
     for (index, (name, what)) in NAMES.into_iter().enumerate() {
         let Some(field) = rest.strip_prefix(name) else { continue };
         let field = field.strip_prefix("NOT_PRESENT").unwrap_or(field);

@@ -87,7 +87,8 @@ impl<'a> KeySample<'a> {
             ..layout.key_form.clone()
         };
         // Records with the empty key are all in one partition; records without a key are in several.
-        let (with, without) = (form(Some(none)), form(None));
+        let with = form(Some(none));
+        let without = form(None);
         let is_key = is_empty && self.count(none) > 1 && self.partitions_of(none) == 1 && self.is_placed(&without);
         let text = if is_empty {
             "an empty field".to_owned()
@@ -148,7 +149,8 @@ impl<'a> KeySample<'a> {
             without_quotes: true,
             ..kept.clone()
         };
-        let (belong, do_not) = ("the quotes are part of the key", "the quotes are not part of the key");
+        let belong = "the quotes are part of the key";
+        let do_not = "the quotes are not part of the key";
         let only_without = !self.is_placed(&kept) && self.is_placed(&dropped);
         let (chosen, other, assumed, otherwise) = if only_without {
             (dropped, kept, do_not, belong)

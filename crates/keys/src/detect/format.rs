@@ -113,10 +113,8 @@ impl DetectedFormat {
         if !come_again || has_header || has_numbers || format == Format::TSV {
             return format.into();
         }
-        let (line, column) = (
-            "the whole line is the key".to_owned(),
-            "one of the columns is the key".to_owned(),
-        );
+        let line = "the whole line is the key".to_owned();
+        let column = "one of the columns is the key".to_owned();
         // Commas usually separate columns, whereas `|` often joins the parts of a key.
         let is_list = !matches!(format, Format::Delimited(b',' | b';'));
         let (assumed, otherwise) = if is_list { (line, column) } else { (column, line) };

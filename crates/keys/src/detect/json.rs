@@ -73,7 +73,8 @@ fn objects_from(text: &str) -> Option<Format> {
     }
     // With JSON keys and values, the two are on one line and the next key is on another. That is not a sequence of
     // rows.
-    let (mut rest, mut between) = (&text[end..], Vec::new());
+    let mut rest = &text[end..];
+    let mut between = Vec::new();
     while between.len() < LOOKED_AT {
         let space = rest.len() - rest.trim_start_matches([' ', '\t', '\r', '\n', ',']).len();
         let (space, value) = rest.split_at(space);
@@ -90,7 +91,8 @@ fn objects_from(text: &str) -> Option<Format> {
 
 /// Counts the brackets around the rows of `{"records":[{…},…]}`; `None` if the object is a row itself.
 fn list_inside(text: &str) -> Option<u8> {
-    let (mut depth, mut at) = (0_u8, 0);
+    let mut depth = 0_u8;
+    let mut at = 0;
     while let Some(byte) = text.as_bytes().get(at) {
         match byte {
             b'"' => {

@@ -17,7 +17,8 @@ pub(super) fn columns(columns: &[Column]) -> Vec<Option<FieldKind>> {
         .collect();
     let key = columns.iter().find(|column| !column.is_mostly(is_number));
     let rows = columns.first().map_or(0, |column| column.cells.len());
-    let (mut numbers, mut keys) = (vec![Vec::new(); indices.len()], Vec::new());
+    let mut numbers = vec![Vec::new(); indices.len()];
+    let mut keys = Vec::new();
     for row in 0..rows {
         let cell = |column: &Column| column.cells.get(row)?.clone();
         let in_row: Option<Vec<i64>> = indices
@@ -119,7 +120,8 @@ mod tests {
 
     #[test]
     fn partitions_and_offsets_are_recognised_by_ascending_offsets() {
-        let (partitions, offsets) = ([4, 5, 4, 5, 3, 3, 4, 5, 3], [0, 0, 1, 1, 7, 8, 2, 5, 9]);
+        let partitions = [4, 5, 4, 5, 3, 3, 4, 5, 3];
+        let offsets = [0, 0, 1, 1, 7, 8, 2, 5, 9];
         let both = [Some(FieldKind::Partition), Some(FieldKind::Offset)];
         assert_eq!(found(&[&partitions, &offsets], &[]), both);
         assert_eq!(found(&[&offsets, &partitions], &[]), [both[1], both[0]]);

@@ -153,7 +153,8 @@ fn guess(start: &Start, format: Format, has_header: Option<bool>) -> Guess {
 /// Completes `layout` by guessing the key's form (null marker, quotes, encoding) and the decimal mark of the weights.
 fn written(columns: &[Column], mut layout: Layout) -> Guess {
     let column = |field: &Field| columns.iter().find(|column| column.field == *field);
-    let (key, partition) = (column(&layout.key), layout.partition.as_ref().and_then(column));
+    let key = column(&layout.key);
+    let partition = layout.partition.as_ref().and_then(column);
     layout.key_form = KeyForm::default();
     let of_key = key.and_then(|key| KeySample::new(key, partition).read_into(&mut layout));
     // Values seldom repeat, so a text that repeats is the key.

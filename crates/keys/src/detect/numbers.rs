@@ -9,7 +9,9 @@ pub(super) fn decimal_mark<'a>(
     texts: impl Iterator<Item = &'a str>,
     format: &Format,
 ) -> (DecimalMark, Option<&'a str>) {
-    let (mut point, mut comma, mut both) = (0, 0, None);
+    let mut point = 0;
+    let mut comma = 0;
+    let mut both = None;
     for text in texts.filter(|text| text.contains([',', '.'])) {
         match [DecimalMark::Point, DecimalMark::Comma].map(|mark| parse_weight(text, mark).is_some()) {
             [true, false] => point += 1,

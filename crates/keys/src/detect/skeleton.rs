@@ -12,7 +12,9 @@ const MAX_BYTES_IN_VAIN: usize = 1 << 22;
 
 /// Replaces each JSON object or list by `{}`. `[4]` stays, because tools write a partition like this.
 pub(super) fn skeleton(text: &str) -> String {
-    let (mut skeleton, mut rest, mut in_vain) = (String::with_capacity(text.len()), text, 0);
+    let mut skeleton = String::with_capacity(text.len());
+    let mut rest = text;
+    let mut in_vain = 0;
     while let Some(start) = rest.find(['{', '[']).filter(|_| in_vain < MAX_BYTES_IN_VAIN) {
         let value = &rest[start..];
         let closed = value_end(value.as_bytes());

@@ -28,7 +28,8 @@ struct Peeled {
 /// `partitions` holds the partition of each record, if another field gives it.
 pub(super) fn key_and_numbers(texts: &[String], partitions: Option<&[i64]>) -> (Parts, String) {
     let mut parts = Vec::new();
-    let (mut rests, mut before) = (texts.to_vec(), String::new());
+    let mut rests = texts.to_vec();
+    let mut before = String::new();
     let front = peel(texts);
     if let Some(whats) = front.field_kinds(partitions) {
         before = front.lead;
@@ -132,7 +133,8 @@ fn mirror(text: &str) -> String {
 /// Splits leading numbers off all texts, as long as some text follows them.
 fn peel(texts: &[String]) -> Peeled {
     let lead = lead(texts);
-    let (mut numbers, mut marks) = (Vec::new(), Vec::new());
+    let mut numbers = Vec::new();
+    let mut marks = Vec::new();
     let mut rests: Vec<&str> = texts.iter().map(|text| &text[lead.len()..]).collect();
     while numbers.len() < MAX {
         let cut: Vec<(&str, &str)> = rests.iter().map(|rest| rest.split_at(number(rest))).collect();

@@ -128,7 +128,9 @@ fn is_telling(found: &[FieldMatch]) -> bool {
 
 /// Finds the fields of an example that can be recognised alone: with a label, in brackets, or JSON.
 fn found_in(example: &str) -> Vec<FieldMatch> {
-    let (mut found, mut at, mut before) = (Vec::new(), 0, ' ');
+    let mut found = Vec::new();
+    let mut at = 0;
+    let mut before = ' ';
     while let Some(char) = example[at..].chars().next() {
         let rest = &example[at..];
         let number = rest.strip_prefix('[').map_or(0, digits);
@@ -236,7 +238,9 @@ fn digits(text: &str) -> usize {
 /// between fields are fixed text if all records have them. Otherwise they are a field without a label, which may be the
 /// key.
 fn parts(example: &str, found: &[FieldMatch], records: &[&str], words_are_text: bool) -> Option<(Parts, String)> {
-    let (mut parts, mut end, mut open) = (Vec::new(), 0, false);
+    let mut parts = Vec::new();
+    let mut end = 0;
+    let mut open = false;
     let is_everywhere =
         |text: &str| records.iter().filter(|record| record.contains(text)).count() * 10 >= records.len() * 9;
     let all = found.iter().copied().map(Some).chain([None]);

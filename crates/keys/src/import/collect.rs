@@ -119,7 +119,8 @@ impl Collector {
 
     /// Counts a row, or returns an error and counts nothing.
     fn count(&mut self, picked: &RowFields<'_>) -> Result<(), BadKind> {
-        let (weight, at_us) = (picked.weight(self.layout.decimal_mark)?, picked.at_us()?);
+        let weight = picked.weight(self.layout.decimal_mark)?;
+        let at_us = picked.at_us()?;
         let key = match &picked.key {
             Some(RawKey::Text(text)) => key_of(text, &self.layout.key_form)
                 .map(|text| self.intern(&text))
@@ -171,7 +172,8 @@ impl Collector {
         text_bytes: usize,
         insert: impl FnOnce(&mut Keys, u32) -> KeyIndex,
     ) -> Result<KeyIndex, BadKind> {
-        let (keys, hash) = (&self.keys, hash_of(key));
+        let keys = &self.keys;
+        let hash = hash_of(key);
         let same = |at: &KeyIndex| keys.hash(*at) == hash && keys.is(*at, key);
         match self.table.entry(spread(hash), same, |at| spread(keys.hash(*at))) {
             Entry::Occupied(entry) => Ok(*entry.get()),

@@ -124,7 +124,8 @@ impl Delimited {
     fn parse(&mut self, mut input: &[u8]) -> bool {
         // The parser would take an empty input for the end of the file.
         while !input.is_empty() {
-            let (text, ends) = (&mut self.text[self.text_used..], &mut self.ends[self.ends_used..]);
+            let text = &mut self.text[self.text_used..];
+            let ends = &mut self.ends[self.ends_used..];
             let (result, read, written, ended) = self.parser.read_record(input, text, ends);
             input = &input[read..];
             self.taken += read;

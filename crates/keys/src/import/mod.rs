@@ -107,7 +107,8 @@ impl Import {
             last_us,
             rows,
         } = self.times?;
-        let (steps, span_us) = (u128::from(rows - 1), u128::from(last_us - first_us));
+        let steps = u128::from(rows - 1);
+        let span_us = u128::from(last_us - first_us);
         let rate = (steps * 1_000_000_000 + span_us / 2).checked_div(span_us)?;
         Some(u64::try_from(rate).unwrap_or(u64::MAX))
     }

@@ -73,7 +73,8 @@ mod tests {
     fn the_size_of_the_pieces_does_not_change_the_end() {
         let text = br#"{"a\\\"b":[{"c":"]}"},"\\"],"d":{}}"#;
         for size in 1..text.len() {
-            let (mut value, mut seen) = (ValueEnd::default(), 0);
+            let mut value = ValueEnd::default();
+            let mut seen = 0;
             let end = text.chunks(size).find_map(|piece| {
                 let end = value.find(piece).map(|end| seen + end);
                 seen += piece.len();

@@ -34,7 +34,8 @@ impl Scenario {
                 other => Err(id.error(format!("this design is for {}, not for {}", shorten(other), self.id))),
             });
             id?;
-            let (mut setup, mut doubts) = (self.setup.clone(), UncertainSettings::default());
+            let mut setup = self.setup.clone();
+            let mut doubts = UncertainSettings::default();
             let values = read_setup(&mut root, &mut setup, &mut doubts, faults);
             for value in &values {
                 if let Ok(Err(message)) = named(value).map(|scoped| Challenge::check_choice(scoped.setting)) {

@@ -176,7 +176,8 @@ fn read_steps(
     if actions.is_empty() {
         return Err(faults.add(table.position().error("an action needs \"do\" or \"set\"".to_owned())));
     }
-    let (at_us, database) = (at_us?, database?);
+    let at_us = at_us?;
+    let database = database?;
     let step = |action| FaultStep {
         at_us,
         database,

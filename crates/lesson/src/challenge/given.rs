@@ -164,7 +164,8 @@ impl Challenge {
             }
         }
         for group in setup.groups.iter_mut() {
-            let (application, sink) = (&mut group.application, &group.downstream);
+            let application = &mut group.application;
+            let sink = &group.downstream;
             application.processing_us = self.database(&sink.name).map_or(self.step_us, |database| {
                 database.write_us + if sink.dedup { database.dedup_us } else { 0 }
             });
@@ -180,7 +181,8 @@ impl Challenge {
         }
         // A design with few brokers gets a lower replication factor for the internal topics, as an operator would set
         // it.
-        let (replication_factor, groups) = (setup.brokers.min(3), &mut setup.broker.groups);
+        let replication_factor = setup.brokers.min(3);
+        let groups = &mut setup.broker.groups;
         groups.offsets_topic_replication_factor = replication_factor;
         groups.transactions.replication_factor = replication_factor;
         groups.transactions.min_insync_replicas = replication_factor.min(2);

@@ -56,7 +56,9 @@ pub(crate) fn read(
         ("demand", "a demand", 4..=8),
     ]
     .map(|(name, what, count)| table.read(name, faults, |value| tables(value, what, count)));
-    let (databases, fault_scenarios, requirements) = (databases?, fault_scenarios?, requirements?);
+    let databases = databases?;
+    let fault_scenarios = fault_scenarios?;
+    let requirements = requirements?;
     let names = Names {
         fault_scenarios: &names_in(&fault_scenarios, "id", faults),
         databases: &names_in(&databases, "name", faults),
@@ -124,7 +126,9 @@ fn tables<'a>(value: &Value<'a>, what: &'static str, count: RangeInclusive<usize
     if count.contains(&tables.len()) {
         return Ok(tables);
     }
-    let (name, min, max) = (value.name(), count.start(), count.end());
+    let name = value.name();
+    let min = count.start();
+    let max = count.end();
     let message = format!(
         "a challenge has {min} to {max} of [[challenge.{name}]], not {}",
         tables.len()

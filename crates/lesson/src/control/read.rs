@@ -168,7 +168,8 @@ fn read_values(
     };
     let values: Vec<ControlValue> = entries.iter().map(read).collect::<Result<_, ErrorReported>>()?;
     if let Some([one, other]) = values.windows(2).find(|pair| pair[0].effects == pair[1].effects) {
-        let (one, other) = (&one.label, &other.label);
+        let one = &one.label;
+        let other = &other.label;
         let message = format!("\"{one}\" and \"{other}\" do the same: write {VALUE} in do, where the value belongs");
         return Err(faults.add(list.error(message)));
     }

@@ -43,7 +43,8 @@ fn line_start(text: &str, byte: usize) -> usize {
         .lex()
         .filter(|token| token.kind() == TokenKind::Newline);
     let starts = line_ends.map(|token| token.span().end());
-    let (mut previous, mut start) = (0, 0);
+    let mut previous = 0;
+    let mut start = 0;
     for next in starts.take_while(|next| *next <= byte) {
         (previous, start) = (start, next);
     }

@@ -38,7 +38,8 @@ impl Draft {
     /// Adds the example control to a step, replacing any existing control. Returns the path of the control's label
     /// field.
     pub fn add_control(&mut self, step: usize, example: ControlExample) -> FieldPath {
-        let (step, fields) = (FieldPath::step(step), example.fields.parse::<toml_edit::DocumentMut>());
+        let step = FieldPath::step(step);
+        let fields = example.fields.parse::<toml_edit::DocumentMut>();
         let table: Table = fields
             .unwrap_or_default()
             .iter()

@@ -52,7 +52,8 @@ fn respell(text: &str, mut spell: impl FnMut(&str, &str) -> String) -> Option<St
         keys.push((end - line.trim_start().len()..end, parts.join(".")));
     }
     sort_by_key(&mut keys, |(span, _)| span.start);
-    let (mut respelled, mut done) = (String::new(), 0);
+    let mut respelled = String::new();
+    let mut done = 0;
     for (span, name) in keys {
         respelled += &text[done..span.start];
         done = span.end;

@@ -35,7 +35,8 @@ pub(super) fn remove(list: &mut Item, index: usize) {
     match list {
         Item::ArrayOfTables(tables) if index < tables.len() => _ = tables.remove(index),
         Item::Value(Value::Array(array)) if index < array.len() => {
-            let ((line_end, _), (_, below)) = (gap(array, index), gap(array, index + 1));
+            let (line_end, _) = gap(array, index);
+            let (_, below) = gap(array, index + 1);
             array.remove(index);
             set_gap(array, index, &(line_end + &below));
         }

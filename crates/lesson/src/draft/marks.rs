@@ -71,7 +71,8 @@ impl Draft {
         if marks.is_empty() {
             return Vec::new();
         }
-        let (mut clip, list) = (self.only_clip(step), FieldPath::step(0).key("highlight"));
+        let mut clip = self.only_clip(step);
+        let list = FieldPath::step(0).key("highlight");
         for (index, mark) in marks.into_iter().enumerate() {
             let entry = InlineTable::from_iter([("target", mark.target), ("label", mark.label)]);
             clip.insert(&list, index, entry.into());

@@ -42,7 +42,8 @@ mod tests {
     fn the_name_of_a_metric_follows_its_measure_until_the_author_changes_it() {
         let mut draft = Draft::open(&Scenario::built_in(EMPTY).unwrap().to_toml()).unwrap();
         draft.push_step(5_000_000, "A", "A.");
-        let (name, path) = (draft.add_metric(0, "lag"), FieldPath::step(0).key("figure"));
+        let name = draft.add_metric(0, "lag");
+        let path = FieldPath::step(0).key("figure");
         let choose = |draft: &mut Draft, measure| {
             draft.set_counted(&path, &draft.counted(&path).with_measure(measure));
             let metric = Scenario::parse(&draft.file()).unwrap().steps.remove(0).metric.unwrap();

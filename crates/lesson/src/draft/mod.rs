@@ -100,7 +100,8 @@ impl Draft {
             (is_table(&ask) && is_table(&ask.key("number")) && has_tables(&choices))
                 && (self.entries(&choices).iter()).all(|choice| has_tables(&choice.key("when")))
         };
-        let (steps, script) = (FieldPath::new("step"), FieldPath::new("script"));
+        let steps = FieldPath::new("step");
+        let script = FieldPath::new("script");
         self.text(&FieldPath::new("format")) == "1"
             && is_list(&FieldPath::new("remember"))
             && has_tables(&steps)
@@ -154,7 +155,8 @@ impl Draft {
                 draft.set_text(&path, &text);
             }
         }
-        let (until, end_us) = (FieldPath::new("until"), self.end_of_steps());
+        let until = FieldPath::new("until");
+        let end_us = self.end_of_steps();
         if !self.has(&until) || self.micros(&until).is_some_and(|until_us| until_us < end_us) {
             draft.set_micros(&until, end_us.div_ceil(SECOND_US).max(1).saturating_mul(SECOND_US));
         }

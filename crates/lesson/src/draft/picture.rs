@@ -85,7 +85,8 @@ mod tests {
     fn shown(draft: &Draft) -> Vec<String> {
         let steps = Scenario::parse(&draft.file()).unwrap().steps;
         let agreed = steps.iter().enumerate().map(|(index, step)| {
-            let (view, details) = (draft.step_view(index), draft.step_details(index));
+            let view = draft.step_view(index);
+            let details = draft.step_details(index);
             assert_eq!((Some(view), details), (step.view, step.details));
             format!("{view}: {details}")
         });

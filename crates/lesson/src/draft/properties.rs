@@ -11,7 +11,8 @@ const TYPED: &str = r#"[0-9]{0,2}|[0-9]{25}|[a#'"\\\r\n\[é.-]{0,8}"#;
 /// Applies one edit, as a button or field of the editor would. `kind` selects the edit.
 fn change(draft: &mut Draft, kind: u8, number: usize, text: &str) {
     let index = number % draft.step_count().max(1);
-    let (step, condition) = (FieldPath::step(index), draft.conditions(index).pop());
+    let step = FieldPath::step(index);
+    let condition = draft.conditions(index).pop();
     match (kind, condition) {
         (0, _) => _ = draft.add_step(number as u64 * 1_000_000),
         (1, _) => draft.set_title(text),

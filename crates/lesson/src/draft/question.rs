@@ -116,10 +116,8 @@ impl Draft {
         let mut choice = InlineTable::from_iter([("answer", ""), ("why", "")]);
         let condition = InlineTable::from_iter([("observe", "lost")]);
         choice.insert("when", Array::from_iter([condition]).into());
-        let (choices, index) = (
-            FieldPath::step(step).key("ask").key("choices"),
-            self.choices(step).len(),
-        );
+        let choices = FieldPath::step(step).key("ask").key("choices");
+        let index = self.choices(step).len();
         self.insert(&choices, index, choice.into());
         if let Some(counted) = counted {
             self.set_counted(&choices.index(index).key("when").index(0), &counted);
@@ -193,7 +191,8 @@ impl Draft {
     /// Unfinished texts then cannot make it invalid.
     pub(super) fn only_clip(&self, step: usize) -> Self {
         let mut draft = self.only_run();
-        let (original, clip_step) = (FieldPath::step(step), FieldPath::step(draft.push_step(0, "?", "?")));
+        let original = FieldPath::step(step);
+        let clip_step = FieldPath::step(draft.push_step(0, "?", "?"));
         for name in ["at", "run", "topic", "group"] {
             if let Some(value) = self.item(&original.key(name)).and_then(Item::as_value) {
                 draft.set(&clip_step.key(name), value.clone());

@@ -164,7 +164,8 @@ impl Draft {
     /// Updates the step numbers in `since` fields after steps were moved or removed. `order` lists the old indexes in
     /// the new order.
     fn renumber(&mut self, order: &[usize]) {
-        let (steps, mut found) = (FieldPath::new("step"), Vec::new());
+        let steps = FieldPath::new("step");
+        let mut found = Vec::new();
         let Some(item) = self.item(&steps) else { return };
         walk(item, &steps, &mut |path, item| {
             if let Some(number) = item.as_integer().filter(|_| path.ends_with("since")) {

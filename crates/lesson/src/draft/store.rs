@@ -199,8 +199,11 @@ mod tests {
 
     #[test]
     fn both_versions_stay_if_two_tabs_change_a_draft() {
-        let (mut here, mut there) = (Tab::default(), Tab::default());
-        there.storage = here.storage.clone();
+        let mut here = Tab::default();
+        let mut there = Tab {
+            storage: here.storage.clone(),
+            ..Tab::default()
+        };
         let mut mine = here.create(Draft::default());
         retitle(&mut here, &mut mine, "First");
         let mut theirs = there.all().remove(0);

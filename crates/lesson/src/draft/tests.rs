@@ -149,7 +149,8 @@ fn line_ends_of_windows_and_the_largest_seed_are_kept() {
 
 #[test]
 fn a_retyped_field_keeps_its_line_and_its_comments() {
-    let (mut draft, title) = (commented(), FieldPath::step(0).key("title"));
+    let mut draft = commented();
+    let title = FieldPath::step(0).key("title");
     draft.set_text(&title, "");
     file_with_all_comments(&draft);
     draft.set_text(&title, "New");
@@ -238,7 +239,8 @@ fn a_recorded_change_touches_only_its_lines() {
 #[test]
 fn the_run_of_any_lesson_can_replace_that_of_a_draft() {
     for (id, _) in BUILT_IN {
-        let (mut draft, run) = (commented(), changed_run(&built_in(id), |_| {}));
+        let mut draft = commented();
+        let run = changed_run(&built_in(id), |_| {});
         draft.take_run(&run).unwrap();
         file_with_all_comments(&draft);
         let taken = Scenario::parse(&draft.only_run().file()).unwrap();

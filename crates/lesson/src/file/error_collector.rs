@@ -47,7 +47,8 @@ impl ErrorCollector {
         items: impl IntoIterator<Item = T>,
         mut read: impl FnMut(T, &mut Self) -> Result<R, ErrorReported>,
     ) -> Result<Vec<R>, ErrorReported> {
-        let (mut all, mut wrong) = (Vec::new(), None);
+        let mut all = Vec::new();
+        let mut wrong = None;
         for item in items {
             match read(item, self) {
                 Ok(read) => all.push(read),

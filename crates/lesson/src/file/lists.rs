@@ -20,7 +20,8 @@ pub(crate) fn read<'a>(
         Scope::Topic => ("a topic", Setting::TOPIC, Setting::MORE_TOPICS, Limits::MAX_TOPICS),
         _ => ("a group", Setting::GROUP_ID, Setting::MORE_GROUPS, Limits::MAX_GROUPS),
     };
-    let (kind, mut own) = (scope.name(), Vec::new());
+    let kind = scope.name();
+    let mut own = Vec::new();
     let Some(value) = root.get(kind) else {
         return own;
     };

@@ -330,7 +330,8 @@ impl<'a> Value<'a> {
         }
         let text = self.scalar()?;
         text.parse().ok().filter(|n| range.contains(n)).ok_or_else(|| {
-            let (min, max) = (grouped_ascii(*range.start()), grouped_ascii(*range.end()));
+            let min = grouped_ascii(*range.start());
+            let max = grouped_ascii(*range.end());
             self.error(format!(
                 "{} must be {min} to {max}, not {}",
                 self.name,

@@ -166,7 +166,8 @@ pub(crate) fn read_actions(
     doubts: &mut UncertainSettings,
     faults: &mut ErrorCollector,
 ) -> Vec<(Micros, Command)> {
-    let (mut commands, mut values) = (Vec::new(), Vec::new());
+    let mut commands = Vec::new();
+    let mut values = Vec::new();
     let Ok(tables) = tables(script, "actions", ("an action", MAX_ACTIONS), faults) else {
         doubts.add_script();
         return commands;
@@ -179,7 +180,8 @@ pub(crate) fn read_actions(
         }
         // The action is checked even if its time cannot be read.
         let at_us = table.read("at", faults, Value::seconds).unwrap_or_default();
-        let (action, set) = (table.get("do"), table.get("set"));
+        let action = table.get("do");
+        let set = table.get("set");
         if action.is_none() && set.is_none() {
             if table.misnamed("do").or(table.misnamed("set")).is_none() {
                 faults.add(table.position().error("an action needs \"do\" or \"set\"".to_owned()));

@@ -52,7 +52,8 @@ pub(crate) fn read(
         let message = format!("there are {} steps, and at most {max_steps} are allowed", tables.len());
         return Err(faults.add(value.error(message)));
     }
-    let (mut earliest, mut details) = (0, Details::USUAL);
+    let mut earliest = 0;
+    let mut details = Details::USUAL;
     faults.each(tables.into_iter().zip(1..), |(mut table, number), faults| {
         let at_us = table.read("at", faults, |at| read_moment(at, number, earliest..=context.until_us));
         earliest = at_us.unwrap_or(earliest);
@@ -65,10 +66,8 @@ pub(crate) fn read(
 
 fn read_moment(at: &Value, number: usize, allowed: std::ops::RangeInclusive<Micros>) -> FieldResult<Micros> {
     let at_us = at.seconds()?;
-    let (now, [earliest, end]) = (
-        format_seconds(at_us),
-        [allowed.start(), allowed.end()].map(|us| format_seconds(*us)),
-    );
+    let now = format_seconds(at_us);
+    let [earliest, end] = [allowed.start(), allowed.end()].map(|us| format_seconds(*us));
     if at_us < *allowed.start() {
         let message = format!("step {number} is at {now}, before the step in front of it, at {earliest}");
         return Err(at.error(message));
@@ -202,7 +201,8 @@ fn read_pointer(
         let moment = table.read_if_there(name, faults, |moment| read_clip_moment(moment, name, clip));
         moment.map(|moment| moment.unwrap_or(otherwise))
     };
-    let (from, until) = (moment("from", ALWAYS.start)?, moment("until", ALWAYS.end)?);
+    let from = moment("from", ALWAYS.start)?;
+    let until = moment("until", ALWAYS.end)?;
     if from >= until {
         return Err(faults.add(table.position().error("until must be later than from".to_owned())));
     }

@@ -103,20 +103,23 @@ fn insert_dotted(table: &mut dyn TableLike, key: &str, item: Item) {
 
 /// The table `[script]`. It is not written if it is empty.
 fn script(setup: &Setup) -> Table {
-    let (mut events, mut bursts) = (Array::new(), Array::new());
+    let mut events = Array::new();
+    let mut bursts = Array::new();
     for (index, topic) in setup.topics.iter().enumerate() {
         let entry = |fields: [(&str, Value); 3]| {
             let topic = (index > 0).then(|| ("topic", Value::from(&topic.name)));
             InlineTable::from_iter(fields.into_iter().chain(topic))
         };
         for event in &topic.workload.listed {
-            let (key, value) = (Value::from(&event.key), Value::from(&event.value));
+            let key = Value::from(&event.key);
+            let value = Value::from(&event.value);
             let mut fields = entry([("at", seconds(event.at_us)), ("key", key), ("value", value)]);
             fields.extend(event.timestamp_ms.map(|millis| ("timestamp", millis)));
             events.push(fields);
         }
         for burst in &topic.workload.rate.bursts {
-            let (from, until) = (seconds(burst.from_us), seconds(burst.until_us));
+            let from = seconds(burst.from_us);
+            let until = seconds(burst.until_us);
             bursts.push(entry([
                 ("from", from),
                 ("until", until),

@@ -38,7 +38,8 @@ impl QuestionSubject {
             None if name == STATEMENTS => (name, "True or false?"),
             None => return Err(format!("No subject lists {}.", path(name))),
         };
-        let (id, title) = (id.to_owned(), title.to_owned());
+        let id = id.to_owned();
+        let title = title.to_owned();
         Ok(Self { id, title, questions })
     }
 

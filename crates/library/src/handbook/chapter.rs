@@ -78,7 +78,9 @@ fn section(chapter: &str, events: &[Event], links: &mut Vec<String>) -> Option<S
     let end = events
         .iter()
         .position(|event| matches!(event, Event::End(TagEnd::Heading(_))))?;
-    let (level, title, body) = (*level as usize, plain_text(&events[..end]), &events[end + 1..]);
+    let level = *level as usize;
+    let title = plain_text(&events[..end]);
+    let body = &events[end + 1..];
     let mut html = String::new();
     html::push_html(&mut html, for_the_page(chapter, body, links).into_iter());
     // Let a wide table scroll, also by keyboard. Replace empty header cells, which a screen reader would announce.

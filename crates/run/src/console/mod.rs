@@ -26,7 +26,8 @@ impl ConsoleRun {
         let mut plan = link.plan(link.lesson());
         let at_us = link.at_us.or(plan.actions.last().map(|last| last.at_us)).unwrap_or(0);
         plan.actions.retain(|action| action.at_us <= at_us);
-        let (run, origin) = (Run::open(plan)?, link.origin.clone());
+        let run = Run::open(plan)?;
+        let origin = link.origin.clone();
         let mut run = Self { run, origin };
         run.wait(at_us);
         Ok(run)

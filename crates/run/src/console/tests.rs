@@ -379,9 +379,8 @@ fn random_commands_break_nothing() {
         let mut typist = Typist::at(&format!("scenario={lesson};records.max=3000;at=3"));
         for _ in 0..16 {
             let mut pick = |all: &[String]| all.choose(&mut random).unwrap().clone();
-            let (world, words) = (typist.run.world(), |text: &str| {
-                text.split(' ').map(str::to_owned).collect::<Vec<_>>()
-            });
+            let world = typist.run.world();
+            let words = |text: &str| text.split(' ').map(str::to_owned).collect::<Vec<_>>();
             let topics = world.metadata().topics.values().map(|topic| topic.name.to_string());
             let topics: Vec<String> = topics
                 .chain([world.setup().topics[0].name.clone(), "new".to_owned()])

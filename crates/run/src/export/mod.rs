@@ -172,7 +172,8 @@ mod tests {
     #[test]
     fn the_trace_has_all_events_although_the_run_has_forgotten_the_first() {
         let run = changed_run(60_500_000);
-        let (trace, names) = (run.world().trace(), run.world().names());
+        let trace = run.world().trace();
+        let names = run.world().names();
         assert!(trace.get(1).is_none());
         let file = file(&run, ExportFormat::Trace);
         assert_eq!(file.lines().count() as u64, trace.count());

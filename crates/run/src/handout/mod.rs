@@ -152,7 +152,9 @@ impl OpenRun {
     ///
     /// If `file` is invalid, or if the run cannot be written as a script.
     pub fn handout_file(&self, file: &str, form: &HandoutForm) -> Result<(Draft, String), String> {
-        let (mut draft, mut warning, task) = (Draft::open(file)?, None, form.trimmed());
+        let mut draft = Draft::open(file)?;
+        let mut warning = None;
+        let task = form.trimmed();
         if self.is_changed() {
             draft = draft.only_run();
             warning = self.record_in(&mut draft)?;
@@ -192,7 +194,8 @@ mod tests {
     }
 
     fn form(title: &str, text: &str) -> HandoutForm {
-        let (title, text) = (title.to_owned(), text.to_owned());
+        let title = title.to_owned();
+        let text = text.to_owned();
         HandoutForm {
             task: Task { title, text },
             from_start: false,

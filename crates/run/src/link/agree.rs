@@ -44,7 +44,8 @@ pub(super) fn compatible_settings(
     if playable(base, &all, scenario, seed).is_ok() {
         return (all, Vec::new());
     }
-    let (mut kept, mut problems) = (Settings::new(), Vec::new());
+    let mut kept = Settings::new();
+    let mut problems = Vec::new();
     for LinkSetting {
         setting,
         value,

@@ -27,10 +27,8 @@ impl Link {
             let own = settings.iter().find(|(changed, _)| changed == setting);
             own.map(|(_, value)| value.clone())
         };
-        let (left_lists, right_lists) = (
-            unscoped(&self.settings, &right.scenario),
-            unscoped(&right.settings, &right.scenario),
-        );
+        let left_lists = unscoped(&self.settings, &right.scenario);
+        let right_lists = unscoped(&right.settings, &right.scenario);
         let mut changed: Vec<&ScopedSetting> = self
             .settings
             .iter()
@@ -41,7 +39,8 @@ impl Link {
         changed.dedup();
         let settings = changed.into_iter().filter_map(|setting| {
             setting.index(&right_lists).ok()?;
-            let (here, there) = (chosen(&self.settings, setting), chosen(&right.settings, setting));
+            let here = chosen(&self.settings, setting);
+            let there = chosen(&right.settings, setting);
             // A value chosen for the whole run overrides the script. It therefore differs from the same value in a
             // script that changes it later, and from the same value that is inherited.
             let lasts = here.is_none()
@@ -49,10 +48,8 @@ impl Link {
                 && (setting.of.is_some()
                     || setting.is_scripted(&right.scenario.setup)
                     || is_set_by_preset(&right.settings, setting));
-            let (here, there) = (
-                here.unwrap_or_else(|| setting.read(&left_lists)),
-                there.unwrap_or_else(|| setting.read(&right_lists)),
-            );
+            let here = here.unwrap_or_else(|| setting.read(&left_lists));
+            let there = there.unwrap_or_else(|| setting.read(&right_lists));
             (lasts || there != here).then(|| (setting.clone(), there))
         });
         let versus = Versus {

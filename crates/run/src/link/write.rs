@@ -32,7 +32,8 @@ pub(super) fn parts(link: &Link) -> String {
     if let Some(origin) = &link.origin
         && let Some(task) = &origin.task
     {
-        let (title, task) = (encoded(&task.title, VALUE), encoded(&task.text, VALUE));
+        let title = encoded(&task.title, VALUE);
+        let task = encoded(&task.text, VALUE);
         let _ = write!(text, "{};title={title};task={task}", origin.given);
     }
     settings(
@@ -154,7 +155,8 @@ fn encoded(text: &str, set: &'static AsciiSet) -> String {
 
 /// Seconds with three decimals for whole milliseconds, otherwise with all six.
 fn seconds(at_us: Micros) -> String {
-    let (whole, rest) = (at_us / 1_000_000, at_us % 1_000_000);
+    let whole = at_us / 1_000_000;
+    let rest = at_us % 1_000_000;
     if rest.is_multiple_of(1_000) {
         format!("{whole}.{:03}", rest / 1_000)
     } else {

@@ -13,9 +13,11 @@ const SECOND: Micros = 1_000_000;
 /// A journal of ten seconds with a real client, a crash at 5 s and a digest in each second.
 fn journal(spoils_digest: bool) -> Vec<u8> {
     let header = JournalHeader::new(SCENARIO.to_owned(), vec![("rate".into(), "2000".into())], 0);
-    let (mut bytes, mut world) = (header.to_bytes(), World::new(&header.to_scenario().unwrap().setup));
+    let mut bytes = header.to_bytes();
+    let mut world = World::new(&header.to_scenario().unwrap().setup);
     for second in 1..=10 {
-        let (at_us, socket) = (second * SECOND, SocketId(1));
+        let at_us = second * SECOND;
+        let socket = SocketId(1);
         world.run_until(at_us);
         let digest = JournalInput::Digest(world.trace().digest() ^ u64::from(spoils_digest && second == 7));
         let input = match second {

@@ -34,7 +34,8 @@ impl Playback {
         // A run in which nothing has happened looks the same at any time, so a long replay would be in vain.
         let is_uneventful = plan.actions.is_empty() && plan.scenario.steps.is_empty();
         let ready_us = (plan.scenario.challenge.as_ref()).map_or(READY_US, |challenge| challenge.healthy_until_us);
-        let (is_playing, is_challenge) = (self.is_playing(), plan.scenario.challenge.is_some());
+        let is_playing = self.is_playing();
+        let is_challenge = plan.scenario.challenge.is_some();
         match self.continue_with(plan, if is_uneventful { now.min(ready_us) } else { now }, is_playing) {
             IntentOutcome::Done if !is_challenge => IntentOutcome::Said(format!("Replayed from 00:00 with {what}.")),
             answer => answer,
@@ -58,7 +59,8 @@ impl Playback {
             return IntentOutcome::Refused(problem);
         }
         self.runs.right = None;
-        let (setup, shown) = (self.run().setup(), self.run().selection());
+        let setup = self.run().setup();
+        let shown = self.run().selection();
         let is_there = shown.topic.as_ref().is_none_or(|name| setup.find_topic(name).is_some())
             && shown.group.as_ref().is_none_or(|name| setup.has_group_called(name));
         let source = self

@@ -36,7 +36,8 @@ impl Playback {
     pub fn lanes(&self) -> Vec<BranchLane> {
         let own = self.run().plan();
         let lane = |branch: &Branch| {
-            let (other, until_us) = (&branch.plans.left, branch.seen.until_us);
+            let other = &branch.plans.left;
+            let until_us = branch.seen.until_us;
             let from_us = self.diverges_at(branch).unwrap_or(0).min(until_us);
             let only_in = |one: &Plan, other: &Plan| {
                 let is_own =

@@ -314,10 +314,12 @@ impl Playback {
         };
         let world = self.runs.left.world();
         let counted = step.metric.as_ref().map(|metric| metric.observe.observe(world));
-        let (ask, has_clip) = (step.ask.clone(), step.run_us.is_some());
+        let ask = step.ask.clone();
+        let has_clip = step.run_us.is_some();
         self.counted = counted;
         let Some(ask) = ask else { return };
-        let (step, world) = (self.step, self.runs.left.world());
+        let step = self.step;
+        let world = self.runs.left.world();
         if let Some(guess) = self.guesses.iter_mut().find(|guess| guess.step == step) {
             guess.begin(&ask, world);
         }
@@ -359,7 +361,8 @@ impl Playback {
         let Some(step) = self.step() else {
             return IntentOutcome::Done;
         };
-        let (until, has_clip) = (step.until_us(), step.run_us.is_some());
+        let until = step.until_us();
+        let has_clip = step.run_us.is_some();
         if self.is_asking() {
             return IntentOutcome::Said("Answer the question first, or press Show me.".to_owned());
         }

@@ -61,7 +61,8 @@ impl Playback {
 
     /// Shows the application's topic with the most records, once the picture has caught up.
     pub(super) fn follow_busiest_topic(&mut self) {
-        let (run, following) = (self.run(), &self.following);
+        let run = self.run();
+        let following = &self.following;
         let events = run.world().trace().count();
         if !following.is_at_present || run.now() < self.present_us() || events < following.turns_from {
             return;

@@ -51,7 +51,8 @@ impl Playback {
         let Some(PlayedPreset { preset, plans }) = self.tried() else {
             return IntentOutcome::Refused("The run has changed since that crash.".to_owned());
         };
-        let (preset, mut plans) = (*preset, plans.clone());
+        let preset = *preset;
+        let mut plans = plans.clone();
         plans.changes = vec![Setting::ACKS.label_with("all")];
         let plans = self.run().set_in(&mut plans.left, Setting::ACKS, "all").map(|()| plans);
         let said = "With acks=all, the leader acknowledges nothing while it is cut off. So the producers retry.";
@@ -135,11 +136,9 @@ mod tests {
                 IntentOutcome::Said(preset.row()[1].to_owned())
             );
             self.watch(1);
-            let (pile, lost, dead) = (
-                self.longest_pile(),
-                self.read(Measure::LOST),
-                self.read(Measure::DEAD_LETTERS),
-            );
+            let pile = self.longest_pile();
+            let lost = self.read(Measure::LOST);
+            let dead = self.read(Measure::DEAD_LETTERS);
             self.watch(49);
             let lost_beside = self
                 .0
@@ -184,7 +183,8 @@ mod tests {
     fn the_crash_names_its_setting_and_loses_nothing_when_it_is_repeated_with_acks_all() {
         let mut page = Page::open("");
         assert!(page.shows(Preset::Crash));
-        let (tried, end_us) = (page.0.tried().unwrap(), page.0.moment());
+        let tried = page.0.tried().unwrap();
+        let end_us = page.0.moment();
         assert!(tried.changes().starts_with("Changed: acks=1") && tried.can_be_made_safe(&page.0));
         let symptoms = Symptoms::from_run(page.0.run());
         assert!(symptoms.worst().unwrap().sentence.starts_with("With acks=1, "));

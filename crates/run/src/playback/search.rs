@@ -51,7 +51,8 @@ impl Playback {
     }
 
     pub(super) fn run_until(&mut self, text: &str) -> IntentOutcome {
-        let (world, text) = (self.run().focus(), text.trim());
+        let world = self.run().focus();
+        let text = text.trim();
         let condition = match Condition::parse(text, world.topic().partitions.max(world.partition_count())) {
             Ok(condition) => condition,
             Err(problem) => return IntentOutcome::Refused(format!("This condition cannot be read: {problem}.")),

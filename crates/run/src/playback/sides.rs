@@ -39,9 +39,11 @@ impl Playback {
         change: impl Fn(&mut Run) -> Result<RunChange, String>,
         said: &str,
     ) -> IntentOutcome {
-        let (now, playing) = (self.moment(), self.is_playing());
+        let now = self.moment();
+        let playing = self.is_playing();
         let comparing = self.is_comparing();
-        let (mut restarted, mut done) = (false, false);
+        let mut restarted = false;
+        let mut done = false;
         let mut refusal: Option<(Side, String)> = None;
         for (side, run) in self.runs.iter_mut().filter(|(side, _)| on.has(*side)) {
             match change(run) {
@@ -79,7 +81,8 @@ impl Playback {
         match right {
             Err(problem) => IntentOutcome::Refused(problem),
             Ok(right) => {
-                let (now, playing) = (self.moment(), self.is_playing());
+                let now = self.moment();
+                let playing = self.is_playing();
                 self.runs.right = Some(right);
                 self.on = TargetSides::Right;
                 self.pause_at = None;

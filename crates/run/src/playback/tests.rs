@@ -83,7 +83,8 @@ fn assert_as_if_straight(playback: &Playback) {
 
 /// The moments of a plan's events, each once.
 fn moments(plan: &Plan, until: Micros, wanted: impl Fn(&Event) -> bool) -> Vec<Micros> {
-    let (mut run, mut found) = (straight(plan, 0), Vec::new());
+    let mut run = straight(plan, 0);
+    let mut found = Vec::new();
     while run.now() < until {
         let seen = run.world().trace().count();
         run.advance_to(until, || false);
@@ -428,7 +429,9 @@ fn a_fast_wait_is_played_in_many_frames_and_the_clip_is_slow_again_after_it() {
     let step = steps.iter().position(|step| !step.fast.is_empty()).unwrap();
     does(&mut playback, Intent::GoToStep(step));
     playback.execute(Intent::Answer(GivenAnswer::Pass));
-    let (wait, mut fast_frames, mut frames_after) = (&steps[step].fast[0], 0, 0);
+    let wait = &steps[step].fast[0];
+    let mut fast_frames = 0;
+    let mut frames_after = 0;
     for frame in 0..2_000 {
         playback.frame(frame * FRAME_US, || true);
         let is_fast = playback.is_fast_forward();

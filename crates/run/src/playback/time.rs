@@ -99,7 +99,8 @@ impl Playback {
         let Some(step) = self.step().filter(|step| step.at_us <= to) else {
             return;
         };
-        let (at, until) = (step.at_us, step.until_us());
+        let at = step.at_us;
+        let until = step.until_us();
         let needs_verdict = to >= until && self.guess().is_some_and(|guess| guess.solution.is_none());
         let visit = |playback: &mut Self, moment| {
             playback.go_to(moment, false);
@@ -208,7 +209,8 @@ impl Playback {
     }
 
     pub(super) fn keep_keyframes(&mut self) {
-        let (span, runs) = (self.span(), self.runs.iter().count());
+        let span = self.span();
+        let runs = self.runs.iter().count();
         self.runs.iter_mut().for_each(|(_, run)| run.keep_keyframes(span, runs));
     }
 
@@ -233,7 +235,8 @@ impl Playback {
         const SLICES: u32 = 128;
         let is_calm = wall_us >= *self.touched_us.get_or_insert(wall_us) + CALM_US;
         let may_scout = self.scouts && is_calm && !self.is_playing();
-        let (span, mut slices) = (self.span(), 0..SLICES);
+        let span = self.span();
+        let mut slices = 0..SLICES;
         let mut has_recalled = false;
         self.keep_keyframes();
         for (_, run) in self.runs.iter_mut() {

@@ -7,8 +7,10 @@ use partitura_engine::sim::Selection;
 impl Playback {
     /// Shows another topic or group, at the same moment.
     pub fn show(&mut self, selection: &Selection) {
-        let (now, playing) = (self.moment(), self.is_playing());
-        let (mut restarted, seen) = (false, self.seen_so_far());
+        let now = self.moment();
+        let playing = self.is_playing();
+        let mut restarted = false;
+        let seen = self.seen_so_far();
         for (_, run) in self.runs.iter_mut() {
             restarted |= run.select(selection) == RunChange::Restarted;
         }

@@ -45,7 +45,8 @@ impl Playback {
         let Some(change) = self.text_for(&intent) else {
             return self.carry_out(intent);
         };
-        let (before, now) = (self.version(change), self.now());
+        let before = self.version(change);
+        let now = self.now();
         let is_return = matches!(intent, Intent::Return(_));
         let is_reset = matches!(intent, Intent::Forget | Intent::BackToLesson);
         let answer = self.carry_out(intent);

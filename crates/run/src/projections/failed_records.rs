@@ -337,7 +337,8 @@ mod tests {
         }
 
         fn failed(&mut self, at_us: Micros, offset: Offset, attempt: u32) {
-            let (subject, why) = (self.subject, FailureWhy::Poison);
+            let subject = self.subject;
+            let why = FailureWhy::Poison;
             self.tell(
                 at_us,
                 Fact::AttemptFailed {

@@ -77,7 +77,8 @@ impl Fetches {
 impl Fetch {
     /// Returns the fetched records, each with its offset and the time at which it was sent.
     pub(super) fn records<'w>(&self, world: &'w World) -> impl Iterator<Item = (Offset, RecordId, Micros)> + use<'w> {
-        let (offsets, leader) = (self.offsets.clone(), world.authoritative_image().leader(self.partition));
+        let offsets = self.offsets.clone();
+        let leader = world.authoritative_image().leader(self.partition);
         let replica = leader.and_then(|leader| world.replica_at(leader, self.partition));
         let Range { start, end } = offsets;
         let entries = replica

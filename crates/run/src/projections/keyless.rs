@@ -47,7 +47,8 @@ mod tests {
     #[test]
     fn each_record_is_remembered_as_it_was_sent() {
         let [subject, other] = [1, 2].map(|index| KeyId::from_index(index).unwrap());
-        let (mut keyless, keys) = (KeylessRecords::default(), [true, false, false, true, false]);
+        let mut keyless = KeylessRecords::default();
+        let keys = [true, false, false, true, false];
         for (sequence, has_key) in (1..).zip(keys) {
             keyless.add((subject, sequence), has_key);
         }

@@ -57,7 +57,9 @@ impl OtherBrokerHistories {
                 sequence,
                 consumer,
             } => {
-                let (id, index, at_us) = ((subject, sequence), usize::from(consumer).saturating_sub(1), event.at);
+                let id = (subject, sequence);
+                let index = usize::from(consumer).saturating_sub(1);
+                let at_us = event.at;
                 keep(
                     &mut history.processed,
                     ProcessedMessage {

@@ -144,7 +144,8 @@ mod tests {
     #[test]
     fn a_record_processed_after_a_later_one_is_late() {
         let mut dictionary = Dictionary::default();
-        let (goal, card) = (dictionary.key("final").unwrap(), dictionary.key("other").unwrap());
+        let goal = dictionary.key("final").unwrap();
+        let card = dictionary.key("other").unwrap();
         let mut reading = ProcessedRecords::default();
         for (id, (subject, sequence)) in [(goal, 1), (goal, 3), (card, 1), (goal, 2), (goal, 4)]
             .into_iter()

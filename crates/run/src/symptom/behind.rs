@@ -10,7 +10,8 @@ impl Run {
     /// Returns the bottleneck behind a growing lag or behind brokers at their limit, or `None` if there is neither. The
     /// shown group is checked first.
     pub fn bottleneck(&self) -> Option<Bottleneck> {
-        let (shown, watch) = (self.focus(), &self.projections().watch);
+        let shown = self.focus();
+        let watch = &self.projections().watch;
         let grows = |focus: &Focus| {
             let trend = |index| watch.lag_trend(focus.topic_id()?.partition_at(index), focus.group);
             (0..focus.partition_count()).any(|index| trend(index) == Some(LagTrend::Grows))

@@ -20,7 +20,8 @@ const RECONCILE_US: Micros = 16_000_000;
 const RETRY_US: Micros = 500_000;
 
 pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
-    let (view, group) = (observed.view, observed.world.group());
+    let view = observed.view;
+    let group = observed.world.group();
     if observed.world.is_sink_down() {
         let sentence = "the service that the consumers call is down";
         list.push(Symptom::new(SymptomKind::SinkDown, Severity::Fault, sentence).in_group());
@@ -154,12 +155,14 @@ fn no_coordinator(observed: &Observed) -> Option<Symptom> {
 
 /// Whether a KIP-848 group is starting with the run. Its first member gets all partitions, and passes most of them on.
 fn is_forming(observed: &Observed) -> bool {
-    let (view, history) = (observed.view, observed.world.history());
+    let view = observed.view;
+    let history = observed.world.history();
     view.group.protocol == "consumer" && view.now_us < RECONCILE_US && history.is_some_and(GroupHistory::is_rebalancing)
 }
 
 fn no_owner(observed: &Observed) -> Option<Symptom> {
-    let (view, topic) = (observed.view, observed.world.topic_id()?);
+    let view = observed.view;
+    let topic = observed.world.topic_id()?;
     // When each partition lost its last owner. A partition that never had one does not count, because the group is
     // still starting.
     let mut freed_us: Vec<Option<Micros>> = vec![None; view.partitions.len()];
@@ -197,9 +200,11 @@ fn no_owner(observed: &Observed) -> Option<Symptom> {
 
 fn lags(observed: &Observed, list: &mut Vec<Symptom>) {
     let Some(topic) = observed.world.topic_id() else { return };
-    let (view, watch) = (observed.view, observed.watch());
+    let view = observed.view;
+    let watch = observed.watch();
     for (partition, of_group) in view.partitions.iter().zip(&view.group.partitions) {
-        let (index, records) = (partition.index, partition.unprocessed);
+        let index = partition.index;
+        let records = partition.unprocessed;
         let trend = watch.lag_trend(topic.partition_at(index), observed.world.group);
         let (kind, severity, verb) = match trend {
             // A truncation or a reset has taken the backlog away.

@@ -29,14 +29,17 @@ struct Stuck {
 
 /// Adds the symptoms of the producers to `list`. Returns the number of stuck records for each partition.
 pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) -> Vec<u64> {
-    let (view, watch) = (observed.view, observed.watch());
+    let view = observed.view;
+    let watch = observed.watch();
     let Some(topic) = observed.world.topic_id() else {
         return Vec::new();
     };
     let usual_us = SymptomWatch::usual_ack_us(observed.world);
     let mut waiting = vec![0; view.partitions.len()];
     let mut stuck: ShortMap<Awaited, Stuck> = ShortMap::new();
-    let (mut unwritable, mut slow, mut slowest_us) = (Vec::new(), Vec::new(), 0);
+    let mut unwritable = Vec::new();
+    let mut slow = Vec::new();
+    let mut slowest_us = 0;
     for (partition, waiting) in view.partitions.iter().zip(&mut waiting) {
         let is_out = |since_us| view.now_us >= since_us + HANDOVER_US + SymptomWatch::round_trips_us(observed.world);
         let is_out = partition.unavailable_since_us.is_some_and(is_out);
@@ -99,7 +102,8 @@ fn awaited(observed: &Observed, partition: &PartitionView) -> Awaited {
 /// Returns a follower in the ISR that holds up `acks=all` writes because it is down, cut off or limited by its disk.
 /// `None` if the leader itself is unreachable.
 fn follower_in_the_way(observed: &Observed, partition: &PartitionView) -> Option<BrokerId> {
-    let (view, leader) = (observed.view, partition.leader?);
+    let view = observed.view;
+    let leader = partition.leader?;
     let is_silent = |id: BrokerId| !observed.world.is_running(id.into()) || is_cut_off(view, id);
     if is_silent(leader) || observed.world.acks() != Acks::All {
         return None;
@@ -128,8 +132,12 @@ fn waits(observed: &Observed, awaited: Awaited, stuck: Stuck) -> Symptom {
 
 /// Adds the symptoms that applications notice: `send()` blocks, records fail, or a quota throttles clients.
 fn of_send(observed: &Observed, list: &mut Vec<Symptom>) {
-    let (view, watch) = (observed.view, observed.watch());
-    let (mut blocked, mut backlog, mut failing, mut failed) = (Vec::new(), 0, Vec::new(), 0);
+    let view = observed.view;
+    let watch = observed.watch();
+    let mut blocked = Vec::new();
+    let mut backlog = 0;
+    let mut failing = Vec::new();
+    let mut failed = 0;
     for producer in &view.producers {
         let Some(sends) = watch.sends(producer.node) else {
             continue;

@@ -5,7 +5,8 @@ use crate::why::PermissionStatus;
 use partitura_engine::base::NodeId;
 
 pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
-    let (world, refusals) = (observed.world, &observed.watch().refusals);
+    let world = observed.world;
+    let refusals = &observed.watch().refusals;
     let is_shown = |client: &NodeId| world.shows(*client) && world.is_running(*client);
     let mut add = |client: NodeId, sentence: String| {
         let symptom = Symptom::new(SymptomKind::Refused, Severity::Fault, &sentence);

@@ -49,7 +49,8 @@ pub enum WriteAvailability {
 
 impl Reading {
     pub(super) fn from_world(world: &World, mut stops: WriteOutages) -> Self {
-        let (focus, ids) = (world.first(), &world.setup().broker_ids);
+        let focus = world.first();
+        let ids = &world.setup().broker_ids;
         let view = focus.view();
         stops.note(&view);
         let runs = |broker: &BrokerId| world.is_running((*broker).into());

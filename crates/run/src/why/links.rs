@@ -137,9 +137,11 @@ fn shortened(mut links: Vec<ChainLink>) -> Vec<ChainLink> {
     if links.len() <= MAX {
         return links;
     }
-    let (from, to) = (MAX - LAST, links.len() - LAST);
+    let from = MAX - LAST;
+    let to = links.len() - LAST;
     let middle: Vec<ChainLink> = links.drain(from..to).collect();
-    let (mut events, mut from_us) = (0, 0);
+    let mut events = 0;
+    let mut from_us = 0;
     for link in &middle {
         match link {
             ChainLink::Cause(cause) => (events, from_us) = (events + 1, cause.at_us),

@@ -54,7 +54,8 @@ impl PermissionStatus {
     /// Rewrites `chain` to lead to that failure, and on to the ACL change that caused it, as far as the trace still
     /// holds them.
     pub fn behind(chain: &mut Vec<Event>, world: &World) -> Option<Self> {
-        let (trace, first) = (world.trace(), *chain.first()?);
+        let trace = world.trace();
+        let first = *chain.first()?;
         let refused = |event: &Event| match event.fact {
             Fact::Denied { client, permission } => Some((client, permission)),
             Fact::NotAuthorized { permission, .. } => Some((event.node, permission)),
@@ -88,7 +89,8 @@ impl PermissionStatus {
 
     /// Describes the status as a clause: `billing lacks Read on the group billing`.
     pub fn sentence(&self) -> String {
-        let (user, permission) = (self.acl.user(), permission_text(&self.acl));
+        let user = self.acl.user();
+        let permission = permission_text(&self.acl);
         match &self.deny {
             Some(_) => format!("a Deny forbids the user {user} {permission}"),
             None if self.is_held => format!("the user {user} has {permission}"),

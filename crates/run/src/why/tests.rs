@@ -7,7 +7,8 @@ const TOPIC: TopicId = TopicId(0);
 const P2: PartitionId = PartitionId { topic: TOPIC, index: 2 };
 
 fn with_labels<T>(use_words: impl Fn(&Labels) -> T) -> T {
-    let (dictionary, topics) = (Dictionary::default(), ["worldcup".into()]);
+    let dictionary = Dictionary::default();
+    let topics = ["worldcup".into()];
     use_words(&Labels {
         names: Names {
             dictionary: &dictionary,

@@ -25,8 +25,10 @@ pub(crate) fn lamps_width(picture: f64) -> f64 {
 /// affected element to the left edge of `bounds`. A click on a lit lamp opens the cause of its alert.
 pub(crate) fn draw_lamps(sheet: &mut Sheet, lamps: &[Lamp], bounds: Rect, wires_of: impl Fn(&Lamp) -> Vec<Vec<Point>>) {
     let pitch = (bounds.h / lamps.len().max(1) as f64).min(MAX_PITCH);
-    let (gutter, gap) = ((bounds.w * 0.14).max(12.0), (pitch * 0.1).min(8.0));
-    let (mut wires, mut shapes) = (Vec::new(), Vec::new());
+    let gutter = (bounds.w * 0.14).max(12.0);
+    let gap = (pitch * 0.1).min(8.0);
+    let mut wires = Vec::new();
+    let mut shapes = Vec::new();
     for (index, lamp) in lamps.iter().enumerate() {
         let y = bounds.y + pitch * index as f64;
         let frame = Rect::new(bounds.x + gutter, y, bounds.w - gutter - 4.0, pitch - gap);
@@ -36,10 +38,8 @@ pub(crate) fn draw_lamps(sheet: &mut Sheet, lamps: &[Lamp], bounds: Rect, wires_
         if let (Some(alert), Some(ink), Some(description)) = (lamp.alert, lit, lamp.sentence()) {
             let end = Point::new(frame.x, frame.centre().y);
             wires.extend(wires_of(lamp).iter().flat_map(|points| wire(points, end, ink)));
-            let (id, why) = (
-                format!("why-{}", lamp.metric.name()),
-                Click::on(Target::Cause(alert.event)),
-            );
+            let id = format!("why-{}", lamp.metric.name());
+            let why = Click::on(Target::Cause(alert.event));
             sheet.hotspot(id, frame, format!("{description} Why?"), why);
             sheet.say(description);
         }
@@ -81,7 +81,8 @@ fn frame_with_lamp(frame: Rect, lit: Option<Ink>) -> Vec<Shape> {
 
 /// Draws a lamp as a dome on a base, in a square of side `size`. A lit lamp has rays.
 fn beacon(centre: Point, size: f64, lit: Option<Ink>) -> Vec<Shape> {
-    let (radius, foot) = (size * 0.21, centre.y + size * 0.28);
+    let radius = size * 0.21;
+    let foot = centre.y + size * 0.28;
     let heart = Point::new(centre.x, centre.y + size * 0.04);
     let mut dome = PathData::lines(&[(heart.x - radius, foot), (heart.x - radius, heart.y)]);
     dome.add('A', &[radius, radius, 0.0, 0.0, 1.0, heart.x + radius, heart.y])
@@ -114,7 +115,8 @@ fn captions(lamp: &Lamp, frame: Rect) -> Vec<Label> {
         let below = text_at(frame.centre().x, frame.bottom() - 8.0, 10.0, "").middle();
         return vec![name(below, frame.w - 2.0)];
     }
-    let (left, middle) = (frame.x + 52.0, frame.centre().y);
+    let left = frame.x + 52.0;
+    let middle = frame.centre().y;
     let width = frame.right() - left;
     let has_three_lines = lamp.alert.is_some() && frame.h >= 52.0;
     let top = middle - if has_three_lines { 16.0 } else { 8.0 };

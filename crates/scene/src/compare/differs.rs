@@ -150,7 +150,8 @@ mod tests {
     fn a_value_for_the_whole_run_is_named_even_when_the_other_runs_script_reaches_the_same_value() {
         let own = run(&[]);
         let rate = Setting::find("rate").unwrap();
-        let (mut left, mut right) = (run(&[]), run(&[("rate", &last_of_script(&own, rate))]));
+        let mut left = run(&[]);
+        let mut right = run(&[("rate", &last_of_script(&own, rate))]);
         assert!(
             right.plan().settings.len() == 1,
             "though a value that the script comes to"
@@ -191,7 +192,8 @@ mod tests {
 
     #[test]
     fn a_live_setting_differs_from_the_moment_it_changes_on_one_side() {
-        let (left, mut right) = (run(&[]), run(&[]));
+        let left = run(&[]);
+        let mut right = run(&[]);
         assert_eq!(called(&left, &right).1, "the same so far");
         let rate = Setting::named("rate").unwrap();
         right.set(rate, "777").unwrap();

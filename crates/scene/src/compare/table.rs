@@ -177,7 +177,8 @@ fn key_with_max(world: Focus, count: fn(Focus, KeyId) -> u64) -> Option<(KeyId, 
 
 /// The side with the better value. Differences of less than 2 % count as chance.
 fn better_side(better: Better, left: Option<u64>, right: Option<u64>) -> Option<Side> {
-    let (left, right) = (left?, right?);
+    let left = left?;
+    let right = right?;
     let is_clear = left.abs_diff(right).saturating_mul(50) >= left.max(right) && left != right;
     let less = if left < right { Side::Left } else { Side::Right };
     match better {
@@ -243,7 +244,8 @@ mod tests {
 
     #[test]
     fn a_run_compared_with_itself_has_no_better_side() {
-        let (left, right) = (run(&[]), run(&[]));
+        let left = run(&[]);
+        let right = run(&[]);
         let table = Comparison::from_runs(&left, &right);
         let rows: Vec<_> = table.groups.iter().flat_map(|group| &group.rows).collect();
         assert_eq!(rows.len(), 33);
@@ -255,7 +257,8 @@ mod tests {
     #[test]
     fn added_partitions_count_towards_the_skew_while_they_are_empty() {
         let settings = [("partitions", "4"), ("rate", "400")];
-        let (left, mut right) = (run(&settings), run(&settings));
+        let left = run(&settings);
+        let mut right = run(&settings);
         right.act(Command::AddPartitions(8)).unwrap();
         right.advance_to(6_500_000, || true);
         let table = Comparison::from_runs(&left, &right);

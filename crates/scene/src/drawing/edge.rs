@@ -24,7 +24,8 @@ impl Stream {
             let mut gone = now.checked_sub(*at_us)? as f64 * self.per_us;
             for course in &self.courses {
                 if gone < course.span() {
-                    let (on_line, across) = (course.at(gone / course.span()), dot.centre.y);
+                    let on_line = course.at(gone / course.span());
+                    let across = dot.centre.y;
                     let centre = match course {
                         Course::Vertical(..) => Point::new(on_line.x + across, on_line.y),
                         _ => Point::new(on_line.x, on_line.y + across),
@@ -86,7 +87,8 @@ impl Sheet<'_> {
             }
             // Only the first record of each time slot gets a dot, so the same dots are chosen in each frame.
             dots.pop_if(|(later_us, _)| *later_us / slot_us == at_us / slot_us);
-            let (colour, is_quiet) = (self.shown.palette.colour(subject), self.is_quiet(subject));
+            let colour = self.shown.palette.colour(subject);
+            let is_quiet = self.is_quiet(subject);
             let dot = Dot::on_band(Point::default(), width, sequence, colour, is_quiet);
             dots.push((at_us, dot));
         }

@@ -27,7 +27,8 @@ pub(crate) fn entries(all: impl IntoIterator<Item = (Vec<Shape>, &'static str)>)
 }
 
 pub(crate) fn shared_symbols() -> Vec<LegendEntry> {
-    let (at, frame) = (SAMPLE.centre(), SAMPLE.inset(6.0));
+    let at = SAMPLE.centre();
+    let frame = SAMPLE.inset(6.0);
     let badge = |badge: Badge| badge.shapes(Point::new(at.x - badge.width() / 2.0, at.y)).to_vec();
     let fault = Badge {
         is_filled: true,

@@ -31,7 +31,8 @@ impl Sheet<'_> {
     }
 
     fn draw_labels(&mut self) {
-        let (pointed, drawing) = (&self.shown.pointed, &mut self.drawing);
+        let pointed = &self.shown.pointed;
+        let drawing = &mut self.drawing;
         // In a picture without replicas, a partition stands for its leader.
         for name in pointed.marks.iter().filter_map(|mark| mark.name.as_ref()) {
             let partition = name

@@ -176,7 +176,8 @@ impl Drawing {
             .iter()
             .flat_map(|layer| layer.shapes.iter().cloned())
             .collect();
-        let (mut under_way, [records, names]) = (MovingShapes::default(), self.draw_travellers(|_| true));
+        let mut under_way = MovingShapes::default();
+        let [records, names] = self.draw_travellers(|_| true);
         self.add_under_way(run, &mut under_way);
         shapes.extend(under_way.dots.iter().map(Dot::shape).chain(under_way.shapes));
         shapes.extend(records.iter().chain(&self.labels).chain(&*names).cloned());

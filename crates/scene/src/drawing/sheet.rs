@@ -58,10 +58,8 @@ impl<'r> Sheet<'r> {
             playback, shown, size, ..
         } = request;
         let run = playback.runs().or_left(request.side);
-        let (speed, texts) = (
-            playback.speed_now().virtual_per_wall(),
-            run.focus().world().dictionary(),
-        );
+        let speed = playback.speed_now().virtual_per_wall();
+        let texts = run.focus().world().dictionary();
         motion.begin(size, run.now(), speed);
         let id = |name: &RecordName| Some((texts.find_key(&name.subject)?, name.sequence));
         let followed = request.choices.record.as_ref().filter(|_| !playback.is_asking());
@@ -160,7 +158,8 @@ impl<'r> Sheet<'r> {
     /// Adds a layer in front of all earlier ones. `id` must be unique, and stable from one drawing to the next. An
     /// unchanged layer is not redrawn.
     pub(crate) fn layer(&mut self, id: impl Into<String>, shapes: Vec<Shape>) {
-        let (id, shapes) = (id.into(), shapes.into());
+        let id = id.into();
+        let shapes = shapes.into();
         self.drawing.layers.push(Layer { id, shapes });
     }
 

@@ -105,7 +105,8 @@ impl Drawing {
 /// Checks all steps of all lessons that show that view.
 pub(crate) fn assert_steps_are_legible(view: ViewId) {
     const MOMENTS: u64 = 5;
-    let (mut all, mut steps) = (Vec::new(), 0);
+    let mut all = Vec::new();
+    let mut steps = 0;
     for lesson in BUILT_IN.iter().filter_map(|(id, _)| Scenario::built_in(id)) {
         let own = (1..)
             .zip(&lesson.steps)

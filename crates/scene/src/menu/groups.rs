@@ -132,7 +132,8 @@ pub(super) fn seek_menu(consumer: u8, view: &ClusterView) -> Option<Menu> {
     let seek = |to| Command::Seek { consumer, to };
     let mut entries = vec![act(seek(SeekTo::Earliest)), act(seek(SeekTo::Latest))];
     for owned in owner.owned.iter().take(MAX_ROWS) {
-        let (partition, offset) = (owned.partition, owned.processed.saturating_sub(10));
+        let partition = owned.partition;
+        let offset = owned.processed.saturating_sub(10);
         entries.push(entry(
             format!("Ten records back in P{partition}"),
             format!("seek(P{partition}, {}): it processes them again.", grouped(offset)),
@@ -260,7 +261,8 @@ fn new_group(setup: &Setup) -> Entry {
 pub(super) fn reset_menu(view: &ClusterView) -> Menu {
     let group = &view.group.id;
     let all = |spec, why| {
-        let (group, to) = (group.clone(), ResetTo::All(spec));
+        let group = group.clone();
+        let to = ResetTo::All(spec);
         act(Command::ResetOffsets { group, to }).unless(view.group.members > 0, why)
     };
     let mut entries = vec![
@@ -285,7 +287,8 @@ pub(super) fn reset_menu(view: &ClusterView) -> Menu {
 /// Returns the entry that moves the committed offset past one record, such as a poison pill. `None` if there is no lag
 /// or no committed offset.
 fn skip(row: &PartitionView, view: &ClusterView) -> Option<Entry> {
-    let (partition, offset) = (row.index, row.committed.filter(|_| row.lag > 0)? + 1);
+    let partition = row.index;
+    let offset = row.committed.filter(|_| row.lag > 0)? + 1;
     let title = format!("P{partition} to offset {}", grouped(offset));
     let note = format!(
         "One record is skipped, lag {}.",

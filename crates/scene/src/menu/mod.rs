@@ -305,7 +305,8 @@ fn controller_menu(number: u8, view: &ClusterView, world: Focus) -> Option<Menu>
 }
 
 fn replica_menu(index: u16, broker: BrokerId, view: &ClusterView) -> Option<Menu> {
-    let (partition, id) = (view.partitions.get(usize::from(index))?, view.broker_ids.of(broker));
+    let partition = view.partitions.get(usize::from(index))?;
+    let id = view.broker_ids.of(broker);
     let open = MenuAction::OpenView(Destination::ReplicaLog(index, broker));
     let mut entries = vec![entry(
         "Open its log",
@@ -370,7 +371,8 @@ fn move_replica_entry(partition: &PartitionView, view: &ClusterView) -> Option<E
             .map(|b| ProcessStatus::from_broker(b, view))
     };
     let is_up = |id: BrokerId| status(id) == Some(ProcessStatus::Running);
-    let (replicas, brokers) = (&partition.replicas, view.brokers.iter().map(|broker| broker.id));
+    let replicas = &partition.replicas;
+    let brokers = view.brokers.iter().map(|broker| broker.id);
     let from = replicas
         .iter()
         .copied()

@@ -21,14 +21,17 @@ pub struct LessonSettings {
 impl LessonSettings {
     /// The settings and the variants of the run's scenario.
     pub fn from_run(run: &Run) -> Self {
-        let (scenario, plan, focus) = (run.scenario(), run.plan(), run.focus());
+        let scenario = run.scenario();
+        let plan = run.plan();
+        let focus = run.focus();
         if scenario.steps.is_empty() && scenario.variants.is_empty() {
             return Self::default();
         }
         let mut own = Self::default();
         let mut others = Vec::new();
         for ScopedSetting { setting, of } in changed(run) {
-            let (scope, setup) = (setting.scope(), &scenario.setup);
+            let scope = setting.scope();
+            let setup = &scenario.setup;
             let of = of.or_else(|| (!setting.is_inherited()).then(|| setup.default_name(scope).to_owned()));
             match (scope, of) {
                 (Scope::Topic, Some(name)) if name != focus.topic().name => others.push((setting, name)),
@@ -39,10 +42,8 @@ impl LessonSettings {
         }
         for (setting, name) in others {
             let label = format!("{} of {name}", setting.name);
-            let (is_of_topic, is_there) = (
-                setting.scope() == Scope::Topic,
-                run.world().setup().names(setting.scope()).contains(&&*name),
-            );
+            let is_of_topic = setting.scope() == Scope::Topic;
+            let is_there = run.world().setup().names(setting.scope()).contains(&&*name);
             let (topic, group) = if is_of_topic {
                 (Some(name), None)
             } else {
@@ -153,7 +154,8 @@ mod tests {
     fn each_lesson_offers_what_its_controls_and_variants_change() {
         for (id, _) in BUILT_IN {
             let run = open(id);
-            let (own, lesson) = (LessonSettings::from_run(&run), run.scenario());
+            let own = LessonSettings::from_run(&run);
+            let lesson = run.scenario();
             assert_eq!(own.is_empty(), id == EMPTY, "{id}");
             assert_eq!(own.variants.len(), lesson.variants.len(), "{id}");
             assert!(own.variants.iter().all(|(_, is_played)| !is_played), "{id}");

@@ -30,7 +30,8 @@ pub struct ReadRow {
 
 /// The last processed records, in the order of reading. `about` narrows them to one subject.
 pub fn read_rows(run: &Run, palette: &Palette, about: Option<KeyId>) -> Rc<[ReadRow]> {
-    let (world, texts) = (run.focus(), run.world().dictionary());
+    let world = run.focus();
+    let texts = run.world().dictionary();
     let row = |read: &ReadRecord| {
         let record = world.record_at(read.partition, read.offset);
         let value = record

@@ -16,14 +16,17 @@ pub(super) fn remedies(run: &Run, bottleneck: &Bottleneck) -> Vec<Trial> {
 /// Builds the trial that applies a remedy. `None` if it would change nothing, or has an invalid value.
 fn trial(run: &Run, focus: Focus, remedy: Remedy) -> Option<Trial> {
     let is_shown = (run.focus().topic, run.focus().group) == (focus.topic, focus.group);
-    let (mut settings, mut after, mut before) = (Vec::new(), Vec::new(), Vec::new());
+    let mut settings = Vec::new();
+    let mut after = Vec::new();
+    let mut before = Vec::new();
     for (setting, value) in remedy.settings {
         let scoped = match setting.scope() {
             Scope::Topic if !is_shown => setting.of(&focus.topic().name),
             Scope::Group if !is_shown => setting.of(focus.group().name()),
             _ => run.scoped(setting),
         };
-        let (value, now) = (setting.canonical(&value).ok()?, run.value_of(&scoped));
+        let value = setting.canonical(&value).ok()?;
+        let now = run.value_of(&scoped);
         if value != now {
             after.push(setting.label_with(&value));
             before.push(setting.label_with(&now));

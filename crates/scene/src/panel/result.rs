@@ -130,7 +130,8 @@ pub type ResultMetrics = [u64; LINES.len()];
 /// records.
 #[must_use]
 pub fn metrics(world: Focus) -> ResultMetrics {
-    let (mut of_origin, mut readings) = (Readings::new(world.origin()), Readings::new(world));
+    let mut of_origin = Readings::new(world.origin());
+    let mut readings = Readings::new(world);
     std::array::from_fn(|index| match &LINES[index] {
         line if line.column.is_some() => of_origin.value(line.measure, None),
         line => readings.value(line.measure, None),

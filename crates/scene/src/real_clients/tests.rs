@@ -49,7 +49,8 @@ impl Live {
 
     /// Hands over an input, and lets that many milliseconds pass.
     fn enter(&mut self, input: JournalInput, then_ms: u64) {
-        let (at_us, mut bytes) = (self.world.now(), Vec::new());
+        let at_us = self.world.now();
+        let mut bytes = Vec::new();
         let entry = JournalEntry { at_us, input };
         entry.write(&mut bytes);
         entry.apply(&mut self.world).unwrap();
@@ -59,7 +60,8 @@ impl Live {
 
     fn ask(&mut self, client_id: &str, broker: BrokerId, request: ExternalRequest) {
         self.sockets += 1;
-        let (socket, client_id) = (SocketId(self.sockets), client_id.into());
+        let socket = SocketId(self.sockets);
+        let client_id = client_id.into();
         let open = ExternalInput::Open {
             socket,
             broker,
@@ -202,7 +204,8 @@ fn connect() -> Live {
 }
 
 fn streams() -> Live {
-    let (mut live, thread) = (Live::new(), "count-454c4d12-f0d1-4289-a581-5eb9cb9accd1-StreamThread-1");
+    let mut live = Live::new();
+    let thread = "count-454c4d12-f0d1-4289-a581-5eb9cb9accd1-StreamThread-1";
     live.create(&[("clicks", 3)]);
     live.commit(&format!("{thread}-consumer"), "count", "clicks");
     live.create(&[(REPARTITION, 3), (CHANGELOG, 3), ("counts", 3), ("price-changelog", 1)]);
@@ -284,7 +287,8 @@ fn the_offsets_in_a_transaction_join_its_producer_to_a_group_also_if_all_have_on
     for (group, input, output) in [("first", "a", "b"), ("second", "b", "c")] {
         live.commit("rdkafka", group, input);
         live.write("rdkafka", Some(group), output, 1);
-        let (producer, commit) = (transactional(group), live.offsets(group, input));
+        let producer = transactional(group);
+        let commit = live.offsets(group, input);
         let request = Box::new(TransactionalCommitRequest { producer, commit });
         live.ask("rdkafka", BrokerId(1), ExternalRequest::TxnOffsetCommit(request));
     }
@@ -338,7 +342,8 @@ fn clients_keep_the_part_that_differs_and_the_first_keys_get_a_letter() {
     live.shown();
     let narrow = drawing(&live.page, ViewId::System, (390.0, 600.0));
     assert!(narrow.says("connector-…orders…") && narrow.says("connector-…outbox…"));
-    let (palette, topic) = (live.moment().palette, live.page.run().focus());
+    let palette = live.moment().palette;
+    let topic = live.page.run().focus();
     let labels: Vec<&str> = topic.real_keys().map(|key| palette.label(key)).collect();
     assert_eq!(super::client_name(&topic, "", 19), "no client.id");
     assert_eq!(labels.len(), 41);

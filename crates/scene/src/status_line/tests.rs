@@ -57,7 +57,8 @@ fn it_names_the_hot_key_of_a_click_counter() {
                   window.size.ms=60000;app/output.topic=counts;@3=rate:10000;@3=keys:hot:60";
     let line = free(design, 6);
     assert_eq!(line.tone, HeadlineTone::Bad);
-    let (sent, handled) = (grouped(6_000), grouped(1_000));
+    let sent = grouped(6_000);
+    let handled = grouped(1_000);
     let cause = format!("anna sends {sent} a second to a consumer that handles {handled}");
     assert_eq!(line.text, format!("This design falls behind: {cause}"));
 }
@@ -85,10 +86,8 @@ fn a_step_keeps_its_own_caption_until_the_run_is_changed() {
     playback.execute(Intent::Answer(GivenAnswer::Pass));
     arrive(&mut playback);
     let step = playback.step().unwrap();
-    let (end_us, own) = (
-        step.until_us(),
-        step.shows.iter().rev().find_map(|shown| shown.caption.clone()),
-    );
+    let end_us = step.until_us();
+    let own = step.shows.iter().rev().find_map(|shown| shown.caption.clone());
     let mut playback = open("v1;scenario=broker-dies", Some(2), Some(end_us));
     assert!(Symptoms::from_run(playback.run()).worst().unwrap().is_fault());
     assert_eq!(line(&playback).map(|line| line.text), Some(own.unwrap()));

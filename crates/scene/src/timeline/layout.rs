@@ -275,7 +275,8 @@ mod tests {
             max_per_second: most,
             max_lag: 10,
         };
-        let (mut low, mut high) = (curve(100, 0.8), curve(400, 0.5));
+        let mut low = curve(100, 0.8);
+        let mut high = curve(400, 0.5);
         to_one_scale(&mut low, &mut high);
         assert_eq!((low.throughput[0].1, high.throughput[0].1), (0.2, 0.5));
         assert_eq!((low.lag[0].1, low.max_per_second), (0.8, 400));

@@ -48,7 +48,9 @@ impl TimelineScene {
     /// Collects what the timeline shows, including markers for the history of the `followed` record.
     pub fn from_playback(playback: &Playback, followed: Option<&RecordName>) -> Self {
         let run = playback.run();
-        let (world, now, span_us) = (run.focus(), run.now(), playback.span());
+        let world = run.focus();
+        let now = run.now();
+        let span_us = playback.span();
         let history = playback.history(Side::Left).unwrap_or(&run.projections().history);
         let furthest = playback.furthest();
         let last_event = world.trace().get(world.trace().count());

@@ -54,7 +54,8 @@ pub(super) fn is_sensitive(name: &str) -> bool {
 /// Returns the value that the properties file of the responding broker would have for `name`. `None` if the file would
 /// not set it.
 fn static_value(name: &str, image: &MetadataImage, cx: &Context) -> Option<String> {
-    let (broker, setup) = (cx.state.endpoint.broker, cx.world.setup());
+    let broker = cx.state.endpoint.broker;
+    let setup = cx.world.setup();
     match name {
         "node.id" | "broker.id" => Some(cx.node_id(broker).0.to_string()),
         "broker.rack" => Some(image.brokers.get(&broker)?.rack.as_deref()?.to_owned()),
@@ -107,7 +108,8 @@ pub(super) fn all(id: &str, image: &MetadataImage, cx: &Context) -> Vec<Describe
         });
     }
     for config in &mut configs {
-        let (name, synonyms) = (&config.name, &mut config.synonyms);
+        let name = &config.name;
+        let synonyms = &mut config.synonyms;
         let index = synonyms.partition_point(|(source, ..)| source.starts_with("DYNAMIC"));
         if let Some(value) = static_value(name, image, cx)
             && synonyms.get(index).is_none_or(|(source, ..)| *source != STATIC)
@@ -151,7 +153,8 @@ pub(super) fn check(id: &str, changes: &[(Arc<str>, ConfigChange)], cx: &Context
         let start = "Cannot update these configs at default cluster level, broker id must be specified";
         return Err(invalid(&format!("{start}: [{names}]")));
     }
-    let (image, setup) = (cx.world.metadata(), cx.world.setup());
+    let image = cx.world.metadata();
+    let setup = cx.world.setup();
     let now = ConfigSources { image, setup }.of_broker(id);
     for (name, change) in changes {
         if let (ConfigChange::Set(value), Some(now)) = (change, now.iter().find(|own| *own.name == **name)) {

@@ -89,7 +89,8 @@ pub(super) fn sync(request: SyncGroupRequest, cx: &mut Context) -> TranslatedReq
         assignments: assignments.collect(),
     };
     TranslatedRequest::new([ExternalRequest::SyncGroup(sync)], move |mut responses, cx| {
-        let (synced, response) = (next!(responses, SyncGroup), SyncGroupResponse::default());
+        let synced = next!(responses, SyncGroup);
+        let response = SyncGroupResponse::default();
         Ok(match synced.error {
             ErrorCode::None => response
                 .with_protocol_type(request.protocol_type)

@@ -22,7 +22,8 @@ pub(super) fn list(
     _: &mut Context,
 ) -> TranslatedRequest<ListConfigResourcesResponse> {
     TranslatedRequest::from_image(move |image, cx| {
-        let (response, types) = (ListConfigResourcesResponse::default(), &request.resource_types);
+        let response = ListConfigResourcesResponse::default();
+        let types = &request.resource_types;
         if let Err(error) = cx.authorize(AdminApi::DescribeClusterConfigs, "") {
             return response.with_error_code(error as i16);
         } else if !(types.iter()).all(|kind| ALL_TYPES.contains(kind)) {

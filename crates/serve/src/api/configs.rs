@@ -115,7 +115,8 @@ pub(super) fn describe(
             .iter()
             .any(|own| !ALL_TYPES.contains(&own.resource_type));
         let result = |wanted: DescribeConfigsResource| {
-            let (kind, keys) = (wanted.resource_type, wanted.configuration_keys.unwrap_or_default());
+            let kind = wanted.resource_type;
+            let keys = wanted.configuration_keys.unwrap_or_default();
             let configs = match has_unknown_type {
                 true => Err((ResponseError::InvalidRequest.code(), None)),
                 false => configs_of(kind, &wanted.resource_name, image, cx),

@@ -43,7 +43,8 @@ fn subscription(
     // A regex silently skips the topics that the client may not describe.
     let topics = cx.world.metadata().topics.values().map(|topic| &*topic.name);
     let hidden = BTreeSet::from_iter(topics.filter(|name| cx.authorize(AdminApi::DescribeTopics, name).is_err()));
-    let (all, member) = (&mut cx.state.subscriptions.0, request.member_id.as_str());
+    let all = &mut cx.state.subscriptions.0;
+    let member = request.member_id.as_str();
     let is_said = request.subscribed_topic_names.is_some() || request.subscribed_topic_regex.is_some();
     if request.member_epoch < 0 || !(is_said || all.contains_key(member)) {
         all.remove(member);

@@ -104,11 +104,9 @@ pub(super) fn describe(
 
 pub(super) fn list(request: ListTransactionsRequest, _: &mut Context) -> TranslatedRequest<ListTransactionsResponse> {
     TranslatedRequest::new([], move |_, cx| {
-        let (response, states, ids) = (
-            ListTransactionsResponse::default(),
-            &request.state_filters,
-            &request.producer_id_filters,
-        );
+        let response = ListTransactionsResponse::default();
+        let states = &request.state_filters;
+        let ids = &request.producer_id_filters;
         let pattern = request.transactional_id_pattern.as_deref().unwrap_or_default();
         let Ok(pattern) = super::consumer_group::whole_match(pattern) else {
             return Ok(response.with_error_code(ErrorCode::InvalidRegularExpression as i16));

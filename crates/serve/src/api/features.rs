@@ -39,11 +39,13 @@ pub(super) fn api_versions(request: ApiVersionsRequest, cx: &mut Context) -> Tra
         );
     }
     TranslatedRequest::new([ExternalRequest::ApiVersions], |mut responses, cx| {
-        let ((epoch, levels), mut response) = (next!(responses, ApiVersions), versions());
+        let (epoch, levels) = next!(responses, ApiVersions);
+        let mut response = versions();
         let version = cx.world.broker_of(cx.state.endpoint.broker).map(Broker::version);
         response.finalized_features_epoch = epoch.cast_signed();
         for feature in Feature::ALL {
-            let (name, level) = (feature.name(), levels.of(feature).into());
+            let name = feature.name();
+            let level = levels.of(feature).into();
             if level > 0 {
                 let finalized = FinalizedFeatureKey::default().with_name(name.into());
                 let finalized = finalized.with_min_version_level(level).with_max_version_level(level);

@@ -51,7 +51,8 @@ pub(super) fn fetch(mut request: FetchRequest, cx: &mut Context) -> TranslatedRe
         Ok(id) => id,
         Err(error) => return TranslatedRequest::answered(FetchResponse::default().with_error_code(error.code())),
     };
-    let (has_ids, bytes) = (cx.version >= 13, |bytes: i32| optional(bytes).unwrap_or(0));
+    let has_ids = cx.version >= 13;
+    let bytes = |bytes: i32| optional(bytes).unwrap_or(0);
     let mut partitions = Vec::new();
     for topic in &request.topics {
         let id = if has_ids {

@@ -110,7 +110,8 @@ impl FetchSessions {
         }
         response.session_id = id;
         for topic in &mut response.responses {
-            let (name, topic_id) = (&topic.topic, topic.topic_id);
+            let name = &topic.topic;
+            let topic_id = topic.topic_id;
             topic.partitions.retain(|data| {
                 session.maybe_update_response_data(&(name.clone(), topic_id, data.partition_index), data) || is_first
             });

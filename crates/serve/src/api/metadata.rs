@@ -82,10 +82,8 @@ pub(super) fn metadata(request: MetadataRequest, cx: &mut Context) -> Translated
             topics.iter_mut().for_each(|topic| inject(&error, topic));
         }
         for topic in topics.iter_mut().filter(|topic| topic.error_code == 0) {
-            let (is_asked, name) = (
-                request.include_topic_authorized_operations,
-                topic.name.clone().unwrap_or_default(),
-            );
+            let is_asked = request.include_topic_authorized_operations;
+            let name = topic.name.clone().unwrap_or_default();
             topic.topic_authorized_operations = cx.operations(is_asked, ResourceType::Topic, &name);
         }
         Ok(MetadataResponse::default()

@@ -207,7 +207,9 @@ pub(crate) fn translate(mut frame: Bytes, cx: &mut Context) -> Result<Translated
         return Ok(sasl::bare(&frame, cx));
     }
     let mut start = frame.get(..8).ok_or("the request is shorter than a header")?;
-    let (number, version, correlation_id) = (start.get_i16(), start.get_i16(), start.get_i32());
+    let number = start.get_i16();
+    let version = start.get_i16();
+    let correlation_id = start.get_i32();
     let key = ApiKey::try_from(number).map_err(|()| format!("Kafka has no request with the key {number}"))?;
     if cx.users.must_authenticate() {
         cx.state.authentication.admit(key, frame.len(), cx.world.now())?;

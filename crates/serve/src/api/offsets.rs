@@ -71,7 +71,8 @@ impl OffsetCommitBuilder {
 }
 
 pub(super) fn commit(request: OffsetCommitRequest, cx: &mut Context) -> TranslatedRequest<OffsetCommitResponse> {
-    let (mut response, mut offsets) = (OffsetCommitResponse::default(), OffsetCommitBuilder::new(cx));
+    let mut response = OffsetCommitResponse::default();
+    let mut offsets = OffsetCommitBuilder::new(cx);
     for topic in request.topics {
         let id = cx.topic(&topic.name);
         offsets.begin_topic();
@@ -207,14 +208,13 @@ fn offsets_of(
             .collect()
     });
     let topic = |(name, indexes): (TopicName, Vec<i32>)| {
-        let (topic, is_hidden) = (cx.topic(&name), cx.authorize(AdminApi::DescribeTopics, &name).is_err());
+        let topic = cx.topic(&name);
+        let is_hidden = cx.authorize(AdminApi::DescribeTopics, &name).is_err();
         let partitions = indexes.into_iter().map(|index| {
-            let (id, result) = (
-                cx.partition(topic, index),
-                OffsetFetchResponsePartitions::default()
-                    .with_partition_index(index)
-                    .with_committed_offset(-1),
-            );
+            let id = cx.partition(topic, index);
+            let result = OffsetFetchResponsePartitions::default()
+                .with_partition_index(index)
+                .with_committed_offset(-1);
             match found.offsets.iter().find(|(own, _)| *own == id) {
                 _ if is_hidden || found.unauthorized.contains(&id) => {
                     result.with_error_code(ErrorCode::TopicAuthorizationFailed as i16)

@@ -31,7 +31,9 @@ pub(super) fn produce(request: ProduceRequest, cx: &mut Context) -> TranslatedRe
         transaction: None,
         batches: Vec::new(),
     };
-    let (mut response, mut unpacking, mut refused) = (ProduceResponse::default(), DecompressionBudget::default(), None);
+    let mut response = ProduceResponse::default();
+    let mut unpacking = DecompressionBudget::default();
+    let mut refused = None;
     let transactional_id = request.transactional_id.as_ref().map(|id| id.as_str());
     for topic in &request.topic_data {
         let has_id = cx.version >= WITH_TOPIC_IDS;
@@ -45,10 +47,8 @@ pub(super) fn produce(request: ProduceRequest, cx: &mut Context) -> TranslatedRe
             .with_name(super::context::text(&topic.name).into())
             .with_topic_id(topic.topic_id);
         for data in &topic.partition_data {
-            let (partition, bytes) = (
-                cx.partition(id, data.index),
-                data.records.as_deref().unwrap_or_default(),
-            );
+            let partition = cx.partition(id, data.index);
+            let bytes = data.records.as_deref().unwrap_or_default();
             let admitted = match acks {
                 None => Err(BatchRefusal::new(
                     ResponseError::InvalidRequiredAcks,

@@ -35,7 +35,8 @@ pub(super) fn describe(request: DescribeQuorumRequest, _: &mut Context) -> Trans
 }
 
 fn metadata_log(cx: &Context) -> Option<PartitionData> {
-    let (leader, replicas) = (cx.world.quorum_leader()?, cx.world.quorum_replicas()?);
+    let leader = cx.world.quorum_leader()?;
+    let replicas = cx.world.quorum_replicas()?;
     let state = |own: &QuorumReplica| {
         let fetched_ms = cx.millis(own.fetched_us.map(u64::cast_signed));
         ReplicaState::default()

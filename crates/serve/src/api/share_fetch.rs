@@ -127,7 +127,8 @@ fn for_broker(
             batches.extend(&own.acknowledgement_batches);
         }
     }
-    let (member, epoch) = (member(group, id), request.share_session_epoch);
+    let member = member(group, id);
+    let epoch = request.share_session_epoch;
     match epoch {
         INITIAL_EPOCH if !is_fetch => return Err(ResponseError::InvalidShareSessionEpoch),
         INITIAL_EPOCH if said.values().any(|own| !own.is_empty()) => return Err(ResponseError::InvalidRequest),
@@ -141,7 +142,8 @@ fn for_broker(
     let mut results: BTreeMap<Key, PartitionData> = said.keys().map(|key| (*key, PartitionData::default())).collect();
     let mut partitions = Vec::new();
     let mut add = |key: Key, batches: &[&AcknowledgementBatch], fetch: bool| {
-        let (partition, acknowledgements) = (find(key, cx), acknowledgements(batches));
+        let partition = find(key, cx);
+        let acknowledgements = acknowledgements(batches);
         if let Some(error) = partition.err().or(acknowledgements.as_ref().err().copied()) {
             let result = results.entry(key).or_default();
             result.error_code = partition.err().map_or(0, |error| error.code());
@@ -188,7 +190,8 @@ fn acknowledgements(batches: &[&AcknowledgementBatch]) -> Result<Vec<wire::Ackno
     let mut all: Vec<wire::AcknowledgementBatch> = Vec::new();
     for batch in batches {
         let types = &batch.acknowledge_types;
-        let (mut first, last) = (batch.first_offset.cast_unsigned(), batch.last_offset.cast_unsigned());
+        let mut first = batch.first_offset.cast_unsigned();
+        let last = batch.last_offset.cast_unsigned();
         let is_valid = (0..=batch.last_offset).contains(&batch.first_offset)
             && all.last().is_none_or(|before| before.last < first)
             && (types.len() == 1 || types.len() as u64 == last - first + 1);

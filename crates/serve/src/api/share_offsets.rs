@@ -49,7 +49,8 @@ fn start_offsets(
     wanted: DescribeShareGroupOffsetsRequestGroup,
     cx: &Context,
 ) -> Vec<DescribeShareGroupOffsetsResponseTopic> {
-    let (group, states) = (shared(&wanted.group_id), cx.world.share_states());
+    let group = shared(&wanted.group_id);
+    let states = cx.world.share_states();
     let topics: Vec<(TopicName, Vec<i32>)> = match wanted.topics {
         Some(named) => named.into_iter().map(|own| (own.topic_name, own.partitions)).collect(),
         None => (by_topic(&Vec::from_iter(states.partitions_of(&group))).into_iter())
@@ -80,7 +81,8 @@ pub(super) fn alter(
     request: AlterShareGroupOffsetsRequest,
     cx: &mut Context,
 ) -> TranslatedRequest<AlterShareGroupOffsetsResponse> {
-    let (mut offsets, mut results) = (Vec::new(), Vec::new());
+    let mut offsets = Vec::new();
+    let mut results = Vec::new();
     for own in request.topics {
         let topic = allowed_topic(AdminApi::AlterOffsetsOfTopic, &own.topic_name, cx);
         let partitions = own.partitions.iter().map(|own| {
@@ -115,7 +117,9 @@ pub(super) fn delete(
     request: DeleteShareGroupOffsetsRequest,
     cx: &mut Context,
 ) -> TranslatedRequest<DeleteShareGroupOffsetsResponse> {
-    let (group, mut offsets, mut results) = (shared(&request.group_id), Vec::new(), Vec::new());
+    let group = shared(&request.group_id);
+    let mut offsets = Vec::new();
+    let mut results = Vec::new();
     let mut stored = by_topic(&Vec::from_iter(cx.world.share_states().partitions_of(&group)));
     for own in request.topics {
         let mut result = DeleteShareGroupOffsetsResponseTopic::default();

@@ -110,7 +110,8 @@ pub(super) fn create(mut request: CreateTopicsRequest, cx: &mut Context) -> Tran
 /// Adds the partition count, replication factor and configs of a new topic to its result. They come from the request,
 /// because a topic that was only validated does not exist.
 fn with_details(result: CreatableTopicResult, wanted: &WantedTopic, cx: &Context) -> CreatableTopicResult {
-    let (image, defaults) = (cx.world.metadata(), &cx.world.setup().broker);
+    let image = cx.world.metadata();
+    let defaults = &cx.world.setup().broker;
     let (partitions, replication_factor) = match (
         wanted.assignments.first(),
         wanted.num_partitions,
@@ -152,7 +153,9 @@ pub(super) fn delete(request: DeleteTopicsRequest, cx: &mut Context) -> Translat
     let mut topics = request.topics;
     topics.extend(named.map(|name| DeleteTopicState::default().with_name(Some(name))));
     let twice = keep_last(&mut topics, |topic| (topic.name.clone(), topic.topic_id));
-    let (mut results, mut deletions, mut index_by_name) = (Vec::new(), Vec::new(), BTreeMap::new());
+    let mut results = Vec::new();
+    let mut deletions = Vec::new();
+    let mut index_by_name = BTreeMap::new();
     for topic in topics {
         let is_twice = twice.contains(&(topic.name.clone(), topic.topic_id));
         let id = match &topic.name {
@@ -263,7 +266,8 @@ pub(super) fn delete_records(
 }
 
 pub(super) fn elect_leaders(request: ElectLeadersRequest, cx: &mut Context) -> TranslatedRequest<ElectLeadersResponse> {
-    let (is_for_all, unclean) = (request.topic_partitions.is_none(), request.election_type == 1);
+    let is_for_all = request.topic_partitions.is_none();
+    let unclean = request.election_type == 1;
     let topics: Vec<(TopicName, Vec<i32>)> = match request.topic_partitions {
         Some(topics) => topics.into_iter().map(|own| (own.topic, own.partitions)).collect(),
         None => by_topic(&Vec::from_iter(cx.world.metadata().partitions.keys().copied()))

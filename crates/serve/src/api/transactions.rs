@@ -178,7 +178,8 @@ pub(super) fn commit_offsets(
     request: TxnOffsetCommitRequest,
     cx: &mut Context,
 ) -> TranslatedRequest<TxnOffsetCommitResponse> {
-    let (mut response, mut offsets) = (TxnOffsetCommitResponse::default(), OffsetCommitBuilder::new(cx));
+    let mut response = TxnOffsetCommitResponse::default();
+    let mut offsets = OffsetCommitBuilder::new(cx);
     for topic in request.topics {
         let id = cx.topic(&topic.name);
         offsets.begin_topic();

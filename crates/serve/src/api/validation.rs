@@ -75,7 +75,8 @@ pub(super) fn keep_last_of_all<'a, N: Ord + Clone, T: 'a, K: Ord + Clone>(
     topics: impl IntoIterator<Item = (N, &'a mut Vec<T>), IntoIter: DoubleEndedIterator>,
     key: impl Fn(&T) -> K,
 ) -> BTreeSet<(N, K)> {
-    let (mut seen, mut repeated) = (BTreeSet::new(), BTreeSet::new());
+    let mut seen = BTreeSet::new();
+    let mut repeated = BTreeSet::new();
     for (topic, items) in topics.into_iter().rev() {
         items.reverse();
         items.retain(|item| match seen.replace((topic.clone(), key(item))) {

@@ -51,7 +51,8 @@ impl Gateway {
         match condition {
             Condition::GroupStable { group, members } => {
                 let own = find_group(group, world)?;
-                let (state, count) = (own.state(), own.members().count());
+                let state = own.state();
+                let count = own.members().count();
                 let is_stable = state == GroupStateName::Stable && members.is_none_or(|wanted| wanted == count);
                 holds(is_stable, || {
                     format!("the group {group} is {}, with {count} members", state.name())
@@ -124,12 +125,14 @@ fn no_lag(group: &Group, topic: Option<&str>, world: &World) -> Result<(), Strin
         format!("the group {} has no partition yet", group.id())
     })?;
     partitions.into_iter().try_for_each(|partition| {
-        let (log, committed) = (leader(partition, world)?.log(), group.committed(partition));
+        let log = leader(partition, world)?.log();
+        let committed = group.committed(partition);
         let from: Offset = committed.unwrap_or(0).max(log.start());
         let mut unread = log.entries_from(from);
         let is_read = from >= log.end() || unread.all(|entry| entry.batch.is_control() || log.is_aborted(entry));
         holds(is_read, || {
-            let (name, end) = (name(partition, world), log.end());
+            let name = name(partition, world);
+            let end = log.end();
             format!(
                 "the group {} is at offset {from} of {name}, which ends at {end}",
                 group.id()

@@ -84,7 +84,8 @@ impl ErrorInjection {
     }
 
     fn check(&self) -> Result<(ApiKey, InjectedError), String> {
-        let (request, kinds) = (&self.request, [ABOUT_TOPICS, OTHERS].concat());
+        let request = &self.request;
+        let kinds = [ABOUT_TOPICS, OTHERS].concat();
         let key = kinds.iter().find(|key| format!("{key:?}") == *request);
         let key = key.ok_or_else(|| format!("request: {request} is not one of {kinds:?}"))?;
         let mut errors = ErrorCode::ALL.iter().filter(|error| **error != ErrorCode::None);

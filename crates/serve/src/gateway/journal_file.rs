@@ -78,7 +78,8 @@ impl JournalFile {
     /// Reads at most `max_bytes` of the journal, starting at the byte position `from`.
     pub(crate) fn read(&mut self, from: u64, max_bytes: u64) -> io::Result<Vec<u8>> {
         self.flush();
-        let (from, mut bytes) = (from.min(self.written), Vec::new());
+        let from = from.min(self.written);
+        let mut bytes = Vec::new();
         self.file.seek(SeekFrom::Start(from))?;
         (&self.file)
             .take(max_bytes.min(self.written - from))

@@ -139,7 +139,8 @@ impl Gateway {
     /// # Errors
     /// If a temporary file cannot be made. The old run carries on then.
     pub fn reset(&mut self, now_ms: i64) -> Result<ServeVerdict, String> {
-        let ((header, users), storage) = (self.start.clone(), &self.storage);
+        let (header, users) = self.start.clone();
+        let storage = &self.storage;
         let journal = storage
             .journal
             .file()
@@ -213,7 +214,8 @@ impl Gateway {
             Ok(translated) => translated,
             Err(why) => return self.close(socket, Some(why)),
         };
-        let (broker, client_id) = (connection.state.endpoint.broker, connection.state.client_id.clone());
+        let broker = connection.state.endpoint.broker;
+        let client_id = connection.state.client_id.clone();
         let is_first = !std::mem::replace(&mut connection.is_in_world, true);
         let authentication = &mut connection.state.authentication;
         let authenticated = authentication
@@ -351,10 +353,8 @@ impl Gateway {
     fn record(&mut self, input: JournalInput) {
         let at_us = self.world.now();
         let entry = JournalEntry { at_us, input };
-        let (journal, max_bytes) = (
-            &mut self.storage.journal,
-            self.storage.limits.journal_bytes.saturating_mul(2),
-        );
+        let journal = &mut self.storage.journal;
+        let max_bytes = self.storage.limits.journal_bytes.saturating_mul(2);
         if entry.apply(&mut self.world).is_ok() {
             journal.append(&entry);
         }

@@ -54,10 +54,8 @@ fn read(decoder: impl Read, max_bytes: usize, plain: &mut Vec<u8>) -> Result<(),
 }
 
 fn snappy_block(block: &[u8], max_bytes: usize, plain: &mut Vec<u8>) -> Result<(), UnpackError> {
-    let (start, length) = (
-        plain.len(),
-        snap::raw::decompress_len(block).map_err(|_| UnpackError::Damaged)?,
-    );
+    let start = plain.len();
+    let length = snap::raw::decompress_len(block).map_err(|_| UnpackError::Damaged)?;
     if length > max_bytes - start {
         return Err(UnpackError::TooLarge);
     }

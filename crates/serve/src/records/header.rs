@@ -50,8 +50,11 @@ impl BatchHeader {
             return Err(HeaderError::OldFormat);
         }
         let (mut fields, records) = batch.split_at_checked(Self::BYTES).ok_or(HeaderError::Corrupt)?;
-        let (base_offset, length, leader_epoch) = (fields.get_i64(), fields.get_u32() as usize, fields.get_i32());
-        let (magic, checksum) = (fields.get_u8(), fields.get_u32());
+        let base_offset = fields.get_i64();
+        let length = fields.get_u32() as usize;
+        let leader_epoch = fields.get_i32();
+        let magic = fields.get_u8();
+        let checksum = fields.get_u32();
         let rest = batch.len() - Self::LOG_OVERHEAD;
         if (Self::BYTES - Self::LOG_OVERHEAD..rest).contains(&length) {
             return Err(HeaderError::SeveralBatches);

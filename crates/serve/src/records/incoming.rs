@@ -30,7 +30,8 @@ impl BatchRefusal {
     }
 
     fn too_large() -> Self {
-        let (megabytes, records) = (ServeLimits::UNPACKED_BYTES >> 20, ServeLimits::RECORDS_OF_REQUEST);
+        let megabytes = ServeLimits::UNPACKED_BYTES >> 20;
+        let records = ServeLimits::RECORDS_OF_REQUEST;
         let message = format!("A request to Partitura can have {records} records, and {megabytes} MB when unpacked.");
         Self::new(ResponseError::MessageTooLarge, &message)
     }

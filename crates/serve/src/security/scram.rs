@@ -65,7 +65,8 @@ impl Credential {
     }
 
     pub(super) fn from_password(mechanism: Scram, salt: &[u8], password: &str) -> Self {
-        let ((hmac, derivation), iterations) = (mechanism.algorithms(), Self::MIN_ITERATIONS);
+        let (hmac, derivation) = mechanism.algorithms();
+        let iterations = Self::MIN_ITERATIONS;
         let mut salted = vec![0; hmac.digest_algorithm().output_len()];
         pbkdf2::derive(derivation, iterations, salt, password.as_bytes(), &mut salted);
         Self::from_salted(mechanism, salt, iterations.get(), &salted)
@@ -112,7 +113,8 @@ pub(super) struct Challenge {
 
 impl Challenge {
     pub(super) fn new(first: ClientFirst, credential: Credential, own_nonce: &str) -> Self {
-        let (nonce, salt) = (format!("{}{own_nonce}", first.nonce), STANDARD.encode(&credential.salt));
+        let nonce = format!("{}{own_nonce}", first.nonce);
+        let salt = STANDARD.encode(&credential.salt);
         Self {
             message: format!("r={nonce},s={salt},i={}", credential.iterations),
             user: first.user,
@@ -126,7 +128,8 @@ impl Challenge {
     pub(super) fn verify(&self, client_final: &str) -> Option<String> {
         let (without_proof, proof) = client_final.rsplit_once(",p=")?;
         let nonce = without_proof.split(',').nth(1)?.strip_prefix("r=")?;
-        let (own, proof) = (&self.credential, STANDARD.decode(proof).ok()?);
+        let own = &self.credential;
+        let proof = STANDARD.decode(proof).ok()?;
         let signed = [&self.client_first, &self.message, without_proof].join(",");
         let signature = own.mechanism.sign(&own.stored_key, signed.as_bytes());
         let client_key = Vec::from_iter(proof.iter().zip(&signature).map(|(a, b)| a ^ b));

@@ -84,7 +84,8 @@ mod tests {
 
     #[test]
     fn another_machine_needs_the_token_to_act() {
-        let (visitors, other) = (ApiAccess::new(None).unwrap(), IpAddr::from([192, 0, 2, 7]));
+        let visitors = ApiAccess::new(None).unwrap();
+        let other = IpAddr::from([192, 0, 2, 7]);
         assert!(visitors.may_act([127, 0, 0, 1].into(), &headers(&[])));
         assert!(!visitors.may_act(other, &headers(&[("authorization", "Bearer wrong")])));
         assert!(visitors.may_act(

@@ -103,7 +103,8 @@ pub(super) fn router(control: Control, visitors: ApiAccess, page: Option<PathBuf
 
 /// Converts the web framework's plain error responses to this API's JSON error format.
 async fn with_json_error(response: Response) -> Response {
-    let (status, kind) = (response.status(), response.headers().get(header::CONTENT_TYPE));
+    let status = response.status();
+    let kind = response.headers().get(header::CONTENT_TYPE);
     if status.is_success() || kind.is_some_and(|kind| kind == "application/json") {
         return response;
     }
@@ -206,7 +207,9 @@ async fn journal(State(api): State<Arc<Api>>, Query(Position { from }): Query<Po
                 );
             }
         };
-        let (world, journal, mut headers) = (gateway.world(), &gateway.storage.journal, HeaderMap::new());
+        let world = gateway.world();
+        let journal = &gateway.storage.journal;
+        let mut headers = HeaderMap::new();
         headers.insert("partitura-run", world.setup().start_ms.into());
         if let Some(why) = journal.ended().and_then(|why| why.parse().ok()) {
             headers.insert("partitura-journal-ended", why);

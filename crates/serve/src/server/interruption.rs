@@ -18,7 +18,8 @@ impl Interruption {
     /// Installs the signal handlers at once, and returns a future that resolves at the first SIGINT or SIGTERM.
     pub(super) fn catch() -> io::Result<impl Future<Output = Self>> {
         use tokio::signal::unix::{SignalKind, signal};
-        let (mut interrupt, mut terminate) = (signal(SignalKind::interrupt())?, signal(SignalKind::terminate())?);
+        let mut interrupt = signal(SignalKind::interrupt())?;
+        let mut terminate = signal(SignalKind::terminate())?;
         Ok(async move {
             tokio::select! {
                 _ = interrupt.recv() => Self::CtrlC,

@@ -155,11 +155,10 @@ impl Server {
         let gateway =
             Gateway::new(options.scenario, now_ms, options.journal, options.limits)?.with_users(options.users);
         let (orders, inbox) = mpsc::channel(64);
-        let (brokers, control) = (gateway.world().setup().brokers, Control(orders.clone()));
-        let (hosts, shared) = (
-            (options.host, options.advertised_host.clone()),
-            socket::SharedSocketState::new(orders, tls),
-        );
+        let brokers = gateway.world().setup().brokers;
+        let control = Control(orders.clone());
+        let hosts = (options.host, options.advertised_host.clone());
+        let shared = socket::SharedSocketState::new(orders, tls);
         let ports = Ports::open(hosts, options.port, brokers, shared).await?;
         let listener = ports.open_for_http(options.http_port).await?;
         let http_port = listener.local_addr().map_err(|error| error.to_string())?.port();

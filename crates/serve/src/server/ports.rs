@@ -181,7 +181,9 @@ impl Ports {
     }
 
     fn accept(&self, listener: TcpListener, broker: BrokerId) -> Port {
-        let (shared, advertised, first_port) = (self.shared.clone(), self.advertised.clone(), self.first);
+        let shared = self.shared.clone();
+        let advertised = self.advertised.clone();
+        let first_port = self.first;
         Port::Open(tokio::spawn(async move {
             loop {
                 match listener

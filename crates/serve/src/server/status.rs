@@ -8,9 +8,8 @@ use serde_json::{Value, json};
 
 pub(super) fn status(gateway: &Gateway, ports: &Ports) -> Value {
     let world = gateway.world();
-    let (image, id) = (world.metadata(), |broker: &BrokerId| {
-        world.setup().broker_ids.of(*broker)
-    });
+    let image = world.metadata();
+    let id = |broker: &BrokerId| world.setup().broker_ids.of(*broker);
     let brokers = world.brokers().map(|broker| {
         let state = match world.process_state(broker.id().into()) {
             ProcessState::Running => "running",
@@ -26,7 +25,8 @@ pub(super) fn status(gateway: &Gateway, ports: &Ports) -> Value {
     });
     let topics = image.topics.iter().map(|(topic, state)| {
         let partitions = image.partitions_of(*topic).map(|(partition, state)| {
-            let (replicas, isr) = (Vec::from_iter(state.replicas.iter().map(id)), Vec::from_iter(state.isr.iter().map(id)));
+            let replicas = Vec::from_iter(state.replicas.iter().map(id));
+            let isr = Vec::from_iter(state.isr.iter().map(id));
             json!({ "partition": partition.index, "leader": state.leader.as_ref().map(id), "replicas": replicas, "isr": isr })
         });
         json!({ "name": &*state.name, "partitions": Vec::from_iter(partitions) })

@@ -41,7 +41,8 @@ impl TestCluster {
     /// # Errors
     /// The same as for [`crate::serve`].
     pub fn with_options(options: ServeOptions) -> Result<Self, String> {
-        let ((tell, started), (stop, stopped)) = (mpsc::channel(), oneshot::channel());
+        let (tell, started) = mpsc::channel();
+        let (stop, stopped) = oneshot::channel();
         let runtime = super::runtime()?;
         let handle = runtime.handle().clone();
         let thread = std::thread::spawn(move || {
@@ -79,7 +80,8 @@ impl TestCluster {
     /// # Errors
     /// If the action is invalid, is rejected or has no effect.
     pub fn act(&self, action: &str) -> Result<(), String> {
-        let (control, action) = (self.control.clone(), action.to_owned());
+        let control = self.control.clone();
+        let action = action.to_owned();
         let done = self.call(async move { control.change(move |gateway| gateway.act(&action)).await })?;
         done.map_err(|error| error.to_string())
     }

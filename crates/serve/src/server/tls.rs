@@ -83,7 +83,8 @@ fn make(names: Vec<String>) -> Result<(Identity, String), rcgen::Error> {
     authority.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
     authority.key_usages = vec![KeyUsagePurpose::KeyCertSign];
     let authority = CertifiedIssuer::self_signed(authority, KeyPair::generate()?)?;
-    let (mut brokers, key) = (CertificateParams::new(names)?, KeyPair::generate()?);
+    let mut brokers = CertificateParams::new(names)?;
+    let key = KeyPair::generate()?;
     brokers.distinguished_name.push(DnType::CommonName, "Partitura");
     brokers.use_authority_key_identifier_extension = true;
     let chain = vec![brokers.signed_by(&key, &authority)?.into()];

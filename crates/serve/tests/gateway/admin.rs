@@ -196,7 +196,8 @@ fn a_reassignment_can_insist_on_the_replication_factor() {
 
 #[test]
 fn a_pattern_fits_an_internal_topic() {
-    let (mut cluster, group) = (Cluster::new(&[]), StrBytes::from("g"));
+    let mut cluster = Cluster::new(&[]);
+    let group = StrBytes::from("g");
     let coordinator = cluster.coordinator(0, &group);
     let join = with!(m::ConsumerGroupHeartbeatRequest {
         group_id: group,
@@ -213,7 +214,8 @@ fn a_pattern_fits_an_internal_topic() {
 #[test]
 fn an_administrator_removes_a_member_of_the_consumer_protocol() {
     let mut cluster = Cluster::new(&[]);
-    let (group, instance) = (StrBytes::from("g"), StrBytes::from("clerk"));
+    let group = StrBytes::from("g");
+    let instance = StrBytes::from("clerk");
     let coordinator = cluster.coordinator(0, &group);
     let join = with!(m::ConsumerGroupHeartbeatRequest {
         group_id: group.clone(),

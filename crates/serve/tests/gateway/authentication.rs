@@ -10,7 +10,8 @@ use partitura_serve::{Outgoing, Users, offered_versions};
 pub(crate) const PASSWORD: &str = "made-up-password";
 
 pub(crate) fn with_users(settings: &[(&str, &str)]) -> Cluster {
-    let (mut cluster, mut users) = (Cluster::new(settings), Users::default());
+    let mut cluster = Cluster::new(settings);
+    let mut users = Users::default();
     for user in ["anna", "root"] {
         users.add(user, PASSWORD).unwrap();
     }

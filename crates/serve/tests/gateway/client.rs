@@ -158,7 +158,8 @@ impl Cluster {
 
     /// Ends the run, and checks that its journal replays to the same verdict, in small pieces.
     pub(crate) fn finish(mut self) -> ServeVerdict {
-        let (verdict, mut replay) = (self.gateway.finish(), Replay::default());
+        let verdict = self.gateway.finish();
+        let mut replay = Replay::default();
         self.gateway
             .journal(0, u64::MAX)
             .unwrap()

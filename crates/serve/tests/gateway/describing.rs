@@ -24,7 +24,8 @@ fn producer_of_topic(cluster: &mut Cluster) -> m::describe_producers_response::P
 
 #[test]
 fn an_open_transaction_is_found_and_aborted() {
-    let (mut cluster, x) = (Cluster::new(&[]), StrBytes::from("x"));
+    let mut cluster = Cluster::new(&[]);
+    let x = StrBytes::from("x");
     let coordinator = cluster.coordinator(1, &x);
     let init = with!(m::InitProducerIdRequest {
         transactional_id: m::TransactionalId(x.clone()),
@@ -107,7 +108,8 @@ fn set_quota(
 
 #[test]
 fn quotas_are_stored_and_found_by_their_entities() {
-    let (cluster, rate) = (&mut Cluster::new(&[]), "producer_byte_rate");
+    let cluster = &mut Cluster::new(&[]);
+    let rate = "producer_byte_rate";
     assert_eq!(
         set_quota(cluster, &[("client-id", None), ("user", Some("a/b"))], rate, 2e7),
         0

@@ -46,7 +46,8 @@ fn an_error_hits_its_partition_and_its_client_so_many_times() {
 
 #[test]
 fn each_request_that_takes_an_error_carries_it() {
-    let (mut cluster, mut taken) = (Cluster::new(&[]), 0);
+    let mut cluster = Cluster::new(&[]);
+    let mut taken = 0;
     let topic = share::topic_id(&mut cluster);
     // A share session lasts as long as its connection.
     let socket = cluster.connect(1);
@@ -101,11 +102,10 @@ fn a_mistake_in_an_order_names_its_field() {
 
 #[test]
 fn a_group_becomes_stable_and_loses_its_lag() {
-    let (cluster, g) = (&mut Cluster::new(&[]), StrBytes::from("g"));
-    let (stable, no_lag) = (
-        json!({ "for": "group-stable", "group": "g", "members": 1 }),
-        json!({ "for": "no-lag", "group": "g" }),
-    );
+    let cluster = &mut Cluster::new(&[]);
+    let g = StrBytes::from("g");
+    let stable = json!({ "for": "group-stable", "group": "g", "members": 1 });
+    let no_lag = json!({ "for": "no-lag", "group": "g" });
     let coordinator = cluster.coordinator(0, &g);
     cluster.write(1, -1, &[record(b"k", "v", 0), record(b"k", "w", 0)]);
     let protocol = with!(m::join_group_request::JoinGroupRequestProtocol {
@@ -156,10 +156,8 @@ fn a_group_becomes_stable_and_loses_its_lag() {
 
 #[test]
 fn a_leader_has_changed_once_another_broker_leads() {
-    let (cluster, changed) = (
-        &mut Cluster::new(&[]),
-        json!({ "for": "leader-changed", "topic": "t", "from": 1 }),
-    );
+    let cluster = &mut Cluster::new(&[]);
+    let changed = json!({ "for": "leader-changed", "topic": "t", "from": 1 });
     assert!(check(cluster, changed.clone()).is_err());
     cluster.gateway.act("crash:b1").unwrap();
     assert!(check(cluster, changed.clone()).is_err());

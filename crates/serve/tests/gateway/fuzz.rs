@@ -82,7 +82,9 @@ fn learn((key, version): (ApiKey, i16), mut response: bytes::Bytes, known: &mut 
 }
 
 fn play(seed: u64) {
-    let (mut random, mut known, offered) = (Random::named(seed, "fuzz"), Known::default(), offered_versions());
+    let mut random = Random::named(seed, "fuzz");
+    let mut known = Known::default();
+    let offered = offered_versions();
     let mut cluster = Cluster::new(&[
         ("log.retention.check.interval.ms", "3000"),
         ("segment.ms", "2000"),
@@ -100,9 +102,11 @@ fn play(seed: u64) {
         }];
         let version = random.random_range(versions.clone());
         known.sequence = random.random_range(0..3);
-        let (frame, is_damaged) = (sample(*key, version, &known), random.random_range(0..3) == 0);
+        let frame = sample(*key, version, &known);
+        let is_damaged = random.random_range(0..3) == 0;
         for broker in 1..=3 {
-            let (socket, mut frame) = (cluster.connect(broker), frame.clone());
+            let socket = cluster.connect(broker);
+            let mut frame = frame.clone();
             if matches!(key, ApiKey::ShareFetch | ApiKey::ShareAcknowledge) {
                 cluster.gateway.receive(socket, share_session.clone().into());
             }
@@ -142,10 +146,12 @@ fn play(seed: u64) {
 /// Damaged messages of SASL, none of which has the password. No write may get through after them.
 #[test]
 fn no_damaged_authenticate_makes_it_panic() {
-    let (mut random, known) = (Random::named(0, "fuzz"), Known::default());
+    let mut random = Random::named(0, "fuzz");
+    let known = Known::default();
     let mut cluster = crate::authentication::with_users(&[]);
     for _ in 0..1_000 {
-        let (socket, is_scram) = (cluster.connect(1), random.random_range(0..2));
+        let socket = cluster.connect(1);
+        let is_scram = random.random_range(0..2);
         let mut frames = vec![sample(ApiKey::SaslHandshake, is_scram, &known)];
         frames.extend((is_scram..=2 * is_scram).map(|version| sample(ApiKey::SaslAuthenticate, version, &known)));
         let index = random.random_range(0..frames.len());
@@ -162,10 +168,8 @@ fn no_damaged_authenticate_makes_it_panic() {
 #[test]
 fn no_request_makes_the_gateway_panic() {
     let number = |name| std::env::var(name).map_or(0, |text| text.parse().unwrap());
-    let (first, until) = (
-        number("FUZZ_SEED"),
-        Instant::now() + Duration::from_secs(number("FUZZ_SECONDS")),
-    );
+    let first = number("FUZZ_SEED");
+    let until = Instant::now() + Duration::from_secs(number("FUZZ_SECONDS"));
     let seeds = (first..).take_while(|seed| *seed < first + 10 || Instant::now() < until);
     let (played, failed): (Vec<u64>, Vec<u64>) =
         seeds.partition(|seed| std::panic::catch_unwind(|| play(*seed)).is_ok());

@@ -93,7 +93,8 @@ fn all_acls() -> m::DescribeAclsRequest {
 /// Sends the request that the recorded call has sent under this name.
 #[rustfmt::skip] // One request in each line.
 fn send(c: &mut Cluster, call: &str, request: &str) -> i16 {
-    let (g, x) = (StrBytes::from("g"), StrBytes::from("x"));
+    let g = StrBytes::from("g");
+    let x = StrBytes::from("x");
     let (kind, resource): (i8, _) = if call.ends_with("broker") { (4, "1") } else if call.ends_with("group") { (32, "g") } else { (2, "t") };
     match request {
         "METADATA" => refusal(c, &metadata("t"), 12),

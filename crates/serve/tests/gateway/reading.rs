@@ -87,7 +87,8 @@ impl Watched {
         self.projections.absorb(world.first(), false, &[], &[]);
         let members = world.real_members();
         let own = members.iter().find(|own| **own.at_coordinator.id() == *member.group);
-        let (own, traffic) = (own.unwrap(), self.projections.system.of(Region::East));
+        let own = own.unwrap();
+        let traffic = self.projections.system.of(Region::East);
         let partition = own.partitions.iter().next().unwrap();
         let passage = traffic.flow(Party::Group(own.group), *partition);
         passage.map_or(0, RecordFlow::reached)
@@ -106,7 +107,8 @@ fn the_only_group_of_a_client_id_gets_what_it_fetches() {
 #[test]
 fn two_groups_of_a_client_id_get_what_they_commit() {
     let mut watched = Watched::new();
-    let (billing, audit) = (watched.join("billing"), watched.join("audit"));
+    let billing = watched.join("billing");
+    let audit = watched.join("audit");
     watched.cluster.read(1);
     assert_eq!((watched.reached(&billing), watched.reached(&audit)), (0, 0));
     for (member, offset) in [(&billing, 1), (&audit, 1), (&billing, 4)] {

@@ -7,10 +7,8 @@ use partitura_serve::{Outgoing, ServeLimits};
 
 #[test]
 fn a_batch_comes_back_byte_for_byte() {
-    let (mut cluster, records) = (
-        Cluster::new(&[]),
-        [record(&[0, 255], "a", -86_400_000), record(b"", "", 5)],
-    );
+    let mut cluster = Cluster::new(&[]);
+    let records = [record(&[0, 255], "a", -86_400_000), record(b"", "", 5)];
     assert_eq!(cluster.write(1, -1, &records).unwrap().base_offset, 0);
     assert_eq!(cluster.fetch_bytes(1, 0), batch(&records));
 }

@@ -41,9 +41,14 @@ fn or_empty<Q: Request + Default>(request: &Q, version: i16) -> Vec<u8> {
 
 #[rustfmt::skip] // One request in each line.
 pub(crate) fn sample(key: ApiKey, v: i16, known: &Known) -> Vec<u8> {
-    let (g, x, member, generation) = (StrBytes::from("g"), StrBytes::from("x"), known.member.clone(), known.generation);
-    let ((id, epoch), new) = (known.producer, m::TopicName(StrBytes::from("u")));
-    let (name, value) = (StrBytes::from("retention.ms"), Some(StrBytes::from("5000")));
+    let g = StrBytes::from("g");
+    let x = StrBytes::from("x");
+    let member = known.member.clone();
+    let generation = known.generation;
+    let (id, epoch) = known.producer;
+    let new = m::TopicName(StrBytes::from("u"));
+    let name = StrBytes::from("retention.ms");
+    let value = Some(StrBytes::from("5000"));
     match key {
         ApiKey::Produce if v % 2 == 0 => {
             let record = Record { transactional: true, producer_id: id, producer_epoch: epoch, sequence: known.sequence, ..record(b"k", "v", 0) };
@@ -152,7 +157,8 @@ fn a_newer_client_learns_the_versions_in_the_oldest_form() {
 #[test]
 fn the_reference_lists_what_is_not_offered() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/serve.md");
-    let (text, mark) = (std::fs::read_to_string(path).unwrap(), "**Not offered:** ");
+    let text = std::fs::read_to_string(path).unwrap();
+    let mark = "**Not offered:** ";
     let missing = ApiKey::iter().filter(|key| offered_versions().iter().all(|(own, _)| own != key));
     let list = Vec::from_iter(missing.map(|key| format!("{key:?}"))).join(", ") + ".";
     let (before, rest) = text.split_once(mark).unwrap();

@@ -87,7 +87,8 @@ fn configure(cluster: &mut Cluster, name: &'static str, value: &'static str) {
 fn with_records() -> (Cluster, Uuid, u8) {
     let mut cluster = Cluster::new(&[("more.topics", "v"), ("v/partitions", "2")]);
     cluster.write(1, -1, &["a", "b", "c"].map(|value| record(b"k", value, 0)));
-    let (topic, coordinator) = (topic_id(&mut cluster), cluster.coordinator(0, &group()));
+    let topic = topic_id(&mut cluster);
+    let coordinator = cluster.coordinator(0, &group());
     (cluster, topic, coordinator)
 }
 
@@ -106,7 +107,8 @@ fn a_record_returns_after_a_release_a_closed_connection_and_the_groups_lock_dura
     configure(&mut cluster, "share.auto.offset.reset", "earliest");
     configure(&mut cluster, "share.record.lock.duration.ms", "15000");
     assert_eq!(cluster.gateway.verdict().report.metrics.never_fetched, 3);
-    let (anna, ben) = (cluster.connect(1), cluster.connect(1));
+    let anna = cluster.connect(1);
+    let ben = cluster.connect(1);
     assert_eq!(acquired(&mut cluster, anna, &fetch("anna", 0, t, &[])), [(0, 2, 1)]);
     assert_eq!(acquired(&mut cluster, ben, &fetch("ben", 0, t, &[])), []);
     let of_another = cluster.call_on(ben, &acknowledge("ben", 1, t, &[ACCEPT]), 1).unwrap();

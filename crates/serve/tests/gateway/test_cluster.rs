@@ -88,7 +88,8 @@ fn it_takes_a_given_certificate_and_names_a_wrong_file() {
     std::fs::write(&chain, made.cert.pem()).unwrap();
     std::fs::write(&key, made.signing_key.serialize_pem()).unwrap();
     let start = |chain: &Path, key: &Path| {
-        let (chain, key) = (chain.to_owned(), key.to_owned());
+        let chain = chain.to_owned();
+        let key = key.to_owned();
         let mut options = ServeOptions::for_test(&["brokers=1"]).unwrap();
         options.tls = Some(Certificate::Given { chain, key });
         TestCluster::with_options(options)

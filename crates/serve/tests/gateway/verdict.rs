@@ -118,7 +118,8 @@ fn the_retry_of_a_refused_write_is_stored_once() {
 
 #[test]
 fn each_stored_retry_counts_once_and_a_later_equal_record_is_none() {
-    let (mut cluster, equal) = (Cluster::new(&[]), [record(b"k", "v", 0), record(b"k", "v", 0)]);
+    let mut cluster = Cluster::new(&[]);
+    let equal = [record(b"k", "v", 0), record(b"k", "v", 0)];
     for _ in 0..2 {
         cluster.gateway.act("lose-answer").unwrap();
         assert!(cluster.write(1, -1, &equal).is_none());
@@ -182,7 +183,8 @@ fn an_action_that_is_not_done_says_why() {
 
 #[test]
 fn equal_records_are_a_repeat_only_in_two_transactions() {
-    let (mut cluster, id) = (Cluster::new(&[]), m::TransactionalId(StrBytes::from("x")));
+    let mut cluster = Cluster::new(&[]);
+    let id = m::TransactionalId(StrBytes::from("x"));
     let coordinator = cluster.coordinator(1, &id);
     let init = with!(m::InitProducerIdRequest {
         transactional_id: id.clone(),

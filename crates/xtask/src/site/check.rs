@@ -41,12 +41,14 @@ pub(crate) fn check(dist: &str) -> Outcome<Tally> {
 
 /// Prints the compressed size of the initial download, and of the files in subfolders, which are loaded on demand.
 fn print_sizes(site: &SiteFolder, names: &[String]) -> Outcome {
-    let (mut first, mut on_demand) = (0, 0);
+    let mut first = 0;
+    let mut on_demand = 0;
     for name in names.iter().filter(|name| *name != SINGLE_FILE) {
         let sum = if name.contains('/') { &mut on_demand } else { &mut first };
         *sum += compress_to_vec(&site.bytes(name)?, 6).len();
     }
-    let (first, on_demand) = (first / 1000, on_demand / 1000);
+    let first = first / 1000;
+    let on_demand = on_demand / 1000;
     println!(
         "  {} files; with gzip {first} KB at first, and {on_demand} KB on demand",
         names.len()

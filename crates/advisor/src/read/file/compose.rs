@@ -14,7 +14,8 @@ const MAX_EXTENSIONS: usize = 5;
 
 pub(super) fn read(documents: &[Tree], reading: &mut ConfigFileReader) -> FormatMatch {
     let services = documents.iter().find_map(services)?;
-    let (mut servers, mut has_redpanda) = (Vec::new(), false);
+    let mut servers = Vec::new();
+    let mut has_redpanda = false;
     let entries = services.entries().filter(|(name, _)| !name.starts_with("x-"));
     let containers: Vec<_> = entries
         .take(2 * server::MAX_NODES as usize)
@@ -103,7 +104,8 @@ fn container(service: &Tree, services: &Tree, extensions_left: usize) -> Contain
     if service.get("image").exists() {
         container.image = interpolate_text(service.get("image").text());
     }
-    let (entrypoint, command) = (service.get("entrypoint"), service.get("command"));
+    let entrypoint = service.get("entrypoint");
+    let command = service.get("command");
     if entrypoint.exists() || command.exists() {
         container.command = interpolate_text(&format!("{} {}", entrypoint.joined(" "), command.joined(" ")));
         container.command_line = command.or(entrypoint).line;

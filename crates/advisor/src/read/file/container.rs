@@ -229,7 +229,8 @@ impl Container {
             };
             match supported_name(Role::Broker, &name).filter(|_| is_ignored) {
                 Some(name) => {
-                    let (location, correct_key) = (in_line(pair.line), server.settings.notation.key(name));
+                    let location = in_line(pair.line);
+                    let correct_key = server.settings.notation.key(name);
                     reading.caution(format!(
                         "This image ignores {}{location}. Write {correct_key}.",
                         pair.key

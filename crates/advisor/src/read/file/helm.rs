@@ -353,11 +353,9 @@ fn read_confluent(values: &Tree, root: &str, reading: &mut ConfigFileReader) {
     server.set_all(&values.get("configurationOverrides").pairs(), notation, reading);
     server::declare(vec![server], reading);
     for topic in values.get("topics").items() {
-        let (name, partitions, replication_factor) = (
-            topic.get("name"),
-            topic.get("partitions"),
-            topic.get("replicationFactor"),
-        );
+        let name = topic.get("name");
+        let partitions = topic.get("partitions");
+        let replication_factor = topic.get("replicationFactor");
         let mut declared = DeclaredTopic::from_trees(&name, &partitions, &replication_factor, &Tree::default());
         let settings = topic.get("config");
         declared.settings = settings

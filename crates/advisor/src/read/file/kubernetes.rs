@@ -37,7 +37,8 @@ pub(super) fn read(documents: &[Tree], reading: &mut ConfigFileReader) -> Format
         .map(|map| (map.at("metadata.name").text().to_owned(), map.get("data")))
         .collect();
     read_config_maps(&config_maps, reading);
-    let (mut servers, mut has_redpanda) = (Vec::new(), false);
+    let mut servers = Vec::new();
+    let mut has_redpanda = false;
     for resource in &resources {
         has_redpanda |= resource.get("kind").is("Redpanda");
         if is_confluent(resource) {
@@ -49,7 +50,8 @@ pub(super) fn read(documents: &[Tree], reading: &mut ConfigFileReader) -> Format
             .or(resource.at("spec.source.helm.valuesObject"));
         helm::read(&[values], reading);
         let pod = resource.at("spec.template.spec").or(resource.get("spec"));
-        let (main, first) = (pod.get("containers"), pod.get("initContainers"));
+        let main = pod.get("containers");
+        let first = pod.get("initContainers");
         for (index, tree) in main.items().iter().chain(first.items()).enumerate() {
             let container = container(tree, &config_maps);
             has_redpanda |= container.is_redpanda();
@@ -169,7 +171,8 @@ fn container(tree: &Tree, config_maps: &ConfigMaps) -> Container {
 
 /// Reads a resource of Confluent for Kubernetes.
 fn read_confluent(resource: &Tree, reading: &mut ConfigFileReader) -> Option<Server> {
-    let (kind, spec) = (resource.get("kind"), resource.get("spec"));
+    let kind = resource.get("kind");
+    let spec = resource.get("spec");
     if kind.is("KafkaTopic") {
         let name = spec.get("name").or(resource.at("metadata.name"));
         DeclaredTopic::from_trees(

@@ -60,10 +60,8 @@ pub(super) fn is_of_java(name: &str) -> bool {
 /// Marks the clients of a file as built on librdkafka, and adds its default `enable.idempotence=false`.
 pub(super) fn add_defaults(facts: &mut ClientFacts) {
     facts.file.library = ClientLibrary::Librdkafka;
-    let (scope, name) = (
-        ClientScope::shared(Role::Producer, 0, String::new()),
-        "enable.idempotence",
-    );
+    let scope = ClientScope::shared(Role::Producer, 0, String::new());
+    let name = "enable.idempotence";
     facts.set_default(&scope, name, &Pair::from_default(name, "false"));
     facts
         .reading

@@ -17,7 +17,8 @@ pub(super) fn read(text: &str, reading: &mut ConfigFileReader) -> FormatMatch {
     if !text.contains(HEADING) {
         return None;
     }
-    let (mut clients, mut servers) = (Vec::<Client>::new(), Vec::new());
+    let mut clients = Vec::<Client>::new();
+    let mut servers = Vec::new();
     let parts: Vec<&str> = text.split(HEADING).collect();
     let mut line = 1;
     for parts in parts.windows(2) {

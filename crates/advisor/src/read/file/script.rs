@@ -34,7 +34,8 @@ pub(super) fn read_topics(
         return false;
     }
     let (commands, is_whole) = shell::commands(script, environment);
-    let (mut topics, mut creates) = (BTreeMap::<String, DeclaredTopic>::new(), false);
+    let mut topics = BTreeMap::<String, DeclaredTopic>::new();
+    let mut creates = false;
     for (line, command) in &commands {
         // YAML can fold several commands into one line.
         let of_topics = command.split("kafka-topics").skip(1);

@@ -248,7 +248,8 @@ fn largest_cluster(servers: Vec<Server>, reading: &mut ConfigFileReader) -> Vec<
     let mut clusters: Vec<Vec<Server>> = Vec::new();
     for server in servers {
         let is_with = |other: &Server| {
-            let (own, others) = (&server.coordinators, &other.coordinators);
+            let own = &server.coordinators;
+            let others = &other.coordinators;
             let has_same_voters = server.voters.len() > 1 && server.voters == other.voters && server.id != other.id;
             let is_local = |hosts: &BTreeSet<String>| hosts.iter().any(|host| host.starts_with("localhost/"));
             own.is_empty() || others.is_empty() || !own.is_disjoint(others) || (has_same_voters && is_local(own))

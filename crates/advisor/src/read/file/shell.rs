@@ -51,7 +51,9 @@ pub(super) fn commands(script: &str, environment: &[Pair]) -> (Vec<Command>, boo
 
 /// Splits a script into statements: joins continued lines, then splits them at `;`, `&` and `|`.
 fn statements(script: &str) -> Vec<Command> {
-    let (mut lines, mut is_open, mut is_in_array) = (Vec::<Command>::new(), false, false);
+    let mut lines = Vec::<Command>::new();
+    let mut is_open = false;
+    let mut is_in_array = false;
     for (number, line) in (1..).zip(script.lines()) {
         let line = line.split(" #").next().unwrap_or_default().trim();
         if line.starts_with('#') {

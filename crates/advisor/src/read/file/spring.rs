@@ -323,7 +323,8 @@ fn convert(binding: Binding, value: &str) -> Option<String> {
         ("h", 3_600_000),
         ("d", 86_400_000),
     ];
-    let (written, value) = (value, value.to_lowercase());
+    let written = value;
+    let value = value.to_lowercase();
     let (amount, units) = match binding {
         Binding::Text => return None,
         Binding::Enumeration => return Some(value.replace('-', "_")),

@@ -64,7 +64,8 @@ impl StreamBindings {
     /// Collects the bindings and binders of `file`. Returns `None` if nothing shows that it uses the Kafka binder.
     pub(super) fn from_file(file: &ApplicationFile) -> Option<Self> {
         let mut found = Self::default();
-        let (mut has_kafka, mut has_boot_keys) = (false, false);
+        let mut has_kafka = false;
+        let mut has_boot_keys = false;
         for pair in file.pairs() {
             has_boot_keys |= KeyPath::new(&pair.key).after("spring.kafka").is_some();
             let Some(path) = KeyPath::new(&pair.key).after(STREAM) else {

@@ -53,7 +53,8 @@ pub(super) fn check_pod(pod: &Tree, tree: &Tree, container: &Container, reading:
     else {
         return;
     };
-    let (name, volumes) = (mount.get("name"), pod.get("volumes"));
+    let name = mount.get("name");
+    let volumes = pod.get("volumes");
     let is_empty_dir =
         |volume: &&Tree| volume.get("name").is(name.text()) && volume.entries().any(|(key, _)| key == "emptyDir");
     if let Some(volume) = volumes.items().iter().find(is_empty_dir) {

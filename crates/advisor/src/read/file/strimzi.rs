@@ -78,7 +78,8 @@ fn read_kafka(resource: &Tree, has_pools: bool, reading: &mut ConfigFileReader) 
 }
 
 fn read_pool(pool: &Tree, reading: &mut ConfigFileReader) {
-    let (replicas, roles) = (pool.at("spec.replicas"), pool.at("spec.roles"));
+    let replicas = pool.at("spec.replicas");
+    let roles = pool.at("spec.roles");
     let has_role = |role: &str| roles.items().iter().any(|known| known.is(role));
     let replicas = Pair::new("", replicas.text(), replicas.line.max(pool.line));
     let replicas = reading.count("The number of replicas", &replicas, MAX_NODES);

@@ -40,7 +40,8 @@ pub(super) fn read(text: &str, reading: &mut ConfigFileReader) -> FormatMatch {
     if module.values.keys().any(|name| name.starts_with("var.")) {
         reading.remark("Variables have their defaults. A .tfvars file can change them.");
     }
-    let (mut brokers, mut has_cluster) = (Server::new(Notation::new(Syntax::Properties, "")), false);
+    let mut brokers = Server::new(Notation::new(Syntax::Properties, ""));
+    let mut has_cluster = false;
     let mut has_topics = false;
     for block in body.get_blocks("resource") {
         let resource = module.body(&block.body);

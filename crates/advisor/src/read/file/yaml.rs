@@ -52,7 +52,9 @@ pub(super) fn form(text: &str) -> Form {
         .lines()
         .filter(|line| !line.trim().is_empty() && !line.trim().starts_with('#'))
         .peekable();
-    let (mut is_nested, mut has_entries, mut has_properties) = (false, false, false);
+    let mut is_nested = false;
+    let mut has_entries = false;
+    let mut has_properties = false;
     while let Some(line) = lines.next() {
         let Some((key, rest)) = entry(line) else {
             has_properties |= line.contains('=');
@@ -278,7 +280,8 @@ fn build(text: &str) -> Result<Vec<Tree>, YamlError> {
 
 /// Pairs keys with values, and applies the merge key `<<`. `None` if a key is no scalar, as in `{{ x }}`.
 fn map(children: &[Tree]) -> Option<TreeContent> {
-    let (mut own, mut merged) = (Vec::new(), Vec::new());
+    let mut own = Vec::new();
+    let mut merged = Vec::new();
     for entry in children.chunks_exact(2) {
         match entry[0].content {
             TreeContent::List(_) | TreeContent::Map(_) => return None,

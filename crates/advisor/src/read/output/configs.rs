@@ -161,7 +161,8 @@ impl<'a> OutputReader<'a> {
         let Some((offset, _)) = rest.match_indices(" are").find(is_verb) else {
             return false;
         };
-        let (entity, settings) = (&rest[..offset], rest[offset + 4..].trim_start_matches(':'));
+        let entity = &rest[..offset];
+        let settings = rest[offset + 4..].trim_start_matches(':');
         let (kind, name) = entity.split_once([' ', ':']).unwrap_or((entity, ""));
         let name = name.trim_matches(['\'', '"']);
         let has_defaults = start.ends_with("All c");

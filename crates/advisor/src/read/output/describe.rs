@@ -253,7 +253,8 @@ impl<'a> OutputReader<'a> {
         if pieces.is_empty() || !text.starts_with("Topic:") && !entry.is_whole() {
             return Vec::new();
         }
-        let (mut count, mut joined) = (0, text.to_owned());
+        let mut count = 0;
+        let mut joined = text.to_owned();
         while !Entry::parse(&joined).0.is_whole() {
             match pieces.get(count) {
                 Some(piece) if count < 4 => joined.push_str(piece),

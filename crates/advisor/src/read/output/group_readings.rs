@@ -138,7 +138,8 @@ impl GroupReading {
     }
 
     fn finish(self, found: &mut PasteBuilder) -> Group {
-        let (named, busy) = (self.numbers.len() as u32, self.busy.len() as u32);
+        let named = self.numbers.len() as u32;
+        let busy = self.busy.len() as u32;
         let counted = self.member_count.map(|count| count.max(named));
         let members = counted.or((!self.lacks_owners).then_some(named));
         if self.state.is_none() && members == Some(0) {

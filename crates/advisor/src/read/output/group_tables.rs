@@ -418,10 +418,8 @@ fn read_assignment(
     let [client @ .., topic, partitions] = cells else {
         return None;
     };
-    let (topic, partitions) = (
-        values::topic_name(topic).filter(|_| !client.is_empty())?,
-        values::nodes(partitions)?,
-    );
+    let topic = values::topic_name(topic).filter(|_| !client.is_empty())?;
+    let partitions = values::nodes(partitions)?;
     let client = client.join(" ");
     let rows = seen.entry(format!("{client} {topic}")).or_default();
     *rows += 1;

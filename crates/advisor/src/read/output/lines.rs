@@ -116,7 +116,8 @@ impl<'a> Prefix<'a> {
     /// ignoring digits. Otherwise returns `line` unchanged.
     pub(super) fn strip(self, line: &str) -> &str {
         let mut rest = line;
-        let (mut is_first_alike, mut is_last_alike) = (None, true);
+        let mut is_first_alike = None;
+        let mut is_last_alike = true;
         for example in self.example.split_ascii_whitespace() {
             rest = rest.trim_ascii_start();
             let (word, after) = rest.split_at(rest.find([' ', '\t']).unwrap_or(rest.len()));

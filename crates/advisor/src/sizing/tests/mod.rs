@@ -148,7 +148,8 @@ fn the_room_for_peaks_is_counted_once() {
 
 #[test]
 fn a_peak_fills_no_disk_and_a_steady_load_has_room_to_catch_up() {
-    let (steady, spiky) = (size(|given| given.peak = 1.0), size(|given| given.peak = 10.0));
+    let steady = size(|given| given.peak = 1.0);
+    let spiky = size(|given| given.peak = 10.0);
     assert_eq!(steady.load.disk, spiky.load.disk);
     assert_eq!([steady.load.peak_rate, spiky.load.peak_rate], [62_500.0, 500_000.0]);
 }

@@ -53,7 +53,8 @@ proptest! {
         for input in SizingInput::ALL {
             let mut more = inputs;
             input.set(&mut more, input.get(&inputs) * times);
-            let (before, after) = (ClusterSize::new(inputs).brokers, ClusterSize::new(more).brokers);
+            let before = ClusterSize::new(inputs).brokers;
+            let after = ClusterSize::new(more).brokers;
             let is_load = input.section == InputSection::Load || ["peak", "free_disk_percent"].contains(&input.name);
             prop_assert!(if is_load { after >= before } else { after <= before }, "{}", input.name);
         }

@@ -257,7 +257,8 @@ impl Spread {
 
 impl RepartitionReport {
     fn of(import: &Import, numbers: ReportParams, to: u32) -> Self {
-        let (keys, from) = (&import.keys, numbers.now);
+        let keys = &import.keys;
+        let from = numbers.now;
         let moved = moved(keys, from, to);
         let key_partitions = keys
             .top(keys.len())

@@ -31,10 +31,8 @@ impl Report {
         }
         text.push_str("\nAgainst the Java client, with the same number of partitions:\n");
         for client in &self.clients {
-            let (keys, weight) = (
-                client.keys_elsewhere,
-                percent_exact(client.weight_elsewhere_permille.into()),
-            );
+            let keys = client.keys_elsewhere;
+            let weight = percent_exact(client.weight_elsewhere_permille.into());
             let _ = writeln!(
                 text,
                 "  {}: {keys} keys elsewhere, {weight} of the weight",
@@ -103,7 +101,8 @@ impl Spread {
         });
         let head = ["partition", "keys", "rows", "weight", "share"];
         let table = table::render(&head, &rows.collect::<Vec<_>>());
-        let (skew, gini) = (ratio_rounded(self.skew_permille), ratio_rounded(self.gini_permille));
+        let skew = ratio_rounded(self.skew_permille);
+        let gini = ratio_rounded(self.gini_permille);
         format!("{table}skew: max ÷ mean {skew}, Gini {gini}\n")
     }
 }
@@ -133,10 +132,8 @@ impl RepartitionReport {
             self.spread.partitions.len(),
             self.spread.table()
         );
-        let (weight, expected) = (
-            percent_exact(self.moved_weight_permille.into()),
-            percent_exact(self.expected_permille.into()),
-        );
+        let weight = percent_exact(self.moved_weight_permille.into());
+        let expected = percent_exact(self.expected_permille.into());
         let _ = writeln!(
             text,
             "{} keys move ({weight} of the weight; {expected} of the keys expected), {}. Their older records stay: order \
@@ -157,10 +154,8 @@ impl RepartitionReport {
 
 impl Salt {
     fn table(&self) -> String {
-        let (before, after) = (
-            ratio_rounded(self.skew_permille_before),
-            ratio_rounded(self.skew_permille),
-        );
+        let before = ratio_rounded(self.skew_permille_before);
+        let after = ratio_rounded(self.skew_permille);
         let mut text = format!(
             "\nwith {} keys salted, {} shards each: max ÷ mean {after} instead of {before}, Gini {}; the heaviest shard or \
              key has {}\n",

@@ -11,7 +11,8 @@ const LOOPS: ShellParseError = ShellParseError::Invalid(
 
 /// Returns the first byte index outside quotes at which `is_end(before, rest)` holds, or `Incomplete` if there is none.
 fn find_unquoted(text: &str, mut is_end: impl FnMut(&str, &str) -> bool) -> Result<usize, ShellParseError> {
-    let (mut quote, mut characters) = (None, text.char_indices());
+    let mut quote = None;
+    let mut characters = text.char_indices();
     while let Some((at, next)) = characters.next() {
         match (quote, next) {
             (None | Some('"'), '\\') => _ = characters.next(),
@@ -83,7 +84,8 @@ impl Parser<'_> {
         close: &str,
         counts: fn(&str, &str, &str) -> bool,
     ) -> Result<String, ShellParseError> {
-        let (text, mut depth) = (self.ahead().collect::<String>(), 1);
+        let text = self.ahead().collect::<String>();
+        let mut depth = 1;
         let at = find_unquoted(&text, |before, rest| {
             depth += i32::from(counts(before, rest, open)) - i32::from(counts(before, rest, close));
             depth == 0
@@ -172,7 +174,9 @@ impl Parser<'_> {
 
     /// Parses the words of a loop header, up to `do`. Returns an empty list if the header contains an operator.
     fn loop_head(&mut self) -> Result<Vec<String>, ShellParseError> {
-        let (mut words, mut is_plain, mut has_ended) = (Vec::new(), true, false);
+        let mut words = Vec::new();
+        let mut is_plain = true;
+        let mut has_ended = false;
         loop {
             self.skip_spaces()?;
             let next = *self.rest.last().ok_or(ShellParseError::Incomplete)?;

@@ -83,7 +83,8 @@ pub(crate) fn first_pipeline(
         word: None,
         unset: Vec::new(),
     };
-    let (mut stages, mut stage) = (Vec::new(), Stage::default());
+    let mut stages = Vec::new();
+    let mut stage = Stage::default();
     let then = loop {
         parser.skip_spaces()?;
         parser.refuse_process_substitution()?;

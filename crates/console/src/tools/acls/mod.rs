@@ -81,7 +81,8 @@ fn run(call: &mut Call) -> Outcome {
 
 /// Validates the options and returns the action (`AclCommandOptions.checkArgs`).
 fn check(call: &Call) -> Outcome<&'static str> {
-    let (options, has) = (&call.options, |name| call.options.has(name));
+    let options = &call.options;
+    let has = |name| call.options.has(name);
     match options.among("bootstrap-server bootstrap-controller").len() {
         0 => return usage("One of --bootstrap-server or --bootstrap-controller must be specified"),
         2 => return usage("Only one of --bootstrap-server or --bootstrap-controller must be specified"),

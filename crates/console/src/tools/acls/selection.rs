@@ -34,7 +34,9 @@ impl ResourcePatternFilter {
 
 impl std::fmt::Display for ResourcePatternFilter {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let (resource_type, name, kind) = (constant(self.resource_type.name()), &self.name, self.kind.name());
+        let resource_type = constant(self.resource_type.name());
+        let name = &self.name;
+        let kind = self.kind.name();
         write!(
             f,
             "ResourcePattern(resourceType={resource_type}, name={name}, patternType={kind})"
@@ -96,7 +98,8 @@ pub(super) fn patterns(call: &Call, action: &str) -> Outcome<Vec<ResourcePattern
     }
     let mut patterns = Vec::new();
     for resource_type in ResourceType::ALL {
-        let (mut names, mut kind) = (trimmed(call, resource_type.option()), kind);
+        let mut names = trimmed(call, resource_type.option());
+        let mut kind = kind;
         let has_cluster = call.options.has("idempotent") || call.options.has("cluster") && kind == PatternType::Literal;
         if resource_type == ResourceType::Cluster && has_cluster {
             (names, kind) = (vec![Acl::CLUSTER.to_owned()], PatternType::Literal);

@@ -18,7 +18,8 @@ pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
     let mut changes = changes(call)?;
     call.connect()?;
     call.need_controller("incrementalAlterConfigs")?;
-    let (entity, resource) = (&entities[0], resource(entities));
+    let entity = &entities[0];
+    let resource = resource(entities);
     let name = entity.name.as_deref().unwrap_or_default();
     if entity.has_quotas() {
         quotas::check_names(entities, &changes)?;
@@ -152,7 +153,8 @@ fn changes(call: &Call) -> Outcome<Fields> {
         _ => {}
     }
     let mut changes = call.properties_in("add-config-file")?;
-    let (added, mut is_in_list) = (call.options.text("add-config")?, false);
+    let added = call.options.text("add-config")?;
+    let mut is_in_list = false;
     let ends_config = |next: char| {
         is_in_list = next == '[' || is_in_list && next != ']';
         next == ',' && !is_in_list

@@ -122,7 +122,9 @@ fn run(call: &mut Call) -> Outcome {
 /// Parses and validates the entity options (`ConfigCommandOptions.checkArgs`). In the result, a user comes before a
 /// client.
 fn entities(call: &Call, action: &str) -> Outcome<Vec<Entity>> {
-    let (mut kinds, mut names, mut short) = (Vec::new(), Vec::new(), Vec::new());
+    let mut kinds = Vec::new();
+    let mut names = Vec::new();
+    let mut short = Vec::new();
     for (option, value) in &call.options.0 {
         let name = Some(value.clone().unwrap_or_default());
         match option.trim_end_matches("-defaults") {

@@ -130,7 +130,8 @@ pub(super) fn quota_to_store(name: &str, value: &str) -> Outcome<String> {
 fn matching(resource: &str, wanted: &[Entity]) -> Option<(String, i32)> {
     let parts: Vec<&str> = resource.split('/').collect();
     (parts.len() == 2 * wanted.len()).then_some(())?;
-    let (mut titles, mut hash) = (Vec::new(), 31_i32);
+    let mut titles = Vec::new();
+    let mut hash = 31_i32;
     for (part, entity) in parts.chunks(2).zip(wanted) {
         let name = part[1].replace("%2F", "/");
         (part[0] == entity.kind && entity.name.as_ref().is_none_or(|wanted| *wanted == name)).then_some(())?;
@@ -151,7 +152,8 @@ fn matching(resource: &str, wanted: &[Entity]) -> Option<(String, i32)> {
 
 /// Returns the quotas of a resource as `name=value`, or its SCRAM credentials if `is_scram` is set.
 fn values(call: &Call, resource: &str, is_scram: bool) -> Vec<String> {
-    let (image, setup) = (call.image(), &call.world().setup().broker);
+    let image = call.image();
+    let setup = &call.world().setup().broker;
     let own = image
         .configs
         .of(resource)

@@ -53,7 +53,8 @@ impl FormattedRecord {
         entry: &LogEntry,
         index: usize,
     ) -> Self {
-        let (batch, dictionary) = (&entry.batch, call.world().dictionary());
+        let batch = &entry.batch;
+        let dictionary = call.world().dictionary();
         let mut shown = Self {
             partition: partition.map_or(0, |id| id.index),
             offset: entry.offset_at(index),
@@ -156,9 +157,12 @@ fn offset_json(call: &Call, record: &CoordinatorRecord) -> Option<String> {
         CoordinatorRecord::OffsetTombstone { group, partition } => (group, partition, None),
         _ => return None,
     };
-    let (topic, index) = (call.name_of(*partition)?.topic, partition.index);
+    let topic = call.name_of(*partition)?.topic;
+    let index = partition.index;
     let value = commit.map_or("null".to_owned(), |(committed, at)| {
-        let (id, offset, epoch) = (uuid(&topic), committed.offset, committed.leader_epoch.map_or(-1, i64::from));
+        let id = uuid(&topic);
+        let offset = committed.offset;
+        let epoch = committed.leader_epoch.map_or(-1, i64::from);
         format!(r#"{{"version":4,"data":{{"offset":{offset},"leaderEpoch":{epoch},"metadata":"","commitTimestamp":{at},"topicId":"{id}"}}}}"#)
     });
     Some(format!(

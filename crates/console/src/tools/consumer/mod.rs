@@ -181,7 +181,8 @@ fn refusal(call: &Call, group: &str, fields: &Fields) -> Option<JavaException> {
 
 /// Validates `--partition` and `--offset`, and returns them as fields of the action that opens the consumer.
 fn position(call: &Call) -> Outcome<Fields> {
-    let (options, mut fields) = (&call.options, Fields::default());
+    let options = &call.options;
+    let mut fields = Fields::default();
     let Some(partition) = options.number("partition")? else {
         return if options.has("offset") {
             usage("The partition is required when offset is specified.")

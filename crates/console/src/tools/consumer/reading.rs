@@ -90,7 +90,8 @@ impl ConsoleReader {
         let Some(app) = self.consumer.and_then(|number| world.consumer_app(number)) else {
             return Ok(());
         };
-        let (before, seen) = (self.count + self.dead_letters as u64, self.count);
+        let before = self.count + self.dead_letters as u64;
+        let seen = self.count;
         for part in app.printer().last.iter().filter(|part| part.before >= seen) {
             if part.before > self.count {
                 call.note(&format!(
@@ -144,7 +145,8 @@ impl ConsoleReader {
 
     /// Returns the partition for which the consumer had no offset and no reset policy, if it failed for that reason.
     fn without_offset(&self, call: &Call) -> Option<String> {
-        let (world, node) = (call.world(), NodeId::Consumer(self.consumer?));
+        let world = call.world();
+        let node = NodeId::Consumer(self.consumer?);
         let mut recent = world.trace().since(self.first_event).filter(|event| event.node == node);
         recent.find_map(|event| match event.fact {
             Fact::NoOffsetForPartition { partition } => Some(world.names().partition(partition)),

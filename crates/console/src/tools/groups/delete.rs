@@ -17,7 +17,8 @@ use tiny_sort::stable::sort_by_key;
 
 pub(super) fn delete_groups(call: &mut Call, mut names: Vec<String>, kind: GroupKind) -> Outcome {
     names_by_hash(&mut names);
-    let (mut deleted, mut failures) = (Vec::new(), String::new());
+    let mut deleted = Vec::new();
+    let mut failures = String::new();
     for name in names {
         let allowed = call.authorize(AdminApi::DescribeGroups, &name);
         let allowed = allowed.and_then(|()| call.authorize(AdminApi::DeleteGroups, &name));
@@ -44,7 +45,8 @@ pub(super) fn delete_groups(call: &mut Call, mut names: Vec<String>, kind: Group
             None => deleted.push(format!("'{name}'")),
         }
     }
-    let (kind, deleted) = (kind.word(), joined(deleted, ", "));
+    let kind = kind.word();
+    let deleted = joined(deleted, ", ");
     if failures.is_empty() {
         call.out(&format!(
             "Deletion of requested {kind} groups ({deleted}) was successful."
@@ -64,7 +66,9 @@ pub(super) fn delete_offsets(call: &mut Call, name: &str, kind: GroupKind) -> Ou
         refusal.map_or(Ok(()), Err)?;
         return delete_share_offsets(call, name);
     }
-    let (mut rows, mut fields, mut has_failed) = (Vec::new(), Fields::default(), false);
+    let mut rows = Vec::new();
+    let mut fields = Fields::default();
+    let mut has_failed = false;
     let group = consumer_group(call.world(), name);
     for topic in sorted(call.options.values("topic")) {
         if let (false, Err(thrown)) = (topic.contains(':'), call.authorize(AdminApi::DescribeTopics, &topic)) {
@@ -144,7 +148,8 @@ fn delete_share_offsets(call: &mut Call, name: &str) -> Outcome {
         }
         return Ok(());
     }
-    let (mut rows, mut fields) = (Vec::new(), Fields::default());
+    let mut rows = Vec::new();
+    let mut fields = Fields::default();
     for topic in sorted(call.options.values("topic")) {
         call.authorize(AdminApi::AlterOffsetsOfTopic, &topic)?;
         let own: Vec<_> = partitions(call, name)

@@ -19,7 +19,8 @@ pub(super) fn describe(call: &Call, names: &[String]) -> Outcome {
         consumer_group(call.world(), name).ok_or_else(|| not_found(call.world(), name, GroupKind::Consumer))
     };
     for group in names.iter().map(find).collect::<Outcome<Vec<_>>>()? {
-        let (name, is_verbose) = (group.id(), call.options.has("verbose"));
+        let name = group.id();
+        let is_verbose = call.options.has("verbose");
         check_topics(call, group)?;
         match group.state().name() {
             "Empty" => call.err(&format!("\nConsumer group '{name}' has no active members.")),

@@ -14,7 +14,8 @@ pub(super) fn describe(call: &Call, names: &[String]) -> Outcome {
     for name in names {
         let state = state(call.world(), name, GroupKind::Share)
             .ok_or_else(|| not_found(call.world(), name, GroupKind::Share))?;
-        let (group, is_verbose) = (share_group(call.world(), name), call.options.has("verbose"));
+        let group = share_group(call.world(), name);
+        let is_verbose = call.options.has("verbose");
         let members = group.map_or(&[][..], ShareGroup::members);
         let (epoch, assigned) = group.map_or((0, 0), |group| (group.epoch(), group.assignment_epoch()));
         let view = call.options.among("members state").pop();

@@ -27,10 +27,8 @@ pub(super) fn list(call: &Call, kind: GroupKind) -> Outcome {
     let mut rows = Vec::new();
     for name in &names {
         let is_modern = consumer_group(call.world(), name).is_some_and(Group::uses_consumer_protocol);
-        let (protocol, state) = (
-            if is_modern { "Consumer" } else { "Classic" },
-            state(call.world(), name, kind).unwrap_or_default(),
-        );
+        let protocol = if is_modern { "Consumer" } else { "Classic" };
+        let state = state(call.world(), name, kind).unwrap_or_default();
         if types.contains(&protocol) && states.contains(&state) {
             let mut cells = row(&[name, &protocol, &state]);
             cells.drain(if call.options.has("type") { 0..0 } else { 1..2 });

@@ -38,7 +38,8 @@ pub(super) fn reset(call: &mut Call, mut names: Vec<String>, kind: GroupKind) ->
     }
     let mut rows = Vec::new();
     for (name, plan) in plans {
-        let (mut fields, is_executed) = (Fields::default(), call.options.has("execute"));
+        let mut fields = Fields::default();
+        let is_executed = call.options.has("execute");
         let of_topics = plan.iter().map(|(one, _)| (AdminApi::AlterOffsetsOfTopic, &*one.topic));
         let needs = [(AdminApi::AlterGroupOffsets, &**name)].into_iter().chain(of_topics);
         let refusal = needs
@@ -229,10 +230,8 @@ fn plan(call: &Call, group: &str, kind: GroupKind) -> Outcome<Vec<(TopicPartitio
     let mut plan = Vec::new();
     for partition in partitions {
         let at = |spec| Outcome::Ok(call.list_offset(&partition, spec)?.map(u64::cast_signed));
-        let (first, end) = (
-            at(OffsetSpec::Earliest)?.unwrap_or(0),
-            at(OffsetSpec::Latest)?.unwrap_or(0),
-        );
+        let first = at(OffsetSpec::Earliest)?.unwrap_or(0);
+        let end = at(OffsetSpec::Latest)?.unwrap_or(0);
         let current = match kind {
             GroupKind::Share => describe_share::progress(call, group, &partition)?.map(|own| own.start),
             GroupKind::Consumer => call

@@ -14,8 +14,10 @@ pub(super) fn print(call: &Call, topic: Option<&str>, as_json: bool) {
     if as_json {
         return call.print(&json(call, topic, &topics));
     }
-    let (id, brokers) = (call.id(call.broker), call.unfenced());
-    let (about, address) = (topic.unwrap_or("all topics"), Call::address(call.broker));
+    let id = call.id(call.broker);
+    let brokers = call.unfenced();
+    let about = topic.unwrap_or("all topics");
+    let address = Call::address(call.broker);
     call.out(&format!(
         "Metadata for {about} (from broker {id}: {address}/{id}):\n {} brokers:",
         brokers.len()
@@ -43,7 +45,9 @@ pub(super) fn print(call: &Call, topic: Option<&str>, as_json: bool) {
         call.out(&format!("  topic \"{topic}\" with {} partitions:{error}", states.len()));
         for (index, state) in states.into_iter().enumerate() {
             let error = state.leader.map_or(format!(", {NO_LEADER}"), |_| String::new());
-            let (leader, replicas, isr) = (leader(call, state), call.ids(&state.replicas), call.ids(&state.isr));
+            let leader = leader(call, state);
+            let replicas = call.ids(&state.replicas);
+            let isr = call.ids(&state.isr);
             call.out(&format!(
                 "    partition {index}, leader {leader}, replicas: {replicas}, isrs: {isr}{error}"
             ));
@@ -73,25 +77,24 @@ fn json(call: &Call, asked: Option<&str>, topics: &[String]) -> String {
         }
     };
     let partition = |(index, state): (usize, &PartitionState)| {
-        let (error, leader) = (error(state.leader.is_none(), NO_LEADER), leader(call, state));
-        let (replicas, isr) = (ids(&state.replicas), ids(&state.isr));
+        let error = error(state.leader.is_none(), NO_LEADER);
+        let leader = leader(call, state);
+        let replicas = ids(&state.replicas);
+        let isr = ids(&state.isr);
         format!(r#"{{"partition":{index},{error}"leader":{leader},"replicas":[{replicas}],"isrs":[{isr}]}}"#)
     };
     let topic = |name: &String| {
         let partitions = joined(states(call, name).into_iter().enumerate().map(partition), ",");
-        let (name, error) = (Value::from(&**name), error(partitions.is_empty(), UNKNOWN));
+        let name = Value::from(&**name);
+        let error = error(partitions.is_empty(), UNKNOWN);
         format!(r#"{{"topic":{name},{error}"partitions":[{partitions}]}}"#)
     };
     let broker = |one: BrokerId| format!(r#"{{"id":{},"name":"{}"}}"#, call.id(one), Call::address(one));
-    let (brokers, topics) = (
-        joined(call.unfenced().into_iter().map(broker), ","),
-        joined(topics.iter().map(topic), ","),
-    );
-    let (id, address, asked) = (
-        call.id(call.broker),
-        Call::address(call.broker),
-        Value::from(asked.unwrap_or("*")),
-    );
+    let brokers = joined(call.unfenced().into_iter().map(broker), ",");
+    let topics = joined(topics.iter().map(topic), ",");
+    let id = call.id(call.broker);
+    let address = Call::address(call.broker);
+    let asked = Value::from(asked.unwrap_or("*"));
     format!(
         r#"{{"originating_broker":{{"id":{id},"name":"{address}/{id}"}},"query":{{"topic":{asked}}},"controllerid":{id},"brokers":[{brokers}],"topics":[{topics}]}}"#
     )

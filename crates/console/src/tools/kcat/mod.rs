@@ -117,7 +117,9 @@ fn print_offset(call: &Call, query: &str) -> Outcome {
 
 /// Sends with the console producer, set to librdkafka's defaults.
 fn produce(call: &mut Call, topic: &str, flags: &Flags) -> Outcome {
-    let (mut properties, mut reader, mut each) = (Fields::default(), Fields::default(), Fields::default());
+    let mut properties = Fields::default();
+    let mut reader = Fields::default();
+    let mut each = Fields::default();
     properties.set(Setting::LINGER_MS, &5);
     call.user.iter().for_each(|user| properties.set(USER, user));
     properties.set(Setting::ENABLE_IDEMPOTENCE, &false);

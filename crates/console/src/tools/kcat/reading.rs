@@ -73,7 +73,8 @@ pub(super) fn start(call: &Call, topic: &str, flags: &Flags) -> Outcome {
 
 fn first_offset(call: &Call, partition: &TopicPartition, from: &str) -> Outcome<Offset> {
     let leader = call.leader(partition)?;
-    let (start, end) = (leader.log().start(), leader.readable_end(IsolationLevel::ReadCommitted));
+    let start = leader.log().start();
+    let end = leader.readable_end(IsolationLevel::ReadCommitted);
     Ok(match (from, from.trim_start_matches("s@").parse::<i64>()) {
         ("beginning", _) => start,
         ("end", _) => end,
@@ -110,11 +111,9 @@ impl KcatReader {
     fn text(&self, call: &Call, partition: &TopicPartition, entry: &LogEntry, record_index: usize) -> (String, bool) {
         let state = call.state(partition);
         let shown = FormattedRecord::from_entry(call, state.map(|(id, _)| id), entry, record_index);
-        let (time, index, offset) = (
-            START_MS + entry.batch.timestamp_at(record_index) / 1_000,
-            partition.index,
-            shown.offset,
-        );
+        let time = START_MS + entry.batch.timestamp_at(record_index) / 1_000;
+        let index = partition.index;
+        let offset = shown.offset;
         let Some(format) = &self.format else {
             let parts = shown
                 .headers
@@ -133,13 +132,16 @@ impl KcatReader {
             let broker = state
                 .and_then(|(_, state)| state.leader)
                 .map_or(0, |leader| call.id(leader));
-            let (topic, key, value) = (&partition.topic, Value::from(shown.key), Value::from(shown.value));
+            let topic = &partition.topic;
+            let key = Value::from(shown.key);
+            let value = Value::from(shown.value);
             let line = format!(
                 r#"{{"topic":"{topic}","partition":{index},"offset":{offset},"tstype":"{kind}","ts":{time},"broker":{broker},{headers}"key":{key},"payload":{value}}}"#
             );
             return (line + "\n", shown.is_made_up);
         };
-        let (mut text, mut characters) = (String::new(), format.chars());
+        let mut text = String::new();
+        let mut characters = format.chars();
         while let Some(next) = characters.next() {
             text += &match (next == '%').then(|| characters.next()).flatten() {
                 None => next.to_string(),
@@ -161,11 +163,13 @@ impl KcatReader {
     /// Prints the new records of the partition at `index` in `positions`. Returns whether the end of the partition was
     /// reached.
     fn read(&mut self, call: &Call, index: usize) -> Outcome<bool> {
-        let (partition, mut printed) = (self.positions[index].partition.clone(), 0);
+        let partition = self.positions[index].partition.clone();
+        let mut printed = 0;
         let Ok(leader) = call.leader(&partition) else {
             return Ok(false);
         };
-        let (log, end) = (leader.log(), leader.readable_end(IsolationLevel::ReadCommitted));
+        let log = leader.log();
+        let end = leader.readable_end(IsolationLevel::ReadCommitted);
         let from = self.positions[index].next.max(log.start());
         for entry in log.entries_between(from, end).filter(|_| from < end) {
             if printed >= RECORDS_PER_POLL {
@@ -203,7 +207,9 @@ impl Job for KcatReader {
             {
                 let exits = self.ends && self.positions.iter().all(|position| position.is_at_end);
                 let Position { partition, next, .. } = &self.positions[position_index];
-                let (topic, index, end) = (&partition.topic, partition.index, if exits { ": exiting" } else { "" });
+                let topic = &partition.topic;
+                let index = partition.index;
+                let end = if exits { ": exiting" } else { "" };
                 if !self.is_quiet {
                     call.err(&format!(
                         "% Reached end of topic {topic} [{index}] at offset {next}{end}"

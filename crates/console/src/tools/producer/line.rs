@@ -11,7 +11,8 @@ pub(super) fn read(line: &str, number: usize, reader: &Fields) -> Result<Fields,
     let is_null = |text: &str| reader.get("null.marker") == Some(text);
     let missing =
         |what: &str, text: &str| JavaException::kafka(&format!("No {what} found on line number {number}: '{text}'"));
-    let (mut fields, mut rest) = (Fields::default(), line);
+    let mut fields = Fields::default();
+    let mut rest = line;
     for (field, switch, what, separator) in [
         (
             "headers",

@@ -118,10 +118,8 @@ fn run(call: &mut Call) -> Outcome {
 /// Returns the `RecordTooLargeException` that `send()` throws if a record with a value of this size exceeds
 /// `max.request.size`.
 pub(super) fn too_large(value_bytes: u64, properties: &Fields) -> Option<JavaException> {
-    let (bytes, max_bytes) = (
-        value_bytes + 88,
-        properties.number(Setting::MAX_REQUEST_SIZE).unwrap_or(1_048_576),
-    );
+    let bytes = value_bytes + 88;
+    let max_bytes = properties.number(Setting::MAX_REQUEST_SIZE).unwrap_or(1_048_576);
     let message = format!(
         "The message is {bytes} bytes when serialized which is larger than {max_bytes}, which is the value of the \
         max.request.size configuration."

@@ -187,7 +187,8 @@ impl ConsoleProducerJob {
                 self.last.0 = world.names().partition(partition);
             }
             if let Fact::BatchRetried { error, attempt, .. } = event.fact {
-                let (partition, left) = (&self.last.0, (retries + 1).saturating_sub(attempt.into()));
+                let partition = &self.last.0;
+                let left = (retries + 1).saturating_sub(attempt.into());
                 (self.correlation, self.last.1) = (self.correlation + 1, left == 0);
                 let message = format!(
                     "[{CLIENT}] Got error produce response with correlation id {} on topic-partition {partition}, \
@@ -212,9 +213,8 @@ impl ConsoleProducerJob {
     }
 
     fn exception(&self, call: &Call, record: &Record, error: ErrorCode) -> JavaException {
-        let (partition, ms) = (&self.last.0, |name: &str, default: u64| {
-            self.properties.number(name).unwrap_or(default)
-        });
+        let partition = &self.last.0;
+        let ms = |name: &str, default: u64| self.properties.number(name).unwrap_or(default);
         let log = call
             .image()
             .topic(&self.topic)

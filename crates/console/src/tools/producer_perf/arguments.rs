@@ -25,7 +25,8 @@ const WIDTH: usize = 75;
 /// Prints the usage and an error message, and exits with status 1. The message wraps after a space or after hyphens.
 pub(super) fn error<T>(call: &Call, message: &str) -> Outcome<T> {
     call.err(USAGE);
-    let (text, mut line) = (format!("{}: error: {message}\n", TOOL.name), String::new());
+    let text = format!("{}: error: {message}\n", TOOL.name);
+    let mut line = String::new();
     for part in text
         .as_bytes()
         .chunk_by(|a, b| !matches!(a, b' ' | b'-') || matches!(b, b' ') || a == b)
@@ -40,7 +41,8 @@ pub(super) fn error<T>(call: &Call, message: &str) -> Outcome<T> {
 }
 
 pub(super) fn parse(call: &mut Call) -> Outcome {
-    let (mut given, mut words) = (Options::default(), call.words[1..].iter().peekable());
+    let mut given = Options::default();
+    let mut words = call.words[1..].iter().peekable();
     while let Some(word) = words.next() {
         let option = word.strip_prefix("--").unwrap_or("?");
         let (option, value) = option
@@ -52,7 +54,8 @@ pub(super) fn parse(call: &mut Call) -> Outcome {
         let Some(spec) = known().find(|spec| spec.name == option).or(only) else {
             return error(call, &format!("unrecognized arguments: '{word}'"));
         };
-        let (name, is_list) = (spec.name, spec.value.ends_with('…'));
+        let name = spec.name;
+        let is_list = spec.value.ends_with('…');
         if let Some(other) = given
             .among(PAYLOADS)
             .first()

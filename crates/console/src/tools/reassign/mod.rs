@@ -194,10 +194,8 @@ fn verify(call: &mut Call, plan: &ReassignmentPlan) -> Outcome {
     let moving = moving(call);
     call.out("Status of partition reassignment:");
     for (partition, replicas) in &plan.0 {
-        let (now, wanted) = (
-            call.state(partition).map(|(_, state)| call.ids(&state.replicas)),
-            joined(replicas, ","),
-        );
+        let now = call.state(partition).map(|(_, state)| call.ids(&state.replicas));
+        let wanted = joined(replicas, ",");
         call.out(&match now.unwrap_or_default() {
             _ if moving.contains(partition) => format!("Reassignment of partition {partition} is still in progress."),
             now if now == wanted => format!("Reassignment of partition {partition} is completed."),

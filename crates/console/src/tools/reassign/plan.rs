@@ -107,7 +107,8 @@ impl ReassignmentPlan {
                     .replica(call?.state(partition)?.0)
             };
             let folder = |id: &i64| replica(*id).map_or("\"any\"".to_owned(), |_| format!("\"{}\"", log_dir(id)));
-            let (TopicPartition { topic, index }, folders) = (partition, joined(replicas.iter().map(folder), ","));
+            let TopicPartition { topic, index } = partition;
+            let folders = joined(replicas.iter().map(folder), ",");
             let replicas = joined(replicas, ",");
             format!(r#"{{"topic":"{topic}","partition":{index},"replicas":[{replicas}],"log_dirs":[{folders}]}}"#)
         };
@@ -160,7 +161,8 @@ pub(super) fn generate(call: &Call) -> Outcome {
         ))
         .into());
     }
-    let (mut current, mut proposed) = (ReassignmentPlan(Vec::new()), ReassignmentPlan(Vec::new()));
+    let mut current = ReassignmentPlan(Vec::new());
+    let mut proposed = ReassignmentPlan(Vec::new());
     let mut random = JavaRandom::new(call.world().now().cast_signed());
     for topic in sorted(topics) {
         let ReassignmentPlan(before) = ReassignmentPlan::current(call, call.partitions(topic))?;
@@ -178,7 +180,8 @@ pub(super) fn generate(call: &Call) -> Outcome {
         proposed.0.extend(call.partitions(topic).into_iter().zip(ids));
         current.0.extend(before);
     }
-    let (current, proposed) = (current.json(Some(call)), proposed.json(None));
+    let current = current.json(Some(call));
+    let proposed = proposed.json(None);
     call.out(&format!(
         "Current partition replica assignment\n{current}\n\nProposed partition reassignment configuration\n{proposed}"
     ));

@@ -13,11 +13,10 @@ use partitura_format::joined;
 
 pub(super) fn create(call: &mut Call) -> Outcome {
     let name = call.options.text("topic")?;
-    let (partitions, replication_factor) = (
-        call.options.number("partitions")?,
-        call.options.number("replication-factor")?,
-    );
-    let (replicas, configs) = (assignment(call)?, configs(call)?);
+    let partitions = call.options.number("partitions")?;
+    let replication_factor = call.options.number("replication-factor")?;
+    let replicas = assignment(call)?;
+    let configs = configs(call)?;
     if name.contains(['.', '_']) {
         call.out(
             "WARNING: Due to limitations in metric names, topics with a period ('.') or underscore ('_') could \
@@ -85,10 +84,8 @@ pub(super) fn create(call: &mut Call) -> Outcome {
 }
 
 pub(super) fn add_partitions(call: &mut Call, topic: &str) -> Outcome {
-    let (before, count) = (
-        call.partitions(topic).len() as i64,
-        call.options.number("partitions")?.unwrap_or(0),
-    );
+    let before = call.partitions(topic).len() as i64;
+    let count = call.options.number("partitions")?.unwrap_or(0);
     let all = assignment(call)?;
     call.authorize(AdminApi::CreatePartitions, topic)?;
     let new = all.get(before as usize..).unwrap_or_default();
@@ -132,7 +129,8 @@ fn assignment(call: &Call) -> Outcome<Vec<Vec<i64>>> {
             .into());
         }
         if lists.first().is_some_and(|first| first.len() != ids.len()) {
-            let (partition, ids) = (lists.len(), joined(ids, ", "));
+            let partition = lists.len();
+            let ids = joined(ids, ", ");
             return Err(operation(&format!(
                 "Partition {partition} has different replication factor: [{ids}]"
             ))

@@ -21,11 +21,13 @@ pub(super) fn describe(call: &Call) -> Outcome {
         None => chosen(call, true)?,
     };
     topics_by_hash(&mut topics);
-    let (filters, only_overrides) = (call.options.among(FILTERS), call.options.has("topics-with-overrides"));
+    let filters = call.options.among(FILTERS);
+    let only_overrides = call.options.has("topics-with-overrides");
     let mut dead_leader = None;
     for topic in &topics {
         call.authorize(AdminApi::DescribeTopicConfigs, topic)?;
-        let (configs, partitions) = (topic_configs(call, topic), call.partitions(topic));
+        let configs = topic_configs(call, topic);
+        let partitions = call.partitions(topic);
         let minimum = configs
             .iter()
             .find(|config| config.name == Setting::MIN_INSYNC_REPLICAS.name);
@@ -36,11 +38,9 @@ pub(super) fn describe(call: &Call) -> Outcome {
             .iter()
             .filter_map(|partition| Some((partition.index, call.state(partition)?.1)));
         if filters.is_empty() && !(only_overrides && changed.is_empty()) {
-            let (id, count, factor) = (
-                uuid(topic),
-                partitions.len(),
-                states.clone().next().map_or(0, |(_, first)| replication_factor(first)),
-            );
+            let id = uuid(topic);
+            let count = partitions.len();
+            let factor = states.clone().next().map_or(0, |(_, first)| replication_factor(first));
             call.out(&format!(
                 "Topic: {topic}\tTopicId: {id}\tPartitionCount: {count}\tReplicationFactor: {factor}\tConfigs: {changed}"
             ));

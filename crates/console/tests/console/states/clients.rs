@@ -111,7 +111,8 @@ pub(super) fn share_consumer(cluster: &mut Cluster, number: u8, kind: fn(u16) ->
             .manual_share_consumer(number)
             .expect("the consumer is led");
         for record in std::mem::take(&mut hand.returned) {
-            let (partition, offset) = (record.partition, record.offset);
+            let partition = record.partition;
+            let offset = record.offset;
             cluster.world.lead_share_consumer(
                 number,
                 ShareCall::Acknowledge {

@@ -53,7 +53,8 @@ pub(crate) fn as_by_chance(command: Command) -> Command {
         (AdminCall::FindCoordinator, "billing", _) => {
             let mut value = Fields::default();
             value.set("replicas", &"2.3.1/3.1.2/1.2.3/3.1.2");
-            let (call, resource) = (AdminCall::CreateTopic, Resource("__consumer_offsets".to_owned()));
+            let call = AdminCall::CreateTopic;
+            let resource = Resource("__consumer_offsets".to_owned());
             return Command::Admin { call, resource, value };
         }
         (AdminCall::CreateTopic, "sensor.readings", _) => ("replicas", "2.3/3.1/1.2/1.2"),
@@ -194,7 +195,9 @@ fn transactions(cluster: &mut Cluster) {
 fn fill_bulk(cluster: &mut Cluster) {
     let value = "x".repeat(500_000);
     for partition in 0..60 {
-        let (call, resource, mut fields) = (AdminCall::Produce, Resource("bulk".to_owned()), Fields::default());
+        let call = AdminCall::Produce;
+        let resource = Resource("bulk".to_owned());
+        let mut fields = Fields::default();
         fields.set("value", &value);
         fields.set("partition", &(partition % 3));
         cluster.world.command(&Command::Admin {

@@ -110,7 +110,8 @@ impl HandledRecords {
 
     /// The offsets before `next` that the group has not handled, ascending.
     pub(crate) fn gaps(&self, partition: PartitionId, next: Offset) -> Vec<Range<Offset>> {
-        let (mut all, none) = (Intervals::default(), Intervals::default());
+        let mut all = Intervals::default();
+        let none = Intervals::default();
         all.add(0..narrow(next));
         let done = self.partitions.get(&partition).map_or(&none, |lane| &lane.done);
         all.without(done).map(|gap| gap.start.into()..gap.end.into()).collect()

@@ -60,7 +60,8 @@ mod tests {
     #[test]
     fn a_later_record_goes_behind_the_last_of_its_key() {
         let mut dictionary = Dictionary::default();
-        let (key, other) = (dictionary.key("a").unwrap(), dictionary.key("b").unwrap());
+        let key = dictionary.key("a").unwrap();
+        let other = dictionary.key("b").unwrap();
         let mut keys = KeysInRetry::default();
         keys.enter(key, 1, (key, 1));
         assert_eq!(keys.follows_to(key, 0, (key, 2)), Some(1));

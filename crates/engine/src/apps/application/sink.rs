@@ -77,7 +77,8 @@ impl Sink {
     /// The number of records that both sinks have applied.
     pub(crate) fn common(&self, other: &Self) -> u64 {
         let both = (0..self.up_to.len().min(other.up_to.len())).map(|index| {
-            let (ours, theirs) = (self.applied(index), other.applied(index));
+            let ours = self.applied(index);
+            let theirs = other.applied(index);
             ours.count() - ours.without(&theirs).map(|part| part.len() as u64).sum::<u64>()
         });
         both.sum()
@@ -129,7 +130,8 @@ mod tests {
     #[test]
     fn an_early_record_is_recognized_after_the_gap_is_closed() {
         let mut dictionary = Dictionary::default();
-        let (goal, card) = (dictionary.key("goal").unwrap(), dictionary.key("card").unwrap());
+        let goal = dictionary.key("goal").unwrap();
+        let card = dictionary.key("card").unwrap();
         let mut sink = Sink::default();
         for sequence in [1, 3, 2, 3, 4, 5, 3, 4] {
             sink.apply(goal, sequence, true);

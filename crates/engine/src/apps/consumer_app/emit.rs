@@ -126,7 +126,8 @@ impl PendingCounts {
 
     fn search(&mut self, time: Timestamp, config: &StreamConfig) -> Vec<CountUpdate> {
         let windows = Windows::new(config);
-        let (mut closed, before) = (self.take_closed(time, windows), self.emitted_to);
+        let mut closed = self.take_closed(time, windows);
+        let before = self.emitted_to;
         closed.retain(|closed| {
             let is_written = before.is_some_and(|before| windows.is_closed(closed.window, before));
             // This store still has a window that is exactly as old as its retention.

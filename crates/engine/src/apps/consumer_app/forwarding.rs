@@ -223,9 +223,11 @@ impl ConsumerApp {
     /// Resends a forwarded record if that may help. Otherwise the record blocks its partition. In a transaction, the
     /// error is handled like a failed write of a result.
     fn on_retry_write_failed(&mut self, index: usize, exception: Exception, ctx: &mut AppCtx) {
-        let (error, has_transactions) = (exception.code(), self.config.application.has_transactions());
+        let error = exception.code();
+        let has_transactions = self.config.application.has_transactions();
         let sent = self.state.sending.in_flight[index].clone();
-        let (to, record) = (sent.relayed.to, sent.relayed.record);
+        let to = sent.relayed.to;
+        let record = sent.relayed.record;
         // A send that fails at once would fail at once again. Spring's handler never resends a dead letter.
         let is_resent = sent.sent_us < ctx.now()
             && !has_transactions

@@ -26,7 +26,8 @@ impl ConsumerApp {
 
     /// Notes that there is something to commit at the end of the current interval.
     pub(super) fn schedule_commit(&mut self, now: Micros) {
-        let (application, interval) = (&self.config.application, &mut self.state.interval);
+        let application = &self.config.application;
+        let interval = &mut self.state.interval;
         let length_us = application.stream.commit_interval(application.guarantee);
         let passed_us = (now - interval.since_us.unwrap_or(now)).checked_rem(length_us);
         interval.due_us.get_or_insert(now + length_us - passed_us.unwrap_or(0));

@@ -113,7 +113,8 @@ impl ConsumerApp {
             if self.has_workers() {
                 return self.poll_for_workers(ctx);
             }
-            let (max_records, stream) = (self.max_poll_records(), &self.config.application.stream);
+            let max_records = self.max_poll_records();
+            let stream = &self.config.application.stream;
             let work = &mut self.state.work;
             let has_records = if stream.is_kafka_streams() && self.consumer.config().topics.len() > 1 {
                 self.consumer

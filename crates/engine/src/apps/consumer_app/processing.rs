@@ -31,7 +31,8 @@ impl CurrentRecord {
 
     /// Returns the record at `index` in the batch of a range, or `None` if there is none.
     pub(super) fn at(run: &RecordRange, index: u32) -> Option<Self> {
-        let (batch, index) = (&run.entry.batch, index as usize);
+        let batch = &run.entry.batch;
+        let index = index as usize;
         Some(Self {
             slot: run.slot,
             partition: run.partition,

@@ -42,7 +42,8 @@ impl ConsumerApp {
             .and_then(|image| image.topic(&stream.table));
         let is_kept = |topic| stream.has_counts() || table.is_some_and(|(table, _)| table == topic);
         let owned = || self.consumer.owned().filter(|owned| is_kept(owned.partition.topic));
-        let (stores, restoring) = (&mut self.state.stores, &mut self.state.restoring);
+        let stores = &mut self.state.stores;
+        let restoring = &mut self.state.restoring;
         stores.retain(|store| owned().any(|owned| (owned.partition, owned.since) == (store.partition, store.since)));
         // The position is known only after the last owner's transaction has ended, so its changelog is complete.
         if owned().any(|owned| !owned.has_position) {
@@ -95,7 +96,8 @@ impl ConsumerApp {
         if !reader.is_done() || ctx.now() < reader.not_before_us {
             return true;
         }
-        let (records, took_us) = (*records, ctx.now() - *since_us);
+        let records = *records;
+        let took_us = ctx.now() - *since_us;
         (ctx.downstream.stream.restored, ctx.downstream.stream.restore_us) = (records, took_us);
         ctx.record_as_cause(Fact::StateRestored {
             records: records as u32,
@@ -131,7 +133,8 @@ impl ConsumerApp {
         *busy = ctx.now().max(*busy) + read.len() as u64 * stream.restore_us;
         let windows = Windows::new(stream);
         for read in read {
-            let (row, counted) = (self.key_of(&read.record, ctx), self.key_in_stream(&read.record, ctx));
+            let row = self.key_of(&read.record, ctx);
+            let counted = self.key_in_stream(&read.record, ctx);
             let mut stores = self.state.stores.iter_mut();
             let Some(store) = stores.find(|store| store.partition.index == read.partition.index) else {
                 continue;
@@ -166,7 +169,8 @@ impl ConsumerApp {
     /// (`CopartitionedTopicsEnforcer`) only if it has a repartition topic somewhere, or with the new protocol. Its
     /// documentation says otherwise, but 4.4.0 did so.
     fn refuses_topics(&mut self, ctx: &mut AppCtx) -> bool {
-        let (application, consumer) = (&self.config.application, self.consumer.config());
+        let application = &self.config.application;
+        let consumer = self.consumer.config();
         let stream = &application.stream;
         let Some(image) = self.consumer.metadata().image() else {
             return false;

@@ -15,7 +15,8 @@ impl ConsumerApp {
 
     #[cold]
     fn find_partitions(&mut self) {
-        let (state, consumer) = (&mut self.state, &self.consumer);
+        let state = &mut self.state;
+        let consumer = &self.consumer;
         let before = std::mem::replace(&mut state.assignment, consumer.assignment());
         let slot = |partition| consumer.slot_since(partition, before);
         for run in state.work.iter_mut().filter(|run| run.slot != RecordRange::NO_SLOT) {

@@ -67,7 +67,8 @@ impl ConsumerApp {
         for run in std::mem::take(&mut self.state.work) {
             if !sought.contains(&run.slot) {
                 sought.push(run.slot);
-                let (partition, offset) = (run.partition, run.entry.offset_at(run.from as usize));
+                let partition = run.partition;
+                let offset = run.entry.offset_at(run.from as usize);
                 ctx.record(Fact::SoughtBack { partition, offset });
                 self.consumer.seek_now(run.slot, offset);
             }

@@ -20,8 +20,10 @@ impl ConsumerApp {
     pub(super) fn operate(&mut self, partition: PartitionId, run: &RecordRange, ctx: &mut AppCtx) {
         let batch = &run.entry.batch;
         for index in run.from as usize..run.to as usize {
-            let (record, timestamp) = (batch.records()[index], batch.timestamp_at(index));
-            let (subject, sequence) = (record.subject, record.sequence);
+            let record = batch.records()[index];
+            let timestamp = batch.timestamp_at(index);
+            let subject = record.subject;
+            let sequence = record.sequence;
             if let Some(migration) = &mut ctx.downstream.migration {
                 migration.process(MigrationSide::Kafka, (subject, sequence), batch.sent_us(index));
             }
@@ -66,7 +68,8 @@ impl ConsumerApp {
         let Some(key) = self.key_in_stream(record, ctx) else {
             return drop_incomplete(record, ctx);
         };
-        let (has_output, stream) = (self.guarantee().is_some(), &self.config.application.stream);
+        let has_output = self.guarantee().is_some();
+        let stream = &self.config.application.stream;
         let Some(store) = self.state.stores.iter_mut().find(|store| store.partition.index == task) else {
             return;
         };
@@ -78,7 +81,8 @@ impl ConsumerApp {
         };
         let Some(update) = update else {
             ctx.downstream.stream.late += 1;
-            let (subject, sequence) = (record.subject, record.sequence);
+            let subject = record.subject;
+            let sequence = record.sequence;
             ctx.record(Fact::LateRecordDropped { subject, sequence });
             return;
         };
@@ -100,7 +104,8 @@ impl ConsumerApp {
             self.write_counts(from, &closed, ctx);
         } else {
             store.unwritten.put(update, ctx.dictionary().key_bytes(update.key));
-            let (max_bytes, all) = (stream.cache_bytes, self.state.stores.iter());
+            let max_bytes = stream.cache_bytes;
+            let all = self.state.stores.iter();
             if all.map(|store| store.unwritten.cache_bytes).sum::<u64>() > max_bytes {
                 self.flush_cache(task, ctx);
             }
@@ -206,7 +211,8 @@ fn record_of(update: &CountUpdate) -> Record {
 
 fn drop_incomplete(record: &Record, ctx: &mut AppCtx) {
     ctx.downstream.stream.incomplete += 1;
-    let (subject, sequence) = (record.subject, record.sequence);
+    let subject = record.subject;
+    let sequence = record.sequence;
     ctx.record(Fact::IncompleteRecordDropped { subject, sequence });
 }
 

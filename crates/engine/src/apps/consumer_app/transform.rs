@@ -162,7 +162,8 @@ impl ConsumerApp {
 
     fn on_flushed(&mut self, ctx: &mut AppCtx) {
         let transform = &mut self.state.transform;
-        let (has_failed, published) = (transform.has_failed, std::mem::take(&mut transform.publishing));
+        let has_failed = transform.has_failed;
+        let published = std::mem::take(&mut transform.publishing);
         let generation = self.consumer.generation();
         match self.guarantee() {
             Some(Guarantee::ExactlyOnce) if has_failed || generation.is_none() => self.call_next(ProducerCall::Abort),

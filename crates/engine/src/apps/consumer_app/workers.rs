@@ -160,7 +160,8 @@ impl ConsumerApp {
         let Some(slot) = self.consumer.slot(partition).filter(|_| self.has_workers()) else {
             return Vec::new();
         };
-        let (mut next, mut begun) = (self.consumer.stored_offset(slot), Vec::new());
+        let mut next = self.consumer.stored_offset(slot);
+        let mut begun = Vec::new();
         for task in self
             .state
             .workers
@@ -183,7 +184,8 @@ impl ConsumerApp {
     /// workers, because `worker.order` keeps the others idle.
     #[must_use]
     pub fn parallelism(&self) -> u8 {
-        let (tasks, workers) = (&self.state.workers.tasks, self.config.application.workers);
+        let tasks = &self.state.workers.tasks;
+        let workers = self.config.application.workers;
         let waiting = tasks.iter().filter(|task| task.state == TaskState::Waiting).count();
         if waiting > 4 * usize::from(workers) || self.state.workers.free_capacity() == 0 {
             (tasks.iter().filter(|task| task.has_worker()).count() as u8).max(1)
@@ -223,13 +225,15 @@ impl ConsumerApp {
     /// Ends the attempts that are due, and begins the next ones.
     #[inline(never)]
     pub(super) fn run_workers(&mut self, ctx: &mut AppCtx) {
-        let (now, is_stalled) = (ctx.now(), self.is_stalled());
+        let now = ctx.now();
+        let is_stalled = self.is_stalled();
         let is_due = |task: &Task| !is_stalled && matches!(task.state, TaskState::Working(until) if until <= now);
         while let Some(index) = self.state.workers.tasks.iter().position(is_due) {
             self.end_attempt(index, ctx);
         }
         self.store_finished_prefix();
-        let (count, until) = (self.config.application.workers, now + self.processing_us());
+        let count = self.config.application.workers;
+        let until = now + self.processing_us();
         let workers = &mut self.state.workers;
         workers.hand_out(count, until);
         let ends = workers.tasks.iter().filter_map(|task| match task.state {
@@ -244,7 +248,8 @@ impl ConsumerApp {
     fn end_attempt(&mut self, index: usize, ctx: &mut AppCtx) {
         let task = &mut self.state.workers.tasks[index];
         task.state = TaskState::Finished;
-        let (run, attempt) = (task.run.clone(), task.failed_attempts + 1);
+        let run = task.run.clone();
+        let attempt = task.failed_attempts + 1;
         let Some(current) = CurrentRecord::first_of(&run) else {
             return;
         };
@@ -268,7 +273,8 @@ impl ConsumerApp {
     fn after_failure(&mut self, current: &CurrentRecord, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) -> TaskState {
         current.record_failure(attempt, why, ctx);
         let application = &self.config.application;
-        let (policy, is_fatal) = (application.policy, application.is_fatal(why));
+        let policy = application.policy;
+        let is_fatal = application.is_fatal(why);
         let delay_us = match policy {
             FailurePolicy::Stop => Some(application.delays.delay_repeating_last(attempt)),
             FailurePolicy::InPlace => application.delays.after(attempt),
@@ -297,7 +303,8 @@ impl ConsumerApp {
         let mut last: ShortMap<PartitionId, Option<usize>> = ShortMap::default();
         let mut kept = 0;
         for index in 0..tasks.len() {
-            let (is_finished, follows) = (tasks[index].state == TaskState::Finished, tasks[index].run.follows);
+            let is_finished = tasks[index].state == TaskState::Finished;
+            let follows = tasks[index].run.follows;
             let last = last.or_default(tasks[index].run.partition);
             match *last {
                 None if is_finished => self.consumer.store_next(&tasks[index].run),

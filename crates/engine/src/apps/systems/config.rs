@@ -189,7 +189,8 @@ impl RegionsConfig {
 impl SystemsConfig {
     /// Whether the run has this system.
     pub fn has(&self, system: System) -> bool {
-        let (has_service, regions) = (!self.service_topic.is_empty(), &self.regions);
+        let has_service = !self.service_topic.is_empty();
+        let regions = &self.regions;
         match system {
             System::Service => has_service,
             System::Database | System::Connect => {

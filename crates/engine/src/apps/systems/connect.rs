@@ -150,7 +150,8 @@ impl Connect {
                 ..
             } if lsn == self.next && self.first.is_some() && !self.stop.has_begun() => {
                 self.next += 1;
-                let (subject, sequence) = (item.subject, item.sequence);
+                let subject = item.subject;
+                let sequence = item.sequence;
                 ctx.record_as_cause(Fact::ChangeCaptured { subject, sequence });
                 let record = keyed(subject, sequence, item.value_bytes);
                 self.writer.send(record, ConnectWrite::Event(lsn), ctx);
@@ -201,7 +202,8 @@ impl Connect {
         }
         self.poll_alarm.arm(ctx.now() + POLL_US, AppTimer::Request, ctx);
         if !self.writer.is_full() {
-            let (next, confirmed) = (self.next, self.stored);
+            let next = self.next;
+            let confirmed = self.stored;
             ctx.work(database, WorkMessage::ReadLog { next, confirmed });
         }
     }
@@ -217,10 +219,8 @@ impl Connect {
         let position = oldest.unwrap_or(self.next);
         // A position comes with a record, so a snapshot without rows leaves none.
         if position > self.stored.max(self.first.unwrap_or(0)) && !self.writer.is_full() {
-            let (to, record) = (
-                (Destination::Output(0), Partitioning::Index(0)),
-                keyed(self.name, position, 20),
-            );
+            let to = (Destination::Output(0), Partitioning::Index(0));
+            let record = keyed(self.name, position, 20);
             self.writer
                 .send_to(to, record, None, ConnectWrite::Position(position), ctx);
         }

@@ -39,7 +39,8 @@ impl Database {
                     self.log.push(self.rows.len());
                 }
                 self.rows.push(item);
-                let (subject, sequence) = (item.subject, item.sequence);
+                let subject = item.subject;
+                let sequence = item.sequence;
                 ctx.record_as_cause(Fact::RowCommitted { subject, sequence });
                 ctx.work(from, WorkMessage::Inserted(item));
             }

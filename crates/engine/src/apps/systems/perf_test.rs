@@ -183,7 +183,8 @@ impl PerfTest {
     }
 
     fn send_due(&mut self, producer: &mut Producer, ctx: &mut Ctx) {
-        let (now, before) = (ctx.now(), self.sent);
+        let now = ctx.now();
+        let before = self.sent;
         let can_send = |test: &Self, producer: &Producer| test.sent < test.load.records && !producer.is_blocked();
         while now >= self.turn_us.max(self.due_us()) && can_send(self, producer) {
             if self.sent == self.load.warmup_records {

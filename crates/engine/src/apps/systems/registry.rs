@@ -115,7 +115,8 @@ impl Registry {
             }
             return;
         } else if id.is_none() {
-            let (schema, level) = (schema.name(), self.compatibility.name());
+            let schema = schema.name();
+            let level = self.compatibility.name();
             ctx.record_as_cause(Fact::SchemaRefused { schema, level });
         }
         ctx.work(from, WorkMessage::Registered { schema, id });

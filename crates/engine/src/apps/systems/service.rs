@@ -213,7 +213,8 @@ impl Service {
     /// was killed.
     fn dies(&mut self, item: WorkItem, ctx: &mut Ctx) -> bool {
         if self.memory.dies_between {
-            let (subject, sequence) = (item.subject, item.sequence);
+            let subject = item.subject;
+            let sequence = item.sequence;
             ctx.record_as_cause(Fact::KilledBetween { subject, sequence });
             ctx.crash();
         }

@@ -121,7 +121,8 @@ impl WorkQueue {
             let message = *message;
             self.ready.pop_front();
             self.asking.pop_front();
-            let (receipt, visible_us) = (self.next_receipt, ctx.now() + self.config.visibility_timeout_us);
+            let receipt = self.next_receipt;
+            let visible_us = ctx.now() + self.config.visibility_timeout_us;
             self.next_receipt += 1;
             self.in_flight.push_back(InFlightMessage {
                 receipt,

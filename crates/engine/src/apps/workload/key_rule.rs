@@ -137,7 +137,9 @@ impl KeyGenerator {
         if needed > KeyRule::MAX_KEYS {
             return Err(needed);
         }
-        let (mut keys, mut first, mut text) = (Vec::new(), Vec::new(), String::new());
+        let mut keys = Vec::new();
+        let mut first = Vec::new();
+        let mut text = String::new();
         for subject in subjects {
             let name = dictionary.key_text(*subject).clone();
             if !rule.applies_to(&name) {
@@ -264,7 +266,8 @@ mod tests {
             let mut dictionary = Dictionary::default();
             let subjects = subjects(&mut dictionary, &["ad-1"]);
             let keying = KeyGenerator::new(&rule, &subjects, &mut dictionary).unwrap();
-            let (mut random, mut untouched) = (Random::named(1, "p1"), Random::named(1, "p1"));
+            let mut random = Random::named(1, "p1");
+            let mut untouched = Random::named(1, "p1");
             let key = keying.key(subjects[0], 0, &mut random);
             assert_eq!(key, (rule == KeyRule::Subject).then_some(subjects[0]));
             assert_eq!(random.bits(), untouched.bits(), "{rule:?} has drawn");

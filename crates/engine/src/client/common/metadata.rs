@@ -199,7 +199,8 @@ impl Metadata {
     /// Returns the ids of the named topics that exist, ascending, and their total partition count. `None` if none
     /// exists. A missing topic does not block the others (`AbstractPartitionAssignor.assign` skips it).
     pub(crate) fn subscribed(&self, names: &[Arc<str>]) -> Option<(Arc<[TopicId]>, u16)> {
-        let (mut topics, mut all) = (Vec::new(), 0);
+        let mut topics = Vec::new();
+        let mut all = 0;
         for (topic, partitions) in names.iter().filter_map(|name| self.topic(name)) {
             topics.insert(topics.partition_point(|before| *before < topic), topic);
             all += partitions;

@@ -121,7 +121,8 @@ impl NetworkClient {
 
     /// Sends a request. Returns its correlation id.
     pub(crate) fn send(&mut self, to: BrokerId, round: u32, body: RequestBody, ctx: &mut Ctx) -> u32 {
-        let (api, now) = (body.api(), ctx.now());
+        let api = body.api();
+        let now = ctx.now();
         let channel = channel_of(api);
         let timeout_us = timeout_of(&body, self.config.request_timeout_us);
         let has_response = !matches!(&body, RequestBody::Produce(request) if request.acks == Acks::None);

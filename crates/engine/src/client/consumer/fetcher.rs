@@ -323,7 +323,9 @@ impl Consumer {
                 ErrorCode::None if fetched.diverging.is_some() => self.rewind(slot, &fetched, ctx),
                 ErrorCode::None => self.buffer(slot, fetched, ctx),
                 ErrorCode::OffsetOutOfRange => {
-                    let (partition, offset, start) = (owned.id, owned.position, fetched.log_start);
+                    let partition = owned.id;
+                    let offset = owned.position;
+                    let start = fetched.log_start;
                     if offset < start {
                         ctx.record_as_cause(Fact::PositionDeleted {
                             partition,
@@ -388,7 +390,8 @@ impl Consumer {
         let (Some(first), Some(last)) = (fetched.entries.first(), fetched.entries.last()) else {
             return;
         };
-        let (end, last_epoch) = (last.end_offset(), last.leader_epoch);
+        let end = last.end_offset();
+        let last_epoch = last.leader_epoch;
         if end <= owned.position || first.base_offset.min(fetched.fetch_offset) > owned.position {
             return; // The fetch was sent before the position moved.
         }

@@ -26,7 +26,8 @@ impl TopicPartitionState {
     #[inline]
     pub(super) fn skip_to(&mut self, to: Offset, events: &mut VecDeque<ConsumerEvent>, ctx: &mut Ctx) {
         if to > self.position {
-            let (partition, from) = (self.id, std::mem::replace(&mut self.position, to));
+            let partition = self.id;
+            let from = std::mem::replace(&mut self.position, to);
             self.skipped_from = Some(self.skipped_from.unwrap_or(from));
             events.push_back(ConsumerEvent::Skipped(partition, from..to));
             ctx.record(Fact::OffsetsSkipped { partition, from, to });

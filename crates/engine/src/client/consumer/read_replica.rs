@@ -29,7 +29,8 @@ impl TopicPartitionState {
     /// the lease.
     pub(super) fn prefer(&mut self, broker: BrokerId, lease_us: Micros, ctx: &mut Ctx) {
         if self.preferred.is_none_or(|known| known.broker != broker) {
-            let (partition, expires_us) = (self.id, ctx.now() + lease_us);
+            let partition = self.id;
+            let expires_us = ctx.now() + lease_us;
             self.preferred = Some(PreferredReplica { broker, expires_us });
             ctx.record_as_cause(Fact::ReadsFromFollower { partition, broker });
         }
@@ -60,7 +61,8 @@ impl Consumer {
         for owned in &mut self.fetcher.owned {
             let Some(preferred) = owned.preferred else { continue };
             let is_online = self.metadata.image().is_some_and(|image| {
-                let (broker, partition) = (image.brokers.get(&preferred.broker), image.partitions.get(&owned.id));
+                let broker = image.brokers.get(&preferred.broker);
+                let partition = image.partitions.get(&owned.id);
                 broker.is_some_and(|state| !state.fenced)
                     && partition.is_some_and(|state| state.replicas.contains(&preferred.broker))
             });

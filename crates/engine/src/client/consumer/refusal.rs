@@ -77,7 +77,8 @@ impl Consumer {
         } else {
             AclOperation::Describe
         };
-        let (user, group) = (self.requests.user(), &self.config.group);
+        let user = self.requests.user();
+        let group = &self.config.group;
         let permission = Permission::new(user, operation, ResourceType::Group, group, ctx.dictionary());
         self.refuse(ErrorCode::GroupAuthorizationFailed, Some(permission), ctx)
     }

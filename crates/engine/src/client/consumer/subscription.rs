@@ -81,10 +81,8 @@ impl Consumer {
         let Some(slot) = self.fetcher.slot(run.partition) else {
             return;
         };
-        let (owned, end) = (
-            &mut self.fetcher.owned[slot],
-            run.entry.offset_at(run.to as usize - 1) + 1,
-        );
+        let owned = &mut self.fetcher.owned[slot];
+        let end = run.entry.offset_at(run.to as usize - 1) + 1;
         // The offsets of the first records may be stored already, if a worker still had them from before a rebalance.
         if owned.position_state == PositionState::Known && (run.follows..end).contains(&owned.processed) {
             owned.owes_commit = !self.config.auto_commit;

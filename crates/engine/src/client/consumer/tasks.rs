@@ -111,7 +111,8 @@ impl Consumer {
     /// task must wait for a partition with an empty buffer: as long as that has lag, and otherwise for `max_idle_us`
     /// (KIP-695).
     fn next_of_task(&mut self, slots: &[usize], max_idle_us: Option<Micros>, ctx: &mut Ctx) -> Option<usize> {
-        let (mut heads, mut empty) = (Vec::new(), Vec::new());
+        let mut heads = Vec::new();
+        let mut empty = Vec::new();
         for &slot in slots {
             if let Some(timestamp) = self.fetcher.next_timestamp(slot, ctx) {
                 self.fetcher.owned[slot].idle_since = None;

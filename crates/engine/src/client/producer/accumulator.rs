@@ -93,7 +93,8 @@ impl Accumulator {
             return None;
         }
         self.records += 1;
-        let (bytes, all_full) = (builder.size_bytes() - before, builder.is_full());
+        let bytes = builder.size_bytes() - before;
+        let all_full = builder.is_full();
         tail.compressed_at_us = self.compressor.compress(self.format.codec, bytes, false, now);
         Some(Appended {
             bytes,

@@ -223,7 +223,8 @@ impl Producer {
         timestamp: Option<Timestamp>,
         ctx: &mut Ctx,
     ) -> Option<Appended> {
-        let (batch_size, memory) = (self.config.batch_size, self.config.buffer_memory);
+        let batch_size = self.config.batch_size;
+        let memory = self.config.buffer_memory;
         let now = ctx.now();
         if timestamp.is_some() {
             let record = (record, (None, timestamp));

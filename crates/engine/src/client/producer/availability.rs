@@ -47,7 +47,8 @@ mod tests {
 
     #[test]
     fn a_broker_is_slow_when_batches_wait_longer_than_the_timeout() {
-        let (b1, b2) = (BrokerId(1), BrokerId(2));
+        let b1 = BrokerId(1);
+        let b2 = BrokerId(2);
         let mut nodes = NodeLatencies::default();
         nodes.note(b1, 100, false);
         nodes.note(b1, 600, false);

@@ -18,7 +18,8 @@ impl Producer {
         let partitions = self.metadata.order().len();
         let start = *self.sender.drain_index(broker) % partitions.max(1);
         let mut drained: Vec<(u32, QueuedBatch)> = Vec::new();
-        let (mut bytes, mut because) = (0u32, None);
+        let mut bytes = 0u32;
+        let mut because = None;
         let mut stopped_at = None;
         for rank in self.ranks_with_batches(broker, start) {
             let partition = self.metadata.order()[rank];
@@ -85,7 +86,8 @@ impl Producer {
         if matches!(why, BatchWhy::Linger | BatchWhy::Retry | BatchWhy::Split) {
             ctx.set_cause(batch.cause);
         }
-        let (records, bytes) = (batch.records(), batch.size_bytes());
+        let records = batch.records();
+        let bytes = batch.size_bytes();
         ctx.record(Fact::BatchDrained {
             partition: id,
             records,

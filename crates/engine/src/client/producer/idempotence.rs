@@ -232,8 +232,9 @@ impl Idempotence {
         let numbers = self.numbers(partition);
         let Some(index) = numbers.index_of(ordinal) else { return };
         let whole = numbers.open.remove(index);
-        let (mut base, mut ordinal, mut at) = (whole.base, whole.ordinal, index);
-        for records in parts {
+        let mut base = whole.base;
+        let mut ordinal = whole.ordinal;
+        for (at, records) in (index..).zip(parts) {
             numbers.open.insert(
                 at,
                 Open {
@@ -245,7 +246,6 @@ impl Idempotence {
             );
             base = sequence_after(base, records);
             ordinal += records;
-            at += 1;
         }
     }
 

@@ -34,7 +34,8 @@ impl Producer {
         // For DuplicateSequenceNumber the batch is stored, but the broker no longer knows its offset.
         let written = matches!(error, ErrorCode::None | ErrorCode::DuplicateSequenceNumber);
         if written {
-            let (ordinal, records) = (batch.ordinal, batch.records());
+            let ordinal = batch.ordinal;
+            let records = batch.records();
             self.idempotence
                 .acknowledged(partition, ordinal, records, batch.sequence());
         }
@@ -105,7 +106,8 @@ impl Producer {
 
     fn split(&mut self, partition: u32, batch: QueuedBatch, ctx: &mut Ctx) {
         self.accumulator.release(&batch);
-        let (records, ordinal) = (batch.records(), batch.ordinal);
+        let records = batch.records();
+        let ordinal = batch.ordinal;
         let parts = batch.split(ctx.me(), self.config.batch_size, ctx.dictionary());
         debug_assert_eq!(
             parts.iter().map(QueuedBatch::records).sum::<u32>(),
@@ -143,7 +145,8 @@ impl Producer {
     /// Puts the batch back into its queue, where it waits for its backoff.
     fn retry(&mut self, partition: u32, mut batch: QueuedBatch, error: ErrorCode, ctx: &mut Ctx) {
         debug_assert!(!batch.expired, "an expired batch is not retried");
-        let (records, attempt) = (batch.records(), batch.attempts + 1);
+        let records = batch.records();
+        let attempt = batch.attempts + 1;
         let cause = match self.metadata.partition_id(partition) {
             Some(id) => ctx.record(Fact::BatchRetried {
                 partition: id,

@@ -118,7 +118,9 @@ impl Producer {
             self.metadata.request_update();
             return SendAttempt::NoMetadata;
         };
-        let (now, batch_size, memory) = (ctx.now(), self.config.batch_size, self.config.buffer_memory);
+        let now = ctx.now();
+        let batch_size = self.config.batch_size;
+        let memory = self.config.buffer_memory;
         let appended = self.accumulator.append_with(
             partition_index,
             (record, (headers, timestamp)),

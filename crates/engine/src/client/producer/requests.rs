@@ -89,7 +89,8 @@ impl Producer {
 
     pub(super) fn on_producer_id(&mut self, answer: InitProducerIdResponse, ctx: &mut Ctx) {
         if answer.error == ErrorCode::None {
-            let (producer_id, epoch) = (answer.producer_id, answer.epoch);
+            let producer_id = answer.producer_id;
+            let epoch = answer.epoch;
             self.idempotence.set_identity(ProducerIdAndEpoch { producer_id, epoch });
             ctx.record_as_cause(Fact::ProducerIdAssigned { producer_id, epoch });
         } else {

@@ -189,7 +189,8 @@ impl Producer {
             return;
         }
         let timeout_us = self.config.partitioner_availability_timeout_us;
-        let (latencies, metadata) = (&self.sender.latencies, &self.metadata);
+        let latencies = &self.sender.latencies;
+        let metadata = &self.metadata;
         self.partitioner.note_queues(|lengths| {
             if !self.accumulator.lengths_if_all_opened(lengths) {
                 return None;
@@ -228,7 +229,8 @@ impl Producer {
     }
 
     fn send_request(&mut self, broker: BrokerId, mut batches: Vec<(u32, QueuedBatch)>, ctx: &mut Ctx) {
-        let (me, transaction) = (ctx.me(), self.transactional().map(Box::new));
+        let me = ctx.me();
+        let transaction = self.transactional().map(Box::new);
         let built = batches.iter_mut().filter_map(|(partition, batch)| {
             batch.attempts += 1;
             batch.sent_in_epoch = self.metadata.leader_epoch(*partition);

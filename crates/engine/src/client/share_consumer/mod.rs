@@ -154,7 +154,9 @@ impl ShareConsumer {
 
     /// Makes `poll()` throw, if the error is a missing permission on the group or on the topic.
     fn throw_if_refused(&self, error: ErrorCode, ctx: &mut Ctx) {
-        let (config, user, names) = (&self.config.consumer, self.requests.user(), ctx.dictionary());
+        let config = &self.config.consumer;
+        let user = self.requests.user();
+        let names = ctx.dictionary();
         let permission = match (error, self.metadata.subscribed(&config.topics)) {
             (ErrorCode::GroupAuthorizationFailed, _) => {
                 Permission::new(user, Read, ResourceType::Group, &config.group, names)

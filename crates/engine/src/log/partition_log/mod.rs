@@ -111,7 +111,8 @@ impl Log {
     }
 
     fn reread_segment(&self, index: usize) -> (Segment, Indexes) {
-        let (base, is_closed) = (self.segments[index].base, index + 1 < self.segments.len());
+        let base = self.segments[index].base;
+        let is_closed = index + 1 < self.segments.len();
         let mut entries = self.entries_between(base, self.segment_end(index));
         Segment::from_entries(base, &mut entries, is_closed, &self.config)
     }
@@ -236,7 +237,8 @@ impl Log {
             (self.segments, self.start, self.end) = (vec![Segment::at(first)], first, first);
             self.page_cache.flush(first);
         }
-        let (mut bytes, mut timestamp) = (0u32, Timestamp::MIN);
+        let mut bytes = 0u32;
+        let mut timestamp = Timestamp::MIN;
         for entry in &entries {
             bytes = bytes.saturating_add(entry.batch.size_bytes());
             timestamp = timestamp.max(entry.batch.max_timestamp());

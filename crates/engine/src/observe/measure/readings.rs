@@ -208,7 +208,8 @@ impl Readings<'_> {
     /// Counts the tombstones (if `tombstones`) or the other records in the leaders' logs, from the log start offset on.
     pub(super) fn stored(&self, tombstones: bool) -> u64 {
         self.logs(|leader| {
-            let (log, key) = (leader.log(), self.selection);
+            let log = leader.log();
+            let key = self.selection;
             let counts = |(offset, record): &(u64, &Record)| {
                 let is_asked = !matches!(key, MeasureSubject::Key(key) if key != Some(record.subject));
                 is_asked && *offset >= log.start() && record.is_tombstone() == tombstones

@@ -115,7 +115,8 @@ impl Focus<'_> {
             }
         });
         let owned: Vec<OwnedView> = owned.collect();
-        let (node, workers) = (NodeId::Consumer(number), app.worker_tasks());
+        let node = NodeId::Consumer(number);
+        let workers = app.worker_tasks();
         let (process, process_since_us) = self.process(node);
         ConsumerView {
             node,

@@ -33,7 +33,8 @@ impl Focus<'_> {
             let finished = begun.iter().filter(|(_, is_finished)| *is_finished);
             let finished_ahead: u64 = finished.map(|(offsets, _)| offsets.end - offsets.start).sum();
             // Kafka computes these metrics at leaders only.
-            let (is_led, min_isr) = (state.leader.is_some(), self.effective_min_isr(topic, state));
+            let is_led = state.leader.is_some();
+            let min_isr = self.effective_min_isr(topic, state);
             PartitionView {
                 index: id.index,
                 leader: state.leader,

@@ -119,7 +119,8 @@ impl Broker {
         else {
             return;
         };
-        let (epochs_known, high_watermark) = (replica.log.latest_epoch().is_some(), replica.high_watermark);
+        let epochs_known = replica.log.latest_epoch().is_some();
+        let high_watermark = replica.high_watermark;
         if !epochs_known || ctx.has_bug(Bug::TruncateToHighWatermark) {
             self.truncate(partition, high_watermark, ctx);
         }

@@ -83,7 +83,8 @@ impl Broker {
 
     /// Flushes the logs whose `flush.ms` is over. No write waits for that (`LogManager.flushDirtyLogs`).
     pub(super) fn on_flusher_timer(&mut self, ctx: &mut Ctx) {
-        let (now, every) = (ctx.now(), self.config.log_flush_scheduler_interval.0);
+        let now = ctx.now();
+        let every = self.config.log_flush_scheduler_interval.0;
         let Some(every_us) = every.filter(|_| self.log_tasks.flusher.rang(now)) else {
             return;
         };

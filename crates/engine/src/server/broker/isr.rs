@@ -322,7 +322,8 @@ impl Replica {
         debug_assert!(members.contains(&context.me), "the leader is in its own ISR");
         // Kafka's leader keeps the members in a hash set, which returns small ids in ascending order.
         sort(&mut members);
-        let (leader_epoch, partition_epoch) = (self.leader_epoch, self.partition_epoch);
+        let leader_epoch = self.leader_epoch;
+        let partition_epoch = self.partition_epoch;
         let mut proposal = IsrProposal {
             from: BrokerSet::default(),
             new_isr: Vec::new(),
@@ -343,7 +344,8 @@ impl Replica {
     /// Handles the controller's answer to a proposal (`Partition.handleAlterPartitionUpdate`,
     /// `handleAlterPartitionError`). If the ISR has changed, the caller must advance the high watermark.
     pub fn on_altered(&mut self, proposal: &IsrProposal, answer: &AlteredPartition) -> ProposalOutcome {
-        let (leader_epoch, partition_epoch) = (self.leader_epoch, self.partition_epoch);
+        let leader_epoch = self.leader_epoch;
+        let partition_epoch = self.partition_epoch;
         let ReplicaRole::Leader(leading) = &mut self.role else {
             return ProposalOutcome::Unchanged;
         };

@@ -21,7 +21,9 @@ pub(super) struct LogTasks {
 
 impl Broker {
     pub(super) fn start_log_tasks(&mut self, ctx: &mut Ctx) {
-        let (config, tasks, now) = (&self.config, &mut self.log_tasks, ctx.now());
+        let config = &self.config;
+        let tasks = &mut self.log_tasks;
+        let now = ctx.now();
         tasks
             .retention
             .arm(now + config.log_initial_task_delay_us, BrokerTimer::LogRetention, ctx);
@@ -39,7 +41,8 @@ impl Broker {
 
     /// Returns the log config of a topic. Internal topics are compacted.
     pub(super) fn log_config(&self, topic: TopicId) -> Arc<LogConfig> {
-        let (configs, node_id) = (&self.image.configs, Some(self.throttle.node_id));
+        let configs = &self.image.configs;
+        let node_id = Some(self.throttle.node_id);
         match self.image.topics.get(&topic) {
             Some(state) if is_internal_topic(&state.name) => {
                 let own = Arc::new(LogConfig {
@@ -142,7 +145,8 @@ impl Broker {
             if !cleanable.is_due {
                 continue;
             }
-            let (mut records, dictionary) = (0, ctx.dictionary());
+            let mut records = 0;
+            let dictionary = ctx.dictionary();
             replica.log.clean(&cleanable, now, dictionary, &mut |(batch, index)| {
                 records += 1;
                 ctx.expired(

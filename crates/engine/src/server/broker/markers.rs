@@ -28,14 +28,17 @@ pub(super) struct SentMarkers {
 impl Broker {
     /// Sends the markers that are due. The coordinator tries until every partition has its marker or is deleted.
     pub(super) fn send_markers(&mut self, ctx: &mut Ctx) {
-        let (cause, now, peers) = (ctx.cause(), ctx.now(), &mut self.peers);
+        let cause = ctx.cause();
+        let now = ctx.now();
+        let peers = &mut self.peers;
         let mut deleted = Vec::new();
         for decided in self.coordinator.transactions.decided() {
             let is_sent = |partition: &PartitionId| {
                 let mut own = peers.markers.iter().filter(|sent| sent.decision == decided.event);
                 own.any(|sent| sent.partitions.contains(partition))
             };
-            let (mut by_leader, mut waits) = (BTreeMap::<BrokerId, Vec<PartitionId>>::new(), false);
+            let mut by_leader = BTreeMap::<BrokerId, Vec<PartitionId>>::new();
+            let mut waits = false;
             for partition in decided
                 .metadata
                 .partitions
@@ -108,7 +111,8 @@ impl Broker {
     /// its marker.
     #[inline(never)]
     pub(super) fn write_markers(&mut self, to: ReplyTo, request: &WriteMarkersRequest, ctx: &mut Ctx) {
-        let (mut results, mut waits) = (Vec::new(), Vec::new());
+        let mut results = Vec::new();
+        let mut waits = Vec::new();
         for &partition in &request.partitions {
             let appended = self.append_marker(partition, request.marker, request.bumps_epoch, ctx);
             waits.extend(appended.map(|offset| (partition, offset + 1)));

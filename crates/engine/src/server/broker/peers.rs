@@ -72,7 +72,8 @@ impl Broker {
     }
 
     pub(super) fn on_peer_timer(&mut self, timer: Timer, ctx: &mut Ctx) {
-        let (peers, now) = (&mut self.peers, ctx.now());
+        let peers = &mut self.peers;
+        let now = ctx.now();
         let mut lost = Vec::new();
         match timer {
             Timer::Client(ClientTimer::RequestTimeout) => lost = peers.client.close_overdue(ctx),

@@ -17,7 +17,8 @@ impl Broker {
     pub(super) fn append_produced(&mut self, to: ReplyTo, request: ProduceRequest, guards: &Guards, ctx: &mut Ctx) {
         let bytes = request.wire_bytes();
         let mut partitions = Vec::with_capacity(request.batches.len());
-        let (mut waits, mut record_errors) = (Vec::with_capacity(request.batches.len()), Vec::new());
+        let mut waits = Vec::with_capacity(request.batches.len());
+        let mut record_errors = Vec::new();
         for (index, (partition, batch)) in request.batches.into_iter().enumerate() {
             let records = u64::from(batch.len());
             let verified = match (guards.get(index), batch.sequence) {
@@ -89,7 +90,8 @@ impl Broker {
             return Err(ErrorCode::InvalidTopicException);
         }
         self.check_min_isr(partition, acks)?;
-        let (max_bytes, now) = (self.config.message_max_bytes, ctx.now());
+        let max_bytes = self.config.message_max_bytes;
+        let now = ctx.now();
         let config = self.leader_of(partition)?.log.config();
         if config.has_oversized_record(batch, ctx.dictionary()) {
             return Err(ErrorCode::InvalidRecord);
@@ -152,7 +154,8 @@ impl Broker {
             ctx.set_cause(cause);
             return Ok(base_offset);
         }
-        let (records, segments) = (batch.offsets(), replica.log.segments().len());
+        let records = batch.offsets();
+        let segments = replica.log.segments().len();
         let marker = batch.marker();
         let epoch = replica.leader_epoch;
         let base_offset = replica.write((self.id, &self.config), ctx.now(), |log| log.append(batch, epoch));
@@ -229,7 +232,8 @@ impl Broker {
     /// (`DelayedProduce.tryComplete`).
     pub(super) fn complete_produces(&mut self, partition: PartitionId, ctx: &mut Ctx) {
         loop {
-            let (replica, min_insync) = (self.replicas.get(partition), self.min_insync_replicas(partition));
+            let replica = self.replicas.get(partition);
+            let min_insync = self.min_insync_replicas(partition);
             let settled = |until| {
                 replica.map_or(Some(ErrorCode::NotLeaderOrFollower), |replica| {
                     replica.is_replicated(until, min_insync)

@@ -31,7 +31,8 @@ pub(super) struct ParkedProduce {
 impl ParkedProduce {
     /// Stops waiting for each partition for which the callback returns a result, and records any error in the response.
     pub(super) fn settle(&mut self, mut how: impl FnMut(PartitionId, Offset) -> Option<ErrorCode>) {
-        let (completion, first_error) = (&mut self.completion, &mut self.error);
+        let completion = &mut self.completion;
+        let first_error = &mut self.error;
         self.waits.retain(|(partition, until)| {
             let Some(error) = how(*partition, *until) else {
                 return true;
@@ -106,7 +107,8 @@ impl Purgatory {
 
     /// Removes produces past their deadline.
     pub(super) fn expired_produces(&mut self, ctx: &mut Ctx) -> Vec<ParkedProduce> {
-        let (alarm, parked) = (&mut self.produce_alarm, &mut self.produces);
+        let alarm = &mut self.produce_alarm;
+        let parked = &mut self.produces;
         alarm.take_due(parked, |parked| parked.deadline_us, BrokerTimer::ParkedProduce, ctx)
     }
 
@@ -126,7 +128,8 @@ impl Purgatory {
 
     /// Removes fetches past their deadline.
     pub(super) fn expired_fetches(&mut self, ctx: &mut Ctx) -> Vec<ParkedFetch> {
-        let (alarm, parked) = (&mut self.fetch_alarm, &mut self.fetches);
+        let alarm = &mut self.fetch_alarm;
+        let parked = &mut self.fetches;
         alarm.take_due(parked, |parked| parked.deadline_us, BrokerTimer::ParkedFetch, ctx)
     }
 }

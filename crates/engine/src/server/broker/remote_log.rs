@@ -35,7 +35,8 @@ impl Broker {
 
     /// Uploads closed segments to the remote store in order, until one fails (`RLMCopyTask.copyLogSegmentsToRemote`).
     fn copy_segments(&mut self, partition: PartitionId, ctx: &mut Ctx) {
-        let (replica, now) = (self.replicas.or_default(partition), ctx.now().cast_signed());
+        let replica = self.replicas.or_default(partition);
+        let now = ctx.now().cast_signed();
         let mut from = replica
             .log
             .copied_end(ctx.remote_store.segments(partition))
@@ -55,8 +56,10 @@ impl Broker {
     /// `remote.storage.enable`, all remote segments are deleted.
     fn expire_remote_segments(&mut self, partition: PartitionId, ctx: &mut Ctx) {
         let replica = self.replicas.or_default(partition);
-        let (log, stored) = (&replica.log, ctx.remote_store.segments(partition));
-        let (start, available) = (log.start(), log.first_available(stored));
+        let log = &replica.log;
+        let stored = ctx.remote_store.segments(partition);
+        let start = log.start();
+        let available = log.first_available(stored);
         let expired_end = if log.config().is_tiered {
             log.expired_end(stored, replica.high_watermark, ctx.now().cast_signed())
         } else {
@@ -122,7 +125,8 @@ pub(super) fn call_store(
     remote: &RemoteSegment,
     ctx: &mut Ctx,
 ) -> Option<[Offset; 2]> {
-    let (first, last) = (remote.segment.base, remote.end - 1);
+    let first = remote.segment.base;
+    let last = remote.end - 1;
     if !ctx.remote_store.refuses(call) {
         return Some([first, last]);
     }

@@ -79,7 +79,8 @@ impl Replica {
 impl Broker {
     /// The broker's own value of a dynamic config, or else the cluster's.
     fn dynamic_config(&self, name: &str) -> Option<&str> {
-        let (configs, own) = (&self.image.configs, format!("{ALL_BROKERS}{}", self.throttle.node_id));
+        let configs = &self.image.configs;
+        let own = format!("{ALL_BROKERS}{}", self.throttle.node_id);
         configs.get(&own, name).or(configs.get(ALL_BROKERS, name))
     }
 
@@ -120,7 +121,8 @@ impl Broker {
     fn finish_remote_fetch(&mut self, parked: &ParkedFetch, is_late: bool, ctx: &mut Ctx) {
         ctx.set_cause(parked.cause);
         let read = |wanted: &FetchPartition| {
-            let (partition, offset) = (wanted.partition, wanted.fetch_offset);
+            let partition = wanted.partition;
+            let offset = wanted.fetch_offset;
             let replica = self.replicas.get(partition)?;
             let is_remote = replica.is_only_remote(offset);
             is_remote.then(|| (partition, replica.read_remote(partition, offset, is_late, ctx)))
@@ -154,10 +156,8 @@ impl Broker {
         let Some(last) = ctx.remote_store.find(partition, end_offset - 1, Some(epoch)) else {
             return false;
         };
-        let (replica, stored) = (
-            self.replicas.or_default(partition),
-            ctx.remote_store.segments(partition),
-        );
+        let replica = self.replicas.or_default(partition);
+        let stored = ctx.remote_store.segments(partition);
         replica
             .log
             .restart_after(&last, stored, [fetched.log_start, end_offset], ctx.now());

@@ -53,7 +53,8 @@ impl Controller {
             AdminRequest::AlterLogConfig { topic, change } => self.alter_log_config(topic, change, ctx),
             AdminRequest::UnregisterBroker(broker) => self.unregister(*broker, ctx),
             AdminRequest::ShareGroupConfig { group, config } => {
-                let (group, config) = (group.clone(), config.clone());
+                let group = group.clone();
+                let config = config.clone();
                 self.write(MetadataRecord::ShareGroupConfig { group, config }, ctx.cause());
                 Ok(())
             }

@@ -53,7 +53,8 @@ impl Controller {
             .topics
             .get(&topic)
             .ok_or(ErrorCode::UnknownTopicOrPartition)?;
-        let (mut unclean, mut min_insync_replicas) = (state.unclean, state.min_insync_replicas);
+        let mut unclean = state.unclean;
+        let mut min_insync_replicas = state.min_insync_replicas;
         let mut log: LogConfig = state.log.as_deref().cloned().unwrap_or_default();
         let was_tiered = log.is_tiered;
         for entry in entries {

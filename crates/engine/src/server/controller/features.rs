@@ -94,7 +94,8 @@ impl Controller {
     /// # Errors
     /// `INVALID_UPDATE_VERSION` if a level is refused: see [`Controller::refused_features`].
     pub(super) fn update_features(&mut self, update: &FeatureUpdate, ctx: &mut Ctx) -> Result<(), ErrorCode> {
-        let (refused, before) = (self.refused_features(update), self.features());
+        let refused = self.refused_features(update);
+        let before = self.features();
         let mut levels = before;
         for &(feature, level) in &update.levels {
             let is_alone = self.version() == KafkaVersion::V3_9;

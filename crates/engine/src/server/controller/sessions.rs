@@ -58,7 +58,8 @@ impl Sessions {
     /// Removes and returns the session with the oldest heartbeat, if that session has expired.
     pub(super) fn take_expired(&mut self, now: Micros, timeout_us: Micros) -> Option<(BrokerId, Session)> {
         let (broker, session) = self.of.iter().min_by_key(|(_, session)| session.heard_us)?;
-        let (broker, session) = (*broker, *session);
+        let broker = *broker;
+        let session = *session;
         if now < session.heard_us + timeout_us {
             return None;
         }

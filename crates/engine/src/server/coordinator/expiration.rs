@@ -24,7 +24,8 @@ impl Group {
         let expired: Vec<PartitionId> = old
             .filter(|partition| !self.unstable_partitions().contains(partition))
             .collect();
-        let (mut records, cause) = (Vec::new(), turn.ctx.cause());
+        let mut records = Vec::new();
+        let cause = turn.ctx.cause();
         for partition in expired {
             self.offsets.remove(&partition);
             self.committed_at.remove(&partition);

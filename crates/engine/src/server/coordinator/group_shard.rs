@@ -245,7 +245,8 @@ impl GroupShard {
         let writes = self.late.iter().chain(turn.writes(group.partition));
         let pending = writes.filter(|write| write.writer == group.number).flat_map(offsets_of);
         let pending = pending.filter(|(partition, _)| group.committed(*partition).is_none());
-        let (id, bytes) = (|| group.id.clone(), tombstone_bytes(&group.id));
+        let id = || group.id.clone();
+        let bytes = tombstone_bytes(&group.id);
         let mut records = Vec::new();
         let stored = group.offsets().map(|(partition, _)| partition);
         for partition in stored.chain(pending.map(|(partition, _)| *partition)) {

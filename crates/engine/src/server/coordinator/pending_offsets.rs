@@ -39,7 +39,8 @@ impl Group {
         if !matches!(error, ErrorCode::None | ErrorCode::RebalanceInProgress) || commit.offsets.is_empty() {
             return turn.reply(reply_to, ResponseBody::TxnOffsetCommit(error));
         }
-        let (producer_id, mut records) = (producer.producer_id, Vec::new());
+        let producer_id = producer.producer_id;
+        let mut records = Vec::new();
         for (partition, offset) in commit.offsets {
             self.pending_offsets.push(PendingOffset {
                 producer_id,

@@ -99,7 +99,8 @@ pub(super) fn batch_of(
     producer: Option<BatchSequence>,
     turn: &ShardContext,
 ) -> Rc<Batch> {
-    let (dictionary, now) = (turn.ctx.dictionary(), turn.ctx.now());
+    let dictionary = turn.ctx.dictionary();
+    let now = turn.ctx.now();
     let format = BatchFormat {
         is_transactional: producer.is_some(),
         ..BatchFormat::default()

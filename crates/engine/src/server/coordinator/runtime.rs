@@ -344,7 +344,8 @@ impl ShardContext<'_, '_> {
     /// Starts a write. Without a batch it only waits for earlier writes, because its response may depend on them
     /// (`CoordinatorContext.waitForPendingWrites`).
     pub(super) fn write(&mut self, mut write: CoordinatorWriteEvent, batch: Option<Rc<Batch>>) {
-        let (token, partition) = (self.writes.last + 1, write.partition);
+        let token = self.writes.last + 1;
+        let partition = write.partition;
         if let Some(batch) = batch {
             self.effects.push(CoordinatorEffect::Store(token, partition, batch));
         } else {

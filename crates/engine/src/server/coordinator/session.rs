@@ -117,7 +117,9 @@ impl Group {
             request.instance.as_ref(),
             turn,
         );
-        let (state, generation, number) = (self.state, self.generation, self.number);
+        let state = self.state;
+        let generation = self.generation;
+        let number = self.number;
         let error = match self.member(&request.member).filter(|_| error == ErrorCode::None) {
             None => error,
             Some(_) if request.generation != generation => ErrorCode::IllegalGeneration,

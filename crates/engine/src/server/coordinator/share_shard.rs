@@ -96,7 +96,8 @@ impl ShareShard {
     /// whose share state is initialized. The others are initialized now and assigned at the next heartbeat
     /// (`maybeCreateInitializeShareGroupStateRequest`).
     fn ready_topics(&self, request: &ShareGroupHeartbeatRequest, turn: &mut ShardContext) -> Vec<ReadyTopic> {
-        let (id, states) = (&request.group, turn.ctx.share_states());
+        let id = &request.group;
+        let states = turn.ctx.share_states();
         let members = self.get(id).map_or(&[][..], ShareGroup::members).iter();
         let kept = members.filter(|known| known.member != request.member || request.topics.is_none());
         let subscriptions = kept.map(|known| &known.topics).chain(&request.topics);
@@ -119,7 +120,9 @@ impl ShareShard {
         request: &ShareGroupHeartbeatRequest,
         turn: &mut ShardContext,
     ) -> Result<ResponseBody, ErrorCode> {
-        let (id, now, ready) = (&request.group, turn.ctx.now(), self.ready_topics(request, turn));
+        let id = &request.group;
+        let now = turn.ctx.now();
+        let ready = self.ready_topics(request, turn);
         let config = turn
             .image
             .share_groups

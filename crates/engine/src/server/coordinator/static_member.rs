@@ -36,7 +36,8 @@ impl Group {
         match instance.map(|instance| self.static_member(instance)) {
             Some(None) => ErrorCode::UnknownMemberId,
             Some(Some(member)) if member.id != *id => {
-                let (consumer, by) = (reply_to.node, member.node);
+                let consumer = reply_to.node;
+                let by = member.node;
                 turn.ctx.record_as_cause(Fact::InstanceFenced { consumer, by, api });
                 ErrorCode::FencedInstanceId
             }

@@ -19,7 +19,8 @@ impl Group {
             request.instance.as_ref(),
             turn,
         );
-        let (state, generation) = (self.state, self.generation);
+        let state = self.state;
+        let generation = self.generation;
         let leader = self.leader;
         let Some(member) = self.member(&request.member).filter(|_| error == ErrorCode::None) else {
             return turn.reply(reply_to, sync_error(error));

@@ -94,7 +94,8 @@ impl ShareGroup {
         now: Micros,
         config: &ShareConfig,
     ) -> Result<bool, ErrorCode> {
-        let (before, member) = (self.epoch, request.member);
+        let before = self.epoch;
+        let member = request.member;
         let session_until_us = now + config.session_timeout_us;
         let index = self.members.iter().position(|known| known.member == member);
         let is_adopted = index.is_none() && request.epoch > 0;

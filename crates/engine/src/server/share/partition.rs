@@ -173,7 +173,8 @@ impl SharePartition {
             AcquireMode::BatchOptimized => usize::MAX,
             AcquireMode::RecordLimit => max_records,
         };
-        let (mut acquired, mut passed) = (Vec::new(), self.next_fetch_offset());
+        let mut acquired = Vec::new();
+        let mut passed = self.next_fetch_offset();
         for entry in entries {
             if acquired.len() >= max_records {
                 break;
@@ -181,7 +182,8 @@ impl SharePartition {
             for offsets in entry.offset_ranges() {
                 self.archive_missing(passed..offsets.start);
                 passed = offsets.end;
-                let (first, end) = (offsets.start.max(self.start), offsets.end.min(limits.up_to));
+                let first = offsets.start.max(self.start);
+                let end = offsets.end.min(limits.up_to);
                 let has_capacity = self.acquire_again(member, (first, end), now, max_acquired, &mut acquired)
                     && (end <= self.end()
                         || self.acquire_new(member, (first.max(self.end()), end), now, max_acquired, &mut acquired));

@@ -165,7 +165,8 @@ impl KafkaSetting {
         let Some(valid) = self.valid else { return Ok(()) };
         let inner = valid.trim_matches(['[', ']']);
         let parts: Vec<&str> = inner.split(',').map(str::trim).collect();
-        let (name, default) = (self.name, self.default);
+        let name = self.name;
+        let default = self.default;
         let is_valid = if parts.contains(&"...") {
             let number = |text: &str| text.parse::<i64>().ok();
             let bound = |index: usize| parts.get(index).and_then(|text| number(text));

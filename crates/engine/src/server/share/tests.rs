@@ -70,7 +70,8 @@ fn states(shared: &SharePartition) -> String {
 
 #[test]
 fn a_record_belongs_to_one_member_until_it_is_acknowledged() {
-    let (mut shared, log) = (shared(5, 2_000), log(&[3, 3]));
+    let mut shared = shared(5, 2_000);
+    let log = log(&[3, 3]);
     assert_eq!(acquire(&mut shared, ANNA, &log, 3, 0), "0-2×1");
     assert_eq!(acquire(&mut shared, BEN, &log, 500, 0), "3-5×1");
     assert_eq!(acquire(&mut shared, BEN, &log, 500, 0), ""); // other members hold all records
@@ -81,7 +82,8 @@ fn a_record_belongs_to_one_member_until_it_is_acknowledged() {
 
 #[test]
 fn the_window_moves_only_over_finished_records_at_its_start() {
-    let (mut shared, log) = (shared(5, 2_000), log(&[6]));
+    let mut shared = shared(5, 2_000);
+    let log = log(&[6]);
     acquire(&mut shared, ANNA, &log, 500, 0);
     shared
         .acknowledge(ANNA, &[say(2, 3, Accept), say(5, 5, Reject)], 1)
@@ -95,7 +97,8 @@ fn the_window_moves_only_over_finished_records_at_its_start() {
 
 #[test]
 fn a_released_record_is_available_and_keeps_its_delivery_count() {
-    let (mut shared, log) = (shared(5, 2_000), log(&[4]));
+    let mut shared = shared(5, 2_000);
+    let log = log(&[4]);
     acquire(&mut shared, ANNA, &log, 500, 0);
     let told = shared
         .acknowledge(ANNA, &[say(0, 0, Accept), say(1, 2, Release), say(3, 3, Accept)], 1)
@@ -116,7 +119,8 @@ fn a_released_record_is_available_and_keeps_its_delivery_count() {
 
 #[test]
 fn a_rejected_record_is_archived() {
-    let (mut shared, log) = (shared(5, 2_000), log(&[2]));
+    let mut shared = shared(5, 2_000);
+    let log = log(&[2]);
     acquire(&mut shared, ANNA, &log, 500, 0);
     shared
         .acknowledge(ANNA, &[say(0, 0, Release), say(1, 1, Reject)], 1)
@@ -127,7 +131,8 @@ fn a_rejected_record_is_archived() {
 
 #[test]
 fn acknowledging_a_foreign_record_fails_as_a_whole() {
-    let (mut shared, log) = (shared(5, 2_000), log(&[4]));
+    let mut shared = shared(5, 2_000);
+    let log = log(&[4]);
     acquire(&mut shared, ANNA, &log, 500, 0);
     let refused =
         |shared: &mut SharePartition, member, batches: &[_]| shared.acknowledge(member, batches, 1).unwrap_err();
@@ -151,7 +156,8 @@ fn acknowledging_a_foreign_record_fails_as_a_whole() {
 
 #[test]
 fn an_expired_lock_releases_the_record_and_a_late_acknowledgement_fails() {
-    let (mut shared, log) = (shared(5, 2_000), log(&[2]));
+    let mut shared = shared(5, 2_000);
+    let log = log(&[2]);
     acquire(&mut shared, ANNA, &log, 500, 10);
     assert_eq!(shared.next_expiry(), Some(10 + LOCK));
     assert_eq!(shared.expire_locks(9 + LOCK), []);
@@ -167,7 +173,8 @@ fn an_expired_lock_releases_the_record_and_a_late_acknowledgement_fails() {
 
 #[test]
 fn renewing_extends_the_lock_without_a_delivery() {
-    let (mut shared, log) = (shared(5, 2_000), log(&[1]));
+    let mut shared = shared(5, 2_000);
+    let log = log(&[1]);
     acquire(&mut shared, ANNA, &log, 500, 0);
     shared.acknowledge(ANNA, &[say(0, 0, Renew)], LOCK - 1).unwrap();
     assert_eq!(shared.expire_locks(LOCK), []);
@@ -178,7 +185,8 @@ fn renewing_extends_the_lock_without_a_delivery() {
 
 #[test]
 fn a_departed_member_releases_only_its_own_records() {
-    let (mut shared, log) = (shared(5, 2_000), log(&[2, 2]));
+    let mut shared = shared(5, 2_000);
+    let log = log(&[2, 2]);
     acquire(&mut shared, ANNA, &log, 2, 0);
     acquire(&mut shared, BEN, &log, 2, 0);
     let told = shared.release_member(ANNA);
@@ -198,7 +206,8 @@ fn a_departed_member_releases_only_its_own_records() {
 #[test]
 fn the_last_allowed_delivery_archives_the_record() {
     for how in [ShareStep::Released, ShareStep::LockExpired, ShareStep::SessionEnded] {
-        let (mut shared, log) = (shared(2, 2_000), log(&[1]));
+        let mut shared = shared(2, 2_000);
+        let log = log(&[1]);
         for delivery in 1..=2 {
             assert_eq!(acquire(&mut shared, ANNA, &log, 500, 0), format!("0-0×{delivery}"));
             let told = match how {
@@ -220,7 +229,8 @@ fn the_last_allowed_delivery_archives_the_record() {
 
 #[test]
 fn at_most_max_record_locks_records_are_in_progress() {
-    let (mut shared, log) = (shared(5, 5), log(&[3, 4, 3]));
+    let mut shared = shared(5, 5);
+    let log = log(&[3, 4, 3]);
     assert_eq!(acquire(&mut shared, ANNA, &log, 500, 0), "0-4×1");
     assert!(!shared.can_acquire());
     assert_eq!(acquire(&mut shared, BEN, &log, 500, 0), "");
@@ -236,7 +246,8 @@ fn at_most_max_record_locks_records_are_in_progress() {
 /// `max.poll.records` starts no further batch, but splits none (`batch_optimized`).
 #[test]
 fn batches_are_acquired_whole() {
-    let (mut shared, log) = (shared(5, 2_000), log(&[4, 4, 4]));
+    let mut shared = shared(5, 2_000);
+    let log = log(&[4, 4, 4]);
     assert_eq!(acquire(&mut shared, ANNA, &log, 5, 0), "0-7×1");
     assert_eq!(acquire(&mut shared, BEN, &log, 1, 0), "8-11×1");
 }
@@ -245,7 +256,8 @@ fn batches_are_acquired_whole() {
 /// other records are finished.
 #[test]
 fn a_batch_with_a_poison_record_shrinks_until_it_is_alone() {
-    let (mut shared, log) = (shared(5, 2_000), log(&[16]));
+    let mut shared = shared(5, 2_000);
+    let log = log(&[16]);
     let mut had = Vec::new();
     let mut now = 0;
     loop {
@@ -276,7 +288,8 @@ fn a_batch_with_a_poison_record_shrinks_until_it_is_alone() {
 
 #[test]
 fn deleted_offsets_are_skipped() {
-    let (mut shared, log) = (shared(5, 2_000), log(&[2, 2, 2]));
+    let mut shared = shared(5, 2_000);
+    let log = log(&[2, 2, 2]);
     acquire(&mut shared, ANNA, &log, 2, 0);
     assert_eq!(acquire(&mut shared, BEN, &log[2..], 500, 0), "4-5×1");
     assert_eq!(states(&shared), "0:aaxxaa");
@@ -319,7 +332,8 @@ fn partitions_are_dealt_round_robin_and_shared_by_surplus_members() {
 
 #[test]
 fn the_record_limit_mode_splits_batches() {
-    let (mut shared, log) = (shared(5, 2_000), log(&[20]));
+    let mut shared = shared(5, 2_000);
+    let log = log(&[20]);
     let limits = AcquireLimits {
         up_to: 20,
         max_records: 5,
@@ -349,7 +363,8 @@ fn beat_of(member: ShareMember, epoch: i32) -> ShareGroupHeartbeatRequest {
 
 #[test]
 fn a_joining_member_gets_partitions_at_its_second_heartbeat() {
-    let (mut group, config) = (ShareGroup::new("workers".into(), 0), ShareConfig::default());
+    let mut group = ShareGroup::new("workers".into(), 0);
+    let config = ShareConfig::default();
     let all = [("t".into(), partitions(2))];
     let read = |group: &ShareGroup, member| group.assignment(member).len();
     assert_eq!(group.heartbeat(&beat_of(ANNA, 0), &[], 0, &config), Ok(true)); // no partition has an account yet
@@ -373,7 +388,8 @@ fn a_joining_member_gets_partitions_at_its_second_heartbeat() {
 
 #[test]
 fn a_silent_member_is_removed_and_must_join_again() {
-    let (mut group, config) = (ShareGroup::new("workers".into(), 0), ShareConfig::default());
+    let mut group = ShareGroup::new("workers".into(), 0);
+    let config = ShareConfig::default();
     group.heartbeat(&beat_of(ANNA, 0), &[], 0, &config).unwrap();
     assert_eq!(group.expire(45 * SECOND), [ANNA.node]);
     let back = group.heartbeat(&beat_of(ANNA, 2), &[], 46 * SECOND, &config);

@@ -90,10 +90,12 @@ fn misfit(forms: &[&ActionForm], rest: &str) -> String {
         return format!("{name} takes {}, not {}", patterns.join(" or "), shown(rest));
     }
     let value_count = || patterns.iter().map(|pattern| pattern.split(':').count());
-    let (min, max) = (value_count().min().unwrap_or(1), value_count().max().unwrap_or(1));
+    let min = value_count().min().unwrap_or(1);
+    let max = value_count().max().unwrap_or(1);
     // If the forms differ in length, the message does not count the leading values that all of them share.
     let first = if min == max { 0 } else { min - 1 };
-    let (value_count, found) = (max - first, rest.split(':').count().saturating_sub(first).max(1));
+    let value_count = max - first;
+    let found = rest.split(':').count().saturating_sub(first).max(1);
     format!("it takes {value_count} values with colons between, not {found}")
 }
 

@@ -93,7 +93,8 @@ fn both_ways_to_switch_a_migration_are_actions() {
 
 #[test]
 fn texts_only_use_values_of_their_command() {
-    let (dictionary, topics) = (&Dictionary::default(), &[]);
+    let dictionary = &Dictionary::default();
+    let topics = &[];
     let names = Names {
         dictionary,
         topics,

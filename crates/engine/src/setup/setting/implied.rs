@@ -17,7 +17,8 @@ pub(super) fn apply_implied(chosen: &[(ScopedSetting, String)], setup: &mut Setu
     let mut changes = Vec::new();
     for topic in (0..setup.topics.len()).filter(|topic| CAUSES.iter().any(|name| is_chosen(name, *topic))) {
         let producer = &setup.topics[topic].producer;
-        let (library, has_id) = (producer.library, !producer.transactional_id.is_empty());
+        let library = producer.library;
+        let has_id = !producer.transactional_id.is_empty();
         let usual = ClientLibrary::producer_defaults(library.name());
         for (name, value) in library.implied_defaults(producer.enable_idempotence, has_id) {
             let setting = Setting::named(name)?;

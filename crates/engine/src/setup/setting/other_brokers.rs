@@ -9,7 +9,8 @@ use crate::setup::decimal;
 pub(super) const BINDING_KEY: SettingKind = SettingKind::Form(SettingForm {
     allowed: BINDING_KEYS,
     canonical: |text| {
-        let (key, is_legal) = (text.trim(), |b: u8| b.is_ascii_alphanumeric() || b"._-*#".contains(&b));
+        let key = text.trim();
+        let is_legal = |b: u8| b.is_ascii_alphanumeric() || b"._-*#".contains(&b);
         if key.len() <= 255 && key.bytes().all(is_legal) {
             Ok(key.to_owned())
         } else {

@@ -175,7 +175,8 @@ impl ScopedSetting {
     fn choose(&self, value: &str, setup: &mut Setup) -> Result<(), String> {
         let scope = self.setting.scope();
         if self.of.is_none() && self.targets(setup).is_empty() {
-            let (kind, example) = (scope.name(), setup.default_name(scope));
+            let kind = scope.name();
+            let example = setup.default_name(scope);
             return Err(format!(
                 "each {kind} has its own {self}: write the {kind} in front, as {example}/{self}"
             ));

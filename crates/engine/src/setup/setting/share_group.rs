@@ -15,7 +15,8 @@ impl ShareConfig {
                 config.set(name, value);
             }
         }
-        let (group, config) = (group.into(), config.into());
+        let group = group.into();
+        let config = config.into();
         AdminRequest::ShareGroupConfig { group, config }
     }
 

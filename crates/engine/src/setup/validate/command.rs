@@ -134,10 +134,8 @@ fn beyond_limit(command: &Command) -> Option<String> {
         let (name, value) = arguments.iter().find(|(name, _)| *name == limit.value)?;
         value.amount().filter(|number| !limit.range.contains(number))?;
         let unit = if name.ends_with("_us") { 1_000 } else { 1 };
-        let (min, max) = (
-            grouped_ascii(limit.range.start() / unit),
-            grouped_ascii(limit.range.end() / unit),
-        );
+        let min = grouped_ascii(limit.range.start() / unit);
+        let max = grouped_ascii(limit.range.end() / unit);
         let message = limit.message.replacen("{}", &format!("{min} to {max}"), 1);
         Some(message.replacen("{}", &value.write(name), 1))
     })
@@ -223,7 +221,8 @@ fn no_higher_than(
     let Some(node) = arguments.iter().find_map(|(_, value)| value.missing(&have)) else {
         return Ok(());
     };
-    let (first, last) = (ids.node(numbered(node, 1)), ids.node(numbered(node, have(node))));
+    let first = ids.node(numbered(node, 1));
+    let last = ids.node(numbered(node, have(node)));
     let range = if first == last {
         first
     } else {

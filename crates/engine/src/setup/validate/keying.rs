@@ -24,7 +24,8 @@ pub(super) fn live(command: &Command, setup: &Setup, topic: usize) -> Result<(),
 }
 
 fn weights(workload: &Workload) -> Result<(), SetupProblem> {
-    let (weights, keys) = (workload.weights.len(), workload.keys.len());
+    let weights = workload.weights.len();
+    let keys = workload.keys.len();
     if workload.distribution != KeyDistribution::Weights || keys == 0 {
         return Ok(());
     }
@@ -49,7 +50,8 @@ fn subjects(workload: &Workload, keys: &[String]) -> usize {
 }
 
 fn key_limit(rule: &KeyRule, subjects: usize) -> Result<(), SetupProblem> {
-    let (keys, max) = (rule.keys_of(subjects), KeyRule::MAX_KEYS);
+    let keys = rule.keys_of(subjects);
+    let max = KeyRule::MAX_KEYS;
     if keys <= max {
         return Ok(());
     }

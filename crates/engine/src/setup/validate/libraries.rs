@@ -146,7 +146,8 @@ fn not_played_of<Part>(table: &[NotSimulated<Part>], library: ClientLibrary, par
 
 fn notes_of_group(setup: &Setup, index: usize) -> Vec<String> {
     let group = &setup.groups[index];
-    let (library, name) = (group.consumer.library, group.name());
+    let library = group.consumer.library;
+    let name = group.name();
     if group.application.stream.is_kafka_streams() {
         let is_other = !matches!(library, ClientLibrary::None | Java);
         return Vec::from_iter(

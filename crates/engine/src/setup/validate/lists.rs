@@ -106,7 +106,9 @@ fn is_topic(setup: &Setup, setting: &'static str, name: &str) -> Result<(), Setu
 
 /// Checks the limits that hold for all topics or groups together.
 pub(super) fn totals(setup: &Setup) -> Result<(), SetupProblem> {
-    let (mut partitions, mut consumers, mut side) = (0, 0, 0);
+    let mut partitions = 0;
+    let mut consumers = 0;
+    let mut side = 0;
     for topic in &setup.topics {
         partitions += usize::from(topic.partitions);
     }
@@ -161,7 +163,8 @@ pub fn all_groups(setup: &Setup) -> Vec<&str> {
 
 /// Checks that the number of groups, including those that the script creates, is within the limit.
 pub fn check_group_count(setup: &Setup) -> Result<(), SetupProblem> {
-    let (groups, max) = (all_groups(setup).len(), Limits::MAX_GROUPS);
+    let groups = all_groups(setup).len();
+    let max = Limits::MAX_GROUPS;
     if groups > max {
         return problem(["more.groups"], format!("a run can have {max} groups, not {groups}"));
     }

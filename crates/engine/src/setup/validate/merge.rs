@@ -41,14 +41,16 @@ fn other_records(setup: &Setup, topic: usize) -> Option<String> {
 
 /// Checks that the counting group `count` is compatible with the group `merge`, which reads its output from `topic`.
 fn fits(setup: &Setup, count: usize, topic: usize, merge: usize) -> Result<(), SetupProblem> {
-    let (name, stream) = (setup.groups[count].name(), &setup.groups[count].application.stream);
+    let name = setup.groups[count].name();
+    let stream = &setup.groups[count].application.stream;
     let between = &setup.topics[topic];
     let sizes = [
         Some(setup.groups[merge].application.stream.window_us).filter(|own| *own > 0),
         Some(setup.stream_of(merge).window_us),
     ];
     if let Some(other) = sizes.into_iter().flatten().find(|size| *size != stream.window_us) {
-        let (size, other) = (millis(stream.window_us), millis(other));
+        let size = millis(stream.window_us);
+        let other = millis(other);
         let message = format!("a merge and its counts need one window.size.ms, but {name} has {size}, not {other}");
         return problem(["window.size.ms", "stream.operation"], message);
     }

@@ -150,7 +150,8 @@ fn out_of_range(setup: &Setup) -> Vec<SetupProblem> {
 }
 
 fn replication_factor(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
-    let (replicas, brokers) = (setup.topics[topic].replication_factor, setup.brokers);
+    let replicas = setup.topics[topic].replication_factor;
+    let brokers = setup.brokers;
     if replicas > brokers {
         let message = format!(
             "replication.factor is {replicas}, but there {}: each replica needs its own",
@@ -207,7 +208,8 @@ fn flusher(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
 }
 
 fn racks(setup: &Setup) -> Result<(), SetupProblem> {
-    let (racks, brokers) = (setup.racks.len(), setup.brokers);
+    let racks = setup.racks.len();
+    let brokers = setup.brokers;
     if racks != 0 && racks != usize::from(brokers) {
         let message = format!("{racks} brokers have a rack, but there are {brokers}: all or none must have one");
         return problem(["racks", "brokers"], message);
@@ -216,7 +218,8 @@ fn racks(setup: &Setup) -> Result<(), SetupProblem> {
 }
 
 fn controllers(setup: &Setup) -> Result<(), SetupProblem> {
-    let (controllers, brokers) = (setup.controllers, setup.brokers);
+    let controllers = setup.controllers;
+    let brokers = setup.brokers;
     if setup.combined && controllers > brokers {
         let message = format!(
             "process.roles is broker,controller, but there are {controllers} controllers and {}: each needs a broker \
@@ -313,7 +316,8 @@ fn replica_lag(setup: &Setup) -> Result<(), SetupProblem> {
 
 fn sessions(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
     let groups = &setup.broker.groups;
-    let (min, max) = (groups.min_session_timeout_us, groups.max_session_timeout_us);
+    let min = groups.min_session_timeout_us;
+    let max = groups.max_session_timeout_us;
     if min > max {
         let message = format!(
             "group.min.session.timeout.ms is {}, above group.max.session.timeout.ms, which is {}",
@@ -347,10 +351,8 @@ fn sessions(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
 }
 
 fn heartbeats(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
-    let (session, heartbeat) = (
-        setup.groups[group].consumer.session_timeout_us,
-        setup.groups[group].consumer.heartbeat_interval_us,
-    );
+    let session = setup.groups[group].consumer.session_timeout_us;
+    let heartbeat = setup.groups[group].consumer.heartbeat_interval_us;
     if heartbeat >= session {
         let message = format!(
             "heartbeat.interval.ms is {}, but must be below session.timeout.ms, which is {}",
@@ -382,7 +384,8 @@ fn without_producers(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
 }
 
 fn workload(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
-    let (workload, has_producers) = (&setup.topics[topic].workload, setup.topics[topic].producers > 0);
+    let workload = &setup.topics[topic].workload;
+    let has_producers = setup.topics[topic].producers > 0;
     if !has_producers {
         without_producers(setup, topic)?;
     }

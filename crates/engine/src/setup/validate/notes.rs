@@ -24,7 +24,8 @@ pub fn notes(setup: &Setup) -> Vec<String> {
     notes.extend(delays_beside_preset(setup));
     notes.extend(super::zones::rack_without_selector(setup));
     notes.extend(super::other_brokers::ignored_priority(setup));
-    let (ids, brokers) = (setup.broker_ids.0.len(), setup.brokers);
+    let ids = setup.broker_ids.0.len();
+    let brokers = setup.brokers;
     if ids > brokers.into() {
         notes.push(format!(
             "broker.ids has {ids} ids, but brokers is {brokers}: the last ids are not used"
@@ -75,7 +76,8 @@ fn minimum_above_replicas(setup: &Setup, topic: &TopicSetup) -> Option<String> {
 /// Warns if `__consumer_offsets` needs more brokers than there are. This is a common mistake in a first Kafka cluster:
 /// records can be written, but no group can read them.
 fn offsets_without_brokers(setup: &Setup) -> Option<String> {
-    let (replicas, brokers) = (setup.broker.groups.offsets_topic_replication_factor, setup.brokers);
+    let replicas = setup.broker.groups.offsets_topic_replication_factor;
+    let brokers = setup.brokers;
     let has_groups = setup.groups.iter().any(|group| group.consumers > 0) || setup.share_consumer_count() > 0;
     (has_groups && replicas > brokers).then(|| {
         format!(
@@ -111,11 +113,9 @@ fn no_transaction_begins(setup: &Setup) -> Option<String> {
             .filter(|one| !one.transactional_id.is_empty())
             .map(|one| one.transaction_timeout_us),
     );
-    let (longest, config, brokers) = (
-        timeouts.into_iter().max()?,
-        &setup.broker.groups.transactions,
-        setup.brokers,
-    );
+    let longest = timeouts.into_iter().max()?;
+    let config = &setup.broker.groups.transactions;
+    let brokers = setup.brokers;
     if config.replication_factor > brokers {
         return Some(format!(
             "No transaction will begin: __transaction_state needs {} brokers. Set \

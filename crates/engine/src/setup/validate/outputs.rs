@@ -29,7 +29,8 @@ pub(super) fn outputs(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
 
 /// Whether the records of a topic reach a group, directly or through other applications.
 pub(super) fn feeds(setup: &Setup, topic: usize, group: usize) -> bool {
-    let (mut reached, mut next) = (vec![topic], 0);
+    let mut reached = vec![topic];
+    let mut next = 0;
     while let Some(&topic) = reached.get(next) {
         let readers = setup.groups_of(topic);
         let written = readers.flat_map(|reader| setup.groups[reader].application.written_topics());

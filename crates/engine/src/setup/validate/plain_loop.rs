@@ -6,8 +6,10 @@ use crate::apps::application::{CommitStrategy, FailurePolicy, StreamOperation};
 use crate::setup::Setup;
 
 pub(super) fn plain_loop(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
-    let (application, consumer) = (&setup.groups[group].application, &setup.groups[group].consumer);
-    let (has_batches, repeats_poll) = (application.batch_size > 1, application.repeats_poll());
+    let application = &setup.groups[group].application;
+    let consumer = &setup.groups[group].consumer;
+    let has_batches = application.batch_size > 1;
+    let repeats_poll = application.repeats_poll();
     let setting = if has_batches {
         "processing.batch.size"
     } else if application.fails_whole_poll {

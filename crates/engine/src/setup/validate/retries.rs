@@ -6,7 +6,8 @@ use crate::setup::Setup;
 
 pub(super) fn retries(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
     let application = &setup.groups[group].application;
-    let (waits, max) = (application.delays.count(), ApplicationConfig::MAX_TIERS);
+    let waits = application.delays.count();
+    let max = ApplicationConfig::MAX_TIERS;
     if application.policy == FailurePolicy::RetryTopics && waits > max {
         let message = format!("retry.delays.ms has {waits} waits, but there can be at most {max} retry topics");
         return problem(["retry.delays.ms", "failure.policy"], message);

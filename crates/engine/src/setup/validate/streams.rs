@@ -20,7 +20,8 @@ const OF_LIBRARY: [&str; 7] = [
 
 pub(super) fn operation(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
     let application = &setup.groups[group].application;
-    let (stream, inputs) = (&application.stream, setup.topics_of(group));
+    let stream = &application.stream;
+    let inputs = setup.topics_of(group);
     let first_output = setup.outputs_of(group).next();
     let output = first_output.map(|topic| &setup.topics[topic]);
     let has_other_writers = first_output.is_some_and(|topic| setup.source_name(group, inputs[0], topic).is_some());

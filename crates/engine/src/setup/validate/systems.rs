@@ -60,12 +60,14 @@ fn is_output(setup: &Setup, topic: &str) -> bool {
 
 /// Whether the group's results can have the name of their source in their subject.
 fn makes_subjects(setup: &Setup, group: usize) -> bool {
-    let (input, mut outputs) = (setup.topics_of(group)[0], setup.outputs_of(group));
+    let input = setup.topics_of(group)[0];
+    let mut outputs = setup.outputs_of(group);
     outputs.any(|output| setup.is_merged(output) || setup.source_name(group, input, output).is_some())
 }
 
 pub(super) fn regions(setup: &Setup) -> Result<(), SetupProblem> {
-    let (name, remote_topic) = (&setup.systems.regions.topic, setup.systems.regions.remote_topic());
+    let name = &setup.systems.regions.topic;
+    let remote_topic = setup.systems.regions.remote_topic();
     let message = match (setup.find_topic(name), setup.find_topic(&remote_topic)) {
         _ if name.is_empty() => return Ok(()),
         (None, _) => format!("mirror.topic is {name}, but there is no such topic"),

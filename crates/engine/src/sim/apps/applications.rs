@@ -160,7 +160,8 @@ impl World {
 /// The application of a group's consumer with that number and role, not started yet.
 pub(crate) fn new_application(setup: &Setup, group: usize, role: ConsumerRole, number: u8) -> ConsumerApp {
     let own = &setup.groups[group];
-    let (mut consumer, mut application) = (own.consumer.clone(), own.application.clone());
+    let mut consumer = own.consumer.clone();
+    let mut application = own.application.clone();
     let topics = setup.topics_of(group).into_iter();
     consumer.topics = topics.map(|topic| setup.topics[topic].name.as_str().into()).collect();
     consumer.login = setup.login(setup.user_of_group(group), Credentials::Valid);

@@ -91,7 +91,8 @@ impl World {
     pub(crate) fn scrape(&mut self) {
         self.queue
             .push(self.now + SCRAPE_INTERVAL_US, QueuedEvent::Task(ScheduledTask::Scrape));
-        let (node, causes) = (NodeId::System(System::Monitor), self.trace.counters().causes);
+        let node = NodeId::System(System::Monitor);
+        let causes = self.trace.counters().causes;
         for metric in Metric::ALL {
             let (limit, cause) = match metric {
                 Metric::Offline => (1, causes.leader_lost),
@@ -99,7 +100,8 @@ impl World {
                 Metric::Disk => (Metric::DISK_LIMIT_PERCENT, causes.rate),
                 _ => (1, causes.isr_changed),
             };
-            let (value, name) = (self.metric(metric), metric.name());
+            let value = self.metric(metric);
+            let name = metric.name();
             match self
                 .operations
                 .monitor
@@ -134,13 +136,15 @@ impl Focus<'_> {
     /// Counts the topic's partitions that a metric includes. Leaders report the three ISR metrics, so a partition
     /// without a leader counts only as offline.
     fn partitions_with(self, metric: Metric) -> u64 {
-        let (image, default) = (self.authoritative_image(), self.setup.controller.min_insync_replicas);
+        let image = self.authoritative_image();
+        let default = self.setup.controller.min_insync_replicas;
         let own = self
             .topic_id()
             .and_then(|id| image.topics.get(&id)?.min_insync_replicas)
             .or_else(|| image.configs.min_insync_replicas());
         let counted = self.topic_partitions().filter(|(_, state)| {
-            let (in_sync, min_isr) = (state.isr.len(), state.replicas.len().min(own.unwrap_or(default).into()));
+            let in_sync = state.isr.len();
+            let min_isr = state.replicas.len().min(own.unwrap_or(default).into());
             match metric {
                 Metric::Offline => state.leader.is_none(),
                 _ if state.leader.is_none() => false,

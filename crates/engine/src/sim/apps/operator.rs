@@ -86,7 +86,8 @@ impl World {
         let Some(mut rolling) = self.operations.operator.rolling.take() else {
             return;
         };
-        let (order, down_us) = (self.setup.systems.restart_order, self.setup.systems.restart_down_us);
+        let order = self.setup.systems.restart_order;
+        let down_us = self.setup.systems.restart_down_us;
         for (broker, state) in (1..).map(NodeId::Broker).zip(&mut rolling.brokers) {
             if self.process_of(broker) == Some(crate::sim::ProcessState::Removed) {
                 *state = BrokerRestartState::Removed;

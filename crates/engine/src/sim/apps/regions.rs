@@ -70,7 +70,8 @@ impl World {
     /// Returns the facts about topics and the group that this region's MirrorMaker starts with. `None` if the setup
     /// lacks the mirrored topic or the remote topic.
     pub(crate) fn mirror_start(&self) -> Option<MirrorStart> {
-        let (own, regions) = (self.mirrored()?, &self.setup.systems.regions);
+        let own = self.mirrored()?;
+        let regions = &self.setup.systems.regions;
         Some(MirrorStart {
             partitions: own.topic().partitions,
             replication_factor: self.remote_topic()?.topic().replication_factor,
@@ -249,7 +250,8 @@ impl World {
     /// Counts what happened in mirroring to the records written in `region`. `None` in a run with one region.
     #[must_use]
     pub fn mirrored_from(&self, region: Region) -> Option<MirroringCounts> {
-        let (source, target) = (self.region(region)?.mirrored()?, self.region(region.other())?);
+        let source = self.region(region)?.mirrored()?;
+        let target = self.region(region.other())?;
         let remote_topic = target.remote_topic()?.topic_id();
         let in_remote_topic = target
             .mirror()
@@ -257,9 +259,11 @@ impl World {
             .and_then(|(mirror, id)| mirror.written_to(id));
         let is_mirrored = |record: &Record| in_remote_topic.is_some_and(|all| all.has(record.subject, record.sequence));
         let skips_aborted = target.setup.systems.regions.isolation() == IsolationLevel::ReadCommitted;
-        let (mut not_mirrored, mut aborted_mirrored) = (0, 0);
+        let mut not_mirrored = 0;
+        let mut aborted_mirrored = 0;
         // Each replica deletes by its own clock, so the leader can still have what a follower has deleted.
-        let (deleted, mut still_there) = (&source.writes().identities.deleted, RecordSet::default());
+        let deleted = &source.writes().identities.deleted;
+        let mut still_there = RecordSet::default();
         for log in source.longest_logs().map(Replica::log) {
             for entry in log.entries_from(log.start()) {
                 let records = &entry.batch.records()[entry.index_of(log.start())..];
@@ -326,7 +330,8 @@ impl<'w> Focus<'w> {
     #[must_use]
     pub fn in_west(self) -> Option<Self> {
         let west = self.world().operations.regions.west.as_deref()?;
-        let (own, remote_topic) = (west.mirrored()?, west.remote_topic()?);
+        let own = west.mirrored()?;
+        let remote_topic = west.remote_topic()?;
         let mut pairs = [(own, remote_topic), (remote_topic, own)].into_iter();
         pairs.find_map(|(like, other)| ((like.topic, like.group) == (self.topic, self.group)).then_some(other))
     }
@@ -350,7 +355,8 @@ impl<'w> Focus<'w> {
     /// region is west. `None` for a topic that MirrorMaker does not touch.
     #[must_use]
     pub fn in_both_regions(self) -> Option<(Region, MirroringCounts)> {
-        let (regions, name) = (&self.setup.systems.regions, &self.topic().name);
+        let regions = &self.setup.systems.regions;
+        let name = &self.topic().name;
         let region = if regions.is_remote_topic(name) {
             Region::West
         } else {
@@ -366,7 +372,8 @@ fn west_of(east: &Setup, topic: usize, group: usize) -> Setup {
     let mut west = east.clone();
     let mut regions = east.systems.regions.clone();
     let remote_topic_in_east = regions.remote_topic();
-    let (own, producers_start_us) = (&east.groups[group], east.topics[topic].producers_start_us);
+    let own = &east.groups[group];
+    let producers_start_us = east.topics[topic].producers_start_us;
     regions.has_group_in_east = own.consumers > 0 && own.consumers_start_us <= producers_start_us;
     regions.is_west = true;
     for own in west.topics.iter_mut() {

@@ -59,7 +59,8 @@ impl Source {
     }
 
     fn sample(&mut self, topic: &TopicSetup) {
-        let (dealing, producers) = (topic.workload.subjects, topic.producers);
+        let dealing = topic.workload.subjects;
+        let producers = topic.producers;
         let split = KeySampler::split(&self.keys, self.distribution, &self.weights, dealing, producers);
         self.samplers = split.into_iter().map(|sampler| sampler.map(Arc::new)).collect();
     }
@@ -299,7 +300,8 @@ impl World {
         let Some(subject) = self.key(key.unwrap_or("(no key)")) else {
             return;
         };
-        let (key, value) = (key.map(|_| subject), Arc::make_mut(&mut self.dictionary).value(value));
+        let key = key.map(|_| subject);
+        let value = Arc::make_mut(&mut self.dictionary).value(value);
         add_new(&mut self.sources[topic].known, key.as_slice());
         let index = KeySampler::producer_of(subject, self.setup.topics[topic].producers);
         if let Some(producer) = self.setup.producers_of(topic).nth(index) {

@@ -43,7 +43,8 @@ impl World {
             let at = topic.map_or(0, |topic| setup.topics[topic].producers_start_us);
             self.queue.push(at, QueuedEvent::Start { node: id, cause: 0 });
         }
-        let (others, group) = (&setup.systems.others, self.beside_other_brokers().group);
+        let others = &setup.systems.others;
+        let group = self.beside_other_brokers().group;
         let migration = Migration::new(others.migration, others.switches_by_send_time);
         self.downstreams[group].migration = (others.migration != MigrationStep::Off).then(|| Box::new(migration));
         if setup.systems.has_alerts {
@@ -55,7 +56,8 @@ impl World {
 
     /// Creates the node of a system, which is not started yet.
     fn add_system(&mut self, system: System) -> NodeId {
-        let (node, random) = (self.new_system(system), Random::named(self.setup.seed, system.name()));
+        let node = self.new_system(system);
+        let random = Random::named(self.setup.seed, system.name());
         self.nodes.systems.push((system, node, random));
         NodeId::System(system)
     }

@@ -108,7 +108,8 @@ impl World {
     ) -> Result<(), ErrorCode> {
         let known = partition.and_then(|id| Some((id, self.image().partitions.get(&id)?)));
         let (partition, state) = known.ok_or(ErrorCode::UnknownTopicOrPartition)?;
-        let (leader, node) = (self.running_leader(partition)?, NodeId::from(follower));
+        let leader = self.running_leader(partition)?;
+        let node = NodeId::from(follower);
         if leader == node || !state.replicas.contains(&follower) || !self.is_running(node) {
             return Err(ErrorCode::InvalidReplicaAssignment);
         }

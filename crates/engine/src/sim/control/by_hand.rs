@@ -26,7 +26,8 @@ impl World {
         let key = self.key(&consumer.group)?;
         self.trace.groups.add_consumer(key);
         self.trace.statistics.add_consumer(0);
-        let (node, relay) = (NodeId::Consumer(number), NodeId::Relay(number));
+        let node = NodeId::Consumer(number);
+        let relay = NodeId::Relay(number);
         let random = |node: NodeId| Random::named(self.setup.seed, &node.to_string());
         let mut producer = Producer::new(number, Arc::new(producer), bootstrap(&self.setup));
         producer.make_relay(topics, Vec::new(), None);

@@ -85,7 +85,8 @@ impl World {
         let Some(user) = fields.get("signed.in.as") else {
             return self.setup.login(fields.get("sasl.username")?, Credentials::Valid);
         };
-        let (user, proof) = (user.into(), Proof::Checked);
+        let user = user.into();
+        let proof = Proof::Checked;
         self.setup.broker.is_secured.then(|| Arc::new(Login { user, proof }))
     }
 
@@ -166,7 +167,9 @@ impl World {
         {
             self.open_console_producer(topic, &Fields::default(), cause)?;
         }
-        let (key, value, headers) = (fields.get("key"), fields.get("value"), fields.get("headers"));
+        let key = fields.get("key");
+        let value = fields.get("value");
+        let headers = fields.get("headers");
         let subject = self.key(key.unwrap_or("(no key)")).ok_or(ErrorCode::PolicyViolation)?;
         let dictionary = Arc::make_mut(&mut self.dictionary);
         let text = value.map_or(Some(ValueId::NULL), |value| {

@@ -65,7 +65,8 @@ impl World {
         if is_no_number("partitions") || is_no_number("replication.factor") {
             return Err(ErrorCode::InvalidRequest);
         }
-        let (replicas, defaults) = (self.assignment(fields)?, &self.setup.broker);
+        let replicas = self.assignment(fields)?;
+        let defaults = &self.setup.broker;
         let partitions = match replicas.len() {
             0 => fields.number("partitions").unwrap_or(defaults.num_partitions.into()),
             listed => listed as u64,
@@ -121,7 +122,8 @@ impl World {
         };
         let own = &mut setup.topics[topic];
         (own.partitions, own.replication_factor) = (new.partitions, new.replication_factor);
-        let (setup, producers) = (self.setup.clone(), producers_of(&self.setup, topic));
+        let setup = self.setup.clone();
+        let producers = producers_of(&self.setup, topic);
         let source = Source::new(&setup.topics[topic], Arc::make_mut(&mut self.dictionary));
         if known.is_some() {
             // The new records must not reuse the sequence numbers of old ones, which a group or another region may

@@ -20,7 +20,8 @@ use std::sync::Arc;
 impl World {
     /// Sets up the statistics and the downstream service of the setup's next group.
     pub(crate) fn open_group(&mut self) {
-        let (setup, group) = (self.setup.clone(), self.members.len());
+        let setup = self.setup.clone();
+        let group = self.members.len();
         let own = &setup.groups[group];
         self.members.push(Vec::new());
         self.downstreams.push(Downstream::new(&own.downstream));

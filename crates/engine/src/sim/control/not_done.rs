@@ -86,7 +86,8 @@ impl World {
         let Some(process) = self.processes.of(node) else {
             return Some("there is no such process");
         };
-        let (is_up, is_paused) = (process.is_up(), process.state == ProcessState::Paused);
+        let is_up = process.is_up();
+        let is_paused = process.state == ProcessState::Paused;
         match fault {
             ProcessFault::Start if is_up => Some("it runs already"),
             ProcessFault::Resume if !is_paused => Some("it is not paused"),

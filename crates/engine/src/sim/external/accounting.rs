@@ -43,8 +43,10 @@ impl World {
 
     /// Brings the ledgers up to date with the events since the last call.
     pub(in crate::sim) fn account_for_externals(&mut self) {
-        let (mut grown, mut changed) = (BTreeSet::new(), BTreeMap::new());
-        let (mut assigned, mut committed) = (BTreeSet::new(), BTreeSet::new());
+        let mut grown = BTreeSet::new();
+        let mut changed = BTreeMap::new();
+        let mut assigned = BTreeSet::new();
+        let mut committed = BTreeSet::new();
         for event in self.trace.since(self.externals.absorbed) {
             match event.fact {
                 Fact::GroupState { group, .. } | Fact::TargetAssignmentComputed { group, .. } => assigned.extend(group),

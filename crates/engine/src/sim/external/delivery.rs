@@ -16,7 +16,9 @@ impl World {
     /// Filters the messages that a broker is about to send to real clients. Drops those on closed connections, and
     /// replaces an acknowledgement that a fault is to lose with a disconnect.
     pub(in crate::sim) fn filter_for_externals(&mut self, broker: NodeId) {
-        let (externals, trace, now) = (&mut *self.externals, &mut self.trace, self.now);
+        let externals = &mut *self.externals;
+        let trace = &mut self.trace;
+        let now = self.now;
         self.outbox.messages.retain_mut(|(to, message, _, cause)| {
             let Some(id) = message.socket() else { return true };
             let Some(socket) = externals.sockets.get(&id).filter(|socket| !socket.is_closed) else {
@@ -97,7 +99,8 @@ impl World {
 
     fn note_fetched(&mut self, client: NodeId, response: &FetchResponse, cause: EventId) {
         for fetched in &response.partitions {
-            let (partition, from) = (fetched.partition, fetched.fetch_offset);
+            let partition = fetched.partition;
+            let from = fetched.fetch_offset;
             let Some(last) = fetched.entries.last() else { continue };
             let to = last.end_offset();
             let fact = Fact::FetchedExternally {
@@ -126,7 +129,9 @@ impl World {
     ) {
         let is_late = write.sent_us + OVERDUE_US <= self.now;
         for (real, result) in write.batches.iter().zip(&response.partitions) {
-            let (partition, batch, base_offset) = (real.partition, &real.batch, result.base_offset);
+            let partition = real.partition;
+            let batch = &real.batch;
+            let base_offset = result.base_offset;
             if result.error != ErrorCode::None {
                 self.externals.recent.retries.doubt(real);
                 if !result.error.is_retriable() {

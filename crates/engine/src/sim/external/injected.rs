@@ -30,7 +30,8 @@ impl World {
         let Some(socket) = self.externals.sockets.get(&id) else {
             return;
         };
-        let (client, error) = (NodeId::External(socket.client), injected.error());
+        let client = NodeId::External(socket.client);
+        let error = injected.error();
         let fact = Fact::ErrorInjected { client, error };
         self.trace.record(self.now, socket.broker.into(), 0, fact);
         let new = InjectedErrorReport {
@@ -54,7 +55,8 @@ impl World {
     /// Removes the failing partitions from a request, and returns their errors. A request that fails as a whole is
     /// replaced by ApiVersions, so that an unresponsive broker still gives no response.
     pub(super) fn fail(&self, body: &mut RequestBody, correlation: u32, injected: &InjectedError) -> InjectedFailure {
-        let (api, error) = (body.api(), injected.error());
+        let api = body.api();
+        let error = injected.error();
         let named = body.partitions().map(|(_, all)| all).unwrap_or_default();
         // A response to any other request has one error for all partitions.
         let is_by_partition = matches!(

@@ -23,7 +23,8 @@ impl World {
     /// Withdraws each late acknowledgement of lost records whose retry has been stored, so that they no longer count as
     /// lost.
     pub(super) fn withdraw_late_answers(&mut self) {
-        let (externals, now) = (&mut *self.externals, self.now);
+        let externals = &mut *self.externals;
+        let now = self.now;
         externals.late_answers.retain(|late| {
             let RealWrite { partition, batch, .. } = &late.write;
             let Some(ledger) = externals.ledgers.get_mut(partition) else {

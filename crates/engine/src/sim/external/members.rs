@@ -94,7 +94,8 @@ impl<'w> Focus<'w> {
 
     /// The keys that real clients have written to the topic, in the order in which the run has first seen them.
     pub fn real_keys(self) -> impl Iterator<Item = KeyId> {
-        let (writes, dictionary) = (self.writes(), self.world().dictionary());
+        let writes = self.writes();
+        let dictionary = self.world().dictionary();
         let subjects = writes
             .subjects
             .iter()

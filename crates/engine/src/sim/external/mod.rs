@@ -185,7 +185,8 @@ impl World {
         };
         socket.user = user.cloned();
         if user.is_none() {
-            let (client, why) = (NodeId::External(socket.client), AuthenticationFailure::WRONG_PASSWORD);
+            let client = NodeId::External(socket.client);
+            let why = AuthenticationFailure::WRONG_PASSWORD;
             let fact = Fact::ClientRefused { client, why };
             self.trace.record(self.now, socket.broker.into(), 0, fact);
         }
@@ -196,7 +197,9 @@ impl World {
             return;
         };
         socket.correlation = socket.correlation.wrapping_add(1);
-        let (client, broker, correlation) = (socket.client, socket.broker, socket.correlation);
+        let client = socket.client;
+        let broker = socket.broker;
+        let correlation = socket.correlation;
         let user = socket.user.clone();
         if let Some(group) = request.new_group() {
             self.externals.names.learn_group(group, &mut self.dictionary);
@@ -218,7 +221,8 @@ impl World {
             socket.failures.push_back(failure);
         }
         let login = self.setup.broker.is_secured.then(|| {
-            let (user, proof) = (user.unwrap_or_else(|| Login::ANONYMOUS.into()), Proof::Checked);
+            let user = user.unwrap_or_else(|| Login::ANONYMOUS.into());
+            let proof = Proof::Checked;
             learn_names(&mut self.dictionary, &user, &body);
             Arc::new(Login { user, proof })
         });
@@ -231,7 +235,8 @@ impl World {
         });
         // A Produce request is caused by the event of its last record.
         let cause = Some(self.trace.count()).filter(|last| *last > before).unwrap_or(0);
-        let (from, to) = (NodeId::External(client), broker.into());
+        let from = NodeId::External(client);
+        let to = broker.into();
         let sent = Sent::from_message(to, &message, message.wire_bytes());
         let cause = self.trace.record(self.now, from, cause, Fact::Sent(sent));
         self.post_external(from, to, message, cause);
@@ -247,7 +252,8 @@ impl World {
         };
         let mut batches = Vec::with_capacity(produce.batches.len());
         for &(partition, ref external) in &produce.batches {
-            let (names, dictionary) = (&mut self.externals.names, &mut self.dictionary);
+            let names = &mut self.externals.names;
+            let dictionary = &mut self.dictionary;
             let batch = external.to_batch(arrival, |key| names.identify(partition.topic, key, dictionary));
             for record in &*batch.peek_records() {
                 let fact = Fact::RecordSent {
@@ -277,7 +283,8 @@ impl World {
         }));
         let exists = |real: &&RealWrite| self.image().partitions.contains_key(&real.partition);
         let known: Vec<_> = writes.iter().filter(exists).collect();
-        let (externals, now) = (&mut *self.externals, self.now);
+        let externals = &mut *self.externals;
+        let now = self.now;
         let Some(socket) = externals.sockets.get_mut(&id) else {
             return;
         };
@@ -320,7 +327,8 @@ impl World {
         for real in socket.writes.iter().flat_map(|write| &write.batches) {
             self.externals.recent.retries.doubt(real);
         }
-        let (from, to) = (NodeId::External(socket.client), socket.broker.into());
+        let from = NodeId::External(socket.client);
+        let to = socket.broker.into();
         let fact = match socket.is_closed {
             true => Fact::ConnectionLost { with: to },
             false => Fact::Disconnected { from: to },

@@ -223,7 +223,8 @@ impl World {
 
     fn add_lost(&self, partition: PartitionId, ledger: &PartitionLedger, report: &mut ExternalReport) {
         for (base_offset, own) in ledger.lost() {
-            let (batch, client) = (&own.batch, own.batch.producer);
+            let batch = &own.batch;
+            let client = own.batch.producer;
             report.clients[usize::from(client.number()) - 1].outcomes.lost += u64::from(batch.len());
             for index in (0..batch.records().len()).take(ExternalReport::LISTED - report.lost_records.len()) {
                 let offset = base_offset + u64::from(batch.offset_delta(index));

@@ -22,7 +22,8 @@ impl World {
             return self.fault_worker(node, fault, cause);
         }
         let Some(process) = self.processes.of(node) else { return };
-        let (state, is_up) = (process.state, process.is_up());
+        let state = process.state;
+        let is_up = process.is_up();
         let residents = process.residents.iter().map(|resident| resident.node);
         self.touched = self.touched.union(residents.collect());
         self.processes.disturb();
@@ -355,7 +356,8 @@ impl World {
 
     /// Cuts the network. Messages that are already in flight across the cut are held, too.
     pub(super) fn cut(&mut self, from: NodeSet, to: NodeSet) {
-        let (whole_from, whole_to) = (self.processes.with_colocated(from), self.processes.with_colocated(to));
+        let whole_from = self.processes.with_colocated(from);
+        let whole_to = self.processes.with_colocated(to);
         self.network.cut(CutView { from, to }, whole_from, whole_to);
         let network = &self.network;
         let caught = self

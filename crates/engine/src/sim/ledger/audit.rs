@@ -153,7 +153,8 @@ impl PartitionAudit {
             if lane >= self.lanes.len() {
                 self.lanes.resize_with(lane + 1, StoredOrdinals::default);
             }
-            let (found, first) = (&mut self.lanes[lane], entry.batch.ordinal);
+            let found = &mut self.lanes[lane];
+            let first = entry.batch.ordinal;
             let ordinal = |offset: Offset| first.saturating_add((offset - entry.base_offset) as u32);
             for offsets in entry.offset_ranges() {
                 let ordinals = ordinal(offsets.start)..ordinal(offsets.end);

@@ -89,7 +89,8 @@ impl Focus<'_> {
     /// a broker cannot tell the difference.
     fn add_real_metrics(&self, partitions: &mut Vec<LedgerMetrics>) {
         for ((id, _), written) in self.topic_partitions().zip(&self.writes().partitions) {
-            let (real, metrics) = (self.external_metrics(id), grown(partitions, id.index.into()));
+            let real = self.external_metrics(id);
+            let metrics = grown(partitions, id.index.into());
             metrics.sent = written.sent;
             metrics.acknowledged += real.acknowledged;
             metrics.outcomes += real.outcomes;

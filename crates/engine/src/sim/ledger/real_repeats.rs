@@ -90,7 +90,8 @@ impl RecentRecords {
                 timestamp,
                 latest: timestamp,
             };
-            let (offset, equal) = (entry.offset_at(index), self.compare(key, own));
+            let offset = entry.offset_at(index);
+            let equal = self.compare(key, own);
             if let Some(repeat) = equal.filter(|_| !retried.contains(&offset)) {
                 found(offset, repeat);
             }

@@ -44,7 +44,8 @@ impl RetryTracker {
             return;
         }
         self.open.insert(id, OpenWrite::default());
-        let (topic, client) = (real.partition.topic, real.batch.producer);
+        let topic = real.partition.topic;
+        let client = real.batch.producer;
         let own = ((topic, client, 0), 0)..=((topic, client, u64::MAX), u64::MAX);
         if self.in_doubt.range(own).next().is_none() {
             return;
@@ -109,7 +110,8 @@ impl RetryTracker {
 
     /// Notes a committed batch. Returns the offsets of its records that another attempt has stored, too.
     pub(super) fn commit(&mut self, partition: PartitionId, entry: &LogEntry) -> BTreeSet<Offset> {
-        let (id, mut again) = (write_id(partition, &entry.batch), BTreeSet::new());
+        let id = write_id(partition, &entry.batch);
+        let mut again = BTreeSet::new();
         if let Some(write) = self.open.get_mut(&id) {
             write.committed_at = Some(entry.base_offset);
         }

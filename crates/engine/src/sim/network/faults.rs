@@ -161,7 +161,8 @@ impl Network {
 
     /// Ends [`Network::power_off`]. Returns the held messages of the links that work again, as [`Network::heal`] does.
     pub(in crate::sim) fn power_on(&mut self, machine: NodeSet, now: Micros) -> Vec<(Micros, Parcel)> {
-        let (faults, mut released) = (&mut self.parameters.faults, Vec::new());
+        let faults = &mut self.parameters.faults;
+        let mut released = Vec::new();
         let Some(index) = faults.powerless.iter().position(|other| *other == machine) else {
             return released;
         };

@@ -105,7 +105,8 @@ impl Network {
     /// well.)
     #[cold]
     pub(super) fn hold_or_give_up(&mut self, parcel: Parcel) {
-        let (from, to) = (parcel.from, parcel.to);
+        let from = parcel.from;
+        let to = parcel.to;
         if let Message::Disconnect(channel) = parcel.message
             && !self.link(from, to).faults().give_up(channel)
         {

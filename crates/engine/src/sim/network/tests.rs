@@ -258,7 +258,9 @@ proptest! {
         let mut network = network(|_| {});
         let mut on_the_way: Vec<(Micros, u64, (NodeId, NodeId), u32)> = Vec::new();
         let mut arrived: BTreeMap<(NodeId, NodeId), Vec<u32>> = BTreeMap::new();
-        let (mut now, mut sequence, mut sent) = (0, 0_u64, 0);
+        let mut now = 0;
+        let mut sequence = 0_u64;
+        let mut sent = 0;
         let heal = [(0, Deed::Heal)];
         for (number, (after, deed)) in deeds.into_iter().chain(heal).enumerate() {
             now += after;

@@ -351,7 +351,8 @@ fn lane_of(lanes: &mut Vec<Vec<OrdinalOutcomes>>, producer: NodeId, partition: u
     let NodeId::Producer(number) = producer else {
         return None;
     };
-    let (producer, partition) = (usize::from(number).checked_sub(1)?, usize::from(partition));
+    let producer = usize::from(number).checked_sub(1)?;
+    let partition = usize::from(partition);
     if lanes.get(producer).is_some_and(|lanes| partition < lanes.len()) {
         return Some(&mut lanes[producer][partition]);
     }

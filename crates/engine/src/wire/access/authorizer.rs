@@ -59,7 +59,8 @@ impl<'a> Permissions<'a> {
         if self.is_super_user() {
             return true;
         }
-        let (mut is_found, mut is_allowed) = (false, false);
+        let mut is_found = false;
+        let mut is_allowed = false;
         for acl in self
             .authorizer
             .acls

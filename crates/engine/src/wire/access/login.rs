@@ -53,7 +53,8 @@ impl Login {
 
     /// Creates the login of a user with a password.
     pub fn new(user: &str, password: &str) -> Arc<Self> {
-        let (user, proof) = (user.into(), Proof::Password(password.into()));
+        let user = user.into();
+        let proof = Proof::Password(password.into());
         Arc::new(Self { user, proof })
     }
 

@@ -15,7 +15,8 @@ pub(super) fn error(exception: Exception) -> Value {
 
 impl<'a> Player<'a> {
     pub(super) fn call(&mut self, step: &'a Value) -> Result<Option<Value>, Needs> {
-        let (what, name) = (text(&step["do"]), text(&step["name"]));
+        let what = text(&step["do"]);
+        let name = text(&step["name"]);
         if what == "producer" || what == "consumer" {
             return self.open(name, &step["config"]).map(Some);
         }
@@ -108,7 +109,8 @@ impl<'a> Player<'a> {
 
     fn send(&mut self, client: u8, step: &Value) -> Result<Value, Needs> {
         // A long list is recorded by its length and its first record.
-        let (given, mut tickets) = (&step["records"], Vec::new());
+        let given = &step["records"];
+        let mut tickets = Vec::new();
         let repeated = std::iter::repeat_n(&given["first"], given["count"].as_u64().unwrap_or(0) as usize);
         for record in items(given).chain(repeated) {
             let bytes = record["bytes"].as_u64().or(record["same"].as_u64());
@@ -152,7 +154,8 @@ impl<'a> Player<'a> {
         if step["values"] == false {
             let runs = records.chunk_by(|a, b| (a.partition, a.offset + 1) == (b.partition, b.offset));
             let run = |run: &[PolledRecord]| {
-                let (first, last) = (run[0].offset, run[run.len() - 1].offset);
+                let first = run[0].offset;
+                let last = run[run.len() - 1].offset;
                 let offsets = if first == last {
                     first.to_string()
                 } else {

@@ -63,7 +63,8 @@ impl Player<'_> {
     }
 
     fn batch(&self, entry: &LogEntry, recorded: &Value) -> Value {
-        let (batch, dictionary) = (&entry.batch, self.program.world.dictionary());
+        let batch = &entry.batch;
+        let dictionary = self.program.world.dictionary();
         let mut described =
             json!({ "base": entry.base_offset, "last": entry.end_offset() - 1, "bytes": batch.size_bytes() });
         if batch.codec() != Codec::None {

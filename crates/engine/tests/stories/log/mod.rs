@@ -87,7 +87,8 @@ impl<'a> Player<'a> {
         let mut steps: Vec<(Micros, &Value)> = timed.collect();
         // A poll in the background starts before the steps listed above it.
         steps.sort_by_key(|(at, step)| (*at, step["in_background"] != true));
-        let (mut recorded_us, mut played_us) = (0, self.start_us);
+        let mut recorded_us = 0;
+        let mut played_us = self.start_us;
         for (at, step) in steps {
             self.advance(played_us + (at - recorded_us));
             (recorded_us, played_us) = (at, self.program.now());
@@ -281,7 +282,8 @@ impl<'a> Player<'a> {
         let number = |word: &str| word.parse::<u64>().map_err(|_| format!("waiting until {what}"));
         let holds: Box<dyn Fn(&Program) -> bool> = match words[..] {
             ["log", "start", "offset", "of", topic, "is", "above", offset] => {
-                let (partition, offset) = (self.program.partition(topic, 0)?, number(offset)?);
+                let partition = self.program.partition(topic, 0)?;
+                let offset = number(offset)?;
                 Box::new(move |program| {
                     program
                         .leader(partition)
@@ -289,7 +291,8 @@ impl<'a> Player<'a> {
                 })
             }
             ["the", "cleaner", "has", "made", "pass", pass, "over", topic] => {
-                let (wanted, pass) = (self.program.partition(topic, 0)?, number(pass)?);
+                let wanted = self.program.partition(topic, 0)?;
+                let pass = number(pass)?;
                 let is_pass = move |fact: Fact| matches!(fact, Fact::LogCleaned { partition, as_leader: true, .. } if partition == wanted);
                 Box::new(move |program| {
                     program
@@ -372,10 +375,8 @@ impl<'a> Player<'a> {
                         return Ok(line.clone());
                     };
                     let id = self.program.partition(words[1], index)?;
-                    let (committed, end) = (
-                        self.program.world.committed_offset(group, id).flatten(),
-                        self.program.leader(id)?.high_watermark(),
-                    );
+                    let committed = self.program.world.committed_offset(group, id).flatten();
+                    let end = self.program.leader(id)?.high_watermark();
                     let or_dash = |number: Option<u64>| number.map_or("-".to_owned(), |number| number.to_string());
                     let metrics = [
                         or_dash(committed),

@@ -202,13 +202,15 @@ impl<'a> Player<'a> {
     }
 
     fn send_one(&mut self, region: Region, key: Option<String>) {
-        let (value, partition) = ("value".to_owned(), None);
+        let value = "value".to_owned();
+        let partition = None;
         self.world.command_in(region, &Command::Send { key, value, partition });
     }
 
     fn send_at(&mut self, region: Region, rate: u64, time: Micros) {
         (self.rate, self.samples) = (rate, Vec::new());
-        let (start, count) = (self.world.now(), rate * time / SECOND);
+        let start = self.world.now();
+        let count = rate * time / SECOND;
         self.sent_at_a_rate += count;
         for number in 0..count {
             let at = number * SECOND / rate;

@@ -47,7 +47,8 @@ impl Player<'_> {
 
     /// The records of the first partition that the group has not read yet.
     fn unread(&self, region: Region, topic: &str) -> Option<Vec<Record>> {
-        let (log, from) = (*self.logs(region, topic).first()?, self.committed(region, topic)?);
+        let log = *self.logs(region, topic).first()?;
+        let from = self.committed(region, topic)?;
         let records = log.entries_from(from).flat_map(LogEntry::records);
         Some(
             records
@@ -59,7 +60,8 @@ impl Player<'_> {
 
     /// The records that only one of both regions has not read yet: those that a failover skips, and those it repeats.
     fn failover(&self) -> Option<(usize, usize)> {
-        let (east, west) = (self.unread(East, SOURCE)?, self.unread(West, COPY)?);
+        let east = self.unread(East, SOURCE)?;
+        let west = self.unread(West, COPY)?;
         let identity = |record: &Record| (record.subject, record.sequence);
         let in_west: std::collections::BTreeSet<_> = west.iter().map(identity).collect();
         let both = east.iter().filter(|record| in_west.contains(&identity(record))).count();

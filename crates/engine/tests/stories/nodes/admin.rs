@@ -48,7 +48,8 @@ impl<'a> Player<'a> {
             Err(Refusal::Invalid) => return Ok(error(Exception::Of(ErrorCode::InvalidConfig))),
             Ok(()) => {}
         }
-        let (replicas, partitions) = (self.replicas(step)?, step["partitions"].as_u64().unwrap_or(1));
+        let replicas = self.replicas(step)?;
+        let partitions = step["partitions"].as_u64().unwrap_or(1);
         let size = (partitions, replicas.len() as u64);
         let replicas = vec![replicas; partitions as usize];
         self.program
@@ -73,7 +74,8 @@ impl<'a> Player<'a> {
 
     /// Each value with its source, as in `2 (STATIC_BROKER_CONFIG)`.
     pub(super) fn get_config(&self, step: &'a Value) -> Value {
-        let (image, setup) = (self.program.world.metadata(), self.program.world.setup());
+        let image = self.program.world.metadata();
+        let setup = self.program.world.setup();
         let all = ConfigSources { image, setup }.of_topic(self.topic_of(step), "");
         all.into_iter()
             .filter(|config| items(&step["keys"]).any(|key| *key == config.name))
@@ -82,7 +84,8 @@ impl<'a> Player<'a> {
     }
 
     pub(super) fn administer(&mut self, step: &'a Value) -> Result<Value, Needs> {
-        let (topic, partition) = (self.topic_of(step).into(), self.partition(step)?);
+        let topic = self.topic_of(step).into();
+        let partition = self.partition(step)?;
         let request = match text(&step["do"]) {
             "reassign" => AdminRequest::Reassign {
                 topic,
@@ -145,7 +148,8 @@ impl<'a> Player<'a> {
         let printed = terminal.take_output().into_iter().filter(is_of_tool);
         let printed: String = printed.map(|(_, text)| text).collect();
         let played = json!({ "exit": terminal.status(), "out": comparable_lines(printed.lines()) });
-        let (exit, out) = (&step["result"]["exit"], items(&step["result"]["out"]).map(text));
+        let exit = &step["result"]["exit"];
+        let out = items(&step["result"]["out"]).map(text);
         self.compare(step, &played, &json!({ "exit": exit, "out": comparable_lines(out) }));
         Ok(())
     }

@@ -64,7 +64,8 @@ impl<'a> Player<'a> {
             }
             "seek" => {
                 let id = self.partition(step)?;
-                let (partition, offset) = (id.index, step["offset"].as_u64().ok_or("a seek without an offset")?);
+                let partition = id.index;
+                let offset = step["offset"].as_u64().ok_or("a seek without an offset")?;
                 let call = ConsumerCall::Seek(SeekTo::Offset { partition, offset }, id.topic);
                 self.program.world.call_consumer(client, call);
             }
@@ -75,7 +76,8 @@ impl<'a> Player<'a> {
 
     /// Sends the records one by one, spread over the recorded time. Returns the first and the last offset.
     fn send(&mut self, client: u8, step: &'a Value) -> Result<Result<Value, Exception>, Needs> {
-        let (count, start_us) = (step["n"].as_u64().unwrap_or(1), self.program.now());
+        let count = step["n"].as_u64().unwrap_or(1);
+        let start_us = self.program.now();
         let mut offsets = Vec::new();
         for sent in 0..count {
             self.wait_for(start_us + step["took_ms"].as_u64().unwrap_or(0) * MS * sent / count);

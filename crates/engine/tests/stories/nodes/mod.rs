@@ -43,7 +43,8 @@ fn ids_with(story: &Value, role: &str) -> Vec<u32> {
 /// The cluster at the start. All brokers have the settings of the first one.
 fn setup_of(story: &Value) -> Result<Setup, Needs> {
     let nodes = &story["cluster"]["nodes"];
-    let (brokers, controllers) = (ids_with(story, "broker"), ids_with(story, "controller"));
+    let brokers = ids_with(story, "broker");
+    let controllers = ids_with(story, "controller");
     let first = brokers.first().ok_or("a broker")?;
     let config: Value = fields(&nodes[first.to_string()]["config"])
         .filter(|(name, _)| !IGNORED_PREFIXES.iter().any(|prefix| name.starts_with(prefix)))
@@ -76,7 +77,8 @@ impl<'a> Player<'a> {
     /// Keeps the time between the starts of two steps, unless a step takes longer here.
     fn play(mut self) -> Result<Vec<String>, Needs> {
         self.reach_start()?;
-        let (mut recorded_us, mut played_us) = (0, self.program.now());
+        let mut recorded_us = 0;
+        let mut played_us = self.program.now();
         for step in items(&self.story["steps"]) {
             let at_us = step["at_ms"].as_u64().map_or(recorded_us, |ms| ms * MS);
             self.wait_for(played_us + at_us.saturating_sub(recorded_us));

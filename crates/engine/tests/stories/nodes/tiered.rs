@@ -90,7 +90,8 @@ impl<'a> Player<'a> {
                 offset => offset,
             },
             "deleteRecords" => {
-                let (partition, before) = (self.partition(step)?, step["before"].as_u64().unwrap_or(0));
+                let partition = self.partition(step)?;
+                let before = step["before"].as_u64().unwrap_or(0);
                 let start = self.program.delete_records(partition, before)?;
                 start.map_or_else(
                     |code| error(Exception::Of(code)),
@@ -192,7 +193,8 @@ impl<'a> Player<'a> {
     /// Sends one request on a new connection, as a real client does.
     fn request(&mut self, broker: BrokerId, request: ExternalRequest) -> Result<ResponseBody, Needs> {
         self.seen.sockets += 1;
-        let (socket, client_id) = (SocketId(self.seen.sockets), "story".into());
+        let socket = SocketId(self.seen.sockets);
+        let client_id = "story".into();
         let world = &mut self.program.world;
         world.take_output();
         world.inject(&ExternalInput::Open {
@@ -291,7 +293,8 @@ fn describe(fetched: &FetchedPartition, max_bytes: u32, recorded: &Value) -> Val
 /// no indexes in the store, so a read is one call. Kafka deletes in any order, so a refused delete has no segment.
 fn comparable_call(line: &str) -> Option<String> {
     let (location, call) = line.split_once(": ")?;
-    let (word, fails) = (call.split(' ').next()?, call.ends_with("FAILS"));
+    let word = call.split(' ').next()?;
+    let fails = call.ends_with("FAILS");
     Some(match (word, fails) {
         ("delete", true) => format!("{}: delete FAILS", location.split(", segment").next()?),
         ("index" | "read", true) => format!("{location}: read FAILS"),

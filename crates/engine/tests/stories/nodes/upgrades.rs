@@ -79,7 +79,8 @@ impl<'a> Player<'a> {
             }
         }
         for feature in Feature::ALL {
-            let (level, world) = (level_at_start(self.story, feature), &mut self.program.world);
+            let level = level_at_start(self.story, feature);
+            let world = &mut self.program.world;
             let kind = match level.cmp(&world.features().of(feature)) {
                 std::cmp::Ordering::Equal => continue,
                 std::cmp::Ordering::Less => UpgradeType::Downgrade,
@@ -147,7 +148,8 @@ impl<'a> Player<'a> {
     /// The levels of any running broker may be the recorded ones. One of 3.9 may also show a `kraft.version` that an
     /// earlier story has left behind.
     fn features(&self, step: &Value) -> Value {
-        let (world, recorded) = (&self.program.world, &step["result"]);
+        let world = &self.program.world;
+        let recorded = &step["result"];
         let is_reused = ids_with(self.story, "broker") != ids_with(self.story, "controller");
         let brokers = world.cluster_brokers().filter_map(|id| world.running_broker(id));
         let answers: Vec<Value> = brokers
@@ -177,7 +179,8 @@ impl<'a> Player<'a> {
 
     /// The state, the type and the number of members. A field that is the recorded one is written as in the recording.
     fn group(&self, step: &Value) -> Result<Value, Needs> {
-        let (world, name) = (&self.program.world, text(&step["group"]));
+        let world = &self.program.world;
+        let name = text(&step["group"]);
         let coordinator = world.brokers().find(|broker| broker.coordinates(name));
         let group = coordinator.and_then(|broker| broker.coordinator().group(name));
         let group = group.ok_or("a group that does not exist")?.describe();
@@ -252,7 +255,8 @@ impl<'a> Player<'a> {
         let first = items(&self.story["steps"]).find(|other| other["topic"] == step["topic"]);
         if first.is_some_and(|first| std::ptr::eq(first, step)) {
             let replicas = items(&step["result"]["replicas"]).map(|id| self.broker(id));
-            let (partition, replicas) = (self.partition(step)?, replicas.collect::<Result<_, _>>()?);
+            let partition = self.partition(step)?;
+            let replicas = replicas.collect::<Result<_, _>>()?;
             let topic = self.topic_of(step).into();
             self.ask(AdminRequest::Reassign {
                 topic,

@@ -218,7 +218,8 @@ impl<'s, B: RecordedBroker<'s>> Stage<'s, B> {
     }
 
     fn work(&mut self, step: &'s Value) -> Needed<()> {
-        let (consumer, mut processed) = (self.consumer(step), Vec::new());
+        let consumer = self.consumer(step);
+        let mut processed = Vec::new();
         for _ in 0..number(&step["at_most"]).unwrap_or(MAX_WORK) {
             while self.applications[consumer].held.is_empty() && self.run_to_delivery(self.now + B::QUIET_US) {}
             if self.applications[consumer].held.is_empty() {
@@ -240,7 +241,8 @@ impl<'s, B: RecordedBroker<'s>> Stage<'s, B> {
             }
             self.collect();
         }
-        let (real, ours) = (&step["processed"], json!(processed));
+        let real = &step["processed"];
+        let ours = json!(processed);
         if *real != ours {
             self.differences.push(format!("real processed {real}, ours {ours}"));
         }

@@ -69,7 +69,8 @@ impl Program {
 
     /// Runs until a condition holds, or for at most that time. Returns whether it holds.
     pub(crate) fn until(&mut self, time_us: Micros, mut holds: impl FnMut(&mut Self) -> bool) -> bool {
-        let (start, end) = (self.now(), self.now() + time_us);
+        let start = self.now();
+        let end = self.now() + time_us;
         while !holds(self) {
             if self.now() >= end {
                 return false;

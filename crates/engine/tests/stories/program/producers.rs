@@ -72,10 +72,9 @@ impl Program {
             .iter()
             .find(|(of, _)| *of == ticket)
             .map(|(_, thrown)| Sent::Refused(*thrown));
-        let (sent, stored) = (
-            results.sent.iter().find(|(of, _)| *of == ticket),
-            |(partition, offset): (partitura_engine::base::PartitionId, _)| Sent::Stored(partition.index, offset),
-        );
+        let sent = results.sent.iter().find(|(of, _)| *of == ticket);
+        let stored =
+            |(partition, offset): (partitura_engine::base::PartitionId, _)| Sent::Stored(partition.index, offset);
         refused.or(sent.map(|(_, result)| result.map_or_else(Sent::Failed, stored)))
     }
 

@@ -35,7 +35,8 @@ impl Settings {
 
     pub(crate) fn of_cluster(brokers: u8, given: &Value) -> Result<Setup, Needs> {
         let mut setup = Setup::new(1, UNUSED);
-        let (replication_factor, groups) = (brokers.min(3), &mut setup.broker.groups);
+        let replication_factor = brokers.min(3);
+        let groups = &mut setup.broker.groups;
         (
             groups.offsets_topic_replication_factor,
             groups.transactions.replication_factor,
@@ -100,7 +101,8 @@ impl Settings {
     }
 
     pub(super) fn into_client(self, name: &str) -> (ConsumerConfig, ProducerConfig) {
-        let (mut consumer, mut producer) = (self.0.groups[0].consumer.clone(), self.topic().producer.clone());
+        let mut consumer = self.0.groups[0].consumer.clone();
+        let mut producer = self.topic().producer.clone();
         (consumer.topics, producer.topic) = (vec![UNUSED.into()], UNUSED.into());
         if consumer.group.is_empty() {
             (consumer.group, consumer.auto_commit) = (format!("no-group-{name}").into(), false);

@@ -132,7 +132,8 @@ pub(super) fn minimum(story: &Value, setup: &Setup, results: &mut Results) -> Re
         return above_replicas(story, cluster, results);
     }
     cluster.place(&story["settings"]["replicas"]);
-    let (mut visible_after, mut last) = (Vec::new(), 0);
+    let mut visible_after = Vec::new();
+    let mut last = 0;
     for (at, what) in steps(story) {
         cluster.run_until(at);
         visible_after.push(visible(&cluster));

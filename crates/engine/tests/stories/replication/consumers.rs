@@ -75,7 +75,8 @@ fn reads(event: &Event, number: u8, partition: u16) -> bool {
 
 pub(super) fn close(story: &Value, setup: &Setup, results: &mut Results) -> Result<(), String> {
     let mut setup = setup.clone();
-    let (crash, stop) = (when(story, "crash:the coordinator")?, when(story, "stop:c1")?);
+    let crash = when(story, "crash:the coordinator")?;
+    let stop = when(story, "stop:c1")?;
     if story["id"].as_str().is_some_and(|id| id.contains("short-timeout")) {
         setup.groups[0].consumer.close_timeout_us = 5 * SECOND;
     }
@@ -158,7 +159,8 @@ pub(super) fn commit_sync(story: &Value, setup: &Setup, results: &mut Results) -
 /// A member with `enable.auto.commit`, whose coordinator never comes back.
 pub(super) fn reads_without_coordinator(story: &Value, setup: &Setup, results: &mut Results) -> Result<(), String> {
     let mut setup = setup.clone();
-    let (crash, stop) = (when(story, "crash:the coordinator")?, when(story, "stop:c1")?);
+    let crash = when(story, "crash:the coordinator")?;
+    let stop = when(story, "stop:c1")?;
     setup.broker.groups.offsets_topic_replication_factor = 1;
     let mut cluster = with_free_coordinator(&setup, crash)?;
     crash_coordinator(&mut cluster)?;
@@ -196,7 +198,8 @@ pub(super) fn auto_commit(story: &Value, setup: &Setup, results: &mut Results) -
     };
     let revoked = |event: &Event| matches!(event.fact, Fact::PartitionRevoked { .. });
     let before = (1..=2).all(|number| {
-        let (commit, end) = (first_of(number, joins, &commits), first_of(number, joins, &revoked));
+        let commit = first_of(number, joins, &commits);
+        let end = first_of(number, joins, &revoked);
         commit.zip(end).is_some_and(|(commit, end)| commit <= end)
     });
     results.flag("commit_before_revoking", before);
@@ -222,7 +225,8 @@ pub(super) fn auto_commit(story: &Value, setup: &Setup, results: &mut Results) -
 }
 
 fn commits_before_rebalance(story: &Value, setup: &Setup, results: &mut Results) -> Result<(), String> {
-    let (stall, join) = (when(story, "stall:c1")?, when(story, "consumers:3")?);
+    let stall = when(story, "stall:c1")?;
+    let join = when(story, "consumers:3")?;
     let crash = when(story, "crash:the coordinator")?;
     let mut cluster = with_free_coordinator(setup, stall)?;
     for consumer in 1..=2 {

@@ -40,7 +40,9 @@ fn with_clients(setup: &Setup) -> Setup {
 pub(super) fn controllers_gone(story: &Value, setup: &Setup, results: &mut Results) -> Result<(), String> {
     let mut setup = with_clients(setup);
     let [gone, dies, back] = ["crash:ctrl1", "crash:a follower", "start:ctrl1"].map(|step| when(story, step));
-    let (gone, dies, back) = (gone? + HEAD_START, dies? + HEAD_START, back? + HEAD_START);
+    let gone = gone? + HEAD_START;
+    let dies = dies? + HEAD_START;
+    let back = back? + HEAD_START;
     let mut works = [true; 4];
     let mut works_then = [false; 4];
     for protocol in [Protocol::Classic, Protocol::Consumer] {
@@ -113,7 +115,8 @@ pub(super) fn controllers_gone(story: &Value, setup: &Setup, results: &mut Resul
 /// stay in the ISR.
 pub(super) fn combined_nodes_gone(story: &Value, setup: &Setup, results: &mut Results) -> Result<(), String> {
     let mut setup = with_clients(setup);
-    let (gone, back) = (when(story, "crash:")?, when(story, "start:")?);
+    let gone = when(story, "crash:")?;
+    let back = when(story, "start:")?;
     let mut works = [false; 6];
     for protocol in [Protocol::Classic, Protocol::Consumer] {
         setup.groups[0].consumer.protocol = protocol;

@@ -110,7 +110,8 @@ impl<'s> Application<'s> {
     }
 
     fn open_client(&mut self, library: &str, world: &mut World) -> Result<(), Needs> {
-        let (step, mut setup) = (self.step, Setup::new(1, &self.topics[0]));
+        let step = self.step;
+        let mut setup = Setup::new(1, &self.topics[0]);
         set(&mut setup, "producer.client", &json!(library))?;
         set(&mut setup, "consumer.client", &json!(library))?;
         self.commits = !setup.groups[0].consumer.auto_commit;
@@ -127,7 +128,8 @@ impl<'s> Application<'s> {
             set(&mut setup, "isolation.level", &json!("read_committed"))?;
             set(&mut setup, "enable.auto.commit", &json!(false))?;
         }
-        let (mut consumer, mut producer) = (setup.groups[0].consumer.clone(), setup.topics[0].producer.clone());
+        let mut consumer = setup.groups[0].consumer.clone();
+        let mut producer = setup.topics[0].producer.clone();
         let login = step["user"]
             .as_str()
             .map(|user| Login::new(user, text(&step["password"])));
@@ -141,7 +143,8 @@ impl<'s> Application<'s> {
             .open_client(consumer, producer, self.topics[1..].to_vec())
             .ok_or("room for more clients")?;
         self.node = NodeId::Consumer(client);
-        let (topics, partitions) = (self.topics.clone(), self.partitions.clone());
+        let topics = self.topics.clone();
+        let partitions = self.partitions.clone();
         match self.role {
             Role::Transactional => {
                 self.next_us = Micros::MAX;
@@ -166,7 +169,8 @@ impl<'s> Application<'s> {
 
     /// Takes the results of its calls, and makes the next ones.
     pub(super) fn run(&mut self, world: &mut World) {
-        let (client, at) = (self.node.number(), world.now());
+        let client = self.node.number();
+        let at = world.now();
         let Some(process) = world.client(client).filter(|_| node_of(self.role).is_none()) else {
             return;
         };

@@ -73,12 +73,14 @@ impl Player<'_> {
     }
 
     pub(super) fn compare_watch(&mut self, name: &str, recorded: &Value, start: Micros) -> Result<(), Needs> {
-        let (world, is_java) = (&self.world, self.library == "java");
+        let world = &self.world;
+        let is_java = self.library == "java";
         let application = self
             .applications
             .get_mut(name)
             .ok_or("an application that has stopped")?;
-        let (late_us, done) = ((world.now() - start).saturating_sub(DELAY_US), application.done(world));
+        let late_us = (world.now() - start).saturating_sub(DELAY_US);
+        let done = application.done(world);
         let works = [
             micros(&recorded["last_s"]).is_some_and(|last_us| last_us >= late_us),
             done.iter().any(|one| one.at > start + late_us),
@@ -147,7 +149,8 @@ impl Player<'_> {
         for (name, application) in self.applications.iter().filter(|(_, own)| !own.writes()) {
             let done = application.done(&self.world);
             for topic in &application.topics {
-                let (id, real) = (partition(&self.world, topic)?, &look["read"][*name][&**topic]);
+                let id = partition(&self.world, topic)?;
+                let real = &look["read"][*name][&**topic];
                 let read: Vec<u64> = done
                     .iter()
                     .filter(|one| one.partition == id)

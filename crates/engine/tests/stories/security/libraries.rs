@@ -15,7 +15,8 @@ const SESSION_S: u64 = 45;
 impl Player<'_> {
     /// Fails if the next watch puts a library into a situation in which it has a way of its own.
     pub(super) fn check_library(&mut self, seconds: u64) -> Result<(), Needs> {
-        let (world, library) = (&self.world, self.library);
+        let world = &self.world;
+        let library = self.library;
         let readers = self.applications.values().filter(|own| !own.writes()).count();
         // The real one threw for 18 s after it had the right again, and read no record twice. This one reads at once.
         let has_lost_read = |own: &Application| {
@@ -31,14 +32,17 @@ impl Player<'_> {
             return Err("the way of a share consumer that loses Read on its topic, and keeps Describe".to_owned());
         }
         for own in self.applications.values_mut().filter(|_| library != "java") {
-            let (user, config) = (text(&own.step["user"]), &own.step["config"]);
-            let (permissions, is_new) = (world.authorizer().of_user(user), own.started_us == world.now());
+            let user = text(&own.step["user"]);
+            let config = &own.step["config"];
+            let permissions = world.authorizer().of_user(user);
+            let is_new = own.started_us == world.now();
             let lacks = |operation| {
                 own.topics
                     .iter()
                     .any(|topic| !permissions.allows(operation, Topic, topic))
             };
-            let (reads, is_hidden) = (!own.writes(), lacks(Describe));
+            let reads = !own.writes();
+            let is_hidden = lacks(Describe);
             let password = world.metadata().configs.password_of(user);
             let is_unknown = password != Some(text(&own.step["password"]));
             let authenticates_again = own.step.get("connections.max.reauth.ms").is_some();

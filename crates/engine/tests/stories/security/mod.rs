@@ -67,7 +67,8 @@ impl<'s> Player<'s> {
             let application = Application::start(step, self.library, &mut self.world)?;
             self.applications.insert(name, application);
         } else if let Some(application) = self.applications.remove(text(&step["stop"])) {
-            let (node, fault) = (application.node, ProcessFault::Stop);
+            let node = application.node;
+            let fault = ProcessFault::Stop;
             self.world.command(&Command::Process { node, fault });
             self.wait(SECOND);
         } else if let Some(seconds) = step["watch_s"].as_u64() {
@@ -86,7 +87,8 @@ impl<'s> Player<'s> {
     }
 
     fn operate(&mut self, act: &str, step: &Value) -> Result<(), Needs> {
-        let (user, topics) = (text(&step["user"]), items(&step["topics"]).map(text));
+        let user = text(&step["user"]);
+        let topics = items(&step["topics"]).map(text);
         let password = format!("alter-configs:users/{user}:{}", Login::MECHANISM);
         let action = match act {
             "set password" => format!("{password}={}", text(&step["password"])),

@@ -240,13 +240,15 @@ impl<'a> Clients<'a> {
     }
 
     pub(super) fn acknowledge_all(&mut self, name: &str, word: &str) -> Result<(), String> {
-        let (number, kind) = (self.number(name), kind(word)?);
+        let number = self.number(name);
+        let kind = kind(word)?;
         let returned = self
             .world()
             .manual_share_consumer(number)
             .map(|hand| hand.returned.clone());
         for record in returned.unwrap_or_default() {
-            let (partition, offset) = (record.partition, record.offset);
+            let partition = record.partition;
+            let offset = record.offset;
             let call = ShareCall::Acknowledge {
                 partition,
                 offset,
@@ -357,7 +359,8 @@ impl<'a> Clients<'a> {
     pub(super) fn letters(&self, name: &str) -> Value {
         let topic = self.readers.get(name).map_or("", String::as_str);
         let world = &self.others.program.world;
-        let (texts, source) = (world.dictionary(), &world.setup().topics[0].name);
+        let texts = world.dictionary();
+        let source = &world.setup().topics[0].name;
         let letters = world.dead_letters(topic).iter().enumerate().map(|(offset, letter)| {
             let headers: BTreeMap<&str, String> = letter.headers(source).into_iter().collect();
             json!({

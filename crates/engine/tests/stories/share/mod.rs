@@ -114,7 +114,8 @@ impl<'a> Player<'a> {
 
     /// Whether the step has nothing to do with share groups, so that the player of logs carries it out.
     fn is_for_others(&mut self, step: &Value) -> bool {
-        let (story, topic) = (self.story, text(&step["topic"]));
+        let story = self.story;
+        let topic = text(&step["topic"]);
         match text(&step["do"]) {
             "createTopic" => !is_for_letters(story, topic) && self.world().setup().topics[0].name != topic,
             "producer" | "send" => !has_one_plain_producer(story),

@@ -41,7 +41,8 @@ pub(super) fn deliveries(expected: &Value) -> Value {
             Some(offsets) => offsets_of(offsets),
             None => vec![number("offset")],
         };
-        let (partition, delivery_count) = (number("partition") as u16, number("delivery") as u16);
+        let partition = number("partition") as u16;
+        let delivery_count = number("delivery") as u16;
         offsets.into_iter().map(move |offset| Delivered {
             partition,
             offset,

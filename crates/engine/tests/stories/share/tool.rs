@@ -53,7 +53,8 @@ fn describe(group: &str, has: &dyn Fn(&str) -> bool, world: &World) -> Vec<Strin
             super::exception(ErrorCode::GroupIdNotFound)
         )];
     };
-    let (topic, verbose) = (world.setup().topics[0].name.clone(), has("--verbose"));
+    let topic = world.setup().topics[0].name.clone();
+    let verbose = has("--verbose");
     if has("--members") {
         let printed = described::members(group, &topic, &found, verbose);
         if printed.rows.is_empty() {

@@ -130,7 +130,8 @@ impl<'s> Player<'s> {
         if !self.processes.is_empty() {
             self.wait(STAGGER_US);
         }
-        let (mut consumers, count) = (Vec::new(), self.processes.len() as u8 + 1);
+        let mut consumers = Vec::new();
+        let count = self.processes.len() as u8 + 1;
         for group in 0..self.group_count() {
             let name = self.group(group).group().name().to_owned();
             self.world.command(&Command::Consumers(count).given_to(&name));
@@ -238,7 +239,8 @@ impl<'s> Player<'s> {
 
     /// Waits until the assignment has been the same for longer than a heartbeat. Without a rate, all must be committed.
     fn settle(&mut self) {
-        let (mut last, mut since) = (Vec::new(), self.world.now());
+        let mut last = Vec::new();
+        let mut since = self.world.now();
         self.until(|player| {
             let assignment = |app: &ConsumerApp| (app.consumer().state(), app.consumer().owned().len());
             let now: Vec<_> = player.apps().map(assignment).collect();

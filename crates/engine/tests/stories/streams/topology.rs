@@ -19,7 +19,8 @@ const REKEY: &str = "rekey";
 const DESCRIPTIONS: [&str; 4] = ["operation", "repartition", "partitioner", "partitions"];
 
 pub(super) fn setup(story: &Value) -> Result<Setup, Needs> {
-    let (given, id) = (&story["setup"], text(&story["id"]));
+    let given = &story["setup"];
+    let id = text(&story["id"]);
     let mut setup = Setup::new(1, INPUT);
     for name in [
         "brokers",

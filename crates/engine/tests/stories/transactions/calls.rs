@@ -30,7 +30,8 @@ fn returned(result: Option<Result<(), ThrownException>>) -> Outcome {
 
 impl<'a> Player<'a> {
     pub(super) fn call(&mut self, step: &'a Value) -> Result<(), Needs> {
-        let (name, call) = (text(&step["client"]), text(&step["call"]));
+        let name = text(&step["client"]);
+        let call = text(&step["call"]);
         let began_us = self.program.now();
         let outcome = if call.starts_with("poll in turn until each has one") {
             self.share_partitions(name)?
@@ -210,7 +211,8 @@ impl<'a> Player<'a> {
     }
 
     fn call_consumer(&mut self, client: u8, step: &'a Value) -> Result<Outcome, Needs> {
-        let (args, call) = (&step["args"], text(&step["call"]));
+        let args = &step["args"];
+        let call = text(&step["call"]);
         let named: Vec<PartitionId> = items(&args["partitions"])
             .map(|name| self.partition(text(name)))
             .collect::<Result<_, _>>()?;

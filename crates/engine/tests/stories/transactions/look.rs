@@ -31,7 +31,8 @@ impl Player<'_> {
 
     /// Accepts the first moment of the handover at which all partitions are as recorded.
     fn look_at_passing_state(&mut self, name: &str, step: &Value) -> Result<(), Needs> {
-        let (before, end_us) = (self.differences.len(), self.program.now() + HANDOVER_US);
+        let before = self.differences.len();
+        let end_us = self.program.now() + HANDOVER_US;
         loop {
             self.look_at_partitions(name, step)?;
             if self.differences.len() == before || self.program.now() >= end_us {
@@ -205,7 +206,8 @@ impl Player<'_> {
             let Some(committed) = self.program.world.committed_offset(group, id) else {
                 return Ok(Value::Null);
             };
-            let (name, end) = (self.program.name_of(id), self.program.leader(id)?.high_watermark());
+            let name = self.program.name_of(id);
+            let end = self.program.leader(id)?.high_watermark();
             if committed.is_some() || recorded.get(&name).is_some() {
                 let or_dash = |number: Option<u64>| number.map_or(json!("-"), Value::from);
                 let lag = committed.map(|offset| end.saturating_sub(offset));

@@ -11,7 +11,8 @@ use serde_json::{Value, json};
 
 impl Player<'_> {
     pub(super) fn operate(&mut self, step: &Value) -> Result<(), Needs> {
-        let (act, args) = (text(&step["operator"]), &step["args"]);
+        let act = text(&step["operator"]);
+        let args = &step["args"];
         let words: Vec<&str> = act
             .split([' ', '(', ')', ','])
             .filter(|word| !word.is_empty())
@@ -55,7 +56,8 @@ impl Player<'_> {
                 let version = given("--feature")?
                     .strip_prefix("transaction.version=")
                     .and_then(|level| level.parse().ok());
-                let (level, world) = (version.ok_or_else(|| act.to_owned())?, &self.program.world);
+                let level = version.ok_or_else(|| act.to_owned())?;
+                let world = &self.program.world;
                 let is_lower = level < world.features().of(Feature::Transaction);
                 let kind = if is_lower {
                     UpgradeType::Downgrade
@@ -153,7 +155,8 @@ impl Player<'_> {
         };
         let broker = self.broker(broker)?;
         if act.ends_with("begins") {
-            let (at_us, node) = (self.program.now() + self.stop_delay_us, broker.into());
+            let at_us = self.program.now() + self.stop_delay_us;
+            let node = broker.into();
             self.program.world.schedule(at_us, Command::Process { node, fault });
             self.is_broker_stopping = true;
             return Ok(());

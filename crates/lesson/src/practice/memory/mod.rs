@@ -73,7 +73,8 @@ impl PracticeMemory {
         let stored: Value = serde_json::from_str(text).unwrap_or_default();
         let owed = stored["owed"].as_object().into_iter().flatten();
         let owed = owed.filter_map(|(id, times)| Some((bank.find(id)?.id.clone(), read(times)?)));
-        let (round, card) = (&stored["round"], &stored["card"]);
+        let round = &stored["round"];
+        let card = &stored["card"];
         Self {
             options: read_options(&stored["options"], bank),
             owed: owed.collect(),

@@ -93,7 +93,8 @@ fn progress_that_earlier_versions_have_stored_is_read() {
     assert_eq!(memory.options, options);
     assert_eq!(memory.missed().collect::<Vec<_>>(), ["a2"]);
     assert_eq!(memory.status("b2"), QuestionStatus::Known);
-    let (round, card) = (memory.round().unwrap(), memory.card("a5"));
+    let round = memory.round().unwrap();
+    let card = memory.card("a5");
     assert_eq!(
         (round.current(), round.current_number(), round.size()),
         (Some("a5"), Some(3), 3)
@@ -137,7 +138,8 @@ fn damaged_progress_loses_only_what_is_damaged() {
 
 #[test]
 fn another_tab_brings_its_answers_but_not_its_round() {
-    let (mut here, mut there) = (PracticeMemory::default(), PracticeMemory::default());
+    let mut here = PracticeMemory::default();
+    let mut there = PracticeMemory::default();
     let waiting = drawn(&mut here, 1);
     drawn(&mut there, 2);
     there.answer("b3", false);
@@ -176,7 +178,8 @@ fn the_first_guess_stays_across_a_reload() {
 
 #[test]
 fn a_round_on_lessons_has_one_question_on_each_and_a_missed_one_first() {
-    let (mut memory, mut random) = (PracticeMemory::default(), Random::named(1, "practice"));
+    let mut memory = PracticeMemory::default();
+    let mut random = Random::named(1, "practice");
     memory.answer("a1", true);
     memory.answer("b3", false);
     memory.start_round_on(&["about-a", "about-b", "no-questions"], &sample::bank(), &mut random);

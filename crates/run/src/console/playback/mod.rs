@@ -52,7 +52,9 @@ impl PlaybackConsole {
             return ConsoleEffects::default();
         }
         let terminal = &mut self.window.terminal;
-        let (prompt, now, plan) = (terminal.prompt(), playback.run().now(), playback.run().plan());
+        let prompt = terminal.prompt();
+        let now = playback.run().now();
+        let plan = playback.run().plan();
         if let Some((at_us, seen)) = &self.seen
             && (now < *at_us || plan.diverges_at(seen).is_some_and(|from| from < *at_us))
         {
@@ -97,11 +99,13 @@ impl TerminalRun for AttachedPlayback<'_> {
     }
 
     fn show(&mut self, topic: &str, group: Option<&str>) {
-        let (setup, shown) = (self.world().setup(), self.playback.run().focus());
+        let setup = self.world().setup();
+        let shown = self.playback.run().focus();
         let group = group.filter(|group| setup.find_group(group).is_some());
         let is_shown = shown.topic().name == topic && group.is_none_or(|group| shown.group().name() == group);
         if setup.find_topic(topic).is_some() && !is_shown {
-            let (topic, group) = (Some(topic.to_owned()), group.map(str::to_owned));
+            let topic = Some(topic.to_owned());
+            let group = group.map(str::to_owned);
             self.effects.wanted = Some(Selection { topic, group });
         }
     }

@@ -16,7 +16,8 @@ impl ConsolePage {
     fn new() -> Self {
         let link = Link::parse("v1;scenario=empty-cluster").0;
         let playback = Playback::new(Run::open(link.plan(link.lesson())).unwrap()).without_scouts();
-        let (console, wanted) = (PlaybackConsole::default(), None);
+        let console = PlaybackConsole::default();
+        let wanted = None;
         let mut page = Self {
             console,
             playback,

@@ -27,7 +27,8 @@ fn of_file(text: &str) -> Link {
 
 fn handed_out(fragment: &str) -> Link {
     let mut link = read(fragment);
-    let (title, text) = ("Übung 1; 100 %".to_owned(), "What is lost?\nTry acks=all.".to_owned());
+    let title = "Übung 1; 100 %".to_owned();
+    let text = "What is lost?\nTry acks=all.".to_owned();
     link.hand_out(Task { title, text }).unwrap();
     link
 }

@@ -415,7 +415,8 @@ impl LinkReader {
         }
         if let Some(step) = self.link.step.filter(|step| *step >= scenario.steps.len()) {
             self.link.step = None;
-            let (wanted, steps) = (step + 1, scenario.steps.len());
+            let wanted = step + 1;
+            let steps = scenario.steps.len();
             self.report(LinkProblem::whole(format!(
                 "there is no step {wanted}: the scenario has {steps}"
             )));

@@ -23,7 +23,8 @@ impl Playback {
         let scenario = self.run().scenario().clone();
         let step = &scenario.steps[self.step];
         let Some(control) = &step.control else { return Ok(()) };
-        let (run, now) = (self.run(), self.now());
+        let run = self.run();
+        let now = self.now();
         let changes = run.changes_for(control, input)?;
         let is_full = run.plan().actions.len() >= MAX_ACTIONS;
         let start_us = control.from_us.or(is_full.then(|| now.min(step.until_us())));

@@ -73,7 +73,8 @@ impl Playback {
     /// The record with the learner's own key, once a leader has stored it. Its value is its key.
     pub fn own_record(&self) -> Option<&NamedRecord> {
         let used = self.control_use().filter(|_| self.has_sent_own_key())?;
-        let (run, texts) = (self.run(), self.run().world().dictionary());
+        let run = self.run();
+        let texts = self.run().world().dictionary();
         let has_key_as_value =
             |record: &NamedRecord| record.text.as_deref() == Some(&**texts.key_text(texts.plain(record.id.0)));
         let mut named = run.projections().traffic.named.all().iter();

@@ -239,7 +239,8 @@ fn problem_of(scenario: &Rc<Scenario>, step: usize, input: ControlInput) -> Opti
     }
     let at_us = page.playback.now() + control.after_us;
     page.does(Intent::GoTo(at_us));
-    let (said, run) = (page.said(), page.playback.run());
+    let said = page.said();
+    let run = page.playback.run();
     if !control.outcomes.is_empty() && said.len() != 1 {
         return Some(format!("{} outcomes hold: {said:?}", said.len()));
     }
@@ -284,7 +285,8 @@ mod sweep {
 fn assert_controls_work(lessons: impl Iterator<Item = &'static str>) {
     /// The maximum number of a slider's values that are tried: its ends, and evenly spaced values between them.
     const MAX_TRIED: usize = 5;
-    let (mut wrong, mut tried) = (Vec::new(), 0);
+    let mut wrong = Vec::new();
+    let mut tried = 0;
     for id in lessons {
         let scenario = Rc::new(Scenario::built_in(id).unwrap());
         for (step, control) in scenario.steps.iter().map(|step| &step.control).enumerate() {

@@ -76,7 +76,8 @@ mod tests {
 
     #[test]
     fn the_samples_reach_back_as_far_as_they_are_asked_for() {
-        let (mut passage, key) = (RecordFlow::default(), Dictionary::default().key("anna").unwrap());
+        let mut passage = RecordFlow::default();
+        let key = Dictionary::default().key("anna").unwrap();
         (1..=60_000).for_each(|sequence| passage.add(1_000 * Micros::from(sequence), (key, sequence)));
         for span_us in [100_000, 2_000_000, 20_000_000] {
             let from_us = 60_000_000 - span_us;

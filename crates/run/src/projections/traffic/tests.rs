@@ -47,7 +47,8 @@ fn a_key_that_moves_leaves_its_old_partition() {
 #[test]
 fn the_counts_of_the_consumers_make_the_total() {
     let run = lesson_at("celebrity-ad", 71_000_000);
-    let (traffic, ad) = (&run.projections().traffic, run.focus().keys()[0]);
+    let traffic = &run.projections().traffic;
+    let ad = run.focus().keys()[0];
     let index = traffic.routes.index_of(ad).unwrap();
     let count = |number| traffic.work.count(Handler::Node(NodeId::Consumer(number)), index);
     assert_eq!((1..=6).map(count).sum::<u64>(), run.focus().reads().total_about(ad).0);
@@ -65,7 +66,8 @@ fn a_poison_record_passes_each_retry_topic_and_comes_back() {
     }
     indices.dedup();
     let tier = |tier| Some(RetryStage::Tier(tier));
-    let (dead, back) = (Some(RetryStage::Dead), Some(RetryStage::Main));
+    let dead = Some(RetryStage::Dead);
+    let back = Some(RetryStage::Main);
     assert_eq!(indices, [None, tier(1), tier(2), tier(3), dead, back, None]);
 }
 

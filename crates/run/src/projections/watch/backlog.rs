@@ -94,7 +94,8 @@ impl Backlog {
         let samples = self.samples.get_or_insert([(high_watermark, records); SAMPLES]);
         samples.rotate_right(1);
         samples[0] = (high_watermark, records);
-        let ((_, last_records), (old_end, old_records)) = (samples[1], samples[SAMPLES - 1]);
+        let (_, last_records) = samples[1];
+        let (old_end, old_records) = samples[SAMPLES - 1];
         change.arrived += high_watermark - old_end;
         change.grown.0 += records.cast_signed() - old_records.cast_signed();
         change.grown.1 += records.cast_signed() - last_records.cast_signed();
@@ -117,7 +118,8 @@ impl Backlog {
         // Records arrive unevenly, so a smaller change is only noise.
         let noise = (change.arrived / 25).max(1).cast_signed();
         let (grown, lately) = change.grown;
-        let (rises, falls) = (grown > noise, grown < -noise);
+        let rises = grown > noise;
+        let falls = grown < -noise;
         if rises {
             self.rose_us = now_us;
         }

@@ -130,7 +130,8 @@ impl LaggingConsumer<'_> {
 
     /// Returns the cause if the partition is not being processed at all.
     fn standstill(&self) -> Option<Finding> {
-        let (index, number) = (self.partition.index, self.consumer.node.number());
+        let index = self.partition.index;
+        let number = self.consumer.node.number();
         let down = process_symptom(self.consumer.process).map(|(_, state)| state);
         if let Some(state) = down.or(self.consumer.stalled.then_some("hangs")) {
             let sentence = format!("consumer {number} {state}, and P{index} waits for it");
@@ -188,10 +189,8 @@ impl LaggingConsumer<'_> {
             unprocessed,
             ..
         } = *self.partition;
-        let (arriving, done) = (
-            two_digits_rounded(in_per_s.into()),
-            two_digits_rounded(out_per_s.into()),
-        );
+        let arriving = two_digits_rounded(in_per_s.into());
+        let done = two_digits_rounded(out_per_s.into());
         if out_per_s > in_per_s {
             let gain = two_digits_rounded((out_per_s - in_per_s).into());
             let sentence = format!(

@@ -42,12 +42,14 @@ impl ConsumerLoad<'_> {
     #[must_use]
     pub fn overload(&self) -> Option<(BottleneckCause, String)> {
         let order = self.focus.group().application.worker_order;
-        let (of_one_key, whole) = (self.capacity_unless(order != WorkerOrder::None), self.total_capacity());
+        let of_one_key = self.capacity_unless(order != WorkerOrder::None);
+        let whole = self.total_capacity();
         if self.of_consumer <= of_one_key {
             return None;
         }
         if let Some((key, rate)) = self.hottest_key().filter(|(_, rate)| *rate > of_one_key) {
-            let (key, rate) = (shortened(self.focus.dictionary().key_text(key), 24), per_second(rate));
+            let key = shortened(self.focus.dictionary().key_text(key), 24);
+            let rate = per_second(rate);
             let reader = if of_one_key < whole { "worker" } else { "consumer" };
             let handles = per_second(of_one_key);
             let sentence = format!("{key} sends {rate} a second to a {reader} that handles {handles}");
@@ -63,7 +65,8 @@ impl ConsumerLoad<'_> {
         let sentence = if self.group_load() > 1.0 {
             self.about_group()
         } else {
-            let (number, rate) = (self.consumer.node.number(), per_second(self.of_consumer));
+            let number = self.consumer.node.number();
+            let rate = per_second(self.of_consumer);
             let owned = self.consumer.owned.len() + self.consumer.owned_elsewhere;
             format!("consumer {number} gets {rate} a second from {owned} partitions, and handles {handles}")
         };
@@ -74,7 +77,8 @@ impl ConsumerLoad<'_> {
     /// none. This tells the author of a design more than the most specific cause does.
     #[must_use]
     pub fn shortage(&self) -> Option<String> {
-        let (partitions, load) = (self.partitions(), self.group_load());
+        let partitions = self.partitions();
+        let load = self.group_load();
         let is_usual = self.of_consumer <= 1.25 * self.total_capacity() * load;
         if self.consumers > partitions && self.of_group > self.of_one_partition() * partitions as f64 {
             Some(self.about_partition())
@@ -113,8 +117,11 @@ impl ConsumerLoad<'_> {
     }
 
     fn about_partition(&self) -> String {
-        let (rate, handles) = (per_second(self.of_partition), per_second(self.of_one_partition()));
-        let (index, partitions, consumers) = (self.partition, self.partitions(), self.consumers);
+        let rate = per_second(self.of_partition);
+        let handles = per_second(self.of_one_partition());
+        let index = self.partition;
+        let partitions = self.partitions();
+        let consumers = self.consumers;
         if consumers > partitions {
             format!(
                 "P{index} gets {rate} a second, a consumer handles {handles}, and only {partitions} of {consumers} \
@@ -126,10 +133,8 @@ impl ConsumerLoad<'_> {
     }
 
     fn about_group(&self) -> String {
-        let (arriving, all) = (
-            per_second(self.of_group),
-            per_second(self.total_capacity() * self.consumers as f64),
-        );
+        let arriving = per_second(self.of_group);
+        let all = per_second(self.total_capacity() * self.consumers as f64);
         let consumers = counted(self.consumers as u64, "consumer");
         format!("{arriving} a second arrive, and {consumers} can handle {all}")
     }
@@ -140,7 +145,8 @@ impl ConsumerLoad<'_> {
         let end = self.focus.leader_of(self.partition)?.log().end();
         let records = (2 * self.of_partition as u64).max(SAMPLES / 4).min(end);
         let offsets = (end - records..end).step_by((records / SAMPLES).max(1) as usize);
-        let (mut counts, mut all) = (BTreeMap::<KeyId, u32>::new(), 0_u32);
+        let mut counts = BTreeMap::<KeyId, u32>::new();
+        let mut all = 0_u32;
         for record in offsets.filter_map(|offset| self.focus.record_at(self.partition, offset)) {
             all += 1;
             if let Some(key) = record.key {

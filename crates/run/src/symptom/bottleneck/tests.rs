@@ -63,7 +63,8 @@ fn each_cause_is_named_with_its_metrics() {
         ("rate=200;processing.ms=40;@5=rate:6", CatchingUp, "* fewer each second"),
     ] {
         let bottleneck = found(parts, 12).unwrap_or_else(|| panic!("{parts}: it keeps up"));
-        let ((start, end), sentence) = (expected.split_once('*').unwrap(), &bottleneck.sentence);
+        let (start, end) = expected.split_once('*').unwrap();
+        let sentence = &bottleneck.sentence;
         assert_eq!(bottleneck.cause, cause, "{parts}: {sentence}");
         assert!(
             sentence.starts_with(start) && sentence.ends_with(end),

@@ -10,7 +10,8 @@ const WINDOW_US: Micros = 5_000_000;
 
 /// Returns a snapshot of the topic in which the rates and the consumers' load include the records of all writers.
 pub(super) fn view_with_all_writers(focus: Focus) -> ClusterView {
-    let (mut view, setup) = (focus.view(), focus.setup());
+    let mut view = focus.view();
+    let setup = focus.setup();
     if setup.writers_of(focus.topic).next().is_none() && setup.systems.service_topic != focus.topic().name {
         return view;
     }
@@ -41,7 +42,8 @@ fn per_second(log: &Log, now: Micros) -> u32 {
         let entry = log.entries_from(offset).find(|entry| !entry.batch.records().is_empty());
         entry.is_none_or(|entry| entry.batch.sent_us(0) + WINDOW_US > now)
     };
-    let (mut first, mut last) = (log.start(), log.end());
+    let mut first = log.start();
+    let mut last = log.end();
     while first < last {
         let middle = first.midpoint(last);
         if is_recent(middle) {

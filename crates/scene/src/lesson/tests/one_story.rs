@@ -42,7 +42,8 @@ fn disagreements(pictures: &StepPictures, has_picture: bool) -> Vec<String> {
     let Some((name, value)) = pictures.playback().metric() else {
         return Vec::new();
     };
-    let (name, line) = (name.to_lowercase(), line(pictures).map(|line| line.text));
+    let name = name.to_lowercase();
+    let line = line(pictures).map(|line| line.text);
     let mut wrong = Vec::new();
     for measure in MEASURES.into_iter().filter(|measure| name.contains(measure)) {
         let [counted] = values_of(measure, &format!("{value} {measure}"))[..] else {
@@ -67,8 +68,10 @@ fn disagreements(pictures: &StepPictures, has_picture: bool) -> Vec<String> {
 
 /// Plays a step, and reads the line in each frame, and the picture at the start, in the middle and at the end.
 fn contradictions(pictures: &mut StepPictures, (index, step): (usize, &Step)) -> Vec<String> {
-    let (mut wrong, mut captions) = (Vec::new(), Vec::<String>::new());
-    let (mut last_us, mut next_permille) = (step.at_us, 0);
+    let mut wrong = Vec::new();
+    let mut captions = Vec::<String>::new();
+    let mut last_us = step.at_us;
+    let mut next_permille = 0;
     pictures.watch(index, |pictures| {
         let playback = pictures.playback();
         if std::mem::replace(&mut last_us, playback.moment()) > playback.moment() {
@@ -94,10 +97,8 @@ fn contradictions(pictures: &mut StepPictures, (index, step): (usize, &Step)) ->
             .into_iter()
             .filter(|measure| name.to_lowercase().contains(measure))
         {
-            let (said, counted) = (
-                values_of(measure, &step.title),
-                values_of(measure, &format!("{value} {measure}")),
-            );
+            let said = values_of(measure, &step.title);
+            let counted = values_of(measure, &format!("{value} {measure}"));
             wrong.extend((!said.is_empty() && said != counted).then(|| format!("the title says {said:?} {measure}")));
         }
     }

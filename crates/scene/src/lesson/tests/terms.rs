@@ -20,7 +20,8 @@ fn unexplained_terms(path: &[&str]) -> BTreeSet<String> {
         unknown.retain(|term| marked.iter().all(|own| own != term));
         let mut pictures = StepPictures::new(lesson.clone()).unwrap();
         for index in 0..lesson.steps.len() {
-            let (mut seen, mut frames) = (BTreeSet::new(), 0..);
+            let mut seen = BTreeSet::new();
+            let mut frames = 0..;
             pictures.watch(index, |pictures| {
                 seen.extend(line(pictures).map(|line| line.text));
                 if frames.next().is_some_and(|frame| frame % 10 == 0) {

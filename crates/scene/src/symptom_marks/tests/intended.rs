@@ -99,7 +99,8 @@ fn begins_with_a_fault(lesson: &Scenario) -> bool {
 fn the_first_step_of_a_lesson_has_nothing_red() {
     const MOMENTS: u64 = 4;
     let lessons = BUILT_IN.iter().filter_map(|(id, _)| Scenario::built_in(id));
-    let (mut found, mut played) = (Vec::new(), 0);
+    let mut found = Vec::new();
+    let mut played = 0;
     for lesson in lessons.filter(|lesson| !begins_with_a_fault(lesson)) {
         // A step with a question is about the failure, and not the scene before it.
         let Some(step) = lesson.steps.first().filter(|step| step.ask.is_none()) else {

@@ -57,14 +57,16 @@ impl Moment<'_> {
     }
 
     pub(super) fn log(&self) -> LogScene {
-        let (run, shown) = (self.run, &self.shown);
+        let run = self.run;
+        let shown = &self.shown;
         LogScene::from_world(run.focus(), &shown.palette, &shown.pointed, &shown.symptoms, None)
             .with_intended(shown.intended)
             .with_symptoms(run.focus(), &|other| shown.marked_symptoms_of(run, other))
     }
 
     pub(super) fn groups(&self) -> GroupsScene {
-        let (view, symptoms) = (&self.shown.view, self.shown.marked_symptoms());
+        let view = &self.shown.view;
+        let symptoms = self.shown.marked_symptoms();
         GroupsScene::from_run(self.run, view, &symptoms)
     }
 

@@ -185,8 +185,10 @@ fn without_brokers_the_records_stay_and_the_consumers_wait() {
     let crashes = format!("{UNEVEN};{}", at(10, "crash:b1 crash:b2 crash:b3"));
     let before = play(&crashes, 10);
     let playback = play(&crashes, 40);
-    let (before, moment) = (moment(&before), moment(&playback));
-    let (queue, groups) = (moment.queue().topic, moment.groups());
+    let before = moment(&before);
+    let moment = moment(&playback);
+    let queue = moment.queue().topic;
+    let groups = moment.groups();
     assert_eq!((queue.kept, before.queue().topic.kept), (170, 170));
     assert_eq!(
         queue.rows[1].cells.iter().flatten().count(),

@@ -16,11 +16,13 @@ use partitura_lesson::{Detail, IntendedSymptom};
 use partitura_run::symptom::{Severity, SymptomKind};
 
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
-    let (view, grid) = (cluster.view, &cluster.grid);
+    let view = cluster.view;
+    let grid = &cluster.grid;
     let Some(rect) = cluster.column(broker.id).map(|index| grid.columns[index]) else {
         return;
     };
-    let (status, id) = (ProcessStatus::from_broker(broker, view), view.broker_ids.of(broker.id));
+    let status = ProcessStatus::from_broker(broker, view);
+    let id = view.broker_ids.of(broker.id);
     let mut symptoms = cluster.symptoms.iter();
     let disk = symptoms.find(|one| one.kind == SymptomKind::DiskLimited && one.nodes.contains(&broker.id.into()));
     let disk = disk.map(|symptom| symptom.severity);
@@ -39,10 +41,12 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
         (ProcessStatus::Running, Some(Severity::Warning)) => Some("slow disk".to_owned()),
         _ => status.notice(),
     };
-    let (header, ring) = (grid.header, grid.ring(rect));
+    let header = grid.header;
+    let ring = grid.ring(rect);
     let pad = (rect.w * 0.06).clamp(2.0, 16.0);
     let left = ring.map_or(rect.x, |(centre, radius)| centre.x + radius) + pad;
-    let (space, has_pulse) = (rect.right() - pad / 2.0 - left, ring.is_some() && header >= 72.0);
+    let space = rect.right() - pad / 2.0 - left;
+    let has_pulse = ring.is_some() && header >= 72.0;
     let size = (header * 0.3).min(space / 5.2).clamp(11.0, 19.0).floor();
     let [first, second] = if has_pulse { [0.27, 0.5] } else { [0.32, 0.7] }.map(|share| rect.y + header * share);
     let name = |text: String| text_at(left, first, size, text).strong();
@@ -87,7 +91,8 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
         sheet.keep_clear(around(centre, 2.0 * radius, 2.0 * radius));
     }
     sheet.target(Target::Broker(broker.id), rect);
-    let (head, click) = (Rect { h: header, ..rect }, Click::on(Target::Broker(broker.id)));
+    let head = Rect { h: header, ..rect };
+    let click = Click::on(Target::Broker(broker.id));
     sheet.hotspot(
         format!("broker-B{}", broker.id.0),
         head,
@@ -127,12 +132,14 @@ fn pulse(broker: &BrokerView, now_us: Micros, bounds: Rect) -> PathData {
 
 /// Draws a broker's write load relative to its capacity, at the position of `line`. A stroke marks the capacity.
 fn load_gauge(permille: u32, line: &Label, space: f64) -> Vec<Shape> {
-    let (ink, metric) = (descriptions::load_ink(permille), percent_rounded(permille.into()));
+    let ink = descriptions::load_ink(permille);
+    let metric = percent_rounded(permille.into());
     let label = line
         .clone()
         .text(format!("load {metric}"))
         .or(line.clone().text(metric), space);
-    let (taken, y) = (line.clone().text("load 100 %").width() + 6.0, label.bounds().centre().y);
+    let taken = line.clone().text("load 100 %").width() + 6.0;
+    let y = label.bounds().centre().y;
     let track = Rect::new(line.at.x + taken, y - 2.5, space - taken - 4.0, 5.0);
     let mut shapes = vec![ink.text(label)];
     if track.w >= 20.0 {

@@ -70,7 +70,8 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot
             draw_rest(sheet, cluster.view.consumers.len() + 1 - readers.len(), *rect);
             continue;
         };
-        let (number, status) = (consumer.node.number(), ProcessStatus::from_consumer(consumer));
+        let number = consumer.node.number();
+        let status = ProcessStatus::from_consumer(consumer);
         let has_partitions = !consumer.owned.is_empty() || consumer.owned_elsewhere > 0;
         let has_lag = sheet.shown.details.has(Detail::Lag) && status == ProcessStatus::Running && has_partitions;
         let look = ConsumerLook {
@@ -91,7 +92,8 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot
                 false => (status == ProcessStatus::Running && has_partitions).then(|| "reads".to_owned()),
             },
         };
-        let (id, click) = (format!("consumer-{number}"), Click::on(Target::Consumer(number)));
+        let id = format!("consumer-{number}");
+        let click = Click::on(Target::Consumer(number));
         sheet.layer(&id, look.shapes(*rect).0);
         sheet.target(Target::Consumer(number), *rect);
         sheet
@@ -113,13 +115,11 @@ fn lag(sheet: &Sheet, consumer: &ConsumerView, width: f64) -> String {
 }
 
 fn draw_head(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot]) {
-    let (group, head) = (
-        &cluster.view.group,
-        Rect {
-            h: cluster.grid.header,
-            ..cluster.grid.right
-        },
-    );
+    let group = &cluster.view.group;
+    let head = Rect {
+        h: cluster.grid.header,
+        ..cluster.grid.right
+    };
     let line = |share: f64, size: f64, text: &str| text_at(head.x + 2.0, head.y + share * head.h, size, text);
     let name = line(0.32, 13.0, &format!("Group {}", group.id)).strong();
     let mut shapes = vec![Ink::Text.text(name.or(

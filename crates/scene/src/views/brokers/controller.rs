@@ -38,7 +38,8 @@ fn point_on([from, pull, to]: &[Point; 3], t: f64) -> Point {
 }
 
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<Heartbeat> {
-    let (view, grid) = (cluster.view, &cluster.grid);
+    let view = cluster.view;
+    let grid = &cluster.grid;
     if sheet.shown.details.has(Detail::Offices) {
         draw_dedicated_controllers(sheet, cluster);
     }
@@ -113,7 +114,8 @@ fn draw_active(sheet: &mut Sheet, cluster: &Cluster, rect: Rect) {
 }
 
 fn draw_wires(sheet: &mut Sheet, cluster: &Cluster, controller: Rect) -> Vec<Heartbeat> {
-    let (mut shapes, mut hearts) = (Vec::new(), Vec::new());
+    let mut shapes = Vec::new();
+    let mut hearts = Vec::new();
     let width = if controller.h >= 40.0 { 20.0 } else { 13.0 };
     for (broker, column) in cluster.view.brokers.iter().zip(&cluster.grid.columns) {
         let Some((ring, _)) = cluster.grid.ring(*column) else {
@@ -125,7 +127,8 @@ fn draw_wires(sheet: &mut Sheet, cluster: &Cluster, controller: Rect) -> Vec<Hea
             x if x > controller.right() - 8.0 => Point::new(controller.right(), controller.centre().y),
             x => Point::new(x, controller.bottom()),
         };
-        let (curve, mut path) = ([from, Point::new(from.x, to.y), to], PathData::default());
+        let curve = [from, Point::new(from.x, to.y), to];
+        let mut path = PathData::default();
         path.add('M', &[from.x, from.y]).add('Q', &[from.x, to.y, to.x, to.y]);
         let session = Session::of(broker, cluster.view, sheet.world);
         if session.is_heard {
@@ -151,15 +154,18 @@ fn draw_wires(sheet: &mut Sheet, cluster: &Cluster, controller: Rect) -> Vec<Hea
 
 /// Draws badges for the controllers that have a process of their own, in the upper right corner.
 fn draw_dedicated_controllers(sheet: &mut Sheet, cluster: &Cluster) {
-    let (view, above) = (cluster.view, cluster.grid.above);
+    let view = cluster.view;
+    let above = cluster.grid.above;
     let word = if above.w >= 300.0 * view.controllers.len() as f64 && cluster.grid.right.w >= 100.0 {
         "controller "
     } else {
         "K"
     };
-    let (mut shapes, mut at) = (Vec::new(), Point::new(above.right(), above.y + 10.0));
+    let mut shapes = Vec::new();
+    let mut at = Point::new(above.right(), above.y + 10.0);
     for controller in view.controllers.iter().rev().filter(|one| one.with_broker.is_none()) {
-        let (number, runs) = (controller.number, ProcessStatus::from(controller.process).runs());
+        let number = controller.number;
+        let runs = ProcessStatus::from(controller.process).runs();
         let badge = Badge {
             is_filled: runs && view.active_controller == Some(number),
             ..Badge::new(
@@ -173,7 +179,8 @@ fn draw_dedicated_controllers(sheet: &mut Sheet, cluster: &Cluster) {
         };
         at.x -= badge.width() + 4.0;
         shapes.extend(badge.shapes(at));
-        let (id, click) = (format!("controller-{number}"), Click::on(Target::Controller(number)));
+        let id = format!("controller-{number}");
+        let click = Click::on(Target::Controller(number));
         sheet.hotspot(
             id,
             badge.frame(at).inset(-1.0),
@@ -187,14 +194,14 @@ fn draw_dedicated_controllers(sheet: &mut Sheet, cluster: &Cluster) {
 /// Draws a zigzag line between neighbouring brokers that a network cut separates.
 pub(super) fn draw_cuts(sheet: &mut Sheet, cluster: &Cluster) {
     const TOOTH: f64 = 11.0;
-    let (view, mut path) = (cluster.view, PathData::default());
+    let view = cluster.view;
+    let mut path = PathData::default();
     let neighbours = view.brokers.windows(2).zip(cluster.grid.columns.windows(2));
     for (_, columns) in neighbours.filter(|(brokers, _)| is_cut(view, brokers[0].id.into(), brokers[1].id.into())) {
-        let (left, right) = (columns[0], columns[1]);
-        let (middle, reach) = (
-            left.right().midpoint(right.x),
-            ((right.x - left.right()) / 2.0).clamp(2.5, 6.0),
-        );
+        let left = columns[0];
+        let right = columns[1];
+        let middle = left.right().midpoint(right.x);
+        let reach = ((right.x - left.right()) / 2.0).clamp(2.5, 6.0);
         let corner = |tooth: u32| {
             (
                 middle + [-reach, reach][tooth as usize % 2],

@@ -23,7 +23,8 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
 /// Returns the crown of a partition, and the arrow of a recent leader change. `None` if the partition has never had a
 /// leader.
 fn shapes(sheet: &mut Sheet, cluster: &Cluster, row: &GridRow) -> Option<Vec<Shape>> {
-    let (view, partition) = (cluster.view, row.partition);
+    let view = cluster.view;
+    let partition = row.partition;
     let candidate = |id: BrokerId| {
         let replica = view
             .replicas

@@ -26,10 +26,8 @@ pub(super) fn describe(sheet: &mut Sheet, cluster: &Cluster, rolling: Option<&Ro
         return;
     }
     let view = cluster.view;
-    let (partitions, brokers) = (
-        counted(view.partitions.len() as u64, "partition"),
-        counted(view.brokers.len() as u64, "broker"),
-    );
+    let partitions = counted(view.partitions.len() as u64, "partition");
+    let brokers = counted(view.brokers.len() as u64, "broker");
     let mut said = vec![format!("At {}: {partitions} on {brokers}.", seconds_down(view.now_us))];
     said.extend(cluster.symptoms.description());
     said.extend(rolling.map(|rolling| rolling.sentence(view)));
@@ -106,10 +104,8 @@ pub(super) fn of_broker(view: &ClusterView, broker: &BrokerView) -> String {
     let office = broker
         .controller
         .map(|number| format!(" {}", of_controller(view, number)));
-    let (id, facts) = (
-        view.broker_ids.of(broker.id),
-        Vec::from_iter(facts.into_iter().flatten()),
-    );
+    let id = view.broker_ids.of(broker.id);
+    let facts = Vec::from_iter(facts.into_iter().flatten());
     format!(
         "Broker {id}{in_rack}: {}.{}",
         facts.join(", "),
@@ -140,7 +136,8 @@ pub(super) fn of_controller(view: &ClusterView, number: u8) -> String {
 }
 
 pub(super) fn of_row(sheet: &Sheet, cluster: &Cluster, row: &GridRow) -> String {
-    let (view, partition) = (cluster.view, row.partition);
+    let view = cluster.view;
+    let partition = row.partition;
     let leader = partition.leader.map(|broker| view.broker_ids.of(broker));
     let facts = [
         Some(leader.map_or("no leader".to_owned(), |id| {
@@ -234,7 +231,8 @@ pub(super) fn offsets(partition: &PartitionView, replica: &ReplicaView, behind: 
 }
 
 pub(super) fn of_producers(sheet: &Sheet, cluster: &Cluster) -> String {
-    let (world, all) = (sheet.world, &cluster.view.producers);
+    let world = sheet.world;
+    let all = &cluster.view.producers;
     let (who, rate) = match producer_names(world) {
         Some(names) => (names, world.measured_rate()),
         None => (counted(all.len() as u64, "producer"), world.rate()),
@@ -291,7 +289,8 @@ pub(super) fn of_group(view: &ClusterView) -> String {
     } else {
         group.state
     };
-    let (members, others) = (counted(view.consumers.len() as u64, "consumer"), other_groups(view));
+    let members = counted(view.consumers.len() as u64, "consumer");
+    let others = other_groups(view);
     let others = others
         .map(|others| format!(" Other groups on the topic: {others}."))
         .unwrap_or_default();
@@ -299,7 +298,8 @@ pub(super) fn of_group(view: &ClusterView) -> String {
 }
 
 pub(super) fn of_consumer(sheet: &Sheet, consumer: &ConsumerView) -> String {
-    let (number, status) = (consumer.node.number(), ProcessStatus::from_consumer(consumer));
+    let number = consumer.node.number();
+    let status = ProcessStatus::from_consumer(consumer);
     let mut owned: Vec<u16> = consumer.owned.iter().map(|owned| owned.partition).collect();
     sort(&mut owned);
     let owns = match owned[..] {

@@ -26,7 +26,8 @@ pub(super) fn draw(
         return;
     };
     let age_us = sheet.now.saturating_sub(dropped.at_us) as f64 / sheet.speed;
-    let (gap, height) = (0.22 * original.h + 6.0, original.h.min(0.62 * free_height));
+    let gap = 0.22 * original.h + 6.0;
+    let height = original.h.min(0.62 * free_height);
     if (dropped.partition, dropped.offset) != (partition, record.offset) || age_us > SHOWN_US || height < 16.0 {
         return;
     }
@@ -38,7 +39,9 @@ pub(super) fn draw(
         return sheet.record(tile);
     }
     sheet.record(tile.with_look(RecordLook::Void));
-    let (mut equals, x, y) = (PathData::default(), original.centre().x, original.bottom() + gap / 2.0);
+    let mut equals = PathData::default();
+    let x = original.centre().x;
+    let y = original.bottom() + gap / 2.0;
     for dy in [-2.0, 2.0] {
         equals.add_lines(&[(x - 6.0, y + dy), (x + 6.0, y + dy)]);
     }

@@ -95,7 +95,8 @@ impl Grid {
     /// readable.
     pub(super) fn new(parts: Parts, brokers: usize, partitions: usize, (space, height): (f64, f64)) -> Self {
         let lamps = if parts.lamps { lamps_width(space) } else { 0.0 };
-        let (width, count) = (space - lamps, brokers as f64);
+        let width = space - lamps;
+        let count = brokers as f64;
         let is_wide = width >= 640.0;
         let (margin, names, gutter, gap) = match is_wide {
             true => (18.0, 30.0, 12.0, if brokers > 5 { 6.0 } else { 14.0 }),
@@ -150,7 +151,8 @@ impl Grid {
         let pitch = ((height - fixed) / rows.max(1) as f64).floor().clamp(PITCH.0, PITCH.1);
         let all_rows = pitch * rows.max(1) as f64;
         let down = hash + ((height - fixed - all_rows).max(0.0) * 0.4).floor();
-        let (heads, top) = (down + track + above, down + track + above + header + below_heads);
+        let heads = down + track + above;
+        let top = down + track + above + header + below_heads;
         let upright = |x: f64, width: f64| Rect::new(x, heads, width, top + all_rows - heads);
         Self {
             size: (width + lamps, height.max(fixed + all_rows)),

@@ -9,7 +9,8 @@ use partitura_lesson::Detail;
 
 /// Returns one rectangle around each sequence of adjacent ISR members, from left to right.
 fn runs(cluster: &Cluster, row: &GridRow) -> Vec<Rect> {
-    let (grid, brokers) = (&cluster.grid, cluster.view.brokers.iter().enumerate());
+    let grid = &cluster.grid;
+    let brokers = cluster.view.brokers.iter().enumerate();
     let members = brokers.filter(|(_, broker)| row.partition.isr.contains(&broker.id));
     let columns: Vec<usize> = members.map(|(column, _)| column).collect();
     let around = |run: &[usize]| {
@@ -29,15 +30,15 @@ fn ink(row: &GridRow) -> Ink {
 pub(super) fn draw_outlines(sheet: &mut Sheet, cluster: &Cluster) {
     let is_drawn = sheet.shown.details.has(Detail::Sync);
     for row in cluster.rows.iter().filter(|_| is_drawn) {
-        let (index, margin, mut runs) = (row.partition.index, cluster.grid.margin(), runs(cluster, row));
+        let index = row.partition.index;
+        let margin = cluster.grid.margin();
+        let mut runs = runs(cluster, row);
         let Some(whole) = runs.iter().copied().reduce(|all, run| all.union(&run)) else {
             continue;
         };
         // Animate the outline when the ISR shrinks or expands.
-        let (left, right) = (
-            sheet.ease(("isr", index), "left", whole.x),
-            sheet.ease(("isr", index), "right", whole.right()),
-        );
+        let left = sheet.ease(("isr", index), "left", whole.x);
+        let right = sheet.ease(("isr", index), "right", whole.right());
         let last = runs.len() - 1;
         runs[0] = Rect::new(left, whole.y, runs[0].right() - left, whole.h);
         runs[last].w = right - runs[last].x;

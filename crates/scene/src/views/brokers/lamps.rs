@@ -28,10 +28,12 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, lamps: &[Lamp], readers
         };
         let over_the_top = |column: usize| {
             let rect = grid.columns[column];
-            let (x, y) = (rect.right() - rect.w * 0.15, rect.y - 9.0);
+            let x = rect.right() - rect.w * 0.15;
+            let y = rect.y - 9.0;
             vec![Point::new(x, rect.y), Point::new(x, y), Point::new(bounds.x, y)]
         };
-        let (partitions, columns) = (lamp.partitions.iter(), lamp.brokers.iter());
+        let partitions = lamp.partitions.iter();
+        let columns = lamp.brokers.iter();
         match lamp.metric {
             Metric::Disk => columns.filter_map(|id| cluster.column(*id)).map(over_the_top).collect(),
             Metric::Lag => partitions

@@ -7,7 +7,8 @@ use partitura_draw::{Ink, Point, RecordLook, Rect, around};
 use partitura_lesson::Detail;
 
 pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
-    let (at, tile) = (SAMPLE.centre(), |look| sample_tile("", look).numbered(41).shapes());
+    let at = SAMPLE.centre();
+    let tile = |look| sample_tile("", look).numbered(41).shapes();
     let badge = |text, ink| Badge::new(text, ink).shapes(Point::new(1.0, at.y)).to_vec();
     let waiting = Stack::with_side(around(at, 36.0, 24.0), 6.0).squares(20);
     let always = [

@@ -12,10 +12,8 @@ const MAX_TILES: u64 = 400;
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
     let grid = &cluster.grid;
     for row in cluster.rows.iter().filter(|_| grid.parts.lost) {
-        let (rect, id) = (
-            grid.in_row(row.index, grid.right.x, grid.right.w),
-            format!("lost-P{}", row.partition.index),
-        );
+        let rect = grid.in_row(row.index, grid.right.x, grid.right.w);
+        let id = format!("lost-P{}", row.partition.index);
         let size = (rect.w / 6.0).min(rect.h / 3.0).clamp(10.0, 22.0).floor();
         if row.lost == 0 {
             if !sheet.playback.is_asking() {

@@ -73,13 +73,15 @@ impl Cluster<'_> {
 }
 
 pub(super) fn draw(sheet: &mut Sheet) {
-    let (shown, world) = (sheet.shown, sheet.world);
+    let shown = sheet.shown;
+    let world = sheet.world;
     let view = &*shown.view;
     if view.brokers.is_empty() {
         return sheet.nothing_to_show("No broker is running yet.");
     }
     sheet.dot_speed = 240.0;
-    let (rolling, alerts) = (RollingFacts::from_world(world), Lamp::all(world, view));
+    let rolling = RollingFacts::from_world(world);
+    let alerts = Lamp::all(world, view);
     let parts = Parts::new(sheet, rolling.is_some(), !alerts.is_empty());
     let wanted = RowCandidates::wanted(sheet);
     let grid = Grid::new(parts, view.brokers.len(), wanted.count(), sheet.size);

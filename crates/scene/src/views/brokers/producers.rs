@@ -26,7 +26,8 @@ pub(super) fn blocking_symptom<'s>(sheet: &Sheet<'s>, row: &GridRow) -> Option<&
 }
 
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
-    let (grid, rect) = (&cluster.grid, cluster.grid.producers);
+    let grid = &cluster.grid;
+    let rect = cluster.grid.producers;
     let symptom = cluster
         .symptoms
         .of_producers()
@@ -65,17 +66,16 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         sheet.layer(format!("vessel-P{}", row.partition.index), shapes);
     }
     sheet.target(Target::Producers, rect);
-    let (description, click) = (
-        descriptions::of_producers(sheet, cluster),
-        Click::inside(Target::Producers, ViewId::Keys.into()),
-    );
+    let description = descriptions::of_producers(sheet, cluster);
+    let click = Click::inside(Target::Producers, ViewId::Keys.into());
     sheet.hotspot("producers".to_owned(), rect, description, click).value = Some(stuck);
 }
 
 /// Draws the records that the producers buffer for one partition until they are acknowledged. The container reaches
 /// down to the route on which they leave.
 fn buffer_shapes(sheet: &Sheet, cluster: &Cluster, row: &GridRow) -> Vec<Shape> {
-    let (grid, column) = (&cluster.grid, cluster.grid.producers);
+    let grid = &cluster.grid;
+    let column = cluster.grid.producers;
     let pad = (column.w * 0.08).clamp(3.0, 12.0).floor();
     let mut rect = grid.in_row(row.index, column.x + pad, column.w - 2.0 * pad);
     rect.h += 0.55 * grid.gap();
@@ -130,7 +130,9 @@ pub(super) fn draw_barriers(sheet: &mut Sheet, cluster: &Cluster) {
 /// Returns the route from the producers to the replica that blocks their records. Empty if no replica blocks them,
 /// because the buffer is draining.
 fn blocked_route(cluster: &Cluster, row: &GridRow, symptom: &Symptom) -> Vec<Point> {
-    let (view, grid, partition) = (cluster.view, &cluster.grid, row.partition);
+    let view = cluster.view;
+    let grid = &cluster.grid;
+    let partition = row.partition;
     let (outer, inner) = grid.route_ys(row.index);
     let start = Point::new(grid.producers.right(), outer);
     let awaited = symptom.nodes.iter().find_map(|node| match node {
@@ -141,11 +143,10 @@ fn blocked_route(cluster: &Cluster, row: &GridRow, symptom: &Symptom) -> Vec<Poi
     let Some(column) = target.and_then(|id| cluster.column(id)) else {
         return vec![start, Point::new(grid.names.0 + grid.names.1 / 2.0, outer)];
     };
-    let (broker, cell) = (&view.brokers[column], grid.cell(row.index, column));
-    let (status, inlet) = (
-        ProcessStatus::from_broker(broker, view),
-        Point::new(cell.x + 0.25 * cell.w, outer),
-    );
+    let broker = &view.brokers[column];
+    let cell = grid.cell(row.index, column);
+    let status = ProcessStatus::from_broker(broker, view);
+    let inlet = Point::new(cell.x + 0.25 * cell.w, outer);
     let is_silent = !status.runs() || status == ProcessStatus::CutOff;
     if is_silent || partition.leader != Some(broker.id) || partition.unavailable_since_us.is_some() {
         return vec![start, inlet];
@@ -174,7 +175,8 @@ pub(super) fn draw_hash(sheet: &mut Sheet, cluster: &Cluster) {
             _ => None,
         })
     });
-    let (lines, space) = (computation::lines(sheet.world, cluster.view, about), cluster.grid.above);
+    let lines = computation::lines(sheet.world, cluster.view, about);
+    let space = cluster.grid.above;
     let label = |text: String| text_at(space.x, HASH / 2.0, 11.0, text).mono();
     if let [first, .., last] = &lines[..] {
         let label = label(lines.join("  ")).or(

@@ -50,7 +50,9 @@ impl CellLayout {
             };
         }
         let header = (rect.h * 0.4).min(rect.w * 0.27).clamp(14.0, 62.0);
-        let (width, below, crown) = (rect.w - 2.0 * pad, rect.h - header, (header * 0.66).max(11.0));
+        let width = rect.w - 2.0 * pad;
+        let below = rect.h - header;
+        let crown = (header * 0.66).max(11.0);
         let count = count(width + 20.0);
         let height = (below * 0.7).min(2.6 * width / count as f64).max(14.0);
         Self {
@@ -67,7 +69,8 @@ impl CellLayout {
 
     /// Returns the layout with up to a third fewer tiles, so that the digits of `offset` fit on a tile.
     fn with_space_for(self, offset: u64) -> Self {
-        let (width, fewest) = (Tile::width_for(&offset.to_string()), self.count - self.count / 3);
+        let width = Tile::width_for(&offset.to_string());
+        let fewest = self.count - self.count / 3;
         let mut faces = (fewest..=self.count).rev().map(|count| Self { count, ..self });
         faces
             .find(|face| face.slot(0).w >= width)
@@ -106,7 +109,9 @@ struct Cell<'v> {
 
 /// Draws all replicas. Returns the partition, the broker and the bounds of the record tiles of each.
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<(u16, BrokerId, Rect)> {
-    let (view, mut slots, mut records) = (cluster.view, Vec::new(), Vec::new());
+    let view = cluster.view;
+    let mut slots = Vec::new();
+    let mut records = Vec::new();
     for row in &cluster.rows {
         let longest = cluster.longest_end(row.partition);
         let mut replicas = Vec::from_iter(
@@ -122,10 +127,8 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<(u16, BrokerId, 
             let Some(column) = cluster.column(replica.broker) else {
                 continue;
             };
-            let (broker, face) = (
-                &view.brokers[column],
-                CellLayout::new(cluster.grid.cell(row.index, column)).with_space_for(longest),
-            );
+            let broker = &view.brokers[column];
+            let face = CellLayout::new(cluster.grid.cell(row.index, column)).with_space_for(longest);
             let behind = longest.saturating_sub(replica.log_end);
             // Records that the leader does not have take priority over empty slots.
             let diverged = replica
@@ -172,7 +175,9 @@ impl Cell<'_> {
     }
 
     fn draw_frame(&self, sheet: &mut Sheet, cluster: &Cluster, row: &GridRow) {
-        let (rect, (index, broker)) = (self.face.rect, (self.replica.partition, self.replica.broker));
+        let rect = self.face.rect;
+        let index = self.replica.partition;
+        let broker = self.replica.broker;
         let mut shapes = symbols::lane(rect, None);
         let edge = match self.role {
             Role::Leader => Some(Ink::Crown.stroke(2.0)),
@@ -204,11 +209,14 @@ impl Cell<'_> {
     /// Returns the cell's labels, as far as they fit: the role beside the crown, and on the right a truncation, the
     /// load, the leader epoch or the lag.
     fn labels(&self, sheet: &Sheet, row: &GridRow, size: f64) -> Vec<Label> {
-        let (face, role, (crown, width)) = (&self.face, self.role, self.face.crown);
+        let face = &self.face;
+        let role = self.role;
+        let (crown, width) = self.face.crown;
         let is_eligible =
             matches!(role, Role::Fenced | Role::Offline) && row.partition.elr.contains(&self.replica.broker);
         let (word, ink, _) = if is_eligible { Role::Eligible } else { role }.row();
-        let (left, right) = (crown.x + width * 0.8, face.slots.right() - 2.0);
+        let left = crown.x + width * 0.8;
+        let right = face.slots.right() - 2.0;
         let name = |x: f64, text: &str| text_at(x, crown.y, size, text).ink(ink).strong_if(role.has_crown());
         // Without a crown, the role label may use the crown's space.
         let is_crowded = name(left, word).width() > right - left && !role.has_crown() && role != Role::Deposed;
@@ -227,7 +235,8 @@ impl Cell<'_> {
                 Some(note(ink, format!("{} deleted", grouped(cut.records))).strong())
             }
             None if let Some(load) = load => {
-                let (ink, share) = (descriptions::load_ink(load), percent_rounded(load.into()));
+                let ink = descriptions::load_ink(load);
+                let share = percent_rounded(load.into());
                 Some(note(ink, format!("load {share}")).or(note(ink, share), right - taken - 2.0))
             }
             None if role == Role::Leader && sheet.shown.details.has(Detail::Epoch) => {
@@ -245,12 +254,11 @@ impl Cell<'_> {
     /// Draws the replica's records and the markers on its log. `named` collects the highlighted records whose name is
     /// already drawn.
     fn draw_records(&self, sheet: &mut Sheet, cluster: &Cluster, row: &GridRow, named: &mut Vec<RecordId>) {
-        let (face, mut tiles) = (&self.face, Vec::new());
+        let face = &self.face;
+        let mut tiles = Vec::new();
         for (index, record) in self.shown.iter().enumerate() {
-            let (id, tile) = (
-                (record.subject, record.sequence),
-                self.tile(sheet, row, record, face.slot(index)),
-            );
+            let id = (record.subject, record.sequence);
+            let tile = self.tile(sheet, row, record, face.slot(index));
             // In a lesson, a duplicate that the step is not about would distract.
             if self.role == Role::Leader && (tile.is_named() || !sheet.playback.is_lesson()) {
                 duplicate::draw(
@@ -317,7 +325,9 @@ impl Cell<'_> {
         if !has_led || self.face.below() < 16.0 {
             return Vec::new();
         }
-        let (mut ticks, mut dots, y) = (PathData::default(), PathData::default(), self.face.slots.bottom() + 8.0);
+        let mut ticks = PathData::default();
+        let mut dots = PathData::default();
+        let y = self.face.slots.bottom() + 8.0;
         // The new leader has acknowledged the retry of a record that this replica will delete.
         let is_own = |(_, record): &(usize, &RecordView)| record.offset < self.replica.diverges_at || row.lost > 0;
         for (index, record) in self.shown.iter().enumerate().filter(is_own) {
@@ -331,12 +341,14 @@ impl Cell<'_> {
     }
 
     fn watermark(&self, sheet: &mut Sheet) -> Vec<Shape> {
-        let (face, counts) = (&self.face, self.role == Role::Leader);
+        let face = &self.face;
+        let counts = self.role == Role::Leader;
         let Some(first) = self.shown.first() else {
             return Vec::new();
         };
         let index = (self.replica.high_watermark.saturating_sub(first.offset) as usize).min(self.shown.len());
-        let (x, ends) = (face.border(index), (face.slots.y - 2.0, face.slots.bottom() + 2.0));
+        let x = face.border(index);
+        let ends = (face.slots.y - 2.0, face.slots.bottom() + 2.0);
         if self.role.has_crown() {
             let line = Rect::new(x - 4.0, ends.0, 8.0, ends.1 - ends.0);
             sheet.target(Target::HighWatermark(self.replica.partition), line);
@@ -345,7 +357,8 @@ impl Cell<'_> {
             return Vec::new();
         }
         let name = text_at(0.0, face.slots.bottom() + 24.0, 11.0, "high watermark").middle();
-        let (half, y) = (name.width() / 2.0, name.at.y);
+        let half = name.width() / 2.0;
+        let y = name.at.y;
         let has_name = counts && face.below() >= 34.0 && 2.0 * half <= face.slots.w;
         let name = has_name.then(|| name.at(x.clamp(face.slots.x + half, face.slots.right() - half), y));
         [symbols::watermark(x, ends, counts)]
@@ -357,7 +370,8 @@ impl Cell<'_> {
     /// Draws the group's committed offset and its consumer's position. An offset older than the visible tiles is drawn
     /// in front of the first tile.
     fn cursors(&self, partition: &PartitionView) -> Vec<Shape> {
-        let (slots, first) = (self.face.slots, self.shown.first().map_or(0, |record| record.offset));
+        let slots = self.face.slots;
+        let first = self.shown.first().map_or(0, |record| record.offset);
         let x = |offset: u64| {
             self.face
                 .border((offset.saturating_sub(first) as usize).min(self.shown.len()))
@@ -375,7 +389,8 @@ impl Cell<'_> {
     /// Draws the length of the replica's log, relative to the longest replica. The part that the leader does not have
     /// is red if acknowledged records are lost.
     fn length(&self, row: &GridRow) -> Vec<Shape> {
-        let (replica, face) = (self.replica, &self.face);
+        let replica = self.replica;
+        let face = &self.face;
         let height = (face.below() * 0.18).clamp(2.0, 10.0);
         let track = Rect::new(
             face.slots.x,
@@ -384,10 +399,8 @@ impl Cell<'_> {
             height,
         );
         let width = |records: u64| track.w * records as f64 / (replica.log_end + self.behind).max(1) as f64;
-        let (whole, diverged) = (
-            width(replica.log_end),
-            replica.log_end.saturating_sub(replica.diverges_at),
-        );
+        let whole = width(replica.log_end);
+        let diverged = replica.log_end.saturating_sub(replica.diverges_at);
         // A minimum width keeps a few diverged records visible among hundreds.
         let red = if diverged > 0 {
             width(diverged).max(height).min(whole)
@@ -405,10 +418,8 @@ impl Cell<'_> {
                 .faded(if self.is_pale { 0.4 } else { 1.0 })
                 .rect(shared, 2.0),
         ];
-        let (ink, tail) = (
-            if row.lost > 0 { Ink::Bad } else { Ink::Edge },
-            Rect::new(shared.right(), track.y, red, height),
-        );
+        let ink = if row.lost > 0 { Ink::Bad } else { Ink::Edge };
+        let tail = Rect::new(shared.right(), track.y, red, height);
         shapes.extend((diverged > 0).then(|| ink.fill().rect(tail, 2.0)));
         shapes
     }
@@ -418,7 +429,8 @@ impl Cell<'_> {
         let Some(cut) = self.truncation(sheet.now) else {
             return Vec::new();
         };
-        let (face, gone) = (&self.face, sheet.arrival((self.id(), cut.at_us)));
+        let face = &self.face;
+        let gone = sheet.arrival((self.id(), cut.at_us));
         let indices = face.count.saturating_sub(cut.first.len())..face.count;
         let tile = |index| {
             let slot = face.slot(index);

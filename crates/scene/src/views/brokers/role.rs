@@ -31,10 +31,8 @@ impl Role {
         broker: &BrokerView,
         view: &ClusterView,
     ) -> Self {
-        let (status, is_chosen) = (
-            ProcessStatus::from_broker(broker, view),
-            partition.leader == Some(broker.id),
-        );
+        let status = ProcessStatus::from_broker(broker, view);
+        let is_chosen = partition.leader == Some(broker.id);
         match replica.is_leader {
             _ if is_chosen && (!status.runs() || !broker.unfenced) => Self::Absent,
             _ if status.is_gone() => Self::Offline,

@@ -42,7 +42,8 @@ impl<'v> RowCandidates<'v> {
     /// Collects the candidates for a row: all partitions, or only the highlighted ones in a close-up that highlights
     /// some.
     pub(super) fn wanted(sheet: &Sheet<'v>) -> Self {
-        let (shown, playback) = (sheet.shown, sheet.playback);
+        let shown = sheet.shown;
+        let playback = sheet.playback;
         // The rows of a step are the same before and after its question.
         let step = playback.step().filter(|_| playback.is_lesson());
         let pointers = step.map_or(&[][..], |step| &step.highlight);
@@ -68,7 +69,8 @@ impl<'v> RowCandidates<'v> {
 
     /// Splits the partitions into up to `rows` rows and the other partitions, the worst first.
     pub(super) fn split(self, sheet: &Sheet, rows: usize) -> (Vec<GridRow<'v>>, Vec<&'v PartitionView>) {
-        let (mut others, symptoms) = (self.partitions, sheet.shown.marked_symptoms());
+        let mut others = self.partitions;
+        let symptoms = sheet.shown.marked_symptoms();
         let mut first = 0;
         if others.len() > rows {
             let is_pinned = |index| self.pinned.iter().any(|target| target.partition() == Some(index));
@@ -115,10 +117,8 @@ fn duplicates(world: Focus, partition: u16) -> Vec<Offset> {
     /// How many offsets at the end of the log are searched for duplicates. A producer has at most five requests in
     /// flight, so the duplicate of a small batch follows soon.
     const SEARCHED: u64 = 32;
-    let (end, mut seen) = (
-        world.leader_of(partition).map_or(0, |leader| leader.log().end()),
-        BTreeSet::new(),
-    );
+    let end = world.leader_of(partition).map_or(0, |leader| leader.log().end());
+    let mut seen = BTreeSet::new();
     let is_repeat = |offset: &Offset| {
         world
             .record_at(partition, *offset)
@@ -128,14 +128,14 @@ fn duplicates(world: Focus, partition: u16) -> Vec<Offset> {
 }
 
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, others: &[&PartitionView]) {
-    let (grid, mut shapes) = (&cluster.grid, Vec::new());
-    let ((left, width), end) = (grid.names, grid.columns[grid.columns.len() - 1].right());
+    let grid = &cluster.grid;
+    let mut shapes = Vec::new();
+    let (left, width) = grid.names;
+    let end = grid.columns[grid.columns.len() - 1].right();
     for row in &cluster.rows {
         let index = row.partition.index;
-        let (name, band) = (
-            grid.in_row(row.index, left, width),
-            grid.in_row(row.index, left, end - left),
-        );
+        let name = grid.in_row(row.index, left, width);
+        let band = grid.in_row(row.index, left, end - left);
         let symptom = cluster.symptoms.of_partition(index).filter(|_| grid.parts.consumers);
         shapes.extend(
             symptom
@@ -158,7 +158,8 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, others: &[&PartitionVie
                 around(name.centre(), name.w - 4.0, 18.0)
             },
         );
-        let (id, click) = (format!("row-P{index}"), Click::on(Target::Partition(index)));
+        let id = format!("row-P{index}");
+        let click = Click::on(Target::Partition(index));
         sheet.hotspot(id, name, descriptions::of_row(sheet, cluster, row), click);
     }
     if cluster.view.partitions.is_empty() {

@@ -156,7 +156,8 @@ fn at_the_limits_the_worst_comes_first_and_the_rest_is_summed_up() {
         let hotspots = drawing_with(&playback, ViewId::Brokers, WIDE, &choices).hotspots;
         Vec::from_iter(hotspots.into_iter().filter(|hotspot| hotspot.id.starts_with("row-")))
     };
-    let (first, second) = (rows(0), rows(1));
+    let first = rows(0);
+    let second = rows(1);
     assert!(first.len() > 5 && first.iter().all(|row| row.description.contains("2 of 3 in sync")));
     assert!(second.iter().all(|row| first.iter().all(|other| other.id != row.id)));
     assert!(

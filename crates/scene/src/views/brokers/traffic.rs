@@ -49,16 +49,15 @@ struct Messages {
 
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot], hearts: Vec<Heartbeat>) {
     let is_slow = sheet.world.setup().network.client.latency_us as f64 / sheet.speed >= SEEN_US;
-    let (traffic, mut all) = (&sheet.run.projections().traffic, Vec::new());
+    let traffic = &sheet.run.projections().traffic;
+    let mut all = Vec::new();
     let on_the_way = f64::from(sheet.world.rate()) * sheet.speed * sheet.size.0 / sheet.dot_speed;
     let level = (on_the_way / Samples::KEPT as f64).log2().ceil().max(0.0) as u32;
     let width = (0.09 * cluster.grid.gap()).clamp(1.2, 3.5);
     for row in &cluster.rows {
-        let (routes, mut live, mut idle) = (
-            routes(sheet, cluster, row, readers),
-            PathData::default(),
-            PathData::default(),
-        );
+        let routes = routes(sheet, cluster, row, readers);
+        let mut live = PathData::default();
+        let mut idle = PathData::default();
         let since_us = sheet
             .run
             .projections()
@@ -124,7 +123,9 @@ fn through(points: &[Point]) -> Vec<Course> {
 }
 
 fn routes(sheet: &Sheet, cluster: &Cluster, row: &GridRow, readers: &[ConsumerSlot]) -> Vec<TrafficRoute> {
-    let (view, grid, partition) = (cluster.view, &cluster.grid, row.partition.index);
+    let view = cluster.view;
+    let grid = &cluster.grid;
+    let partition = row.partition.index;
     let Some((leader, cell)) = row.partition.leader.and_then(|id| Some((id, cluster.cell(row, id)?))) else {
         return Vec::new();
     };
@@ -156,7 +157,8 @@ fn routes(sheet: &Sheet, cluster: &Cluster, row: &GridRow, readers: &[ConsumerSl
         courses,
         passed_us,
     };
-    let ([corner, inlet], start) = (port(cell, 0.25, outer), Point::new(grid.producers.right(), outer));
+    let [corner, inlet] = port(cell, 0.25, outer);
+    let start = Point::new(grid.producers.right(), outer);
     let written_us = newest(leader).filter(|_| blocking_symptom(sheet, row).is_none());
     let mut routes = vec![route(
         FlightKind::Produce,
@@ -168,7 +170,8 @@ fn routes(sheet: &Sheet, cluster: &Cluster, row: &GridRow, readers: &[ConsumerSl
         let Some(other) = cluster.cell(row, *follower) else {
             continue;
         };
-        let ([down, outlet], [corner, inlet]) = (port(cell, 0.45, inner), port(other, 0.45, inner));
+        let [down, outlet] = port(cell, 0.45, inner);
+        let [corner, inlet] = port(other, 0.45, inner);
         // A follower that catches up gets old records.
         let is_behind = replica(*follower)
             .zip(replica(leader))
@@ -193,10 +196,8 @@ fn routes(sheet: &Sheet, cluster: &Cluster, row: &GridRow, readers: &[ConsumerSl
         .filter(|sample| sample.partition == partition)
         .map(|sample| sample.at_us)
         .next();
-    let ([down, outlet], end) = (
-        port(cell, 0.6, outer),
-        Point::new(grid.columns[grid.columns.len() - 1].right(), outer),
-    );
+    let [down, outlet] = port(cell, 0.6, outer);
+    let end = Point::new(grid.columns[grid.columns.len() - 1].right(), outer);
     for (consumer, card) in readers.iter().filter_map(|(consumer, card)| Some(((*consumer)?, card))) {
         if consumer.owned.iter().any(|owned| owned.partition == partition) {
             let mut courses = through(&[outlet, down, end]);
@@ -221,7 +222,8 @@ impl Movement for Messages {
         if self.routes.is_empty() {
             return;
         }
-        let (mut flights, mut centres) = (Vec::new(), Vec::new());
+        let mut flights = Vec::new();
+        let mut centres = Vec::new();
         run.focus().flights(&mut flights);
         for flight in flights {
             let own = (flight.partition.index, flight.kind, flight.to);

@@ -19,14 +19,13 @@ const SHOWN_US: Micros = 3_000_000;
 /// Draws the version badges in the upper left corner. The badge of the feature levels is filled and has a padlock once
 /// no older version can start.
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
-    let (world, above) = (sheet.world.world(), cluster.grid.above);
+    let world = sheet.world.world();
+    let above = cluster.grid.above;
     if !world.uses_versions() {
         return;
     }
-    let (release, is_final) = (
-        world.features().release(),
-        !KafkaVersion::V4_0.can_run(world.features()),
-    );
+    let release = world.features().release();
+    let is_final = !KafkaVersion::V4_0.can_run(world.features());
     let mut badges = vec![Badge {
         is_filled: is_final,
         ..Badge::new(
@@ -58,7 +57,8 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         let versions = joined(versions.map(KafkaVersion::name), ", ");
         badges.push(Badge::new(format!("controller {versions}"), Ink::Soft));
     }
-    let (mut shapes, mut at) = (Vec::new(), Point::new(cluster.grid.columns[0].x, above.y + 10.0));
+    let mut shapes = Vec::new();
+    let mut at = Point::new(cluster.grid.columns[0].x, above.y + 10.0);
     if is_final {
         shapes.extend(padlock(Point::new(at.x + 9.0, at.y + 9.0), 16.0, new_ink()));
         at.x += 22.0;

@@ -74,7 +74,8 @@ pub(super) fn name_with_symbol(sheet: &mut Sheet, centre: Point, width: f64, nod
 
 /// The card of a node, which opens its menu.
 pub(super) fn card(sheet: &mut Sheet, node: NodeId, rect: Rect, symptom: Option<Ink>) {
-    let (is_down, name) = (!sheet.world.is_alive(node), name(sheet, node));
+    let is_down = !sheet.world.is_alive(node);
+    let name = name(sheet, node);
     sheet.front.extend(symbols::card(rect, is_down, symptom));
     if is_down {
         sheet.say(format!("{name} is down."));
@@ -95,7 +96,8 @@ pub(super) fn band(sheet: &mut Sheet, courses: &[Course], width: f64, ink: Ink, 
         .back
         .extend(courses.iter().map(|course| paint.path(course.path())));
     let travel_us = ((TRAVEL_US * sheet.speed) as Micros).clamp(1, Transfers::KEPT_US);
-    let (mut parcels, mut last_age_us) = (PathData::default(), None);
+    let mut parcels = PathData::default();
+    let mut last_age_us = None;
     for (age_us, _) in transfers.recent(sheet.now, travel_us) {
         // Transfers whose symbols would overlap are drawn as one.
         if last_age_us.is_some_and(|last: Micros| last - age_us < travel_us / 12) {

@@ -139,11 +139,13 @@ fn rate(sheet: &Sheet, client: NodeId) -> u64 {
 }
 
 fn draw_gate(sheet: &mut Sheet, gate: &Gate, columns: &Columns, top: f64, brokers: &[(NodeId, Rect)]) {
-    let (high, height) = (columns.row * gate.clients.len() as f64, sheet.drawing.size.1);
+    let high = columns.row * gate.clients.len() as f64;
+    let height = sheet.drawing.size.1;
     let centre = Point::new(columns.gate, top + high / 2.0);
     let total: u64 = gate.clients.iter().map(|client| rate(sheet, *client)).sum();
     let mut edge = centre.y - total as f64 * columns.width_per_byte / 2.0;
-    let (mut used, mut is_throttling) = (Vec::new(), false);
+    let mut used = Vec::new();
+    let mut is_throttling = false;
     for (client, index) in gate.clients.iter().zip(0..) {
         let y = top + columns.row * (f64::from(index) + 0.5);
         let ink = topic_ink(sheet, *client);
@@ -183,10 +185,8 @@ fn draw_gate(sheet: &mut Sheet, gate: &Gate, columns: &Columns, top: f64, broker
         let middle = Point::new(centre.x, centre.y + side * (opening + post) / 2.0);
         sheet.front.push(paint.rect(around(middle, 14.0, post), 3.0));
     }
-    let (away, label_width) = (
-        widest / 2.0 + 10.0 + 0.7 * sheet.font,
-        2.0 * (columns.broker.0 - columns.gate) - 8.0,
-    );
+    let away = widest / 2.0 + 10.0 + 0.7 * sheet.font;
+    let label_width = 2.0 * (columns.broker.0 - columns.gate) - 8.0;
     let limit = match gate.quota {
         0 => "no quota".to_owned(),
         quota => format!("quota {}", per_second(quota)),
@@ -219,7 +219,9 @@ fn draw_client(sheet: &mut Sheet, client: NodeId, columns: &Columns, y: f64) -> 
         ),
         _ => (unread(sheet, client.number()), false),
     };
-    let (ink, line, (x, width)) = (topic_ink(sheet, client), sheet.font + 4.0, columns.client);
+    let ink = topic_ink(sheet, client);
+    let line = sheet.font + 4.0;
+    let (x, width) = columns.client;
     let centre = Point::new(x + width / 2.0, y);
     card(sheet, client, around(centre, width, 3.0 * line + 12.0), Some(ink));
     name_with_symbol(sheet, Point::new(centre.x, y - line), width - 4.0, client);
@@ -257,7 +259,9 @@ fn draw_client(sheet: &mut Sheet, client: NodeId, columns: &Columns, y: f64) -> 
 /// A broker as a tank. Each sender fills it with its bytes per second, up to the broker's capacity. Without a limit,
 /// the tank holds what all producers send.
 fn draw_broker(sheet: &mut Sheet, node: NodeId, rect: Rect, capacity: Option<u64>) {
-    let (line, x, now) = (sheet.font + 4.0, rect.centre().x, sheet.now);
+    let line = sheet.font + 4.0;
+    let x = rect.centre().x;
+    let now = sheet.now;
     let rates = sheet
         .run
         .projections()

@@ -45,12 +45,15 @@ pub(super) fn draw(sheet: &mut Sheet) {
     if producers.is_empty() {
         return sheet.nothing_to_show("No producer has a transactional.id.");
     }
-    let ((width, height), rows) = (sheet.drawing.size, producers.len() as f64);
+    let (width, height) = sheet.drawing.size;
+    let rows = producers.len() as f64;
     let row = ((height - FOOT - MARGIN) / rows).clamp(MIN_ROW, MAX_ROW);
     sheet.grow_to(rows * row + FOOT + MARGIN);
     let top = (sheet.drawing.size.1 - FOOT - rows * row) / 2.0;
-    let (left_column, key) = ((0.18 * width).max(86.0), (0.15 * width).max(72.0));
-    let (left, high) = (MARGIN + left_column + 8.0, 0.74 * row);
+    let left_column = (0.18 * width).max(86.0);
+    let key = (0.15 * width).max(72.0);
+    let left = MARGIN + left_column + 8.0;
+    let high = 0.74 * row;
     let lanes = producers.iter().zip(0..).map(|((producer, _), slot)| Lane {
         producer: *producer,
         rect: Rect::new(
@@ -76,7 +79,8 @@ pub(super) fn draw(sheet: &mut Sheet) {
 }
 
 fn draw_transactions(sheet: &mut Sheet, lane: &Lane) {
-    let (now, rect) = (sheet.now, lane.rect);
+    let now = sheet.now;
+    let rect = lane.rect;
     for span in sheet
         .run
         .projections()
@@ -85,10 +89,8 @@ fn draw_transactions(sheet: &mut Sheet, lane: &Lane) {
         .into_iter()
         .flat_map(|own| &own.spans)
     {
-        let (from, until) = (
-            lane.x(span.from_us, now),
-            lane.x(span.end.map_or(now, |(at_us, _)| at_us), now),
-        );
+        let from = lane.x(span.from_us, now);
+        let until = lane.x(span.end.map_or(now, |(at_us, _)| at_us), now);
         if until > rect.x {
             let block = Rect::new(
                 from,
@@ -104,7 +106,8 @@ fn draw_transactions(sheet: &mut Sheet, lane: &Lane) {
 /// Draws a transaction as a block: filled and ticked if it committed, crossed out if it ended otherwise, and dashed
 /// while it is open.
 fn draw_block(sheet: &mut Sheet, block: Rect, outcome: Option<TransactionOutcome>) {
-    let (Point { x, y }, size) = (block.centre(), (0.28 * block.w.min(block.h)).min(9.0));
+    let Point { x, y } = block.centre();
+    let size = (0.28 * block.w.min(block.h)).min(9.0);
     let failed = sheet.shown.ink_of(IntendedSymptom::Aborted);
     let shapes = &mut sheet.front;
     match outcome {
@@ -145,12 +148,14 @@ fn draw_id_lines(sheet: &mut Sheet, lanes: &[Lane]) -> Vec<u8> {
         );
     }
     sort_by_key(&mut all, |(taken, _)| taken.at_us);
-    let (mut line, mut holders) = (PathData::default(), Vec::new());
+    let mut line = PathData::default();
+    let mut holders = Vec::new();
     for (index, (taken, lane)) in all.iter().enumerate() {
         let is_same_id = |other: &EpochAssignment| other.producer_id == taken.producer_id;
         let mut later = all[index + 1..].iter();
         let next = later.find(|(other, by)| is_same_id(other) || by.producer == lane.producer);
-        let (from, y) = (lane.x(taken.at_us, now), lane.key_y());
+        let from = lane.x(taken.at_us, now);
+        let y = lane.key_y();
         match next {
             None => {
                 line.add_lines(&[(from, y), (lane.rect.right() + 10.0, y)]);
@@ -187,7 +192,8 @@ fn draw_producer(sheet: &mut Sheet, lane: &Lane, producer: &Producer, bounds: Re
         _ if has_id => (Ink::Ok, "writes"),
         _ => (Ink::Bad, "fenced"),
     };
-    let (centre, line) = (bounds.centre(), sheet.font + 4.0);
+    let centre = bounds.centre();
+    let line = sheet.font + 4.0;
     card(sheet, node, bounds, (ink == Ink::Bad).then_some(ink));
     name_with_symbol(sheet, Point::new(centre.x, centre.y - line), bounds.w, node);
     text(sheet, Ink::Soft, centre, bounds.w, purpose(sheet, node));
@@ -195,7 +201,8 @@ fn draw_producer(sheet: &mut Sheet, lane: &Lane, producer: &Producer, bounds: Re
 
     let space = sheet.drawing.size.0 - lane.rect.right();
     let size = (0.13 * space).min(0.16 * lane.rect.h);
-    let (x, y) = (lane.rect.right() + 10.0 + size, lane.key_y());
+    let x = lane.rect.right() + 10.0 + size;
+    let y = lane.key_y();
     let pen = if has_id {
         Ink::Focus.stroke(4.0)
     } else {

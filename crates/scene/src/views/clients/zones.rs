@@ -85,7 +85,8 @@ fn consumer_lines(sheet: &Sheet) -> f64 {
 
 /// Lays out the shown topic's producers and consumers, and the brokers, that are in `zone`.
 fn place_nodes(sheet: &Sheet, zone: &str, rect: Rect) -> Vec<(NodeId, Rect)> {
-    let (world, line) = (sheet.world, sheet.font + 4.0);
+    let world = sheet.world;
+    let line = sheet.font + 4.0;
     let producers = world.setup().producers_of(world.topic).map(NodeId::Producer);
     let consumers = (1..=u8::MAX).take(world.consumer_count()).map(NodeId::Consumer);
     let consumers = consumers.filter(|node| world.shows(*node) && world.is_alive(*node));
@@ -127,7 +128,9 @@ fn place_nodes(sheet: &Sheet, zone: &str, rect: Rect) -> Vec<(NodeId, Rect)> {
 
 /// Draws the traffic between nodes as bands. Returns the cross-zone bytes per second for each of [`KINDS`].
 fn draw_bands(sheet: &mut Sheet, boxes: &[(NodeId, Rect)], widest: f64) -> [u64; 3] {
-    let (world, now, activity) = (sheet.world, sheet.now, &sheet.run.projections().clients);
+    let world = sheet.world;
+    let now = sheet.now;
+    let activity = &sheet.run.projections().clients;
     let writes = activity
         .transfers()
         .filter(|(from, ..)| !matches!(from, NodeId::Broker(_)));
@@ -165,7 +168,8 @@ fn draw_bands(sheet: &mut Sheet, boxes: &[(NodeId, Rect)], widest: f64) -> [u64;
 
 /// Returns the path from one box to another.
 fn course(start: Rect, end: Rect) -> Course {
-    let (a, b) = (start.centre(), end.centre());
+    let a = start.centre();
+    let b = end.centre();
     if start.bottom() < end.y {
         let lean = (b.x - a.x).clamp(-0.3 * start.w, 0.3 * start.w);
         Course::Vertical(Point::new(a.x + lean, start.bottom()), Point::new(b.x, end.y))
@@ -186,7 +190,9 @@ fn read_replicas(sheet: &Sheet, consumer: u8) -> BTreeSet<NodeId> {
 /// Draws a broker with the tail of each of its logs. A record is hollow until the broker's own high watermark has
 /// passed it.
 fn draw_broker(sheet: &mut Sheet, id: BrokerId, rect: Rect) {
-    let (shown, line, x) = (sheet.shown, sheet.font + 4.0, rect.centre().x);
+    let shown = sheet.shown;
+    let line = sheet.font + 4.0;
+    let x = rect.centre().x;
     let replicas: Vec<_> = shown
         .view
         .replicas
@@ -248,7 +254,9 @@ fn draw_broker(sheet: &mut Sheet, id: BrokerId, rect: Rect) {
 fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
     /// The number of unread records from which a consumer counts as lagging.
     const BEHIND: u64 = 30;
-    let (node, line, x) = (NodeId::Consumer(number), sheet.font + 4.0, rect.centre().x);
+    let node = NodeId::Consumer(number);
+    let line = sheet.font + 4.0;
+    let x = rect.centre().x;
     let unread = unread(sheet, number);
     let high = if is_low(sheet) { 14.0 } else { 50.0 };
     stack(
@@ -308,7 +316,8 @@ fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
 
 /// Draws the cross-zone throughput as a bar with a section for each kind of traffic.
 fn draw_bar(sheet: &mut Sheet, crossing: [u64; 3]) {
-    let ((width, height), world) = (sheet.drawing.size, sheet.world);
+    let (width, height) = sheet.drawing.size;
+    let world = sheet.world;
     let total: u64 = crossing.iter().sum();
     // A record crosses zones at most once to reach its leader, once per follower, and once per group.
     let crossings = u64::from(world.topic().replication_factor) + world.groups().count() as u64;

@@ -28,7 +28,8 @@ pub(super) fn draw<'r>(
         .iter()
         .filter_map(|broker| Some((broker, layout.broker(broker.id)?)));
     for (broker, rect) in placed {
-        let (status, id) = (ProcessStatus::from_broker(broker, view), broker.id);
+        let status = ProcessStatus::from_broker(broker, view);
+        let id = broker.id;
         let fetched = sheet.world.broker_of(id).map_or(0, |own| own.image().offset);
         let replica_log = ReplicaLog {
             part: FIRST_PART + u32::from(id.0),
@@ -45,7 +46,8 @@ pub(super) fn draw<'r>(
         shapes.extend(log.shapes(sheet, &replica_log));
         shapes.extend(replica(sheet, view, partition, broker, replica_bounds(rect)));
         sheet.layer(format!("broker-{}", id.0), shapes);
-        let (name, state) = (view.broker_ids.of(id), status.broker_text(broker));
+        let name = view.broker_ids.of(id);
+        let state = status.broker_text(broker);
         let role = match partition.leader {
             Some(leader) if leader == id => "leads",
             _ if partition.isr.contains(&id) => "is in the ISR of",
@@ -101,12 +103,15 @@ fn head(sheet: &Sheet, view: &ClusterView, broker: &BrokerView, session: Session
     let radius = (bounds.h * 0.38).min(bounds.w * 0.13);
     let centre = Point::new(bounds.x + radius * 1.2, bounds.centre().y);
     let mut shapes = symbols::session(centre, 1.15 * radius, session.left, session.state, None);
-    let (status, id) = (ProcessStatus::from_broker(broker, view), view.broker_ids.of(broker.id));
-    let (start, size) = (centre.x + radius * 1.2 + 4.0, sheet.font.min(bounds.h * 0.45).max(10.0));
+    let status = ProcessStatus::from_broker(broker, view);
+    let id = view.broker_ids.of(broker.id);
+    let start = centre.x + radius * 1.2 + 4.0;
+    let size = sheet.font.min(bounds.h * 0.45).max(10.0);
     let has_space = bounds.h >= 22.0 && bounds.right() - start >= 4.0 * size;
     let state = status.notice().filter(|_| has_space);
     let line = |down: f64, text: String| text_at(start, centre.y + down * size, size, text);
-    let (up, width) = (if state.is_some() { -0.55 } else { 0.0 }, bounds.right() - start);
+    let up = if state.is_some() { -0.55 } else { 0.0 };
+    let width = bounds.right() - start;
     let name = line(up, format!("Broker {id}")).strong();
     shapes.push(Ink::Text.text(name.or(line(up, format!("B{id}")).strong(), width)));
     let state = state.map(|word| line(0.55, status.broker_text(broker)).or(line(0.55, word), width));
@@ -132,7 +137,8 @@ fn replica(
         return Vec::new();
     };
     let mut shapes = symbols::lane(cell, own.in_sync.then_some(Ink::Ok));
-    let (left, radius) = (cell.x + crown_position(cell).1 * 1.4, (cell.h * 0.2).min(6.0));
+    let left = cell.x + crown_position(cell).1 * 1.4;
+    let radius = (cell.h * 0.2).min(6.0);
     let slots = ((cell.right() - 4.0 - left) / (2.5 * radius)) as u64;
     let slots = slots.min(own.last.len() as u64);
     let first = replicas()

@@ -33,14 +33,16 @@ impl ControllersLayout {
         let (bounds, zookeeper) = match (has_past, sheet.is_narrow()) {
             (false, _) => (all, None),
             (true, false) => {
-                let (width, rest) = (all.w * 0.25, all.w * 0.75 - margin);
+                let width = all.w * 0.25;
+                let rest = all.w * 0.75 - margin;
                 (
                     Rect { w: rest, ..all },
                     Some(Rect::new(all.right() - width, all.y, width, all.h)),
                 )
             }
             (true, true) => {
-                let (height, rest) = (all.h * 0.26, all.h * 0.74 - margin);
+                let height = all.h * 0.26;
+                let rest = all.h * 0.74 - margin;
                 (
                     Rect { h: rest, ..all },
                     Some(Rect::new(all.x, all.bottom() - height, all.w, height)),
@@ -63,7 +65,8 @@ impl ControllersLayout {
             bounds.h * 0.245,
         );
         let controllers = row(seats, view.controllers.len(), gap, 320.0);
-        let (client, top) = ((bounds.w * 0.13).clamp(46.0, 130.0), bounds.y + bounds.h * 0.49);
+        let client = (bounds.w * 0.13).clamp(46.0, 130.0);
+        let top = bounds.y + bounds.h * 0.49;
         let middle = Rect::new(
             bounds.x + client + gap,
             top,
@@ -76,7 +79,8 @@ impl ControllersLayout {
         });
         ids.truncate((((middle.w + gap) / (NARROWEST_BROKER + gap)) as usize).max(1));
         sort(&mut ids);
-        let (cards, client_top) = (row(middle, ids.len(), gap, 260.0), top + bounds.h * 0.08);
+        let cards = row(middle, ids.len(), gap, 260.0);
+        let client_top = top + bounds.h * 0.08;
         let client_at = |x: f64| Rect::new(x, client_top, client, bounds.bottom() - client_top);
         let narrowest = controllers.iter().map(|card| card.w).fold(bounds.w, f64::min);
         Self {

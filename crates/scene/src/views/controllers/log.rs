@@ -83,7 +83,8 @@ impl<'r> MetadataLog<'r> {
             .enumerate()
             .skip(self.first_offset.round() as usize);
         for (offset, entry) in shown.take(self.slots + 1) {
-            let (index, share) = (offset as f64 - self.first_offset, (arrived - offset as f64).min(1.0));
+            let index = offset as f64 - self.first_offset;
+            let share = (arrived - offset as f64).min(1.0);
             if share <= 0.0 || index > self.slots as f64 {
                 continue;
             }

@@ -60,10 +60,8 @@ pub(super) fn draw<'r>(
 
 /// Draws the quorum's frame: green while a controller is active, and red while no majority is running.
 fn frame(sheet: &mut Sheet, view: &ClusterView, rect: Rect) {
-    let (running, all) = (
-        view.controllers.iter().filter(|one| runs(one)).count(),
-        view.controllers.len(),
-    );
+    let running = view.controllers.iter().filter(|one| runs(one)).count();
+    let all = view.controllers.len();
     let (ink, state) = match view.active_controller {
         Some(number) => (Ink::Ok, format!("Controller {number} is active")),
         None if 2 * running > all => (Ink::Warn, "No controller is active".to_owned()),
@@ -87,7 +85,8 @@ fn link(view: &ClusterView, layout: &ControllersLayout, from: &ControllerView, t
     let Some((start, end)) = ends.filter(|_| sender != receiver && (leads || asks_for_votes(from))) else {
         return Vec::new();
     };
-    let (side, is_far) = ((end.x - start.x).signum(), from.number.abs_diff(to.number) > 1);
+    let side = (end.x - start.x).signum();
+    let is_far = from.number.abs_diff(to.number) > 1;
     let inwards = side * start.w * if is_far { 0.0 } else { 0.2 };
     let rise = (start.y - layout.quorum.y) * if is_far { 0.85 } else { 0.5 };
     let [start, end] =
@@ -129,7 +128,8 @@ fn crown_position(card: Rect) -> (Point, f64) {
 }
 
 fn head(sheet: &mut Sheet, view: &ClusterView, controller: &ControllerView, rect: Rect) -> Vec<Shape> {
-    let (status, number) = (ProcessStatus::from(controller.process), controller.number);
+    let status = ProcessStatus::from(controller.process);
+    let number = controller.number;
     let (role, ink) = match view.active_controller {
         _ if !status.runs() => (status.label(), Ink::Bad),
         Some(active) if active == number => ("active".to_owned(), Ink::Ok),
@@ -139,7 +139,8 @@ fn head(sheet: &mut Sheet, view: &ClusterView, controller: &ControllerView, rect
     };
     let (centre, crown) = crown_position(rect);
     let left = centre.x + crown * 0.65;
-    let (width, size) = (rect.right() - 5.0 - left, sheet.font.min(rect.h * 0.2).max(10.0));
+    let width = rect.right() - 5.0 - left;
+    let size = sheet.font.min(rect.h * 0.2).max(10.0);
     let line = |down: f64, text: &str| text_at(left, centre.y + down * size, size, text);
     let name = line(-0.55, &format!("Controller {number}")).strong();
     let name = name.clone().or(name.text(format!("Ctrl {number}")), width);

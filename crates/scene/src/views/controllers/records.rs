@@ -18,7 +18,8 @@ const LIVE_US: Micros = 1_000_000;
 const FULL_S: u64 = 36;
 
 pub(super) fn draw(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionView, layout: &ControllersLayout) {
-    let (traffic, index) = (&sheet.run.projections().traffic, partition.index);
+    let traffic = &sheet.run.projections().traffic;
+    let index = partition.index;
     let symptoms = sheet.shown.marked_symptoms();
     let is_stuck = symptoms
         .all_of_partition(index)
@@ -27,9 +28,11 @@ pub(super) fn draw(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionV
     let (x, bottom) = leader.map_or((layout.quorum.centre().x, layout.records_y - 14.0), |card| {
         (card.centre().x, card.bottom())
     });
-    let (x, y) = (sheet.ease(0, "way", x), layout.records_y);
+    let x = sheet.ease(0, "way", x);
+    let y = layout.records_y;
     let bend = y - bottom;
-    let (start, end) = (Point::new(layout.producer.right(), y), Point::new(layout.consumer.x, y));
+    let start = Point::new(layout.producer.right(), y);
+    let end = Point::new(layout.consumer.x, y);
     let [before, after] = [-1.0, 1.0].map(|side| Point::new(x + side * (bend + 8.0), y));
     let [inlet, outlet] = [-8.0, 8.0].map(|side| Point::new(x + side, bottom));
     let inwards = [Course::Arc(start, before, 0.0), Course::Arc(before, inlet, -bend / 4.0)];

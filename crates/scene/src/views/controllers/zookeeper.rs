@@ -11,7 +11,8 @@ const DESCRIPTION: &str = "Before Kafka 4.0, not played: ZooKeeper is a second s
 
 pub(super) fn draw(sheet: &mut Sheet, bounds: Rect) {
     let is_upright = bounds.h > bounds.w;
-    let (size, pad) = (sheet.font - 1.0, if is_upright { 10.0 } else { 5.0 });
+    let size = sheet.font - 1.0;
+    let pad = if is_upright { 10.0 } else { 5.0 };
     let line = |down: f64, text: &str| text_at(bounds.centre().x, bounds.y + down * size, size, text).middle();
     let mut shapes = vec![Ink::Edge.stroke(1.5).dashed().rect(bounds, 14.0)];
     let head = if is_upright {
@@ -112,7 +113,8 @@ fn tree(bounds: Rect) -> Vec<Shape> {
 
 /// Returns the shapes of three brokers, of which the first is the controller.
 fn brokers(bounds: Rect) -> Vec<Shape> {
-    let (centres, width) = (thirds(bounds), bounds.w * 0.27);
+    let centres = thirds(bounds);
+    let width = bounds.w * 0.27;
     let height = bounds.h.min(width * 1.2);
     let boxes = centres.map(|centre| {
         Ink::Paper
@@ -128,7 +130,8 @@ fn brokers(bounds: Rect) -> Vec<Shape> {
 fn sessions(keeper: Rect, kafka: Rect, is_upright: bool) -> Vec<Shape> {
     let mut lines = PathData::default();
     for share in [0.17, 0.5, 0.83] {
-        let (x, y) = (keeper.x + keeper.w * share, keeper.y + keeper.h * share);
+        let x = keeper.x + keeper.w * share;
+        let y = keeper.y + keeper.h * share;
         let upright = [(x, keeper.bottom()), (x, kafka.y)];
         lines.add_lines(&if is_upright {
             upright

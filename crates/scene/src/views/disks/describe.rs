@@ -48,7 +48,8 @@ impl Machine {
             };
             Some(format!("P{}{role}", lane.partition?))
         });
-        let (name, replicas) = (format!("{} ({})", self.name, self.state), Vec::from_iter(replicas));
+        let name = format!("{} ({})", self.name, self.state);
+        let replicas = Vec::from_iter(replicas);
         if replicas.is_empty() {
             return format!("{name} has no replica of the topic.");
         }
@@ -61,7 +62,8 @@ impl Machine {
             text += &format!(". The power cut has taken {}", grouped(lost));
         }
         if let Some(level) = &self.level {
-            let (used, deleted) = (level.percent, level.deleted_percent);
+            let used = level.percent;
+            let deleted = level.deleted_percent;
             text += &format!(". Its disk is {used} % full, and deleted files take {deleted} %");
         }
         text + "."

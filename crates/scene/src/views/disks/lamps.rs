@@ -15,15 +15,14 @@ pub(super) fn draw(sheet: &mut Sheet, lamps: &[Lamp], machines: &[Machine], boun
         .filter(|lamp| lamp.metric == Metric::Disk || lamp.alert.is_some());
     let wires_of = |lamp: &Lamp| {
         let wire = |machine: &Machine| {
-            let (frame, limit) = (
-                machine.layout.frame,
-                machine.level.as_ref().and_then(|level| level.limit),
-            );
+            let frame = machine.layout.frame;
+            let limit = machine.level.as_ref().and_then(|level| level.limit);
             if let Some(y) = limit.filter(|_| lamp.metric == Metric::Disk) {
                 return vec![Point::new(machine.layout.disk.right(), y), Point::new(bounds.x, y)];
             }
             let step = 4.0 * f64::from(lamp.metric as u8);
-            let (x, y) = (frame.right() - 12.0 - 2.0 * step, frame.y - 6.0 - step);
+            let x = frame.right() - 12.0 - 2.0 * step;
+            let y = frame.y - 6.0 - step;
             vec![Point::new(x, frame.y), Point::new(x, y), Point::new(bounds.x, y)]
         };
         let meant = machines.iter().filter(|machine| lamp.brokers.contains(&machine.broker));

@@ -35,8 +35,10 @@ pub(super) struct DiskLevel {
 impl DiskLevel {
     /// Computes the fill level of a broker's disk. Returns `None` if the disks have no size limit.
     pub(super) fn new(world: Focus, id: BrokerId, partitions: &[PartitionView], disk: Rect) -> Option<Self> {
-        let (percent, broker) = (world.disk_percent(id)?, world.broker_of(id)?);
-        let (size, used) = (world.setup().broker.disk_bytes, broker.stored_bytes(world.now()));
+        let percent = world.disk_percent(id)?;
+        let broker = world.broker_of(id)?;
+        let size = world.setup().broker.disk_bytes;
+        let used = broker.stored_bytes(world.now());
         let in_logs: u64 = broker.replicas().map(|(_, replica)| replica.log().bytes()).sum();
         let of_row = |row: &PartitionView| {
             let bytes = replica_of(&world, id, row.index)?.log().bytes();

@@ -143,7 +143,8 @@ impl MachineLayout {
     pub(super) fn lane(&self, index: usize, lanes: usize) -> (Rect, Option<Rect>) {
         let width = (self.disk.w - 6.0) / lanes as f64;
         let gap = (width * 0.06).min(3.0);
-        let (x, w) = (self.disk.x + 3.0 + index as f64 * width + gap, width - 2.0 * gap);
+        let x = self.disk.x + 3.0 + index as f64 * width + gap;
+        let w = width - 2.0 * gap;
         let top = if self.memory.is_some() {
             6.0
         } else {
@@ -177,10 +178,8 @@ impl Machine {
             lanes.extend(other_topics(world, broker.id, &layout, scale));
         }
         let ways = own.filter_map(|row| flush_mode(world, broker, replica_of(&world, broker.id, row.index)?));
-        let (status, level) = (
-            ProcessStatus::from_broker(broker, &shown.view),
-            DiskLevel::new(world, broker.id, partitions, layout.disk),
-        );
+        let status = ProcessStatus::from_broker(broker, &shown.view);
+        let level = DiskLevel::new(world, broker.id, partitions, layout.disk);
         if level.is_some() && layout.memory.is_none() {
             lanes.iter_mut().for_each(|lane| lane.blocks.clear());
         }
@@ -284,7 +283,8 @@ fn other_topics(world: Focus, broker: BrokerId, layout: &MachineLayout, scale: &
     let partitions = world.authoritative_image().partitions.iter();
     let others =
         partitions.filter(|(id, state)| Some(id.topic) != world.topic_id() && state.replicas.contains(&broker));
-    let (replica_count, rect) = (others.count() as u64, layout.lane(scale.lanes - 1, scale.lanes).0);
+    let replica_count = others.count() as u64;
+    let rect = layout.lane(scale.lanes - 1, scale.lanes).0;
     let stack = Stack::fitting(rect, replica_count.max(20), LARGEST);
     let block = |number| RecordBlock {
         number,

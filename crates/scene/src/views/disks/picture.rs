@@ -91,7 +91,8 @@ fn tile(block: &RecordBlock, lane_id: u16, colour: Colour) -> Tile {
 }
 
 fn draw_receipts(sheet: &mut Sheet, receipts: &Receipts) {
-    let (rect, y) = (receipts.rect, receipts.rect.y + 11.0);
+    let rect = receipts.rect;
+    let y = receipts.rect.y + 11.0;
     let mut shapes = symbols::card(rect, false, None);
     shapes.extend(symbols::producer(
         Point::new(rect.x + 0.42 * rect.h, rect.centre().y),
@@ -126,7 +127,9 @@ fn draw_receipts(sheet: &mut Sheet, receipts: &Receipts) {
 }
 
 fn draw_machine(sheet: &mut Sheet, machine: &Machine) {
-    let (layout, status, id) = (machine.layout, machine.status, format!("machine-{}", machine.broker.0));
+    let layout = machine.layout;
+    let status = machine.status;
+    let id = format!("machine-{}", machine.broker.0);
     let mut shapes = match status {
         ProcessStatus::Running => symbols::card(layout.frame, false, None),
         ProcessStatus::Removed => vec![symbols::empty_card(layout.frame)],
@@ -193,7 +196,8 @@ fn head(machine: &Machine) -> Vec<Shape> {
         (0.62, -0.12),
         (0.12, -0.12),
     ];
-    let (frame, is_off) = (machine.layout.frame, machine.status == ProcessStatus::PoweredOff);
+    let frame = machine.layout.frame;
+    let is_off = machine.status == ProcessStatus::PoweredOff;
     let at = Point::new(frame.x + 13.0, frame.y + 13.0);
     let mut shapes = vec![
         if is_off { Ink::Edge } else { Ink::Ok }
@@ -237,7 +241,8 @@ fn chip(machine: &Machine, memory: Rect) -> Vec<Shape> {
         (-0.9, 0.0),
         (-0.35, 0.0),
     ];
-    let (disk, mut pins) = (machine.layout.disk, PathData::default());
+    let disk = machine.layout.disk;
+    let mut pins = PathData::default();
     for y in [memory.y - 1.0, memory.bottom() + 1.0] {
         pins.add_lines(&[(memory.x + 3.0, y), (memory.right() - 3.0, y)]);
     }
@@ -246,10 +251,8 @@ fn chip(machine: &Machine, memory: Rect) -> Vec<Shape> {
         Ink::Paper.fill().edged(Ink::Edge, 1.0).rect(memory, 2.0),
     ];
     let gap = disk.y - memory.bottom();
-    let (at, radius) = (
-        Point::new(memory.centre().x, memory.bottom() + 0.46 * gap),
-        (0.32 * gap).min(12.0),
-    );
+    let at = Point::new(memory.centre().x, memory.bottom() + 0.46 * gap);
+    let radius = (0.32 * gap).min(12.0);
     if machine.layout.frame.w >= NARROW {
         shapes.push(Ink::Soft.text(text_at(memory.x, memory.bottom() + 11.0, 11.0, "memory")));
         shapes.push(Ink::Soft.text(text_at(memory.right(), disk.y - 11.0, 11.0, "disk").end()));
@@ -273,7 +276,9 @@ fn chip(machine: &Machine, memory: Rect) -> Vec<Shape> {
 /// Returns the shapes of a disk's fill level. With `is_alone` the level replaces the record blocks; otherwise it is a
 /// pale background for them.
 fn level(level: &DiskLevel, disk: Rect, is_alone: bool) -> Vec<Shape> {
-    let (opacity, x, mut shapes) = (if is_alone { 1.0 } else { 0.35 }, disk.centre().x, Vec::new());
+    let opacity = if is_alone { 1.0 } else { 0.35 };
+    let x = disk.centre().x;
+    let mut shapes = Vec::new();
     for (kind, bounds) in &level.layers {
         match kind {
             DiskContent::Log(partition) => {
@@ -298,14 +303,14 @@ fn level(level: &DiskLevel, disk: Rect, is_alone: bool) -> Vec<Shape> {
 }
 
 fn lane(lane: &ReplicaLane) -> Vec<Shape> {
-    let (rect, ink, leads) = (
-        lane.rect,
-        Ink::Key(colour(lane.partition)),
-        lane.role == ReplicaRole::Leader,
-    );
+    let rect = lane.rect;
+    let ink = Ink::Key(colour(lane.partition));
+    let leads = lane.role == ReplicaRole::Leader;
     let mut shapes = vec![ink.fill().faded(0.1).rect(rect, 3.0)];
     shapes.extend((lane.role == ReplicaRole::CatchingUp).then(|| ink.stroke(1.5).dashed().rect(rect, 3.0)));
-    let (has_both, x, y) = (rect.w >= 44.0, rect.centre().x, rect.bottom() + 10.0);
+    let has_both = rect.w >= 44.0;
+    let x = rect.centre().x;
+    let y = rect.bottom() + 10.0;
     if leads {
         shapes.push(symbols::crown(
             Point::new(if has_both { x - 11.0 } else { x }, y),

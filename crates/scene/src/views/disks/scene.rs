@@ -153,7 +153,8 @@ impl DisksScene {
 
 impl Receipts {
     fn new(world: Focus, rect: Rect, each: u64) -> Self {
-        let (acknowledged, lost) = (world.writes().acknowledged, world.ledger().outcomes.lost);
+        let acknowledged = world.writes().acknowledged;
+        let lost = world.ledger().outcomes.lost;
         // These counts cover all partitions and include deleted records, so they may need larger blocks.
         let each = each.max(records_per_block(acknowledged, 150));
         let area = Rect::new(
@@ -163,10 +164,8 @@ impl Receipts {
             rect.h - LINE - 4.0,
         );
         let all = acknowledged.div_ceil(each);
-        let (stack, kept) = (
-            Stack::fitting(area, all.max(100), LARGEST),
-            all.saturating_sub(lost.div_ceil(each)),
-        );
+        let stack = Stack::fitting(area, all.max(100), LARGEST);
+        let kept = all.saturating_sub(lost.div_ceil(each));
         let block = |number| RecordBlock {
             number,
             rect: stack.slot(number),
@@ -195,13 +194,12 @@ fn frames(brokers: &[&BrokerView], area: Rect) -> Vec<Rect> {
     let has_racks = brokers.iter().any(|broker| broker.rack.is_some());
     let (around, below) = if has_racks { (4.0, LINE) } else { (0.0, 4.0) };
     let min_height = if rows > 1 { 190.0 } else { 100.0 };
-    let (width, height) = (area.w / columns as f64, (area.h / rows as f64).max(min_height));
+    let width = area.w / columns as f64;
+    let height = (area.h / rows as f64).max(min_height);
     let gap = (width * 0.025).clamp(2.0, 10.0) + around;
     let frame = |index: usize| {
-        let (x, y) = (
-            area.x + (index % columns) as f64 * width,
-            area.y + (index / columns) as f64 * height,
-        );
+        let x = area.x + (index % columns) as f64 * width;
+        let y = area.y + (index / columns) as f64 * height;
         Rect::new(x + gap, y + around, width - 2.0 * gap, height - around - below - 2.0)
     };
     (0..brokers.len()).map(frame).collect()

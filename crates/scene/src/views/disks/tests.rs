@@ -39,7 +39,8 @@ fn blocks(machine: &Machine, state: BlockState) -> u64 {
 #[test]
 fn a_power_cut_strikes_out_what_was_in_memory_and_leaves_the_disk() {
     let [scene, _] = scenes("partitions=1;rate=1;@50=power-cut:b2", 51);
-    let (cut, other) = (&scene.machines[1], &scene.machines[0]);
+    let cut = &scene.machines[1];
+    let other = &scene.machines[0];
     let [on_disk, in_memory, lost] = cut.lane(0).unwrap().records;
     assert!(on_disk > 25 && in_memory == 0 && lost > 5, "{}", scene.description());
     assert_eq!(

@@ -130,7 +130,8 @@ impl Columns {
 /// not fit, all rows shrink.
 pub(super) fn spread(min_heights: &[f64], (top, bottom): (f64, f64), max_pitch: f64) -> Vec<f64> {
     let space = bottom - top;
-    let (mut low, mut high) = (0.0, max_pitch);
+    let mut low = 0.0;
+    let mut high = max_pitch;
     for _ in 0..24 {
         let pitch = (low + high) / 2.0;
         let needed: f64 = min_heights.iter().map(|min_heights| min_heights.max(pitch)).sum();

@@ -14,7 +14,8 @@ const WANTED: f64 = 0.7 * Samples::KEPT as f64;
 /// Adds the dots for the time `now`, which may be later than the scene's. A dot's position follows from when its record
 /// was sent or processed.
 pub(super) fn dots(scene: &FlowScene, traffic: &Traffic, now: Micros, dots: &mut Vec<Dot>) {
-    let (highlights, columns) = (&scene.model.highlights, &scene.columns);
+    let highlights = &scene.model.highlights;
+    let columns = &scene.columns;
     if highlights.is_slow {
         return;
     }
@@ -40,7 +41,8 @@ pub(super) fn dots(scene: &FlowScene, traffic: &Traffic, now: Micros, dots: &mut
         let Some(band) = scene.band_of(Some(sample.id.0), Some(sample.key), sample.partition) else {
             continue;
         };
-        let (x, [start, .., end]) = (columns.source + gone(sample), band.points);
+        let x = columns.source + gone(sample);
+        let [start, .., end] = band.points;
         let lane = &scene.lanes[band.lane];
         if x < end.x {
             add(sample, band.at((x - start.x) / (end.x - start.x)), band.width);

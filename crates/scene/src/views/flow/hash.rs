@@ -196,7 +196,8 @@ fn boxes(
     partitions: u32,
     with_inner: bool,
 ) -> Option<Vec<HashBox>> {
-    let (rule, part) = (class.by_key().hash()?, class.part_of(key).as_bytes());
+    let rule = class.by_key().hash()?;
+    let part = class.part_of(key).as_bytes();
     let partition = rule.partition(part, Some(partitions).filter(|count| *count > 0)?)?;
     let origin = subject.map_or_else(|| "key".to_owned(), |name| format!("key for {}", shortened(name, 10)));
     let mut boxes = vec![HashBox::new(origin, format!("\"{}\"", shortened(key, MAX_LETTERS)))];

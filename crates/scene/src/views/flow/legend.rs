@@ -5,7 +5,8 @@ use partitura_draw::symbols::{commit_mark, position_mark, striped};
 use partitura_draw::{Colour, Ink, Point, RecordLook, Rect, Tile};
 
 pub(in crate::views) fn legend() -> Vec<LegendEntry> {
-    let (key, at) = (Ink::Key(Colour::from_rank(1)), |x| Point::new(x, SAMPLE.centre().y));
+    let key = Ink::Key(Colour::from_rank(1));
+    let at = |x| Point::new(x, SAMPLE.centre().y);
     let tile = |look, timer| {
         Tile {
             timer,

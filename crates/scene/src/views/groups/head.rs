@@ -174,7 +174,8 @@ const KIP_848: &str = "KIP-848";
 
 /// The four classic assignors and KIP-848, in a fixed order. The run uses one of them.
 pub fn assignor_options(run: &Run) -> Vec<AssignorOption> {
-    let (protocol, strategy) = (Setting::GROUP_PROTOCOL, Setting::PARTITION_ASSIGNMENT_STRATEGY);
+    let protocol = Setting::GROUP_PROTOCOL;
+    let strategy = Setting::PARTITION_ASSIGNMENT_STRATEGY;
     let now = if run.value(protocol) == "consumer" {
         KIP_848.to_owned()
     } else {

@@ -276,7 +276,8 @@ fn row<'s>(
 /// Returns the tooltip of a bar, such as `P3: 2.9 s, from generation 4, revoked: given up in a rebalance
 /// (onPartitionsRevoked)`.
 fn title(span: &OwnershipSpan, name: &str) -> String {
-    let (time, (end, meaning)) = (time_down(span.until_us - span.from_us), ending(span.end));
+    let time = time_down(span.until_us - span.from_us);
+    let (end, meaning) = ending(span.end);
     format!("{name}: {time}, from generation {}, {end}: {meaning}", span.generation)
 }
 

@@ -40,10 +40,8 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
     sheet
         .front
         .push(Ink::Soft.stroke(1.0).path(upright(chart.axis.x(chart.axis.now_us))));
-    let (lines, rebalances) = (
-        counted(chart.lanes.len() as u64, "line"),
-        counted(chart.bands.len() as u64, "rebalance"),
-    );
+    let lines = counted(chart.lanes.len() as u64, "line");
+    let rebalances = counted(chart.bands.len() as u64, "rebalance");
     sheet.say(format!(
         "{lines} over time, with {rebalances}. The tables below show what each member owns now."
     ));
@@ -112,7 +110,8 @@ fn draw_lane(sheet: &mut Sheet, chart: &Chart, lane: &ChartLane) {
 
 /// Returns the shapes of a lane's name. Clicking a member's name opens its menu.
 fn name(sheet: &mut Sheet, lane: &ChartLane, rect: Rect) -> Vec<Shape> {
-    let (id, symptom) = (format!("groups-lane-{}", lane.id), lane.mark.as_ref());
+    let id = format!("groups-lane-{}", lane.id);
+    let symptom = lane.mark.as_ref();
     let said = [&lane.title]
         .into_iter()
         .chain(&lane.notes)
@@ -183,7 +182,8 @@ fn bar(bar: &OwnershipBar) -> Vec<Shape> {
 }
 
 fn owned(rect: Rect, colour: Colour, end: SpanEnd) -> Vec<Shape> {
-    let (at, reach) = (Point::new(rect.right(), rect.centre().y), rect.h / 2.0 + 1.0);
+    let at = Point::new(rect.right(), rect.centre().y);
+    let reach = rect.h / 2.0 + 1.0;
     let mut shapes = vec![Ink::Key(colour).fill().rect(rect, 2.0)];
     match end {
         SpanEnd::Open => {}

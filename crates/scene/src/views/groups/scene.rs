@@ -40,8 +40,10 @@ pub struct GroupsScene {
 impl GroupsScene {
     /// Builds the content for the group in `view`, which must be the snapshot of the shown group.
     pub fn from_run(run: &Run, view: &ClusterView, symptoms: &Symptoms) -> Self {
-        let (world, group) = (run.focus(), &view.group);
-        let (topic, trace) = (&world.topic().name, world.trace());
+        let world = run.focus();
+        let group = &view.group;
+        let topic = &world.topic().name;
+        let trace = world.trace();
         let history = world.group_key(&group.id).and_then(|key| trace.groups().of(key));
         let naming = Labels {
             names: world.world().names(),
@@ -156,7 +158,8 @@ pub struct ChartHistory {
 impl ChartHistory {
     /// The history of the group in `view`.
     pub(crate) fn from_run(run: &Run, view: &ClusterView, symptoms: &Symptoms, window: ChartWindow) -> Self {
-        let (world, group) = (run.focus(), &view.group);
+        let world = run.focus();
+        let group = &view.group;
         let history = world
             .group_key(&group.id)
             .and_then(|key| world.trace().groups().of(key));
@@ -257,7 +260,8 @@ impl ChartHistory {
         for mut spell in std::mem::take(&mut self.state_periods) {
             let is_working = spell.activity == MemberActivity::Working;
             for outage in outages.iter().filter(|_| is_working) {
-                let (from_us, until_us) = (outage.start.max(spell.from_us), outage.end.min(spell.until_us));
+                let from_us = outage.start.max(spell.from_us);
+                let until_us = outage.end.min(spell.until_us);
                 if from_us < until_us {
                     spells.push(ActivitySpan {
                         until_us: from_us,

@@ -54,7 +54,8 @@ pub(super) fn draw(sheet: &mut Sheet, app: Focus, tasks: &[Task]) {
     for task in tasks {
         let mut shapes = Vec::new();
         for placed in counts(std::slice::from_ref(task)) {
-            let (count, total) = (placed.line.count, total(app, tasks, placed.key));
+            let count = placed.line.count;
+            let total = total(app, tasks, placed.key);
             shapes.extend(bar(sheet, bars, placed, total));
             let key = sheet.shown.palette.text(placed.key);
             let description = format!(
@@ -82,9 +83,13 @@ pub(super) fn draw(sheet: &mut Sheet, app: Focus, tasks: &[Task]) {
 }
 
 fn bar(sheet: &Sheet, bars: CountScale, placed: &PlacedLine, total: u64) -> Vec<Shape> {
-    let (line, count, palette) = (placed.rect, placed.line.count, &sheet.shown.palette);
-    let (is_quiet, is_part) = (sheet.is_quiet(placed.key), count < total);
-    let (mut path, one) = (PathData::default(), bars.part(line, 0, 1));
+    let line = placed.rect;
+    let count = placed.line.count;
+    let palette = &sheet.shown.palette;
+    let is_quiet = sheet.is_quiet(placed.key);
+    let is_part = count < total;
+    let mut path = PathData::default();
+    let one = bars.part(line, 0, 1);
     if one.w >= 7.0 {
         (0..count).for_each(|index| path.add_record(bars.part(line, index, index + 1).inset(1.0)));
     } else {
@@ -92,7 +97,8 @@ fn bar(sheet: &Sheet, bars: CountScale, placed: &PlacedLine, total: u64) -> Vec<
     }
     let colour = Ink::without_letters(palette.colour(placed.key));
     let mut shapes = vec![colour.fill().faded(if is_quiet { 0.45 } else { 1.0 }).path(path)];
-    let (y, size) = (line.centre().y, sheet.font.min(line.h));
+    let y = line.centre().y;
+    let size = sheet.font.min(line.h);
     let radius = (0.4 * line.h).min(0.035 * line.w).max(6.0);
     let symbol = Point::new(line.right() - radius, y);
     if is_part && !is_quiet {
@@ -121,10 +127,12 @@ fn bar(sheet: &Sheet, bars: CountScale, placed: &PlacedLine, total: u64) -> Vec<
 
 /// Returns a bracket that connects the parts of a count that is split across tasks.
 fn bracket(parts: &[Rect], width: f64) -> Shape {
-    let (mut path, right) = (PathData::default(), parts.first().map_or(0.0, Rect::right));
+    let mut path = PathData::default();
+    let right = parts.first().map_or(0.0, Rect::right);
     let x = right + 0.7 * (width - right);
     for pair in parts.windows(2) {
-        let (upper, lower) = (pair[0].centre().y, pair[1].centre().y);
+        let upper = pair[0].centre().y;
+        let lower = pair[1].centre().y;
         path.add_lines(&[(right + 3.0, upper), (x, upper), (x, lower), (right + 3.0, lower)]);
     }
     Ink::Bad.stroke(2.5).path(path)

@@ -140,7 +140,8 @@ impl JoinLayout {
 
     /// Returns the edge from one stop to the next, or `None` if either is not drawn.
     pub(super) fn course(&self, from: Stop, to: Stop) -> Option<Course> {
-        let (start, end) = (self.bounds(from)?, self.bounds(to)?);
+        let start = self.bounds(from)?;
+        let end = self.bounds(to)?;
         let (from_x, to_x) = if start.x < end.x {
             (start.right(), end.x)
         } else {

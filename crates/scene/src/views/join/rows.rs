@@ -74,20 +74,21 @@ pub(super) fn draw(sheet: &mut Sheet, tasks: &[Task]) {
 
 /// Returns the shapes of a line, except the record itself, which is drawn with the moving records.
 fn line_shapes(sheet: &Sheet, placed: &PlacedLine) -> Vec<Shape> {
-    let (pieces, line) = (JigsawLayout::new(placed.rect), &placed.line);
-    let (row, (knob, radius)) = (pieces.row, pieces.knob());
+    let pieces = JigsawLayout::new(placed.rect);
+    let line = &placed.line;
+    let row = pieces.row;
+    let (knob, radius) = pieces.knob();
     let symbol = (pieces.symbol.centre(), pieces.symbol.w / 2.0);
     let colour = Ink::Key(sheet.shown.palette.colour(placed.key));
     let paint = colour.fill().faded(if sheet.is_quiet(placed.key) { 0.7 } else { 1.0 });
     let label = |text: String| {
-        let (size, left) = (
-            (0.46 * row.h).min(row.w / 10.0).clamp(10.0, 15.0),
-            knob.x + radius + 2.0,
-        );
+        let size = (0.46 * row.h).min(row.w / 10.0).clamp(10.0, 15.0);
+        let left = knob.x + radius + 2.0;
         let label = text_at((left + row.right()) / 2.0, knob.y, size, text);
         label.strong().middle().fit(row.right() - left)
     };
-    let (mut shapes, fault) = (Vec::new(), sheet.shown.ink_of(IntendedSymptom::Dropped));
+    let mut shapes = Vec::new();
+    let fault = sheet.shown.ink_of(IntendedSymptom::Dropped);
     match (placed.kind, line.record) {
         (LineKind::Row, record) if line.count > 0 || record.is_some() => {
             shapes.extend([paint.record(row), Ink::Panel.fill().circle(knob, radius + 2.0)]);
@@ -116,7 +117,8 @@ fn line_shapes(sheet: &Sheet, placed: &PlacedLine) -> Vec<Shape> {
 }
 
 fn describe(sheet: &mut Sheet, task: &Task, placed: &PlacedLine) {
-    let (key, index) = (sheet.shown.palette.text(placed.key), task.index);
+    let key = sheet.shown.palette.text(placed.key);
+    let index = task.index;
     let (kind, description) = match (placed.kind, placed.line.record) {
         (LineKind::Row, Some(_)) => ("joined", format!("A record of {key} has found its row in P{index}.")),
         (LineKind::Miss, Some(_)) => ("missed", format!("A record of {key} has found no row in P{index}.")),
@@ -132,10 +134,8 @@ fn describe(sheet: &mut Sheet, task: &Task, placed: &PlacedLine) {
 /// Returns a dashed line from the hole of an unjoined record to the matching row in another task.
 fn gap_between(sheet: &Sheet, miss: &PlacedLine, row: &PlacedLine) -> [Shape; 2] {
     let fault = sheet.shown.ink_of(IntendedSymptom::Dropped);
-    let (hole, row) = (
-        JigsawLayout::new(miss.rect).row,
-        JigsawLayout::new(row.rect).row.inset(-2.5),
-    );
+    let hole = JigsawLayout::new(miss.rect).row;
+    let row = JigsawLayout::new(row.rect).row.inset(-2.5);
     let x = row.right() + (0.036 * sheet.size.0).max(11.0);
     let corners = [
         Point::new(hole.right(), hole.centre().y),

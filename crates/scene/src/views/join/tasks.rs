@@ -48,10 +48,8 @@ impl<'j> Task<'j> {
 pub(super) fn all<'j>(sheet: &Sheet, scene: &'j Scene) -> Vec<Task<'j>> {
     let state = scene.topology.table.map_or(LineKind::Count, |_| LineKind::Row);
     let task = |index: u16| {
-        let (rect, owner) = (
-            scene.layout.bounds(Stop::Task(index))?,
-            owner(scene.topology.app, index),
-        );
+        let rect = scene.layout.bounds(Stop::Task(index))?;
+        let owner = owner(scene.topology.app, index);
         let store = owner.and_then(|(_, app)| app.stores().iter().find(|store| store.partition.index == index));
         // A task without a consumer shows no records, because its state was lost with the consumer.
         let processed = owner.map_or_else(Vec::new, |_| scene.journeys.of_task(index));
@@ -100,11 +98,13 @@ fn owner(app: Focus<'_>, index: u16) -> Option<(u8, &ConsumerApp)> {
 }
 
 pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
-    let (app, is_join) = (scene.topology.app, scene.topology.table.is_some());
+    let app = scene.topology.app;
+    let is_join = scene.topology.table.is_some();
     let Some(all) = tasks.iter().map(|task| task.rect).reduce(|all, rect| all.union(&rect)) else {
         return;
     };
-    let (name, metrics) = (app.group().name(), app.stream());
+    let name = app.group().name();
+    let metrics = app.stream();
     let verb = if is_join { "joins" } else { "counts" };
     let shapes = heading(sheet, scene, (all.centre().x, all.w - 20.0), name, verb);
     sheet.layer("application", shapes);
@@ -114,7 +114,8 @@ pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
             format!("{name} has refused its topics with a {exception}.")
         }
         None if is_join => {
-            let (joined, missed) = (counted(metrics.joined, "record"), grouped(metrics.unjoined));
+            let joined = counted(metrics.joined, "record");
+            let missed = grouped(metrics.unjoined);
             format!("{name} has joined {joined}, and found no row for {missed}.")
         }
         None => format!("{name} has counted {}.", counted(app.counts(None).sum(), "record")),
@@ -129,7 +130,8 @@ pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
 }
 
 fn draw_card(sheet: &mut Sheet, task: &Task, is_join: bool, is_refused: bool) {
-    let (rect, font) = (task.rect, sheet.font);
+    let rect = task.rect;
+    let font = sheet.font;
     let mut shapes = match task.consumer {
         None if !is_refused => vec![symbols::empty_card(rect)],
         consumer => card(rect, consumer.is_none(), None),
@@ -138,10 +140,8 @@ fn draw_card(sheet: &mut Sheet, task: &Task, is_join: bool, is_refused: bool) {
         .consumer
         .map_or("no consumer".to_owned(), |number| format!("consumer {number}"));
     let y = rect.y + font / 2.0 + (0.035 * rect.h).clamp(3.0, 8.0);
-    let (mood, radius) = (
-        task.consumer.map_or(ConsumerStatus::Spare, |_| ConsumerStatus::Works),
-        0.56 * font,
-    );
+    let mood = task.consumer.map_or(ConsumerStatus::Spare, |_| ConsumerStatus::Works);
+    let radius = 0.56 * font;
     shapes.extend(ConsumerSymbol::new(mood).shapes(Point::new(rect.x + 8.0 + radius, y + 1.0), radius));
     let left = 13.0 + 2.0 * radius;
     let title = text_at(rect.x + left, y, font, &name).strong().fit(rect.w - left - 6.0);

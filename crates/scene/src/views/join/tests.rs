@@ -63,7 +63,8 @@ fn the_parts_of_a_count_become_one_bar() {
             .filter(|(id, _)| id.ends_with("home"));
         own.filter_map(|(_, count)| count).collect()
     };
-    let (parts, whole) = (home(&at(4, 46_900)), home(&at(5, 60_900)));
+    let parts = home(&at(4, 46_900));
+    let whole = home(&at(5, 60_900));
     assert_eq!(parts.len(), 3);
     assert_eq!(whole, [parts.iter().sum::<u64>()]);
 }

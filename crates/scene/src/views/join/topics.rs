@@ -17,7 +17,8 @@ impl Scene<'_> {
     /// Returns the records that a partition's lane shows, each with its slot. Highlighted records have priority, then
     /// the newest.
     pub(super) fn in_lane(&self, sheet: &Sheet, role: TopicRole, index: u16) -> Vec<(&Journey, Rect)> {
-        let (slots, stop) = (self.layout.slots(role, index), Stop::Lane(role, index));
+        let slots = self.layout.slots(role, index);
+        let stop = Stop::Lane(role, index);
         let arrived = |journey| Some((self.journeys.arrival(journey, stop)?, journey));
         let mut own: Vec<_> = self.journeys.all.iter().filter_map(arrived).collect();
         sort_by_key(&mut own, |(at_us, journey)| {
@@ -35,7 +36,8 @@ pub(super) fn is_named(sheet: &Sheet, journey: &Journey) -> bool {
 }
 
 pub(super) fn draw_edges(sheet: &mut Sheet, scene: &Scene) {
-    let (traffic, mut shapes) = (scene.journeys.traffic(), Vec::new());
+    let traffic = scene.journeys.traffic();
+    let mut shapes = Vec::new();
     for (role, _) in scene.topology.topics() {
         let from = match role {
             TopicRole::Input if scene.topology.repartition.is_some() => Stop::Repartition,
@@ -68,7 +70,8 @@ pub(super) fn draw(sheet: &mut Sheet, scene: &Scene) {
     if let Some((app, rect)) = scene.topology.repartition.zip(scene.layout.bounds(Stop::Repartition)) {
         let name = app.group().name();
         sheet.layer("repartition", [card(rect, false, None), vec![crossing(rect)]].concat());
-        let (from, to) = (&app.topic().name, &scene.topology.app.topic().name);
+        let from = &app.topic().name;
+        let to = &scene.topology.app.topic().name;
         let description = format!("{name} writes each record of {from} to {to}, by its key.");
         sheet.part(name, rect, description, Click::to(Destination::flow(app)));
     }
@@ -76,8 +79,10 @@ pub(super) fn draw(sheet: &mut Sheet, scene: &Scene) {
 
 /// Two arrows that cross.
 fn crossing(rect: Rect) -> Shape {
-    let (inner, mut path) = (rect.inset(0.22 * rect.w), PathData::default());
-    let (upper, lower) = (inner.y + 0.15 * inner.h, inner.bottom() - 0.15 * inner.h);
+    let inner = rect.inset(0.22 * rect.w);
+    let mut path = PathData::default();
+    let upper = inner.y + 0.15 * inner.h;
+    let lower = inner.bottom() - 0.15 * inner.h;
     for (from, to) in [(upper, lower), (lower, upper)] {
         let tip = Point::new(inner.right(), to);
         path.add_curve(Point::new(inner.x, from), tip);
@@ -87,7 +92,9 @@ fn crossing(rect: Rect) -> Shape {
 }
 
 fn draw_topic(sheet: &mut Sheet, scene: &Scene, role: TopicRole, topic: Focus, frame: Rect) {
-    let (name, all, drawn) = (&topic.topic().name, partitions(topic), scene.layout.lanes(role));
+    let name = &topic.topic().name;
+    let all = partitions(topic);
+    let drawn = scene.layout.lanes(role);
     let mut shapes = vec![Ink::Edge.stroke(1.0).faded(0.6).rect(frame, 12.0)];
     let mut tiles: Vec<Tile> = Vec::new();
     for index in 0..drawn {
@@ -123,7 +130,8 @@ fn draw_topic(sheet: &mut Sheet, scene: &Scene, role: TopicRole, topic: Focus, f
 /// Draws the name above a column, with `detail` as a second line if it fits. `column` is the column's centre x and its
 /// width.
 pub(super) fn heading(sheet: &Sheet, scene: &Scene, column: (f64, f64), name: &str, detail: &str) -> Vec<Shape> {
-    let (font, bottom) = (sheet.font, scene.layout.body.y - 9.0);
+    let font = sheet.font;
+    let bottom = scene.layout.body.y - 9.0;
     let line = |y: f64, text: &str, is_name: bool| {
         let label = text_on_baseline(0.0, y, font, text)
             .strong_if(is_name)

@@ -16,7 +16,8 @@ use std::collections::BTreeMap;
 const MAX: usize = 40;
 
 pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
-    let (bars, mut remaining) = (CountScale::new(scene.topology.app, tasks), MAX);
+    let bars = CountScale::new(scene.topology.app, tasks);
+    let mut remaining = MAX;
     for journey in &scene.journeys.all {
         let Some(&(from, to, progress)) = scene.journeys.legs(journey).last() else {
             continue;
@@ -60,10 +61,8 @@ fn tile(sheet: &Sheet, journey: &Journey, rect: Rect) -> Tile {
 }
 
 fn within(rect: Rect, (width, height): (f64, f64)) -> Rect {
-    let (x, y) = (
-        rect.x.min(width - rect.w).max(0.0),
-        rect.y.min(height - rect.h).max(0.0),
-    );
+    let x = rect.x.min(width - rect.w).max(0.0);
+    let y = rect.y.min(height - rect.h).max(0.0);
     Rect { x, y, ..rect }
 }
 
@@ -79,7 +78,8 @@ fn bounds_at(
     match stop {
         Stop::Source(_) | Stop::Repartition => Some(small(scene.layout.bounds(stop)?.centre())),
         Stop::Lane(role, index) => {
-            let (shown, slots) = (scene.in_lane(sheet, role, index), scene.layout.slots(role, index));
+            let shown = scene.in_lane(sheet, role, index);
+            let slots = scene.layout.slots(role, index);
             let own = shown.iter().find(|(other, _)| std::ptr::eq(*other, journey));
             own.map(|(_, slot)| slot)
                 .or(slots.get(shown.len()))

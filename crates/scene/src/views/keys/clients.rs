@@ -38,7 +38,8 @@ pub fn table(key: &[u8], partitions: u32, wanted: &str) -> Vec<ClientPartitionRo
     let wanted = wanted.trim().to_ascii_lowercase();
     let row = |placement: ClientPlacement| {
         let is_wanted = |client: &&Client| {
-            let (library, rule) = (client.library, client.partitioner());
+            let library = client.library;
+            let rule = client.partitioner();
             let texts = [
                 library.name,
                 library.language,

@@ -33,7 +33,8 @@ pub fn lines(key: &[u8], partitions: u32) -> Vec<HashStep> {
     let start = format!("h = seed ^ length = 0x9747b28c ^ {}", key.len());
     part("Start", &[(&start, word(steps.start))]);
     for (index, step) in steps.words.iter().take(MAX_WORDS).enumerate() {
-        let (first, last) = (index * 4, index * 4 + 3);
+        let first = index * 4;
+        let last = index * 4 + 3;
         part(
             &format!("Bytes {first} to {last}: {}", shown(&step.bytes)),
             &[

@@ -26,7 +26,8 @@ pub fn both_ends(key: &str) -> String {
 
 /// Describes the hottest key, and the partition count beyond which adding partitions no longer helps.
 pub fn hottest(key: &str, hottest: Hottest, partitions: u32) -> String {
-    let (key, share) = (both_ends(key), percent_exact(u64::from(hottest.permille)));
+    let key = both_ends(key);
+    let share = percent_exact(u64::from(hottest.permille));
     match hottest.fits_until {
         None => format!(
             "“{key}” alone is {share} of the load. Its partition stays the hottest, however many partitions there are. \

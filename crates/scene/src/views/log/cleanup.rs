@@ -71,7 +71,8 @@ fn tiered_policy(config: &LogConfig) -> String {
             limits.join(" or ")
         }
     };
-    let (total, local) = ([config.retention.0, config.retention_bytes.0], config.disk_limits());
+    let total = [config.retention.0, config.retention_bytes.0];
+    let local = config.disk_limits();
     let own = [0, 1].map(|unit| local[unit].filter(|_| local[unit] != total[unit]));
     format!("The store keeps {}, and the disk {}.", kept(total), kept(own))
 }
@@ -80,7 +81,8 @@ impl<'a> Cleanup<'a> {
     /// Creates the forecast for a replica. `tasks` has the times of the broker's next retention check and of its
     /// cleaner's next round.
     pub(crate) fn from_replica(replica: &'a Replica, now: Micros, tasks: [Option<Micros>; 2]) -> Self {
-        let (log, committed) = (replica.log(), replica.high_watermark());
+        let log = replica.log();
+        let committed = replica.high_watermark();
         let due = Breach::ALL.map(|breach| log.deletable(breach, committed, now.cast_signed()));
         Self {
             replica,
@@ -94,7 +96,8 @@ impl<'a> Cleanup<'a> {
     /// Returns the state of a frame's segments, and a short label for it.
     pub(crate) fn state(&self, frame: &SegmentFrame) -> (SegmentState, String) {
         let log = self.replica.log();
-        let (index, compacts) = (frame.segments.start, log.config().cleanup.compact);
+        let index = frame.segments.start;
+        let compacts = log.config().cleanup.compact;
         let segment = &log.segments()[index];
         let left = log
             .expires_at(segment)
@@ -125,13 +128,15 @@ impl<'a> Cleanup<'a> {
 
     /// Whether the segment at that index must stay on the disk until the remote store has it.
     fn waits_for_upload(&self, index: usize) -> bool {
-        let (log, end) = (self.replica.log(), self.replica.log().segment_end(index));
+        let log = self.replica.log();
+        let end = self.replica.log().segment_end(index);
         log.config().is_copy_enabled() && end > log.start() && log.latest_tiered().is_none_or(|last| last + 1 < end)
     }
 
     /// Describes what retention or the cleaner does to the log next. Returns an empty string if nothing is due soon.
     pub(crate) fn next(&self) -> String {
-        let (log, cleanable) = (self.replica.log(), &self.cleanable);
+        let log = self.replica.log();
+        let cleanable = &self.cleanable;
         let [check, round] = self.tasks.map(|at| at.map(|at| time_up(at.saturating_sub(self.now))));
         let dirty = percent_rounded(cleanable.dirty_permille());
         match (check, round) {

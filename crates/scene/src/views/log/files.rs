@@ -21,7 +21,8 @@ pub fn rows(log: &Log) -> Vec<[String; 4]> {
     let strip = LogStrip::from_log(log, &|_| ColumnContent::More);
     let single = strip.frames.iter().filter(|frame| frame.segments.len() == 1);
     let line = |index: usize| {
-        let (segment, indexes) = (&log.segments()[index], log.indexes(index));
+        let segment = &log.segments()[index];
+        let indexes = log.indexes(index);
         let offsets = indexes
             .offsets
             .iter()

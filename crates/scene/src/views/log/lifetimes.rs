@@ -45,11 +45,10 @@ pub(crate) fn lifetimes(strip: &LogStrip, log: &Log, now: Micros) -> Vec<Option<
     let lifetime = |offset| {
         let entry = log.entries_from(offset).next()?;
         let (index, _) = entry.record_at(offset)?;
-        let (timestamp, created) = (entry.batch.timestamp_at(index), entry.batch.create_time_at(index));
-        let (sent_us, end) = (
-            entry.batch.sent_us(index),
-            timestamp.saturating_add_unsigned(retention_us),
-        );
+        let timestamp = entry.batch.timestamp_at(index);
+        let created = entry.batch.create_time_at(index);
+        let sent_us = entry.batch.sent_us(index);
+        let end = timestamp.saturating_add_unsigned(retention_us);
         let is_future = timestamp > (now + TOLERANCE_US).cast_signed();
         let is_past = end < sent_us.cast_signed();
         Some(Lifetime {

@@ -131,7 +131,8 @@ impl LogStrip {
             groups.splice(2..count + 3 - FRAMES, Some(2..count + 3 - FRAMES));
         }
         let span = |segments: Range<usize>| (offsets(segments.start).start..offsets(segments.end - 1).end, segments);
-        let (first, start) = (offsets(0).start, start.min(offsets(0).start));
+        let first = offsets(0).start;
+        let start = start.min(offsets(0).start);
         let gone = [0..start, start..first].into_iter().filter(|gone| !gone.is_empty());
         let groups: Vec<_> = gone
             .map(|gone| (gone, 0..0))
@@ -141,7 +142,8 @@ impl LogStrip {
         let mut spare = COLUMNS - groups.len() * NARROWEST;
         let mut parts = Vec::new();
         for (offsets, segments) in groups.into_iter().rev() {
-            let (end, is_freed) = (offsets.end, segments.is_empty() && offsets.end > start);
+            let end = offsets.end;
+            let is_freed = segments.is_empty() && offsets.end > start;
             let mut columns = match segments.len() {
                 0 if !is_freed => vec![column(offsets, ColumnContent::Deleted)],
                 0 | 1 => columns_of(offsets, segments.start, NARROWEST + spare),
@@ -244,8 +246,11 @@ fn last_columns(
     max_columns: usize,
     describe: Describe,
 ) -> Vec<StripColumn> {
-    let (base, from, end) = (offsets.start, searched_from(&offsets), offsets.end);
-    let (mut columns, mut next) = (Vec::new(), from);
+    let base = offsets.start;
+    let from = searched_from(&offsets);
+    let end = offsets.end;
+    let mut columns = Vec::new();
+    let mut next = from;
     for entry in entries {
         for (offset, content) in contents(entry, from, describe) {
             add_gap(&mut columns, next..offset);

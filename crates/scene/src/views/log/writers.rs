@@ -149,7 +149,9 @@ fn calls(owner: NodeId, world: Focus) -> Vec<(String, Command)> {
 fn applications(topic: Focus) -> Vec<LogWriter> {
     let mut writers = Vec::new();
     for focus in topic.groups().filter(|focus| focus.group().application.has_output()) {
-        let (group, application, view) = (focus.group().name(), &focus.group().application, topic.view());
+        let group = focus.group().name();
+        let application = &focus.group().application;
+        let view = topic.view();
         let topics = Vec::from_iter(application.output_topics().map(str::to_owned));
         let how = match application.guarantee {
             Guarantee::ExactlyOnce => "in transactions".to_owned(),
@@ -165,10 +167,8 @@ fn applications(topic: Focus) -> Vec<LogWriter> {
             .filter(|consumer| *consumer.group == *group)
             .take(LISTED)
         {
-            let (status, name) = (
-                ProcessStatus::from_application(consumer),
-                capitalised(&node(consumer.node)),
-            );
+            let status = ProcessStatus::from_application(consumer);
+            let name = capitalised(&node(consumer.node));
             let kill = |call: CallName| {
                 let consumer = consumer.node.number();
                 (
@@ -176,7 +176,9 @@ fn applications(topic: Focus) -> Vec<LogWriter> {
                     Command::CrashAfter { consumer, call },
                 )
             };
-            let (state, source, sinks) = (status.label(), &topic.topic().name, topics.join(" and "));
+            let state = status.label();
+            let source = &topic.topic().name;
+            let sinks = topics.join(" and ");
             writers.push(LogWriter {
                 description: format!("{name} ({state}) reads {source} and writes {sinks}, {how}. "),
                 name,

@@ -37,7 +37,8 @@ impl Bin {
     }
 
     pub(super) fn draw(&self, sheet: &mut Sheet, row: &mut ProductRow, side: &ComparedBroker, deliveries: &Deliveries) {
-        let (metrics, processed) = (side.model.metrics(), &side.history.processed);
+        let metrics = side.model.metrics();
+        let processed = &side.history.processed;
         let mut shapes = Vec::new();
         for worker in deliveries.workers {
             let from = Point::new(worker.rect.right(), worker.rect.centre().y);
@@ -56,7 +57,8 @@ impl Bin {
                 .into_iter()
                 .flat_map(|pair| self.draw_twice(sheet, row, side, deliveries, pair)),
         );
-        let (total, mut has_named) = (metrics.processed() + metrics.repeated(), false);
+        let total = metrics.processed() + metrics.repeated();
+        let mut has_named = false;
         for (age, message) in (0..).zip(processed) {
             let rect = if twice.is_some_and(|[last, _]| last.id == message.id) {
                 continue;
@@ -73,7 +75,8 @@ impl Bin {
             row.put(sheet, if tile.is_named() { tile } else { tile.quiet_if(true) });
         }
         row.layer(sheet, "bin", shapes);
-        let (name, count) = (side.product.name(), metrics.processed());
+        let name = side.product.name();
+        let count = metrics.processed();
         let description = format!("{} has deleted {}.", side.product.title(), counted(count, "job"));
         sheet.say(description.clone());
         sheet
@@ -84,7 +87,8 @@ impl Bin {
     /// Returns the bounds of the slot with this index in the bin, counted from the bottom.
     fn slot(&self, index: u64) -> Rect {
         let Rect { x, y, w, h } = self.rect;
-        let (column, level) = ((index % 3) as f64, (index / 3) as f64);
+        let column = (index % 3) as f64;
+        let level = (index / 3) as f64;
         around(
             Point::new(x + (0.29 + 0.21 * column) * w, y + (0.86 - 0.2 * level) * h),
             0.17 * w,
@@ -128,7 +132,9 @@ impl Bin {
         deliveries: &Deliveries,
         pair: [ProcessedMessage; 2],
     ) -> Vec<Shape> {
-        let (x, middle, unit) = (self.rect.x - 0.8 * row.unit, row.body.centre().y, row.unit);
+        let x = self.rect.x - 0.8 * row.unit;
+        let middle = row.body.centre().y;
+        let unit = row.unit;
         let beside = |message: &ProcessedMessage| {
             deliveries
                 .workers
@@ -153,7 +159,8 @@ impl Bin {
         }
         let frame = rects[0].union(&rects[1]).inset(-0.24 * unit);
         let mut shapes = pile_background(frame, Ink::Bad).to_vec();
-        let (centre, gap) = (frame.centre(), (heights[0] - heights[1]).abs() - unit);
+        let centre = frame.centre();
+        let gap = (heights[0] - heights[1]).abs() - unit;
         if gap > 0.7 * unit {
             let mut equals = PathData::default();
             for y in [centre.y - 0.11 * unit, centre.y + 0.11 * unit] {

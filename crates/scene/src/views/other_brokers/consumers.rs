@@ -26,10 +26,8 @@ pub(super) struct ComparedBroker<'r> {
 impl<'r> ComparedBroker<'r> {
     /// Returns the broker `product` of a run, or `None` if the run does not have it.
     pub(super) fn from_run(run: &'r Run, product: System) -> Option<Self> {
-        let (model, history) = (
-            run.world().other_broker(product)?,
-            run.projections().other_brokers.of(product)?,
-        );
+        let model = run.world().other_broker(product)?;
+        let history = run.projections().other_brokers.of(product)?;
         Some(Self {
             product,
             model,
@@ -63,7 +61,8 @@ impl<'r> ComparedBroker<'r> {
     /// The broker's first consumers, in a column that ends at `right`.
     pub(super) fn workers(&self, sheet: &Sheet, row: &ProductRow, right: f64) -> Vec<Worker> {
         let beside = sheet.run.world().beside_other_brokers();
-        let (consumers, usual_us) = (self.model.consumers(), beside.group().application.processing_us);
+        let consumers = self.model.consumers();
+        let usual_us = beside.group().application.processing_us;
         let count = consumers.len().min(MAX_LANES);
         let worker = |(index, consumer): (usize, &OtherConsumer)| Worker {
             rect: Worker::card(row, index, count, right),
@@ -143,7 +142,8 @@ impl Deliveries<'_> {
     }
 
     fn draw_task(&self, sheet: &mut Sheet, row: &mut ProductRow, index: usize, work: &MessageInWork) {
-        let (job, delivery) = (Job::from(&work.delivery.body), work.delivery);
+        let job = Job::from(&work.delivery.body);
+        let delivery = work.delivery;
         let mut onward = self.onward(index);
         if self.limit.is_some() && delivery.count > 0 {
             // Each delivery makes the route longer, so the job goes back to the queue and comes again.
@@ -172,7 +172,9 @@ impl Deliveries<'_> {
 
     /// Adds the tiles of the prefetched jobs, and returns the tray that they stand in.
     fn draw_tray(&self, sheet: &mut Sheet, row: &mut ProductRow, side: &ComparedBroker, index: usize) -> Vec<Shape> {
-        let (count, door, unit) = (side.prefetched(index), self.workers[index].inlet(), row.unit);
+        let count = side.prefetched(index);
+        let door = self.workers[index].inlet();
+        let unit = row.unit;
         if count == 0 {
             return Vec::new();
         }
@@ -183,7 +185,8 @@ impl Deliveries<'_> {
             .map(Job::from)
             .collect();
         let pitch = row.pitch().min((self.tray_width - 0.4 * unit) / jobs.len() as f64);
-        let (right, onward) = (door.x - 0.25 * unit, self.onward(index));
+        let right = door.x - 0.25 * unit;
+        let onward = self.onward(index);
         for (ahead, job) in jobs.iter().enumerate() {
             let slot = row.slot(Point::new(right - (ahead as f64 + 0.5) * pitch, door.y));
             let rect = if is_named(sheet, job.id) {
@@ -229,7 +232,8 @@ pub(super) fn narrowed(slot: Rect, pitch: f64) -> Rect {
 }
 
 fn describe(sheet: &mut Sheet, side: &ComparedBroker, index: usize, worker: &Worker) {
-    let (name, prefetched) = (side.product.name(), side.prefetched(index));
+    let name = side.product.name();
+    let prefetched = side.prefetched(index);
     let mut description = format!(
         "Consumer {} of {} {}.",
         index + 1,

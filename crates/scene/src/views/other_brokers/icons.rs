@@ -36,7 +36,8 @@ pub(super) fn exchange(rect: Rect) -> [Shape; 2] {
 
 /// A queue: a pipe that is open at both ends. Its arrows point to its head.
 pub(super) fn pipe(rect: Rect, head_is_right: bool) -> [Shape; 3] {
-    let (mut arrows, count) = (PathData::default(), (rect.w / rect.h) as usize);
+    let mut arrows = PathData::default();
+    let count = (rect.w / rect.h) as usize;
     for index in 0..count {
         let away = (index as f64 + 0.4) * rect.h;
         let (x, back) = if head_is_right {
@@ -62,10 +63,8 @@ pub(super) fn cloud(rect: Rect) -> Shape {
     // The middle is highest, and the two ends are round.
     let rim = |step: usize, side: f64| {
         let along = 2.0 * step as f64 / bumps as f64 - 1.0;
-        let (x, y) = (
-            along * (inner.w / 2.0 - 0.2 * rect.h),
-            (1.0 - 0.3 * along * along) * inner.h / 2.0,
-        );
+        let x = along * (inner.w / 2.0 - 0.2 * rect.h);
+        let y = (1.0 - 0.3 * along * along) * inner.h / 2.0;
         Point::new(inner.centre().x + x, inner.centre().y + side * y)
     };
     let top = (0..=bumps).map(|step| rim(step, -1.0));

@@ -95,7 +95,8 @@ fn shown_partitions<'v>(sheet: &Sheet, view: &'v ClusterView) -> Vec<&'v Partiti
 
 /// Returns the longest log among a partition's replicas, so that the records are also drawn while it has no leader.
 pub(super) fn longest_log<'r>(sheet: &Sheet<'r>, partition: &PartitionView) -> Option<&'r Log> {
-    let (world, id) = (sheet.run.world(), sheet.world.topic_id()?.partition_at(partition.index));
+    let world = sheet.run.world();
+    let id = sheet.world.topic_id()?.partition_at(partition.index);
     let logs = partition
         .replicas
         .iter()
@@ -122,7 +123,9 @@ impl<'r> Lane<'r> {
         (height, y): (f64, f64),
         right: f64,
     ) -> Option<Self> {
-        let (index, unit, run) = (partition.index, row.unit, sheet.run);
+        let index = partition.index;
+        let unit = row.unit;
+        let run = sheet.run;
         let id = sheet.world.topic_id()?.partition_at(index);
         let log = longest_log(sheet, partition)?;
         let position = partition.position.or(partition.committed).unwrap_or(0);
@@ -166,7 +169,8 @@ impl<'r> Lane<'r> {
     }
 
     fn draw(&self, sheet: &mut Sheet, row: &mut ProductRow) {
-        let (rect, index) = (self.rect, self.index);
+        let rect = self.rect;
+        let index = self.index;
         let mut ground = producer::edge(sheet, &[self.entry], true, Some(index));
         ground.extend(symbols::lane(rect, None));
         if !sheet.is_narrow() {
@@ -184,7 +188,8 @@ impl<'r> Lane<'r> {
         let symptoms = sheet.shown.marked_symptoms();
         let symptom = symptoms.of_partition_in(index, SymptomArea::Reading);
         if self.waiting() >= MIN_PILE || symptom.is_some() && self.waiting() > 0 {
-            let (left, right) = (self.marker().x, self.strip.x(self.log.end()) + 3.0);
+            let left = self.marker().x;
+            let right = self.strip.x(self.log.end()) + 3.0;
             let ink = symptom.map_or(Ink::Warn, |symptom| severity_ink(symptom.severity));
             shapes.extend(pile_background(Rect::new(left, rect.y, right - left, rect.h), ink));
         }
@@ -223,7 +228,8 @@ impl<'r> Lane<'r> {
     fn rewind_arrow(&self, sheet: &Sheet, row: &ProductRow) -> Option<Shape> {
         let reached = sheet.run.projections().traffic.work.reached(self.index);
         let at = |x: f64| Point::new(x, self.rect.y);
-        let (from, to) = (at(self.strip.x(reached)), at(self.marker().x + 0.35 * row.unit));
+        let from = at(self.strip.x(reached));
+        let to = at(self.marker().x + 0.35 * row.unit);
         (from.x > to.x + row.unit).then(|| {
             let mut path = PathData::lines(&[(from.x, self.marker().y), (from.x, from.y), (to.x, to.y)]);
             path.add_arrow(from, to, 0.25 * row.unit);
@@ -233,7 +239,8 @@ impl<'r> Lane<'r> {
 
     /// The route from the group's position marker to a consumer.
     fn link(&self, worker: &Worker) -> [Course; 2] {
-        let (foot, end) = (self.marker(), Point::new(self.rect.right(), self.marker().y));
+        let foot = self.marker();
+        let end = Point::new(self.rect.right(), self.marker().y);
         [Course::Arc(foot, end, 0.0), Course::Horizontal(end, worker.inlet())]
     }
 }
@@ -243,7 +250,8 @@ fn are(count: u64) -> String {
 }
 
 fn draw_consumer(sheet: &mut Sheet, row: &mut ProductRow, consumer: &ConsumerView, rect: Rect, lanes: &[Lane]) {
-    let (number, work) = (consumer.node.number(), &sheet.run.projections().traffic.work);
+    let number = consumer.node.number();
+    let work = &sheet.run.projections().traffic.work;
     let own: Vec<&Lane> = lanes.iter().filter(|lane| lane.is_read_by(consumer)).collect();
     let open: Vec<&Lane> = own.iter().copied().filter(|lane| lane.waiting() > 0).collect();
     let each_us = sheet.world.consumer_app(number).map_or(0, ConsumerApp::processing_us);

@@ -48,7 +48,9 @@ impl LogStrip {
     ) -> Self {
         /// Scales offsets up for easing, which ignores a movement of less than a few units.
         const SCALE: f64 = 100.0;
-        let (full, start, end) = (row.pitch(), offsets.start as f64, offsets.end as f64);
+        let full = row.pitch();
+        let start = offsets.start as f64;
+        let end = offsets.end as f64;
         let page = ((0.42 * bounds.w / full) as u64).max(1);
         let fits = (end - start) * full <= bounds.w;
         let base = if fits {
@@ -72,7 +74,8 @@ impl LogStrip {
 
     /// The left edge of a record.
     pub(super) fn x(&self, offset: u64) -> f64 {
-        let (offset, start) = (offset.max(self.offsets.start) as f64, self.offsets.start as f64);
+        let offset = offset.max(self.offsets.start) as f64;
+        let start = self.offsets.start as f64;
         let x = if offset < self.base {
             self.old_width * (offset - start) / (self.base - start)
         } else {
@@ -83,7 +86,8 @@ impl LogStrip {
 
     /// Returns the bounds of the records at `offsets`, with a gap on both sides.
     pub(super) fn slot(&self, offsets: Range<u64>) -> Rect {
-        let (left, right) = (self.x(offsets.start), self.x(offsets.end));
+        let left = self.x(offsets.start);
+        let right = self.x(offsets.end);
         let gap = (0.12 * (right - left)).clamp(0.8, 4.0);
         Rect::new(
             left + gap / 2.0,
@@ -100,14 +104,17 @@ impl LogStrip {
     /// Returns the offsets that each drawn record stands for. A range has several where the log is too dense to draw
     /// all.
     pub(super) fn runs(&self) -> impl Iterator<Item = Range<u64>> + use<> {
-        let (start, base, end) = (self.offsets.start, self.base.ceil() as u64, self.offsets.end);
+        let start = self.offsets.start;
+        let base = self.base.ceil() as u64;
+        let end = self.offsets.end;
         let old_pitch = self.old_width / (self.base - start as f64).max(1.0);
         [(start..base, old_pitch), (base..end, self.pitch)]
             .into_iter()
             .flat_map(|(zone, pitch)| {
                 // An empty zone has no pitch. Its stride must still fit a `usize` of 32 bits.
                 let stride = ((MIN_PITCH / pitch.max(1e-9)).ceil() as u64).clamp(1, 1 << 30);
-                let (stride, end) = (stride.next_power_of_two(), zone.end);
+                let stride = stride.next_power_of_two();
+                let end = zone.end;
                 zone.step_by(stride as usize)
                     .map(move |first| first..end.min(first + stride))
             })
@@ -127,7 +134,8 @@ impl LogStrip {
             let Some((job, state)) = record_at(run.start) else {
                 continue;
             };
-            let (rect, is_done) = (self.slot(run), state == StoredState::Done);
+            let rect = self.slot(run);
+            let is_done = state == StoredState::Done;
             let stands_out = is_named(sheet, job.id) || matches!(state, StoredState::Failed(_));
             if !stands_out && (is_done || rect.w < MIN_TILE) {
                 let ink = Ink::without_letters(sheet.shown.palette.colour(job.id.0));

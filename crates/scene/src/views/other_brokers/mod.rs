@@ -47,7 +47,8 @@ pub(crate) fn applies(world: &World) -> bool {
 }
 
 pub(crate) fn draw(sheet: &mut Sheet) {
-    let (world, beside) = (sheet.run.world(), sheet.run.world().beside_other_brokers());
+    let world = sheet.run.world();
+    let beside = sheet.run.world().beside_other_brokers();
     if !applies(world) {
         return sheet.nothing_to_show("This run has no other broker. Turn one on in the settings.");
     }
@@ -111,7 +112,8 @@ fn draw_rows(sheet: &mut Sheet, bounds: Rect, has_kafka: bool, sides: &[Compared
         _ => 1.0,
     };
     let weights: f64 = rows.iter().copied().map(weight).sum();
-    let (title, gaps) = (ProductRow::title_height(sheet), GAP * (rows.len() - 1) as f64);
+    let title = ProductRow::title_height(sheet);
+    let gaps = GAP * (rows.len() - 1) as f64;
     let height = ((bounds.h - gaps) / weights).max(title + lanes * MIN_LANE);
     let whole = Rect {
         h: height * weights + gaps,
@@ -122,7 +124,8 @@ fn draw_rows(sheet: &mut Sheet, bounds: Rect, has_kafka: bool, sides: &[Compared
     let card = Rect::new(bounds.x, whole.centre().y - 0.8 * unit, 1.6 * unit, 1.6 * unit);
     producer::draw(sheet, "producer", card);
     let source = Point::new(card.right(), card.centre().y);
-    let (left, mut top) = (card.right() + (0.035 * bounds.w).min(unit), bounds.y);
+    let left = card.right() + (0.035 * bounds.w).min(unit);
+    let mut top = bounds.y;
     for (number, side) in (1..).zip(rows) {
         let panel = Rect::new(left, top, bounds.right() - left, height * weight(side));
         top = panel.bottom() + GAP;

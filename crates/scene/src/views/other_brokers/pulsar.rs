@@ -78,8 +78,10 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, side: &ComparedBroke
 
 impl Cluster {
     fn new(sheet: &mut Sheet, row: &ProductRow, side: &ComparedBroker, right: f64) -> Self {
-        let (body, width) = (row.body, right - row.body.x);
-        let (left, top) = (body.x + 0.26 * width, body.y + 0.53 * body.h);
+        let body = row.body;
+        let width = right - row.body.x;
+        let left = body.x + 0.26 * width;
+        let top = body.y + 0.53 * body.h;
         // BookKeeper makes room for the sends that have failed.
         let has_dropped = stack::dropped_lately(side, sheet.now).next().is_some();
         let start = sheet.ease(
@@ -115,7 +117,8 @@ impl Cluster {
     /// Returns a route from left to right that passes above a broker.
     fn around_broker(from: Point, broker: Rect, to: Point) -> Vec<Course> {
         let above = |x: f64| Point::new(x, broker.y - 0.25 * broker.h);
-        let (left, right) = (above(broker.x), above(broker.right()));
+        let left = above(broker.x);
+        let right = above(broker.right());
         vec![
             Course::Horizontal(from, left),
             Course::Arc(left, right, 0.0),
@@ -127,7 +130,8 @@ impl Cluster {
     /// an outage.
     fn inlet(&self, row: &ProductRow) -> Vec<Course> {
         let at = |x: f64| Point::new(x, self.exit.y);
-        let (gate, end) = (at(self.unsent.right()), at(self.brokers[self.active].x));
+        let gate = at(self.unsent.right());
+        let end = at(self.brokers[self.active].x);
         let mut courses = vec![
             Course::Horizontal(row.source, at(row.body.x)),
             Course::Arc(at(row.body.x), gate, 0.0),
@@ -148,11 +152,11 @@ impl Cluster {
     }
 
     fn draw_broker(&self, sheet: &mut Sheet, row: &ProductRow, side: &ComparedBroker, index: usize) {
-        let (rect, is_active, now) = (self.brokers[index], index == self.active, sheet.now);
-        let (crashed_us, takeover_us) = (
-            side.history.crashed_us,
-            self.outage.and_then(|outage| outage.takeover_us),
-        );
+        let rect = self.brokers[index];
+        let is_active = index == self.active;
+        let now = sheet.now;
+        let crashed_us = side.history.crashed_us;
+        let takeover_us = self.outage.and_then(|outage| outage.takeover_us);
         let has_died = if is_active {
             takeover_us.is_some()
         } else {
@@ -174,10 +178,8 @@ impl Cluster {
             (false, true) => shapes.push(symbols::empty_card(rect)),
             (false, false) => shapes.extend(card(rect, is_down, None)),
         }
-        let (size, name) = (
-            (0.58 * rect.h).min(0.26 * rect.w),
-            text_at(0.0, 0.0, sheet.font, "broker"),
-        );
+        let size = (0.58 * rect.h).min(0.26 * rect.w);
+        let name = text_at(0.0, 0.0, sheet.font, "broker");
         let has_name = rect.w > size + name.width() + 0.4 * rect.h;
         let centre = Point::new(
             if has_name {
@@ -228,10 +230,8 @@ impl Cluster {
     fn draw_bookkeeper(&self, sheet: &mut Sheet, row: &mut ProductRow, side: &ComparedBroker, entry: &[Point]) {
         let Some(topic) = side.model.pulsar() else { return };
         let (mut shapes, inside) = cylinder(self.bookkeeper, false);
-        let (lid, name) = (
-            inside.y - self.bookkeeper.y,
-            text_at(0.0, 0.0, sheet.font, "BookKeeper").middle(),
-        );
+        let lid = inside.y - self.bookkeeper.y;
+        let name = text_at(0.0, 0.0, sheet.font, "BookKeeper").middle();
         if lid >= 1.25 * sheet.font {
             let y = self.bookkeeper.y + lid / 2.0 + 0.36 * sheet.font;
             shapes.push(Ink::Soft.text(name.at(self.brokers[0].union(&self.brokers[1]).centre().x, y)));
@@ -246,10 +246,8 @@ impl Cluster {
             height,
         );
         let strip = LogStrip::new(sheet, row, 0, bounds, topic.stored(), topic.first_unacked());
-        let (delay_us, now) = (
-            sheet.run.world().setup().systems.others.negative_ack_delay_us,
-            sheet.now,
-        );
+        let delay_us = sheet.run.world().setup().systems.others.negative_ack_delay_us;
+        let now = sheet.now;
         let failed: Vec<_> = side.model.hidden().take(MAX_FAILED).collect();
         let record_at = |id: u64| {
             let ((item, _), is_acked) = topic.message(id)?;
@@ -292,10 +290,8 @@ impl Cluster {
                 counted(topic.unsent().len() as u64, "job")
             ));
             if let (None, Some(since_us)) = (outage.takeover_us, side.history.taken_over_us) {
-                let (broker, left) = (
-                    self.brokers[self.active],
-                    1.0 - share_passed(since_us, outage.reconnect_us, sheet.now),
-                );
+                let broker = self.brokers[self.active];
+                let left = 1.0 - share_passed(since_us, outage.reconnect_us, sheet.now);
                 let radius = (0.3 * broker.h).min(0.36 * (self.brokers[1].x - self.brokers[0].right()));
                 let centre = Point::new(broker.x - 1.4 * radius, broker.centre().y);
                 shapes.push(Ink::Paper.fill().circle(centre, radius));

@@ -74,14 +74,14 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, side: &ComparedBroke
 
 impl Broker {
     fn new(sheet: &Sheet, row: &ProductRow, right: f64) -> Self {
-        let (unit, y, world) = (row.unit, row.body.centre().y, sheet.run.world());
+        let unit = row.unit;
+        let y = row.body.centre().y;
+        let world = sheet.run.world();
         let exchange = around(Point::new(row.body.x + 1.15 * unit, y), 1.9 * unit, 1.9 * unit);
         let left = exchange.right() + 0.3 * unit;
         let queue = Rect::new(left, y - 0.7 * unit, (right - left).max(unit), 1.4 * unit);
-        let (from, to) = (
-            Point::new(exchange.centre().x, exchange.y),
-            Point::new(queue.right() - 0.5 * unit, queue.y - 3.0),
-        );
+        let from = Point::new(exchange.centre().x, exchange.y);
+        let to = Point::new(queue.right() - 0.5 * unit, queue.y - 3.0);
         let config = &world.setup().systems.others;
         Self {
             exchange,
@@ -113,7 +113,8 @@ impl Broker {
         shapes.extend(icons::pipe(self.queue, true));
         shapes.extend(icons::exchange(self.exchange));
         if !sheet.is_narrow() {
-            let (x, y) = (self.exchange.centre().x, self.exchange.bottom() + 0.7 * sheet.font);
+            let x = self.exchange.centre().x;
+            let y = self.exchange.bottom() + 0.7 * sheet.font;
             let name = text_at(x, y, sheet.font, "exchange").middle();
             shapes.push(Ink::Soft.text(name.at(x.max(row.panel.x + 2.6 * sheet.font), y + 0.36 * sheet.font)));
         }
@@ -133,10 +134,8 @@ impl Broker {
         let is_near = side.model.queued().take(8).any(|item| item.subject == key)
             || (0..side.model.consumers().len()).any(is_held);
         (is_followed || is_recent || is_near).then(|| {
-            let (ink, mut tip) = (
-                Ink::without_letters(sheet.shown.palette.colour(key)),
-                PathData::default(),
-            );
+            let ink = Ink::without_letters(sheet.shown.palette.colour(key));
+            let mut tip = PathData::default();
             tip.add_arrow(self.shortcut.at(0.95), self.shortcut.at(1.0), 0.28 * row.unit);
             let pen = ink.stroke((0.09 * row.unit).max(2.0));
             [pen.path(self.shortcut.path()), pen.path(tip)]
@@ -145,7 +144,8 @@ impl Broker {
 
     fn draw_queued(&self, sheet: &mut Sheet, row: &mut ProductRow, side: &ComparedBroker) {
         let jobs: Vec<Job> = side.model.queued().take(MAX_QUEUED).map(Job::from).collect();
-        let (head, count) = (self.head(), side.model.waiting() - side.model.in_flight());
+        let head = self.head();
+        let count = side.model.waiting() - side.model.in_flight();
         let pitch = row.pitch().min((self.queue.w - 6.0) / jobs.len().max(1) as f64);
         if count >= MIN_PILE {
             let width = pitch * jobs.len() as f64 + 6.0;

@@ -80,7 +80,8 @@ impl ProductRow {
     }
 
     pub(super) fn new(sheet: &Sheet, number: u16, panel: Rect, source: Point, unit: f64) -> Self {
-        let (title, side) = (Self::title_height(sheet), 0.3 * unit);
+        let title = Self::title_height(sheet);
+        let side = 0.3 * unit;
         let body = Rect::new(
             panel.x + side,
             panel.y + title,

@@ -17,12 +17,11 @@ const MAX_ABANDONED: usize = 6;
 
 pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, side: &ComparedBroker) {
     side.draw_panel(sheet, row, "hides a job, then deletes it");
-    let (bin, unit) = (Bin::new(row), row.unit);
+    let bin = Bin::new(row);
+    let unit = row.unit;
     let workers = side.workers(sheet, row, bin.workers_right(row));
-    let (left, right) = (
-        row.body.x + 0.3 * unit,
-        bin.workers_right(row) - Worker::width(row) - 1.3 * unit,
-    );
+    let left = row.body.x + 0.3 * unit;
+    let right = bin.workers_right(row) - Worker::width(row) - 1.3 * unit;
     let has_losses = side.model.metrics().dead + side.model.metrics().dropped > 0;
     let height = row.body.h * if has_losses { 0.72 } else { 1.0 };
     let width = (right - left).min(2.5 * height);
@@ -102,10 +101,8 @@ fn draw_hidden(
     (count, centre, radius): (usize, &dyn Fn(usize) -> Point, f64),
     bounds: Rect,
 ) -> Rect {
-    let (timeout_us, now) = (
-        sheet.run.world().setup().systems.others.visibility_timeout_us,
-        sheet.now,
-    );
+    let timeout_us = sheet.run.world().setup().systems.others.visibility_timeout_us;
+    let now = sheet.now;
     let tasks: Vec<_> = side.model.consumers().iter().map(OtherConsumer::work).collect();
     let mut shapes = Vec::new();
     for (index, work) in tasks
@@ -182,10 +179,8 @@ fn hidden_job(
     left_us: Micros,
     timeout_us: Micros,
 ) -> Vec<Shape> {
-    let (left, outline) = (
-        left_us as f64 / timeout_us.max(1) as f64,
-        around(centre, 0.86 * radius, 1.08 * radius),
-    );
+    let left = left_us as f64 / timeout_us.max(1) as f64;
+    let outline = around(centre, 0.86 * radius, 1.08 * radius);
     let mut shapes = vec![Ink::Paper.fill().circle(centre, radius)];
     if left_us == 0 {
         shapes.push(Ink::Bad.stroke(2.0).dashed().circle(centre, radius));

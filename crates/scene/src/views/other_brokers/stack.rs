@@ -51,7 +51,8 @@ pub(super) fn draw_dropped(sheet: &mut Sheet, row: &mut ProductRow, side: &Compa
     let Some(rect) = draw(sheet, row, bounds.inset(4.0), jobs, RecordLook::Skipped, &[]) else {
         return;
     };
-    let (rect, count) = (rect.inset(-3.0), side.model.metrics().dropped);
+    let rect = rect.inset(-3.0);
+    let count = side.model.metrics().dropped;
     let mut shapes = pile_background(rect, Ink::Bad).to_vec();
     let radius = (0.32 * row.unit).max(7.0);
     shapes.extend(cross_symbol(
@@ -80,7 +81,8 @@ pub(super) fn draw_dead_letters(
     rect: Rect,
     from_y: f64,
 ) {
-    let (from, to) = (Point::new(rect.centre().x, from_y), Point::new(rect.centre().x, rect.y));
+    let from = Point::new(rect.centre().x, from_y);
+    let to = Point::new(rect.centre().x, rect.y);
     let mut arrow = PathData::lines(&[(from.x, from.y), (to.x, to.y)]);
     arrow.add_arrow(from, to, 5.0);
     let mut shapes = vec![

@@ -30,7 +30,8 @@ pub(super) struct Worker {
 impl Worker {
     /// Returns the bounds of the card of the consumer at index `index` of `count`. The card's right edge is at `right`.
     pub(super) fn card(row: &ProductRow, index: usize, count: usize, right: f64) -> Rect {
-        let ((height, y), width) = (row.lane(index, count), Self::width(row));
+        let (height, y) = row.lane(index, count);
+        let width = Self::width(row);
         around(
             Point::new(right - width / 2.0, y),
             width,
@@ -53,7 +54,8 @@ impl Worker {
     }
 
     pub(super) fn shapes(&self, row: &ProductRow) -> Vec<Shape> {
-        let (rect, unit) = (self.rect, row.unit);
+        let rect = self.rect;
+        let unit = row.unit;
         let mut shapes = card(rect, self.state == WorkerState::Down, None);
         let consumer = ConsumerSymbol {
             is_slow: self.state == WorkerState::Slow,

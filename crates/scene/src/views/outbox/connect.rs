@@ -16,7 +16,9 @@ const PART: u32 = 100;
 
 pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let Some(connect) = model.topic.connect() else { return };
-    let (middle, font, is_down) = (layout.middle, sheet.font, model.is_down(System::Connect));
+    let middle = layout.middle;
+    let font = sheet.font;
+    let is_down = model.is_down(System::Connect);
     let first = position(model, layout, 0);
     let top = first - (0.9 * layout.pitch).clamp(1.5 * font, 2.2 * font);
     let top = top.min(middle.bottom() - 3.0 * font).max(middle.y + 4.0);
@@ -120,7 +122,8 @@ fn flag(log_x: f64, foot: Point, size: f64) -> [Shape; 2] {
 
 /// Draws a pointer from Connect to its read position in the log.
 fn head(log_x: f64, from: Point, size: f64) -> [Shape; 2] {
-    let (y, back) = (from.y, log_x + 2.0 + 1.6 * size);
+    let y = from.y;
+    let back = log_x + 2.0 + 1.6 * size;
     let point = PathData::lines(&[(log_x + 2.0, y), (back, y - size), (back, y + size)]);
     [
         Ink::Text.stroke(3.0).path(PathData::lines(&[(back, y), (from.x, y)])),
@@ -136,7 +139,8 @@ fn rewind_arrow(model: &Model, layout: &Layout, rect: Rect) -> Vec<Shape> {
     let before = model.lines[..last].iter().rposition(|line| line.request.captures <= 1);
     let from = layout.y(last) + layout.pitch / 2.0;
     let to = layout.y(before.map_or(0, |before| before + 1)) - layout.pitch / 2.0;
-    let (left, right) = (rect.x + 0.55 * rect.w, rect.x + 0.88 * rect.w);
+    let left = rect.x + 0.55 * rect.w;
+    let right = rect.x + 0.88 * rect.w;
     let tip = Point::new(left, to);
     let corners = [
         Point::new(left, from),

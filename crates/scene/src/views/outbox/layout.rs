@@ -62,8 +62,10 @@ impl Layout {
     }
 
     pub(super) fn new(sheet: &mut Sheet, model: &Model) -> Self {
-        let (bands, (width, height)) = (Bands::new(sheet), sheet.size);
-        let (padding, between) = ((0.012 * width).clamp(5.0, 14.0), (0.035 * width - 8.0).max(6.0));
+        let bands = Bands::new(sheet);
+        let (width, height) = sheet.size;
+        let padding = (0.012 * width).clamp(5.0, 14.0);
+        let between = (0.035 * width - 8.0).max(6.0);
         let strip = if model.has_outbox() {
             (0.026 * width).clamp(12.0, 28.0)
         } else {
@@ -74,7 +76,8 @@ impl Layout {
             .into_iter()
             .chain(repeats);
         let tiles: Vec<f64> = are_double.map(|is_double| if is_double { 2.0 } else { 1.0 }).collect();
-        let (all, gaps) = (tiles.iter().sum::<f64>(), between * model.groups.len() as f64);
+        let all = tiles.iter().sum::<f64>();
+        let gaps = between * model.groups.len() as f64;
         let fixed = 2.0 * (MARGIN + strip) + gaps + (all - tiles.len() as f64) * TILE_GAP;
         let sides = 2.0 * tiles.len() as f64;
         let free = width - fixed - sides * padding - (0.19 * width).max(62.0);
@@ -84,15 +87,18 @@ impl Layout {
         let middle = width - fixed - sides * padding - all * tile_width;
         let frame = |tiles: f64| 2.0 * padding + (tiles - 1.0) * TILE_GAP;
 
-        let (mut x, mut columns) = (MARGIN, Vec::new());
+        let mut x = MARGIN;
+        let mut columns = Vec::new();
         for (index, tiles) in (0..).zip(tiles) {
             let own = frame(tiles) + tiles * tile_width + if index == 0 { 2.0 * strip } else { 0.0 };
-            let (left, wide) = (sheet.ease(index, "x", x), sheet.ease(index, "width", own));
+            let left = sheet.ease(index, "x", x);
+            let wide = sheet.ease(index, "width", own);
             columns.push(Rect::new(left, bands.columns, wide, height - MARGIN - bands.columns));
             x += own + if index == 0 { middle } else { between };
         }
         let groups = columns.split_off(2);
-        let (database, topic) = (columns[0], columns[1]);
+        let database = columns[0];
+        let topic = columns[1];
         let middle = Rect::new(database.right(), topic.y, topic.x - database.right(), topic.h);
         let service_width = (0.15 * width).max(92.0);
         let lines = model.lines.len().max(FEWEST_LINES.min(Self::max_lines(sheet)));
@@ -132,7 +138,8 @@ impl Layout {
 
     /// Returns the bounds of a line's database row, or of its event in the outbox table if `is_outbox` is set.
     pub(super) fn table_cell(&self, line: usize, is_outbox: bool) -> Rect {
-        let (x, w) = (self.database.x + self.strip, self.database.w - self.strip);
+        let x = self.database.x + self.strip;
+        let w = self.database.w - self.strip;
         self.cell(Rect { x, w, ..self.database }, line, is_outbox)
     }
 
@@ -144,7 +151,8 @@ impl Layout {
     /// Returns the corners of the route from the service to the top of the database, or of the topic if `is_to_topic`
     /// is set.
     pub(super) fn route(&self, is_to_topic: bool) -> [Point; 3] {
-        let (service, clear) = (self.service, 16.0);
+        let service = self.service;
+        let clear = 16.0;
         let (from, to) = if is_to_topic {
             (service.right(), self.topic.centre().x.max(service.right() + clear))
         } else {

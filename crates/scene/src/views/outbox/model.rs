@@ -39,8 +39,11 @@ pub(super) struct Model<'r> {
 impl<'r> Model<'r> {
     /// Builds the model with at most `max_lines` lines. Returns `None` if the run has no service or no database.
     pub(super) fn new(sheet: &Sheet<'r>, max_lines: usize) -> Option<Self> {
-        let (world, requests) = (sheet.run.world(), &sheet.run.projections().requests);
-        let (topic, service, database) = (ServiceRequests::topic(world)?, world.service()?, world.database()?);
+        let world = sheet.run.world();
+        let requests = &sheet.run.projections().requests;
+        let topic = ServiceRequests::topic(world)?;
+        let service = world.service()?;
+        let database = world.database()?;
         let positions = world.connect().and_then(Connect::positions);
         let confirmed = (database.outbox().len() as u64 - database.kept_for_connect()) as u32;
         let has_read = |group: &Focus| {
@@ -77,7 +80,8 @@ impl<'r> Model<'r> {
         database: &Database,
         events: &[RecordId],
     ) -> Line<'r> {
-        let (id, writes) = (request.id, service.writes_at(request.taken_us));
+        let id = request.id;
+        let writes = service.writes_at(request.taken_us);
         let mut entries = database.outbox().enumerate().rev().take(ServiceRequests::KEPT);
         let lsn = entries.find(|(_, entry)| (entry.subject, entry.sequence) == id);
         let lsn = lsn.map(|(lsn, _)| lsn as u32);

@@ -16,14 +16,17 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         ServiceWrites::Outbox => (&[false], "writes the row and the event in one transaction"),
         ServiceWrites::KafkaOnly => (&[true], "writes only the event"),
     };
-    let (is_down, last) = (model.is_down(System::Service), model.requests.last().next_back());
+    let is_down = model.is_down(System::Service);
+    let last = model.requests.last().next_back();
     let is_live = !is_down && last.is_some_and(|request| model.is_recent(request.taken_us));
     let died_between = is_down && last.is_some_and(|request| request.was_killed);
     let mut shapes = Vec::new();
     for (number, is_to_topic) in (1..).zip(ways) {
-        let (corners, is_cut) = (layout.route(*is_to_topic), died_between && number == 2);
+        let corners = layout.route(*is_to_topic);
+        let is_cut = died_between && number == 2;
         shapes.extend(way(corners, is_live, is_cut, 0.45 * sheet.font));
-        let (at, radius) = (between(corners[0], corners[1], 0.55), 0.85 * sheet.font);
+        let at = between(corners[0], corners[1], 0.55);
+        let radius = 0.85 * sheet.font;
         if is_cut {
             shapes.extend(cross_symbol(at, 1.2 * radius, Ink::Bad));
         } else if ways.len() > 1 {
@@ -31,12 +34,11 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
             shapes.push(Ink::Text.text(text_at(at.x, at.y, sheet.font, number.to_string()).strong().middle()));
         }
     }
-    let (rect, at) = (layout.service, layout.service.centre());
+    let rect = layout.service;
+    let at = layout.service.centre();
     shapes.extend(card(rect, is_down, None));
-    let (ink, size) = (
-        if is_down { Ink::Bad } else { Ink::Text },
-        (0.5 * rect.h).min(0.17 * rect.w),
-    );
+    let ink = if is_down { Ink::Bad } else { Ink::Text };
+    let size = (0.5 * rect.h).min(0.17 * rect.w);
     let name = text_at(at.x + 0.6 * size, at.y, sheet.font + 1.0, "Service")
         .strong()
         .middle();

@@ -12,7 +12,9 @@ use partitura_engine::base::System;
 use partitura_format::counted;
 
 pub(super) fn draw_database(sheet: &mut Sheet, model: &Model, layout: &Layout) {
-    let (rect, font, is_down) = (layout.database, sheet.font, model.is_down(System::Database));
+    let rect = layout.database;
+    let font = sheet.font;
+    let is_down = model.is_down(System::Database);
     let (mut shapes, side) = cylinder(rect, is_down);
     let name = text_at(rect.centre().x, (rect.y + side.y) / 2.0, font, "Database");
     shapes.push(Ink::Text.text(name.strong().middle().fit(rect.w)));
@@ -82,13 +84,17 @@ pub(super) fn draw_rows(sheet: &mut Sheet, model: &Model, layout: &Layout) {
 
 /// A line between a row and its event. It is torn if one of them is missing.
 fn link(layout: &Layout, line: usize, is_torn: bool) -> Vec<Shape> {
-    let (from, to, y) = (layout.middle.x + 5.0, layout.middle.right() - 5.0, layout.y(line));
+    let from = layout.middle.x + 5.0;
+    let to = layout.middle.right() - 5.0;
+    let y = layout.y(line);
     if !is_torn {
         return vec![Ink::Line.stroke(1.5).path(PathData::lines(&[(from, y), (to, y)]))];
     }
-    let (middle, sag) = (layout.middle.centre().x, 0.3 * layout.pitch);
+    let middle = layout.middle.centre().x;
+    let sag = 0.3 * layout.pitch;
     let half = |end: f64| {
-        let (mut path, torn) = (PathData::default(), middle + 0.2 * (end - middle));
+        let mut path = PathData::default();
+        let torn = middle + 0.2 * (end - middle);
         path.add('M', &[end, y])
             .add('Q', &[(end + 3.0 * torn) / 4.0, y, torn, y + sag]);
         Ink::Bad.stroke(2.5).path(path)

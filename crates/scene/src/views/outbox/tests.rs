@@ -16,10 +16,8 @@ fn outbox(playback: &Playback) -> Drawing {
 
 /// How many tiles that request has in each of the parts.
 fn tiles<const N: usize>(playback: &Playback, (key, sequence): (&str, u32), parts: [&str; N]) -> [usize; N] {
-    let (picture, id) = (
-        outbox(playback),
-        (playback.run().world().dictionary().find_key(key).unwrap(), sequence),
-    );
+    let picture = outbox(playback);
+    let id = (playback.run().world().dictionary().find_key(key).unwrap(), sequence);
     parts.map(|part| {
         let bounds = picture.bounds_of(&format!("part {part}")).unwrap();
         let own = picture.tiles.iter().filter(|tile| record_of(tile) == Some(id));
@@ -64,7 +62,9 @@ fn each_request_has_the_tiles_of_what_became_of_it() {
 #[test]
 fn a_new_row_travels_but_the_rows_of_a_distant_moment_are_in_place() {
     let mut playback = open("dual-write", 0);
-    let (mut motion, mut sprites, shown) = (Motion::default(), Sprites::default(), ShownRun::default());
+    let mut motion = Motion::default();
+    let mut sprites = Sprites::default();
+    let shown = ShownRun::default();
     for (at_us, travels) in [(4_500_000, false), (5_700_000, true), (21_600_000, false)] {
         go_to(&mut playback, at_us);
         let request = DrawingRequest {

@@ -11,9 +11,11 @@ use partitura_engine::sim::Focus;
 use partitura_format::counted;
 
 pub(super) fn draw_cards(sheet: &mut Sheet, model: &Model, layout: &Layout) {
-    let (name, font) = (&model.topic.topic().name, sheet.font);
+    let name = &model.topic.topic().name;
+    let font = sheet.font;
     let head = |rect: Rect, name: &str| {
-        let (x, y) = (rect.centre().x, rect.y + 1.9 * font);
+        let x = rect.centre().x;
+        let y = rect.y + 1.9 * font;
         let height = (layout.top - y - 4.0).min(1.6 * font);
         let name = text_at(x, rect.y + font, font, name).strong().middle();
         (
@@ -21,7 +23,8 @@ pub(super) fn draw_cards(sheet: &mut Sheet, model: &Model, layout: &Layout) {
             Rect::new(x - 0.7 * height, y, 1.4 * height, height),
         )
     };
-    let (mut shapes, (title, symbol)) = (lane(layout.topic, None), head(layout.topic, name));
+    let mut shapes = lane(layout.topic, None);
+    let (title, symbol) = head(layout.topic, name);
     shapes.extend([title, Ink::Soft.stroke(1.5).path(envelope(symbol))]);
     let twice = model.lines.iter().filter(|line| line.events > 1).count() as u64;
     let description = match twice {
@@ -34,14 +37,12 @@ pub(super) fn draw_cards(sheet: &mut Sheet, model: &Model, layout: &Layout) {
             .own_apps()
             .any(|(number, _)| group.is_alive(NodeId::Consumer(number)));
         shapes.extend(card(*rect, is_down, None));
-        let ((title, symbol), mood) = (
-            head(*rect, group.group().name()),
-            if is_down {
-                ConsumerStatus::Crashed
-            } else {
-                ConsumerStatus::Works
-            },
-        );
+        let (title, symbol) = head(*rect, group.group().name());
+        let mood = if is_down {
+            ConsumerStatus::Crashed
+        } else {
+            ConsumerStatus::Works
+        };
         shapes.extend(
             ConsumerSymbol::new(mood)
                 .shapes(symbol.centre(), 0.55 * symbol.h)
@@ -71,7 +72,8 @@ fn group_sentence(model: &Model, group: Focus) -> String {
         .lines
         .iter()
         .filter(|line| line.request.processed_by(group.group) > 1);
-    let (name, repeats) = (group.group().name(), repeats.count() as u64);
+    let name = group.group().name();
+    let repeats = repeats.count() as u64;
     match (repeats, group.group().downstream.dedup) {
         (0, _) => format!("The group {name} has acted on no event twice."),
         (_, false) => format!("The group {name} has acted on {} twice.", counted(repeats, "event")),

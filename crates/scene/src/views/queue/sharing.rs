@@ -196,7 +196,8 @@ impl ShareCell {
             ShareCellState::Acknowledged => "acknowledged",
             ShareCellState::Archived => "archived",
         };
-        let (name, times) = (self.tile.name.label(), delivered(self.delivered.into()));
+        let name = self.tile.name.label();
+        let times = delivered(self.delivered.into());
         format!("offset {}, {name}: {state}{times}", self.offset)
     }
 }

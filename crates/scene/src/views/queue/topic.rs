@@ -130,7 +130,9 @@ fn row(
     groups: &[&GroupView],
     log: &Log,
 ) -> PartitionRow {
-    let (index, start, end) = (partition.index, log.start(), log.end());
+    let index = partition.index;
+    let start = log.start();
+    let end = log.end();
     let from = end.saturating_sub(CELLS as u64).max(start);
     let cell = |offset| {
         let (_, record) = log.entries_from(offset).next()?.record_at(offset)?;
@@ -208,7 +210,8 @@ impl PartitionRow {
         let kept = counted(self.end.saturating_sub(self.start), "record");
         let mut text = format!("Partition {}: {kept} kept", self.index);
         for (reach, (group, _)) in self.reaches.iter().zip(groups) {
-            let (committed, lag) = (grouped(reach.committed), grouped(reach.lag));
+            let committed = grouped(reach.committed);
+            let lag = grouped(reach.lag);
             text += &format!(", {group} has committed {committed}, lag {lag}");
         }
         text

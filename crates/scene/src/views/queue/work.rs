@@ -146,7 +146,8 @@ impl ReceivedQueueMessage {
     #[must_use]
     pub fn description(&self) -> String {
         let state = if self.stuck { "is down: back" } else { "has it, timeout" };
-        let (message, left) = (self.message.description(), seconds_down(self.left_us));
+        let message = self.message.description();
+        let left = seconds_down(self.left_us);
         format!("{message}, worker {} {state} in {left}", self.worker)
     }
 }

@@ -12,10 +12,8 @@ pub(super) enum Client {
 
 /// The card of a client, with its symbol and its name.
 pub(super) fn client(kind: Client, rect: Rect, name: &str, font: f64, is_down: bool) -> Vec<Shape> {
-    let (radius, ink) = (
-        0.24 * rect.h.min(0.33 * rect.w),
-        if is_down { Ink::Faint } else { Ink::Text },
-    );
+    let radius = 0.24 * rect.h.min(0.33 * rect.w);
+    let ink = if is_down { Ink::Faint } else { Ink::Text };
     let centre = Point::new(rect.x + 1.7 * radius, rect.centre().y);
     let mut shapes = card(rect, is_down, None);
     match kind {

@@ -98,10 +98,8 @@ fn the_repeats_are_as_long_as_their_share_of_the_log_even_if_the_offsets_differ(
         );
     }
     let playback = open_step("region-fails", 3, 20_400_000);
-    let (drawing, metrics) = (
-        wide(&playback),
-        playback.run().world().mirrored_from(Region::East).unwrap(),
-    );
+    let drawing = wide(&playback);
+    let metrics = playback.run().world().mirrored_from(Region::East).unwrap();
     let [repeats, log] = ["part repeats", "part orders"].map(|part| drawing.bounds_of(part).unwrap());
     let share = metrics.processed_twice as f64 / (metrics.written - metrics.not_mirrored) as f64;
     assert!((repeats.w / (repeats.right() - log.x) - share).abs() < 0.02);

@@ -68,7 +68,8 @@ pub fn blocking_rows(run: &Run, view: &ClusterView, palette: &Palette) -> Vec<Bl
                     .iter()
                     .any(|owned| owned.partition == stands.partition.index)
         })?;
-        let (index, offset) = (stands.partition.index, stands.offset);
+        let index = stands.partition.index;
+        let offset = stands.offset;
         let (what, behind) = if application.policy.blocks_consumer() {
             let owned = owner.owned.iter().map(|owned| unread(view, owned.partition));
             let partitions = counted(owner.owned.len() as u64, "partition");

@@ -26,7 +26,9 @@ pub struct Cost {
 /// Returns the costs of the failure policy in `run` so far.
 #[must_use]
 pub fn costs(run: &Run, retries: &RetriesView, stands: &[BlockingRow]) -> Vec<Cost> {
-    let (world, tally, failed) = (run.focus(), &run.projections().retries, &retries.counters);
+    let world = run.focus();
+    let tally = &run.projections().retries;
+    let failed = &retries.counters;
     let mut readings = Readings::new(world);
     let [out_of_order, repeated, ignored, skipped] = [
         Measure::OUT_OF_ORDER,
@@ -90,7 +92,8 @@ fn again_text(repeated: u64, ignored: u64) -> String {
 #[must_use]
 pub fn trials(run: &Run) -> Vec<Trial> {
     let application = &run.focus().group().application;
-    let (policy, order) = (Setting::FAILURE_POLICY, Setting::RETRY_KEEP_ORDER);
+    let policy = Setting::FAILURE_POLICY;
+    let order = Setting::RETRY_KEEP_ORDER;
     let now = super::switches::POLICIES
         .iter()
         .find(|(_, policy, _)| *policy == application.policy);

@@ -92,9 +92,11 @@ impl Slots {
     /// Draws the fields of `reader` as sockets that open to the left at x = `edge`. Fields that `writer` cannot supply
     /// are red.
     pub(super) fn sockets(&self, reader: Schema, edge: f64, writer: Option<Schema>) -> Vec<Shape> {
-        let (top, paint) = (Point::new(edge, self.top), Ink::Text.fill());
+        let top = Point::new(edge, self.top);
+        let paint = Ink::Text.fill();
         let back = Rect::new(edge + 1.25 * self.peg, self.top, 0.35 * self.peg, self.height);
-        let (mut shapes, mut symbols) = (vec![paint.rect(back, 0.0)], Vec::new());
+        let mut shapes = vec![paint.rect(back, 0.0)];
+        let mut symbols = Vec::new();
         for field in reader.fields() {
             let peg = self.peg_of(*field);
             let y = self.top + peg.below;

@@ -29,20 +29,21 @@ pub(super) struct SchemasLayout {
 
 impl SchemasLayout {
     pub(super) fn new(sheet: &mut Sheet, model: &SchemasModel) -> Self {
-        let (width, height, is_narrow) = (sheet.size.0, sheet.size.1.max(MIN_HEIGHT), sheet.is_narrow());
+        let width = sheet.size.0;
+        let height = sheet.size.1.max(MIN_HEIGHT);
+        let is_narrow = sheet.is_narrow();
         if height > sheet.size.1 {
             sheet.grow_to(height);
         }
-        let (title, padding) = (1.9 * sheet.font, (0.011 * width).clamp(4.0, 12.0));
+        let title = 1.9 * sheet.font;
+        let padding = (0.011 * width).clamp(4.0, 12.0);
         let side = if is_narrow { 0.12 } else { 0.2 } * width;
         let registry = Rect::new(side, MARGIN, width - 2.0 * side, 0.39 * height);
         let top = registry.bottom() + (0.05 * height).max(12.0);
         let card = |x: f64, w: f64| Rect::new(x, top, w, height - MARGIN - top);
         let (own, readers) = if is_narrow { (0.235, 0.25) } else { (0.18, 0.21) };
-        let (service, reader) = (
-            card(MARGIN, own * width),
-            card(width - MARGIN - readers * width, readers * width),
-        );
+        let service = card(MARGIN, own * width);
+        let reader = card(width - MARGIN - readers * width, readers * width);
         let below = 0.28 * service.h;
         let record_bounds = Rect::new(
             0.0,
@@ -59,10 +60,8 @@ impl SchemasLayout {
             .map(|(_, schema)| *schema);
         let schemas: Vec<Schema> = records.chain([model.writer.schema, model.reader.schema]).collect();
         let slots = Slots::new(&schemas, record_bounds);
-        let (gate_x, gate_width) = (
-            service.right() + record_bounds.w + 2.0 * padding,
-            (0.014 * width).max(7.0),
-        );
+        let gate_x = service.right() + record_bounds.w + 2.0 * padding;
+        let gate_width = (0.014 * width).max(7.0);
         let lane_x = gate_x + gate_width + padding;
         let lane = Rect::new(
             lane_x,

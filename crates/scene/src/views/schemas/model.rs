@@ -71,7 +71,9 @@ impl<'r> SchemasModel<'r> {
     /// # Errors
     /// A sentence on why there is nothing to show.
     pub(super) fn new(sheet: &Sheet<'r>) -> Result<Self, String> {
-        let (topic, world, requests) = (sheet.world, sheet.run.world(), &sheet.run.projections().requests);
+        let topic = sheet.world;
+        let world = sheet.run.world();
+        let requests = &sheet.run.projections().requests;
         let parts = world.service().zip(world.registry()).zip(ServiceRequests::topic(world));
         let ((service, registry), own) = parts.ok_or("This run has no service with a schema registry.")?;
         if own.topic != topic.topic {
@@ -146,13 +148,15 @@ impl WriterState {
 
 impl<'r> ReaderState<'r> {
     fn new(sheet: &Sheet<'r>, versions: &[Schema]) -> Self {
-        let (topic, traffic) = (sheet.world, &sheet.run.projections().traffic);
+        let topic = sheet.world;
+        let traffic = &sheet.run.projections().traffic;
         let written = |record: &Record| {
             let id = Schema::id_in(topic.dictionary().value_text(record.value?))?;
             let schema = versions.get(usize::from(id).checked_sub(1)?)?;
             Some(((record.subject, record.sequence), *schema))
         };
-        let (mut waiting, mut backlog) = (Vec::new(), 0);
+        let mut waiting = Vec::new();
+        let mut backlog = 0;
         for (index, replica) in (0..).zip(topic.longest_logs()) {
             let log = replica.log();
             let from = traffic.work.position(index).unwrap_or(0).max(log.start());

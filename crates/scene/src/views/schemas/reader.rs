@@ -30,7 +30,10 @@ pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayo
 }
 
 fn topic(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
-    let (rect, reader, name, font) = (layout.lane, &model.reader, &model.topic.topic().name, sheet.font);
+    let rect = layout.lane;
+    let reader = &model.reader;
+    let name = &model.topic.topic().name;
+    let font = sheet.font;
     let mut shapes = lane(rect, reader.symptom().map(severity_ink));
     let title = text_at(rect.x + 4.0, rect.y - 0.45 * layout.title, font + 1.0, name).strong();
     shapes.push(Ink::Text.text(title.fit(rect.w - 8.0)));
@@ -50,15 +53,17 @@ fn topic(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
 }
 
 fn consumer(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
-    let (rect, reader, slots, font) = (layout.reader, &model.reader, &layout.slots, sheet.font);
-    let (name, y) = (model.topic.group().name(), rect.y + 0.55 * layout.title);
+    let rect = layout.reader;
+    let reader = &model.reader;
+    let slots = &layout.slots;
+    let font = sheet.font;
+    let name = model.topic.group().name();
+    let y = rect.y + 0.55 * layout.title;
     let mut shapes = card(rect, reader.consumer.is_none(), reader.symptom().map(severity_ink));
-    let (mood, radius) = (
-        reader
-            .consumer
-            .map_or(ConsumerStatus::Crashed, |_| ConsumerStatus::Works),
-        0.62 * font,
-    );
+    let mood = reader
+        .consumer
+        .map_or(ConsumerStatus::Crashed, |_| ConsumerStatus::Works);
+    let radius = 0.62 * font;
     let centre = Point::new(rect.x + layout.padding + radius, y + 1.0);
     shapes.extend(ConsumerSymbol::new(mood).shapes(centre, radius));
     let title = text_at(centre.x + radius + 4.0, y, font + 1.0, name).strong();
@@ -101,7 +106,9 @@ fn consumer(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
 /// Draws the processed records in the reader's sockets, and the backlog behind them. The tiles of a long backlog
 /// overlap.
 fn records(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
-    let (reader, slots, dock) = (&model.reader, &layout.slots, layout.reader.x - 1.0);
+    let reader = &model.reader;
+    let slots = &layout.slots;
+    let dock = layout.reader.x - 1.0;
     let first = match reader.halt {
         Some(Halt::Misfit) => dock,
         Some(Halt::Waits) => dock - layout.gate.w - slots.peg - 6.0,

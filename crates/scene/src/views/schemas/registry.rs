@@ -17,13 +17,13 @@ use partitura_format::counted;
 const TRAVELS_US: f64 = 900_000.0;
 
 pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
-    let (rect, font, is_down) = (layout.registry, sheet.font, model.is_down(System::Registry));
+    let rect = layout.registry;
+    let font = sheet.font;
+    let is_down = model.is_down(System::Registry);
     lines(sheet, model, layout);
     let mut shapes = card(rect, is_down, None);
-    let (y, level) = (
-        rect.y + 0.55 * layout.title,
-        model.topic.setup().systems.compatibility.name(),
-    );
+    let y = rect.y + 0.55 * layout.title;
+    let level = model.topic.setup().systems.compatibility.name();
     let name = text_at(rect.x + layout.padding + 2.0, y, font + 1.0, "Schema registry").strong();
     shapes.push(if is_down { Ink::Bad } else { Ink::Text }.text(name));
     shapes.push(Ink::Soft.text(text_at(rect.right() - 18.0, y, font, level).end()));
@@ -46,13 +46,11 @@ pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayo
 /// Draws the compatibility check as a record of one schema in the sockets of the other. The first schema is drawn
 /// alone.
 fn compatibility_check(model: &SchemasModel, zone: Rect, font: f64) -> Vec<Shape> {
-    let (new, bounds) = (
-        model.writer.schema,
-        Rect {
-            w: 0.24 * zone.w,
-            ..zone
-        },
-    );
+    let new = model.writer.schema;
+    let bounds = Rect {
+        w: 0.24 * zone.w,
+        ..zone
+    };
     let Some((reader, writer)) = model.checked_pair() else {
         let slots = Slots::new(&[new], bounds);
         let edge = zone.x + 0.27 * zone.w;
@@ -110,7 +108,8 @@ fn versions(model: &SchemasModel, zone: Rect, font: f64) -> Vec<Shape> {
 
 /// Draws the lines from the registry to both clients. A line is highlighted only while a schema travels on it.
 fn lines(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
-    let (rect, y) = (layout.registry, layout.registry.centre().y);
+    let rect = layout.registry;
+    let y = layout.registry.centre().y;
     let way = |x: f64, top: f64, side: f64| [Point::new(x, top), Point::new(x, y), Point::new(side, y)];
     let from_service = way(rect.x / 2.0, layout.service.y, rect.x);
     let mut to_reader = way(rect.right() + rect.x / 2.0, layout.reader.y, rect.right());

@@ -12,8 +12,12 @@ use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, symbols, tex
 use partitura_engine::base::System;
 
 pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
-    let (rect, slots, writer, font) = (layout.service, &layout.slots, &model.writer, sheet.font);
-    let (is_down, left) = (model.is_down(System::Service), rect.x + layout.padding + 2.0);
+    let rect = layout.service;
+    let slots = &layout.slots;
+    let writer = &model.writer;
+    let font = sheet.font;
+    let is_down = model.is_down(System::Service);
+    let left = rect.x + layout.padding + 2.0;
     let mut shapes = card(rect, is_down, None);
     let name = text_at(left, rect.y + 0.55 * layout.title, font + 1.0, "Service").strong();
     shapes.push(if is_down { Ink::Bad } else { Ink::Text }.text(name));
@@ -26,7 +30,8 @@ pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayo
     shapes.extend(gate(sheet, 1, layout.gate, writer.halt));
     // The bin is drawn where the gate's label would be.
     if writer.unsent.is_empty() {
-        let (gate, size) = (layout.gate, (font - 2.0).max(10.0));
+        let gate = layout.gate;
+        let size = (font - 2.0).max(10.0);
         shapes.push(Ink::Soft.text(text_at(gate.centre().x, gate.bottom() + font, size, "serializer").middle()));
     }
     shapes.extend(bin(sheet, model, layout));
@@ -60,11 +65,13 @@ pub(super) fn origin(sheet: &Sheet, layout: &SchemasLayout) -> Option<Point> {
 
 /// Adds the tiles of the records that were not sent, and returns their bin.
 fn bin(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) -> Vec<Shape> {
-    let (rect, unsent) = (layout.bin, &model.writer.unsent);
+    let rect = layout.bin;
+    let unsent = &model.writer.unsent;
     if unsent.is_empty() {
         return Vec::new();
     }
-    let (taper, rim) = (0.1 * rect.w, rect.y + 0.35 * rect.h);
+    let taper = 0.1 * rect.w;
+    let rim = rect.y + 0.35 * rect.h;
     let pitch = (rect.w - 2.0 * taper) / unsent.len().max(3) as f64;
     let bounds = Rect::new(0.0, rect.y + 3.0, 0.9 * pitch, rect.h - 7.0);
     let slots = Slots::new(&[model.writer.schema], bounds);
@@ -74,7 +81,8 @@ fn bin(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) -> Vec<S
         let tile = slots.tile(sheet, (*id, 0), model.writer.schema, edge);
         sheet.record(tile.with_look(RecordLook::Failed).along(route.into_iter().flatten()));
     }
-    let (left, right) = (rect.x + taper, rect.right() - taper);
+    let left = rect.x + taper;
+    let right = rect.right() - taper;
     let outline = || {
         PathData::lines(&[
             (rect.x, rim),

@@ -91,7 +91,8 @@ fn stack(
         .capacity()
         .min((MAX_TILES / (layout.rows.len() + layout.resources.len())) as u64);
     let upper = counts[1].min(max_tiles - counts[0].min(max_tiles / 4));
-    let (shown, mut slot) = ([counts[0].min(max_tiles - upper), upper], 0);
+    let shown = [counts[0].min(max_tiles - upper), upper];
+    let mut slot = 0;
     for (kind, records) in kinds.iter().enumerate() {
         for number in counts[kind] - shown[kind]..counts[kind] {
             let id = tile_id((subject, number as u32), instance + kind as u16);
@@ -116,7 +117,8 @@ fn application_card(
     row: &ApplicationRow,
     layout: &SecurityLayout,
 ) -> Vec<Shape> {
-    let (rect, font) = (row.card, layout.font);
+    let rect = row.card;
+    let font = layout.font;
     let mut shapes = card(rect, false, application.exception.map(|_| Ink::Bad));
     let (name, mut bounds) = named(rect, [&application.user; 2], font * 1.7, font);
     let centre = Point::new(rect.x + 4.0 + font * 0.8, rect.y + font * 1.1);
@@ -125,7 +127,8 @@ fn application_card(
         look,
         route: route.to_vec(),
     };
-    let (road, mut description) = (&row.roads[0], application.sentence());
+    let road = &row.roads[0];
+    let mut description = application.sentence();
     shapes.push(name);
     let (topic, kinds, names) = match &application.work {
         &ApplicationRole::Writes(topic) => {
@@ -208,7 +211,8 @@ fn exception(
     let Some((event, text)) = application.exception else {
         return Vec::new();
     };
-    let (left, size) = (row.card.x + 6.0, sheet.font);
+    let left = row.card.x + 6.0;
+    let size = sheet.font;
     let y = row.card.y - size * 0.7 - 4.0;
     let name = text_at(left, y, size, text.split(':').next().unwrap_or(text)).strong();
     let width = layout.resources[0].1.x - left - 10.0;
@@ -237,7 +241,8 @@ fn topic(
     let (label, bounds) = named(rect, [&format!("topic {name}"), name], 0.0, layout.font);
     let world = sheet.world.world();
     if let Some(topic) = world.setup().find_topic(name).map(|topic| world.on_topic(topic)) {
-        let (mut route, mut read) = (Vec::new(), 0);
+        let mut route = Vec::new();
+        let mut read = 0;
         for (application, acl, road) in users {
             if acl.operation == AclOperation::Write {
                 route = road.route().to_vec();
@@ -287,10 +292,8 @@ fn other_resource(
         let session = application.nodes.iter().find_map(|node| group.session_of(*node));
         let (left_us, whole_us) =
             session.map_or((0, 1), |own| (own.end.saturating_sub(sheet.now), own.end - own.start));
-        let (left, countdown) = (
-            left_us as f64 / whole_us.max(1) as f64,
-            format!("{} s", left_us / 1_000_000),
-        );
+        let left = left_us as f64 / whole_us.max(1) as f64;
+        let countdown = format!("{} s", left_us / 1_000_000);
         let state = match (left_us > 0, is_refused) {
             (_, false) if group.state() != GroupStateName::Stable && group.members().next().is_some() => {
                 let badge = Badge::new("rebalancing", Ink::Warn);

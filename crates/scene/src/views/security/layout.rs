@@ -70,13 +70,12 @@ impl<'a> SecurityLayout<'a> {
         let (width, height) = sheet.size;
         let margin = if sheet.is_narrow() { 6.0 } else { 16.0 };
         let symbol = (height * 0.08).min(width * 0.07).clamp(18.0, 46.0);
-        let (top, head) = (symbol + sheet.font + 10.0, sheet.font + 12.0);
+        let top = symbol + sheet.font + 10.0;
+        let head = sheet.font + 12.0;
         // A card needs more height than one permission.
         let units = |application: &Application| (application.permissions.len() as f64).max(1.8);
-        let (all, heads) = (
-            applications.iter().map(units).sum::<f64>(),
-            head * applications.len() as f64,
-        );
+        let all = applications.iter().map(units).sum::<f64>();
+        let heads = head * applications.len() as f64;
         let pitch = ((height - top - heads - 8.0) / all).clamp(PITCH.0, PITCH.1);
         let needed = top + heads + pitch * all + 8.0;
         if needed > height + 0.5 {
@@ -104,7 +103,8 @@ impl<'a> SecurityLayout<'a> {
             (font * 2.1).min(pitch - 4.0),
         );
         let mut y = top + (height - needed).max(0.0) / 2.0;
-        let (mut rows, mut resources) = (Vec::new(), Vec::<(&Acl, f64, f64)>::new());
+        let mut rows = Vec::new();
+        let mut resources = Vec::<(&Acl, f64, f64)>::new();
         for application in applications {
             let card = Rect::new(margin, y + head, side - margin, pitch * units(application));
             y = card.bottom();
@@ -138,7 +138,8 @@ impl<'a> SecurityLayout<'a> {
         // The resources share the height of all cards, in the order in which the roads cross least.
         let mut order: Vec<usize> = (0..resources.len()).collect();
         sort_by_key(&mut order, |index| (resources[*index].1 / resources[*index].2) as usize);
-        let (first, gap) = (rows[0].card.y, head.min(pitch * 0.3));
+        let first = rows[0].card.y;
+        let gap = head.min(pitch * 0.3);
         let each = (y - first + gap) / resources.len() as f64;
         let mut resources: Vec<_> = resources.iter().map(|(acl, ..)| (*acl, Rect::default())).collect();
         for (rank, index) in order.into_iter().enumerate() {

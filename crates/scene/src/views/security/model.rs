@@ -46,8 +46,10 @@ impl<'w> Application<'w> {
     /// Returns the applications that the open step highlights, or else all that have started.
     pub(super) fn shown(sheet: &Sheet<'w>) -> Vec<Self> {
         let world = sheet.world.world();
-        let (setup, needed) = (world.setup(), permissions::needed(world));
-        let (mut all, mut rest) = (Vec::new(), needed.clone());
+        let setup = world.setup();
+        let needed = permissions::needed(world);
+        let mut all = Vec::new();
+        let mut rest = needed.clone();
         let mut add = |name: String, work, nodes: Vec<NodeId>, acls: &[Acl]| {
             all.extend(Self::new(sheet, name, work, nodes, acls, &needed));
         };
@@ -78,7 +80,8 @@ impl<'w> Application<'w> {
         for group in 0..setup.groups.len() {
             let mut acls = setup.permissions_of_group(group);
             let read = |topic: usize| {
-                let (own, effects) = (world.on(topic, group), world.on(topic, group).effects());
+                let own = world.on(topic, group);
+                let effects = world.on(topic, group).effects();
                 let again = effects.repeated + effects.ignored;
                 (own, own.reads().processed.saturating_sub(again), again)
             };
@@ -135,7 +138,8 @@ impl<'w> Application<'w> {
         acls: &[Acl],
         needed: &[Acl],
     ) -> Option<Self> {
-        let (world, refusals) = (sheet.world.world(), &sheet.run.projections().watch.refusals);
+        let world = sheet.world.world();
+        let refusals = &sheet.run.projections().watch.refusals;
         let mut permissions: Vec<(u16, PermissionStatus)> = Vec::new();
         for (index, acl) in (0..).zip(needed).filter(|(_, acl)| acls.contains(acl)) {
             permissions.push((index, PermissionStatus::new(acl.clone(), world)));

@@ -8,8 +8,11 @@ use partitura_draw::{Course, Ink, PathData, Point};
 use partitura_engine::wire::{AclOperation, ResourceType};
 
 pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], layout: &SecurityLayout) {
-    let (mut idle, mut live, mut stopped) = (PathData::default(), PathData::default(), PathData::default());
-    let (mut arrows, mut barred) = (PathData::default(), PathData::default());
+    let mut idle = PathData::default();
+    let mut live = PathData::default();
+    let mut stopped = PathData::default();
+    let mut arrows = PathData::default();
+    let mut barred = PathData::default();
     for (application, row) in applications.iter().zip(&layout.rows) {
         for ((_, permission), road) in application.permissions.iter().zip(&row.roads) {
             let courses = road.courses();

@@ -15,7 +15,8 @@ use tiny_sort::stable::sort_by_key;
 pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], layout: &SecurityLayout) {
     let mut notes = Vec::new();
     for &(gate, wall) in &layout.walls {
-        let (x, mut shapes) = (wall.centre().x, Vec::new());
+        let x = wall.centre().x;
+        let mut shapes = Vec::new();
         // For each door: its y, whether it is open, and whether it refuses a client.
         let mut doors: Vec<(f64, bool, bool)> = Vec::new();
         for (application, row) in applications.iter().zip(&layout.rows) {
@@ -33,17 +34,16 @@ pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], layout: &Sec
                 doors.push((road.door.y, permission.is_held, refuses && !permission.is_held));
                 shapes.extend(permission_badge(permission, refuses, road, layout.font));
                 let rect = road.badge.union(&around(road.door, wall.w + 4.0, road.badge.h));
-                let (id, description) = (
-                    format!("right-{index}-{}", application.name),
-                    capitalised(&permission.sentence()) + ".",
-                );
+                let id = format!("right-{index}-{}", application.name);
+                let description = capitalised(&permission.sentence()) + ".";
                 sheet.say(description.clone());
                 sheet.keep_clear(rect);
                 sheet.hotspot(id, rect, description, Click::on(Target::Permission(*index)));
             }
         }
         sort_by_key(&mut doors, |door| door.0 as usize);
-        let (mut stones, mut top) = (PathData::default(), wall.y);
+        let mut stones = PathData::default();
+        let mut top = wall.y;
         for (index, (y, is_open, refuses)) in doors.into_iter().enumerate() {
             let rect = around(Point::new(x, y), wall.w + 4.0, layout.tile * 1.8);
             stones.add_box(Rect::new(wall.x, top, wall.w, (rect.y - top).max(0.0)), 2.0);
@@ -85,7 +85,8 @@ fn door(rect: Rect, shut: f64, is_open: bool, refuses: bool) -> Vec<Shape> {
 /// Draws the badge of a permission: a tick if it is granted, a cross if it is missing, and a no-entry symbol for a Deny
 /// ACL.
 fn permission_badge(permission: &PermissionStatus, is_refused: bool, road: &Road, font: f64) -> Vec<Shape> {
-    let (rect, radius) = (road.badge, font * 0.55);
+    let rect = road.badge;
+    let radius = font * 0.55;
     let centre = Point::new(rect.x + font * 0.9, road.door.y);
     let ink = match (permission.is_held, is_refused) {
         (true, _) => Ink::Ok,

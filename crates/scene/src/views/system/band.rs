@@ -33,7 +33,8 @@ impl Band {
         untangle(&mut columns, &forward);
 
         // Each column is first centred on y = 0.
-        let (mut band, mut bottoms) = (Self::default(), Vec::new());
+        let mut band = Self::default();
+        let mut bottoms = Vec::new();
         for (column, nodes) in columns.iter().enumerate() {
             let mut y = (gap - nodes.iter().map(|node| heights[*node] + gap).sum::<f64>()) / 2.0;
             bottoms.push(-y);
@@ -68,7 +69,8 @@ fn without_cycles(edges: &[Edge]) -> Vec<Edge> {
             }
         }
     }
-    let (mut open, mut kept) = (edges.to_vec(), Vec::new());
+    let mut open = edges.to_vec();
+    let mut kept = Vec::new();
     let sources = edges.iter().filter(|(from, _)| edges.iter().all(|(_, to)| to != from));
     sources
         .chain(edges)
@@ -149,7 +151,8 @@ mod tests {
         fn no_edge_to_the_right_runs_through_a_node(edges in prop::collection::vec((0..8usize, 0..8usize), 0..16)) {
             let band = band(8, &edges);
             for (index, (from, to)) in edges.iter().enumerate() {
-                let (left, right) = (band.nodes[*from].1, band.nodes[*to].1);
+                let left = band.nodes[*from].1;
+                let right = band.nodes[*to].1;
                 prop_assert!(from == to || left != right);
                 let pass = band.passes.iter().find(|(edge, _)| *edge == index);
                 for (.., y, height) in band.nodes.iter().filter(|node| left < node.1 && node.1 < right) {

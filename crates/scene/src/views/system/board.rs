@@ -89,7 +89,8 @@ impl<'w> Graph<'w> {
 /// Returns the part of the board that `node` belongs to, if any. Retries and the DLQ belong to their group, and Connect
 /// belongs to the service.
 fn part_of<'b>(node: &Node, board: &'b Board) -> Option<&'b PartId> {
-    let (topic, group) = (node.focus.topic, node.focus.group);
+    let topic = node.focus.topic;
+    let group = node.focus.group;
     let of_group = || (board.part_at(PartKind::Consumers, group)).or(board.part_at(PartKind::StreamStep, group));
     match node.part {
         _ if node.region == Region::West => None,
@@ -112,7 +113,8 @@ pub(super) fn record_part_bounds(sheet: &mut Sheet, graph: &Graph, layout: &MapL
 
 /// Draws an unconnected part of the board as an outline with the symbol of its kind.
 pub(super) fn draw_loose(card: &mut Card, id: &PartId) {
-    let (rect, body) = (card.ports.rect, card.body);
+    let rect = card.ports.rect;
+    let body = card.body;
     card.shapes.push(symbols::empty_card(rect));
     let side = body.w.min(body.h).min(72.0);
     let symbol = Rect::new(

@@ -30,7 +30,9 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
     if strip.h == 0.0 {
         return;
     }
-    let (view, symptoms, world) = (sheet.shown.view.clone(), sheet.shown.marked_symptoms(), sheet.world);
+    let view = sheet.shown.view.clone();
+    let symptoms = sheet.shown.marked_symptoms();
+    let world = sheet.world;
     // In a challenge, the number of brokers is part of the design, so no action may change it.
     let has_button = sheet.shown.details.is_free() && sheet.run.scenario().challenge.is_none();
     let button_w = if has_button { BUTTON_W } else { 0.0 };
@@ -49,7 +51,8 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
             pitch - 6.0,
             strip.h - 12.0,
         );
-        let (status, id) = (ProcessStatus::from_broker(broker, &view), view.broker_ids.of(broker.id));
+        let status = ProcessStatus::from_broker(broker, &view);
+        let id = view.broker_ids.of(broker.id);
         let state = if status == ProcessStatus::Running {
             let leads = leaders.iter().filter(|leader| **leader == broker.id).count();
             format!("leads {}", counted(leads as u64, "partition"))

@@ -167,7 +167,9 @@ impl<'c, 'w> Card<'c, 'w> {
 
     /// Draws the heading between `top` and the body, and makes the card a part of the picture.
     pub(super) fn head(&mut self, top: f64, heading: Heading) {
-        let (rect, body, font) = (self.ports.rect, self.body, self.sheet.font);
+        let rect = self.ports.rect;
+        let body = self.body;
+        let font = self.sheet.font;
         self.ports.is_down = heading.is_down;
         let has_note = body.y - top > 2.6 * font;
         let font = font.min(body.w / 6.6 + 1.0).max(11.0);
@@ -227,7 +229,8 @@ impl<'c, 'w> Card<'c, 'w> {
 
     /// Fills `strip` from the left with the tiles of as many `records` as fit.
     pub(super) fn strip(&mut self, strip: Rect, records: impl Iterator<Item = RecordId>) {
-        let (width, named) = ((0.8 * strip.h).round(), self.sheet.named.clone());
+        let width = (0.8 * strip.h).round();
+        let named = self.sheet.named.clone();
         // The first slot is reserved for the named records.
         let slots = u8::from(!named.is_empty())..((strip.w + 2.0) / (width + 2.0)) as u8;
         for (slot, record) in slots.zip(records.filter(|record| named.iter().all(|(id, _)| id != record))) {

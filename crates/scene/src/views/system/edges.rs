@@ -65,7 +65,8 @@ pub(super) fn draw<'w>(
             }
         };
         let widths: Vec<f64> = own.iter().enumerate().map(width_of).collect();
-        let (mut shapes, mut above) = (Vec::new(), -widths.iter().sum::<f64>() / 2.0);
+        let mut shapes = Vec::new();
+        let mut above = -widths.iter().sum::<f64>() / 2.0;
         let restore = restore_of(&graph.nodes[from], &graph.nodes[to]);
         for (strand, width) in own.iter_mut().zip(widths) {
             let ends = [&ports[from], &ports[to]];
@@ -249,13 +250,12 @@ fn courses(
         Some(row) => row.rect.centre().y,
         None => ports.rect.centre().y + shift.clamp(-0.4 * ports.rect.h, 0.4 * ports.rect.h),
     };
-    let (start, end) = (
-        Point::new(from.rect.right(), y_of(rows[0], from)),
-        Point::new(to.rect.x, y_of(rows[1], to)),
-    );
+    let start = Point::new(from.rect.right(), y_of(rows[0], from));
+    let end = Point::new(to.rect.x, y_of(rows[1], to));
     if end.x < start.x {
         // To the other region, or back to an earlier topic.
-        let (upper, lower) = (from.rect.y < to.rect.y, [from.rect, to.rect]);
+        let upper = from.rect.y < to.rect.y;
+        let lower = [from.rect, to.rect];
         let [start, end] = [(lower[0], upper), (lower[1], !upper)];
         let [start, end] = [start, end]
             .map(|(rect, is_above)| Point::new(rect.centre().x, if is_above { rect.bottom() } else { rect.y }));
@@ -264,7 +264,8 @@ fn courses(
     let Some(y) = pass else {
         return vec![Course::Horizontal(start, end)];
     };
-    let (left, right) = (Point::new(start.x + gap, y + shift), Point::new(end.x - gap, y + shift));
+    let left = Point::new(start.x + gap, y + shift);
+    let right = Point::new(end.x - gap, y + shift);
     vec![
         Course::Horizontal(start, left),
         Course::Horizontal(left, right),
@@ -284,7 +285,8 @@ fn restore_of(from: &Node, to: &Node) -> Option<Restore> {
 
 /// Draws a state restore as a band with arrows towards the group. For a changelog, the arrows point against the edge.
 fn restoring(courses: &[Course], from: Restore, width: f64) -> Vec<Shape> {
-    let (mut band, mut arrows) = (PathData::default(), PathData::default());
+    let mut band = PathData::default();
+    let mut arrows = PathData::default();
     let ahead = if from == Restore::Changelog { -0.02 } else { 0.02 };
     for course in courses {
         course.add_to(&mut band);

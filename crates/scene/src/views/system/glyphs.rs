@@ -6,7 +6,8 @@ use partitura_engine::base::System;
 
 /// Draws the symbol of `system`, centred in `bounds`.
 pub(super) fn system(system: System, bounds: Rect) -> Vec<Shape> {
-    let (centre, size) = (bounds.centre(), (0.42 * bounds.w.min(bounds.h)).min(34.0));
+    let centre = bounds.centre();
+    let size = (0.42 * bounds.w.min(bounds.h)).min(34.0);
     let at = |x: f64, y: f64| (centre.x + x * size, centre.y + y * size);
     let point = |x: f64, y: f64| Point::new(at(x, y).0, at(x, y).1);
     let mut path = PathData::default();

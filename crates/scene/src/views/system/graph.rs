@@ -47,7 +47,8 @@ pub(super) struct Node<'w> {
 impl<'w> Node<'w> {
     /// The topics that a [`Part::Internal`] stands for.
     pub(super) fn internal_topics(&self) -> impl Iterator<Item = Focus<'w>> {
-        let (all, framework) = (self.focus.world().topics(), self.focus.framework());
+        let all = self.focus.world().topics();
+        let framework = self.focus.framework();
         all.filter(move |topic| topic.framework() == framework)
     }
 
@@ -93,13 +94,12 @@ pub(super) struct Graph<'w> {
 
 impl<'w> Graph<'w> {
     pub(super) fn new(sheet: &Sheet<'w>) -> Self {
-        let (mut graph, shown) = (Self::default(), sheet.world);
+        let mut graph = Self::default();
+        let shown = sheet.world;
         let is_chosen = |detail| sheet.shown.details.chosen().is_some_and(|details| details.has(detail));
         if is_chosen(Detail::OneGroup) {
-            let (topic, group) = (
-                graph.add_topic(shown, Region::East),
-                graph.add_group(shown, Region::East),
-            );
+            let topic = graph.add_topic(shown, Region::East);
+            let group = graph.add_group(shown, Region::East);
             graph.connect(topic, group);
             return graph;
         }
@@ -220,7 +220,8 @@ impl<'w> Graph<'w> {
     /// Adds a topic and everything that writes to it, except applications and MirrorMaker. Returns the index of the
     /// topic's node.
     fn add_topic(&mut self, topic: Focus<'w>, region: Region) -> usize {
-        let (name, setup) = (&topic.topic().name, topic.setup());
+        let name = &topic.topic().name;
+        let setup = topic.setup();
         let index = self.node(name, Part::Topic, topic, region);
         let is_served = *name == setup.systems.service_topic && topic.service().is_some();
         let is_output = (setup.groups.iter()).any(|group| group.application.written_topics().any(|own| own == name));
@@ -245,7 +246,8 @@ impl<'w> Graph<'w> {
 
     /// Adds a group and everything that its application writes to. Returns the index of the group's node.
     pub(super) fn add_group(&mut self, group: Focus<'w>, region: Region) -> usize {
-        let (name, application) = (group.group().name(), &group.group().application);
+        let name = group.group().name();
+        let application = &group.group().application;
         let index = self.node(name, Part::Group, group, region);
         let written = application.written_topics();
         for output in written.filter_map(|name| group.setup().find_topic(name)) {
@@ -281,10 +283,8 @@ impl<'w> Graph<'w> {
                 let name = name_in(region, &of(east.region(region)?)?.topic().name);
                 graph.nodes.iter().position(|node| node.name == name)
             };
-            let (source, remote) = (
-                topic(self, region.other(), World::mirrored),
-                topic(self, region, World::remote_topic),
-            );
+            let source = topic(self, region.other(), World::mirrored);
+            let remote = topic(self, region, World::remote_topic);
             if let Some((source, remote)) = source
                 .zip(remote)
                 .filter(|(_, remote)| self.nodes[*remote].focus.mirror().is_some())

@@ -37,8 +37,11 @@ struct Member<'w> {
 /// backlog, so each consumer shows its own.
 pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
     let group = card.focus;
-    let (name, application, symptoms) = (group.group().name(), &group.group().application, card.symptoms(group));
-    let (positions, view) = (positions(group), card.sheet.shown.view.clone());
+    let name = group.group().name();
+    let application = &group.group().application;
+    let symptoms = card.symptoms(group);
+    let positions = positions(group);
+    let view = card.sheet.shown.view.clone();
     let waiting_for = |number: u8| -> u64 {
         let own = positions
             .iter()
@@ -96,7 +99,8 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
         member.waiting = waiting_for(real.number);
         members.push(member);
     }
-    let (count, mut bounds) = (members.len(), card.body);
+    let count = members.len();
+    let mut bounds = card.body;
     let mut facts = vec![
         counted(count as u64, "consumer"),
         // No broker knows what a real client has processed.
@@ -213,10 +217,8 @@ pub(super) fn draw_other_consumers(card: &mut Card, system: System) {
         }
     };
     draw_members(card, (1..).zip(other.consumers()).map(member).collect(), card.body);
-    let (title, click) = (
-        format!("Consumers of {}", capitalised(system.title())),
-        Click::to(ViewId::OtherBrokers.into()),
-    );
+    let title = format!("Consumers of {}", capitalised(system.title()));
+    let click = Click::to(ViewId::OtherBrokers.into());
     card.frame(Heading::new(
         title,
         format!("{} processed", grouped(other.metrics().processed())),
@@ -270,10 +272,8 @@ fn draw_members(card: &mut Card, mut members: Vec<Member>, bounds: Rect) {
         let (shapes, strip) = member.look.shapes(rect);
         card.shapes.extend(shapes);
         if member.waiting > 4 {
-            let (waiting, ink) = (
-                member.waiting as f64,
-                member.look.severity.map_or(Ink::Warn, severity_ink),
-            );
+            let waiting = member.waiting as f64;
+            let ink = member.look.severity.map_or(Ink::Warn, severity_ink);
             let length = strip.w * waiting / (waiting + half_pile(card.focus));
             card.shapes.extend(striped(Rect { w: length, ..strip }, ink));
         } else if !member.look.status.is_gone() && member.look.notice.is_none() && strip.h >= 10.0 {
@@ -305,10 +305,8 @@ fn draw_members(card: &mut Card, mut members: Vec<Member>, bounds: Rect) {
 fn draw_as_discs(card: &mut Card, members: &[Member], bounds: Rect) {
     let pitch = (bounds.w / members.len() as f64).min(bounds.h).min(26.0);
     for (index, Member { look, .. }) in members.iter().enumerate() {
-        let (centre, radius) = (
-            Point::new(bounds.x + (index as f64 + 0.5) * pitch, bounds.centre().y),
-            0.38 * pitch,
-        );
+        let centre = Point::new(bounds.x + (index as f64 + 0.5) * pitch, bounds.centre().y);
+        let radius = 0.38 * pitch;
         match look.severity {
             Some(severity) => card.shapes.extend(cross_symbol(centre, radius, severity_ink(severity))),
             None if look.status.runs() && look.has_partitions => {

@@ -70,7 +70,9 @@ impl Card<'_, '_> {
     }
 
     fn lane(&mut self, lane: &CardLane, rect: Rect, half: f64) {
-        let (y, tile, front) = (rect.centre().y, Self::tile_size(rect), rect.right() - 4.0);
+        let y = rect.centre().y;
+        let tile = Self::tile_size(rect);
+        let front = rect.right() - 4.0;
         self.shapes.extend(symbols::lane(rect, lane.symptom.map(severity_ink)));
         let label = self.small(Point::new(rect.x + 6.0, y), &lane.label).strong();
         let has_label = rect.h >= 13.0 && label.width() < 0.45 * rect.w && !lane.label.is_empty();

@@ -133,7 +133,8 @@ impl LayoutInput {
             .iter()
             .filter(|(from, to)| self.nodes[*from].region == self.nodes[*to].region);
         for (from, to) in within {
-            let (kept, gone) = (band_of[*from].min(band_of[*to]), band_of[*from].max(band_of[*to]));
+            let kept = band_of[*from].min(band_of[*to]);
+            let gone = band_of[*from].max(band_of[*to]);
             band_of
                 .iter_mut()
                 .filter(|band| **band == gone)
@@ -194,14 +195,16 @@ impl LayoutInput {
             let mut top = (size.1 + edge - stretch * height) / 2.0;
             for band in *block {
                 for (node, column, y, height) in &band.nodes {
-                    let (x, width) = (x_of(*column).round(), (unit * columns[*column]).round());
+                    let x = x_of(*column).round();
+                    let width = (unit * columns[*column]).round();
                     // A node without rows has nothing to fill more height with.
                     let max = if self.nodes[*node].rows.is_some() {
                         f64::MAX
                     } else {
                         (1.35 * width + 20.0).min(200.0)
                     };
-                    let (middle, height) = (top + stretch * (y + height / 2.0), (stretch * height).min(max).round());
+                    let middle = top + stretch * (y + height / 2.0);
+                    let height = (stretch * height).min(max).round();
                     layout.nodes[*node] = Rect::new(x, (middle - height / 2.0).round(), width, height);
                 }
                 for (edge, y) in &band.passes {

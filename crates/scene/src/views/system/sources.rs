@@ -25,8 +25,10 @@ pub(super) fn real_names(topic: Focus) -> Option<String> {
 }
 
 pub(super) fn draw(card: &mut Card) {
-    let (topic, symptoms) = (card.focus, card.symptoms(card.focus));
-    let (setup, writes) = (topic.topic(), topic.writes());
+    let topic = card.focus;
+    let symptoms = card.symptoms(card.focus);
+    let setup = topic.topic();
+    let writes = topic.writes();
     let stuck: u64 = if symptoms.is_empty() {
         0
     } else {
@@ -38,10 +40,8 @@ pub(super) fn draw(card: &mut Card) {
         sentence: symptoms.summed_up(symptom),
         ..symptom.into()
     });
-    let (real, producers) = (
-        real_names(topic),
-        usize::from(setup.producers) + topic.real_producers_for(None).count(),
-    );
+    let real = real_names(topic);
+    let producers = usize::from(setup.producers) + topic.real_producers_for(None).count();
     let mut bounds = card.body;
     if stuck > 0 {
         let length = bounds.w * stuck as f64 / (stuck as f64 + 200.0);
@@ -80,10 +80,8 @@ pub(super) fn draw(card: &mut Card) {
     if card.node.region == Region::East && topic.topic == card.sheet.world.topic {
         card.sheet.target(Target::Producers, card.ports.rect);
     }
-    let (count, name) = (
-        counted(producers as u64, "producer"),
-        real.as_deref().unwrap_or(&setup.producer.client_id),
-    );
+    let count = counted(producers as u64, "producer");
+    let name = real.as_deref().unwrap_or(&setup.producer.client_id);
     // A lesson shows the number of producers, and the design board shows their name.
     let is_named = !name.is_empty() && !card.sheet.playback.is_lesson();
     facts.extend(is_named.then(|| count.clone()));
@@ -97,11 +95,10 @@ pub(super) fn draw(card: &mut Card) {
 
 /// Draws a record in front of an opening for `max.request.size`, both with areas in proportion to their bytes.
 fn record_and_gate(card: &mut Card, bounds: Rect) {
-    let (setup, y) = (card.focus.topic(), bounds.centre().y);
-    let (bytes, limit) = (
-        f64::from(setup.workload.value_bytes),
-        f64::from(setup.producer.max_request_size),
-    );
+    let setup = card.focus.topic();
+    let y = bounds.centre().y;
+    let bytes = f64::from(setup.workload.value_bytes);
+    let limit = f64::from(setup.producer.max_request_size);
     let max_side = bounds.h.min(bounds.w - 12.0);
     let opening = max_side * (limit / bytes.max(20.0 * limit)).sqrt();
     let side = (opening * (bytes / limit).sqrt()).max(4.0);

@@ -12,7 +12,8 @@ const COLUMNS: usize = 6;
 /// Returns the expected count of each unsalted key. For a merge, this is the sum over the counting applications that it
 /// reads from.
 fn expected_counts(card: &Card) -> ShortMap<KeyId, u32> {
-    let (group, setup) = (card.focus, card.focus.setup());
+    let group = card.focus;
+    let setup = card.focus.setup();
     let counters = match group.group().application.stream.operation {
         StreamOperation::Merge => setup.writers_of(group.topic).collect(),
         _ => vec![group.group],
@@ -57,7 +58,8 @@ pub(super) fn draw(card: &mut Card, bounds: Rect) -> Vec<String> {
     let pitch = bounds.w / columns.len().max(1) as f64;
     let mut descriptions = Vec::new();
     for (index, (subject, count, expected)) in columns.into_iter().enumerate() {
-        let (x, width) = (bounds.x + (index as f64 + 0.16) * pitch, 0.68 * pitch);
+        let x = bounds.x + (index as f64 + 0.16) * pitch;
+        let width = 0.68 * pitch;
         let span = |from: u64, to: u64| {
             Rect::new(
                 x,
@@ -83,10 +85,8 @@ pub(super) fn draw(card: &mut Card, bounds: Rect) -> Vec<String> {
         let name = card.sheet.shown.palette.text(subject);
         if has_names {
             let at = Point::new(x + width / 2.0, floor + 9.0);
-            let (long, short) = (
-                card.small(at, format!("{name} {}", grouped(count))),
-                card.small(at, name),
-            );
+            let long = card.small(at, format!("{name} {}", grouped(count)));
+            let short = card.small(at, name);
             let label = if pitch >= 6.0 * card.sheet.font { long } else { short };
             card.shapes.push(Ink::Soft.text(label.middle().fit(pitch - 2.0)));
         }

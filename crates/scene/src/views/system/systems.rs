@@ -109,7 +109,8 @@ fn mark(card: &Card, system: System) -> Option<SymptomMark> {
 
 /// Draws the sink that an application writes to, with the last records that it has received.
 pub(super) fn draw_sink(card: &mut Card) {
-    let (group, effects) = (card.focus, card.focus.sink());
+    let group = card.focus;
+    let effects = card.focus.sink();
     let passages = group
         .topic_id()
         .into_iter()

@@ -194,7 +194,8 @@ fn a_salted_count_and_its_merge_show_the_same_totals() {
         assert!(!bands(&map(&playback), from, to).is_empty(), "{from} to {to}");
     }
     go_to(&mut playback, 11 * SECOND);
-    let (map, events) = (map(&playback), playback.run().focus());
+    let map = map(&playback);
+    let events = playback.run().focus();
     for ad in ["ad-1", "ad-2"] {
         let sent = events.writes().about(events.dictionary().find_key(ad).unwrap()).sent;
         for step in ["part-app", "part-merger"] {

@@ -125,8 +125,11 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
         })
         .collect();
     let restored = writer.and_then(|writer| restored_share(writer.focus, Restore::Changelog));
-    let (id, count, symptoms) = (topic.topic_id(), topic.partition_count(), card.symptoms(topic));
-    let (mut lanes, mut kept) = (Vec::new(), 0);
+    let id = topic.topic_id();
+    let count = topic.partition_count();
+    let symptoms = card.symptoms(topic);
+    let mut lanes = Vec::new();
+    let mut kept = 0;
     for id in (0..count).filter_map(|index| Some(id?.partition_at(index))) {
         let Some(replica) = longest_log(topic.world(), id) else {
             continue;
@@ -242,7 +245,8 @@ fn lane<'w>(
     readers: &[Reader],
     restored: Option<f64>,
 ) -> CardLane<'w> {
-    let (log, end) = (replica.log(), replica.high_watermark());
+    let log = replica.log();
+    let end = replica.high_watermark();
     let fronts = readers.iter().map(|reader| (reader.front(card, id, replica), reader));
     let slowest = fronts.min_by_key(|((front, _), _)| *front);
     let (front, reached) = slowest.map_or(((restored.unwrap_or(0.0) * end as f64) as Offset, 0), |(front, _)| {

@@ -78,7 +78,8 @@ pub(super) fn draw(sheet: &mut Sheet, graph: &Graph, ports: &[Ports], strands: &
                 .along(stop.route);
             sheet.record(if index == main { tile } else { tile.without_name() });
             if index == main {
-                let (subject, sequence) = (sheet.shown.palette.text(trail.id.0), trail.id.1);
+                let subject = sheet.shown.palette.text(trail.id.0);
+                let sequence = trail.id.1;
                 let verb = if stop.waits { "waits in" } else { "has reached" };
                 let description = format!(
                     "Record {sequence} about {subject} {verb} {}.",
@@ -101,7 +102,8 @@ impl Walk<'_, '_> {
     fn visit(&self, node: &Node) -> Option<Visit> {
         let own = self.trail.hops.iter().filter(|(region, _)| *region == node.region);
         let mut hops = own.map(|(_, hop)| *hop).rev();
-        let (topic, group) = (node.focus.topic_id(), Party::Group(node.focus.group));
+        let topic = node.focus.topic_id();
+        let group = Party::Group(node.focus.group);
         let in_row = |row| Visit {
             row: Some(row),
             offset: None,
@@ -147,7 +149,8 @@ impl Walk<'_, '_> {
 
     /// Whether the node's application last forwarded the record to a retry or dead-letter topic.
     fn is_sent_on(&self, node: &Node) -> bool {
-        let (group, hops) = (node.focus.group, self.trail.hops.iter().rev());
+        let group = node.focus.group;
+        let hops = self.trail.hops.iter().rev();
         let is_own = |hop: &Hop| match *hop {
             Hop::Read(Party::Group(of), ..) | Hop::Sent(Party::Output(of), _) => of == group,
             _ => false,

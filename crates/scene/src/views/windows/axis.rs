@@ -74,14 +74,16 @@ impl Axis {
         let y = self.bottom - radius - 1.0;
         let mut line = PathData::lines(&[(self.left, y), (self.right, y)]);
         line.add_arrow(Point::new(self.left, y), Point::new(self.right, y), 6.0);
-        let (mut borders, mut shapes) = (PathData::default(), Vec::new());
+        let mut borders = PathData::default();
+        let mut shapes = Vec::new();
         for start in (0..=WINDOWS).map(|index| model.from + index * model.size_us) {
             let x = self.x(start);
             line.add_lines(&[(x, y - 6.0), (x, y + 6.0)]);
             borders.add_lines(&[(x, y), (x, floor)]);
             let label = text_at(x, 2.0 + font / 2.0, font, self.time_text(start)).middle();
             let label = label.fit(0.6 * self.span);
-            let (half, baseline) = (label.width() / 2.0 + 1.0, label.at.y);
+            let half = label.width() / 2.0 + 1.0;
+            let baseline = label.at.y;
             shapes.push(Ink::Soft.text(label.at(x.min(sheet.size.0 - half).max(half), baseline)));
         }
         shapes.extend([Ink::Line.stroke(1.5).path(borders), Ink::Edge.stroke(1.5).path(line)]);
@@ -104,7 +106,8 @@ impl Axis {
         let line = PathData::lines(&[(centre.x, centre.y), (centre.x, floor)]);
         let now = self.time_text(sheet.now.cast_signed());
         let label = text_at(0.0, centre.y - 0.8 * sheet.font, sheet.font, format!("now {now}")).strong();
-        let (baseline, away) = (label.at.y, radius + 5.0);
+        let baseline = label.at.y;
+        let away = radius + 5.0;
         let label = if centre.x + away + label.width() < sheet.size.0 {
             label.at(centre.x + away, baseline)
         } else {

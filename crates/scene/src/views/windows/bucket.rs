@@ -61,7 +61,8 @@ impl Bucket {
     /// Returns the centre of the record at index `number`. If the bucket shows a fill level, the point is on that
     /// level.
     pub(super) fn record_centre(&self, number: u64) -> Point {
-        let (middle, floor) = (self.rect.centre().x, self.rect.bottom() - WALL);
+        let middle = self.rect.centre().x;
+        let floor = self.rect.bottom() - WALL;
         let mut rest = number;
         for (layer, columns) in self.columns().enumerate().filter(|_| self.has_tiles()) {
             if rest < columns {
@@ -87,7 +88,8 @@ impl Bucket {
 
     /// Returns the outline of the floor and the walls, up to `height`.
     fn outline(&self, height: f64, inset: f64) -> PathData {
-        let (rect, lean) = (self.rect.inset(inset), self.lean_at(height));
+        let rect = self.rect.inset(inset);
+        let lean = self.lean_at(height);
         let top = rect.bottom() - height;
         let corners = [
             Point::new(rect.x + lean, top),
@@ -118,7 +120,8 @@ impl Bucket {
     /// Draws the two halves of the lid. `shut` goes from 0 (open) to 1 (closed). An open half is shortened to `reach`,
     /// so that it fits.
     pub(super) fn lid(&self, shut: f64, reach: f64) -> Shape {
-        let (angle, rect) = (OPEN * (1.0 - shut), self.rect);
+        let angle = OPEN * (1.0 - shut);
+        let rect = self.rect;
         let length = reach + (rect.w / 2.0 - reach) * shut.powi(3);
         let mut halves = PathData::default();
         for (hinge, inwards) in [(rect.x, 1.0), (rect.right(), -1.0)] {

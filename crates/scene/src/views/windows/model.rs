@@ -98,7 +98,8 @@ impl WindowsModel {
         stores.truncate(max_rows);
         sort_by_key(&mut stores, |(app, store)| (app.group, index(*store)));
 
-        let (size_us, now) = (config.window_us.cast_signed(), main.now().cast_signed());
+        let size_us = config.window_us.cast_signed();
+        let now = main.now().cast_signed();
         let newest = stores.iter().filter_map(|(_, store)| stream_time((*store)?)).max();
         // The axis follows the clock, unless the records are far from it.
         let anchor = match newest {
@@ -142,8 +143,10 @@ fn stream_time(store: &StateStore) -> Option<Timestamp> {
 impl WindowRow {
     fn new(app: Focus, store: Option<&StateStore>, from: Timestamp, activity: &StreamActivity) -> Self {
         let config = &app.group().application.stream;
-        let (windows, size_us) = (Windows::new(config), config.window_us.cast_signed());
-        let (partition, partitions) = (store.map(|store| store.partition.index), app.partition_count().max(1));
+        let windows = Windows::new(config);
+        let size_us = config.window_us.cast_signed();
+        let partition = store.map(|store| store.partition.index);
+        let partitions = app.partition_count().max(1);
         let own = |record: &StreamRecord| (Some(record.partition.index) == partition).then(|| arrival(app, record))?;
         let processed = activity.processed(app.group);
         let taken = processed.filter(|record| record.outcome == StreamOutcome::Taken);

@@ -40,7 +40,8 @@ impl WindowRecords<'_> {
 
     /// Returns the counted records that are still known, each with its index in the bucket and its progress.
     fn counted<'s>(&'s self, sheet: &'s Sheet) -> impl Iterator<Item = (u64, &'s Arrival, f64)> {
-        let (count, known) = (self.window.count, &self.window.counted);
+        let count = self.window.count;
+        let known = &self.window.counted;
         (count - known.len() as u64..).zip(known).map(move |(number, record)| {
             let is_slow = is_highlighted(sheet, record);
             let travels = is_slow || count - number <= MAX_ON_THEIR_WAY as u64;
@@ -66,7 +67,8 @@ impl WindowRecords<'_> {
 
     /// The point above the bucket at the timestamp of the record.
     fn mouth(&self, record: &Arrival) -> Point {
-        let (rect, margin) = (self.bucket.rect, 0.6 * self.large());
+        let rect = self.bucket.rect;
+        let margin = 0.6 * self.large();
         let x = self.axis.x(record.timestamp).min(rect.right() - margin);
         Point::new(x.max(rect.x + margin), rect.y - margin)
     }
@@ -99,16 +101,17 @@ impl WindowRecords<'_> {
     }
 
     fn draw_counted(&self, sheet: &mut Sheet, id: &str) {
-        let (window, side) = (self.window, self.bucket.cell() * 0.86);
+        let window = self.window;
+        let side = self.bucket.cell() * 0.86;
         let has_tiles = self.bucket.has_tiles() && window.counted.len() as u64 == window.count;
-        let (mut resting, mut shapes, mut travellers) = (Vec::new(), Vec::new(), Vec::new());
+        let mut resting = Vec::new();
+        let mut shapes = Vec::new();
+        let mut travellers = Vec::new();
         for (number, record, progress) in self.counted(sheet) {
             let position = self.bucket.record_centre(number);
             if is_highlighted(sheet, record) {
-                let (way, side) = (
-                    self.way(record, self.bucket.clamp_inside(position, self.large())),
-                    self.large(),
-                );
+                let way = self.way(record, self.bucket.clamp_inside(position, self.large()));
+                let side = self.large();
                 let ink = Ink::without_letters(sheet.shown.palette.colour(record.id.0));
                 shapes.push(ink.stroke(3.0).path(trail(&way, progress)));
                 if progress == 1.0 {
@@ -139,7 +142,8 @@ impl WindowRecords<'_> {
 
     /// Returns a tile without a letter, because letters on a whole bucket of records would be noise.
     fn quiet_tile(&self, sheet: &Sheet, record: &Arrival, rect: Rect) -> Tile {
-        let (subject, palette) = (record.id.0, &sheet.shown.palette);
+        let subject = record.id.0;
+        let palette = &sheet.shown.palette;
         let mark = KeyMark {
             colour: palette.colour(subject),
             ..KeyMark::blank()
@@ -150,14 +154,17 @@ impl WindowRecords<'_> {
 
     /// Draws the last dropped records as a stack between this bucket and the next.
     fn draw_dropped(&self, sheet: &mut Sheet, id: &str) {
-        let (rect, side) = (self.bucket.rect, self.large());
+        let rect = self.bucket.rect;
+        let side = self.large();
         let x = (rect.centre().x + self.axis.span / 2.0).min(sheet.size.0 - side / 2.0 - 2.0);
         let max_tiles = ((rect.h / (side + 4.0)) as usize).max(1);
         let dropped = &self.window.dropped[self.window.dropped.len().saturating_sub(max_tiles)..];
-        let (mut shapes, fault) = (Vec::new(), sheet.shown.ink_of(IntendedSymptom::Dropped));
+        let mut shapes = Vec::new();
+        let fault = sheet.shown.ink_of(IntendedSymptom::Dropped);
         for (number, record) in dropped.iter().enumerate() {
             let position = Point::new(x, rect.bottom() - side / 2.0 - 2.0 - number as f64 * (side + 4.0));
-            let (way, progress) = (self.way_past(record, position), self.progress(sheet, record, true));
+            let way = self.way_past(record, position);
+            let progress = self.progress(sheet, record, true);
             let at = point_along(&way, progress);
             let is_recent = (sheet.now.saturating_sub(record.at_us) as f64) < 2.0 * SLOW_WAY_US * sheet.speed;
             let is_last = number + 1 == dropped.len();

@@ -71,7 +71,8 @@ fn draw_window(sheet: &mut Sheet, delivery: &WindowRecords, row: &WindowRow, lev
     let part = 1 + 8 * delivery.row as u32 + number.rem_euclid(8) as u32;
     let shut = sheet.ease(part, "shut", if is_shut { 100.0 } else { 0.0 }) / 100.0;
     let has_begun = window.count > 0 || window.is_closed || window.start <= sheet.now.cast_signed();
-    let (rect, height) = (bucket.rect, levels.mouth - levels.top);
+    let rect = bucket.rect;
+    let height = levels.mouth - levels.top;
 
     let mut shapes = bucket.body(has_begun, shut);
     shapes.extend(bars(axis, window, row, levels, sheet.font));
@@ -89,7 +90,8 @@ fn draw_window(sheet: &mut Sheet, delivery: &WindowRecords, row: &WindowRow, lev
     sheet.layer(id.clone(), shapes);
 
     let state = if window.is_closed { "closed" } else { "open" };
-    let (from, to) = (axis.time_text(window.start), axis.time_text(window.end));
+    let from = axis.time_text(window.start);
+    let to = axis.time_text(window.end);
     let description = format!(
         "The window from {from} to {to} is {state}, and has {}.",
         counted(window.count, "record")
@@ -105,7 +107,8 @@ fn draw_window(sheet: &mut Sheet, delivery: &WindowRecords, row: &WindowRow, lev
         .find(|window| !window.is_closed)
         .or(row.windows.last());
     if waiting.is_some_and(|waiting| waiting.start == window.start) {
-        let (end, closes) = (axis.x(window.end), axis.x(window.closes_at) + levels.bar + 6.0);
+        let end = axis.x(window.end);
+        let closes = axis.x(window.closes_at) + levels.bar + 6.0;
         let grace = Rect::new(
             end,
             levels.bar_y(window),
@@ -142,7 +145,8 @@ fn bars(axis: &Axis, window: &Window, row: &WindowRow, levels: &RowLayout, font:
             font.min(levels.bar),
             "grace ends",
         );
-        let (bounds, next_end) = (label.bounds(), axis.x(2 * window.end - window.start));
+        let bounds = label.bounds();
+        let next_end = axis.x(2 * window.end - window.start);
         let fits = levels.bar >= 12.0 && bounds.right() < next_end && reached < bounds.x;
         shapes.extend(fits.then(|| Ink::Soft.text(label)));
     }
@@ -151,7 +155,8 @@ fn bars(axis: &Axis, window: &Window, row: &WindowRow, levels: &RowLayout, font:
 
 /// The marker of the stream time, and the name of the row.
 fn draw_stream_time(sheet: &mut Sheet, axis: &Axis, row: &WindowRow, index: usize, levels: &RowLayout) {
-    let (font, width) = (sheet.font, sheet.size.0);
+    let font = sheet.font;
+    let width = sheet.size.0;
     let grace = time_exact(row.grace_us);
     let title = text_at(
         8.0,
@@ -159,10 +164,12 @@ fn draw_stream_time(sheet: &mut Sheet, axis: &Axis, row: &WindowRow, index: usiz
         font,
         format!("{} · grace {grace}", name(row)),
     );
-    let (title, mut shapes) = (title.strong().fit(0.6 * width), Vec::new());
+    let title = title.strong().fit(0.6 * width);
+    let mut shapes = Vec::new();
     if let Some(time) = row.stream_time {
         let x = axis.x(time);
-        let (tip, side) = (levels.caption - 0.5 * font, 0.55 * font);
+        let tip = levels.caption - 0.5 * font;
+        let side = 0.55 * font;
         let mut head = PathData::lines(&[(x, tip - 2.0), (x + side, tip + font), (x - side, tip + font)]);
         head.add('z', &[]);
         let stem = PathData::lines(&[(x, levels.floor + 2.0), (x, tip)]);

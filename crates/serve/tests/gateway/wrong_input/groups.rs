@@ -9,7 +9,8 @@ use kafka_protocol::protocol::StrBytes;
 /// The group `g` has one classic member, `h` has the member `m` of KIP-848, and `idle` has only offsets.
 #[rustfmt::skip] // One case in each line.
 pub(super) fn play(probe: &mut Probe) {
-    let (g, h) = (StrBytes::from("g"), StrBytes::from("h"));
+    let g = StrBytes::from("g");
+    let h = StrBytes::from("h");
     let join = with!(m::JoinGroupRequest { group_id: g.clone(), session_timeout_ms: 300_000, rebalance_timeout_ms: 100_000, protocol_type: "consumer", protocols: [with!(m::join_group_request::JoinGroupRequestProtocol { name: "range", metadata: SUBSCRIPTION })] });
     let member = probe.given(3, &join).member_id;
     let sync = with!(m::SyncGroupRequest { group_id: g.clone(), member_id: member.clone(), generation_id: 1, protocol_type: StrBytes::from("consumer"), protocol_name: StrBytes::from("range"), assignments: [with!(m::sync_group_request::SyncGroupRequestAssignment { member_id: member.clone(), assignment: ASSIGNMENT })] });

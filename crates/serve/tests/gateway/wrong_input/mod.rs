@@ -73,7 +73,8 @@ impl Probe {
             }
             Broker::Kafka(address) => address,
         };
-        let (mut stream, mut bytes) = (TcpStream::connect(&*address).unwrap(), Vec::new());
+        let mut stream = TcpStream::connect(&*address).unwrap();
+        let mut bytes = Vec::new();
         stream.set_read_timeout(Some(Duration::from_secs(20))).unwrap();
         for frame in self.opening.iter().chain([&frame(request, version).unwrap()]) {
             let mut size = (frame.len() as u32).to_be_bytes();
@@ -154,7 +155,8 @@ impl<Q: Request<Response: Debug> + Clone> Cases<'_, Q> {
         change(&mut request);
         let response = self.probe.call(self.version, &request);
         let response = response.map_or("closed: true".to_owned(), |response| format!("{response:?}"));
-        let (mut fields, mut messages) = (Vec::new(), Vec::new());
+        let mut fields = Vec::new();
+        let mut messages = Vec::new();
         for (_, [field, value]) in FIELD.captures_iter(&response).map(|found| found.extract()) {
             if field.ends_with("error_code") && field != "topic_config_error_code" {
                 let error = ResponseError::try_from_code(value.parse().unwrap());
@@ -170,7 +172,9 @@ impl<Q: Request<Response: Debug> + Clone> Cases<'_, Q> {
         messages.sort_unstable();
         messages.dedup();
         let key = kafka_protocol::messages::ApiKey::try_from(Q::KEY).unwrap();
-        let (version, fields, messages) = (self.version, fields.join(" "), messages.join(" "));
+        let version = self.version;
+        let fields = fields.join(" ");
+        let messages = messages.join(" ");
         let line = format!("{key:?} {version} | {name} | {fields} | {messages}");
         self.probe.lines.push(line.trim_end().to_owned());
         self
@@ -204,7 +208,8 @@ fn wrong_requests_get_the_answers_of_kafka() {
     assert_eq!(recorded.len(), probe.lines.len(), "record again");
     let parts = |line: &str| Vec::from_iter(line.splitn(4, '|').map(|part| part.trim().to_owned()));
     let differences = recorded.iter().zip(&probe.lines).filter(|(kafka, ours)| {
-        let (kafka, ours) = (parts(kafka), parts(ours));
+        let kafka = parts(kafka);
+        let ours = parts(ours);
         let has_same_words = ours[3].is_empty() || ours[3] == kafka[3] || ours[1].starts_with('~');
         let is_same = match kafka[2].contains("UnknownServerError") || kafka[2].contains("closed") {
             true => ours[2].starts_with(char::is_uppercase) || ours[2].contains("closed"),

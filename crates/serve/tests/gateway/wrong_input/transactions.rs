@@ -15,7 +15,8 @@ pub(super) fn play(probe: &mut Probe) {
     probe.given(5, &init);
     probe.given(5, &init);
     let given = probe.given(5, &init);
-    let (id, epoch) = (given.producer_id, given.producer_epoch);
+    let id = given.producer_id;
+    let epoch = given.producer_epoch;
 
     probe.vary(5, init)
         .case("an empty id", |r| r.transactional_id = Some(s("")))

@@ -18,7 +18,8 @@ fn nodes(cluster: &Cluster) -> String {
 pub(super) fn topics(cluster: &Cluster) -> Vec<String> {
     let count = |count: Option<u32>| count.map_or("?".to_owned(), |count| count.to_string());
     let lines = cluster.topics.values().map(|topic| {
-        let (partitions, replication_factor) = (count(topic.partition_count), count(topic.replication_factor));
+        let partitions = count(topic.partition_count);
+        let replication_factor = count(topic.replication_factor);
         format!(
             "{} {partitions}×{replication_factor} {}",
             topic.name,

@@ -39,7 +39,8 @@ fn kafka_streams_is_named_and_one_copy_gets_a_caution() {
         "quarkus.kafka-streams.topics=a\nkafka-streams.replication.factor",
         "bootstrap.servers=b:9092\napplication.id=tills\nreplication.factor",
     ] {
-        let (one, three) = (read(&format!("{key}=1")), read(&format!("{key}=3")));
+        let one = read(&format!("{key}=1"));
+        let three = read(&format!("{key}=3"));
         assert_says(&three.remarks, "Kafka Streams were not read");
         assert_says(&one.cautions, "changelog");
         assert!(!three.cautions.concat().contains("changelog"));

@@ -85,7 +85,8 @@ impl SourceConnector {
     pub(super) fn on_target(&mut self, target: &MetadataImage, ctx: &mut Ctx) -> Option<(u16, TopicId)> {
         let source = self.source.take().filter(|_| self.describing.is_waiting())?;
         let name: Arc<str> = self.config.remote_topic().into();
-        let (original, remote) = (source.topic(&self.config.topic), target.topic(&name));
+        let original = source.topic(&self.config.topic);
+        let remote = target.topic(&name);
         self.has_seen_topics |= original.is_some() && remote.is_some();
         // The admin client does not wait here for the result of a change, so the round begins again.
         self.describing.retry(ctx);
@@ -130,7 +131,8 @@ impl SourceConnector {
 /// (`syncTopicConfigs`).
 fn sync_configs(source: (&MetadataImage, &TopicState), target: (&MetadataImage, &TopicState), ctx: &mut Ctx) {
     let [from, to] = [source.1, target.1].map(|topic| format!("topics/{}", topic.name));
-    let (wanted, present) = (&source.0.configs, &target.0.configs);
+    let wanted = &source.0.configs;
+    let present = &target.0.configs;
     let only_in_remote = present.of(&to).filter(|(name, _)| wanted.get(&from, name).is_none());
     let entries: Vec<ConfigEntry> = (wanted.of(&from).chain(only_in_remote))
         .filter(|(name, _)| !EXCLUDED.contains(name) && wanted.get(&from, name) != present.get(&to, name))

@@ -45,7 +45,8 @@ pub(crate) struct MirrorStart {
 
 impl Mirror {
     pub(crate) fn new(client: SystemClient, config: &SystemsConfig, start: MirrorStart) -> Self {
-        let (regions, bootstrap) = (&config.regions, &client.bootstrap);
+        let regions = &config.regions;
+        let bootstrap = &client.bootstrap;
         Self {
             connector: SourceConnector::new(regions.clone(), start.replication_factor, bootstrap.clone()),
             checkpoints: CheckpointTask::new(regions.clone(), start.group, start.knows_group, bootstrap),

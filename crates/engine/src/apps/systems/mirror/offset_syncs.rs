@@ -99,7 +99,8 @@ impl OffsetSyncStore {
         }
         let mut displaced = vec![std::mem::replace(&mut self.syncs[0], (source, remote))];
         for index in 1..SYNCS_PER_PARTITION {
-            let (newer, reach) = (self.syncs[index - 1], 1 << (index - 1));
+            let newer = self.syncs[index - 1];
+            let reach = 1 << (index - 1);
             if newer.0 - self.syncs[index].0 <= reach {
                 break;
             }
@@ -140,7 +141,8 @@ mod tests {
 
     #[test]
     fn a_translated_offset_is_never_too_late() {
-        let (mut writer, mut store) = (OffsetSyncWriter::default(), OffsetSyncStore::default());
+        let mut writer = OffsetSyncWriter::default();
+        let mut store = OffsetSyncStore::default();
         for n in 0..250 {
             writer.on_replicated(0, (1_000 + n, n), 100);
             if let Some((_, (source, remote))) = writer.send_next(n) {
@@ -155,7 +157,8 @@ mod tests {
 
     #[test]
     fn the_partitions_share_ten_pairs_in_flight_and_each_keeps_its_last() {
-        let (mut writer, mut sent) = (OffsetSyncWriter::default(), 0);
+        let mut writer = OffsetSyncWriter::default();
+        let mut sent = 0;
         for (partition, n) in (0..2).flat_map(|partition| (0..15).map(move |n| (partition, n))) {
             writer.on_replicated(partition, (n, n), 0);
             sent += u8::from(writer.send_next(1).is_some());
@@ -169,7 +172,8 @@ mod tests {
     fn a_group_can_repeat_more_than_its_lag() {
         let mut store = OffsetSyncStore::default();
         (0..100).for_each(|n| store.add(n * 101, n * 101));
-        let (committed, lag) = (6_400, 3_600);
+        let committed = 6_400;
+        let lag = 3_600;
         assert!(committed - store.translate(committed).unwrap() > lag);
     }
 

@@ -111,7 +111,8 @@ impl SourceTask {
             }
         }
         if !read.is_empty() {
-            let (records, region) = (read.len() as u32, self.config.region());
+            let records = read.len() as u32;
+            let region = self.config.region();
             ctx.record_as_cause(Fact::Mirrored { records, region });
         }
         for read in read {

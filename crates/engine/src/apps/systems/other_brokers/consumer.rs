@@ -116,7 +116,8 @@ impl OtherConsumer {
 impl OtherBroker {
     /// Applies to the consumer at `index` the same fault that the Kafka consumer with that index has got.
     pub(super) fn apply_fault(&mut self, index: usize, fault: ConsumerFault, ctx: &mut Ctx) {
-        let (now, usual_us) = (ctx.now(), self.processing_us);
+        let now = ctx.now();
+        let usual_us = self.processing_us;
         let count = self.consumers.len().max(index + 1);
         self.consumers
             .resize(count, OtherConsumer::new(usual_us, Connection::Gone));
@@ -165,7 +166,8 @@ impl OtherBroker {
             {
                 continue;
             }
-            let (consumer, rules) = (&mut self.consumers[index], self.product.rules_mut());
+            let consumer = &mut self.consumers[index];
+            let rules = self.product.rules_mut();
             let subscriber = Subscriber {
                 id: index,
                 name: &format!("c{}", index + 1),
@@ -184,7 +186,8 @@ impl OtherBroker {
 
     /// Gives each idle consumer its next message. The consumers receive round robin, which matters for SQS.
     pub(super) fn start_work(&mut self, ctx: &mut Ctx) {
-        let (count, now) = (self.consumers.len(), ctx.now());
+        let count = self.consumers.len();
+        let now = ctx.now();
         for index in (self.turn..count).chain(0..self.turn) {
             let consumer = &mut self.consumers[index];
             if matches!(consumer.connection, Connection::Open(_))
@@ -212,7 +215,8 @@ impl OtherBroker {
     /// Finishes a consumer's message if its processing time is over. A frozen or hanging consumer finishes it when it
     /// resumes.
     pub(super) fn finish(&mut self, index: usize, ctx: &mut AppCtx) {
-        let (consumer, now) = (&mut self.consumers[index], ctx.now());
+        let consumer = &mut self.consumers[index];
+        let now = ctx.now();
         let is_stuck = consumer.is_stuck();
         let Some(Task { delivery, .. }) = consumer.task.take_if(|task| task.until_us <= now && !is_stuck) else {
             return;
@@ -222,7 +226,9 @@ impl OtherBroker {
         consumer.has_failed = matches!(outcome, AttemptOutcome::Failed(_));
         match outcome {
             AttemptOutcome::Done => {
-                let (subject, sequence, consumer) = (item.subject, item.sequence, index as u8 + 1);
+                let subject = item.subject;
+                let sequence = item.sequence;
+                let consumer = index as u8 + 1;
                 ctx.set_cause(self.returns.remove(&(subject, sequence)).unwrap_or(published));
                 ctx.record_as_cause(Fact::MessageProcessed {
                     subject,

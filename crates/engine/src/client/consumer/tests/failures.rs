@@ -63,7 +63,8 @@ fn members_switch_to_a_new_coordinator_without_a_rebalance() {
 #[test]
 fn requests_to_crashed_brokers_back_off() {
     let mut world = one_member();
-    let (metadata, find) = (sent(&world, 1, Api::Metadata), sent(&world, 1, Api::FindCoordinator));
+    let metadata = sent(&world, 1, Api::Metadata);
+    let find = sent(&world, 1, Api::FindCoordinator);
     let fetches = sent(&world, 1, Api::Fetch);
     world.crash(1);
     world.crash(2);

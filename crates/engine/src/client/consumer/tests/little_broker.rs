@@ -19,7 +19,8 @@ impl LittleWorld {
         if self.dead.contains(&broker.into()) {
             return;
         }
-        let (channel, correlation) = (request.channel, request.correlation);
+        let channel = request.channel;
+        let correlation = request.correlation;
         if self.crashed.contains(&broker) {
             return self.hang_up(broker, from, channel);
         }
@@ -109,7 +110,8 @@ impl LittleWorld {
     }
 
     fn fetched(&self, broker: BrokerId, ask: &FetchPartition) -> FetchedPartition {
-        let (id, from) = (ask.partition, ask.fetch_offset);
+        let id = ask.partition;
+        let from = ask.fetch_offset;
         let log = &self.logs[&id];
         let mut error = self.check_leader(broker, id);
         let epoch = self.image.partitions[&id].leader_epoch;

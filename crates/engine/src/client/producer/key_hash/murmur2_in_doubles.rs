@@ -44,7 +44,8 @@ fn times_m(n: i32) -> i32 {
     let product = u64::from(n.unsigned_abs()) * u64::from(M);
     let lost_bits = (u64::BITS - product.leading_zeros()).saturating_sub(SIGNIFICANT_BITS);
     let unit = 1 << lost_bits;
-    let (kept, rest) = (product & !(unit - 1), product & (unit - 1));
+    let kept = product & !(unit - 1);
+    let rest = product & (unit - 1);
     let is_up = rest * 2 > unit || (rest * 2 == unit && kept & unit != 0);
     let rounded = if is_up { kept + unit } else { kept } as u32 as i32;
     if n < 0 { rounded.wrapping_neg() } else { rounded }

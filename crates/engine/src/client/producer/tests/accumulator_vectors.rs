@@ -37,7 +37,8 @@ fn batches_are_built_and_drained_as_in_kafka() {
     let text = std::fs::read_to_string(path).expect("accumulator.json is there");
     let cases: Vec<Value> = serde_json::from_str(&text).expect("it is JSON");
     assert!(!cases.is_empty());
-    let (mut steps, mut failed) = (0, Vec::new());
+    let mut steps = 0;
+    let mut failed = Vec::new();
     for case in &cases {
         match Replay::from_case(case).run(list(&case["ops"])) {
             Ok(count) => steps += count,
@@ -78,7 +79,8 @@ impl Replay {
         if settings["guarantee_message_order_mute"] == json!(true) {
             config.max_in_flight = 1;
         }
-        let (max_in_flight, delivery_timeout_us) = (config.max_in_flight, config.delivery_timeout_us);
+        let max_in_flight = config.max_in_flight;
+        let delivery_timeout_us = config.delivery_timeout_us;
         let leaders = list(&case["leader_of_partition"]);
         let mut producer = Producer::new(1, Arc::new(config), [BrokerId(0)].into());
         producer.metadata.update(&image(leaders), "orders", 0);

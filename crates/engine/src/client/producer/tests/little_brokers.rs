@@ -142,7 +142,8 @@ impl LittleBrokers {
                 in_controlled_shutdown: false,
             });
         }
-        let (topic, name) = (TOPIC, "orders".into());
+        let topic = TOPIC;
+        let name = "orders".into();
         brokers.image.apply(&MetadataRecord::Topic { topic, name });
         brokers.set_partitions(partitions);
         brokers
@@ -161,7 +162,8 @@ impl LittleBrokers {
         let replicas: Arc<[BrokerId]> = [BrokerId(1), BrokerId(2)].into();
         let mut state = PartitionState::new(replicas.clone(), replicas, leader.map(BrokerId));
         state.leader_epoch = epoch;
-        let (partition, because) = (partition(index), 0);
+        let partition = partition(index);
+        let because = 0;
         self.image.apply(&MetadataRecord::Partition {
             partition,
             state,
@@ -312,7 +314,8 @@ impl LittleBrokers {
                 RequestBody::InitProducerId => {
                     let error = self.id_errors.pop_front().unwrap_or(ErrorCode::None);
                     self.ids += 1;
-                    let (producer_id, epoch) = (self.ids, 0);
+                    let producer_id = self.ids;
+                    let epoch = 0;
                     ResponseBody::InitProducerId(InitProducerIdResponse {
                         error,
                         producer_id,

@@ -155,7 +155,8 @@ proptest! {
     #[test]
     fn no_record_is_stored_twice_nor_out_of_order(course in any_course()) {
         let mut brokers = play(&course);
-        let (mut acknowledged, mut failed) = (vec![Vec::new(); 3], vec![Vec::new(); 3]);
+        let mut acknowledged = vec![Vec::new(); 3];
+        let mut failed = vec![Vec::new(); 3];
         for fact in brokers.facts() {
             match fact {
                 Fact::BatchAcknowledged { partition, ordinal, records, .. } => {

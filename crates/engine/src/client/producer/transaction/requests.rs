@@ -27,7 +27,8 @@ impl Producer {
     /// The transactional id, producer id and epoch that transactional requests carry. `None` if the producer is not
     /// transactional or has no producer id yet.
     pub(in crate::client::producer) fn transactional(&self) -> Option<Transactional> {
-        let (transactions, identity) = (self.transactions.as_ref()?, self.idempotence.identity()?);
+        let transactions = self.transactions.as_ref()?;
+        let identity = self.idempotence.identity()?;
         Some(Transactional {
             id: transactions.id.clone(),
             producer_id: identity.producer_id,
@@ -125,7 +126,8 @@ impl Producer {
             }
             _ => None,
         };
-        let (index, adds) = (usize::from(group.is_some()), transactions.unadded.len());
+        let index = usize::from(group.is_some());
+        let adds = transactions.unadded.len();
         let coordinator = &transactions.coordinators[index];
         if coordinator.not_before() > ctx.now() {
             return transactions
@@ -217,7 +219,9 @@ impl Producer {
         error: ErrorCode,
         ctx: &Ctx,
     ) -> Option<Permission> {
-        let (own, user, names) = (self.transactions.as_ref()?, self.requests.user(), ctx.dictionary());
+        let own = self.transactions.as_ref()?;
+        let user = self.requests.user();
+        let names = ctx.dictionary();
         let commit = own.offsets.as_ref().map(|(commit, _)| commit);
         Some(match error {
             ErrorCode::TransactionalIdAuthorizationFailed => {
@@ -245,7 +249,8 @@ impl Producer {
                 if transactions.state == State::FatalError {
                     return;
                 }
-                let (producer_id, epoch) = (next.producer_id, next.epoch);
+                let producer_id = next.producer_id;
+                let epoch = next.epoch;
                 if body.api() == Api::InitTransactions {
                     transactions.bumps_epoch = next.bumps_epoch;
                     transactions.needs_new_epoch = false;

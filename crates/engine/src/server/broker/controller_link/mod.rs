@@ -274,7 +274,8 @@ impl Broker {
         let Some(active) = self.controller.observer.active_controller() else {
             return;
         };
-        let (now, cause) = (ctx.now(), ctx.cause());
+        let now = ctx.now();
+        let cause = ctx.cause();
         let patience = self.config.session_timeout_us;
         for index in 0..self.controller.requests.0.len() {
             let ask = &self.controller.requests.0[index];

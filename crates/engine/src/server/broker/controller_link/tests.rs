@@ -184,7 +184,8 @@ fn a_broker_asks_any_voter_and_registers_with_the_leader() {
     );
     harness.answer_fetch(ErrorCode::FencedLeaderEpoch, 4, Some(2), Vec::new());
     assert_eq!(harness.last(Api::BrokerRegistration).0, CTRL2);
-    let (to, fetch) = (harness.last(Api::FetchMetadataLog).0, last!(harness, FetchMetadataLog));
+    let to = harness.last(Api::FetchMetadataLog).0;
+    let fetch = last!(harness, FetchMetadataLog);
     assert_eq!((to, fetch.epoch), (CTRL2, 4));
 }
 
@@ -215,7 +216,8 @@ fn after_a_controller_dies_another_voter_names_the_new_one() {
     harness.pass(SECOND / 10);
     assert_ne!(harness.last(Api::FetchMetadataLog).0, CTRL2);
     harness.answer_fetch(ErrorCode::FencedLeaderEpoch, 2, Some(3), Vec::new());
-    let (to, fetch) = (harness.last(Api::FetchMetadataLog).0, last!(harness, FetchMetadataLog));
+    let to = harness.last(Api::FetchMetadataLog).0;
+    let fetch = last!(harness, FetchMetadataLog);
     assert_eq!((to, fetch.from, fetch.last_fetched_epoch), (CTRL3, 2, 1));
     harness.pass(2 * SECOND);
     assert_eq!(harness.last(Api::BrokerHeartbeat).0, CTRL3);

@@ -54,7 +54,8 @@ impl Broker {
         if let RequestBody::TopicMetadata(names) = &mut body {
             // The broker auto-creates missing topics, so remove those that the user may not create.
             let may_create = |name: &str| {
-                let (operation, resource_type) = (AclOperation::Create, ResourceType::Topic);
+                let operation = AclOperation::Create;
+                let resource_type = ResourceType::Topic;
                 let need = RequiredPermission {
                     operation,
                     resource_type,

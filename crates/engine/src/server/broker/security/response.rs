@@ -14,7 +14,8 @@ impl Broker {
         let Some(Some(session)) = self.connections.session(to) else {
             return;
         };
-        let (login, withheld) = (session.login.clone(), std::mem::take(&mut session.topics));
+        let login = session.login.clone();
+        let withheld = std::mem::take(&mut session.topics);
         for refused in std::mem::take(&mut session.refused) {
             body.add_error(refused);
         }

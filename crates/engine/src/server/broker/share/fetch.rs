@@ -152,7 +152,8 @@ impl Broker {
         if !replica.is_leader() {
             return Err(ErrorCode::NotLeaderOrFollower);
         }
-        let (epoch, key) = (replica.leader_epoch, (partition, group.clone()));
+        let epoch = replica.leader_epoch;
+        let key = (partition, group.clone());
         // State cached in an earlier leader epoch may be out of date.
         if self
             .sharing
@@ -184,7 +185,8 @@ impl Broker {
     /// Acquires records for the member. Returns only partitions with records or errors.
     fn acquire(&mut self, request: &ShareFetchRequest, ctx: &mut Ctx) -> Vec<SharePartitionResponse> {
         let mut found: Vec<SharePartitionResponse> = Vec::new();
-        let (mut left_bytes, mut left_records) = (request.max_bytes, request.max_records);
+        let mut left_bytes = request.max_bytes;
+        let mut left_records = request.max_records;
         for wanted in request.partitions.iter().filter(|wanted| wanted.fetch) {
             if left_records == 0 {
                 break;
@@ -211,7 +213,8 @@ impl Broker {
         (max_bytes, max_records, at_least_one): (u32, u32, bool),
         ctx: &mut Ctx,
     ) -> Result<Option<SharePartitionResponse>, ErrorCode> {
-        let (group, member) = (&request.group, request.member);
+        let group = &request.group;
+        let member = request.member;
         let shared = self.shared(group, partition, ctx)?;
         if ctx.has_bug(Bug::LockIgnored) {
             shared.expire_locks(Micros::MAX);
@@ -228,7 +231,8 @@ impl Broker {
             .get(partition)
             .ok_or_else(|| self.missing_replica_error(partition))?;
         let isolation = self.share_config(group).isolation;
-        let (from, up_to) = (from.max(start), replica.readable_end(isolation));
+        let from = from.max(start);
+        let up_to = replica.readable_end(isolation);
         if from >= up_to {
             return Ok(None);
         }

@@ -43,7 +43,8 @@ fn answer(error: ErrorCode, partition_epoch: u32, isr: &[u8]) -> AlteredPartitio
 
 #[test]
 fn the_high_watermark_is_what_the_slowest_in_sync_replica_has() {
-    let (mut replica, brokers) = (leader(&[1, 2, 3]), registered());
+    let mut replica = leader(&[1, 2, 3]);
+    let brokers = registered();
     let now = around(1, 0, &brokers);
     replica.append(batch(5));
     fetch(&mut replica, 2, 5, &now);
@@ -56,7 +57,8 @@ fn the_high_watermark_is_what_the_slowest_in_sync_replica_has() {
 
 #[test]
 fn below_the_minimum_the_high_watermark_stands_still_and_then_jumps() {
-    let (mut replica, brokers) = (leader(&[1]), registered());
+    let mut replica = leader(&[1]);
+    let brokers = registered();
     let now = around(1, 0, &brokers);
     replica.append(batch(5));
     assert_eq!(replica.advance(&now), None, "one in sync, two needed, whatever acks is");
@@ -71,7 +73,8 @@ fn below_the_minimum_the_high_watermark_stands_still_and_then_jumps() {
 
 #[test]
 fn a_follower_is_dropped_when_it_has_not_caught_up_for_thirty_seconds() {
-    let (mut replica, brokers) = (leader(&[1, 2, 3]), registered());
+    let mut replica = leader(&[1, 2, 3]);
+    let brokers = registered();
     replica.append(batch(5));
     let at = |second| around(1, second * SECOND, &brokers);
     fetch(&mut replica, 3, 5, &at(0));
@@ -95,7 +98,8 @@ fn a_follower_is_dropped_when_it_has_not_caught_up_for_thirty_seconds() {
 
 #[test]
 fn a_joining_replica_counts_at_once() {
-    let (mut replica, brokers) = (leader(&[1, 2]), registered());
+    let mut replica = leader(&[1, 2]);
+    let brokers = registered();
     let now = around(1, 40 * SECOND, &brokers);
     replica.append(batch(5));
     fetch(&mut replica, 2, 5, &now);
@@ -110,7 +114,8 @@ fn a_joining_replica_counts_at_once() {
 
 #[test]
 fn a_fenced_or_restarted_broker_does_not_join_the_isr() {
-    let (mut replica, mut brokers) = (leader(&[1, 2]), registered());
+    let mut replica = leader(&[1, 2]);
+    let mut brokers = registered();
     brokers.get_mut(&BrokerId(3)).unwrap().fenced = true;
     assert_eq!(fetch(&mut replica, 3, 0, &around(1, 0, &brokers)), None);
     let state = brokers.get_mut(&BrokerId(3)).unwrap();
@@ -128,7 +133,8 @@ fn a_fenced_or_restarted_broker_does_not_join_the_isr() {
 #[test]
 fn a_refusal_keeps_or_drops_the_proposal() {
     let refused = |error| {
-        let (mut replica, brokers) = (leader(&[1, 2]), registered());
+        let mut replica = leader(&[1, 2]);
+        let brokers = registered();
         let now = around(1, 0, &brokers);
         let proposal = fetch(&mut replica, 3, 0, &now).unwrap();
         let meaning = replica.on_altered(&proposal, &answer(error, 0, &[1, 2]));
@@ -154,7 +160,8 @@ fn a_refusal_keeps_or_drops_the_proposal() {
 
 #[test]
 fn an_answer_after_another_change_is_ignored() {
-    let (mut replica, brokers) = (leader(&[1, 2]), registered());
+    let mut replica = leader(&[1, 2]);
+    let brokers = registered();
     let now = around(1, 0, &brokers);
     let proposal = fetch(&mut replica, 3, 0, &now).unwrap();
     replica.apply(&state(Some(1), 0, 5, &[1]), &now);
@@ -167,7 +174,9 @@ fn an_answer_after_another_change_is_ignored() {
 
 #[test]
 fn an_unknown_replica_gets_a_retriable_error() {
-    let (replica, mut follower, brokers) = (leader(&[1, 2]), Replica::default(), registered());
+    let replica = leader(&[1, 2]);
+    let mut follower = Replica::default();
+    let brokers = registered();
     follower.apply(&state(Some(1), 0, 0, &[1, 2]), &around(9, 0, &brokers));
     let readable = replica.readable(&wanted(&follower), Some(BrokerId(9)), None);
     assert_eq!(readable, Err(ErrorCode::UnknownLeaderEpoch));

@@ -47,7 +47,8 @@ fn epochs(replica: &Replica) -> Vec<LeaderEpoch> {
 #[test]
 fn a_record_above_a_stale_high_watermark_survives() {
     // KIP-101, first example: the follower has the record, but does not know yet that it is committed.
-    let (mut one, mut two) = (replica(1), replica(2));
+    let mut one = replica(1);
+    let mut two = replica(2);
     one.append(batch(1));
     catch_up(&mut two, 2, &one);
     assert_eq!((two.log().end(), two.high_watermark()), (1, 0));
@@ -59,7 +60,8 @@ fn a_record_above_a_stale_high_watermark_survives() {
 
 #[test]
 fn truncated_records_are_kept_for_inspection() {
-    let (mut one, mut two) = (replica(1), replica(2));
+    let mut one = replica(1);
+    let mut two = replica(2);
     one.append(batch(2));
     catch_up(&mut two, 2, &one);
     one.append(batch(10));
@@ -75,7 +77,8 @@ fn truncated_records_are_kept_for_inspection() {
 #[test]
 fn logs_may_need_more_than_one_truncation() {
     // KIP-279: each replica has led in an epoch that the other does not know.
-    let (mut one, mut two) = (replica(1), replica(2));
+    let mut one = replica(1);
+    let mut two = replica(2);
     one.append(batch(1));
     catch_up(&mut two, 2, &one);
     one.append(batch(3)); // Epoch 0, only at 1.
@@ -92,7 +95,8 @@ fn logs_may_need_more_than_one_truncation() {
 
 #[test]
 fn a_followers_high_watermark_may_go_back() {
-    let (mut one, mut two) = (replica(1), replica(2));
+    let mut one = replica(1);
+    let mut two = replica(2);
     one.append(batch(5));
     catch_up(&mut two, 2, &one);
     two.follow_high_watermark(5);

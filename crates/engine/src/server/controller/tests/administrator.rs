@@ -159,7 +159,8 @@ fn added_partitions_keep_the_replication_factor() {
         assert_eq!((state.replicas.len(), state.isr.len()), (3, 3));
         assert_eq!(state.leader, state.replicas.first().copied());
     }
-    let (topic, partitions) = (TopicId(0), 4);
+    let topic = TopicId(0);
+    let partitions = 4;
     assert!(harness.facts().contains(&Fact::PartitionsAdded { topic, partitions }));
 }
 

@@ -47,7 +47,9 @@ fn the_cause_of_a_new_leader_is_the_last_heartbeat() {
     harness.expire(1);
     let moved = harness.last(|fact| matches!(fact, Fact::LeaderElected { .. }));
     let how = Election::FromIsr;
-    let (partition, leader, epoch) = (PARTITION, BrokerId(2), 1);
+    let partition = PARTITION;
+    let leader = BrokerId(2);
+    let epoch = 1;
     assert_eq!(
         moved.fact,
         Fact::LeaderElected {
@@ -190,7 +192,8 @@ fn a_restarted_broker_registers_after_its_old_session_has_expired() {
 #[test]
 fn after_a_clean_shutdown_a_broker_registers_at_once() {
     let mut harness = cluster();
-    let (epoch, offset) = (harness.epoch(3), harness.controller.image.offset);
+    let epoch = harness.epoch(3);
+    let offset = harness.controller.image.offset;
     assert!(harness.heartbeat(3, offset, true).should_shut_down);
     assert_eq!(harness.register(3, 2, Some(epoch)).error, ErrorCode::None);
 }

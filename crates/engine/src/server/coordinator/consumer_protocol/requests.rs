@@ -83,7 +83,8 @@ impl Group {
         if !request.member.is_empty() && request.member != id {
             return turn.reply(reply_to, ResponseBody::LeaveGroup(ErrorCode::FencedInstanceId));
         }
-        let (before, mut changes) = (group.clone(), Changes::default());
+        let before = group.clone();
+        let mut changes = Changes::default();
         group.fence(&id, EpochWhy::MemberLeft, &mut changes, turn);
         group.update_state(turn);
         let response = (reply_to, ResponseBody::LeaveGroup(ErrorCode::None));

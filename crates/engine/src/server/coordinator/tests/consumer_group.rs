@@ -78,7 +78,8 @@ impl Replay {
             // Timers of one moment fire together here.
             let more = events[index + 1..].iter().take_while(|next| next["t"] == event["t"]);
             let fires_more = is_timer && more.clone().any(|next| next["event"] == "timer_fired");
-            let (wanted, wanted_group) = (&event["response"], &event["group_after"]);
+            let wanted = &event["response"];
+            let wanted_group = &event["group_after"];
             let group = if wanted_group.is_null() || fires_more {
                 wanted_group.clone()
             } else {

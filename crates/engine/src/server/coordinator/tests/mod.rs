@@ -31,7 +31,8 @@ fn harness_with_two_members() -> (Harness, MemberId, MemberId) {
     let (mut harness, first) = harness_with_one_member();
     let (second, joining) = harness.join_new(2);
     let rejoining = harness.join(1, &first);
-    let (leader, follower) = (harness.joined(rejoining), harness.joined(joining));
+    let leader = harness.joined(rejoining);
+    let follower = harness.joined(joining);
     assert_eq!((leader.generation, follower.generation), (2, 2));
     let waiting = harness.sync(2, &second, 2, &[]);
     let syncing = harness.sync(1, &first, 2, &[(&first, &[0]), (&second, &[1])]);
@@ -49,7 +50,8 @@ fn an_empty_group_waits_for_more_members() {
     assert_eq!(harness.state(), "PreparingRebalance 0 2"); // a member joined, so the rebalance is delayed once more
     harness.pass(3 * SECOND);
     assert_eq!(harness.state(), "CompletingRebalance 1 2");
-    let (leader, follower) = (harness.joined(one), harness.joined(two));
+    let leader = harness.joined(one);
+    let follower = harness.joined(two);
     assert_eq!(leader.leader, first);
     assert_eq!(leader.members.len(), 2);
     assert!(follower.members.is_empty(), "only the leader learns who the others are");

@@ -82,7 +82,8 @@ fn the_leader_gets_the_subscriptions_of_the_chosen_assignor() {
 #[test]
 fn a_follower_with_a_new_subscription_starts_a_rebalance() {
     let (mut harness, joined) = harness_with(&[&["range"], &["range"]]);
-    let (leader, follower) = (&joined[0].0, &joined[1].0);
+    let leader = &joined[0].0;
+    let follower = &joined[1].0;
     harness.sync(2, follower, 1, &[]);
     harness.sync(1, leader, 1, &[(leader, &[0]), (follower, &[1])]);
     let again = join(&mut harness, 2, follower, knows(&["range"]));

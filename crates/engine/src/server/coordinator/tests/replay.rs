@@ -265,7 +265,8 @@ impl Replay {
                 let mut got_members: Vec<MemberId> = got.members.into_iter().map(|member| member.member).collect();
                 members.sort();
                 got_members.sort();
-                let (member, leader) = (self.id(&event["member"]), self.id(&event["leader"]));
+                let member = self.id(&event["member"]);
+                let leader = self.id(&event["leader"]);
                 (
                     format!(
                         "{error} {} {member} {leader} {members:?} {} {}",

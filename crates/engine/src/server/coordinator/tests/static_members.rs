@@ -191,12 +191,11 @@ fn an_absent_static_member_gets_partitions() {
         request.rebalance_timeout_us = 4 * SECOND;
         RequestBody::JoinGroup(Box::new(request))
     };
-    let (one, two) = (
-        harness.send(1, quick(1, &"".into())),
-        harness.send(2, quick(2, &"".into())),
-    );
+    let one = harness.send(1, quick(1, &"".into()));
+    let two = harness.send(2, quick(2, &"".into()));
     harness.pass(4 * SECOND);
-    let (first, second) = (harness.joined(one).member, harness.joined(two).member);
+    let first = harness.joined(one).member;
+    let second = harness.joined(two).member;
     harness.sync(2, &second, 1, &[]);
     harness.sync(1, &first, 1, &[(&first, &[0]), (&second, &[1])]);
 
@@ -227,9 +226,11 @@ fn a_join_phase_without_joins_is_extended() {
         request.rebalance_timeout_us = 4 * SECOND;
         RequestBody::JoinGroup(Box::new(request))
     };
-    let (one, two) = (harness.send(1, ask(1, &"".into())), harness.send(2, ask(2, &"".into())));
+    let one = harness.send(1, ask(1, &"".into()));
+    let two = harness.send(2, ask(2, &"".into()));
     harness.pass(4 * SECOND);
-    let (first, second) = (harness.joined(one).member, harness.joined(two).member);
+    let first = harness.joined(one).member;
+    let second = harness.joined(two).member;
     harness.sync(2, &second, 1, &[]);
     harness.sync(1, &first, 1, &[(&first, &[0]), (&second, &[1])]);
     let third = harness.join(3, &"".into());

@@ -328,7 +328,8 @@ impl TransactionShard {
         why: FenceProducerWhy,
         turn: &mut ShardContext,
     ) -> TransactionMetadata {
-        let (producer_id, epoch) = (known.producer_id, known.epoch);
+        let producer_id = known.producer_id;
+        let epoch = known.epoch;
         turn.ctx.record_as_cause(Fact::ProducerFenced {
             producer_id,
             epoch,

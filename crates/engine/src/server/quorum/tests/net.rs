@@ -191,7 +191,8 @@ impl Net {
         let takes = 500 + self.weather.below_u64(200);
         let last = self.last_arrival.entry((from, to)).or_default();
         *last = (self.now + takes).max(*last);
-        let (at, incarnations) = (*last, (self.incarnation(from), self.incarnation(to)));
+        let at = *last;
+        let incarnations = (self.incarnation(from), self.incarnation(to));
         self.push(
             at,
             Due::Message {

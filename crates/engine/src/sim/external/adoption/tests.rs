@@ -18,7 +18,9 @@ impl Client {
         world.run_until(5_000_000);
         world.take_output();
         for number in 1..=3 {
-            let (socket, broker, client_id) = (SocketId(number.into()), BrokerId(number), "shop".into());
+            let socket = SocketId(number.into());
+            let broker = BrokerId(number);
+            let client_id = "shop".into();
             world.inject(&ExternalInput::Open {
                 socket,
                 broker,
@@ -174,7 +176,8 @@ fn the_first_topic_replaces_the_placeholder_and_gets_the_metrics_of_its_records(
     client.write(orders, &["a", "b"]);
     client.write(orders, &["a"]);
     client.write(orders.topic.partition_at(u16::MAX), &["a"]);
-    let (topic, setup) = (client.0.first(), client.0.setup());
+    let topic = client.0.first();
+    let setup = client.0.setup();
     assert_eq!(
         (setup.topics.len(), &*topic.topic().name, topic.topic().partitions),
         (1, "orders", 2)
@@ -208,7 +211,8 @@ fn the_first_topic_replaces_the_placeholder_and_gets_the_metrics_of_its_records(
 #[test]
 fn a_real_group_takes_the_place_of_the_stand_in_with_its_member_and_its_lag() {
     let mut client = Client::new();
-    let (orders, payments) = (client.create("orders", 1), client.create("payments", 1));
+    let orders = client.create("orders", 1);
+    let payments = client.create("payments", 1);
     client.write(orders, &["a", "b", "c"]);
     client.commit("billing", orders, 1);
     client.commit("audit", orders, 3);

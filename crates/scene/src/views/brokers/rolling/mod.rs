@@ -29,7 +29,8 @@ struct Track<'a> {
 
 /// Draws a rolling restart over the grid. `slots` has the bounds of the record tiles of each replica.
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, facts: &RollingFacts, slots: &[(u16, BrokerId, Rect)]) {
-    let (view, grid) = (cluster.view, &cluster.grid);
+    let view = cluster.view;
+    let grid = &cluster.grid;
     let Some(band) = grid.track else { return };
     let track = Track {
         facts,
@@ -49,7 +50,8 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, facts: &RollingFacts, s
         let centre = Point::new(f64::midpoint(pair[0].right(), pair[1].x), track.y);
         shapes.extend(barrier.shapes(centre, track.radius * 2.2));
     }
-    let (mut labels, mut taken) = (Vec::new(), vec![around(band.centre(), band.w, 2.0 * track.radius)]);
+    let mut labels = Vec::new();
+    let mut taken = vec![around(band.centre(), band.w, 2.0 * track.radius)];
     for (broker, column) in track.columns() {
         shapes.extend(track.station(broker, column));
         shapes.extend(track.version_in_head(broker, column, &mut labels, &mut taken));
@@ -82,7 +84,8 @@ impl Track<'_> {
     }
 
     fn operators(&self) -> Vec<Point> {
-        let (facts, waits_after) = (self.facts, self.facts.waits_after(self.view));
+        let facts = self.facts;
+        let waits_after = self.facts.waits_after(self.view);
         let operator_x = |(broker, column): (BrokerId, Rect)| match broker {
             _ if facts.has_turn(broker) => Some(column.centre().x),
             _ if waits_after == Some(broker) => Some(column.right() - self.radius * 1.1),
@@ -96,7 +99,8 @@ impl Track<'_> {
     }
 
     fn barriers(&self) -> Vec<Barrier> {
-        let (facts, waits_after) = (self.facts, self.facts.waits_after(self.view));
+        let facts = self.facts;
+        let waits_after = self.facts.waits_after(self.view);
         let barrier = |before: BrokerId, next: BrokerId| match facts.of(next) {
             _ if facts.has_turn(next) && !self.is_in_sync(before) => Barrier::Broken,
             BrokerRestartState::Waiting if waits_after == Some(before) => Barrier::Holding,
@@ -118,9 +122,11 @@ impl Track<'_> {
 
     /// Draws a broker's stop on the track. A wedge connects the operator to the broker that is being restarted.
     fn station(&self, broker: BrokerId, column: Rect) -> Vec<Shape> {
-        let (centre, radius) = (Point::new(column.centre().x, self.y), self.radius);
+        let centre = Point::new(column.centre().x, self.y);
+        let radius = self.radius;
         if self.facts.has_turn(broker) {
-            let (left, right) = ((column.x + 8.0, column.y), (column.right() - 8.0, column.y));
+            let left = (column.x + 8.0, column.y);
+            let right = (column.right() - 8.0, column.y);
             let wedge = PathData::lines(&[(centre.x, centre.y), left, right]);
             vec![
                 Ink::Text.fill().faded(0.16).path(wedge),
@@ -142,7 +148,8 @@ impl Track<'_> {
         labels: &mut Vec<Label>,
         taken: &mut Vec<Rect>,
     ) -> Vec<Shape> {
-        let (state, header) = (self.facts.version_of(broker), self.grid.header);
+        let state = self.facts.version_of(broker);
+        let header = self.grid.header;
         let mut shapes = Vec::new();
         if self.facts.is_upgrade && state == BrokerRestartState::Started {
             let head = Rect::new(column.x, column.y, column.w, header);

@@ -49,10 +49,8 @@ pub(super) fn version(
 
 fn star(centre: Point, radius: f64) -> PathData {
     let corner = |index: u8| {
-        let (angle, reach) = (
-            f64::from(index) * PI / 5.0,
-            [radius, radius * 0.48][usize::from(index % 2)],
-        );
+        let angle = f64::from(index) * PI / 5.0;
+        let reach = [radius, radius * 0.48][usize::from(index % 2)];
         (centre.x + reach * angle.sin(), centre.y - reach * angle.cos())
     };
     let mut path = PathData::lines(&Vec::from_iter((0..10).map(corner)));
@@ -63,7 +61,8 @@ fn star(centre: Point, radius: f64) -> PathData {
 impl Barrier {
     /// Draws the barrier across the track, centred on `centre` and `height` pixels high.
     pub(super) fn shapes(self, centre: Point, height: f64) -> Vec<Shape> {
-        let (width, half) = (height * 0.2, height / 2.0);
+        let width = height * 0.2;
+        let half = height / 2.0;
         let arms = |ink: Ink, from: f64, bent: f64| {
             let mut path = PathData::default();
             for side in [-1.0, 1.0] {
@@ -104,10 +103,8 @@ pub(super) fn hourglass(centre: Point, radius: f64) -> [Shape; 2] {
 
 /// Draws the operator of a rolling restart as a wrench in a disc.
 pub(super) fn operator(centre: Point, radius: f64) -> [Shape; 2] {
-    let (unit, mut wrench) = (
-        radius / 8.0,
-        PathData::scaled_lines(centre, radius, &[(-0.48, 0.48), (0.0, 0.0)]),
-    );
+    let unit = radius / 8.0;
+    let mut wrench = PathData::scaled_lines(centre, radius, &[(-0.48, 0.48), (0.0, 0.0)]);
     wrench.add('M', &[centre.x + 4.6 * unit, centre.y - 1.7 * unit]).add(
         'A',
         &[

@@ -8,7 +8,8 @@ use partitura_format::grouped;
 impl FlowScene {
     /// Returns the shapes of the records that wait for `send()`: a pile above the producers, or below the keys.
     pub(super) fn draw_backlog(&self) -> Vec<Shape> {
-        let (columns, backlog) = (self.columns, self.model.backlog);
+        let columns = self.columns;
+        let backlog = self.model.backlog;
         if backlog == 0 {
             return Vec::new();
         }
@@ -17,17 +18,13 @@ impl FlowScene {
             .producers_symptom
             .as_ref()
             .map_or(Ink::Warn, |symptom| severity_ink(symptom.severity));
-        let (share, count) = (
-            backlog as f64 / (backlog as f64 + 6.0 * self.model.half_lag),
-            grouped(backlog),
-        );
+        let share = backlog as f64 / (backlog as f64 + 6.0 * self.model.half_lag);
+        let count = grouped(backlog);
         if !self.model.has_keys {
             // The pile sits on top of the producers' symbol.
             let foot = (columns.rows.0 + columns.rows.1) / 2.0 - if columns.is_narrow { 26.0 } else { 58.0 };
-            let (height, width) = (
-                share * (foot - columns.rows.0 - 30.0).max(5.0),
-                columns.source - columns.keys - 8.0,
-            );
+            let height = share * (foot - columns.rows.0 - 30.0).max(5.0);
+            let width = columns.source - columns.keys - 8.0;
             let mut rows = PathData::default();
             for row in 0..(height / 5.0).ceil() as usize {
                 rows.add_box(Rect::new(columns.keys, foot - 5.0 * row as f64 - 4.0, width, 4.0), 0.0);

@@ -62,7 +62,8 @@ const SALT_PITCH: f64 = 14.0;
 
 impl FlowScene {
     pub(super) fn draw_bands(&mut self, rates: &[f64], motion: &mut Motion) {
-        let (model, columns) = (self.model.clone(), self.columns);
+        let model = self.model.clone();
+        let columns = self.columns;
         let widths: Vec<f64> = rates.iter().map(|rate| rate * self.width_per_rate).collect();
         let mut rest = &widths[..];
         let of_source = |source: &FlowSource| rest.split_off(..source.bands.len()).unwrap_or_default();
@@ -96,17 +97,16 @@ impl FlowScene {
         for ((source, widths), centre) in model.sources.iter().zip(widths).zip(centres) {
             let whole: f64 = widths.iter().sum();
             let apart: f64 = widths.iter().map(|width| slot(source, *width, pitch)).sum();
-            let (mut start, mut split) = (centre - whole / 2.0, centre - apart / 2.0);
+            let mut start = centre - whole / 2.0;
+            let mut split = centre - apart / 2.0;
             let mover = FlowPartId::Source(source.subject);
             let first = self.bands.len();
             // A new band grows out of its source's previous band.
             let before = motion.last(mover, "end");
             for (band, width) in source.bands.iter().zip(widths) {
-                let (own, slot, end) = (
-                    FlowPartId::Band(band.id),
-                    slot(source, *width, pitch),
-                    filled[band.lane] + width / 2.0,
-                );
+                let own = FlowPartId::Band(band.id);
+                let slot = slot(source, *width, pitch);
+                let end = filled[band.lane] + width / 2.0;
                 let sender_y = self.sender_y(model.lanes[band.lane].partition);
                 let start_y = sender_y.unwrap_or(start + width / 2.0);
                 let split_y = motion.ease_in_time(
@@ -141,7 +141,8 @@ impl FlowScene {
                 let end = self.lanes[widest.lane].goal_y;
                 motion.ease(mover, "end", end);
             }
-            let (y, height) = (motion.ease(mover, "y", *centre), motion.ease(mover, "width", whole));
+            let y = motion.ease(mover, "y", *centre);
+            let height = motion.ease(mover, "width", whole);
             self.draw_source(source, first);
             fronts.extend(match model.senders.is_empty() {
                 true => self.draw_key(source, first, Point::new(y, height), has_space),
@@ -221,7 +222,9 @@ impl FlowScene {
     /// Draws a key at the start of its bands. `place.x` is the y of its centre line, and `place.y` the total width of
     /// its bands.
     fn draw_key(&mut self, source: &FlowSource, first: usize, y_and_width: Point, has_salts: bool) -> Vec<Shape> {
-        let (columns, (y, width)) = (self.columns, (y_and_width.x, y_and_width.y));
+        let columns = self.columns;
+        let y = y_and_width.x;
+        let width = y_and_width.y;
         let ink = if source.subject.is_some() {
             Ink::Key(source.mark.colour)
         } else {
@@ -270,10 +273,8 @@ impl FlowScene {
         if !columns.is_narrow {
             let has_space =
                 !self.model.is_lesson && self.model.sources.len() as f64 * 52.0 <= columns.keys_bottom - columns.rows.0;
-            let (space, is_wide) = (
-                columns.source - 8.0 - x,
-                width >= 34.0 || !self.model.has_keys || has_space,
-            );
+            let space = columns.source - 8.0 - x;
+            let is_wide = width >= 34.0 || !self.model.has_keys || has_space;
             let is_strong = !source.is_quiet && (width >= 34.0 || !self.model.highlights.keys.is_empty());
             let name = text_at(x, if is_wide { y - 8.0 } else { y }, 12.0, &source.name).strong_if(is_strong);
             let others: Vec<&str> = self.model.sources.iter().map(|other| &*other.name).collect();
@@ -323,7 +324,8 @@ impl FlowScene {
         else {
             return Vec::new();
         };
-        let (rect, tile) = (self.lanes[lane].rect, self.lanes[lane].tile);
+        let rect = self.lanes[lane].rect;
+        let tile = self.lanes[lane].tile;
         let points = match (self.typed_band(typed), y) {
             (Some(index), _) => self.bands[index].points,
             (None, y) => {

@@ -31,7 +31,9 @@ impl PlacedCard {
     /// Lays out the consumer's last processed records, newest next to the dial, as far as they fit left of `right`.
     pub(super) fn trail(&self, records: &[FlowRecord], right: f64) -> Vec<PlacedRecord> {
         let strip = self.layout().strip(right);
-        let (size, mut x, y) = (((0.84 * strip.h).round().max(15.0), strip.h), strip.x, strip.centre().y);
+        let size = ((0.84 * strip.h).round().max(15.0), strip.h);
+        let mut x = strip.x;
+        let y = strip.centre().y;
         let mut tiles = Vec::new();
         for record in records {
             let mut tile = PlacedRecord::new(record, Point::new(0.0, y), size);
@@ -48,7 +50,8 @@ impl PlacedCard {
 
     /// Adds the workers to the card's shapes, and also returns the record of each busy worker.
     fn with_workers(&self, consumer: &FlowConsumer, mut shapes: Vec<Shape>) -> (Vec<Shape>, Vec<PlacedRecord>) {
-        let (workers, (centre, radius)) = (self.layout().workers(consumer.workers.len()), self.layout().dial());
+        let workers = self.layout().workers(consumer.workers.len());
+        let (centre, radius) = self.layout().dial();
         shapes.extend(workers.shapes(Point::new(centre.x + radius + 2.0, centre.y), |worker| {
             consumer.workers[worker]
         }));
@@ -70,7 +73,8 @@ impl FlowScene {
     }
 
     pub(super) fn place_cards(&mut self, motion: &mut Motion) {
-        let (columns, consumers) = (self.columns, &self.model.consumers);
+        let columns = self.columns;
+        let consumers = &self.model.consumers;
         let pitch = (columns.rows.1 - columns.rows.0) / consumers.len().max(1) as f64;
         let height = (0.72 * pitch)
             .clamp((0.88 * pitch).min(27.0), if columns.is_narrow { 48.0 } else { 76.0 })
@@ -87,7 +91,8 @@ impl FlowScene {
         };
         for (consumer, y) in consumers.iter().zip(centres) {
             let mover = FlowPartId::Consumer(consumer.node);
-            let (y, height) = (motion.ease(mover, "y", y), motion.ease(mover, "height", height));
+            let y = motion.ease(mover, "y", y);
+            let height = motion.ease(mover, "height", height);
             // A new consumer comes in from the right.
             let x = motion.ease_from(mover, "late", 60.0, 0.0) + columns.card.0;
             self.cards.push(PlacedCard {

@@ -10,9 +10,12 @@ use partitura_lesson::IntendedSymptom;
 
 impl FlowScene {
     pub(super) fn draw_database(&mut self, FlowDatabase { effects, sent }: &FlowDatabase) {
-        let (columns, (body, lines)) = (self.columns, self.tail_box());
-        let (left, y) = (body.x, body.centre().y);
-        let (x, bow) = (body.centre().x, 0.1 * body.w);
+        let columns = self.columns;
+        let (body, lines) = self.tail_box();
+        let left = body.x;
+        let y = body.centre().y;
+        let x = body.centre().x;
+        let bow = 0.1 * body.w;
         let [side, whole] = cylinder_paths(body, bow, body.y);
         let level = (effects.applied as f64 / (*sent).max(1) as f64).min(1.0);
         let [filled, _] = cylinder_paths(body, bow, body.bottom() - level * body.h);
@@ -39,7 +42,8 @@ impl FlowScene {
         let length = |records: u64| (body.w - 8.0) * records as f64 / (records as f64 + 40.0);
         if effects.repeated > 0 {
             // The duplicates are drawn on top of the database.
-            let (width, top) = (length(effects.repeated), body.y - bow - 16.0);
+            let width = length(effects.repeated);
+            let top = body.y - bow - 16.0;
             let ink = intended_symptom_ink(IntendedSymptom::Repeated, self.model.intended);
             shapes.extend(striped(Rect::new(x - width / 2.0, top, width, 16.0), ink));
             let count = grouped(effects.repeated);
@@ -49,11 +53,10 @@ impl FlowScene {
             shapes.push(ink.text(label.or(text(top - 11.0, 11.0, format!("{count} twice")), body.w + 8.0)));
         }
         if effects.ignored > 0 {
-            let (width, top) = (length(effects.ignored), body.bottom() + bow + 18.0);
-            let (from, tip) = (
-                Point::new(left - 8.0, top + 8.0),
-                Point::new(x - width / 2.0 - 4.0, top + 8.0),
-            );
+            let width = length(effects.ignored);
+            let top = body.bottom() + bow + 18.0;
+            let from = Point::new(left - 8.0, top + 8.0);
+            let tip = Point::new(x - width / 2.0 - 4.0, top + 8.0);
             let mut away = PathData::rounded(&[Point::new(from.x, y + 6.0), from, tip], 10.0);
             away.add_arrow(from, tip, 4.0);
             shapes.push(Ink::Warn.stroke(1.5).path(away));

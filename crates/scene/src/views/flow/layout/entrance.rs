@@ -12,11 +12,9 @@ use partitura_run::symptom::Severity;
 impl FlowScene {
     pub(super) fn entrance(&self, lane: &FlowLane, placed: &PlacedLane) -> Vec<Shape> {
         let severity = lane.write_symptom.as_ref().map(|closed| closed.severity);
-        let (rect, ink, y) = (
-            placed.rect,
-            severity.map_or(Ink::Soft, severity_ink),
-            placed.rect.centre().y,
-        );
+        let rect = placed.rect;
+        let ink = severity.map_or(Ink::Soft, severity_ink);
+        let y = placed.rect.centre().y;
         let mut shapes = Vec::new();
         if lane.stuck > 0 {
             let start = if self.model.has_keys {

@@ -38,7 +38,8 @@ impl FlowScene {
                 two[1].points[2].y - two[1].width / 2.0,
             )
         });
-        let (middle, radius) = (gate.centre(), 0.72 * gate.w);
+        let middle = gate.centre();
+        let radius = 0.72 * gate.w;
         let gaps = between
             .filter(|(above, below)| below - above >= 2.0 * radius)
             .map(|(above, below)| (above + below) / 2.0);

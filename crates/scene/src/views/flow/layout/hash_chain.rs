@@ -29,7 +29,8 @@ enum BoxLayout {
 
 impl FlowScene {
     pub(super) fn draw_hash(&mut self) {
-        let (model, (width, top)) = (self.model.clone(), self.columns.size);
+        let model = self.model.clone();
+        let (width, top) = self.columns.size;
         if model.hash.is_empty() || model.hash_height == 0.0 {
             return;
         }
@@ -46,7 +47,8 @@ impl FlowScene {
         };
         let pad = if bounds.h < 36.0 { 0.0 } else { 3.0 };
         let pitch = (bounds.h - 2.0 * pad) / model.hash.len() as f64;
-        let (mut shapes, mut right) = (Vec::new(), 0.3 * width);
+        let mut shapes = Vec::new();
+        let mut right = 0.3 * width;
         for (index, chain) in model.hash.iter().enumerate() {
             let row = Rect::new(bounds.x + 5.0, top + pad + pitch * index as f64, bounds.w - 10.0, pitch);
             right = right.max(draw_chain(chain, row.inset(1.0), form, model.has_hash_steps, &mut shapes) + 5.0);
@@ -100,7 +102,8 @@ fn draw_chain(chain: &HashChain, row: Rect, form: BoxLayout, is_open: bool, shap
         }
     };
     let excess = (boxes.iter().map(|one| own_width(one) + GAP).sum::<f64>() - GAP - row.w).max(0.0);
-    let (mut x, y) = (row.x, row.centre().y);
+    let mut x = row.x;
+    let y = row.centre().y;
     for (index, one) in boxes.iter().enumerate() {
         let rect = Rect::new(x, row.y, own_width(one) - if index == 0 { excess } else { 0.0 }, row.h);
         let is_end = index == 0 || index + 1 == boxes.len();
@@ -120,12 +123,11 @@ fn draw_chain(chain: &HashChain, row: Rect, form: BoxLayout, is_open: bool, shap
         };
         shapes.extend(is_end.then(|| Ink::Key(chain.colour).fill().rect(ground, 7.0)));
         let bits = one.bits.filter(|_| form == BoxLayout::Tall);
-        let (left, space, y) = (
-            x + PAD,
-            rect.w - 2.0 * PAD + 0.5,
-            if bits.is_some() { y - 5.0 } else { y },
-        );
-        let (step, result) = (step(one), result(one));
+        let left = x + PAD;
+        let space = rect.w - 2.0 * PAD + 0.5;
+        let y = if bits.is_some() { y - 5.0 } else { y };
+        let step = step(one);
+        let result = result(one);
         let [step_at, result_at] = match form {
             BoxLayout::Line if is_bare => [(left, y), (left, y)],
             BoxLayout::Line => [(left, y), (left + step.width() + BESIDE, y)],
@@ -158,7 +160,8 @@ fn result(one: &HashBox) -> Label {
 }
 
 fn width(one: &HashBox, form: BoxLayout) -> f64 {
-    let (step, result) = (step(one).width(), result(one).width());
+    let step = step(one).width();
+    let result = result(one).width();
     let bits = if form == BoxLayout::Tall && one.bits.is_some() {
         BITS
     } else {

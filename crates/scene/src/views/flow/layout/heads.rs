@@ -41,10 +41,8 @@ impl FlowScene {
             }
             shapes.push(Ink::Faint.text(label));
             if let Some(mark) = head.mark {
-                let (badge, at) = (
-                    mark.badge_within(left + width - right - 12.0),
-                    Point::new(right + 16.0, Columns::HEAD / 2.0),
-                );
+                let badge = mark.badge_within(left + width - right - 12.0);
+                let at = Point::new(right + 16.0, Columns::HEAD / 2.0);
                 shapes.extend(badge.shapes(at));
                 self.add_hotspot(mark.id(), Click::NOTHING, badge.frame(at), mark.sentence, None);
             }

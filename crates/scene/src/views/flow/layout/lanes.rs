@@ -56,7 +56,8 @@ impl FlowScene {
     }
 
     pub(super) fn place_lanes(&mut self, rates: &[f64], motion: &mut Motion) {
-        let (model, columns) = (self.model.clone(), self.columns);
+        let model = self.model.clone();
+        let columns = self.columns;
         let mut inflows = vec![(0.0, 0); model.lanes.len()];
         for (band, rate) in model.sources.iter().flat_map(|source| &source.bands).zip(rates) {
             let (width, count) = &mut inflows[band.lane];
@@ -93,10 +94,8 @@ impl FlowScene {
         let scale = Pile::new(pile_range.1 - pile_range.0, tile.0, model.half_lag);
         for (((lane, (inflow, bands)), height), y) in model.lanes.iter().zip(inflows).zip(heights).zip(centres) {
             let mover = FlowPartId::Lane(lane.partition);
-            let (now_y, height) = (
-                motion.ease(mover, "y", y),
-                motion.ease_from(mover, "height", 4.0, height),
-            );
+            let now_y = motion.ease(mover, "y", y);
+            let height = motion.ease_from(mover, "height", 4.0, height);
             self.lanes.push(PlacedLane {
                 partition: lane.partition,
                 rect: Rect::new(left, now_y - height / 2.0, right - left, height),
@@ -115,7 +114,8 @@ impl FlowScene {
     pub(super) fn draw_lanes(&mut self) {
         let model = self.model.clone();
         if model.lanes.is_empty() {
-            let (lane, rows) = (self.columns.lane, self.columns.rows);
+            let lane = self.columns.lane;
+            let rows = self.columns.rows;
             let text = text_at((lane.0 + lane.1) / 2.0, (rows.0 + rows.1) / 2.0, 13.0, "No topic yet").middle();
             self.add_layer("no-topic", vec![Ink::Faint.text(text)]);
         }
@@ -145,7 +145,8 @@ impl FlowScene {
     }
 
     fn lane_background(&self, lane: &FlowLane, placed: &PlacedLane) -> Vec<Shape> {
-        let (rect, y) = (placed.rect, placed.rect.centre().y);
+        let rect = placed.rect;
+        let y = placed.rect.centre().y;
         let mut shapes = Vec::new();
         if lane.partition.is_none() {
             // The lane shared by all other partitions is drawn as a stack of lanes.
@@ -166,7 +167,8 @@ impl FlowScene {
         if let Some(weak) = lane.replica_symptom.as_ref().filter(|_| symptom.is_none()) {
             shapes.push(severity_ink(weak.severity).stroke(1.5).dashed().rect(rect, 9.0));
         }
-        let (is_narrow, is_high) = (self.columns.is_narrow, rect.h >= 38.0 && !self.columns.is_narrow);
+        let is_narrow = self.columns.is_narrow;
+        let is_high = rect.h >= 38.0 && !self.columns.is_narrow;
         let x = rect.x + if is_narrow { 5.0 } else { 11.0 };
         let name = lane
             .partition

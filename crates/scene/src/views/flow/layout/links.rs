@@ -33,15 +33,14 @@ impl FlowScene {
         sort(&mut ids);
         ids.dedup();
         let mut shapes = Vec::new();
-        let (mut flowing, mut thin) = (PathData::default(), PathData::default());
+        let mut flowing = PathData::default();
+        let mut thin = PathData::default();
         for (partition, node) in ids {
-            let (mover, link) = (
-                FlowPartId::Link(partition, node),
-                model
-                    .links
-                    .iter()
-                    .find(|link| (link.partition, link.node) == (partition, node)),
-            );
+            let mover = FlowPartId::Link(partition, node);
+            let link = model
+                .links
+                .iter()
+                .find(|link| (link.partition, link.node) == (partition, node));
             let (Some(lane), Some(card)) = (
                 self.lane(partition).map(|lane| lane.rect),
                 self.card(node).map(|card| card.rect),
@@ -114,11 +113,9 @@ impl FlowScene {
         // A lane without a consumer has a loose end.
         for lane in self.lanes.iter().filter(|lane| lane.partition.is_some()) {
             if model.links.iter().all(|link| Some(link.partition) != lane.partition) {
-                let (x, y, reach) = (
-                    lane.rect.right(),
-                    lane.rect.centre().y,
-                    0.3 * (self.columns.card.0 - lane.rect.right()),
-                );
+                let x = lane.rect.right();
+                let y = lane.rect.centre().y;
+                let reach = 0.3 * (self.columns.card.0 - lane.rect.right());
                 let mut loose = PathData::default();
                 loose.add('M', &[x, y]).add('q', &[reach, 0.0, reach, 9.0]);
                 let plug = Ink::Paper

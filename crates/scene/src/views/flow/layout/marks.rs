@@ -11,7 +11,9 @@ use partitura_lesson::IntendedSymptom;
 impl FlowScene {
     /// The x of the committed offset, or of the consumer's position if the committed offset is not drawn.
     pub(super) fn committed_x(&self, lane: &FlowLane, placed: &PlacedLane) -> f64 {
-        let (rect, position, uncommitted) = (placed.rect, placed.pile_range.1 + 1.0, lane.uncommitted.unwrap_or(0));
+        let rect = placed.rect;
+        let position = placed.pile_range.1 + 1.0;
+        let uncommitted = lane.uncommitted.unwrap_or(0);
         let records = uncommitted.unsigned_abs();
         match uncommitted {
             0.. => {
@@ -28,7 +30,9 @@ impl FlowScene {
         let Some(uncommitted) = lane.uncommitted else {
             return Vec::new();
         };
-        let (rect, position, y) = (placed.rect, placed.pile_range.1 + 1.0, placed.rect.centre().y);
+        let rect = placed.rect;
+        let position = placed.pile_range.1 + 1.0;
+        let y = placed.rect.centre().y;
         let records = uncommitted.unsigned_abs();
         let committed = self.committed_x(lane, placed);
         let is_stake = !lane.has_position && records > 0;
@@ -49,7 +53,8 @@ impl FlowScene {
                     .rect(stretch.inset(-3.0), 4.0),
             ],
         };
-        let (top, bottom) = (rect.y - 3.0, rect.bottom() + 3.0);
+        let top = rect.y - 3.0;
+        let bottom = rect.bottom() + 3.0;
         shapes.extend(symbols::commit_mark(committed, (rect.y + 5.0, bottom + 5.0)));
         shapes.extend(symbols::position_mark(
             position,

@@ -70,7 +70,8 @@ impl FlowScene {
     /// Lays out the model. `motion` remembers the previous layout, and animates each part from there.
     pub(in crate::views::flow) fn new(model: &Rc<FlowModel>, motion: &mut Motion) -> Self {
         let columns = model.columns;
-        let (height, count) = (columns.rows.1 - columns.rows.0, model.lanes.len().max(1) as f64);
+        let height = columns.rows.1 - columns.rows.0;
+        let count = model.lanes.len().max(1) as f64;
         // A key with two thirds of all records fills the row of its lane.
         let full_width = match model.has_keys {
             true => (1.3 * height / count).min(0.3 * height).min(34.0 * count),
@@ -119,7 +120,8 @@ impl FlowScene {
     }
 
     fn add_layer(&mut self, id: impl Into<String>, shapes: Vec<Shape>) {
-        let (id, shapes) = (id.into(), shapes.into());
+        let id = id.into();
+        let shapes = shapes.into();
         self.layers.push(Layer { id, shapes });
     }
 

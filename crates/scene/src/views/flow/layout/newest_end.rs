@@ -39,7 +39,8 @@ impl FlowScene {
             true => (10.0, format!("newest: {offset}")),
             false => (11.0, format!("newest record: offset {offset}")),
         };
-        let (rect, distance) = (placed.rect, 0.5 * size + 2.0);
+        let rect = placed.rect;
+        let distance = 0.5 * size + 2.0;
         // Go above the lane if there is a committed offset, whose label moves along below it.
         let (arrow, y) = match lane.uncommitted {
             Some(_) => ('↓', rect.y - distance),

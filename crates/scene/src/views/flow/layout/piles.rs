@@ -16,7 +16,9 @@ impl FlowScene {
         } else {
             0.0
         };
-        let (scale, front, y) = (placed.scale, placed.pile_range.1 - 2.0 * ring, placed.rect.centre().y);
+        let scale = placed.scale;
+        let front = placed.pile_range.1 - 2.0 * ring;
+        let y = placed.rect.centre().y;
         let mut shapes = match (
             Point::new(front - 1.5, y),
             (placed.tile.1, (placed.rect.h - 10.0).max(placed.tile.1)),
@@ -105,14 +107,12 @@ impl FlowScene {
             .iter()
             .filter(|tile| tile.record.title.is_some() && tile.rect.x >= placed.rect.x);
         let named = named.map(|tile| tile.rect.x - 3.0).fold(f64::INFINITY, f64::min);
-        let (y, size) = (
-            placed.rect.centre().y,
-            if self.columns.is_narrow || placed.rect.h < 22.0 {
-                11.0
-            } else {
-                13.0
-            },
-        );
+        let y = placed.rect.centre().y;
+        let size = if self.columns.is_narrow || placed.rect.h < 22.0 {
+            11.0
+        } else {
+            13.0
+        };
         let label = |text: &String| text_at(0.0, y, size, text).strong_if(symptom.is_some());
         let back = placed.back().min(named) - 6.0;
         let on_bar =

@@ -7,10 +7,14 @@ use partitura_engine::base::Offset;
 
 impl FlowScene {
     pub(super) fn read_records(&self, lane: &FlowLane, placed: &PlacedLane) -> Vec<Shape> {
-        let (rect, position, (width, height)) = (placed.rect, placed.pile_range.1 + 1.0, placed.tile);
-        let (first, space) = (position + 5.0, rect.right() - position - 7.0);
+        let rect = placed.rect;
+        let position = placed.pile_range.1 + 1.0;
+        let (width, height) = placed.tile;
+        let first = position + 5.0;
+        let space = rect.right() - position - 7.0;
         let count = (space / (width + 2.0).max(16.0)).floor().max(1.0);
-        let (pitch, y) = (space / count, rect.centre().y - height / 2.0);
+        let pitch = space / count;
+        let y = rect.centre().y - height / 2.0;
         let slots = (0..count as u32).map(|slot| Rect::new(first + pitch * f64::from(slot), y, pitch - 2.0, height));
         // The bars of uncommitted and skipped records take precedence.
         let has_skipped_bar = lane.uncommitted.is_some() && lane.skipped > 0;

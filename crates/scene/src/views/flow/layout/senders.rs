@@ -9,8 +9,10 @@ use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, text_at};
 
 impl FlowScene {
     pub(super) fn sender_cards(&self) -> impl Iterator<Item = (&FlowSender, Rect)> {
-        let (columns, space) = (self.columns, self.columns.keys_bottom - self.columns.rows.0);
-        let (width, height) = (columns.source - columns.keys - 6.0, (0.28 * space).clamp(50.0, 96.0));
+        let columns = self.columns;
+        let space = self.columns.keys_bottom - self.columns.rows.0;
+        let width = columns.source - columns.keys - 6.0;
+        let height = (0.28 * space).clamp(50.0, 96.0);
         let card = |share: f64| {
             Rect::new(
                 columns.keys,
@@ -37,7 +39,8 @@ impl FlowScene {
             .collect();
         let mut shapes = Vec::new();
         for (FlowSender { name, hash, partition }, card) in cards {
-            let (Point { x, y }, size) = (card.centre(), if self.columns.is_narrow { 10.5 } else { 13.0 });
+            let Point { x, y } = card.centre();
+            let size = if self.columns.is_narrow { 10.5 } else { 13.0 };
             let band_y = self.sender_y(Some(partition)).unwrap_or(y);
             let line = PathData::lines(&[(x, y), (x, band_y), (self.columns.source, band_y)]);
             let text = |share: f64, text: &str| text_at(x, card.y + share * card.h, size, text).middle();

@@ -44,7 +44,8 @@ impl FlowScene {
     }
 
     pub(super) fn draw_side_lanes(&mut self) {
-        let (model, columns) = (self.model.clone(), self.columns);
+        let model = self.model.clone();
+        let columns = self.columns;
         let gap = (0.36 * columns.side_pitch).max(8.0);
         let height = columns.side_pitch - gap;
         let mut above: Vec<Rect> = self.cards.iter().map(|card| card.rect).collect();
@@ -60,7 +61,8 @@ impl FlowScene {
                 node: None,
                 rect: Rect::new(columns.card.0, top, columns.card.1 - columns.card.0, height),
             });
-            let (x, between_y) = (rect.x - if columns.is_narrow { 9.0 } else { 18.0 }, top - gap / 2.0);
+            let x = rect.x - if columns.is_narrow { 9.0 } else { 18.0 };
+            let between_y = top - gap / 2.0;
             let placed = PlacedSideLane {
                 station: lane.station(),
                 rect,
@@ -119,7 +121,9 @@ impl FlowScene {
     }
 
     fn side_lane_background(&self, lane: &SideLane, placed: &PlacedSideLane) -> Vec<Shape> {
-        let (rect, columns, y) = (placed.rect, self.columns, placed.rect.centre().y);
+        let rect = placed.rect;
+        let columns = self.columns;
+        let y = placed.rect.centre().y;
         let ink = if lane.tier.is_some() { Ink::Warn } else { Ink::Bad };
         let mut shapes = symbols::lane(rect, None);
         if lane.waiting > 0 {
@@ -151,7 +155,8 @@ impl FlowScene {
                 .map_or_else(|| "DLQ".to_owned(), |(tier, _)| format!("retry {tier}"));
             shapes.push(Ink::Soft.text(text_at(1.0, y, 10.0, name)));
         } else {
-            let (right, is_high) = (rect.x - 46.0, rect.h >= 30.0);
+            let right = rect.x - 46.0;
+            let is_high = rect.h >= 30.0;
             let name = |text: &str| text_at(right, if is_high { y - 8.0 } else { y }, 12.0, text).end();
             let short = lane
                 .tier
@@ -171,15 +176,14 @@ impl FlowScene {
             }
         }
         let Some(card) = placed.card else { return shapes };
-        let ((dial, radius), (left, right)) = (card.layout().dial(), card.layout().content_span());
+        let (dial, radius) = card.layout().dial();
+        let (left, right) = card.layout().content_span();
         let link = PathData::lines(&[(rect.right(), y), (card.rect.x, y)]);
         shapes.push(Ink::Edge.stroke(1.2).path(link));
         shapes.extend(symbols::card(card.rect, false, None));
         shapes.extend(symbols::ConsumerSymbol::new(symbols::ConsumerStatus::Works).shapes(dial, radius));
-        let (corner, size) = (
-            Point::new(dial.x + 0.8 * radius, dial.y + 0.7 * radius),
-            (0.45 * radius).max(5.5),
-        );
+        let corner = Point::new(dial.x + 0.8 * radius, dial.y + 0.7 * radius);
+        let size = (0.45 * radius).max(5.5);
         shapes.extend(if lane.left > 0 {
             symbols::tick_symbol(corner, size)
         } else {
@@ -210,10 +214,8 @@ fn chute(lane: &SideLane, placed: &PlacedSideLane, above: &[Rect]) -> Vec<Shape>
     let paint = ink.stroke(if lane.entered > 0 { 2.0 } else { 1.2 });
     let mut arrows = PathData::default();
     for (index, card) in above.iter().enumerate() {
-        let (exit, turn) = (
-            Point::new(card.right(), card.centre().y),
-            Point::new(rail.x, card.centre().y),
-        );
+        let exit = Point::new(card.right(), card.centre().y);
+        let turn = Point::new(rail.x, card.centre().y);
         let way = match index {
             0 => vec![exit, turn, rail, corner, side, entrance],
             _ => vec![exit, turn, Point::new(rail.x, (turn.y + 20.0).min(rail.y))],
@@ -259,10 +261,12 @@ fn waiting(lane: &SideLane, rect: Rect, is_narrow: bool) -> Vec<PlacedRecord> {
     } else {
         large.0 + 9.0
     };
-    let (left, right) = (rect.x + if is_narrow { 56.0 } else { 88.0 }, rect.right() - 5.0);
+    let left = rect.x + if is_narrow { 56.0 } else { 88.0 };
+    let right = rect.right() - 5.0;
     let is_few = lane.records.len() <= SideLane::LARGE.min(((right - left) / pitch) as usize);
     let rows = (((rect.h - 6.0) / (SMALL + 2.0)) as usize).max(1);
-    let (mut free, mut tiles) = (right, Vec::new());
+    let mut free = right;
+    let mut tiles = Vec::new();
     for (index, (over, record)) in lane.records.iter().enumerate() {
         if is_few || record.title.is_some() {
             let wanted = if lane.tier.is_some() {

@@ -10,7 +10,8 @@ const HEIGHT: f64 = 12.5;
 impl FlowScene {
     /// Returns the suffix tags on the bands of `source`. `y` is the centre line of the source.
     pub(super) fn suffixes(&self, source: &FlowSource, bands: &[PlacedBand], y: f64) -> Vec<Shape> {
-        let (right, ink) = (self.columns.gate.0 - 3.0, Ink::Key(source.mark.colour));
+        let right = self.columns.gate.0 - 3.0;
+        let ink = Ink::Key(source.mark.colour);
         let two_parts = |y: f64, part: &str| {
             let text = |text: &str| text_at(right - 2.0, y, 10.0, text).end();
             let value = part.rsplit('-').next().unwrap_or(part);

@@ -34,7 +34,8 @@ impl FlowScene {
                 .filter(|tile| has_name(tile))
                 .map(|tile| tile.rect.inset(-3.0)),
         );
-        let (size, top) = (self.columns.size, Columns::HEAD - 4.0);
+        let size = self.columns.size;
+        let top = Columns::HEAD - 4.0;
         let mut placer =
             TagLayout::new(Rect::new(0.0, top, size.0, size.1 - top), taken).avoiding(self.kept_clear.clone());
         // The read order list already names its records, so skip the tiles in it.
@@ -45,7 +46,8 @@ impl FlowScene {
         };
         let placed = self.tiles.iter_mut().zip(&self.records);
         for (tile, PlacedRecord { record, .. }) in placed.filter(|(tile, _)| tile.rect.x < list) {
-            let (title, timer) = (record.title.as_ref(), record.timer.as_ref());
+            let title = record.title.as_ref();
+            let timer = record.timer.as_ref();
             let is_blocking = record.look == RecordLook::Failed && record.station == Station::Lane;
             let text = match (title, timer) {
                 (Some(title), Some((_, left))) => format!("{} · {left}", title.text),
@@ -73,7 +75,8 @@ impl FlowScene {
                     .extend((!has_symptom).then(|| Ink::Focus.stroke(2.0).rect(rect.inset(-3.0), 12.0)));
                 continue;
             };
-            let (width, is_thin_lane) = (placer.label_width(text), rect.x == self.columns.lane.0 && rect.h < 40.0);
+            let width = placer.label_width(text);
+            let is_thin_lane = rect.x == self.columns.lane.0 && rect.h < 40.0;
             // A thin lane has its label inside, because above it the label would cover the next lane.
             let inside = Rect::new(
                 rect.x + if self.columns.is_narrow { 30.0 } else { 56.0 },
@@ -88,7 +91,8 @@ impl FlowScene {
 
     /// Returns the bounds of everything that a lesson step can mark. Empty while nothing is marked.
     pub(in crate::views::flow) fn mark_bounds(&self) -> Vec<MarkBounds> {
-        let (pointed, palette) = (&self.model.marks, &self.model.highlights.palette);
+        let pointed = &self.model.marks;
+        let palette = &self.model.highlights.palette;
         if !pointed.is_marking && pointed.marks.is_empty() {
             return Vec::new();
         }

@@ -37,11 +37,10 @@ impl FlowScene {
 
     /// Returns the bounds of the database or service that all consumers call, and the lines from their cards to it.
     pub(super) fn tail_box(&self) -> (Rect, PathData) {
-        let (columns, left) = (self.columns, left_edge(&self.model));
-        let (y, height) = (
-            (columns.rows.0 + columns.rows.1) / 2.0,
-            (0.36 * (columns.rows.1 - columns.rows.0)).clamp(70.0, 150.0),
-        );
+        let columns = self.columns;
+        let left = left_edge(&self.model);
+        let y = (columns.rows.0 + columns.rows.1) / 2.0;
+        let height = (0.36 * (columns.rows.1 - columns.rows.0)).clamp(70.0, 150.0);
         let body = Rect::new(left, y - height / 2.0, columns.tail.1 - left, height);
         let mut lines = PathData::default();
         for card in &self.cards {
@@ -51,14 +50,16 @@ impl FlowScene {
     }
 
     fn draw_sum(&mut self, sum: &FlowSum) {
-        let (columns, left, ink) = (self.columns, left_edge(&self.model), Ink::Key(sum.mark.colour));
-        let (y, full) = (
-            (columns.rows.0 + columns.rows.1) / 2.0,
-            (0.16 * (columns.rows.1 - columns.rows.0)).min(84.0),
-        );
+        let columns = self.columns;
+        let left = left_edge(&self.model);
+        let ink = Ink::Key(sum.mark.colour);
+        let y = (columns.rows.0 + columns.rows.1) / 2.0;
+        let full = (0.16 * (columns.rows.1 - columns.rows.0)).min(84.0);
         let height = (full + 16.0).max(76.0);
         let frame = Rect::new(left, y - height / 2.0, columns.tail.1 - left, height);
-        let (mut bands, mut shapes, mut filled) = (PathData::default(), Vec::new(), y - full / 2.0);
+        let mut bands = PathData::default();
+        let mut shapes = Vec::new();
+        let mut filled = y - full / 2.0;
         let counts = sum.counts.iter();
         let mut counts: Vec<_> = counts
             .filter_map(|counts| Some((self.card(counts.node)?.rect, counts)))
@@ -102,7 +103,8 @@ impl FlowScene {
                 }
             }
         }
-        let (x, space) = (frame.centre().x, frame.w - 6.0);
+        let x = frame.centre().x;
+        let space = frame.w - 6.0;
         let total = sum.sent.map_or_else(|| "?".to_owned(), |_| grouped(sum.total));
         let size = (space / (0.64 * total.chars().count() as f64)).clamp(10.0, 19.0);
         let (state_ink, state) = match sum.sent {
@@ -130,11 +132,13 @@ impl FlowScene {
     }
 
     fn draw_order(&mut self, records: &[FlowRecord]) {
-        let (columns, left) = (self.columns, left_edge(&self.model));
+        let columns = self.columns;
+        let left = left_edge(&self.model);
         let slot_count = self.model.highlights.named.len().max(records.len()).max(2);
         let pitch = ((columns.rows.1 - columns.rows.0) / slot_count as f64).min(84.0);
         let top = (columns.rows.0 + columns.rows.1 - pitch * slot_count as f64) / 2.0;
-        let (mut shapes, mut tiles) = (Vec::new(), Vec::new());
+        let mut shapes = Vec::new();
+        let mut tiles = Vec::new();
         for index in 0..slot_count {
             let slot = Rect::new(left, top + pitch * index as f64, columns.tail.1 - left, pitch - 12.0);
             if index > 0 {

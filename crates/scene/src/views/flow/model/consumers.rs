@@ -160,7 +160,8 @@ fn consumer(
     consumer: &ConsumerView,
     lanes: &[FlowLane],
 ) -> (FlowConsumer, Vec<FlowLink>) {
-    let (node, work) = (consumer.node, &moment.traffic.work);
+    let node = consumer.node;
+    let work = &moment.traffic.work;
     let status = ProcessStatus::from_consumer(consumer);
     let mood = status.mood(!consumer.owned.is_empty() || consumer.owned_elsewhere > 0);
     let link = |partition, is_broken: bool| FlowLink {

@@ -35,8 +35,10 @@ pub(in crate::views::flow) struct FlowHighlights {
 
 impl FlowHighlights {
     pub(super) fn new(moment: &ModelInputs, rate: f64, speed: f64) -> Self {
-        let (request, texts) = (moment.request, moment.world.dictionary());
-        let (pointed, palette) = (&request.shown.pointed, &request.shown.palette);
+        let request = moment.request;
+        let texts = moment.world.dictionary();
+        let pointed = &request.shown.pointed;
+        let palette = &request.shown.palette;
         let id = |name: &RecordName| Some((texts.find_key(&name.subject)?, name.sequence));
         let title = |caption: String, is_label| RecordTitle {
             text: caption,

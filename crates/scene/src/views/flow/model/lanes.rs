@@ -99,7 +99,8 @@ pub(super) fn lanes(moment: &ModelInputs, highlights: &FlowHighlights, columns: 
         .collect();
     if moment.world.group().application.workers > 1 {
         // Workers can also skip records below the last offset that they have finished. Only the engine counts those.
-        let (reads, name) = (moment.world.group_reads(), moment.world.group().name());
+        let reads = moment.world.group_reads();
+        let name = moment.world.group().name();
         let own = reads.iter().find(|reads| reads.group == name);
         for (lane, partition) in lanes.iter_mut().zip(&partitions) {
             let never_read = own.and_then(|own| own.partitions.get(usize::from(partition.index)));
@@ -148,7 +149,9 @@ fn record_at(log: &Log, offset: Offset) -> Option<(RecordId, RouteKey, Micros)> 
 }
 
 fn lane(moment: &ModelInputs, highlights: &FlowHighlights, partition: &PartitionView, has_marks: bool) -> FlowLane {
-    let (index, symptoms, work) = (partition.index, moment.symptoms, &moment.traffic.work);
+    let index = partition.index;
+    let symptoms = moment.symptoms;
+    let work = &moment.traffic.work;
     let is_closed = |symptom: &&Symptom| {
         symptom.kind.area() == SymptomArea::Writing
             || matches!(symptom.kind, SymptomKind::NoLeader | SymptomKind::ClusterDown)

@@ -106,9 +106,12 @@ impl ModelInputs<'_> {
 impl FlowModel {
     /// Builds the model from the current state of the requested run.
     pub(in crate::views::flow) fn new(request: DrawingRequest) -> Self {
-        let (shown, run) = (request.shown, request.playback.runs().or_left(request.side));
-        let (world, view) = (run.focus(), shown.own_view(run));
-        let (share_groups, symptoms) = (world.share_groups(), shown.marked_symptoms());
+        let shown = request.shown;
+        let run = request.playback.runs().or_left(request.side);
+        let world = run.focus();
+        let view = shown.own_view(run);
+        let share_groups = world.share_groups();
+        let symptoms = shown.marked_symptoms();
         let shared = share_groups
             .iter()
             .find(|group| Some(&group.id) == request.choices.share_group.as_ref() && !request.playback.is_lesson());

@@ -48,7 +48,8 @@ pub(super) fn side_lanes(
     if roles.is_empty() || moment.shared.is_some() {
         return Vec::new();
     }
-    let (view, tally) = (moment.world.retries(), &moment.run.projections().retries);
+    let view = moment.world.retries();
+    let tally = &moment.run.projections().retries;
     let ways = |role| {
         let topic = moment.world.authoritative_image().topic(&moment.world.topic_for(role));
         topic.map(|(id, _)| tally.counts(id)).unwrap_or_default()
@@ -114,10 +115,8 @@ fn waiting(highlights: &FlowHighlights, id: RecordId, detour: &Detour, is_few: b
         _ if detour.follows => RecordLook::Plain,
         _ => RecordLook::Failed,
     };
-    let (whole, left) = (
-        detour.due_us.saturating_sub(detour.since_us),
-        detour.due_us.saturating_sub(highlights.now),
-    );
+    let whole = detour.due_us.saturating_sub(detour.since_us);
+    let left = detour.due_us.saturating_sub(highlights.now);
     let share_left = left as f64 / whole.max(1) as f64;
     if detour.stage != RetryStage::Dead && (is_few || record.title.is_some()) {
         record.timer = Some((share_left, seconds_down(left)));

@@ -17,7 +17,8 @@ pub(in crate::views::flow) struct FlowSender {
 
 /// Whether the topic has exactly one key, and two producers with different partitioners.
 pub(super) fn are_drawn(moment: &ModelInputs) -> bool {
-    let (world, view) = (moment.world, moment.view);
+    let world = moment.world;
+    let view = moment.view;
     world.keys().len() == 1 && view.producers.len() == 2 && partitioners(world, view).len() == 2
 }
 

@@ -185,7 +185,8 @@ pub(super) fn suffix(subject: &str, key: &str) -> Option<String> {
 }
 
 fn moved_from(moment: &ModelInputs, key: &str, now: u16) -> Option<u16> {
-    let (first, count) = (first_partitions(moment), moment.view.partitions.len() as u16);
+    let first = first_partitions(moment);
+    let count = moment.view.partitions.len() as u16;
     if first == count || partition_of(moment, key, count) != Some(now) {
         return None;
     }

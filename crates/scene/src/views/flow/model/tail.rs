@@ -61,7 +61,8 @@ impl FlowOutput {
         }
         let is_asked = |detail| moment.is_lesson() && moment.draws(detail);
         if is_asked(Detail::Effects) {
-            let (mut effects, sent) = (moment.world.effects(), moment.world.writes().sent);
+            let mut effects = moment.world.effects();
+            let sent = moment.world.writes().sent;
             if moment.request.playback.is_asking() {
                 (effects.repeated, effects.ignored) = (0, 0);
             }

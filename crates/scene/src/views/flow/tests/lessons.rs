@@ -43,7 +43,8 @@ fn faults(scene: &FlowScene) -> Vec<String> {
 #[test]
 fn no_two_labels_overlap_and_each_named_record_is_in_view() {
     const MOMENTS: u64 = 6;
-    let (mut all, mut steps) = (Vec::new(), 0);
+    let mut all = Vec::new();
+    let mut steps = 0;
     for lesson in BUILT_IN.iter().filter_map(|(id, _)| Scenario::built_in(id)) {
         let flowing = (1..).zip(&lesson.steps).filter(|(_, step)| step.view == Some("flow"));
         for (number, step) in flowing {

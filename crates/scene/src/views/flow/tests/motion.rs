@@ -7,7 +7,9 @@ use partitura_draw::{Dot, Motion, Sprites, Tile, around};
 
 /// Plays at that speed, and calls `look` with each layout and its travellers, ten times a second.
 fn watch(playback: &mut Playback, until_us: Micros, frame_us: Micros, mut look: impl FnMut(&FlowScene, &[Tile])) {
-    let (mut motion, mut sprites, mut wall_ms) = (Motion::default(), Sprites::default(), 0.0);
+    let mut motion = Motion::default();
+    let mut sprites = Sprites::default();
+    let mut wall_ms = 0.0;
     while playback.run().now() < until_us {
         go_to(playback, playback.run().now() + frame_us);
         wall_ms += 100.0;
@@ -34,7 +36,8 @@ fn watch(playback: &mut Playback, until_us: Micros, frame_us: Micros, mut look: 
 fn a_failed_record_travels_through_each_retry_topic_to_the_dead_letters_and_back() {
     let mut playback = open("retry-topics", 5_000_000);
     let id = (playback.run().world().dictionary().find_key("order-9").unwrap(), 14);
-    let (mut lanes, mut last) = (Vec::new(), None);
+    let mut lanes = Vec::new();
+    let mut last = None;
     watch(&mut playback, 25_500_000, 100_000, |scene, tiles| {
         let Some(tile) = tiles.iter().find(|tile| record_of(tile) == Some(id)) else {
             return assert_eq!(last, None, "it has vanished");
@@ -59,7 +62,8 @@ fn a_failed_record_travels_through_each_retry_topic_to_the_dead_letters_and_back
     );
 
     let mut playback = open_step("retry-topics", 4, 61_500_000);
-    let (mut leftmost, mut end) = (f64::INFINITY, None);
+    let mut leftmost = f64::INFINITY;
+    let mut end = None;
     watch(&mut playback, 63_700_000, 100_000, |scene, tiles| {
         for tile in tiles.iter().filter(|tile| record_of(tile) == Some(id)) {
             leftmost = leftmost.min(tile.rect.centre().x - scene.columns.lane.0);
@@ -98,7 +102,9 @@ fn a_steady_run_has_a_steady_picture() {
 #[test]
 fn each_dot_is_on_a_way_that_records_take() {
     let playback = open_step("celebrity-ad", 2, 12_000_000);
-    let (scene, run, mut found) = (scene(&playback), playback.run(), Vec::new());
+    let scene = scene(&playback);
+    let run = playback.run();
+    let mut found = Vec::new();
     dots::dots(&scene, &run.projections().traffic, run.now(), &mut found);
     assert!((30..200).contains(&found.len()), "{}", found.len());
     let hot = found.iter().filter(|dot| !dot.is_quiet).count();

@@ -40,7 +40,8 @@ fn a_longer_lag_is_a_longer_pile() {
     );
 
     let scene = scene(&open_step("celebrity-ad", 2, 17_000_000));
-    let (hot, cold) = (&scene.lanes[3], &scene.lanes[2]);
+    let hot = &scene.lanes[3];
+    let cold = &scene.lanes[2];
     assert!(
         hot.pile > 0.6 * (hot.back() + hot.pile - hot.rect.x) && hot.pile > 2.5 * cold.pile,
         "{} and {}",
@@ -61,10 +62,8 @@ fn a_pile_grows_with_each_record_and_stays_in_its_lane() {
 
 #[test]
 fn widths_add_up_before_and_after_a_salt() {
-    let (before, after) = (
-        scene(&open("celebrity-ad", 19_000_000)),
-        scene(&open("celebrity-ad", 30_000_000)),
-    );
+    let before = scene(&open("celebrity-ad", 19_000_000));
+    let after = scene(&open("celebrity-ad", 30_000_000));
     for scene in [&before, &after] {
         let all: Vec<&PlacedBand> = scene.bands.iter().collect();
         assert!((width(&bands_of(scene, "ad-1")) / width(&all) - 0.6).abs() < 0.04);
@@ -83,7 +82,8 @@ fn widths_add_up_before_and_after_a_salt() {
             assert!(edge <= lane.rect.bottom());
         }
     }
-    let (wide, thin) = (bands_of(&before, "ad-1"), bands_of(&after, "ad-1"));
+    let wide = bands_of(&before, "ad-1");
+    let thin = bands_of(&after, "ad-1");
     assert_eq!((wide.len(), thin.len()), (1, 8));
     assert!((width(&thin) / width(&wide) - 1.0).abs() < 0.08);
 }
@@ -170,7 +170,8 @@ fn what_lies_between_the_marks_is_what_the_crash_repeats() {
 fn at_the_limits_the_worst_come_first_and_the_rest_are_summed_up() {
     let link = "empty-cluster;brokers=12;partitions=128;consumers=64;rate=400;processing.ms=10;keys=hot:60";
     let playback = open(link, 12_000_000);
-    let (scene, view) = (scene(&playback), playback.run().focus().view());
+    let scene = scene(&playback);
+    let view = playback.run().focus().view();
     let worst = view
         .partitions
         .iter()

@@ -160,7 +160,8 @@ fn partitions_of_a_crashed_member_have_no_owner_until_its_session_expires() {
 fn an_eager_assignor_stops_all_members_and_the_others_stop_none() {
     let stopped = |settings: &[(&str, &str)]| {
         let run = run(settings, 25);
-        let (trace, now) = (run.world().trace(), run.now());
+        let trace = run.world().trace();
+        let now = run.now();
         let history = trace.groups().all().first().unwrap();
         // The rebalances after the join: two with a cooperative assignor.
         let late = history.rebalances().filter(|one| one.from_us > 11 * SECOND);

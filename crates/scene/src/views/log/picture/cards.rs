@@ -40,10 +40,8 @@ pub(super) fn draw(sheet: &mut Sheet, writers: &[LogWriter], logs: &[PlacedLog],
                 .transaction
                 .as_ref()
                 .is_some_and(|own| own.partitions.contains(&log.replica.id.0));
-            let (from, to) = (
-                Point::new(rect.x, centre.y),
-                Point::new(log.lane.right() + 2.0, log.tiles.centre().y),
-            );
+            let from = Point::new(rect.x, centre.y);
+            let to = Point::new(log.lane.right() + 2.0, log.tiles.centre().y);
             let mut wire = Course::Horizontal(from, to).path();
             wire.add_arrow(Point::new(to.x + 9.0, to.y), to, 5.0);
             if is_open || writer.topics.contains(&log.topic.name) {
@@ -79,7 +77,8 @@ pub(super) fn draw(sheet: &mut Sheet, writers: &[LogWriter], logs: &[PlacedLog],
 }
 
 fn card(sheet: &Sheet, writer: &LogWriter, label: &str, rect: Rect) -> Vec<Shape> {
-    let (transaction, font) = (writer.transaction.as_ref(), sheet.font);
+    let transaction = writer.transaction.as_ref();
+    let font = sheet.font;
     let (ink, word) = match transaction.map(|own| own.state) {
         Some(TransactionState::Ongoing) => (Ink::Warn, "open"),
         Some(TransactionState::PrepareCommit) => (Ink::Warn, "commits"),

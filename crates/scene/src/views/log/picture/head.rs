@@ -8,8 +8,12 @@ use partitura_draw::{Ink, Point, Rect, text_at};
 use partitura_format::counted;
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
-    let (topic, replica, (partition, broker), font) = (log.topic, log.replica, log.replica.id, sheet.font);
-    let (y, mut shapes) = (log.head.y + log.line / 2.0, Vec::new());
+    let topic = log.topic;
+    let replica = log.replica;
+    let (partition, broker) = log.replica.id;
+    let font = sheet.font;
+    let y = log.head.y + log.line / 2.0;
+    let mut shapes = Vec::new();
     let first = topic.replicas.iter().find(|replica| replica.store.is_none());
     let is_first = first.is_some_and(|first| first.id == replica.id);
     let policy = log
@@ -28,7 +32,8 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     )
     .strong()
     .fit(0.6 * log.head.w);
-    let (mut left, mut right) = (name.bounds().right() + 4.0, log.head.right());
+    let mut left = name.bounds().right() + 4.0;
+    let mut right = log.head.right();
     shapes.push(Ink::Text.text(name));
     if replica.is_leader {
         shapes.push(symbols::crown(
@@ -46,10 +51,8 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         right -= files.width() + 6.0;
         let at = Point::new(right + 6.0, y);
         sheet.drawing.hints.extend(files.shapes(at));
-        let (description, click) = (
-            "Lists the files of this log, or closes the list.".to_owned(),
-            Click::on(Target::Files(partition, broker)),
-        );
+        let description = "Lists the files of this log, or closes the list.".to_owned();
+        let click = Click::on(Target::Files(partition, broker));
         sheet.hotspot(format!("files-{}", log.id), files.frame(at), description, click);
     }
     let title = topic.marks.title.as_ref().filter(|_| is_first);
@@ -81,7 +84,8 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         (&replica.metrics, Ink::Soft),
         (&replica.size, Ink::Soft),
     ];
-    let (mut free_width, gap) = (right - left, 0.8 * font);
+    let mut free_width = right - left;
+    let gap = 0.8 * font;
     let mut fitting = notes.map(|(text, ink)| {
         let label = text_at(0.0, y, font, text).ink(ink);
         let fits = !text.is_empty() && label.width() <= free_width;

@@ -14,8 +14,10 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     let title = text_at(frame.centre().x, frame.bottom() - 0.7 * log.line, sheet.font, TITLE);
     let mut shapes = symbols::card(frame, false, None);
     shapes.push(Ink::Soft.text(title.middle().fit(frame.w)));
-    let (newest, mut said) = (log.replica.strip.newest_of_each_key().unwrap_or_default(), Vec::new());
-    let (pitch, height) = (frame.w / newest.len().max(1) as f64, frame.h - 2.9 * log.line);
+    let newest = log.replica.strip.newest_of_each_key().unwrap_or_default();
+    let mut said = Vec::new();
+    let pitch = frame.w / newest.len().max(1) as f64;
+    let height = frame.h - 2.9 * log.line;
     for (number, (key, index)) in newest.into_iter().enumerate() {
         let centre = Point::new(
             frame.x + pitch * (number as f64 + 0.5),

@@ -162,7 +162,9 @@ fn has_latest(scene: &LogScene) -> bool {
 
 /// Stacks the logs from the top of `bounds`. Returns them, and the y of the bottom edge.
 fn stack(scene: &LogScene, bounds: Rect, scale: Scale, is_free: bool) -> (Vec<PlacedLog<'_>>, f64) {
-    let (Scale { line, tile, .. }, mut y, mut logs) = (scale, bounds.y, Vec::new());
+    let Scale { line, tile, .. } = scale;
+    let mut y = bounds.y;
+    let mut logs = Vec::new();
     let mut row = |height: f64| {
         y += height;
         Rect::new(bounds.x, y - height, bounds.w, height)
@@ -177,7 +179,8 @@ fn stack(scene: &LogScene, bounds: Rect, scale: Scale, is_free: bool) -> (Vec<Pl
         };
         for (index, replica) in topic.replicas.iter().enumerate() {
             row(if logs.is_empty() { 0.0 } else { scale.gap });
-            let (policy, head) = ((has_policy && index == 0).then(|| row(line)), row(line + 0.5 * pad));
+            let policy = (has_policy && index == 0).then(|| row(line));
+            let head = row(line + 0.5 * pad);
             let lifetime_bars = row(if replica.lifetimes.is_empty() {
                 0.0
             } else {

@@ -7,7 +7,8 @@ use crate::views::log::cleanup::SegmentState;
 use partitura_draw::{Ink, RecordLook, around, symbols};
 
 pub(in crate::views) fn legend() -> Vec<LegendEntry> {
-    let (at, tile) = (SAMPLE.centre(), |look| sample_tile("A", look).shapes());
+    let at = SAMPLE.centre();
+    let tile = |look| sample_tile("A", look).shapes();
     entries([
         (
             tile(RecordLook::Plain),

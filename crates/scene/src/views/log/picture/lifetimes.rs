@@ -11,11 +11,9 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     if log.replica.lifetimes.is_empty() {
         return;
     }
-    let (limit, floor, font) = (
-        log.lifetime_bars.y + 2.0 * log.line,
-        log.lifetime_bars.bottom() - 2.0,
-        sheet.font,
-    );
+    let limit = log.lifetime_bars.y + 2.0 * log.line;
+    let floor = log.lifetime_bars.bottom() - 2.0;
+    let font = sheet.font;
     let mut shapes = vec![Ink::Edge.stroke(1.0).dashed().path(PathData::lines(&[
         (log.lifetime_bars.x, limit),
         (log.lifetime_bars.right(), limit),
@@ -29,7 +27,8 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         .filter_map(|(index, one)| Some((index, one.as_ref()?)))
     {
         let slot = log.span(index..index + 1, log.lifetime_bars);
-        let (x, half) = (slot.centre().x, (0.2 * slot.w).min(14.0));
+        let x = slot.centre().x;
+        let half = (0.2 * slot.w).min(14.0);
         let (ink, top, said) = match lifetime.beyond {
             Some(Beyond::Future) => (Ink::Bad, log.lifetime_bars.y + log.line, "is in the future".to_owned()),
             Some(Beyond::Past) => (Ink::Bad, floor - 2.0 * half, "was too old when it was sent".to_owned()),

@@ -21,7 +21,8 @@ use crate::drawing::Sheet;
 use partitura_draw::Rect;
 
 pub(in crate::views) fn draw(sheet: &mut Sheet) {
-    let (shown, run) = (sheet.shown, sheet.run);
+    let shown = sheet.shown;
+    let run = sheet.run;
     let mut scene = LogScene::from_world(
         sheet.world,
         &shown.palette,
@@ -38,7 +39,8 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
     if scene.topics.iter().all(|topic| topic.replicas.is_empty()) {
         return sheet.nothing_to_show("The topic does not exist.");
     }
-    let (writers, (width, height)) = (writers(sheet.world), sheet.size);
+    let writers = writers(sheet.world);
+    let (width, height) = sheet.size;
     let margin = (0.02 * width).clamp(6.0, 20.0);
     let (cards, gutter) = match writers.is_empty() {
         true => (0.0, 0.0),

@@ -16,7 +16,9 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             h: row.h - log.line,
             ..*row
         };
-        let (radius, y, x) = (0.42 * way.h, way.centre().y + 0.05 * way.h, log.border(reader.reach));
+        let radius = 0.42 * way.h;
+        let y = way.centre().y + 0.05 * way.h;
+        let x = log.border(reader.reach);
         let symbol = around(
             Point::new((x + radius).min(row.right() - radius), y),
             2.0 * radius,
@@ -75,7 +77,8 @@ fn got(sheet: &Sheet, log: &PlacedLog, reader: &GroupReadProgress, way: Rect) ->
         .counts
         .iter()
         .any(|count| count.fault == Some(IntendedSymptom::Skipped));
-    let (mut tiles, mut shapes) = (Vec::new(), Vec::new());
+    let mut tiles = Vec::new();
+    let mut shapes = Vec::new();
     for (index, column) in log.replica.strip.columns.iter().enumerate().take(reader.reach) {
         let side = (0.62 * way.h).min(log.tile(index).w);
         let rect = around(
@@ -117,7 +120,8 @@ fn fitting_labels(reader: &GroupReadProgress, row: Rect, near: f64, font: f64) -
         "Group {}.",
         Vec::from_iter(all.iter().map(|label| label.text.as_str())).join(", ")
     );
-    let (gap, mut width) = (0.6 * font, 0.0);
+    let gap = 0.6 * font;
+    let mut width = 0.0;
     all.retain(|label| {
         let fits = width + label.width() <= row.w;
         width += if fits { label.width() + gap } else { 0.0 };

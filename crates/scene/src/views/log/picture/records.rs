@@ -11,7 +11,8 @@ use partitura_format::grouped;
 
 /// The tile of a column that has a record.
 pub(super) fn tile(sheet: &Sheet, log: &PlacedLog, index: usize, rect: Rect) -> Option<Tile> {
-    let (replica, column) = (log.replica, &log.replica.strip.columns[index]);
+    let replica = log.replica;
+    let column = &log.replica.strip.columns[index];
     let ColumnContent::Record {
         id,
         key,
@@ -43,13 +44,16 @@ pub(super) fn tile(sheet: &Sheet, log: &PlacedLog, index: usize, rect: Rect) -> 
 }
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
-    let (replica, mut shapes, mut tiles) = (log.replica, Vec::new(), Vec::new());
+    let replica = log.replica;
+    let mut shapes = Vec::new();
+    let mut tiles = Vec::new();
     let is_busy = replica
         .strip
         .columns
         .iter()
         .any(|column| column.content == ColumnContent::More);
-    let (mut taken, size) = (f64::MIN, (sheet.font - 1.0).min(0.8 * log.line));
+    let mut taken = f64::MIN;
+    let size = (sheet.font - 1.0).min(0.8 * log.line);
     for (index, column) in replica
         .strip
         .columns
@@ -58,7 +62,8 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         .filter(|(_, column)| !column.offsets.is_empty())
     {
         let rect = log.tile(index);
-        let (centre, radius) = (rect.centre(), 0.5 * rect.w.min(rect.h).min(64.0));
+        let centre = rect.centre();
+        let radius = 0.5 * rect.w.min(rect.h).min(64.0);
         match (&column.content, tile(sheet, log, index, rect)) {
             _ if replica.strip.is_freed(index) && column.content != ColumnContent::More => {
                 shapes.push(symbols::empty_slots([rect], Ink::Edge));
@@ -104,7 +109,8 @@ fn number(column: &StripColumn) -> String {
 
 /// Gives a column its tooltip, and lets a step mark it.
 fn add_tooltip(sheet: &mut Sheet, log: &PlacedLog, column_index: usize, rect: Rect) {
-    let (replica, column) = (log.replica, &log.replica.strip.columns[column_index]);
+    let replica = log.replica;
+    let column = &log.replica.strip.columns[column_index];
     let (what, click) = match &column.content {
         ColumnContent::Record {
             id, text, is_tombstone, ..
@@ -139,7 +145,8 @@ fn add_tooltip(sheet: &mut Sheet, log: &PlacedLog, column_index: usize, rect: Re
     };
     sheet.hotspot(format!("entry-{}-{column_index}", log.id), rect, tooltip, click);
     if log.topic.is_shown && replica.is_read {
-        let (pointed, index) = (sheet.shown.pointed.clone(), replica.id.0.index);
+        let pointed = sheet.shown.pointed.clone();
+        let index = replica.id.0.index;
         let is_here =
             |target: &Target| matches!(target, Target::Offset(of, at) if *of == index && column.offsets.contains(at));
         let own = pointed

@@ -62,10 +62,8 @@ pub(super) fn segment(rect: Rect, state: SegmentState, label: &str, font: f64) -
         SegmentState::Many | SegmentState::Closed(_) => (Ink::Lead.fill(), Ink::Soft),
     };
     let edge = ink.stroke(1.2).dashed_if(state == SegmentState::Deleted);
-    let (mut shapes, mut at) = (
-        vec![ground.rect(rect, 6.0), edge.rect(rect, 6.0)],
-        Point::new(rect.x + 4.0, rect.y + 0.72 * font),
-    );
+    let mut shapes = vec![ground.rect(rect, 6.0), edge.rect(rect, 6.0)];
+    let mut at = Point::new(rect.x + 4.0, rect.y + 0.72 * font);
     let size = (font - 1.0)
         .min((rect.w - 4.0) / (0.58 * label.chars().count().max(1) as f64))
         .max(9.0);

@@ -7,10 +7,13 @@ use partitura_draw::symbols::{self, Badge};
 use partitura_draw::{Ink, Point, Rect, Shape, around, text_at};
 
 pub(super) fn draw_head(sheet: &mut Sheet, log: &PlacedLog, symptom: Option<&str>) {
-    let (head, font, y) = (log.head, sheet.font, log.head.y + log.line / 2.0);
+    let head = log.head;
+    let font = sheet.font;
+    let y = log.head.y + log.line / 2.0;
     let (mut shapes, _) = symbols::cylinder(Rect::new(head.x, head.y, log.line, log.line - 1.0), false);
     let name = text_at(head.x + 1.3 * log.line, y, font + 2.0, "Remote store").strong();
-    let (left, mut right) = (name.bounds().right() + 0.8 * font, head.right());
+    let left = name.bounds().right() + 0.8 * font;
+    let mut right = head.right();
     shapes.push(Ink::Text.text(name));
     if let Some(symptom) = symptom {
         let badge = Badge::new(symptom, Ink::Bad);
@@ -38,7 +41,8 @@ pub(super) fn draw_head(sheet: &mut Sheet, log: &PlacedLog, symptom: Option<&str
 pub(super) fn symbols_in_lane(log: &PlacedLog, store: &StoreRow, font: f64) -> Vec<Shape> {
     let mut shapes = Vec::new();
     if let Some((text, is_lost)) = &store.emptied {
-        let (ink, side) = (if *is_lost { Ink::Bad } else { Ink::Soft }, log.tiles.h.min(90.0));
+        let ink = if *is_lost { Ink::Bad } else { Ink::Soft };
+        let side = log.tiles.h.min(90.0);
         let centre = Point::new(log.lane.centre().x, log.lane.centre().y - 0.5 * log.line);
         shapes.extend(symbols::bin(around(centre, 0.8 * side, side), ink));
         shapes.push(ink.text(text_at(centre.x, centre.y + 0.5 * side + 0.7 * log.line, font, text).middle()));

@@ -17,7 +17,9 @@ pub(super) fn outcome_ink(sheet: &Sheet, outcome: BracketOutcome) -> Ink {
 /// The bracket around a transaction's records. For an open transaction it has no right end.
 fn bracket(rect: Rect, is_open: bool) -> PathData {
     let inset = (0.04 * rect.w).min(3.0);
-    let (left, right, top) = (rect.x + inset, rect.right() - inset, rect.y + 1.0);
+    let left = rect.x + inset;
+    let right = rect.right() - inset;
+    let top = rect.y + 1.0;
     let corners = [
         (left, rect.bottom() - 1.0),
         (left, top),
@@ -31,7 +33,9 @@ fn bracket(rect: Rect, is_open: bool) -> PathData {
 }
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
-    let (replica, row, mut shapes) = (log.replica, log.brackets, Vec::new());
+    let replica = log.replica;
+    let row = log.brackets;
+    let mut shapes = Vec::new();
     let levels = replica
         .brackets
         .iter()
@@ -45,7 +49,8 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             h,
             ..row
         };
-        let (rect, ink) = (log.span(one.columns.clone(), level), outcome_ink(sheet, one.outcome));
+        let rect = log.span(one.columns.clone(), level);
+        let ink = outcome_ink(sheet, one.outcome);
         let is_open = matches!(one.outcome, BracketOutcome::Open | BracketOutcome::Decided);
         shapes.push(ink.stroke(2.0).path(bracket(rect, is_open)));
         let label = text_at(

@@ -16,7 +16,8 @@ pub(super) fn last_stable(behind: Rect) -> [Shape; 2] {
 }
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
-    let ([stable, committed], mut shapes) = (log.replica.lines, Vec::new());
+    let [stable, committed] = log.replica.lines;
+    let mut shapes = Vec::new();
     let row = log.lane.union(&log.foot);
     shapes.extend(
         stable
@@ -32,7 +33,8 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         .filter(|_| log.foot.h > 0.0)
     {
         let label = |x: f64| text_at(x, log.foot.centre().y, sheet.font - 1.0, name);
-        let (x, width) = (log.border(border), label(0.0).width());
+        let x = log.border(border);
+        let width = label(0.0).width();
         shapes.push(ink.text(if x + width + 5.0 <= row.right() {
             label(x + 5.0)
         } else {

@@ -271,7 +271,8 @@ impl TopicFacts<'_> {
         if partitions.len() > PARTITIONS {
             sort_by_cached_key(&mut partitions, |partition| rank(partition, symptoms));
         }
-        let (mut replicas, mut hidden) = (Vec::new(), 0);
+        let mut replicas = Vec::new();
+        let mut hidden = 0;
         for (index, (partition, topic)) in partitions
             .into_iter()
             .zip(self.world.topic_id().into_iter().cycle())
@@ -333,9 +334,12 @@ impl TopicFacts<'_> {
 
     fn replica_log(&self, (id, broker): OpenedReplica, is_read: bool) -> Option<ReplicaLog> {
         // If the disk of a tiered partition is lost, an empty lane is drawn below the remote store.
-        let (world, empty) = (self.world, (is_read && self.is_tiered(id)).then(Replica::default));
+        let world = self.world;
+        let empty = (is_read && self.is_tiered(id)).then(Replica::default);
         let replica = world.replica_at(broker, id).or(empty.as_ref())?;
-        let (log, committed, tasks) = (replica.log(), replica.high_watermark(), world.next_log_tasks(broker));
+        let log = replica.log();
+        let committed = replica.high_watermark();
+        let tasks = world.next_log_tasks(broker);
         let strip = LogStrip::from_log(log, &|record| self.describe(record));
         let cleanup = Cleanup::from_replica(replica, world.now(), tasks.unwrap_or_default());
         let own = || {
@@ -403,10 +407,8 @@ fn last_batch(log: &Log) -> Option<String> {
         .take(2)
         .filter(|_| log.end() > 2 * COLUMNS as u64);
     let batch = &newest.find(|entry| !entry.batch.is_empty())?.batch;
-    let (records, each) = (
-        counted(batch.len().into(), "record"),
-        u64::from(batch.size_bytes() / batch.len()),
-    );
+    let records = counted(batch.len().into(), "record");
+    let each = u64::from(batch.size_bytes() / batch.len());
     let codec = match batch.codec() {
         Codec::None => "plain",
         codec => codec.name(),

@@ -40,7 +40,8 @@ pub(super) fn draw(
         Click::on(Target::System(SystemPart::Migration, None)),
     );
 
-    let (mut shapes, y) = (Vec::new(), inside.centre().y - 0.05 * inside.h);
+    let mut shapes = Vec::new();
+    let y = inside.centre().y - 0.05 * inside.h;
     for (_, x, column) in board.shown(columns) {
         shapes.extend(draw_column(sheet, rows, board, column, board.slot(x, y)));
     }
@@ -52,7 +53,9 @@ pub(super) fn draw_cuts(sheet: &mut Sheet, board: &MigrationLayout, columns: &Co
     let mut shapes = Vec::new();
     for (index, x, column) in board.shown(columns) {
         if index > 0 && columns.list[index - 1].owner != column.owner {
-            let (x, top, bottom) = (x - board.pitch / 2.0, board.lanes[0].y, board.lanes[1].bottom());
+            let x = x - board.pitch / 2.0;
+            let top = board.lanes[0].y;
+            let bottom = board.lanes[1].bottom();
             shapes.push(Ink::Text.stroke(2.5).path(PathData::lines(&[(x, top), (x, bottom)])));
             shapes.extend([top, bottom].map(|y| Ink::Text.fill().circle(Point::new(x, y), 3.5)));
         }
@@ -71,7 +74,8 @@ fn draw_column(
     column: &Column,
     slot: Rect,
 ) -> Vec<Shape> {
-    let (x, mut shapes) = (slot.centre().x, Vec::new());
+    let x = slot.centre().x;
+    let mut shapes = Vec::new();
     let fault = if column.is_twice() {
         Some((
             Rect::new(slot.x - 2.0, slot.y - 0.65 * slot.h, slot.w + 4.0, 2.3 * slot.h),
@@ -83,11 +87,10 @@ fn draw_column(
     };
     if let Some((rect, kind, description)) = fault {
         shapes.extend(pile_background(rect, Ink::Bad));
-        let (subject, sequence) = (sheet.shown.palette.text(column.message.id.0), column.message.id.1);
-        let (id, description) = (
-            format!("{kind}-{subject}-{sequence}"),
-            format!("Job {sequence} about {subject} {description}."),
-        );
+        let subject = sheet.shown.palette.text(column.message.id.0);
+        let sequence = column.message.id.1;
+        let id = format!("{kind}-{subject}-{sequence}");
+        let description = format!("Job {sequence} about {subject} {description}.");
         sheet.hotspot(id, rect, description, Click::NOTHING);
     }
     if column.is_lost {
@@ -96,15 +99,14 @@ fn draw_column(
         shapes.push(symbols::empty_slots([slot], Ink::Edge));
     }
     for side in MigrationSide::BOTH {
-        let (from, down) = (board.gap(side).0, if side == MigrationSide::Queue { 1.0 } else { -1.0 });
+        let from = board.gap(side).0;
+        let down = if side == MigrationSide::Queue { 1.0 } else { -1.0 };
         let rect = Rect {
             y: slot.y - if column.is_twice() { 0.54 * down * slot.h } else { 0.0 },
             ..slot
         };
-        let (from, tip) = (
-            Point::new(x, from + 4.0 * down),
-            Point::new(x, rect.centre().y - down * (rect.h / 2.0 + 5.0)),
-        );
+        let from = Point::new(x, from + 4.0 * down);
+        let tip = Point::new(x, rect.centre().y - down * (rect.h / 2.0 + 5.0));
         let mut arrow = PathData::lines(&[(from.x, from.y), (tip.x, tip.y)]);
         match column.outcome(side) {
             MigrationOutcome::Effect => {

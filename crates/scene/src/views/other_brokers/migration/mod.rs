@@ -58,8 +58,10 @@ impl MigrationLayout {
         const SCALE: f64 = 100.0;
         let count: usize = if sheet.is_narrow() { 17 } else { 19 };
         // The bin and the producer take the space of some columns.
-        let (pitch, title) = (bounds.w / (count as f64 + 3.6), ProductRow::title_height(sheet));
-        let (left, width) = (bounds.x + 1.4 * pitch, pitch * count as f64);
+        let pitch = bounds.w / (count as f64 + 3.6);
+        let title = ProductRow::title_height(sheet);
+        let left = bounds.x + 1.4 * pitch;
+        let width = pitch * count as f64;
         let height = (1.15 * pitch).min((bounds.h - 2.0 * title) / 9.0);
         let lane = |y: f64| Rect::new(left - 4.0, y, width + 8.0, 1.35 * height);
         let effects = around(

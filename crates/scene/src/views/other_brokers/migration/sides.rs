@@ -18,13 +18,13 @@ pub(super) fn draw(
     (side, migration): (MigrationSide, &Migration),
     card: Rect,
 ) {
-    let (lane, is_queue) = (board.lanes[side as usize], side == MigrationSide::Queue);
-    let (name, reader) = (if is_queue { "RabbitMQ" } else { "Kafka" }, columns.reader(side));
+    let lane = board.lanes[side as usize];
+    let is_queue = side == MigrationSide::Queue;
+    let name = if is_queue { "RabbitMQ" } else { "Kafka" };
+    let reader = columns.reader(side);
     let from = Point::new(card.centre().x, if is_queue { card.y } else { card.bottom() });
-    let (corner, end) = (
-        Point::new(from.x, lane.centre().y),
-        Point::new(lane.right(), lane.centre().y),
-    );
+    let corner = Point::new(from.x, lane.centre().y);
+    let end = Point::new(lane.right(), lane.centre().y);
     let inlet = [Course::Vertical(from, corner), Course::Arc(corner, end, 0.0)];
     let is_open = migration.step().writes_to(side);
     // Kafka's samples do not have the jobs that went only to the queue.
@@ -56,7 +56,8 @@ pub(super) fn draw(
 
     let entry = [from, corner, end];
     for (_, x, column) in board.shown(columns) {
-        let (id, rect) = (column.message.id, board.slot(x, lane.centre().y));
+        let id = column.message.id;
+        let rect = board.slot(x, lane.centre().y);
         if column.outcome(side) == MigrationOutcome::Waiting {
             let job = Job {
                 id,
@@ -96,7 +97,8 @@ pub(super) fn draw(
     if is_queue {
         sheet.part("consumers of rabbitmq", consumer_bounds, description, Click::NOTHING);
     } else {
-        let (topic, group) = (sheet.world.topic().name.clone(), sheet.world.group().name().to_owned());
+        let topic = sheet.world.topic().name.clone();
+        let group = sheet.world.group().name().to_owned();
         sheet.part(&topic, lane, "Kafka is the new side.".to_owned(), Click::NOTHING);
         sheet.target(Target::Group, consumer_bounds);
         sheet.part(&group, consumer_bounds, description, Click::NOTHING);
@@ -112,7 +114,8 @@ fn draw_queue(
     columns: &Columns,
     reader: usize,
 ) -> Vec<Shape> {
-    let (lane, head) = (board.lanes[0], board.x(reader) - 0.56 * board.pitch);
+    let lane = board.lanes[0];
+    let head = board.x(reader) - 0.56 * board.pitch;
     let width = (0.8 * lane.h).min(1.1 * board.pitch);
     let bin = Rect::new(head - width - 0.18 * board.pitch, lane.y, width, lane.h);
     if let Some(last) = columns.list[..reader]

@@ -33,7 +33,8 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, columns: &[Column]) {
         }
     } else if away.1.writes().sent > 0 {
         sheet.layer("way", failover_arrow(layout, away.0));
-        let (from, to) = (away.0.name(), home.0.name());
+        let from = away.0.name();
+        let to = home.0.name();
         sheet.say(format!("The clients have moved from {from} to {to}."));
     } else {
         let bounds = |kind| symbols::empty_card(layout.client(away.0, kind));
@@ -41,7 +42,8 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, columns: &[Column]) {
     }
     for (part, kind) in (10..).zip(KINDS) {
         let bounds = layout.client(home.0, kind);
-        let (x, y) = (sheet.ease(part, "x", bounds.x), sheet.ease(part, "y", bounds.y));
+        let x = sheet.ease(part, "x", bounds.x);
+        let y = sheet.ease(part, "y", bounds.y);
         draw_client(sheet, columns, home, kind, Rect { x, y, ..bounds });
     }
 }
@@ -61,7 +63,8 @@ fn failover_arrow(layout: &Layout, from: Region) -> Vec<Shape> {
 
 fn draw_client(sheet: &mut Sheet, columns: &[Column], (region, topic): (Region, Focus), kind: Client, rect: Rect) {
     let port = inner_edge(rect, region, rect.centre().x);
-    let (group, region_name) = (topic.group().name(), region.name());
+    let group = topic.group().name();
+    let region_name = region.name();
     let (title, name, description, is_down, mut shapes) = match kind {
         Client::Producer => {
             let own = columns.iter().find(|column| column.origin() == region);

@@ -49,7 +49,9 @@ fn processed(column: &Column) -> Vec<Shape> {
 
 /// Shades the offset ranges that were processed in both regions, across both logs and the gap between them.
 fn repeats(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut Captions) -> Vec<Shape> {
-    let (scale, origin, all) = (&column.scale, column.origin(), column.pair.repeats());
+    let scale = &column.scale;
+    let origin = column.origin();
+    let all = column.pair.repeats();
     let mut shapes = Vec::new();
     for stretch in &all {
         let [above, below] = column.logs().map(|(_, lane)| scale.stretch(lane, stretch));
@@ -64,10 +66,8 @@ fn repeats(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut C
     let Some(longest) = all.iter().max_by_key(|stretch| stretch.end - stretch.start) else {
         return shapes;
     };
-    let (own, twice) = (
-        scale.stretch(column.remote_lane, longest),
-        column.pair.metrics.processed_twice,
-    );
+    let own = scale.stretch(column.remote_lane, longest);
+    let twice = column.pair.metrics.processed_twice;
     for (_, lane) in column.logs() {
         let radius = 0.36 * lane.h;
         let bar = scale.in_bar(lane, longest).filter(|bar| bar.w > 12.0);
@@ -108,7 +108,8 @@ pub(super) fn keep_arrow_free(column: &Column, captions: &mut Captions) {
 /// Draws the arrow from the group's offset in the source to the translated offset. The further it points back, the more
 /// records are processed again.
 fn translation(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut Captions) -> Option<Vec<Shape>> {
-    let ((from, to), target) = (arrow_ends(column)?, column.origin().other());
+    let (from, to) = arrow_ends(column)?;
+    let target = column.origin().other();
     let mut shapes = vec![arrow(from, to, (0.2 * layout.font).max(2.5), Ink::Warn)];
     shapes.extend(pointer(column.remote_lane, target, to.x, false));
     let text = if sheet.is_narrow() {

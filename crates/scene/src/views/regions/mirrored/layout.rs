@@ -31,7 +31,8 @@ impl Layout {
     pub(super) fn new(sheet: &mut Sheet, main: Option<Region>) -> Self {
         sheet.grow_to(MIN_HEIGHT);
         let full_height = sheet.size.1.max(MIN_HEIGHT);
-        let (width, height) = (sheet.size.0, (full_height - 12.0).min(MAX_HEIGHT));
+        let width = sheet.size.0;
+        let height = (full_height - 12.0).min(MAX_HEIGHT);
         let bounds = Rect::new(6.0, (full_height - height) / 2.0, width - 12.0, height);
         let (pad, aisle_width) = if sheet.is_narrow() { (7.0, 18.0) } else { (18.0, 44.0) };
         let aisle_x = match main {
@@ -58,7 +59,8 @@ impl Layout {
     }
 
     fn row(&self, region: Region, (left, right): (f64, f64), outer: f64, inner: f64) -> Rect {
-        let (one, other) = (self.y(region, outer), self.y(region, inner));
+        let one = self.y(region, outer);
+        let other = self.y(region, inner);
         Rect::new(left, one.min(other), (right - left).max(1.0), (one - other).abs())
     }
 
@@ -105,7 +107,8 @@ impl Layout {
     /// topic.
     pub(super) fn client(&self, region: Region, kind: Client) -> Rect {
         let (width, height) = client_size(self.font, 0.25 * self.band_height);
-        let (left, (right, end)) = (self.column(Region::East).1 - width, self.column(Region::West));
+        let left = self.column(Region::East).1 - width;
+        let (right, end) = self.column(Region::West);
         let x = match (kind, right + width <= end) {
             (Client::Consumer, false) => left - width - self.aisle.1,
             (Client::Consumer, true) | (Client::Producer, false) => left,

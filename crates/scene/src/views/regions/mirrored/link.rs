@@ -44,7 +44,9 @@ pub(super) fn draw_channel(
     column: &Column,
     captions: &mut Captions,
 ) -> Option<Rect> {
-    let (pair, origin, (left, right)) = (&column.pair, column.origin(), column.edges());
+    let pair = &column.pair;
+    let origin = column.origin();
+    let (left, right) = column.edges();
     pair.mirror_runs?;
     let tiles = column.scale.stretch(column.source_lane, &column.scale.tiles());
     let width = tiles.w.max(MIN_WIDTH);
@@ -79,7 +81,8 @@ pub(super) fn draw_channel(
 }
 
 pub(super) fn draw_mirror(sheet: &mut Sheet, column: &Column, rect: Rect) {
-    let (pair, centre) = (&column.pair, rect.centre());
+    let pair = &column.pair;
+    let centre = rect.centre();
     let runs = pair.mirror_runs == Some(true);
     let mut shapes = card(rect, !runs, None);
     let ink = if is_open(pair) { Ink::Text } else { Ink::Soft };
@@ -90,7 +93,8 @@ pub(super) fn draw_mirror(sheet: &mut Sheet, column: &Column, rect: Rect) {
 
 /// Draws two chevrons that show the direction of an open channel.
 fn chevrons(from: Point, to: Point, width: f64) -> Shape {
-    let (mut lines, size) = (PathData::default(), (0.1 * from.distance(to)).min(0.4 * width));
+    let mut lines = PathData::default();
+    let size = (0.1 * from.distance(to)).min(0.4 * width);
     for share in [0.28, 0.8] {
         lines.add_arrow(from, between(from, to, share), size);
     }
@@ -107,8 +111,10 @@ fn closed_channel(layout: &Layout, x: f64, width: f64) -> Shape {
 }
 
 fn describe(sheet: &mut Sheet, column: &Column, rect: Rect, is_open: bool) {
-    let (world, origin) = (sheet.run.world(), column.origin());
-    let (from, to) = (origin.name(), origin.other().name());
+    let world = sheet.run.world();
+    let origin = column.origin();
+    let from = origin.name();
+    let to = origin.other().name();
     let latency = time_down(world.setup().systems.regions.latency_us);
     let description = if is_open {
         format!("MirrorMaker copies from {from} to {to}, {latency} away.")

@@ -40,7 +40,8 @@ fn draw_lane(sheet: &mut Sheet, column: &Column, log: &RegionLog, rect: Rect) {
     let mut shapes = lane(rect, None);
     let bar = column.scale.in_bar(rect, &log.stored);
     shapes.extend(bar.into_iter().flat_map(|bar| striped(bar, Ink::Edge)));
-    let (topic, region) = (&log.topic.topic().name, log.region.name());
+    let topic = &log.topic.topic().name;
+    let region = log.region.name();
     sheet.layer(format!("log-{region}-{topic}"), shapes);
     let offsets = counted(log.log.end().saturating_sub(log.log.start()), "offset");
     let description = format!("In {region}, P{} of {topic} has {offsets}.", column.pair.partition);
@@ -50,7 +51,9 @@ fn draw_lane(sheet: &mut Sheet, column: &Column, log: &RegionLog, rect: Rect) {
 /// Draws the records that only the source has, and their empty slots in the remote log. They are marked as a fault
 /// while the source region is down.
 fn draw_tail(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut Captions) {
-    let (pair, scale, origin) = (&column.pair, &column.scale, column.origin());
+    let pair = &column.pair;
+    let scale = &column.scale;
+    let origin = column.origin();
     let tail = pair.tail();
     if tail.is_empty() {
         return;
@@ -81,17 +84,16 @@ fn draw_tail(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut
 }
 
 fn draw_tiles(sheet: &mut Sheet, layout: &Layout, column: &Column) {
-    let (pair, origin) = (&column.pair, column.origin());
+    let pair = &column.pair;
+    let origin = column.origin();
     let repeats = pair.repeats();
     let producer = layout.client(origin, Client::Producer);
     let last_sent = pair.source.log.entries_backwards().next();
     let recent_from = sheet.now.saturating_sub((RECENT_US * sheet.speed) as Micros);
     let is_written = last_sent.is_some_and(|entry| entry.batch.max_timestamp_us >= recent_from);
     for (offset, record) in records_from(pair.source.log, column.scale.tiles().start) {
-        let (id, rect) = (
-            (record.subject, record.sequence),
-            column.scale.tile(column.source_lane, offset),
-        );
+        let id = (record.subject, record.sequence);
+        let rect = column.scale.tile(column.source_lane, offset);
         let route = [
             inner_edge(producer, origin, producer.centre().x),
             outer_edge(column.source_lane, origin, rect.centre().x),
@@ -120,7 +122,8 @@ fn remote_tile(sheet: &Sheet, column: &Column, offset: Offset, original: &Tile) 
         let age_us = age_us.filter(|age_us| *age_us < latency_us + WRITING_US && pair.mirror_runs == Some(true))?;
         (age_us as f64 / latency_us as f64).min(1.0)
     };
-    let (from, slot) = (original.rect.centre(), column.scale.tile(column.remote_lane, offset));
+    let from = original.rect.centre();
+    let slot = column.scale.tile(column.remote_lane, offset);
     let rect = around(between(from, slot.centre(), share), slot.w, slot.h);
     let has_moved = age_us.is_some_and(|age_us| age_us < latency_us + (RECENT_US * sheet.speed) as Micros);
     let tile = new_tile(sheet, column.origin(), record_of(original)?, true, rect);

@@ -122,12 +122,15 @@ pub(super) fn draw(sheet: &mut Sheet) {
 
 /// Draws the background of a region, with its machines and its name.
 fn draw_band(sheet: &mut Sheet, layout: &Layout, region: Region) {
-    let (rect, name) = (layout.band(region), region.name());
+    let rect = layout.band(region);
+    let name = region.name();
     let is_down = sheet.run.world().region(region).is_some_and(is_down);
     let mut shapes = symbols::card(rect, is_down, None);
-    let (title, size) = (layout.title(region), 0.2 * rect.h);
+    let title = layout.title(region);
+    let size = 0.2 * rect.h;
     let [producer, consumer] = [Client::Producer, Client::Consumer].map(|kind| layout.client(region, kind).x);
-    let (mut x, end) = (title.x, producer.min(consumer));
+    let mut x = title.x;
+    let end = producer.min(consumer);
     // The name has priority if there is no space for both the name and the symbol.
     if end - x > 1.25 * size + 3.5 * layout.font {
         let centre = Point::new(x + size / 2.0, title.y);

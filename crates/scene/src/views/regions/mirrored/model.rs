@@ -58,7 +58,8 @@ impl<'w> LogPair<'w> {
     /// Returns the source and remote logs for the records produced in `region`, or `None` until both topics exist.
     pub(super) fn from_world(east: &'w World, region: Region) -> Option<Self> {
         let target = east.region(region.other())?;
-        let (source, remote) = (east.region(region)?.mirrored()?, target.remote_topic()?);
+        let source = east.region(region)?.mirrored()?;
+        let remote = target.remote_topic()?;
         // Show the first partition with records. The one with the most lag would change with each fetch.
         let logs = source.longest_logs().zip(remote.longest_logs());
         let logs = (0..).zip(logs.map(|(source, remote)| (source.log(), remote.log())));
@@ -89,7 +90,8 @@ impl<'w> LogPair<'w> {
     /// The offset ranges that the group has processed in both regions.
     pub(super) fn repeats(&self) -> Vec<Range<Offset>> {
         let overlaps = |own: &Range<Offset>| {
-            let (start, end) = (own.start, own.end);
+            let start = own.start;
+            let end = own.end;
             let others = self.remote.processed.iter();
             others.map(move |other| start.max(other.start)..end.min(other.end))
         };
@@ -129,7 +131,8 @@ impl<'w> RegionLog<'w> {
         let committed = topic.committed_offset(topic.group().name(), partition).flatten();
         let view = has_running_consumer(topic).then(|| topic.view());
         let position = view.and_then(|view| view.partitions.get(usize::from(index))?.position);
-        let (offsets, at) = (log.start()..log.end(), position.or(committed));
+        let offsets = log.start()..log.end();
+        let at = position.or(committed);
         let processed = matching_ranges(&offsets, at.unwrap_or(0), |offset| topic.has_handled(partition, offset));
         let latest = &processed[processed.len().saturating_sub(MAX_STRETCHES)..];
         let to_source_range = |stretch: &Range<Offset>| to_source(stretch.start)..to_source(stretch.end);

@@ -50,7 +50,8 @@ pub(super) fn matching_ranges(all: &Range<Offset>, near: Offset, has: impl Fn(Of
     let mut found = Vec::new();
     let mut open = probes.first().copied().filter(|first| has(*first));
     for pair in probes.windows(2) {
-        let (mut same, mut other) = (pair[0], pair[1]);
+        let mut same = pair[0];
+        let mut other = pair[1];
         if has(other) == open.is_some() {
             continue;
         }

@@ -32,7 +32,8 @@ impl Scale {
             (true, true) => (0.45, (pair.tail().count() as f64).min(MAX_TILES)),
             (true, false) => (0.45, 0.0),
         };
-        let (width, offsets) = ((lane.w - 10.0).max(1.0), pair.source.stored.clone());
+        let width = (lane.w - 10.0).max(1.0);
+        let offsets = pair.source.stored.clone();
         let pitch = (tile_share * width / MAX_TILES).min(0.7 * lane.h).max(13.0);
         let is_slow = f64::from(pair.source.topic.rate()) * sheet.speed <= MAX_PER_S;
         let wanted = (tile_share * width / pitch + 0.01).min(max_tiles).floor();

@@ -23,9 +23,11 @@ pub(super) struct Layout {
 impl Layout {
     pub(super) fn new(sheet: &mut Sheet, model: &Stretched) -> Self {
         let (width, height) = sheet.size;
-        let (ground, waits_height) = ((0.022 * height).min(0.018 * width), (0.25 * height).clamp(70.0, 150.0));
+        let ground = (0.022 * height).min(0.018 * width);
+        let waits_height = (0.25 * height).clamp(70.0, 150.0);
         let map = Rect::new(0.0, 0.0, width, height - waits_height - 4.0).inset(ground + 5.0);
-        let (w, h) = ((0.26 * width).clamp(116.0, 280.0), (0.28 * map.h).clamp(54.0, 112.0));
+        let w = (0.26 * width).clamp(116.0, 280.0);
+        let h = (0.28 * map.h).clamp(54.0, 112.0);
         let share = (model.farthest_us() as f64 / FARTHEST_US).min(1.0).sqrt();
         let spread = sheet.ease(0, "spread", 100.0 * share) / 100.0;
         let reach = |near: f64, far: f64| near + (far - near).max(0.0) * spread;
@@ -39,7 +41,8 @@ impl Layout {
             client_size(sheet.font, 0.45 * h),
             0.06 * width,
         );
-        let (x, y) = (producer.x.min(map.right() - producer.w).max(map.x), producer.y);
+        let x = producer.x.min(map.right() - producer.w).max(map.x);
+        let y = producer.y;
         Self {
             sites,
             ground,
@@ -58,7 +61,8 @@ impl Layout {
 
 /// Returns the bounds of the producer, close to the leader: beside the lower site, or below an upper one.
 fn beside(sites: &[Rect; MAX_SITES], leader: usize, (w, h): (f64, f64), gap: f64) -> Rect {
-    let (low, own) = (sites[0], sites[leader]);
+    let low = sites[0];
+    let own = sites[leader];
     let below = (own.bottom() + 0.6 * h).min(low.bottom() - h);
     match leader {
         0 => Rect::new(low.x - gap - w, low.centre().y - h / 2.0, w, h),

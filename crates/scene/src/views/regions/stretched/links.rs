@@ -10,7 +10,8 @@ use partitura_draw::{Course, Ink, PathData, Point, Shape, between, text_at};
 use partitura_format::time_down;
 
 pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
-    let (mut shapes, mut captions) = (Vec::new(), Captions::default());
+    let mut shapes = Vec::new();
+    let mut captions = Captions::default();
     let [low, left, right] = layout.sites.map(|site| site.centre());
     let middle = between(low, between(left, right, 0.5), 0.6);
     layout
@@ -22,10 +23,8 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
         let (from, to) = layout.link(one, other);
         let line = PathData::lines(&[(from.x, from.y), (to.x, to.y)]);
         shapes.push(Ink::Edge.stroke(1.5).dashed().path(line));
-        let (on_line, latency) = (
-            between(from, to, 0.5),
-            time_down(model.latency_us(one, other)).replace(".0 ", " "),
-        );
+        let on_line = between(from, to, 0.5);
+        let latency = time_down(model.latency_us(one, other)).replace(".0 ", " ");
         let away = if from.y == to.y {
             2.2
         } else if sheet.is_narrow() {
@@ -50,12 +49,14 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
 /// the record to the leader.
 fn round_trip(sheet: &Sheet, layout: &Layout, model: &Stretched, follower: usize) -> Option<Vec<Shape>> {
     let leader = model.leader.filter(|leader| *leader != follower)?;
-    let (own, led) = (&model.sites[follower], &model.sites[leader]);
+    let own = &model.sites[follower];
+    let led = &model.sites[leader];
     if own.is_down || led.is_down {
         return None;
     }
     let (from, to) = layout.link(leader, follower);
-    let (length, width) = (from.distance(to), 0.25 * sheet.font);
+    let length = from.distance(to);
+    let width = 0.25 * sheet.font;
     if length < 2.5 * sheet.font {
         return None;
     }
@@ -74,7 +75,8 @@ fn round_trip(sheet: &Sheet, layout: &Layout, model: &Stretched, follower: usize
         .now
         .saturating_sub(copied_us.filter(|_| own.log.end() >= led.log.end())?);
     let share = (since_us as f64 / model.latency_us(leader, follower).max(1) as f64).min(1.0);
-    let (start, tip) = (aside(to, -2.0 * width), aside(between(to, from, share), -2.0 * width));
+    let start = aside(to, -2.0 * width);
+    let tip = aside(between(to, from, share), -2.0 * width);
     let mut shapes = vec![
         arrow(out_from, out_to, width, Ink::Soft),
         arrow(start, tip, width, Ink::Ok),

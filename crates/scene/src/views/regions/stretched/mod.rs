@@ -48,14 +48,16 @@ fn draw_producer(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
         shapes.extend(sheet.edge(&[course], if is_live { 5.0 } else { 0.0 }));
     }
     shapes.extend(client(Client::Producer, rect, "producer", sheet.font, false));
-    let (in_row, pitch) = (MAX_WAITING / 2, rect.w / (MAX_WAITING / 2) as f64);
+    let in_row = MAX_WAITING / 2;
+    let pitch = rect.w / (MAX_WAITING / 2) as f64;
     let pile = model
         .unanswered
         .iter()
         .take(MAX_WAITING)
         .enumerate()
         .map(|(index, sample)| {
-            let (column, row) = ((index % in_row) as f64, (index / in_row) as f64);
+            let column = (index % in_row) as f64;
+            let row = (index / in_row) as f64;
             let centre = Point::new(
                 rect.x + (column + 0.5) * pitch,
                 rect.bottom() + (row + 0.7) * 1.15 * pitch,
@@ -84,11 +86,13 @@ fn draw_quorum(sheet: &mut Sheet, corner: Point) {
     let are_up: Vec<bool> = numbers
         .map(|number| sheet.world.is_alive(NodeId::Controller(number)))
         .collect();
-    let (up, all) = (are_up.iter().filter(|is_up| **is_up).count(), are_up.len());
+    let up = are_up.iter().filter(|is_up| **is_up).count();
+    let all = are_up.len();
     if up == all {
         return;
     }
-    let (font, radius) = (sheet.font, 0.8 * sheet.font);
+    let font = sheet.font;
+    let radius = 0.8 * sheet.font;
     let text = format!("{up} of {all} controllers");
     let mut shapes = vec![Ink::Soft.text(text_at(corner.x, corner.y - 0.3 * font, font, &text).end())];
     for (index, is_up) in are_up.into_iter().rev().enumerate() {

@@ -47,7 +47,8 @@ pub(super) struct Wait {
 impl<'w> Stretched<'w> {
     /// The first partition of the shown topic. `None` until it exists.
     pub(super) fn from_sheet(sheet: &Sheet<'w>) -> Option<Self> {
-        let (world, projections) = (sheet.world, sheet.run.projections());
+        let world = sheet.world;
+        let projections = sheet.run.projections();
         let row = sheet.shown.view.partitions.first()?;
         let id = world.topic_id()?.partition_at(row.index);
         let mut brokers = row.replicas.clone();

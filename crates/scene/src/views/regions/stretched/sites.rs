@@ -25,7 +25,8 @@ pub(super) fn draw_grounds(sheet: &mut Sheet, layout: &Layout, model: &Stretched
 
 pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
     for (index, (site, rect)) in model.sites.iter().zip(layout.sites).enumerate() {
-        let (id, leads) = (sheet.shown.view.broker_ids.of(site.broker), model.leader == Some(index));
+        let id = sheet.shown.view.broker_ids.of(site.broker);
+        let leads = model.leader == Some(index);
         let mut shapes = card(rect, site.is_down, None);
         shapes.extend(head(site, rect, &format!("broker {id}"), leads, sheet.font));
         shapes.extend(lane(lane_of(rect), None));
@@ -64,13 +65,15 @@ fn lane_of(site: Rect) -> Rect {
 /// Draws a site's header: a machine, the broker's name, and the crown of a leader. While the broker's session runs out,
 /// a countdown ring replaces the machine.
 fn head(site: &Site, rect: Rect, name: &str, leads: bool, font: f64) -> Vec<Shape> {
-    let (y, size) = (rect.y + 0.22 * rect.h, 0.24 * rect.h);
+    let y = rect.y + 0.22 * rect.h;
+    let size = 0.24 * rect.h;
     let centre = Point::new(lane_of(rect).x + 0.6 * size, y);
     let mut shapes = match site.session_left {
         Some(left) => ring(centre, 0.55 * size, left, Ink::Bad).to_vec(),
         None => machines(centre, size, 2, if site.is_down { Ink::Bad } else { Ink::Soft }),
     };
-    let (x, crown_x) = (centre.x + 0.9 * size, rect.right() - 0.6 * size - 14.0);
+    let x = centre.x + 0.9 * size;
+    let crown_x = rect.right() - 0.6 * size - 14.0;
     let label = |text: String| text_at(x, y, font, text).strong();
     let title = label(format!("{name}, rack {}", site.rack)).or(label(name.to_owned()), crown_x - 0.6 * size - x);
     shapes.push(Ink::Text.text(title));
@@ -95,14 +98,17 @@ fn records_in(log: &Log, offsets: Range<Offset>) -> impl Iterator<Item = (Offset
 
 /// Draws the records of a replica, and those in flight to it. An offset has the same slot in all replicas that are up.
 fn draw_records(sheet: &mut Sheet, layout: &Layout, model: &Stretched, index: usize) {
-    let (site, lane) = (&model.sites[index], lane_of(layout.sites[index]));
+    let site = &model.sites[index];
+    let lane = lane_of(layout.sites[index]);
     let end = if site.is_down { site.log.end() } else { model.end() };
-    let (first, pitch) = (end.saturating_sub(TILES), (lane.w - 6.0) / TILES as f64);
+    let first = end.saturating_sub(TILES);
+    let pitch = (lane.w - 6.0) / TILES as f64;
     let slot = |offset: Offset| {
         let x = lane.x + 3.0 + ((offset - first) as f64 + 0.5) * pitch;
         around(Point::new(x, lane.centre().y), 0.82 * pitch, 0.72 * lane.h)
     };
-    let (instance, leads) = (u16::from(site.broker.0), model.leader == Some(index));
+    let instance = u16::from(site.broker.0);
+    let leads = model.leader == Some(index);
     let is_slow = f64::from(sheet.world.rate()) * sheet.speed <= MAX_PER_S;
     let link = model.leader.filter(|_| !leads).map(|leader| layout.link(leader, index));
     let origin = link.map_or(layout.producer.centre(), |(from, _)| from);

@@ -11,7 +11,8 @@ use partitura_format::time_down;
 const MIN_SCALE_US: Micros = 180_000;
 
 pub(super) fn draw(sheet: &mut Sheet, bounds: Rect, model: &Stretched) {
-    let (font, all) = (sheet.font, model.waits(sheet.now));
+    let font = sheet.font;
+    let all = model.waits(sheet.now);
     let rows = if bounds.h < 90.0 { 3 } else { 4 };
     let shown = &all[all.len().saturating_sub(rows)..];
     let full_us = shown.iter().map(|wait| wait.us).fold(MIN_SCALE_US, Micros::max);
@@ -22,7 +23,8 @@ pub(super) fn draw(sheet: &mut Sheet, bounds: Rect, model: &Stretched) {
         "From send() to the acknowledgement",
     );
     let mut shapes = vec![Ink::Soft.text(title.fit(bounds.w))];
-    let (top, height) = (bounds.y + 1.5 * font, (bounds.h - 1.5 * font) / rows as f64);
+    let top = bounds.y + 1.5 * font;
+    let height = (bounds.h - 1.5 * font) / rows as f64;
     for (index, wait) in shown.iter().enumerate() {
         let row = Rect::new(bounds.x + 4.0, top + index as f64 * height, bounds.w - 8.0, height);
         shapes.extend(bar(sheet, row, wait, full_us));
@@ -41,10 +43,12 @@ pub(super) fn draw(sheet: &mut Sheet, bounds: Rect, model: &Stretched) {
 
 /// Draws one write: its record, a bar for its latency, and a tick once it is acknowledged.
 fn bar(sheet: &Sheet, row: Rect, wait: &Wait, full_us: Micros) -> Vec<Shape> {
-    let (y, size) = (row.centre().y, 0.84 * row.h);
+    let y = row.centre().y;
+    let size = 0.84 * row.h;
     let tile = sheet.tile(wait.id, 0, around(Point::new(row.x + size / 2.0, y), 0.9 * size, size));
     let mut shapes = draw_tiles([tile].iter());
-    let (x, max_length) = (row.x + 1.2 * size, row.w - 2.6 * size - 4.6 * sheet.font);
+    let x = row.x + 1.2 * size;
+    let max_length = row.w - 2.6 * size - 4.6 * sheet.font;
     let length = (max_length * wait.us as f64 / full_us as f64).max(2.0);
     let ink = if wait.is_over { Ink::Soft } else { Ink::Warn };
     shapes.push(ink.fill().rect(Rect::new(x, y - 0.3 * size, length, 0.6 * size), 3.0));

@@ -17,7 +17,8 @@ pub(super) const SEND_TIMEOUT_US: Micros = 30_000_000;
 /// Returns how long a client takes to reconnect if its topic has no broker for `gap_us`. With exponential backoff, a
 /// gap of 30 s takes 51.1 s.
 pub(super) fn reconnect_us(gap_us: Micros) -> Micros {
-    let (mut attempt_us, mut backoff_us) = (FIRST_BACKOFF_US, FIRST_BACKOFF_US);
+    let mut attempt_us = FIRST_BACKOFF_US;
+    let mut backoff_us = FIRST_BACKOFF_US;
     while attempt_us < gap_us {
         backoff_us = (backoff_us * 2).min(MAX_BACKOFF_US);
         attempt_us += backoff_us;

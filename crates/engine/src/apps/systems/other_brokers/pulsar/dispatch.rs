@@ -107,7 +107,8 @@ impl<T: Copy> PulsarTopic<T> {
     /// Sends at most `max_messages` messages to the consumer at `index`, as far as its permits allow. Returns how many
     /// were sent.
     fn send_up_to(&mut self, max_messages: usize, index: usize, now: Micros) -> usize {
-        let (max_messages, mut sent) = (max_messages.min(self.consumers[index].permits()), 0);
+        let max_messages = max_messages.min(self.consumers[index].permits());
+        let mut sent = 0;
         while sent < max_messages
             && let Some((id, _)) = self.next_due(now)
         {

@@ -49,7 +49,8 @@ impl<T> Ledgers<T> {
     }
 
     pub(super) fn append(&mut self, entry: LedgerEntry<T>, now: Micros) -> MessageId {
-        let (entries, age_us) = (self.end - self.open.0, now - self.open.1);
+        let entries = self.end - self.open.0;
+        let age_us = now - self.open.1;
         if entries >= FULL && age_us >= MIN_AGE_US || age_us >= MAX_AGE_US {
             self.close_ledger(now);
         }
