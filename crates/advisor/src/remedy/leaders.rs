@@ -75,10 +75,13 @@ pub(super) fn remedies(report: &Report, diagnosis: &Diagnosis) -> Result<Remedie
     }
     let played = stage.partitions.len();
     let all = all.len();
-    let note = (played < all).then(|| format!("The runs have {played} of the {all} partitions."));
+    let mut notes = Vec::new();
+    if played < all {
+        notes.push(format!("The runs have {played} of the {all} partitions."));
+    }
     Ok(Remedies {
         diagnosis: diagnosis.clone(),
-        notes: Vec::from_iter(note),
+        notes,
         cases: vec![("", present.clone())],
         seconds: 10,
         gauge: Gauge::Leaders,

@@ -146,16 +146,19 @@ impl Remedies {
             .remedies
             .extract_if(.., |remedy| remedy.applied_to(first).plan().is_err());
         let too_large = and_list(too_large.map(|remedy| remedy.label));
-        new.notes
-            .extend((!too_large.is_empty()).then(|| format!("Too large for a run: {too_large}.")));
+        if !too_large.is_empty() {
+            new.notes.push(format!("Too large for a run: {too_large}."));
+        }
         Ok(new)
     }
 
     /// Returns the runs to simulate: for each explanation the baseline, and then one for each remedy. Empty if there
     /// are no remedies.
     pub fn trials(&self) -> Vec<Trial> {
-        let cases = self.cases.iter().filter(|_| !self.remedies.is_empty());
-        let scripts = cases.flat_map(|(_, script)| {
+        if self.remedies.is_empty() {
+            return Vec::new();
+        }
+        let scripts = self.cases.iter().flat_map(|(_, script)| {
             let remedied = self.remedies.iter().map(|remedy| remedy.applied_to(script));
             [script.clone()].into_iter().chain(remedied)
         });
@@ -209,7 +212,9 @@ impl Remedies {
                 ));
                 let link = script.link(Some(&remedy.applied_to(script)), READY_MS * 1_000, &task)?;
                 played.runs.push(RemedyRun { effect, text, link });
-                helping.extend((effect == Effect::Helps).then_some(remedy.label.as_str()));
+                if effect == Effect::Helps {
+                    helping.push(remedy.label.as_str());
+                }
             }
             summary.push(in_case(&match helping.as_slice() {
                 [] => "none of these fixes is enough by itself.".to_owned(),

@@ -65,8 +65,10 @@ impl RequirementVerdict {
             .chain(requirement.hint.clone())
             .map(|text| text.0)
             .collect();
-        (self.state == RequirementState::Failed && !parts.is_empty())
-            .then(|| Text(parts.join(&Span::Text(" ".to_owned()))))
+        if self.state != RequirementState::Failed || parts.is_empty() {
+            return None;
+        }
+        Some(Text(parts.join(&Span::Text(" ".to_owned()))))
     }
 
     /// Returns the id of the lesson to recommend: the requirement's own, or else the hint's.
@@ -154,7 +156,11 @@ impl Examination {
             runs: 0,
             failed_runs: 0,
             amounts: ViolationLimits::new(),
-            hint: (state == RequirementState::Failed).then_some(Hint::Cheaper),
+            hint: if state == RequirementState::Failed {
+                Some(Hint::Cheaper)
+            } else {
+                None
+            },
             replay: None,
         }
     }

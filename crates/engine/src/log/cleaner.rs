@@ -137,7 +137,9 @@ impl Log {
                 continue;
             }
             for (index, (offset, _)) in entry.records().enumerate() {
-                if let Some(key) = Key::from_record(&entry.batch, index).filter(|_| offset >= cleanable.first_dirty) {
+                if let Some(key) = Key::from_record(&entry.batch, index)
+                    && offset >= cleanable.first_dirty
+                {
                     latest.insert(key, offset);
                 }
             }
@@ -221,10 +223,13 @@ impl Pass<'_> {
         }
         let waits = (has_marker && can_discard) || indexes.iter().any(|index| batch.records()[*index].is_tombstone());
         let horizon = self.now.saturating_add_unsigned(self.log.config.delete_retention_us);
-        let horizon = batch
-            .delete_horizon()
-            .or(waits.then_some(horizon))
-            .filter(|_| !is_empty);
+        let horizon = if is_empty {
+            None
+        } else if waits {
+            batch.delete_horizon().or(Some(horizon))
+        } else {
+            batch.delete_horizon()
+        };
         let is_same = indexes.len() == batch.records().len() && horizon == batch.delete_horizon();
         let mut entry = entry.clone();
         if !is_same {
@@ -293,7 +298,9 @@ impl<'a> CleanedTransactionMetadata<'a> {
             return aborted.is_some();
         }
         let has_batches = batch.marker().is_some() && self.with_batches.remove(&id);
-        self.still_needed.extend(aborted.filter(|_| has_batches));
+        if has_batches {
+            self.still_needed.extend(aborted);
+        }
         !has_batches
     }
 }

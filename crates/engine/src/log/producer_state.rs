@@ -230,7 +230,11 @@ impl ProducerStates {
         self.check_epoch(sequence)?;
         let asked = self.verifications.get(&sequence.producer_id);
         let is_verified = self.is_open(sequence) || asked.is_some_and(|asked| Some(asked.guard) == guard);
-        is_verified.then_some(()).ok_or(ErrorCode::InvalidTxnState)
+        if is_verified {
+            Ok(())
+        } else {
+            Err(ErrorCode::InvalidTxnState)
+        }
     }
 
     /// Validates a transaction marker (`ProducerAppendInfo.appendEndTxnMarker`). With `bumps_epoch`

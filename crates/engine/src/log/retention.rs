@@ -64,7 +64,10 @@ impl Log {
     /// The time after which the segment may be deleted under `retention.ms`, or `local.retention.ms` with tiered
     /// storage. `None` without a time limit, or if `cleanup.policy` lacks `delete`.
     pub fn expires_at(&self, segment: &Segment) -> Option<Timestamp> {
-        let retention_us = self.config.disk_limits()[0].filter(|_| self.config.cleanup.delete)?;
+        if !self.config.cleanup.delete {
+            return None;
+        }
+        let retention_us = self.config.disk_limits()[0]?;
         Some(segment.largest_timestamp().saturating_add_unsigned(retention_us))
     }
 

@@ -32,7 +32,11 @@ impl Log {
     /// The highest offset that the broker has seen in the remote store, even if that segment was deleted since
     /// (`UnifiedLog.highestOffsetInRemoteStorage`). `None` if it has seen none, or the topic is not tiered.
     pub fn latest_tiered(&self) -> Option<Offset> {
-        self.tiered_end.checked_sub(1).filter(|_| self.config.is_tiered)
+        if self.config.is_tiered {
+            self.tiered_end.checked_sub(1)
+        } else {
+            None
+        }
     }
 
     pub(crate) fn note_copied(&mut self, stored: RemoteSegments) {
@@ -62,7 +66,10 @@ impl Log {
         let end = self.segments.get(index + 1)?.base;
         let is_due =
             self.config.is_copy_enabled() && end <= self.last_stable(high_watermark) && !self.delays_copy(index, now);
-        is_due.then(|| RemoteSegment {
+        if !is_due {
+            return None;
+        }
+        Some(RemoteSegment {
             segment,
             end,
             entries: self.entries_between(segment.base, end).cloned().collect(),

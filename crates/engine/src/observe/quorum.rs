@@ -29,11 +29,11 @@ impl World {
             fetched_us: Some(self.now()),
             status: "Leader",
         }];
-        for (number, log_end, heard_us) in leader.followers() {
+        for follower in leader.followers() {
             replicas.push(QuorumReplica {
-                id: setup.controller_id(number),
-                log_end: log_end.map_or(-1, u64::cast_signed),
-                fetched_us: log_end.map(|_| heard_us),
+                id: setup.controller_id(follower.voter),
+                log_end: follower.log_end.map_or(-1, u64::cast_signed),
+                fetched_us: follower.log_end.map(|_| follower.last_fetch_us),
                 status: "Follower",
             });
         }

@@ -22,11 +22,12 @@ pub(super) struct GrantedAcls {
 
 impl GrantedAcls {
     pub(super) fn at_start(setup: &Setup) -> Self {
-        let acls = setup.broker.is_secured.then(|| setup.required_acls());
-        Self {
-            acls: acls.unwrap_or_default(),
-            ready_us: 0,
-        }
+        let acls = if setup.broker.is_secured {
+            setup.required_acls()
+        } else {
+            Vec::new()
+        };
+        Self { acls, ready_us: 0 }
     }
 }
 

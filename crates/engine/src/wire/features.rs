@@ -105,7 +105,11 @@ impl Feature {
     /// Returns the minimum level of `metadata.version` that `level` of this feature depends on, if any
     /// (`kafka-features feature-dependencies`).
     pub fn required_metadata_level(self, level: u8) -> Option<u8> {
-        (self == Self::EligibleLeaders && level > 0).then_some(metadata_version::IBP_4_0_IV1)
+        if self == Self::EligibleLeaders && level > 0 {
+            Some(metadata_version::IBP_4_0_IV1)
+        } else {
+            None
+        }
     }
 }
 

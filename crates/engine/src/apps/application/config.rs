@@ -232,7 +232,8 @@ impl ApplicationConfig {
     /// Returns the backoff after `attempts` failed attempts (1 or more), or `None` if no attempt is left.
     pub fn delay_after(&self, attempts: u32) -> Option<Micros> {
         match self.policy {
-            FailurePolicy::SpringDefault => (attempts < Self::SPRING_ATTEMPTS).then_some(0),
+            FailurePolicy::SpringDefault if attempts < Self::SPRING_ATTEMPTS => Some(0),
+            FailurePolicy::SpringDefault => None,
             _ => self.delays.after(attempts),
         }
     }
@@ -314,8 +315,12 @@ impl ApplicationConfig {
 
     /// The topics of `output.topic`, and then the dead-letter topic of Kafka Streams, if the application has one.
     pub fn written_topics(&self) -> impl Iterator<Item = &str> {
-        let letters = self.stream.is_kafka_streams().then_some(&self.stream.dead_letter_topic);
-        let letters = letters.map(String::as_str).filter(|name| !name.is_empty());
+        let name = self.stream.dead_letter_topic.as_str();
+        let letters = if self.stream.is_kafka_streams() && !name.is_empty() {
+            Some(name)
+        } else {
+            None
+        };
         self.output_topics().chain(letters)
     }
 
@@ -376,10 +381,13 @@ impl RetryDelays {
                 first_us,
                 factor,
                 count,
-            } => (index < u32::from(*count)).then(|| {
+            } => {
+                if index >= u32::from(*count) {
+                    return None;
+                }
                 let times = u64::from(*factor).saturating_pow(index);
-                first_us.saturating_mul(times).min(Self::LONGEST_US)
-            }),
+                Some(first_us.saturating_mul(times).min(Self::LONGEST_US))
+            }
         }
     }
 

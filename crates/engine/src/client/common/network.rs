@@ -61,6 +61,14 @@ enum ConnectionState {
     Closed,
 }
 
+/// The sort key for choosing the least loaded broker, compared field by field.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct BrokerRank {
+    state: ConnectionState,
+    load: usize,
+    tried_at: Micros,
+}
+
 /// A request in flight.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct InFlightRequest {
@@ -106,7 +114,7 @@ impl NetworkClient {
 
     /// Sets the `client.id` that requests carry. An empty id is left out.
     pub(crate) fn with_client_id(mut self, id: &Arc<str>) -> Self {
-        self.client_id = (!id.is_empty()).then(|| id.clone());
+        self.client_id = if id.is_empty() { None } else { Some(id.clone()) };
         self
     }
 
@@ -389,7 +397,7 @@ impl NetworkClient {
         ranked.min_by_key(|(rank, _)| *rank).map(|(_, broker)| broker)
     }
 
-    fn rank(&self, broker: BrokerId, now: Micros) -> Option<(ConnectionState, usize, Micros)> {
+    fn rank(&self, broker: BrokerId, now: Micros) -> Option<BrokerRank> {
         let connection = self.connection(broker, Channel::Data);
         let (state, can_send) = match self.config.kind {
             ClientKind::Producer if self.is_ready(broker) => {
@@ -402,9 +410,16 @@ impl NetworkClient {
             }
             ClientKind::Consumer => (connection.state, self.can_send(broker, Channel::Data, now)),
         };
+        if !can_send {
+            return None;
+        }
         let load = self.in_flight.iter().filter(|request| request.to == broker).count();
         let is_closed = state == ConnectionState::Closed;
-        can_send.then_some((state, load, if is_closed { connection.tried_at } else { 0 }))
+        Some(BrokerRank {
+            state,
+            load,
+            tried_at: if is_closed { connection.tried_at } else { 0 },
+        })
     }
 }
 

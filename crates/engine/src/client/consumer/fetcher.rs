@@ -191,7 +191,11 @@ impl Fetcher {
                 self.completed.pop_front();
             }
         }
-        (left < max_records).then_some((max_records - left, why))
+        if left < max_records {
+            Some((max_records - left, why))
+        } else {
+            None
+        }
     }
 
     /// Like [`Fetcher::collect`], but takes records only from the buffer of one partition.
@@ -240,7 +244,7 @@ impl TopicPartitionState {
             partition: self.id,
             fetch_offset: self.position,
             current_leader_epoch: Some(self.leader_epoch),
-            last_fetched_epoch: self.last_epoch.filter(|_| says_epoch),
+            last_fetched_epoch: if says_epoch { self.last_epoch } else { None },
             log_start: 0,
             max_bytes: config.max_partition_fetch_bytes,
             is_idle: self.knows_end && self.high_watermark == self.position && self.last_stable == self.position,

@@ -23,9 +23,12 @@ impl Producer {
         let mut stopped_at = None;
         for rank in self.ranks_with_batches(broker, start) {
             let partition = self.metadata.order()[rank];
-            let Some(head) = self.accumulator.head(partition).filter(|_| !self.is_muted(partition)) else {
+            let Some(head) = self.accumulator.head(partition) else {
                 continue;
             };
+            if self.is_muted(partition) {
+                continue;
+            }
             if head.backs_off(now, self.metadata.leader_epoch(partition)) || now < head.compressed_at_us {
                 continue;
             }
@@ -51,7 +54,12 @@ impl Producer {
                 self.idempotence.number(partition, batch.ordinal, batch.records());
             }
             bytes = bytes.saturating_add(batch.size_bytes());
-            ctx.set_cause(because.filter(|_| why == BatchWhy::Along).unwrap_or(trigger));
+            let cause = if why == BatchWhy::Along {
+                because.unwrap_or(trigger)
+            } else {
+                trigger
+            };
+            ctx.set_cause(cause);
             let event = self.record_drained(partition, &batch, why, ctx);
             if why != BatchWhy::Along && because.is_none() {
                 because = Some(event);

@@ -187,7 +187,11 @@ impl Idempotence {
             let same = numbers
                 .identity
                 .is_some_and(|id| (id.producer_id, id.epoch) == (sent_as.producer_id, sent_as.epoch));
-            same.then(|| sequence_after(sent_as.base, records - 1))
+            if same {
+                Some(sequence_after(sent_as.base, records - 1))
+            } else {
+                None
+            }
         };
         if let Some(last) = numbers.last_of(ordinal).or_else(given_up) {
             numbers.note_acked(last);

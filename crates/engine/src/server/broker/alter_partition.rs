@@ -114,8 +114,12 @@ impl Broker {
         };
         let mut again = response.error != ErrorCode::None;
         for partition in sent {
-            let answer = response.partitions.iter().find(|answer| answer.partition == partition);
-            let Some(answer) = answer.filter(|_| response.error == ErrorCode::None) else {
+            let answer = if response.error == ErrorCode::None {
+                response.partitions.iter().find(|answer| answer.partition == partition)
+            } else {
+                None
+            };
+            let Some(answer) = answer else {
                 again = true; // The proposal stays in the queue and is sent again.
                 continue;
             };

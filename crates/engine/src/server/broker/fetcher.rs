@@ -70,7 +70,7 @@ impl PartitionFetchState {
         let is_silent = ctx.has_bug(Bug::NoTruncation)
             || ctx.has_bug(Bug::TruncateToHighWatermark)
             || (ctx.has_bug(Bug::SingleEpochLookup) && self.answered);
-        replica.log.latest_epoch().filter(|_| !is_silent)
+        if is_silent { None } else { replica.log.latest_epoch() }
     }
 }
 
@@ -112,13 +112,12 @@ impl Broker {
     /// divergence. Only a log without epochs is first truncated to its high watermark (KIP-101,
     /// `ReplicaManager.initialFetchOffset`).
     pub(super) fn start_following(&mut self, partition: PartitionId, ctx: &mut Ctx) {
-        let Some(replica) = self
-            .replicas
-            .get(partition)
-            .filter(|_| !self.behind.contains(&partition))
-        else {
+        let Some(replica) = self.replicas.get(partition) else {
             return;
         };
+        if self.behind.contains(&partition) {
+            return;
+        }
         let epochs_known = replica.log.latest_epoch().is_some();
         let high_watermark = replica.high_watermark;
         if !epochs_known || ctx.has_bug(Bug::TruncateToHighWatermark) {
@@ -168,7 +167,9 @@ impl Broker {
                 partitions.push(following.request(partition, replica, self.config.replica_fetch_max_bytes, ctx));
             }
         }
-        if let Some(at) = next_due.filter(|_| partitions.is_empty()) {
+        if partitions.is_empty()
+            && let Some(at) = next_due
+        {
             fetcher.delayed.arm(at, BrokerTimer::Fetcher(leader.0), ctx);
         }
         // With a backoff or a throttle, the list changes as time passes, so the next fetch must be a full one.
@@ -313,7 +314,7 @@ impl Broker {
         let is_same = replica.leader() == Some(leader)
             && Some(replica.leader_epoch) == asked[index].current_leader_epoch
             && replica.log.end() == asked[index].fetch_offset;
-        is_same.then_some(index)
+        if is_same { Some(index) } else { None }
     }
 
     /// Brings one partition of the last request up to date, for the next incremental fetch.

@@ -34,11 +34,12 @@ impl Replica {
         }
         let reached = self.reached(context)?;
         debug_assert!(reached <= self.log.end(), "the high watermark stays within the log");
-        (reached > self.high_watermark).then(|| {
-            self.high_watermark = reached;
-            self.log.producers_mut().on_high_watermark(reached);
-            reached
-        })
+        if reached <= self.high_watermark {
+            return None;
+        }
+        self.high_watermark = reached;
+        self.log.producers_mut().on_high_watermark(reached);
+        Some(reached)
     }
 
     /// Returns the smallest log end offset in the maximal ISR, or `None` if this replica is not the leader. A
@@ -89,10 +90,11 @@ impl Replica {
         debug_assert!(!self.is_leader(), "a leader computes its own high watermark");
         let to = leader.clamp(self.log.start(), self.log.end());
         self.log.producers_mut().on_high_watermark(to);
-        (to != self.high_watermark).then(|| {
-            self.high_watermark = to;
-            to
-        })
+        if to == self.high_watermark {
+            return None;
+        }
+        self.high_watermark = to;
+        Some(to)
     }
 }
 

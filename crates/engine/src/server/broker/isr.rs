@@ -108,7 +108,7 @@ impl Follower {
     /// up. Any other does not count as caught up, so it cannot hold the high watermark back
     /// (`Replica.resetReplicaState`).
     pub(super) fn reset(&mut self, now: Micros, leader_end: Offset, was_leader: bool, in_sync: bool) {
-        let since = in_sync.then_some(now);
+        let since = if in_sync { Some(now) } else { None };
         let known = *self;
         *self = Self::new(self.broker);
         self.last_caught_up_us = since;
@@ -288,7 +288,11 @@ impl Replica {
             **member == context.me || follower.is_some_and(|follower| follower.is_caught_up(end, context))
         };
         let members: Vec<BrokerId> = leading.isr.iter().filter(stays).copied().collect();
-        (members.len() < leading.isr.len()).then(|| self.propose(members, context))
+        if members.len() < leading.isr.len() {
+            Some(self.propose(members, context))
+        } else {
+            None
+        }
     }
 
     /// Finds an ISR member that has not caught up for `replica.lag.time.max.ms` although no ISR change is pending. Used

@@ -297,7 +297,10 @@ impl Replica {
                         .get(id)
                         .is_some_and(|known| Some(known.epoch) > batch.sequence.map(|own| own.epoch))
                 }));
-        let Some(sequence) = batch.sequence.filter(|_| !is_unchecked) else {
+        if is_unchecked {
+            return Ok(None);
+        }
+        let Some(sequence) = batch.sequence else {
             return Ok(None);
         };
         if self
@@ -311,9 +314,12 @@ impl Replica {
             .log
             .producers()
             .check(sequence, batch.len(), batch.transaction().is_some())?;
-        let Some(kept) = duplicate.filter(|_| !ctx.has_bug(Bug::DuplicatesAppended)) else {
+        let Some(kept) = duplicate else {
             return Ok(None);
         };
+        if ctx.has_bug(Bug::DuplicatesAppended) {
+            return Ok(None);
+        }
         if ctx.has_bug(Bug::RollForgetsBatches) && self.log.segments().len() > 1 {
             let known = self.log.producers().get(sequence.producer_id);
             if known.and_then(ProducerState::last) != Some(kept) {

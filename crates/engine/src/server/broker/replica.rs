@@ -336,7 +336,7 @@ impl Replica {
             return Err(ErrorCode::OffsetOutOfRange);
         }
         let diverges = found.epoch < epoch || found.end_offset < wanted.fetch_offset;
-        Ok(diverges.then_some(found))
+        if diverges { Ok(Some(found)) } else { Ok(None) }
     }
 }
 

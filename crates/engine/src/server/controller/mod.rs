@@ -22,6 +22,7 @@ pub mod striped_replica_placer;
 mod tests;
 mod topics;
 
+pub use crate::server::quorum::FollowerStatus;
 pub(crate) use config::{ControllerConfig, controller_settings};
 
 use crate::base::{NodeId, Offset, QuorumEpoch, Random};
@@ -213,7 +214,7 @@ impl Controller {
 
     /// Returns the other voters if this controller leads the quorum: for each its number, its log end offset, and the
     /// time of its last fetch in µs.
-    pub fn followers(&self) -> Vec<(u8, Option<Offset>, u64)> {
+    pub fn followers(&self) -> Vec<FollowerStatus> {
         self.quorum.followers()
     }
 

@@ -22,7 +22,12 @@ impl Group {
         let state = self.state;
         let generation = self.generation;
         let leader = self.leader;
-        let Some(member) = self.member(&request.member).filter(|_| error == ErrorCode::None) else {
+        let member = if error == ErrorCode::None {
+            self.member(&request.member)
+        } else {
+            None
+        };
+        let Some(member) = member else {
             return turn.reply(reply_to, sync_error(error));
         };
         if request.generation != generation {

@@ -9,6 +9,17 @@ use crate::wire::{
     ResponseBody,
 };
 
+/// A follower's replication progress, as the quorum leader knows it.
+#[derive(Debug, Clone, Copy)]
+pub struct FollowerStatus {
+    /// The follower's number in the quorum.
+    pub voter: u8,
+    /// The follower's log end offset. `None` before its first fetch in this epoch.
+    pub log_end: Option<Offset>,
+    /// The time of the follower's last fetch.
+    pub last_fetch_us: Micros,
+}
+
 impl Quorum {
     /// Becomes leader and appends a `LeaderChange` record. Once that record is committed, all earlier records are too
     /// (`LeaderState.appendLeaderChangeMessage`).
@@ -52,14 +63,18 @@ impl Quorum {
 
     /// Returns each follower's voter number, log end offset and time of its last fetch. Empty unless this voter is the
     /// leader.
-    pub(crate) fn followers(&self) -> Vec<(u8, Option<Offset>, Micros)> {
+    pub(crate) fn followers(&self) -> Vec<FollowerStatus> {
         let EpochState::Leader(leading) = &self.state else {
             return Vec::new();
         };
         leading
             .followers
             .iter()
-            .map(|one| (one.voter, one.log_end, one.last_fetch_us))
+            .map(|one| FollowerStatus {
+                voter: one.voter,
+                log_end: one.log_end,
+                last_fetch_us: one.last_fetch_us,
+            })
             .collect()
     }
 
@@ -218,7 +233,7 @@ impl Quorum {
         let is_news = response.diverging.is_some()
             || !response.records.is_empty()
             || self.high_watermark > request.high_watermark;
-        is_news.then_some(response)
+        if is_news { Some(response) } else { None }
     }
 
     /// Returns the error for a fetch with the wrong epoch, or sent to a voter that is not the leader

@@ -21,6 +21,7 @@ mod state;
 mod tests;
 
 pub(crate) use config::QuorumConfig;
+pub use leader::FollowerStatus;
 
 use crate::base::{EventId, Micros, NodeId, Offset, QuorumEpoch};
 use crate::node::{Alarm, ControllerTimer, Ctx, ReplyTo};
@@ -152,7 +153,11 @@ impl Quorum {
 
     /// Returns the current epoch if this voter is its leader.
     pub(crate) fn leads(&self) -> Option<QuorumEpoch> {
-        matches!(self.state, EpochState::Leader(_)).then_some(self.epoch)
+        if matches!(self.state, EpochState::Leader(_)) {
+            Some(self.epoch)
+        } else {
+            None
+        }
     }
 
     /// Whether this voter leads and the first record of its epoch is committed. Then all earlier

@@ -60,7 +60,9 @@ pub(super) struct RegionLink {
 
 impl World {
     pub(crate) fn start_west(&mut self) {
-        if let Some(mirrored) = self.mirrored().filter(|_| !self.setup.systems.regions.is_west) {
+        if !self.setup.systems.regions.is_west
+            && let Some(mirrored) = self.mirrored()
+        {
             let setup = west_of(&self.setup, mirrored.topic, mirrored.group);
             self.operations.regions.west = Some(Box::new(World::with_dictionary(&setup, (*self.dictionary).clone())));
             self.queue.push(0, QueuedEvent::Task(ScheduledTask::SyncRegions));
@@ -341,13 +343,10 @@ impl<'w> Focus<'w> {
     #[must_use]
     pub fn origin(self) -> Self {
         let is_remote_topic = self.setup.systems.regions.is_remote_topic(&self.topic().name) && self.writes().sent == 0;
-        let west = self
-            .world()
-            .operations
-            .regions
-            .west
-            .as_deref()
-            .filter(|_| is_remote_topic);
+        if !is_remote_topic {
+            return self;
+        }
+        let west = self.world().operations.regions.west.as_deref();
         west.and_then(World::mirrored).unwrap_or(self)
     }
 
@@ -362,7 +361,10 @@ impl<'w> Focus<'w> {
         } else {
             Region::East
         };
-        Some((region, regions.concerns(name).then(|| self.mirrored_from(region))??))
+        if !regions.concerns(name) {
+            return None;
+        }
+        Some((region, self.mirrored_from(region)?))
     }
 }
 

@@ -37,16 +37,22 @@ impl World {
         let setup = self.setup.clone();
         for system in System::ALL.into_iter().filter(|system| setup.systems.has(*system)) {
             let id = self.add_system(system);
-            let topic = setup
-                .find_topic(&setup.systems.service_topic)
-                .filter(|_| system == System::Service);
+            let topic = if system == System::Service {
+                setup.find_topic(&setup.systems.service_topic)
+            } else {
+                None
+            };
             let at = topic.map_or(0, |topic| setup.topics[topic].producers_start_us);
             self.queue.push(at, QueuedEvent::Start { node: id, cause: 0 });
         }
         let others = &setup.systems.others;
         let group = self.beside_other_brokers().group;
         let migration = Migration::new(others.migration, others.switches_by_send_time);
-        self.downstreams[group].migration = (others.migration != MigrationStep::Off).then(|| Box::new(migration));
+        self.downstreams[group].migration = if others.migration == MigrationStep::Off {
+            None
+        } else {
+            Some(Box::new(migration))
+        };
         if setup.systems.has_alerts {
             self.queue.push(0, QueuedEvent::Task(ScheduledTask::Scrape));
         }
@@ -90,9 +96,13 @@ impl World {
         };
         match system {
             System::Service => {
-                let ids = (1..=Schema::ALL.len() as u8).filter(|_| config.has_registry);
-                let values = ids.filter_map(|id| Arc::make_mut(&mut self.dictionary).value(&Schema::value_with(id)));
-                let values = values.collect();
+                let values = if config.has_registry {
+                    (1..=Schema::ALL.len() as u8)
+                        .filter_map(|id| Arc::make_mut(&mut self.dictionary).value(&Schema::value_with(id)))
+                        .collect()
+                } else {
+                    Vec::new()
+                };
                 let records = (self.on_topic(topic).keys().to_vec(), own.workload.value_bytes);
                 SystemNode::Service(Box::new(Service::new(
                     client(&own.name, &own.producer),
@@ -363,7 +373,9 @@ impl World {
             .filter(is_written)
             .map(NodeId::System)
             .collect();
-        others.extend((self.setup.work_queue.workers > 0).then_some(NodeId::Queue));
+        if self.setup.work_queue.workers > 0 {
+            others.push(NodeId::Queue);
+        }
         let skips_kafka = step.is_some_and(|step| !step.writes_to(MigrationSide::Kafka));
         for number in self.setup.producers_of(topic) {
             let command = NodeCommand::SetDestinations(others.as_slice().into(), skips_kafka);

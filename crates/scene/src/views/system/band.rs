@@ -11,11 +11,23 @@ const PASS: f64 = 16.0;
 /// The indices of an edge's source and target node.
 type Edge = (usize, usize);
 
+/// The position and height of a node in a [`Band`].
+#[derive(Debug)]
+pub(super) struct BandNode {
+    /// The node's index in the graph.
+    pub(super) index: usize,
+    /// The node's column, counted from the left.
+    pub(super) column: usize,
+    /// The y of the node's top edge within the band, in pixels.
+    pub(super) top: f64,
+    /// The node's height in pixels.
+    pub(super) height: f64,
+}
+
 /// The layout of one connected component of the graph, before it is stretched to fill the picture.
 #[derive(Debug, Default)]
 pub(super) struct Band {
-    /// For each node: its index in the graph, its column, its top and its height.
-    pub(super) nodes: Vec<(usize, usize, f64, f64)>,
+    pub(super) nodes: Vec<BandNode>,
     /// For each edge that skips a column: its index, and the y at which it passes below that column.
     pub(super) passes: Vec<(usize, f64)>,
     pub(super) height: f64,
@@ -39,13 +51,18 @@ impl Band {
             let mut y = (gap - nodes.iter().map(|node| heights[*node] + gap).sum::<f64>()) / 2.0;
             bottoms.push(-y);
             for node in nodes {
-                band.nodes.push((*node, column, y, heights[*node]));
+                band.nodes.push(BandNode {
+                    index: *node,
+                    column,
+                    top: y,
+                    height: heights[*node],
+                });
                 y += heights[*node] + gap;
             }
         }
         let lowest = |bottoms: &[f64]| bottoms.iter().copied().fold(0.0, f64::max);
         let middle = lowest(&bottoms);
-        band.nodes.iter_mut().for_each(|(_, _, y, _)| *y += middle);
+        band.nodes.iter_mut().for_each(|node| node.top += middle);
         for (index, (from, to)) in edges.iter().enumerate().filter(|(_, edge)| is_own(edge)) {
             if let Some(passed @ [_, ..]) = bottoms.get_mut(column_of[*from] + 1..column_of[*to]) {
                 passed.fill(lowest(passed) + PASS);
@@ -127,21 +144,24 @@ mod tests {
 
     fn band(count: usize, edges: &[Edge]) -> Band {
         let mut band = Band::new(&Vec::from_iter(0..count), &vec![50.0; count], edges, 10.0);
-        band.nodes.sort_by_key(|(node, ..)| *node);
+        band.nodes.sort_by_key(|node| node.index);
         band
     }
 
     #[test]
     fn a_late_writer_stands_at_its_topic_and_a_way_back_moves_nothing() {
         let band = band(5, &[(2, 1), (0, 1), (1, 2), (2, 3), (4, 3)]);
-        assert_eq!(Vec::from_iter(band.nodes.iter().map(|node| node.1)), [0, 1, 2, 3, 2]);
+        assert_eq!(
+            Vec::from_iter(band.nodes.iter().map(|node| node.column)),
+            [0, 1, 2, 3, 2]
+        );
     }
 
     #[test]
     fn two_branches_do_not_cross() {
         let band = band(5, &[(0, 1), (0, 2), (1, 4), (2, 3)]);
         assert_eq!(
-            Vec::from_iter(band.nodes.iter().map(|node| node.2)),
+            Vec::from_iter(band.nodes.iter().map(|node| node.top)),
             [30.0, 0.0, 60.0, 60.0, 0.0]
         );
     }
@@ -151,12 +171,12 @@ mod tests {
         fn no_edge_to_the_right_runs_through_a_node(edges in prop::collection::vec((0..8usize, 0..8usize), 0..16)) {
             let band = band(8, &edges);
             for (index, (from, to)) in edges.iter().enumerate() {
-                let left = band.nodes[*from].1;
-                let right = band.nodes[*to].1;
+                let left = band.nodes[*from].column;
+                let right = band.nodes[*to].column;
                 prop_assert!(from == to || left != right);
                 let pass = band.passes.iter().find(|(edge, _)| *edge == index);
-                for (.., y, height) in band.nodes.iter().filter(|node| left < node.1 && node.1 < right) {
-                    prop_assert!(pass.is_some_and(|(_, at)| y + height < *at && *at <= band.height));
+                for node in band.nodes.iter().filter(|node| left < node.column && node.column < right) {
+                    prop_assert!(pass.is_some_and(|(_, at)| node.top + node.height < *at && *at <= band.height));
                 }
             }
         }

@@ -194,18 +194,18 @@ impl LayoutInput {
             let x_of = |column: usize| left + unit * columns[..column].iter().map(|width| width + GAP).sum::<f64>();
             let mut top = (size.1 + edge - stretch * height) / 2.0;
             for band in *block {
-                for (node, column, y, height) in &band.nodes {
-                    let x = x_of(*column).round();
-                    let width = (unit * columns[*column]).round();
+                for node in &band.nodes {
+                    let x = x_of(node.column).round();
+                    let width = (unit * columns[node.column]).round();
                     // A node without rows has nothing to fill more height with.
-                    let max = if self.nodes[*node].rows.is_some() {
+                    let max = if self.nodes[node.index].rows.is_some() {
                         f64::MAX
                     } else {
                         (1.35 * width + 20.0).min(200.0)
                     };
-                    let middle = top + stretch * (y + height / 2.0);
-                    let height = (stretch * height).min(max).round();
-                    layout.nodes[*node] = Rect::new(x, (middle - height / 2.0).round(), width, height);
+                    let middle = top + stretch * (node.top + node.height / 2.0);
+                    let height = (stretch * node.height).min(max).round();
+                    layout.nodes[node.index] = Rect::new(x, (middle - height / 2.0).round(), width, height);
                 }
                 for (edge, y) in &band.passes {
                     layout.passes[*edge] = Some(top + stretch * y);
@@ -220,9 +220,9 @@ impl LayoutInput {
     /// Returns the width of each column of a block, which is the width of its widest node.
     fn columns(&self, block: &[Band]) -> Vec<f64> {
         let mut columns: Vec<f64> = Vec::new();
-        for (node, column, ..) in block.iter().flat_map(|band| &band.nodes) {
-            columns.resize(columns.len().max(column + 1), 0.0);
-            columns[*column] = columns[*column].max(self.nodes[*node].width);
+        for node in block.iter().flat_map(|band| &band.nodes) {
+            columns.resize(columns.len().max(node.column + 1), 0.0);
+            columns[node.column] = columns[node.column].max(self.nodes[node.index].width);
         }
         columns
     }

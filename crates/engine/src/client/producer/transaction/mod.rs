@@ -95,7 +95,7 @@ impl TransactionManager {
         );
         Err(ThrownException {
             class: if is_fenced { error } else { Exception::Kafka },
-            cause: (!is_fenced).then_some(error),
+            cause: if is_fenced { None } else { Some(error) },
             is_fatal: self.state == State::FatalError,
         })
     }
@@ -198,8 +198,10 @@ impl Producer {
     }
 
     pub(super) fn on_call_timer(&mut self, ctx: &mut Ctx) {
-        let has_rung = self.call_alarm.rang(ctx.now());
-        let Some(calling) = self.calling.as_mut().filter(|_| has_rung) else {
+        if !self.call_alarm.rang(ctx.now()) {
+            return;
+        }
+        let Some(calling) = self.calling.as_mut() else {
             return;
         };
         match calling.until_us {

@@ -170,7 +170,12 @@ impl ConsumerGroup {
     /// epoch, because no other member can have read them (KIP-1251). A commit from outside the group is allowed while
     /// the group is empty.
     pub(in crate::server::coordinator) fn check_commit(&self, request: &OffsetCommitRequest) -> ErrorCode {
-        let Some(epoch) = request.generation.filter(|_| !request.member.is_empty()) else {
+        let generation = if request.member.is_empty() {
+            None
+        } else {
+            request.generation
+        };
+        let Some(epoch) = generation else {
             return if self.members.is_empty() {
                 ErrorCode::None
             } else {

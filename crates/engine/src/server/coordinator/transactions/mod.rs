@@ -122,7 +122,10 @@ impl Shard for TransactionShard {
         }
         let cause = turn.ctx.cause();
         for (id, entry) in self.ids.clone() {
-            let Some(known) = entry.metadata.filter(|_| !entry.is_writing) else {
+            if entry.is_writing {
+                continue;
+            }
+            let Some(known) = entry.metadata else {
                 continue;
             };
             turn.ctx.set_cause(entry.event);

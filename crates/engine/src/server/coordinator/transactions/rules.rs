@@ -100,9 +100,11 @@ pub(super) fn end(
             (known.producer_id, known.epoch) == asked
         };
     if is_retry {
-        return (completed == Some(*commit))
-            .then_some(None)
-            .ok_or(ErrorCode::InvalidTxnState);
+        return if completed == Some(*commit) {
+            Ok(None)
+        } else {
+            Err(ErrorCode::InvalidTxnState)
+        };
     } else if known.producer_id != producer.producer_id {
         return Err(ErrorCode::InvalidProducerIdMapping);
     } else if known.epoch != producer.epoch {
@@ -116,7 +118,11 @@ pub(super) fn end(
     let mut next = prepared(known, *commit, producer.bumps_epoch);
     if producer.bumps_epoch {
         (next.epoch, next.previous) = (known.epoch + 1, Some(asked));
-        next.next_producer_id = (known.epoch >= LAST_EPOCH).then(|| take(spare_id)).transpose()?;
+        next.next_producer_id = if known.epoch >= LAST_EPOCH {
+            Some(take(spare_id)?)
+        } else {
+            None
+        };
     }
     Ok(Some(next))
 }
