@@ -39,7 +39,7 @@ pub struct OpenedProof {
 }
 
 impl OpenedProof {
-    /// Looks up the link of the proof's question. Returns `None` if there is no such question.
+    /// Looks up the link to the run that proves a practice question's answer. Returns `None` for an unknown question.
     #[must_use]
     pub fn new(proof: Proof, bank: &QuestionBank) -> Option<Self> {
         let link = bank.find(&proof.id)?.link.clone();

@@ -173,7 +173,7 @@ fn split(pair: &Pair) -> (&str, &str) {
     pair.key.split_at(pair.key.rfind('.').map_or(0, |dot| dot + 1))
 }
 
-/// The role that the path of a section names.
+/// Returns the client role, producer or consumer, that the name of a JSON section mentions.
 fn named_role(section: &str) -> Option<Role> {
     let section = relaxed(section);
     CLIENT_ROLES.into_iter().find(|role| section.contains(role.name()))

@@ -76,7 +76,7 @@ impl KeyRule {
         (spread as u64).saturating_mul(u64::from(self.keys_per_subject()))
     }
 
-    /// Appends the subject's key with this salt or part `number` to `text`. Numbers start at 0.
+    /// Appends a key to `text`: the unsalted key `subject`, with the salt or second part `number`, counted from 0.
     fn write_key(&self, subject: &str, number: u32, text: &mut String) {
         text.push_str(subject);
         let _ = match self {

@@ -37,7 +37,7 @@ impl PlaybackConsole {
         self.is_interrupted = true;
     }
 
-    /// Whether a poll may have something to do.
+    /// Whether the console has a command that runs or was interrupted, so that the page must keep polling it.
     #[must_use]
     pub fn is_active(&self) -> bool {
         self.is_interrupted || self.window.terminal.is_running() || self.window.terminal.is_busy()
