@@ -130,14 +130,8 @@ impl ConsumerGroup {
 
     /// Derives the state from members and epochs (`ConsumerGroup.maybeUpdateGroupState`).
     pub(super) fn update_state(&mut self, turn: &mut ShardContext) {
-        debug_assert!(
-            self.assignment_epoch <= self.epoch,
-            "the assignment epoch follows the group epoch"
-        );
-        debug_assert!(
-            self.members.values().all(|member| member.epoch <= self.epoch),
-            "no member is ahead of its group"
-        );
+        // The assignment or a member can be ahead of the group's epoch. Each has its own record, and an unclean
+        // election of a compacted `__consumer_offsets` can lose the group's record and keep theirs.
         let reconciled = |member: &ConsumerGroupMember| member.is_reconciled_to(self.assignment_epoch);
         let state = if self.members.is_empty() {
             GroupStateName::Empty
