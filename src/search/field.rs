@@ -57,7 +57,7 @@ pub(super) fn SearchField(props: &SearchFieldProps) -> Html {
             container
                 .cast()
                 .iter()
-                .for_each(|container| press(container, &event, &set_query))
+                .for_each(|container| press(container, &event, &set_query));
         }
     };
     html! {

@@ -162,7 +162,7 @@ impl PageState {
         match view {
             ViewId::Retries => layout.record = RecordName::parse(&link_state.key).ok(),
             ViewId::Keys | ViewId::Flow if !link_state.key.is_empty() => {
-                layout.key = Some((link_state.key, link_state.encoding))
+                layout.key = Some((link_state.key, link_state.encoding));
             }
             _ => {}
         }

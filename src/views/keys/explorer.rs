@@ -290,7 +290,7 @@ impl Component for Explorer {
                     Some(n.clamp(1, MAX_PARTITIONS)).filter(|n| *n != self.default_partition_count(props));
             }
             ExplorerMsg::AsInRun => {
-                self.partitions = Some(props.run.partitions).filter(|n| *n != self.default_partition_count(props))
+                self.partitions = Some(props.run.partitions).filter(|n| *n != self.default_partition_count(props));
             }
             ExplorerMsg::To(m) => self.to = Some(m.clamp(1, 2 * MAX_PARTITIONS)),
             ExplorerMsg::Own(is_own) => self.is_own = is_own,
