@@ -6,7 +6,7 @@ use partitura_engine::base::Intervals;
 
 /// **No record of an idempotent producer is committed twice** (KIP-98, `ProducerStateManager`). Holds with
 /// `enable.idempotence`, as long as no committed record is lost (`history/promise.rs`), and except for the
-/// gaps that [`crate::history::numbering::Numbering`] describes.
+/// gaps that [`crate::history::numbering::SequenceTracker`] describes.
 #[derive(Debug, Default)]
 pub(super) struct Rule(Sequences<Intervals>);
 

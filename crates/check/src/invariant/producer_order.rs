@@ -6,7 +6,7 @@ use crate::{CheckContext, Invariant, InvariantError};
 /// **The records of an idempotent producer are committed in the order in which they were sent**, except for failed
 /// ones. Sequence numbers ensure that with up to five requests in flight (KIP-98, KAFKA-5494). Holds with
 /// `enable.idempotence`, as long as no committed record is lost (`history/promise.rs`), and except for the
-/// gaps that [`crate::history::numbering::Numbering`] describes.
+/// gaps that [`crate::history::numbering::SequenceTracker`] describes.
 #[derive(Debug, Default)]
 pub(super) struct Rule(Sequences<u32>);
 

@@ -13,7 +13,7 @@ pub(super) struct Sequences<T>(BTreeMap<(PartitionId, NodeId), T>);
 impl<T: Default> Sequences<T> {
     /// Calls `check` for every newly committed batch of an idempotent producer, as long as its partition has lost no
     /// committed record. `check` gets the producer's state, which is reset wherever Kafka may duplicate records
-    /// ([`crate::history::numbering::Numbering`]).
+    /// ([`crate::history::numbering::SequenceTracker`]).
     pub(super) fn check(
         &mut self,
         moment: &CheckContext,

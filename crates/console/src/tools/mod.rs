@@ -34,7 +34,7 @@ pub(crate) struct Tool {
     pub(crate) name: &'static str,
     /// A short description of the tool, for the help.
     pub(crate) about: &'static str,
-    /// The tool's [options](crate::options::Spec), one on each line. Other lines only appear in the help.
+    /// The tool's [options](crate::options::OptionSpec), one on each line. Other lines only appear in the help.
     pub(crate) options: &'static str,
     /// The syntax of a tool that parses its own arguments, as those with subcommands do. With `None`, the arguments are
     /// parsed against `options`.

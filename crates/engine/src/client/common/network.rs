@@ -370,7 +370,7 @@ impl NetworkClient {
         self.can_send(to, channel_of(api), now) && self.in_flight_to(to, api) == 0
     }
 
-    /// Returns the brokers to which a consumer [cannot send](Self::can_ask) a request of this kind now.
+    /// Returns the brokers to which a consumer [cannot send](Self::can_send_request) a request of this kind now.
     pub(crate) fn busy_brokers(&self, api: Api, now: Micros) -> BrokerSet {
         let channel = channel_of(api);
         let connections = self.connections.iter();

@@ -14,7 +14,7 @@ impl Controller {
     ///
     /// # Errors
     /// `UNKNOWN_TOPIC_OR_PARTITION`, the errors of [`check_configs`], or `POLICY_VIOLATION` if there would be more than
-    /// [`Configs::MAX`](crate::wire::Configs::MAX) configs.
+    /// [`DynamicConfigs::MAX`](crate::wire::DynamicConfigs::MAX) configs.
     pub(super) fn alter_dynamic_configs(&mut self, entries: &[ConfigEntry], ctx: &mut Ctx) -> Result<(), ErrorCode> {
         let is_of_3_9 =
             |entry: &&ConfigEntry| self.version() == KafkaVersion::V3_9 && *entry.name == *REMOVED_TIMESTAMP_LIMIT;

@@ -20,6 +20,6 @@ pub enum ShareCall {
         kind: AcknowledgeType,
     },
     /// `commitSync()` or `commitAsync()`. The commit is complete when no acknowledgement [is
-    /// pending](crate::client::share_consumer::ShareByHand::is_committing).
+    /// pending](crate::client::share_consumer::ShareDriver::is_committing).
     Commit,
 }

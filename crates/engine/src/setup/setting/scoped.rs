@@ -201,7 +201,7 @@ impl ScopedSetting {
     }
 }
 
-/// Applies settings in [their order](ScopedSetting::order). Removes commands of the script that would change them
+/// Applies settings in [their order](ScopedSetting::sort_key). Removes commands of the script that would change them
 /// later, because a value that the user chooses applies to the whole run.
 ///
 /// # Errors
