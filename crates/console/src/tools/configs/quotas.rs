@@ -81,7 +81,7 @@ pub(super) fn check_deleted(call: &Call, resource: &str, changes: &Fields) -> Ou
     }
 }
 
-/// Validates a SCRAM credential such as `iterations=8192,password=…`, and returns the value to store, with a [hidden]
+/// Validates a SCRAM credential such as `iterations=8192,password=…`, and returns the value to store, with a hashed
 /// password.
 pub(super) fn credential_to_store(mechanism: &str, value: &str) -> Outcome<String> {
     let parts = value
