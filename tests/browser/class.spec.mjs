@@ -94,7 +94,7 @@ test("homework goes from the teacher's link to the CSV", async ({ page }) => {
   await page.getByRole("textbox").fill(`${copy.slice(0, -20)} Sorry, again: ${copy}`);
   await expect(page.getByRole("alert")).toContainText("line 1 (Ben): the link is cut off");
   await expect(id(page, "marked")).toHaveText("2 hand-ins marked.");
-  await expect(id(page, "marks").getByRole("row").first()).toContainText("Guesses made, of 1Demands met, of 6");
+  await expect(id(page, "marks").getByRole("row").first()).toContainText("Guesses made, of 1Requirements met, of 6");
   await expect(id(page, "marks")).toContainText("The same design for payments as no. 1.");
   await expect(page.getByText("0 of 2 right. The most common mistake (2): At once.")).toBeVisible();
   expect(readFileSync(await saved(page, "Save as CSV"), "utf8")).toBe(partitura("mark", file, copy, "--csv"));
