@@ -30,11 +30,11 @@ pub fn best_design(challenge: &str) -> Result<Design, String> {
 }
 
 /// Returns, for each requirement of a challenge, sentences on how the best known design meets it. They are the
-/// `# Demand: …` lines of the design's file. Empty for an unknown challenge.
+/// `# Requirement: …` lines of the design's file. Empty for an unknown challenge.
 pub fn best_choices(challenge: &str) -> impl Iterator<Item = &'static str> + use<> {
     file_of(challenge)
         .lines()
-        .filter_map(|line| line.strip_prefix("# Demand: "))
+        .filter_map(|line| line.strip_prefix("# Requirement: "))
 }
 
 fn file_of(challenge: &str) -> &'static str {
