@@ -7,7 +7,7 @@ const RUN = `./#v1;scenario=empty-cluster;rate=20;${UNEVEN}`;
 const CUT = `${RUN};at=42;@18=cut:b1:all`;
 const DOWN = `${RUN};at=40;@10=crash:b1;@10=crash:b2;@10=crash:b3`;
 const VIEWS = ["system", "flow", "brokers", "log", "groups", "retries", "queue", "disks", "clients"];
-/** These draw trouble in their own shapes, and not as badges. */
+/** These draw symptoms in their own shapes, and not as badges. */
 const DRAWN = ["flow", "brokers", "log"];
 
 const faults = (page) =>
@@ -51,7 +51,7 @@ test("with all brokers down, the records stay, and producers and consumers wait"
   });
 });
 
-test("a healthy run has no trouble in any view", async ({ page }) => {
+test("a healthy run has no symptom in any view", async ({ page }) => {
   for (const view of VIEWS) {
     await open(page, `${RUN};at=12;room=${view}`);
     await expect(id(page, "caption")).toHaveClass(/\bgood\b/);
