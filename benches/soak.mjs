@@ -48,7 +48,7 @@ async function write(number) {
 }
 for (let number = 0; number < PRODUCERS; number++) write(number);
 
-// One fault at a time: acks=all promises nothing if all copies fail together.
+// One fault at a time: acks=all promises nothing if all replicas fail together.
 let faults = 0;
 while (Date.now() < end) {
   await sleep(5000);

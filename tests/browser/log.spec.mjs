@@ -6,16 +6,16 @@ import { arrive, expect, expectAccessibleEverywhere, id, open, playFast, playUnt
 
 const entries = (page, log) => things(page, `entry-${log}`).evaluateAll((all) => all.map((one) => one.ariaLabel));
 
-test("a cell opens into its log, with the files of that copy", async ({ page }) => {
+test("a cell opens into its log, with the files of that replica", async ({ page }) => {
   await open(page, "./#v1;scenario=broker-dies;at=5.500");
   await id(page, "cell-P1-B2").click({ position: { x: 20, y: 20 } });
   await arrive(page);
-  const copy = id(page, "log-match-events-1-B2");
-  await expect(copy).toHaveAccessibleName(/on broker 2: follower/);
+  const replica = id(page, "log-match-events-1-B2");
+  await expect(replica).toHaveAccessibleName(/on broker 2: follower/);
   await expect(id(page, "files")).toContainText(/00000000000000000000\.log[\d.]+ kB\d+ → \d/);
   await expect(page).toHaveURL(/room=log/);
   await id(page, "files-match-events-1-B2").click();
-  await expect(copy).toHaveCount(0);
+  await expect(replica).toHaveCount(0);
 });
 
 test("a person aborts a transaction, and only read_uncommitted gets its records", async ({ page }) => {

@@ -56,7 +56,7 @@ test("in System a topic leads to its flow, and a broker to the brokers", async (
   await expectView(page, "brokers");
 });
 
-test("in Brokers Enter leads inside a copy or the producers, and Shift+Enter opens their menu", async ({ page }) => {
+test("in Brokers Enter leads inside a replica or the producers, and Shift+Enter opens their menu", async ({ page }) => {
   await open(page, "./#v1;scenario=broker-dies;at=4");
   for (const [thing, view] of [
     ["cell-P1-B2", "log"],

@@ -103,7 +103,7 @@ fn a_refused_file_ends_with_2_and_the_others_are_still_answered() {
 
 #[test]
 fn json_begins_with_the_facts_and_then_has_the_remedies() {
-    let (_, json, _) = advise(&["--json", "minimum-above-copies.txt"], "");
+    let (_, json, _) = advise(&["--json", "minimum-above-replicas.txt"], "");
     let fields: Vec<&str> = json
         .lines()
         .filter_map(|line| line.strip_prefix("  \"")?.split('"').next())

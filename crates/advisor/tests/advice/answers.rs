@@ -24,12 +24,12 @@ files! {
     two_brokers: "two-brokers.txt" ["bakery.recipes", "needs a third broker", "bakery.payments"],
     one_of_three_down: "one-of-three-down.txt" [],
     one_controller: "one-controller.txt" ["Broker 1 is the only controller", "no leader is elected"],
-    old_minimum_above_replicas: "old-minimum-above-copies.txt"
+    old_minimum_above_replicas: "old-minimum-above-replicas.txt"
         ["Brokers before Kafka 3.7 refuse every write with acks=all"],
-    only_replica_in_sync: "only-copy-in-sync.txt"
+    only_replica_in_sync: "only-replica-in-sync.txt"
         ["Do not change the setting now", "loses records if unclean election is on"],
-    minimum_above_replicas: "minimum-above-copies.txt" ["3 replicas and min.insync.replicas=2"],
-    unequal_replicas: "unequal-copies.txt" [],
+    minimum_above_replicas: "minimum-above-replicas.txt" ["3 replicas and min.insync.replicas=2"],
+    unequal_replicas: "unequal-replicas.txt" [],
     kcat_list: "kcat-list.txt" [],
     rpk_topic: "rpk-topic.txt" [],
     kafkactl_topic: "kafkactl-topic.txt" [],

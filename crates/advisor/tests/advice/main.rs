@@ -42,7 +42,7 @@ fn report(texts: &[&str]) -> Report {
 }
 
 /// What Kafka 4 prints for a topic. A partition is its replicas, or `replicas/isr`, or `replicas/isr/more columns`. The
-/// first copy in sync leads.
+/// first in-sync replica leads.
 fn describe(name: &str, configs: &str, partitions: &[&str]) -> String {
     let replication_factor = partitions[0].split('/').next().unwrap().split(',').count();
     let id = "MyK8lAti_r-PKmAcaeYUwg";

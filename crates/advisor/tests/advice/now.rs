@@ -50,14 +50,14 @@ fn without_its_only_controller_a_cluster_elects_no_leader() {
 
 #[test]
 fn an_unclean_leader_loses_records_in_the_table_and_in_the_run() {
-    let report = report(&[&file("pastes/only-copy-in-sync.txt")]);
+    let report = report(&[&file("pastes/only-replica-in-sync.txt")]);
     assert_eq!(row(&report, "Broker 1"), [1, 0, 0, 0, 1]);
     assert_has(&play(&report, "Broker 1"), &["Partition 0 loses acknowledged records"]);
 }
 
 #[test]
 fn a_topic_with_unequal_copies_keeps_its_minimum() {
-    let report = report(&[&file("pastes/unequal-copies.txt")]);
+    let report = report(&[&file("pastes/unequal-replicas.txt")]);
     assert_has(
         &report.about_topics().next().unwrap(),
         &["replication factor 3", "partition 2 has 1 replica"],

@@ -19,7 +19,7 @@ fn outcome_with(mut report: Report, title: &str, spoil: impl Fn(&mut Vec<Step>))
 
 #[test]
 fn more_copies_alone_do_not_remedy_a_minimum_of_three() {
-    let report = report(&[&file("pastes/minimum-above-copies.txt")]);
+    let report = report(&[&file("pastes/minimum-above-replicas.txt")]);
     assert_has(
         &remedy(&report, EVERY_REPLICA),
         &[
@@ -40,7 +40,7 @@ fn more_copies_alone_do_not_remedy_a_minimum_of_three() {
 
 #[test]
 fn a_higher_minimum_waits_for_the_copies() {
-    let report = report(&[&file("pastes/only-copy-in-sync.txt")]);
+    let report = report(&[&file("pastes/only-replica-in-sync.txt")]);
     let parts = [
         "Do not change the setting now",
         "bakery.vans: P0",
@@ -174,7 +174,7 @@ fn new_copies_go_to_other_zones_and_are_spread() {
 
 #[test]
 fn only_the_partitions_with_too_few_copies_move() {
-    let remedy = remedy(&report(&[&file("pastes/unequal-copies.txt")]), "Only one replica");
+    let remedy = remedy(&report(&[&file("pastes/unequal-replicas.txt")]), "Only one replica");
     assert!(
         remedy.contains(r#""partition":2"#) && !remedy.contains(r#""partition":1"#),
         "{remedy}"

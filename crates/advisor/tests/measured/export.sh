@@ -43,7 +43,7 @@ fail() { { echo "$1"; grep -v SLF4J tools.log | tail; cat described; } >&2; exit
 advise() { "$PARTITURA" advise "$@" || [[ $? == 1 ]]; }
 
 # Does what the image does: KAFKA_NODE_ID becomes node.id. Each host name becomes a free port.
-advise --compose bakery.ledger "$tests/pastes/minimum-above-copies.txt" > compose.yml
+advise --compose bakery.ledger "$tests/pastes/minimum-above-replicas.txt" > compose.yml
 BOOTSTRAP=$(python3 - <<'PYTHON'
 import re, socket
 text = open("compose.yml").read()
