@@ -77,10 +77,10 @@ async function engineTime(browser, folder) {
   await page.goto(engine.url, { waitUntil: "commit" });
   const done = page.waitForFunction(() => /^\d+ ms$/.test(document.title), undefined, { timeout: 600_000 });
   await Promise.race([done, failed]);
-  const figure = await page.title();
+  const result = await page.title();
   await page.close();
   await engine.stop();
-  return [Number.parseInt(figure, 10)];
+  return [Number.parseInt(result, 10)];
 }
 
 /** Writes the median of the rounds, with the smallest and the largest value. */
@@ -89,8 +89,8 @@ function told(rounds, digits) {
   return `${sorted[Math.floor(sorted.length / 2)]} ms (${sorted[0]} to ${sorted.at(-1)})`;
 }
 
-function tell(what, figure, limit) {
-  console.log(`${what.padEnd(52)} ${figure.padEnd(24)} must be ≤ ${limit}`);
+function tell(what, result, limit) {
+  console.log(`${what.padEnd(52)} ${result.padEnd(24)} must be ≤ ${limit}`);
 }
 
 const site = await serve();

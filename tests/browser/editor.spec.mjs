@@ -181,7 +181,7 @@ test("a part of a drawing is marked in a copy of a lesson", async ({ page }) => 
   await expect(page.getByRole("menu")).toHaveCount(0);
 });
 
-test("a figure and a question take their number from what changes in the step", async ({ page }) => {
+test("a metric and a question take their number from what changes in the step", async ({ page }) => {
   const changes = editorOf(page).getByRole("group", { name: "These change in this step" }).filter({ visible: true });
   await write(page);
   await set(page, "rate", 60);

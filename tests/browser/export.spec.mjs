@@ -42,7 +42,7 @@ async function exportPicture(page, colour = ORANGE) {
   return found;
 }
 
-test("the trace is that of the command line, and the figures count its events", async ({ page }, info) => {
+test("the trace is that of the command line, and the metrics count its events", async ({ page }, info) => {
   await open(page, "./#v1;scenario=broker-dies;at=30.500");
   const trace = await download(page, "JSON Lines");
   // `cargo xtask test` has built it for the tests of the command line.

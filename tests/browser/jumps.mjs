@@ -50,7 +50,7 @@ export async function randomJumps(browser, url) {
   const began = Date.now();
   await scouted(page);
   const scoutedMs = Date.now() - began;
-  const figures = await page.evaluate(async () => {
+  const results = await page.evaluate(async () => {
     const [slider, times] = [document.querySelector("[data-testid=scrubber]"), []];
     for (let jump = 0; jump < 100; jump++) {
       const second = (jump * 233 + 101) % 599;
@@ -67,13 +67,13 @@ export async function randomJumps(browser, url) {
     return { times, all: megabytes(), keyframes: document.documentElement.dataset.keyframeBytes / 1e6 };
   });
   await page.close();
-  return { ...figures, scoutedMs };
+  return { ...results, scoutedMs };
 }
 
 /** Returns the time and the memory to play those ten minutes from their start. */
 async function wholeRun(browser, url) {
   const page = await open(browser, `${url}${tenMinutes};at=598.000`);
-  const figures = await page.evaluate(async () => [
+  const results = await page.evaluate(async () => [
     await timed(
       () => {},
       (shown) => shown === "09:58.000",
@@ -81,7 +81,7 @@ async function wholeRun(browser, url) {
     megabytes(),
   ]);
   await page.close();
-  return figures;
+  return results;
 }
 
 /** Returns the time from a click on the last step of *Compound keys* to its picture, in milliseconds. */
@@ -109,9 +109,9 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
       );
     }
   }
-  const { times, ...figures } = await randomJumps(browser, sites.now.url);
+  const { times, ...results } = await randomJumps(browser, sites.now.url);
   times.sort((a, b) => a - b);
-  console.log("now: random jumps", { median: times[49], p95: times[94], ...figures });
+  console.log("now: random jumps", { median: times[49], p95: times[94], ...results });
   await browser.close();
   for (const site of Object.values(sites)) await site.stop();
 }

@@ -110,7 +110,7 @@ test("a step says what its lesson rests on", async ({ page }) => {
 
 test("the stage of a lesson shows only the details that its step draws", async ({ page }) => {
   await visit(page, `${LEADER_DIES};step=1`);
-  const figures = {
+  const metrics = {
     lag: layer(page, "consumer-1").getByText("lag"),
     heartbeats: layer(page, "session-1"),
     hash: id(page, "computation"),
@@ -118,7 +118,7 @@ test("the stage of a lesson shows only the details that its step draws", async (
   const look = async () => {
     await frames(page, 2);
     const shown = [];
-    for (const [name, figure] of Object.entries(figures)) if (await figure.isVisible()) shown.push(name);
+    for (const [name, metric] of Object.entries(metrics)) if (await metric.isVisible()) shown.push(name);
     return shown;
   };
   expect(await look()).toEqual(["heartbeats"]);

@@ -52,11 +52,11 @@ test("the view is accessible in both themes, on a laptop and on a phone", async 
   await expectAccessibleEverywhere(page);
 });
 
-// `crates/cli/tests/links.rs` expects the same figures of `partitura run`.
+// `crates/cli/tests/links.rs` expects the same metrics of `partitura run`.
 for (const run of JSON.parse(
-  readFileSync(new URL("../../crates/cli/tests/log_figures.json", import.meta.url), "utf8"),
+  readFileSync(new URL("../../crates/cli/tests/log_metrics.json", import.meta.url), "utf8"),
 )) {
-  test(`the topic ${run.topic} has the same figures as on the command line`, async ({ page }) => {
+  test(`the topic ${run.topic} has the same metrics as on the command line`, async ({ page }) => {
     await open(page, `./${run.link}`);
     const log = id(page, `log-${run.topic}-0-B${run.leader}`);
     await expect(log).toHaveAccessibleName(new RegExp(`end ${run.log_end} · ${run.log_bytes}\\sB`));

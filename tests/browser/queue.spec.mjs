@@ -14,7 +14,7 @@ import {
   value,
 } from "./support.mjs";
 
-const figure = (page, name) => value(id(page, name));
+const metric = (page, name) => value(id(page, name));
 /** One record per second with two seconds of work each, so that at least one worker always has a message. */
 const slow =
   "./#v1;scenario=broker-dies;rate=1;processing.ms=2000;queue.workers=3;queue.visibility.timeout.ms=5000;room=queue";
@@ -22,14 +22,14 @@ const busy = "./#v1;scenario=world-cup;queue.workers=3;share.groups=workers:3;ro
 
 test("messages are deleted after processing, while the topic keeps its records", async ({ page }) => {
   await open(page, `${busy};at=5.000`);
-  expect(await figure(page, "queue-deleted")).toBeGreaterThan(100);
-  expect(await figure(page, "queue-in-flight")).toBeLessThanOrEqual(3);
-  const deleted = await figure(page, "queue-deleted");
-  expect(await figure(page, "log-kept")).toBeGreaterThanOrEqual(deleted);
+  expect(await metric(page, "queue-deleted")).toBeGreaterThan(100);
+  expect(await metric(page, "queue-in-flight")).toBeLessThanOrEqual(3);
+  const deleted = await metric(page, "queue-deleted");
+  expect(await metric(page, "log-kept")).toBeGreaterThanOrEqual(deleted);
   await expect(id(page, "figure-replay").locator("td").first()).toContainText(/^0/);
   await expect(id(page, "queue-summary")).toContainText(/in flight and .* deleted/);
   await playFast(page);
-  await playUntil(page, async (expect) => expect(await figure(page, "queue-deleted")).toBeGreaterThan(deleted + 50));
+  await playUntil(page, async (expect) => expect(await metric(page, "queue-deleted")).toBeGreaterThan(deleted + 50));
 });
 
 test("the message of a crashed worker is delivered again after the visibility timeout", async ({ page }) => {
@@ -49,7 +49,7 @@ test("the message of a crashed worker is delivered again after the visibility ti
   await playInRealTime(page);
   const back = page.locator(`.q-cell.back[title="${record}, delivered 1 time"]`);
   await playUntil(page, (expect) => expect(back).toHaveCount(1));
-  expect(await figure(page, "queue-reappeared")).toBe(1);
+  expect(await metric(page, "queue-reappeared")).toBe(1);
   await expect(stuck).toHaveCount(0);
   const second = page.locator(`.q-cell.held[title^="${record}, delivered 2 times"]`);
   await playUntil(page, (expect) => expect(second.locator(".q-times")).toHaveText("×2"));
@@ -62,13 +62,13 @@ test("the message of a crashed worker is delivered again after the visibility ti
 test("a second group reads from the beginning, and is in the link", async ({ page }) => {
   await open(page, `${busy};at=6.000`);
   await expect(id(page, "band-topic")).toContainText("One group only");
-  const kept = await figure(page, "log-kept");
+  const kept = await metric(page, "log-kept");
   expect(kept).toBeGreaterThan(200);
   await id(page, "second-group").click();
   await expect(page).toHaveURL(/group:billing:3/);
   await expect(id(page, "log-P0")).toContainText(/billing has committed 0/);
   await playFast(page);
-  await playUntil(page, async (expect) => expect(await figure(page, "group-billing")).toBeGreaterThan(kept));
+  await playUntil(page, async (expect) => expect(await metric(page, "group-billing")).toBeGreaterThan(kept));
   await expect(id(page, "figure-second").locator("td").nth(1)).toContainText("billing has read so far");
 });
 

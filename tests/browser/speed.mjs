@@ -126,9 +126,9 @@ const MEASURES = [
   { what: "20,000 pasted partitions, until their table is there", units: ["ms"], measure: pasteTime },
 ];
 
-const median = (figures) => figures.toSorted((a, b) => a - b)[Math.floor(figures.length / 2)];
+const median = (samples) => samples.toSorted((a, b) => a - b)[Math.floor(samples.length / 2)];
 
-/** Measures one build, or two in turns. `measure` returns a figure for each of the units. */
+/** Measures one build, or two in turns. `measure` returns a number for each of the units. */
 export async function printMedians(browser, urls, { what, units, measure }, rounds) {
   const results = urls.map(() => []);
   for (let round = 0; round < rounds; round++) {
@@ -136,7 +136,7 @@ export async function printMedians(browser, urls, { what, units, measure }, roun
   }
   console.log(what);
   for (const [place, unit] of units.entries()) {
-    const [now, before] = results.map((all) => median(all.map((figures) => figures[place])));
+    const [now, before] = results.map((all) => median(all.map((samples) => samples[place])));
     const beside = urls[1] ? `; the other build: ${before.toFixed(0)}; ratio ${(now / before).toPrecision(2)}` : "";
     console.log(`${now.toFixed(0).padStart(8)} ${unit}${beside}`);
   }

@@ -89,9 +89,9 @@ test("with reduced motion the picture stands at the moment of the still one", as
   await frames(page, 40);
   const words = async (picture) => new Set(await page.locator(`${picture} text`).allTextContents());
   const [still, moving] = [await words("svg.live-picture"), await words(".live-picture.moving")];
-  const figures = [...still].filter((text) => /\d\/s/.test(text));
-  expect(figures.length).toBeGreaterThan(3);
-  expect([...moving]).toEqual(expect.arrayContaining(figures));
+  const numbers = [...still].filter((text) => /\d\/s/.test(text));
+  expect(numbers.length).toBeGreaterThan(3);
+  expect([...moving]).toEqual(expect.arrayContaining(numbers));
 });
 
 test("an open lesson can be continued, and a finished one has a mark", async ({ page }) => {

@@ -30,7 +30,7 @@ fn a_link_has_the_digest_of_the_page() {
 /// The browser tests expect the same metrics in the view Log.
 #[test]
 fn a_link_has_the_metrics_of_the_page() {
-    let cases: Vec<Value> = serde_json::from_str(include_str!("log_figures.json")).unwrap();
+    let cases: Vec<Value> = serde_json::from_str(include_str!("log_metrics.json")).unwrap();
     for case in cases {
         let run = summary(&[case["link"].as_str().unwrap()]);
         let mut topics = std::iter::once(&run).chain(run["more_topics"].as_array().unwrap());
