@@ -79,17 +79,17 @@ for (const size of [phone, { width: 1280, height: 720 }]) {
       await expectAccessible(page);
       await expectNothingSticksOut(page);
       const parts = seen(page, ".lesson-body h2, .answer > span, .verdict, .say, .lesson-nav > *, .drawing-picture");
-      const places = () =>
+      const positions = () =>
         parts.evaluateAll((all) =>
           all.map((part) => {
             const { x, y, width, height } = part.getBoundingClientRect();
             return `${part.matches("svg") ? "picture" : part.textContent}: ${[x, y, width, height].map(Math.round)}`;
           }),
         );
-      const before = await places();
+      const before = await positions();
       expect(before.join()).toContain(guess ? "You said “More partitions”" : "Show me");
       await takeOver();
-      expect(await places()).toEqual(before);
+      expect(await positions()).toEqual(before);
     });
   }
 }
@@ -199,9 +199,9 @@ test("a chapter opens at its heading, and stays where its reader is", async ({ p
   const heading = page.getByRole("heading", { name: "A clean stop" });
   await expect(heading).toBeInViewport();
   await page.evaluate(() => scrollBy(0, -150));
-  const place = await heading.boundingBox();
+  const box = await heading.boundingBox();
   await takeOver();
-  expect(await heading.boundingBox()).toEqual(place);
+  expect(await heading.boundingBox()).toEqual(box);
   await expect(id(page, "open-search")).toBeVisible();
 });
 

@@ -31,17 +31,17 @@ test("the remote control leads from the QR code through the lessons to the homew
   await expect(slide.getByRole("img", { name: /QR code/ })).toBeInViewport({ ratio: 1 });
   await expectAccessible(page);
   const address = await id(page, "address").textContent();
-  const [lessons, places] = [new Set(), new Set()];
+  const [lessons, counters] = [new Set(), new Set()];
   for (let presses = 0; !page.url().endsWith("slide=7"); presses++) {
     expect(presses).toBeLessThan(100);
     await page.keyboard.press("PageDown");
     await arrive(page);
     const lesson = page.url().match(/scenario=([^;]+)/)?.[1];
     if (lesson) lessons.add(lesson);
-    for (const place of await id(page, "slide-place").allTextContents()) places.add(place.slice(0, 6));
+    for (const counter of await id(page, "slide-place").allTextContents()) counters.add(counter.slice(0, 6));
   }
   expect([...lessons]).toEqual(["where-does-my-key-go", "celebrity-ad", "broker-dies", "retry-topics"]);
-  expect([...places].filter((place) => place.endsWith("of 6"))).toEqual([]);
+  expect([...counters].filter((counter) => counter.endsWith("of 6"))).toEqual([]);
   await expect(slide.getByRole("heading")).toHaveText("Homework");
   await page.keyboard.press("PageUp");
   await expect(slide).toContainText("Show live comments");

@@ -12,7 +12,7 @@ function makeChipsSquare() {
 const cornersOf = (chips) =>
   chips.evaluateAll((all) => [...new Set(all.map((one) => getComputedStyle(one).borderRadius))]);
 
-for (const [name, place, link] of [
+for (const [name, selector, link] of [
   ["Queue", "[data-testid=queues]", "scenario=queue-or-stream;room=queue;at=5.000"],
   ["Retries", "[data-testid=retries]", "scenario=retry-topics;room=retries;at=12.000"],
   ["Keys", "[data-testid=keys-view]", "scenario=world-cup;room=keys"],
@@ -21,7 +21,7 @@ for (const [name, place, link] of [
   test(`one rule gives the records of ${name} their shape`, async ({ page }) => {
     await open(page, `./#v1;${link}`);
     if (name === "Read") await page.getByRole("tab", { name }).click();
-    const chips = page.locator(`${place} .record-chip`);
+    const chips = page.locator(`${selector} .record-chip`);
     await expect(chips.last()).toBeVisible();
     expect(await cornersOf(chips)).not.toContain("0px");
     await page.evaluate(makeChipsSquare);

@@ -17,7 +17,7 @@ export const POISON = `${CALM};failure.policy=retry-topics;retry.delays.ms=2000,
 /** The most brokers, partitions and consumers that a run can have. */
 export const LIMITS = "brokers=12;partitions=128;consumers=64;rate=300";
 
-/** Lets the run reach its moment, and all parts of the picture their places. */
+/** Lets the run reach its moment, and all parts of the picture their positions. */
 export const settle = (page) => frames(page, 18);
 
 /** Opens an empty cluster with these parts of a link. */

@@ -26,7 +26,7 @@ const expectWords = (thing, words) => expect(thing).toHaveAttribute("aria-label"
 const partitionOf = (key, partitions) =>
   Number.parseInt(partitura("hash", "--partitions", String(partitions), key), 10);
 
-/** The place of a layer's shapes without their texts. */
+/** The position of a layer's shapes without their texts. */
 const extent = (page, name) =>
   layer(page, name).evaluate((group) => {
     const boxes = [...group.querySelectorAll("path")].map((path) => path.getBBox()).filter(({ width }) => width > 0);

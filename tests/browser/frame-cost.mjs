@@ -56,8 +56,8 @@ export async function measureFrames(browser, earlier) {
       for (const build of builds) build.times.push(await build.turn());
     }
     console.log(name);
-    for (const [place, part] of ["script, style and layout", "all tasks"].entries()) {
-      const [now, other] = builds.map(({ times }) => (times.at(-1)[place] - times[2][place]) / TURNS / FRAMES);
+    for (const [index, part] of ["script, style and layout", "all tasks"].entries()) {
+      const [now, other] = builds.map(({ times }) => (times.at(-1)[index] - times[2][index]) / TURNS / FRAMES);
       const beside = earlier ? `; the other build: ${other.toFixed(2)}; ratio ${(now / other).toFixed(2)}` : "";
       console.log(`  ${now.toFixed(2)} ms in ${part}${beside}`);
     }

@@ -41,7 +41,7 @@ test("a typed key has the partition of Kafka's own classes", async ({ page }) =>
     .filter(Boolean)
     .map(([, hex, hash]) => ({ key: Buffer.from(hex, "hex").toString("utf8"), hex, hash }))
     .filter(({ key, hex }) => Buffer.from(key).toString("hex") === hex && /^[^\p{C}\p{Z}]{1,40}$/u.test(key))
-    .filter((_, place) => place % 40 === 0);
+    .filter((_, index) => index % 40 === 0);
   expect(typed.length).toBeGreaterThan(5);
   for (const { key, hash } of typed) {
     await id(page, "keys-key").fill(key);
@@ -79,13 +79,13 @@ test("each client is listed with its partition for the key, and can be searched 
   await open(page, view);
   await id(page, "keys-key").fill("user-2");
   await partitions(page, 6);
-  const places = id(page, "keys-places").locator("details");
-  await expect(places.first()).toContainText("P2");
-  await expect(places.first()).toContainText("where Java’s client puts it");
+  const locations = id(page, "keys-places").locator("details");
+  await expect(locations.first()).toContainText("P2");
+  await expect(locations.first()).toContainText("where Java’s client puts it");
   await id(page, "keys-find-client").fill("platformatic");
-  await expect(places).toHaveCount(1);
-  await expect(places.first()).toContainText("P4");
-  await expect(places.locator("li")).toBeVisible();
+  await expect(locations).toHaveCount(1);
+  await expect(locations.first()).toContainText("P4");
+  await expect(locations.locator("li")).toBeVisible();
   await id(page, "keys-one-topic").locator("summary").click();
   await expect(id(page, "keys-one-topic")).toContainText("partitioner=murmur2_random");
   await expect(id(page, "keys-one-topic")).toContainText("power of two");

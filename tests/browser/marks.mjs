@@ -60,13 +60,13 @@ export async function unseenMarks() {
   const marks = () => all("[data-marked]").map((mark) => mark.dataset);
   const problems = marks().map(() => "is never marked");
   for (let frame = 0, still = 0; problems.some(Boolean) && still < 4 && frame < MOST_FRAMES; frame++) {
-    const isDue = (mark, place) => mark.name !== undefined && problems[place];
+    const isDue = (mark, index) => mark.name !== undefined && problems[index];
     if (marks().some(isDue)) await laidOut();
-    marks().forEach((mark, place) => {
-      if (isDue(mark, place)) problems[place] = problemOf(mark);
+    marks().forEach((mark, index) => {
+      if (isDue(mark, index)) problems[index] = problemOf(mark);
     });
     still = isPlaying() || isOnItsWay() ? 0 : still + 1;
     await passTime(FRAME_MS);
   }
-  return marks().flatMap(({ marked }, place) => (problems[place] ? [`${marked} ${problems[place]}`] : []));
+  return marks().flatMap(({ marked }, index) => (problems[index] ? [`${marked} ${problems[index]}`] : []));
 }

@@ -183,7 +183,7 @@ async function check() {
   for (const error of errors.splice(0)) await report(/panick|unreachable/.test(error) ? "panic" : "console", error);
 }
 
-/** Runs in the page. Chooses a visible element, scrolls to it, and returns its place. */
+/** Runs in the page. Chooses a visible element, scrolls to it, and returns its position. */
 function choose([selector, chance]) {
   const within =
     [...document.querySelectorAll("dialog[open], [role=menu]")].filter((element) => element.checkVisibility()).at(-1) ??

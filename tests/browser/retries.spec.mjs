@@ -49,15 +49,15 @@ test("a poison record becomes a dead letter, and is processed after the bug is f
   await expect(letter).toContainText("PoisonRecord");
   await expect(letter).toContainText("3 attempts");
   await letter.locator(".retries-record").click();
-  const places = id(page, "journey-place");
-  await expect(places).toHaveCount(4);
-  await expect(places.nth(0)).toContainText("P1 @ 20");
-  await expect(places.nth(1)).toContainText("retry-1");
-  await expect(places.nth(3)).toContainText("dlq");
+  const stops = id(page, "journey-place");
+  await expect(stops).toHaveCount(4);
+  await expect(stops.nth(0)).toContainText("P1 @ 20");
+  await expect(stops.nth(1)).toContainText("retry-1");
+  await expect(stops.nth(3)).toContainText("dlq");
   await expect(id(page, "headers")).toContainText("retry-original-offset");
   await playUntil(page, (expect) => expect(page.url()).toContain("room=retries;room.record="));
   // The cause of each move can be shown.
-  await places.nth(0).getByTestId("journey-why").first().click();
+  await stops.nth(0).getByTestId("journey-why").first().click();
   await expect(id(page, "why")).toContainText("could not process record");
   // After the fix, the record is sent back and processed. Both actions are in the link.
   await id(page, "mend").click();

@@ -135,8 +135,8 @@ export async function printMedians(browser, urls, { what, units, measure }, roun
     for (const [build, address] of urls.entries()) results[build].push(await measure(browser, address));
   }
   console.log(what);
-  for (const [place, unit] of units.entries()) {
-    const [now, before] = results.map((all) => median(all.map((samples) => samples[place])));
+  for (const [index, unit] of units.entries()) {
+    const [now, before] = results.map((all) => median(all.map((samples) => samples[index])));
     const beside = urls[1] ? `; the other build: ${before.toFixed(0)}; ratio ${(now / before).toPrecision(2)}` : "";
     console.log(`${now.toFixed(0).padStart(8)} ${unit}${beside}`);
   }

@@ -11,20 +11,20 @@ async function point(page, fraction) {
   return [x + width * fraction, y + Math.min(70, height - 4)];
 }
 
-/** Moves the slider of the timeline to each place, from 0 to 100, and returns the digests. */
-const digestsAt = (page, places) =>
-  page.evaluate(async (places) => {
+/** Moves the slider of the timeline to each position, from 0 to 100, and returns the digests. */
+const digestsAt = (page, positions) =>
+  page.evaluate(async (positions) => {
     const [slider, digest] = ["scrubber", "digest"].map((name) => document.querySelector(`[data-testid=${name}]`));
     const digests = {};
-    for (const place of places) {
-      slider.value = place;
+    for (const position of positions) {
+      slider.value = position;
       slider.dispatchEvent(new Event("input", { bubbles: true }));
       // Yew draws in a microtask.
       for (let turn = 0; turn < 10; turn++) await null;
-      digests[place] = digest.textContent;
+      digests[position] = digest.textContent;
     }
     return digests;
-  }, places);
+  }, positions);
 
 async function crash(page, broker) {
   await id(page, `broker-B${broker}`).click({ position: { x: 40, y: 20 } });
@@ -33,13 +33,13 @@ async function crash(page, broker) {
 
 test("100 random jumps give the digests of the first time, without waiting for a frame", async ({ page }) => {
   await open(page, "./#v1;scenario=broker-dies;rate=100;at=0");
-  const places = Array.from({ length: 100 }, (_, n) => n);
-  const first = await digestsAt(page, places);
+  const positions = Array.from({ length: 100 }, (_, n) => n);
+  const first = await digestsAt(page, positions);
   expect(new Set(Object.values(first)).size).toBe(100);
   expect(
     await digestsAt(
       page,
-      places.map((n) => (n * 37 + 11) % 100),
+      positions.map((n) => (n * 37 + 11) % 100),
     ),
   ).toEqual(first);
 });

@@ -50,8 +50,8 @@ export async function measureVerdict(browser, url, rounds = 3) {
       results.push(await page.evaluate(timeTest));
       await page.close();
     }
-    const median = (place) => results.map((one) => one[place]).sort((a, b) => a - b)[Math.floor(rounds / 2)];
-    const [first, whole, pause] = [0, 1, 2].map((place) => median(place).toFixed(0));
+    const median = (index) => results.map((one) => one[index]).sort((a, b) => a - b)[Math.floor(rounds / 2)];
+    const [first, whole, pause] = [0, 1, 2].map((index) => median(index).toFixed(0));
     console.log(`Test my design, ${what}: first run ${first} ms, verdict ${whole} ms, longest frame ${pause} ms`);
   }
 }
