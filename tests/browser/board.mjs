@@ -44,7 +44,7 @@ export async function connect(page, side, name) {
   await expect(card(page).locator(".board-chip", { hasText: name })).toBeVisible();
 }
 
-/** Makes a choice of the open part: a number, or the words of an option. */
+/** Makes a choice of the open part: a number, or the label of an option. */
 export async function choose(page, setting, value) {
   const field = card(page).locator(`[data-field="${setting}"]`);
   if (typeof value === "number") {

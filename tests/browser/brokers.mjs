@@ -14,8 +14,8 @@ export const QUICK = ["--set", "broker.session.timeout.ms=2000", "--set", "broke
 
 /** One process of `partitura serve`. `ended` gives its status, its output, and the verdict if it has printed one. */
 class Server {
-  constructor(words) {
-    this.process = spawn(program, ["serve", "--json", ...words], { cwd: root });
+  constructor(args) {
+    this.process = spawn(program, ["serve", "--json", ...args], { cwd: root });
     this.output = "";
     this.errors = "";
     this.clients = [];
@@ -83,11 +83,11 @@ export const test = base.extend({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads from this pattern which fixtures are needed.
   start: async ({}, use) => {
     const servers = [];
-    await use((...words) => {
-      servers.push(new Server(words));
+    await use((...args) => {
+      servers.push(new Server(args));
       return servers.at(-1);
     });
     await Promise.all(servers.map((server) => server.stop()));
   },
-  serve: ({ start }, use) => use((...words) => start("--port", "0", ...words).ready()),
+  serve: ({ start }, use) => use((...args) => start("--port", "0", ...args).ready()),
 });

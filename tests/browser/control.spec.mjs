@@ -26,7 +26,7 @@ async function openControl(page, lesson, kind) {
   throw new Error(`${lesson} has no ${kind}`);
 }
 
-const says = (page, words) => playUntil(page, (expect) => expect(id(page, "control-outcome")).toContainText(words));
+const says = (page, text) => playUntil(page, (expect) => expect(id(page, "control-outcome")).toContainText(text));
 
 test("a control is hidden until the question has its answer", async ({ page }) => {
   await visit(page, "./#v1;scenario=celebrity-ad;step=2");

@@ -67,13 +67,13 @@ test("the trace is that of the command line, and the metrics count its events", 
 });
 
 test("the picture is an SVG that parses, and a PNG with the colours of the keys", async ({ page }) => {
-  for (const [link, words, colour] of [
+  for (const [link, text, colour] of [
     ["at=15.000", "Broker 1 now leads P0", BLUE],
     ["at=15.000;room=log", "match-events P0", ORANGE],
   ]) {
     await open(page, `./#v1;scenario=broker-dies;${link}`);
     const found = await exportPicture(page, colour);
-    expect(found.texts).toContain(words);
+    expect(found.texts).toContain(text);
     // Buttons, and text for screen readers.
     expect(found.texts.join("\n")).not.toMatch(/^(Crash|Add it to this run)$|the same records three times|^At 15/m);
     expect(found.coloured).toBeGreaterThan(500);

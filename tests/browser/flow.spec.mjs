@@ -22,7 +22,7 @@ import {
 
 const lanes = (page) => things(page, "lane-");
 const expectView = (page, name) => expect(page.locator(".page")).toHaveAttribute("data-view", name);
-const expectWords = (thing, words) => expect(thing).toHaveAttribute("aria-label", words);
+const expectText = (thing, text) => expect(thing).toHaveAttribute("aria-label", text);
 const partitionOf = (key, partitions) =>
   Number.parseInt(partitura("hash", "--partitions", String(partitions), key), 10);
 
@@ -72,8 +72,8 @@ test.describe("piles", () => {
     const partition = partitionOf("anna", 4);
     const picture = page.getByRole("group", { name: /^The picture/ });
     await expect(picture).toHaveAccessibleDescription(new RegExp(`busiest key is anna: \\d+/s go to P${partition}`));
-    const words = (await id(page, "stage-summary").textContent()).match(/highest lag is in P(\d): ([\d\s]+) records/);
-    expect(words.slice(1).map((text) => Number(text.replace(/\D/g, "")))).toEqual([
+    const match = (await id(page, "stage-summary").textContent()).match(/highest lag is in P(\d): ([\d\s]+) records/);
+    expect(match.slice(1).map((text) => Number(text.replace(/\D/g, "")))).toEqual([
       partition,
       await value(id(page, `lane-${partition}`)),
     ]);
@@ -163,13 +163,13 @@ test.describe("groups", () => {
     await openFlow(page, `${CALM};session.timeout.ms=6000;at=5`);
     const links = layer(page, "links");
     const broken = links.locator("[stroke='var(--bad)'][stroke-dasharray]");
-    await expectWords(id(page, "consumer-2"), /has P1/);
+    await expectText(id(page, "consumer-2"), /has P1/);
     await expect(broken).toHaveCount(0);
     await id(page, "consumer-2").click();
     await page.getByRole("menuitem", { name: /^Crash/ }).click();
     await playInRealTime(page);
     await playUntil(page, async (expect) => expect(await value(id(page, "lane-1"))).toBeGreaterThan(30));
-    await expectWords(id(page, "consumer-2"), /crashed/);
+    await expectText(id(page, "consumer-2"), /crashed/);
     await expect(broken).toHaveCount(1);
 
     const owner = page.getByRole("button", { name: /^consumer [13]: .*has .*P1/ });
@@ -185,7 +185,7 @@ test.describe("groups", () => {
     await settle(page);
     await expect(lanes(page)).toHaveCount(1);
     await expect(things(page, "consumer-")).toHaveCount(0);
-    for (const member of [1, 2, 3]) await expectWords(id(page, `member-${member}`), /has P0/);
+    for (const member of [1, 2, 3]) await expectText(id(page, `member-${member}`), /has P0/);
     await expect(id(page, "stage-summary")).toContainText("to the share group workers");
     await expectAccessible(page);
     await id(page, "show-share-group").click();
@@ -199,7 +199,7 @@ test.describe("retries", () => {
     await playInRealTime(page);
     for (const lane of ["retry-1", "retry-2", "dead-letters"]) {
       await playUntil(page, async (expect) => expect(await value(id(page, lane)), lane).toBe(1));
-      await expectWords(things(page, "record-"), lane.startsWith("retry") ? /waits in retry topic/ : /a dead letter/);
+      await expectText(things(page, "record-"), lane.startsWith("retry") ? /waits in retry topic/ : /a dead letter/);
     }
     expect([await value(id(page, "retry-1")), await value(id(page, "retry-2"))]).toEqual([0, 0]);
   });
@@ -229,7 +229,7 @@ test.describe("retries", () => {
 
   test("with retries in place, the pile grows behind the failed record", async ({ page }) => {
     await openFlow(page, `${CALM};failure.policy=in-place;retry.delays.ms=30000;poison=offset:1:20;at=6`);
-    await expectWords(things(page, "record-"), /has failed, and blocks P1/);
+    await expectText(things(page, "record-"), /has failed, and blocks P1/);
     const before = await value(id(page, "lane-1"));
     await jumpAhead(page);
     expect(await value(id(page, "lane-1"))).toBeGreaterThan(before + 40);
@@ -240,8 +240,8 @@ test.describe("the limits", () => {
   test("the worst lane is shown, and all other partitions and consumers are summed up", async ({ page }) => {
     await openFlow(page, `${LIMITS};at=8;@6=crash:c49`);
     const shown = (await lanes(page).count()) - 1;
-    await expectWords(id(page, "lane-rest"), new RegExp(`^${128 - shown} other partitions`));
-    await expectWords(id(page, "consumer-49"), /crashed/);
+    await expectText(id(page, "lane-rest"), new RegExp(`^${128 - shown} other partitions`));
+    await expectText(id(page, "consumer-49"), /crashed/);
     await expect(id(page, "consumer-rest")).toBeVisible();
     expect(await value(id(page, "lane-87"))).toBeGreaterThan(await value(id(page, "lane-rest")));
     for (const thing of await things(page, "").all()) await expect(thing).toBeInViewport({ ratio: 0.99 });
@@ -264,7 +264,7 @@ test("two runs have a flow each, with piles of their own", async ({ page }) => {
   await id(id(page, "side-right"), "consumer-1").click();
   await page.getByRole("menuitem", { name: /^Crash/ }).click();
   await settle(page);
-  for (const side of ["left", "right"]) await expectWords(id(id(page, `side-${side}`), "consumer-1"), /crashed/);
+  for (const side of ["left", "right"]) await expectText(id(id(page, `side-${side}`), "consumer-1"), /crashed/);
 });
 
 test("in Present all type is large, a click only points, and the right button opens a menu", async ({ page }) => {

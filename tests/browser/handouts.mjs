@@ -7,8 +7,8 @@ import { fileURLToPath } from "node:url";
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
 /** Runs the command line, which `cargo build -p partitura-cli` makes. Throws unless it ends with status 0. */
-export const partitura = (...words) =>
-  execFileSync(`${root}target/debug/partitura`, words, { cwd: root, encoding: "utf8" });
+export const partitura = (...args) =>
+  execFileSync(`${root}target/debug/partitura`, args, { cwd: root, encoding: "utf8" });
 
 export const press = (within, name) => within.getByRole("button", { name, exact: true }).click();
 export const field = (within, name) => within.getByLabel(name, { exact: true }).filter({ visible: true });

@@ -63,13 +63,13 @@ test("a candidate on a phone goes from one button to a report, which prints and 
   await expect(title).toHaveText("Not yet junior level");
   await expect(id(page, "lessons-to-take").getByRole("link")).toHaveCount(3);
   await expect(id(page, "sentences").getByRole("listitem")).toHaveCount(5);
-  for (const words of [
+  for (const text of [
     "you asked about 1 of 7",
     "The first test met 1 of 7",
     "You used 1 hint",
     "Your own ticks, which do not count: 1 of 2",
   ]) {
-    await expect(page.locator(".mock-report")).toContainText(words);
+    await expect(page.locator(".mock-report")).toContainText(text);
   }
   await expectAccessible(page);
   await expectNothingSticksOut(page);

@@ -87,8 +87,8 @@ test("with reduced motion the picture stands at the moment of the still one", as
   await page.emulateMedia({ reducedMotion: "reduce" });
   await visit(page);
   await frames(page, 40);
-  const words = async (picture) => new Set(await page.locator(`${picture} text`).allTextContents());
-  const [still, moving] = [await words("svg.live-picture"), await words(".live-picture.moving")];
+  const textsOf = async (picture) => new Set(await page.locator(`${picture} text`).allTextContents());
+  const [still, moving] = [await textsOf("svg.live-picture"), await textsOf(".live-picture.moving")];
   const numbers = [...still].filter((text) => /\d\/s/.test(text));
   expect(numbers.length).toBeGreaterThan(3);
   expect([...moving]).toEqual(expect.arrayContaining(numbers));

@@ -6,8 +6,8 @@ const RUN = "./#v1;scenario=empty-cluster;room=system";
 const SINK = "more.groups=sink:2;sink/group.topics=payments";
 const PIPELINE = `${RUN};more.topics=payments;events/rate=20;app/output.topic=payments;${SINK}`;
 
-/** The words of a part, which its tooltip and a screen reader have. */
-const words = (page, part) => page.getByTestId(`part-${part}`).getAttribute("aria-label");
+/** The description of a part, which its tooltip and a screen reader have. */
+const description = (page, part) => page.getByTestId(`part-${part}`).getAttribute("aria-label");
 const says = (page, part, text) => (expect) => expect(id(page, `part-${part}`)).toHaveAttribute("aria-label", text);
 
 const click = (page, part, button = "left") => id(page, `part-${part}`).click({ button, position: { x: 14, y: 14 } });
@@ -19,7 +19,7 @@ test("a person follows a record, and it stops in front of a group that is down",
   await expect(id(page, "follow-record")).toHaveAttribute("aria-pressed", "true");
   await playFast(page);
   await playUntil(page, (expect) => expect(page.getByRole("img", { name: /waits in payments/ })).toBeAttached());
-  expect(await words(page, "sink")).toMatch(/crashed|down/);
+  expect(await description(page, "sink")).toMatch(/crashed|down/);
 });
 
 test("a person kills the service between its writes, and a row has no event", async ({ page }) => {
@@ -30,7 +30,7 @@ test("a person kills the service between its writes, and a row has no event", as
   await expect(page).toHaveURL(/=crash-between/);
   await playFast(page);
   await playUntil(page, says(page, "db", /1 without an event/));
-  expect(await words(page, "service")).toContain("down");
+  expect(await description(page, "service")).toContain("down");
 });
 
 test("the menu of the database and a button lead to the scene of the outbox, and the bar leads back", async ({
@@ -54,7 +54,7 @@ test("a person loses a region, and fails over to the other one", async ({ page }
   await choose(page, /Fail over/);
   await playFast(page);
   await playUntil(page, says(page, "west app", /[1-9]\d* processed/));
-  expect(await words(page, "east")).toContain("down");
+  expect(await description(page, "east")).toContain("down");
 });
 
 test("the arrow keys go from part to part", async ({ page }) => {
