@@ -274,9 +274,9 @@ test("in Present all type is large, a click only points, and the right button op
     if (!(await id(page, "slide").count())) await page.keyboard.press("p");
     await expect(async () => {
       await settle(page);
-      const { count, least, cut } = await measure(page);
+      const { count, minSize, cut } = await measure(page);
       expect(count).toBeGreaterThan(20);
-      expect(least, link).toBeGreaterThanOrEqual(720 / 40);
+      expect(minSize, link).toBeGreaterThanOrEqual(720 / 40);
       expect(cut, link).toEqual([]);
     }).toPass({ timeout: 30_000 });
   }

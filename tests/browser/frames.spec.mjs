@@ -56,7 +56,7 @@ async function playCounted(page, scene) {
 }
 
 /** Returns the largest of these numbers in any frame. */
-const most = (costs, name) => Math.max(...costs.map((cost) => cost[name]));
+const max = (costs, name) => Math.max(...costs.map((cost) => cost[name]));
 
 // The limits are a quarter above the current numbers. If a change needs to draw more, raise them, and check the
 // benchmark.
@@ -66,15 +66,15 @@ for (const { name, scene, turns, calls, elements } of [
 ]) {
   test(`${name}: most frames draw only records, and no frame draws the whole page`, async ({ page }) => {
     const costs = await playCounted(page, scene);
-    expect(most(costs, "records"), "records in flight").toBeGreaterThan(50);
+    expect(max(costs, "records"), "records in flight").toBeGreaterThan(50);
     // In a frame that draws only records, just the clock, its microseconds and the playhead change.
     const others = costs.filter(({ elements }) => elements > 3);
     expect(others.length, "frames of a second in which a part of the page is drawn").toBeLessThanOrEqual(turns);
     for (const { calls, records } of costs.filter(({ elements }) => elements <= 3).slice(1)) {
       expect(calls, `calls for ${records} records`).toBeLessThanOrEqual(60 + 4 * records);
     }
-    expect(most(costs, "calls"), "calls in the dearest frame").toBeLessThanOrEqual(calls);
-    expect(most(costs, "elements"), "elements changed in one frame").toBeLessThanOrEqual(elements);
+    expect(max(costs, "calls"), "calls in the dearest frame").toBeLessThanOrEqual(calls);
+    expect(max(costs, "elements"), "elements changed in one frame").toBeLessThanOrEqual(elements);
   });
 }
 
@@ -85,7 +85,7 @@ test("a map with twelve topics gives the browser no more work than the flow at i
   const flow = await playCounted(page, `./${flowAtLimits}`);
   const map = await playCounted(await context.newPage(), `./${twelveTopics}`);
   const sum = (costs, name) => costs.reduce((sum, cost) => sum + cost[name], 0);
-  expect(most(map, "records"), "records in flight").toBeGreaterThan(24);
+  expect(max(map, "records"), "records in flight").toBeGreaterThan(24);
   expect(sum(map, "calls")).toBeLessThanOrEqual(sum(flow, "calls"));
   expect(sum(map, "elements")).toBeLessThanOrEqual(sum(flow, "elements"));
 });

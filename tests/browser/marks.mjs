@@ -5,7 +5,7 @@
  * stage, with its label, while the step marked it.
  */
 export async function unseenMarks() {
-  const [FRAME_MS, MOST_FRAMES, SLACK_PX] = [100, 1200, 2];
+  const [FRAME_MS, MAX_FRAMES, SLACK_PX] = [100, 1200, 2];
   const all = (selector) => [...document.querySelectorAll(selector)];
 
   /** Waits until the browser has laid the page out. A picture learns its size only then. */
@@ -55,11 +55,11 @@ export async function unseenMarks() {
 
   const isOnItsWay = () => all('.seeking, [data-testid="later"]').length > 0;
   const isPlaying = () => all('[data-testid="play"][data-playing="true"]').length > 0;
-  for (let frame = 0; frame < 2 || (isOnItsWay() && frame < MOST_FRAMES); frame++) await passTime(FRAME_MS);
+  for (let frame = 0; frame < 2 || (isOnItsWay() && frame < MAX_FRAMES); frame++) await passTime(FRAME_MS);
 
   const marks = () => all("[data-marked]").map((mark) => mark.dataset);
   const problems = marks().map(() => "is never marked");
-  for (let frame = 0, still = 0; problems.some(Boolean) && still < 4 && frame < MOST_FRAMES; frame++) {
+  for (let frame = 0, still = 0; problems.some(Boolean) && still < 4 && frame < MAX_FRAMES; frame++) {
     const isDue = (mark, index) => mark.name !== undefined && problems[index];
     if (marks().some(isDue)) await laidOut();
     marks().forEach((mark, index) => {

@@ -35,9 +35,9 @@ async function press(page, key) {
 /** All type has 1/40 of the height, and nothing is cut off. The picture follows a new size a moment later. */
 const expectReadable = (page, texts = 20) =>
   expect(async () => {
-    const { count, least, cut } = await measure(page);
+    const { count, minSize, cut } = await measure(page);
     expect(count).toBeGreaterThan(texts);
-    expect(least).toBeGreaterThanOrEqual((await page.evaluate(() => innerHeight)) / 40);
+    expect(minSize).toBeGreaterThanOrEqual((await page.evaluate(() => innerHeight)) / 40);
     expect(cut).toEqual([]);
   }).toPass({ timeout: 30_000 });
 

@@ -18,6 +18,6 @@ export const measure = (page) =>
       const box = (element.closest(".q-cells, .flow-cells") ?? element).getBoundingClientRect();
       texts.push({ data, size, isCut: box.bottom > frame.bottom + 2 || box.right > frame.right + 2 });
     }
-    const least = Math.round(Math.min(...texts.map(({ size }) => size)) * 100) / 100;
-    return { count: texts.length, least, cut: texts.filter(({ isCut }) => isCut).map(({ data }) => data) };
+    const minSize = Math.round(Math.min(...texts.map(({ size }) => size)) * 100) / 100;
+    return { count: texts.length, minSize, cut: texts.filter(({ isCut }) => isCut).map(({ data }) => data) };
   });
