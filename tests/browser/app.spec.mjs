@@ -126,7 +126,7 @@ test("pasted keys become the keys of the records", async ({ page }) => {
   await playUntil(page, (expect) => expect(page.url()).toContain("anna"));
 });
 
-test("a key keeps its sign when other keys are added", async ({ page }) => {
+test("a key keeps its symbol when other keys are added", async ({ page }) => {
   await open(page, "./#v1;scenario=world-cup;at=6;room=log");
   await pause(page);
   const letters = () =>

@@ -57,7 +57,7 @@ test("a lag that never drains is reported until the consumers are faster", async
   await expect(consumer).toHaveCount(0);
 });
 
-test("a key rule can be selected and edited, and tiles keep the signs of their subjects", async ({ page }) => {
+test("a key rule can be selected and edited, and tiles keep the symbols of their subjects", async ({ page }) => {
   await open(page, "./#v1;scenario=world-cup;rate=200;at=12.000");
   await pause(page);
   const rule = id(page, "setting-key");
