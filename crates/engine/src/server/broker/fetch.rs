@@ -9,7 +9,7 @@ use crate::node::{Bug, Ctx, ReplyTo};
 use crate::wire::{FetchPartition, FetchRequest, FetchResponse, FetchedPartition, IsolationLevel, ServedBy};
 
 /// The result of reading the logs for a fetch request.
-struct Read {
+pub(super) struct Read {
     response: FetchResponse,
     bytes: u64,
     /// Whether the response must be sent at once, because it has an error, a divergence or a preferred read replica.
@@ -35,6 +35,7 @@ impl Broker {
         request.min_bytes = request.min_bytes.min(request.max_bytes);
         self.replicas.begin_fetch(to, &request, ctx);
         let mut read = self.read(to, &request, &[], ctx.bug);
+        let append_count = self.append_count;
         self.note_follower(to, &request, &mut read, ctx);
         read.count_unchanged(&request);
         let enough = read.bytes >= u64::from(request.min_bytes) && read.bytes > 0;
@@ -52,6 +53,11 @@ impl Broker {
             };
             if read.needs_store {
                 self.park_remote_fetch(parked, ctx);
+            } else if self.append_count != append_count && self.can_complete(&parked, ctx.bug) {
+                // This fetch has committed a coordinator's record, and the coordinator has appended another since the
+                // read. Kafka also checks again before it parks (`DelayedOperationPurgatory.tryCompleteElseWatch`).
+                let read = self.read_parked(&parked, &[], ctx.bug);
+                self.answer_parked(&parked, read, ctx);
             } else {
                 self.purgatory.park_fetch(parked, ctx);
             }
@@ -226,19 +232,35 @@ impl Broker {
             let changed = self.replicas.find_active(parked.to, &parked.request, partition);
             if changed.is_some_and(|changed| self.has_enough(parked, changed, ctx.bug)) {
                 let parked = self.purgatory.take_fetch(index);
-                self.answer_parked(&parked, &[], ctx);
+                let read = self.read_parked(&parked, &[], ctx.bug);
+                debug_assert!(
+                    read.bytes > 0 || read.must_respond || read.needs_store,
+                    "a parked fetch is answered early only with records or an error"
+                );
+                self.answer_parked(&parked, read, ctx);
             } else {
                 index += 1;
             }
         }
     }
 
-    /// Reads the logs again for a delayed fetch, and responds with whatever is available.
+    /// Reads the logs again for a parked fetch. `remote` has the results of reads from the remote store.
     #[inline]
-    pub(super) fn answer_parked(&mut self, parked: &ParkedFetch, remote: &[RemoteResult], ctx: &mut Ctx) {
-        let mut read = self.read(parked.to, &parked.request, remote, ctx.bug);
+    pub(super) fn read_parked(&self, parked: &ParkedFetch, remote: &[RemoteResult], bug: Option<Bug>) -> Read {
+        self.read(parked.to, &parked.request, remote, bug)
+    }
+
+    /// Responds to a parked fetch with the result of [`Self::read_parked`].
+    #[inline]
+    pub(super) fn answer_parked(&mut self, parked: &ParkedFetch, mut read: Read, ctx: &mut Ctx) {
         read.count_unchanged(&parked.request);
         self.answer_fetch(parked.to, parked.request.replica.is_some(), read.response, ctx);
+    }
+
+    /// Whether a parked fetch has an error or `min_bytes` now, after a change in any of its partitions.
+    fn can_complete(&self, parked: &ParkedFetch, bug: Option<Bug>) -> bool {
+        let mut active = self.replicas.active(parked.to, &parked.request);
+        active.any(|(_, wanted)| self.has_enough(parked, wanted, bug))
     }
 
     /// Whether a parked fetch has an error or `min_bytes` now. `changed` is the partition that has just changed.
@@ -270,7 +292,16 @@ impl Broker {
     pub(super) fn on_fetch_timeout(&mut self, ctx: &mut Ctx) {
         for parked in self.purgatory.expired_fetches(ctx) {
             ctx.set_cause(parked.cause);
-            self.answer_parked(&parked, &[], ctx);
+            let read = self.read_parked(&parked, &[], ctx.bug);
+            // Without a replica selector a follower wakes no fetches, but a real client may still ask it for records.
+            let was_missed = |fetched: &FetchedPartition| {
+                !fetched.entries.is_empty() && (self.config.is_rack_aware || fetched.served_by != ServedBy::Follower)
+            };
+            debug_assert!(
+                parked.request.min_bytes > 1 || ctx.bug.is_some() || !read.response.partitions.iter().any(was_missed),
+                "a fetch that waits for any record is answered when one is readable, and not at its deadline"
+            );
+            self.answer_parked(&parked, read, ctx);
         }
         self.drain_held(ctx);
     }

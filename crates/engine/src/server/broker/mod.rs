@@ -122,6 +122,8 @@ pub struct Broker {
     stopped_cleanly: bool,
     /// The appends of the current request whose delayed requests have not been completed yet.
     appended: Vec<Appended>,
+    /// The number of batches that this broker has appended as leader. A fetch uses it to notice that its read is stale.
+    append_count: u64,
 }
 
 /// An append as leader. The requests that wait for it are completed later.
@@ -166,6 +168,7 @@ impl Broker {
             incarnations: 0,
             stopped_cleanly: false,
             appended: Vec::new(),
+            append_count: 0,
             config,
         }
     }

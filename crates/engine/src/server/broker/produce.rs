@@ -177,6 +177,7 @@ impl Broker {
                 as_leader: true,
             },
         });
+        self.append_count += 1;
         let is_committed = self.move_high_watermark(partition, ctx).is_some();
         self.appended.push(Appended {
             partition,

@@ -128,7 +128,8 @@ impl Broker {
             is_remote.then(|| (partition, replica.read_remote(partition, offset, is_late, ctx)))
         };
         let results: Vec<RemoteResult> = parked.request.partitions.iter().filter_map(read).collect();
-        self.answer_parked(parked, &results, ctx);
+        let read = self.read_parked(parked, &results, ctx.bug);
+        self.answer_parked(parked, read, ctx);
     }
 
     /// Returns where a follower restarts its log when its next record is only in the remote store: at the leader's
