@@ -282,6 +282,7 @@ impl AdminClient {
 
     /// Records the result of the call in progress, and begins the next one.
     fn finish(&mut self, error: ErrorCode, ctx: &mut Ctx) {
+        debug_assert!(!self.calls.is_empty(), "only a call in progress can finish");
         let Some(call) = self.calls.pop_front() else { return };
         let partitions = self.offsets.len() as u32;
         (self.round, self.coordinator, self.offsets) = (self.round + 1, CoordinatorLookup::default(), ShortMap::new());

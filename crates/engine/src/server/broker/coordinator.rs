@@ -3,6 +3,7 @@
 
 use super::Broker;
 use super::purgatory::Completion;
+use super::replica::Replica;
 use crate::base::{BrokerId, ErrorCode, GroupId, Offset, PartitionId};
 use crate::node::{Ctx, ReplyTo};
 use crate::server::coordinator::{
@@ -78,6 +79,10 @@ impl Broker {
     /// Lets the coordinator load a partition that this broker now leads (`BrokerMetadataPublisher.updateCoordinator`).
     /// The log must already be in its final state.
     pub(super) fn load_coordinator(&mut self, partition: PartitionId, ctx: &mut Ctx) {
+        debug_assert!(
+            self.replicas.get(partition).is_some_and(Replica::is_leader),
+            "only the leader of a partition is its coordinator"
+        );
         let Some(replica) = self.replicas.get(partition) else {
             return;
         };

@@ -425,6 +425,10 @@ impl Broker {
     }
 
     fn truncate(&mut self, partition: PartitionId, to: Offset, ctx: &mut Ctx) {
+        debug_assert!(
+            self.replicas.get(partition).is_some_and(|replica| !replica.is_leader()),
+            "only a follower truncates its log"
+        );
         let Some(replica) = self.replicas.get_mut(partition) else {
             return;
         };

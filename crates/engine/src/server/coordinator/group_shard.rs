@@ -79,7 +79,7 @@ impl Shard for GroupShard {
             RequestBody::JoinGroup(request) => group.join_classic(reply_to, *request, turn),
             RequestBody::SyncGroup(request) => group.sync(reply_to, request, turn),
             RequestBody::Heartbeat(request) => group.heartbeat(reply_to, &request, turn),
-            RequestBody::LeaveGroup(request) if group.consumer_protocol.is_some() => {
+            RequestBody::LeaveGroup(request) if group.uses_consumer_protocol() => {
                 group.remove_consumer(reply_to, &request, turn);
             }
             RequestBody::LeaveGroup(request) => group.leave(reply_to, &request, turn),

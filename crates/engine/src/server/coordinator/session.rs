@@ -63,7 +63,7 @@ impl Group {
     /// Handles a session timer, and removes the member if its session has expired
     /// (`GroupMetadataManager.expireClassicGroupMemberHeartbeat`).
     pub(super) fn session_alarm(&mut self, number: u32, turn: &mut ShardContext) {
-        if self.consumer_protocol.is_some() {
+        if self.uses_consumer_protocol() {
             return self.consumer_session_alarm(number, turn);
         }
         if let Some(index) = self.pending.iter().position(|pending| pending.number == number) {
@@ -86,6 +86,10 @@ impl Group {
 
     /// Removes a member and starts a rebalance (`removeMemberAndUpdateClassicGroup`).
     pub(super) fn remove_member(&mut self, number: u32, turn: &mut ShardContext) {
+        debug_assert!(
+            self.members.iter().any(|member| member.number == number),
+            "only a member can be removed"
+        );
         let Some(removed) = self.remove(number) else { return };
         if let Some(reply_to) = removed.join {
             turn.reply(
@@ -146,6 +150,10 @@ impl Group {
 
     /// Handles a LeaveGroup (`GroupMetadataManager.classicGroupLeaveToClassicGroup`).
     pub(super) fn leave(&mut self, reply_to: ReplyTo, request: &LeaveGroupRequest, turn: &mut ShardContext) {
+        debug_assert!(
+            !self.uses_consumer_protocol(),
+            "a consumer group handles its own LeaveGroup"
+        );
         if let Some(index) = self.pending.iter().position(|pending| pending.id == request.member) {
             self.pending.remove(index);
             turn.reply(reply_to, ResponseBody::LeaveGroup(ErrorCode::None));

@@ -62,6 +62,10 @@ impl Group {
         request: JoinGroupRequest,
         turn: &mut ShardContext,
     ) {
+        debug_assert!(
+            self.members.iter().any(|member| member.number == number),
+            "a static member replaces a member of the group"
+        );
         let Some(former) = self.replace(number, reply_to, request, turn) else {
             return;
         };

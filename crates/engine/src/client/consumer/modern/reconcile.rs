@@ -9,6 +9,7 @@ impl Consumer {
     /// Revokes partitions that are no longer assigned (`onPartitionsRevoked`), then takes over new ones.
     /// `onPartitionsAssigned` is called even if there are none. Partitions that stay are read without a pause.
     pub(super) fn reconcile(&mut self, ctx: &mut Ctx) {
+        debug_assert!(self.modern.is_some(), "only a member of a consumer group reconciles");
         let Some(target) = self.modern.as_ref().map(|modern| modern.target.clone()) else {
             return;
         };

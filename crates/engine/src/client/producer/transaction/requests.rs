@@ -115,6 +115,7 @@ impl Producer {
 
     /// Sends a request to its coordinator, or a FindCoordinator first if the coordinator is unknown.
     fn send_to_coordinator(&mut self, body: RequestBody, ctx: &mut Ctx) {
+        debug_assert!(self.transactions.is_some(), "the producer is transactional");
         let Some(transactions) = self.transactions.as_deref_mut() else {
             return;
         };
@@ -241,6 +242,7 @@ impl Producer {
     }
 
     fn on_transaction_success(&mut self, body: &ResponseBody, adds: usize, ctx: &mut Ctx) {
+        debug_assert!(self.transactions.is_some(), "the producer is transactional");
         let Some(transactions) = self.transactions.as_deref_mut() else {
             return;
         };
@@ -282,6 +284,7 @@ impl Producer {
     /// Resets the transaction's state and completes the blocking call, unless the producer needs a new epoch first
     /// (`resetTransactionState`).
     fn complete_transaction(&mut self, ctx: &mut Ctx) {
+        debug_assert!(self.transactions.is_some(), "the producer is transactional");
         let Some(transactions) = self.transactions.as_deref_mut() else {
             return;
         };

@@ -22,10 +22,10 @@ impl Group {
         topics: &Topics,
         turn: &mut ShardContext,
     ) {
-        if self.consumer_protocol.is_none() && !(self.members.is_empty() && self.pending.is_empty()) {
+        let is_new = !self.uses_consumer_protocol();
+        if is_new && !(self.members.is_empty() && self.pending.is_empty()) {
             return turn.reply(reply_to, heartbeat_error(ErrorCode::GroupIdNotFound));
         }
-        let is_new = self.consumer_protocol.is_none();
         let id = &self.id;
         let group = self
             .consumer_protocol
@@ -70,6 +70,10 @@ impl Group {
         request: &LeaveGroupRequest,
         turn: &mut ShardContext,
     ) {
+        debug_assert!(
+            self.uses_consumer_protocol(),
+            "a classic group handles its own LeaveGroup"
+        );
         let Some(group) = &mut self.consumer_protocol else {
             return;
         };
@@ -142,6 +146,10 @@ impl Group {
         response: Option<(ReplyTo, ResponseBody)>,
         turn: &mut ShardContext,
     ) {
+        debug_assert!(
+            self.uses_consumer_protocol(),
+            "a classic group writes no records of a consumer group"
+        );
         let Some(group) = &mut self.consumer_protocol else {
             return;
         };
