@@ -103,7 +103,7 @@ fn ending(world: &World) -> Ending {
 
 #[test]
 fn each_story_of_a_real_library_ends_the_same_or_has_a_note() {
-    let file: Value = serde_json::from_str(include_str!("measured/client_habits.json")).unwrap();
+    let file: Value = serde_json::from_str(include_str!("measured/client_quirks.json")).unwrap();
     let recordings = file["stories"].as_array().unwrap();
     assert!(recordings.len() >= 54);
     let mut wrong = Vec::new();
@@ -288,7 +288,7 @@ fn tables() -> String {
 #[test]
 fn the_handbook_has_the_table_of_quirks() {
     const START: &str =
-        "<!-- written by `UPDATE=1 cargo test -p partitura-engine-tests --test all client_habits` -->\n";
+        "<!-- written by `UPDATE=1 cargo test -p partitura-engine-tests --test all client_quirks` -->\n";
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../docs/handbook/clients.md");
     let text = std::fs::read_to_string(path).unwrap();
     let (before, rest) = text.split_once(START).unwrap();

@@ -151,7 +151,7 @@ fn notes_of_group(setup: &Setup, index: usize) -> Vec<String> {
     if group.application.stream.is_kafka_streams() {
         let is_other = !matches!(library, ClientLibrary::None | Java);
         return Vec::from_iter(
-            is_other.then(|| format!("Not played: {name} is Kafka Streams, with the habits of Java")),
+            is_other.then(|| format!("Not played: {name} is Kafka Streams, with the quirks of Java")),
         );
     }
     let mut notes = not_played_of(NOT_PLAYED_OF_CONSUMERS, library, group);
