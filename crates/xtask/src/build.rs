@@ -13,7 +13,7 @@ const DEVELOPMENT_SITE: &str = "target/browser/site";
 /// A build of the page.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum PageBuild {
-    /// The same binaries as `cargo xtask serve`. The site has no articles, no offline cache and no single-file version.
+    /// The build that `cargo xtask serve` shows. It has no articles, no offline cache and no single-file version.
     Development,
     /// The site in `dist/`, as it is published.
     Production,

@@ -29,7 +29,7 @@ const OF_STREAMS: &[&Setting] = &[
 const SERIALIZATION: &str = "org.apache.kafka.common.serialization";
 
 /// Generates the config file of a group's consumers, and that of their producer if they have one. Returns no files for
-/// the placeholder group of a topic that nobody reads.
+/// the placeholder group of a topic without consumers.
 pub(super) fn of_group(setup: &Setup, group: usize) -> Vec<DesignFile> {
     let own = &setup.groups[group];
     let values = SettingValues::of_group(setup, group);

@@ -1,4 +1,4 @@
-//! One alert: whether it fires, and what it is about.
+//! One alert: whether it fires, and for which part of the cluster.
 
 use partitura_engine::base::BrokerId;
 use partitura_engine::observe::{ClusterView, PartitionView};

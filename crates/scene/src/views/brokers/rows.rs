@@ -208,7 +208,7 @@ fn draw_summary(sheet: &mut Sheet, cluster: &Cluster, rect: Rect, others: &[&Par
 }
 
 /// Draws a badge for each partition's problem on the lower edge of its row. A close-up has no badges, because it draws
-/// shapes for what it is about.
+/// the problem in its own shapes.
 pub(super) fn draw_badges(sheet: &mut Sheet, cluster: &Cluster) {
     let grid = &cluster.grid;
     let mut shapes = Vec::new();

@@ -117,7 +117,7 @@ fn is_fresh(sheet: &Sheet, entry: &MetadataEntry) -> bool {
     cause.is_some_and(|event| event.id == entry.cause && event.at >= since_us)
 }
 
-/// Returns the tile of a metadata entry. The colour shows its epoch, and the label what it is about.
+/// Returns the tile of a metadata entry. The colour shows its epoch, and the label what has changed.
 fn tile(entry: &MetadataEntry, rect: Rect, (is_committed, opacity): (bool, f64), ids: &BrokerIds) -> Vec<Shape> {
     let ink = Ink::Key(Colour::from_rank([4, 6, 7][entry.epoch as usize % 3]));
     let (paint, symbol) = if is_committed {
