@@ -304,7 +304,7 @@ impl Explorer {
         } else {
             None
         };
-        let effect = format!("The run continues with {m} partitions, in the view Brokers.");
+        let effect = format!("The run continues with {m} partitions, in the view Flow.");
         html! {
             <p class="keys-do">
                 { button("strong", "keys-play").disabled(refused.is_some()).on(ctx.link().callback(|_| ExplorerMsg::Play))
