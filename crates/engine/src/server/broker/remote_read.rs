@@ -140,7 +140,11 @@ impl Broker {
         let dynamic = self.dynamic_config("follower.fetch.last.tiered.offset.enable");
         let is_enabled = dynamic.map_or(self.config.follows_from_last_tiered, |value| value == "true");
         let skips = is_enabled && wanted.fetch_offset == wanted.log_start;
-        let pending = replica.log.earliest_pending_upload().filter(|_| skips).unwrap_or(0);
+        let pending = if skips {
+            replica.log.earliest_pending_upload().unwrap_or(0)
+        } else {
+            0
+        };
         let end_offset = replica.log.local_start().max(pending.min(replica.high_watermark));
         let epoch = replica.log.epochs().at(end_offset - 1)?;
         Some(EpochEnd { epoch, end_offset })

@@ -124,8 +124,9 @@ impl Group {
         let state = self.state;
         let generation = self.generation;
         let number = self.number;
-        let error = match self.member(&request.member).filter(|_| error == ErrorCode::None) {
+        let error = match self.member(&request.member) {
             None => error,
+            Some(_) if error != ErrorCode::None => error,
             Some(_) if request.generation != generation => ErrorCode::IllegalGeneration,
             Some(member) => match state {
                 GroupStateName::Empty

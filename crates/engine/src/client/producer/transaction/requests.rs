@@ -66,7 +66,9 @@ impl Producer {
             .map_or(ErrorCode::TransactionAbortable, Exception::code);
         for partition in 0..self.accumulator.partitions() {
             while let Some(batch) = self.accumulator.pop(partition) {
-                if let Some(transactions) = self.transactions.as_mut().filter(|_| batch.attempts > 0) {
+                if batch.attempts > 0
+                    && let Some(transactions) = &mut self.transactions
+                {
                     transactions.needs_new_epoch = !transactions.bumps_epoch;
                 }
                 self.idempotence.failed(partition, batch.ordinal, error, false);
@@ -84,7 +86,10 @@ impl Producer {
                 current: self.idempotence.identity().map(|own| (own.producer_id, own.epoch)),
             }));
         }
-        let producer = self.transactional().filter(|_| transactions.error.is_none())?;
+        if transactions.error.is_some() {
+            return None;
+        }
+        let producer = self.transactional()?;
         Some(match &transactions.offsets {
             _ if !transactions.unadded.is_empty() => {
                 let ids = transactions
