@@ -23,19 +23,19 @@ table! {
         StartConsumers = "They continue at the committed offsets, and must work off the lag. Records that retention has \
                           deleted since are lost to the group.",
         /// A pool of worker threads in each consumer.
-        Workers = "More code in the consumer. A key keeps its order, but a partition does not. Commit only up to the \
-                   first unfinished record: with enable.auto.commit=true, a crash loses records.",
+        Workers = "The consumer needs more code. A key keeps its order, but a partition does not. Commit only up to \
+                   the first unfinished record: with enable.auto.commit=true, a crash loses records.",
         /// More partitions, with consumers for them.
-        MorePartitions = "It cannot be undone. Keys move, so new records can overtake those that wait. These stay in \
-                          their old partition.",
+        MorePartitions = "It cannot be undone. Keys move, so new records can overtake older ones. The backlog stays \
+                          in its old partition.",
         /// A second field in the key.
-        CompoundKey = "The producers change, and need a second field with many values, such as a user. Only records \
-                       with the same two fields keep their order. Records that wait stay in their partition.",
+        CompoundKey = "The producers must add a second field with many values to the key, such as a user. Only records \
+                       with the same two fields keep their order. The backlog stays in its old partition.",
         /// A random suffix for the key.
-        Salt = "The producers change. A salted key loses its order, and its totals must be merged from several \
-                partitions. So salt only the hot key. Records that wait stay in their partition.",
+        Salt = "A salted key loses its order, and its totals must be merged from several partitions. So the producers \
+                should salt only the hot key. The backlog stays in its old partition.",
         /// One call to the database for many records.
-        BatchProcessing = "The consumer changes: it makes one call to its database for many records. The run assumes \
+        BatchProcessing = "The consumer must write many records to its database in one call. The run assumes \
                            that nine tenths of the work is the fixed cost of that call. If one record fails, its whole \
                            batch fails.",
         /// Less processing time for each record.
@@ -44,7 +44,8 @@ table! {
         RepairMember = "You must find what is different: its machine, or the records of its partitions. A restart \
                         costs a rebalance.",
         /// A dead letter queue for a record that blocks its partition.
-        DeadLetterQueue = "The consumer changes. Later records overtake that record, and a person must look at it.",
+        DeadLetterQueue = "The consumer needs more code. Later records overtake the dead letter, and a person must \
+                           look at it.",
         /// Retry topics instead of retries in place.
         RetryTopics = "Each retry topic needs partitions and consumers. Later records overtake one that has failed.",
         /// More brokers, with partitions on them.
