@@ -36,6 +36,8 @@ pub(super) struct History {
     replicas: BTreeMap<(BrokerId, PartitionId), ReplicaSnapshot>,
     /// Replicas whose log was lost, until they are complete again.
     emptied: BTreeSet<(BrokerId, PartitionId)>,
+    /// The partitions in which `auto.offset.reset` has set a consumer's position past offset 0.
+    reset_past_start: BTreeSet<PartitionId>,
     /// The groups that have restored state from a stale leader, which lacked committed records.
     short_restores: BTreeSet<GroupId>,
     changes: Vec<ChangedReplica>,
@@ -57,6 +59,7 @@ impl History {
             partitions: BTreeMap::new(),
             replicas: BTreeMap::new(),
             emptied: BTreeSet::new(),
+            reset_past_start: BTreeSet::new(),
             short_restores: BTreeSet::new(),
             changes: Vec::new(),
             transactions: Transactions::new(&levels_of(Feature::Transaction, setup)),
@@ -176,6 +179,11 @@ impl History {
         self.emptied.contains(&(broker, partition))
     }
 
+    /// Whether `auto.offset.reset` has set a consumer's position past offset 0 in some partition of the topic.
+    pub(super) fn was_reset_past_start(&self, topic: &str) -> bool {
+        self.topic(topic).any(|(id, _)| self.reset_past_start.contains(&id))
+    }
+
     /// Updates the history after a step. `touched` has the nodes that handled an input, and `seen` is the last event
     /// before the step.
     pub(super) fn update(&mut self, world: &World, touched: NodeSet, seen: EventId) {
@@ -270,6 +278,16 @@ impl History {
                 for (id, partition) in &mut self.partitions {
                     partition.follow(self.script.topic(&partition.topic), id.index, event.at);
                 }
+            }
+            (
+                Fact::PositionSet {
+                    partition,
+                    offset: 1..,
+                    committed: false,
+                },
+                _,
+            ) => {
+                self.reset_past_start.insert(partition);
             }
             (Fact::TopicConfigured { topic }, _) => {
                 let known_at = world.authoritative_image().offset;

@@ -34,18 +34,21 @@ pub(super) fn unbalanced_share_group(focus: Focus, checker: &Checker) -> Option<
     })
 }
 
-/// Whether a retry group may skip a record that it has attempted already. An abort undoes both what the consumer has
+/// Whether a retry group may have skipped a record that it had attempted. An abort undoes both what the consumer has
 /// written and its offset commit. Without any committed offset, `auto.offset.reset=latest` then moves past the record.
-pub(super) fn may_reset_after_abort(focus: Focus) -> bool {
-    let application = &focus.group().application;
-    application.retries_start_at_latest && application.has_transactions()
+pub(super) fn may_reset_after_abort(focus: Focus, checker: &Checker) -> bool {
+    let group = focus.group();
+    let was_reset = |role| checker.history().was_reset_past_start(&focus.topic_for(role));
+    group.application.retries_start_at_latest
+        && group.application.has_transactions()
+        && group.side_roles().into_iter().any(was_reset)
 }
 
 /// Returns the waiver, if any, under which a record may be lost in a retry topic, in the DLQ, or after its redrive.
 fn may_lose_retries(focus: Focus, checker: &Checker) -> Option<Waiver> {
     let group = focus.group();
     let has_all_acks = focus.setup().retry_producer(focus.group).acks == Acks::All;
-    if group.application.commits_before_ack || !has_all_acks || may_reset_after_abort(focus) {
+    if group.application.commits_before_ack || !has_all_acks || may_reset_after_abort(focus, checker) {
         return Some(Waiver::Settings);
     }
     let side = group.side_roles().into_iter().map(|role| focus.topic_for(role));

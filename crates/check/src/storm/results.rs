@@ -40,7 +40,7 @@ pub(super) fn unwritten(focus: Focus, checker: &Checker) -> Option<String> {
     // A retry group that starts at `latest` skips the records that came before its first position.
     let has_skipped_retries = application.retries_start_at_latest && focus.effects().skipped_by_reset > 0;
     let why = why
-        .or((has_skipped_retries || may_reset_after_abort(focus)).then_some(Waiver::Settings))
+        .or((has_skipped_retries || may_reset_after_abort(focus, checker)).then_some(Waiver::Settings))
         .or_else(|| catch_up_waiver(focus, checker))
         .or_else(|| removal(focus, history));
     if !checker.applies("results-are-complete", why) {
