@@ -14,9 +14,9 @@ use partitura_engine::apps::systems::{CONNECT_OFFSETS_TOPIC, SCHEMAS_TOPIC};
 use partitura_engine::base::{BrokerId, BrokerSet, Micros, NodeId, Offset};
 use partitura_engine::log::{CleanupPolicy, LogConfig};
 use partitura_engine::server::coordinator::is_internal_topic;
-use partitura_engine::setup::{Scope, Setup};
+use partitura_engine::setup::{Scope, Setting, Setup};
 use partitura_engine::sim::{Command, World};
-use partitura_engine::trace::{AdminCall, ProcessFault, RackFault};
+use partitura_engine::trace::{AdminCall, Fields, ProcessFault, RackFault};
 use partitura_engine::wire::Feature;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
@@ -178,12 +178,33 @@ impl Script {
         }
     }
 
+    /// Records an admin call that lets a topic remove records. Only these calls can name a retry topic or a DLQ.
+    fn note_removal(&mut self, at: Micros, call: AdminCall, resource: &str, fields: &Fields) -> Option<()> {
+        match call {
+            AdminCall::AlterConfigs => {
+                let retention = &mut self.topics.get_mut(resource.strip_prefix("topics/")?)?.log.retention.0;
+                let asked_us = fields.number(Setting::RETENTION_MS)? * 1_000;
+                *retention = Some(retention.map_or(asked_us, |before| before.min(asked_us)));
+            }
+            AdminCall::DeleteRecords => {
+                let (topic, partition) = resource.rsplit_once('-')?;
+                let deletion = (at, partition.parse().ok()?, fields.number("offset")?);
+                self.topics.get_mut(topic)?.deletions.push(deletion);
+            }
+            _ => {}
+        }
+        Some(())
+    }
+
     /// Records which guarantees an action weakens from now on.
     fn note(&mut self, at: Micros, command: &Command, world: &World) {
         let setup = world.setup();
         let (name, command) = command.split();
         let name = match command {
-            Command::Admin { resource, .. } => Some(&resource.0),
+            Command::Admin { call, resource, value } => {
+                self.note_removal(at, *call, &resource.0, value);
+                Some(&resource.0)
+            }
             _ => setup
                 .addressee(Scope::Topic, name)
                 .map(|topic| &setup.topics[topic].name),

@@ -80,7 +80,7 @@ fn a_failing_storm_can_be_shrunk_and_written_as_a_scenario() {
     let mut storm = Storm::from_seed(0);
     storm.calm_setup.bug = Some(Bug::ElectOutsideIsr);
     let broken = play(&storm).violation.expect("it is noticed").invariant;
-    let small = shrink(&storm, 100, |_| {}).expect("it fails");
+    let small = shrink(&storm, play, 100, |_| {}).expect("it fails");
     assert!(small.fault_count() < storm.fault_count());
     assert_eq!(
         play(&small).violation.map(|violation| violation.invariant),

@@ -34,13 +34,13 @@ pub(super) struct Applications {
 impl Applications {
     /// Gives the applications in `setup` random settings, derived from `seed`. Returns `None` if this storm leaves them
     /// unchanged.
-    pub(super) fn draw(seed: u64, setup: &mut Setup) -> Option<Self> {
+    pub(super) fn draw(seed: u64, always_fails: bool, setup: &mut Setup) -> Option<Self> {
         let mut draw = StormRng::named(seed, "storm applications");
-        if !draw.percent(SHARE_PERCENT) {
+        if !draw.percent(SHARE_PERCENT) && !always_fails {
             return None;
         }
         setup.stormy_group_mut().consumers = setup.stormy_group().consumers.max(draw.small(1, 3));
-        let fails = draw.percent(75);
+        let fails = draw.percent(75) || always_fails;
         let rewinds = draw.percent(25);
         let dies = draw.percent(60);
         let mut applications = Self {

@@ -102,7 +102,8 @@ impl StormRng {
     }
 }
 
-pub(super) fn storm(seed: u64) -> Storm {
+/// Draws a storm. With `always_fails`, its applications are certain to have failures.
+pub(super) fn storm(seed: u64, always_fails: bool) -> Storm {
     let mut draw = StormRng::named(seed, "storm");
     let theme = if draw.percent(25) {
         Theme::Mixed
@@ -118,7 +119,7 @@ pub(super) fn storm(seed: u64) -> Storm {
     workload(&mut setup, &mut draw);
     let keys = Keys::draw(seed, &mut setup);
     let groups = Groups::draw(seed, &mut setup);
-    let applications = Applications::draw(seed, &mut setup);
+    let applications = Applications::draw(seed, always_fails, &mut setup);
     let sharing = Sharing::draw(seed, &mut setup);
     let mut setup = expressible(&setup);
     let calm_us = draw.millis(14_000, 26_000);
@@ -152,6 +153,7 @@ pub(super) fn storm(seed: u64) -> Storm {
     super::tiers::add(&mut setup, calm_us, &mut faults);
     super::permissions::add(&mut setup, calm_us, &mut faults);
     super::mistakes::add(&mut setup);
+    super::retry_topics::add(&mut setup, calm_us, &mut faults);
     Storm {
         theme,
         calm_setup: setup,

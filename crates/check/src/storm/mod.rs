@@ -21,6 +21,7 @@ mod removals;
 mod results;
 mod retried;
 mod retries;
+mod retry_topics;
 mod scenario;
 mod settled;
 mod sharing;
@@ -74,7 +75,16 @@ impl Storm {
 
     /// Generates the storm with that seed.
     pub fn from_seed(seed: u64) -> Self {
-        draw::storm(seed)
+        draw::storm(seed, false)
+    }
+
+    /// Generates a storm in which records always fail. It may damage retry topics and DLQs for good, so the cluster
+    /// need not recover from it.
+    pub fn with_failures(seed: u64) -> Self {
+        let mut storm = draw::storm(seed, true);
+        retry_topics::add_failures(&mut storm);
+        retry_topics::add_lasting_damage(&mut storm);
+        storm
     }
 
     /// Plays the storm with that seed, optionally with a built-in bug.

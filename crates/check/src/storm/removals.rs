@@ -48,14 +48,19 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     faults.sort_by_key(|(at, _)| *at);
 }
 
-fn action(text: &str) -> Command {
+pub(super) fn action(text: &str) -> Command {
     parse_action(text).expect("invariant storm-has-valid-actions")
 }
 
-fn add_topic_and_group(setup: &mut Setup, draw: &mut StormRng) {
+/// Makes retention and compaction run often enough for a storm, unless they do already.
+pub(super) fn speed_up_cleanup(setup: &mut Setup, draw: &mut StormRng) {
     if setup.broker.log_cleaner_backoff_us == Setup::default().broker.log_cleaner_backoff_us {
         logs::brokers(setup, draw);
     }
+}
+
+fn add_topic_and_group(setup: &mut Setup, draw: &mut StormRng) {
+    speed_up_cleanup(setup, draw);
     logs::add_topic(TOPIC, setup, draw);
     let policy = draw.one_of(&["compact", "compact", "compact,delete", "delete"]);
     logs::log(TOPIC, policy, setup, draw);

@@ -1,6 +1,6 @@
 //! Shrinking: makes a failing storm smaller, so that a person can see the cause.
 
-use super::{Storm, play};
+use super::{Storm, StormOutcome};
 use partitura_engine::apps::application::ApplicationConfig;
 use partitura_engine::apps::workload::{KeyDistribution, KeyRule, SourceKind, SubjectRouting};
 use partitura_engine::base::{Micros, NodeId};
@@ -12,12 +12,18 @@ use partitura_engine::sim::Command;
 use partitura_engine::trace::ProcessFault;
 
 /// Returns the smallest storm found in at most `tries` runs that breaks the same invariant as `storm`, or `None` if
-/// `storm` breaks none. Calls `on_smaller` with each smaller storm.
-pub fn shrink(storm: &Storm, tries: u32, mut on_smaller: impl FnMut(&Storm)) -> Option<Storm> {
+/// `storm` breaks none. `play` plays and checks a storm. Calls `on_smaller` with each smaller storm.
+pub fn shrink(
+    storm: &Storm,
+    play: fn(&Storm) -> StormOutcome,
+    tries: u32,
+    mut on_smaller: impl FnMut(&Storm),
+) -> Option<Storm> {
     let violation = play(storm).violation?;
     let mut search = Search {
         invariant: violation.invariant,
         best: storm.clone(),
+        play,
         tries,
         on_smaller: &mut on_smaller,
     };
@@ -35,6 +41,7 @@ pub fn shrink(storm: &Storm, tries: u32, mut on_smaller: impl FnMut(&Storm)) -> 
 struct Search<'a> {
     invariant: &'static str,
     best: Storm,
+    play: fn(&Storm) -> StormOutcome,
     tries: u32,
     on_smaller: &'a mut dyn FnMut(&Storm),
 }
@@ -46,7 +53,7 @@ impl Search<'_> {
             return false;
         }
         self.tries -= 1;
-        let failed = play(&candidate).violation;
+        let failed = (self.play)(&candidate).violation;
         let same = failed.filter(|violation| violation.invariant == self.invariant);
         let Some(violation) = same else { return false };
         self.best = candidate;

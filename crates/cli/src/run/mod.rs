@@ -2,7 +2,7 @@
 
 mod answers;
 mod fatal_errors;
-mod outcome;
+pub(crate) mod outcome;
 mod played;
 mod questions;
 mod summary;

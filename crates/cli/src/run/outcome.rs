@@ -13,11 +13,11 @@ use serde::Serialize;
 
 /// The main results for one topic of a run, in the order of the output. `docs/reference/run.md` explains each of them.
 #[derive(Debug, Serialize)]
-pub(super) struct Outcome {
+pub(crate) struct Outcome {
     /// The number of records with each delivery outcome. The refused records include those that `send()` itself has
     /// refused.
     #[serde(flatten)]
-    pub(super) outcomes: OutcomeCounts,
+    pub(crate) outcomes: OutcomeCounts,
     pub(super) refused_because: Vec<Refused>,
     /// Records that were lost in a retry topic or the DLQ, or on the way there. They also count in `lost`.
     pub(super) lost_in_retry: u64,
@@ -43,7 +43,7 @@ pub(super) struct Outcome {
     /// Records that share groups have rejected, or that were delivered too often.
     pub(super) given_up_by_share_groups: u64,
     /// Records that applications have skipped, because they could not process them.
-    pub(super) skipped: u64,
+    pub(crate) skipped: u64,
     /// Failed records that block their partition at the end of the run, because their retry record or dead letter
     /// cannot be written.
     pub(super) blocked_by_copy: Vec<BlockedByRetryWrite>,
@@ -63,7 +63,7 @@ pub(super) struct Outcome {
     pub(super) missing_events: u64,
     pub(super) topic_deleted: bool,
     pub(super) record_limit_reached: bool,
-    pub(super) groups: Vec<Group>,
+    pub(crate) groups: Vec<Group>,
 }
 
 /// The results of mirroring a topic's records from one region to the other.
@@ -163,8 +163,8 @@ pub(super) struct Action {
 
 /// The results of one consumer group or share group in a run.
 #[derive(Debug, Serialize)]
-pub(super) struct Group {
-    pub(super) group: String,
+pub(crate) struct Group {
+    pub(crate) group: String,
     /// The type of the group: `consumer` or `share`.
     pub(super) kind: &'static str,
     pub(super) processed: u64,
@@ -176,7 +176,7 @@ pub(super) struct Group {
     pub(super) waits: Option<Waits>,
     /// The topic's records, counted by their state for this group: processed, waiting, lost and so on. `None` for a
     /// group of real clients.
-    pub(super) balance: Option<Balance>,
+    pub(crate) balance: Option<Balance>,
     /// The group's failed offset commits. `None` if there were none.
     pub(super) failed_commits: Option<FailedCommits>,
     pub(super) partitions: Vec<GroupPartition>,
@@ -210,7 +210,7 @@ pub(super) struct GroupPartition {
 }
 
 impl Outcome {
-    pub(super) fn of(world: Focus) -> Self {
+    pub(crate) fn of(world: Focus) -> Self {
         let origin = world.origin();
         let mut readings = Readings::new(origin);
         let mut read = |measure| readings.value(measure, None);

@@ -1,14 +1,12 @@
 //! Plays many storms, on all cores.
 
+use super::Args;
 use super::coverage::CoverageSum;
 use crate::end::Failure;
 use crate::table;
-use partitura_check::Storm;
 use partitura_check::storm::StormOutcome;
-use partitura_engine::node::Bug;
 use std::collections::BTreeMap;
 use std::io::{self, IsTerminal, Write};
-use std::ops::Range;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::thread;
@@ -46,9 +44,8 @@ impl Sum {
 }
 
 /// Plays all storms, prints the progress, and prints a summary.
-pub(super) fn play_many(seeds: Range<u64>, minutes: Option<u64>, bug: Option<Bug>) -> Result<(), Failure> {
-    // A panic is reported as a failure, so the usual message is not needed.
-    std::panic::set_hook(Box::new(|_| {}));
+pub(super) fn play_many(args: &Args) -> Result<(), Failure> {
+    let Args { seeds, minutes, .. } = args;
     let began = Instant::now();
     let deadline = minutes.map(|minutes| began + Duration::from_secs(60 * minutes));
     let next = AtomicU64::new(seeds.start);
@@ -61,7 +58,7 @@ pub(super) fn play_many(seeds: Range<u64>, minutes: Option<u64>, bug: Option<Bug
             if seed >= seeds.end {
                 break;
             }
-            let outcome = Storm::run(seed, bug);
+            let outcome = args.check()(&args.storm(seed));
             print_failure(&outcome, &sum);
             lock(&sum).add(outcome);
         }
@@ -137,7 +134,7 @@ fn summary(sum: &Sum, took: Duration) -> String {
         });
         text.push('\n');
         text.push_str(&table::render(&["seed", "theme"], &rows.collect::<Vec<_>>()));
-        text.push_str("\nSee one with: partitura storm --seed SEED; make it smaller with --shrink\n");
+        text.push_str("\nTo see one, replace --seeds with --seed SEED; make it smaller with --shrink\n");
     }
     text
 }

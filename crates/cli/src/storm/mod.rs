@@ -4,8 +4,11 @@ mod bug;
 mod coverage;
 mod many;
 mod one;
+mod screen;
 
 use crate::end::Failure;
+use partitura_check::Storm;
+use partitura_check::storm::{StormOutcome, play};
 use partitura_engine::node::Bug;
 use std::ops::Range;
 use std::path::PathBuf;
@@ -17,6 +20,7 @@ Examples:
   partitura storm --seeds 0..500
   partitura storm --seeds 0..1000000 --minutes 10
   partitura storm --seed 42 --shrink
+  partitura storm --screen --seeds 0..500
 
 Exit status: 0 when all is well, 1 when an invariant was broken, 2 when the input is wrong.")]
 pub(crate) struct Args {
@@ -35,15 +39,39 @@ pub(crate) struct Args {
     /// The file to write the scenario to; storm-N.toml, if not given
     #[arg(long, value_name = "FILE", requires = "seed")]
     out: Option<PathBuf>,
+    /// Make records fail, and compare the numbers of the report and the page with the logs
+    #[arg(long)]
+    screen: bool,
     /// Build a mistake in, to see whether it is noticed
     #[arg(long, value_name = "NAME", value_parser = bug::parse, hide = true)]
     bug: Option<Bug>,
 }
 
+impl Args {
+    fn storm(&self, seed: u64) -> Storm {
+        let mut storm = if self.screen {
+            Storm::with_failures(seed)
+        } else {
+            Storm::from_seed(seed)
+        };
+        storm.calm_setup.bug = self.bug;
+        storm
+    }
+
+    /// Returns the function that plays and checks a storm.
+    fn check(&self) -> fn(&Storm) -> StormOutcome {
+        if self.screen { screen::play } else { play }
+    }
+}
+
 pub(crate) fn storm(args: &Args) -> Result<(), Failure> {
+    if !args.screen {
+        // A panic is reported as a broken invariant, so the usual message is not needed.
+        std::panic::set_hook(Box::new(|_| {}));
+    }
     match args.seed {
-        Some(seed) => one::play_one(seed, args.bug, args.shrink, args.out.as_deref()),
-        None => many::play_many(args.seeds.clone(), args.minutes, args.bug),
+        Some(seed) => one::play_one(seed, args),
+        None => many::play_many(args),
     }
 }
 

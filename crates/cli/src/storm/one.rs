@@ -1,10 +1,10 @@
 //! Plays a single storm, describes it, and can shrink it if it fails.
 
-use super::bug;
 use super::coverage::CoverageSum;
+use super::{Args, bug};
 use crate::end::Failure;
 use partitura_check::Storm;
-use partitura_check::storm::{play, shrink};
+use partitura_check::storm::shrink;
 use partitura_engine::node::Bug;
 use partitura_engine::setup::decimal::format_seconds;
 use partitura_engine::setup::{Scope, ScopedSetting};
@@ -15,13 +15,13 @@ use std::path::Path;
 /// The maximum number of attempts to shrink a failing storm.
 const TRIES: u32 = 600;
 
-pub(super) fn play_one(seed: u64, bug: Option<Bug>, make_small: bool, out: Option<&Path>) -> Result<(), Failure> {
-    std::panic::set_hook(Box::new(|_| {}));
-    let mut storm = Storm::from_seed(seed);
-    storm.calm_setup.bug = bug;
+pub(super) fn play_one(seed: u64, args: &Args) -> Result<(), Failure> {
+    let storm = args.storm(seed);
+    let play = args.check();
+    let out = args.out.as_deref();
     let mut best = None;
-    if make_small {
-        best = shrink(&storm, TRIES, |smaller| {
+    if args.shrink {
+        best = shrink(&storm, play, TRIES, |smaller| {
             eprintln!(
                 "{} faults, until {} s",
                 smaller.faults.len(),
@@ -31,7 +31,7 @@ pub(super) fn play_one(seed: u64, bug: Option<Bug>, make_small: bool, out: Optio
     }
     let storm = best.clone().unwrap_or(storm);
     let outcome = play(&storm);
-    let mut text = describe(&storm, bug);
+    let mut text = describe(&storm, args.bug);
     let mut coverage = CoverageSum::default();
     coverage.add(&outcome.coverage);
     let _ = write!(text, "\n{}", coverage.render());

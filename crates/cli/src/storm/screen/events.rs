@@ -1,0 +1,181 @@
+//! Counts what one group has done, from the trace alone.
+
+use partitura_engine::apps::application::{ConsumerRole, Destination};
+use partitura_engine::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId};
+use partitura_engine::log::FailureWhy;
+use partitura_engine::sim::Focus;
+use partitura_engine::trace::{Event, Fact};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// A record's subject and sequence number.
+pub(super) type RecordId = (KeyId, u32);
+
+/// What has happened in the main topic, a retry topic or the DLQ.
+#[derive(Debug, Clone, Copy, Default)]
+pub(super) struct TopicCounts {
+    pub(super) processed: u64,
+    pub(super) skipped: u64,
+    /// Acknowledged writes of records that had failed.
+    pub(super) failed_in: u64,
+    /// Acknowledged writes of records that only followed their key.
+    pub(super) followed_in: u64,
+}
+
+/// A write to a retry topic or the DLQ, or a redrive, without a result yet.
+#[derive(Debug)]
+struct Write {
+    node: NodeId,
+    id: RecordId,
+    to: Destination,
+    why: FailureWhy,
+}
+
+/// A record whose last attempt has failed, and that its consumer has not given up.
+#[derive(Debug)]
+pub(super) struct FailingRecord {
+    node: NodeId,
+    pub(super) partition: PartitionId,
+    pub(super) offset: Offset,
+    pub(super) since_us: Micros,
+}
+
+/// The events of the shown group, added up.
+#[derive(Debug, Default)]
+pub(super) struct EventCounts {
+    seen: EventId,
+    topics: BTreeMap<ConsumerRole, TopicCounts>,
+    writes: Vec<Write>,
+    pub(super) processed: BTreeSet<RecordId>,
+    pub(super) skipped: BTreeSet<RecordId>,
+    /// The records that the group has handed to another topic, and may commit.
+    pub(super) forwarded: BTreeSet<RecordId>,
+    pub(super) redriven: u64,
+    pub(super) failing: Vec<FailingRecord>,
+}
+
+impl EventCounts {
+    pub(super) fn topic(&self, role: ConsumerRole) -> TopicCounts {
+        self.topics.get(&role).copied().unwrap_or_default()
+    }
+
+    pub(super) fn total(&self, count: fn(&TopicCounts) -> u64) -> u64 {
+        self.topics.values().map(count).sum()
+    }
+
+    pub(super) fn has_writes_in_flight(&self) -> bool {
+        !self.writes.is_empty()
+    }
+
+    /// Adds the events since the last call.
+    pub(super) fn catch_up(&mut self, focus: Focus) {
+        for event in focus.trace().since(self.seen) {
+            assert_eq!(event.id, self.seen + 1, "invariant trace-is-complete");
+            self.seen = event.id;
+            if let NodeId::Consumer(number) = event.node
+                && focus.is_of_group(event)
+                && let Some(app) = focus.consumer_app(number)
+            {
+                self.count(event, app.role(), focus);
+                self.track_failures(event);
+            }
+        }
+    }
+
+    fn count(&mut self, event: &Event, role: ConsumerRole, focus: Focus) {
+        let node = event.node;
+        match event.fact {
+            Fact::RecordProcessed { subject, sequence, .. } => {
+                self.processed.insert((subject, sequence));
+                self.topics.entry(role).or_default().processed += 1;
+            }
+            Fact::RecordSkipped { subject, sequence, .. } => {
+                self.skipped.insert((subject, sequence));
+                self.topics.entry(role).or_default().skipped += 1;
+            }
+            Fact::RecordSentOn {
+                subject,
+                sequence,
+                to,
+                why,
+                ..
+            } => {
+                let id = (subject, sequence);
+                self.writes.push(Write { node, id, to, why });
+                if focus.group().application.commits_before_ack {
+                    self.forwarded.insert(id);
+                }
+            }
+            Fact::RecordStoredOn { subject, sequence, .. } => {
+                if let Some(write) = self.take_write(node, (subject, sequence)) {
+                    self.count_stored(&write);
+                }
+            }
+            Fact::CopyFailed {
+                subject,
+                sequence,
+                is_resent: false,
+                ..
+            } => _ = self.take_write(node, (subject, sequence)),
+            Fact::ProcessCrashed | Fact::ProcessStopped => self.writes.retain(|write| write.node != node),
+            _ => {}
+        }
+    }
+
+    fn take_write(&mut self, node: NodeId, id: RecordId) -> Option<Write> {
+        let index = self
+            .writes
+            .iter()
+            .position(|write| write.node == node && write.id == id)?;
+        Some(self.writes.remove(index))
+    }
+
+    fn count_stored(&mut self, write: &Write) {
+        self.forwarded.insert(write.id);
+        let role = match write.to {
+            Destination::Tier(tier) => ConsumerRole::Retry(tier),
+            Destination::DeadLetters => ConsumerRole::DeadLetter,
+            Destination::Main | Destination::Output(_) => {
+                self.redriven += 1;
+                return;
+            }
+        };
+
+        let counts = self.topics.entry(role).or_default();
+        if write.why == FailureWhy::Follows {
+            counts.followed_in += 1;
+        } else {
+            counts.failed_in += 1;
+        }
+    }
+
+    fn track_failures(&mut self, event: &Event) {
+        let node = event.node;
+        let is_at =
+            |record: &FailingRecord, partition, offset| record.partition == partition && record.offset == offset;
+        match event.fact {
+            Fact::AttemptFailed { partition, offset, .. }
+                if !self.failing.iter().any(|record| is_at(record, partition, offset)) =>
+            {
+                self.failing.push(FailingRecord {
+                    node,
+                    partition,
+                    offset,
+                    since_us: event.at,
+                });
+            }
+            Fact::RecordProcessed { partition, offset, .. }
+            | Fact::RecordSkipped { partition, offset, .. }
+            | Fact::RecordSentOn { partition, offset, .. } => {
+                self.failing.retain(|record| !is_at(record, partition, offset))
+            }
+            Fact::PositionSet { partition, .. }
+            | Fact::LogTruncationDetected { partition, .. }
+            | Fact::OffsetsSkipped { partition, .. }
+            | Fact::CopyFailed { partition, .. }
+            | Fact::PartitionRevoked { partition }
+            | Fact::PartitionLost { partition } => self.failing.retain(|record| record.partition != partition),
+            Fact::ProcessCrashed | Fact::ProcessStopped => self.failing.retain(|record| record.node != node),
+            _ => {}
+        }
+    }
+}

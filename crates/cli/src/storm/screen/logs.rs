@@ -1,0 +1,115 @@
+//! Finds the records that wait for one group, by reading the leaders' logs from start to end.
+
+use super::events::RecordId;
+use partitura_engine::apps::application::ConsumerRole;
+use partitura_engine::base::{Micros, NodeId, Offset, OffsetAndMetadata, PartitionId};
+use partitura_engine::log::Log;
+use partitura_engine::sim::Focus;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The unfinished records of the main topic, a retry topic or the DLQ.
+#[derive(Debug, Default)]
+pub(super) struct TopicBacklog {
+    /// The number of records that the group has neither handled nor committed.
+    pub(super) waiting: u64,
+    /// The records that the group would read after a crash.
+    pub(super) uncommitted: BTreeSet<RecordId>,
+    /// How long the first waiting record of a partition has been stored and due, at most.
+    pub(super) overdue_us: Micros,
+}
+
+/// Reads the group's topics. Returns `None` while a partition has no leader or a group has no coordinator, because no
+/// single log is the truth then.
+pub(super) fn read(focus: Focus) -> Option<BTreeMap<ConsumerRole, TopicBacklog>> {
+    let roles = [ConsumerRole::Main].into_iter().chain(focus.group().side_roles());
+    roles.map(|role| Some((role, read_topic(focus, role)?))).collect()
+}
+
+fn read_topic(focus: Focus, role: ConsumerRole) -> Option<TopicBacklog> {
+    let mut backlog = TopicBacklog::default();
+    let image = focus.authoritative_image();
+    let Some((topic, _)) = image.topic(&focus.topic_for(role)) else {
+        return Some(backlog);
+    };
+
+    for (id, state) in image.partitions_of(topic) {
+        let replica = focus.running_broker(state.leader?)?.replica(id)?;
+        if !replica.is_leader() || replica.leader_epoch != state.leader_epoch {
+            return None;
+        }
+        backlog.add_partition(focus, role, id, &replica.log)?;
+    }
+    Some(backlog)
+}
+
+impl TopicBacklog {
+    fn add_partition(&mut self, focus: Focus, role: ConsumerRole, id: PartitionId, log: &Log) -> Option<()> {
+        let group = focus.group().name_for(role);
+        let commit = focus.group_named(&group)?.1.offset_and_metadata(id);
+        let committed = commit.as_ref().map(|commit| resume_offset(commit, log));
+        let position = match positions(focus, &group, id)[..] {
+            _ if role == ConsumerRole::DeadLetter => None,
+            [] => None,
+            [position] if position <= log.end() => Some(position),
+            // Two consumers claim the partition, or its owner has not noticed a truncation yet.
+            _ => return None,
+        };
+        let first_waiting = position.or(committed).unwrap_or(0);
+        let first_uncommitted = first_waiting.min(committed.unwrap_or(0));
+
+        let waiting_before = self.waiting;
+        for entry in log.entries_from(log.start()) {
+            if log.is_aborted(entry) && (role != ConsumerRole::Main || focus.group().reads_committed()) {
+                continue;
+            }
+            for (index, (offset, record)) in entry.records().enumerate() {
+                if offset < first_uncommitted.max(log.start()) || is_redriven(commit.as_ref(), offset) {
+                    continue;
+                }
+                self.uncommitted.insert((record.subject, record.sequence));
+                if offset < first_waiting {
+                    continue;
+                }
+                if self.waiting == waiting_before
+                    && let Some(headers) = entry.batch.headers().get(index)
+                {
+                    let due_us = headers.due_us.max(entry.batch.sent_us(index));
+                    self.overdue_us = self.overdue_us.max(focus.now().saturating_sub(due_us));
+                }
+                self.waiting += 1;
+            }
+        }
+        Some(())
+    }
+}
+
+/// Returns where a consumer continues after this commit. If the log has lost records, that is where it diverges
+/// (KIP-320), or else its start.
+fn resume_offset(commit: &OffsetAndMetadata, log: &Log) -> Offset {
+    match commit.leader_epoch.and_then(|epoch| log.end_offset_for(epoch)) {
+        Some(epoch) => commit.offset.min(epoch.end_offset),
+        None if commit.offset > log.end() => 0,
+        None => commit.offset,
+    }
+}
+
+/// Returns the next offset to process of each live consumer that believes it owns the partition.
+fn positions(focus: Focus, group: &str, id: PartitionId) -> Vec<Offset> {
+    focus
+        .consumers_of(group)
+        .filter(|(number, _)| focus.is_alive(NodeId::Consumer(*number)))
+        .flat_map(|(_, consumer)| consumer.owned())
+        .filter(|owned| owned.partition == id && owned.has_position)
+        .map(|owned| owned.processed)
+        .collect()
+}
+
+/// Whether the commit's metadata, such as `3-3,7-9`, lists the offset as redriven out of turn.
+fn is_redriven(commit: Option<&OffsetAndMetadata>, offset: Offset) -> bool {
+    let metadata = commit.and_then(|commit| commit.metadata.as_deref()).unwrap_or_default();
+    let mut ranges = metadata.split(',').filter_map(|range| {
+        let (first, last) = range.split_once('-')?;
+        Some(first.parse::<Offset>().ok()?..=last.parse().ok()?)
+    });
+    ranges.any(|range| range.contains(&offset))
+}

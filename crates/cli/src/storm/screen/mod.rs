@@ -1,0 +1,110 @@
+//! `partitura storm --screen`: compares the numbers that a user sees with an independent count.
+//!
+//! The invariants of `partitura-check` cover what Kafka does. This check covers what the report and the page say about
+//! it. `events` and `logs` count from the trace and the brokers' logs, without the engine's metrics or the run's
+//! projections, and `compare` holds each surface against them.
+
+mod compare;
+mod events;
+mod logs;
+#[cfg(test)]
+mod tests;
+
+use compare::Comparison;
+use events::EventCounts;
+use partitura_check::storm::StormOutcome;
+use partitura_check::{Coverage, Storm, Violation};
+use partitura_engine::base::Micros;
+use partitura_engine::sim::Selection;
+use partitura_lesson::Scenario;
+use partitura_run::intent::Intent;
+use partitura_run::playback::Playback;
+use partitura_run::{Plan, Run};
+use std::rc::Rc;
+
+/// How far the run advances at a time. The trace must still have all events of such a step.
+const STEP_US: Micros = 170_000;
+/// The number of steps between two comparisons. Their interval is no multiple of a usual timer.
+const STEPS_PER_COMPARISON: u64 = 9;
+/// How long a storm is watched after its faults have ended. This includes a redrive.
+const CALM_US: Micros = 16_000_000;
+
+/// The result of checking one scenario.
+struct Checked {
+    /// The run at its end.
+    playback: Playback,
+    coverage: Coverage,
+    mismatches: Vec<String>,
+}
+
+/// Plays a storm, and reports wrong numbers as a violation of `screen-matches-logs`.
+pub(super) fn play(storm: &Storm) -> StormOutcome {
+    let checked = check(Scenario {
+        until_us: storm.calm_us + CALM_US,
+        ..storm.scenario(None)
+    });
+
+    let world = checked.playback.run().world();
+    let seed = storm.calm_setup.seed;
+    let violation = Violation {
+        invariant: "screen-matches-logs",
+        seed,
+        at: world.now(),
+        message: checked.mismatches.join("\n"),
+        chain: Vec::new(),
+        lines: Vec::new(),
+    };
+    StormOutcome {
+        seed,
+        theme: storm.theme,
+        faults: storm.faults.len(),
+        events: world.trace().count(),
+        records: world.trace().counters().sent,
+        ended_us: world.now(),
+        violation: (!checked.mismatches.is_empty()).then(|| Box::new(violation)),
+        coverage: checked.coverage,
+    }
+}
+
+fn check(scenario: Scenario) -> Checked {
+    let steps = scenario.until_us / STEP_US;
+    let mut playback = open(scenario);
+    let mut events = EventCounts::default();
+    let mut comparison = Comparison::default();
+
+    for step in 1..=steps {
+        playback.execute(Intent::GoTo(step * STEP_US));
+        finish_seek(&mut playback);
+        events.catch_up(playback.run().focus());
+        if step % STEPS_PER_COMPARISON == 0 {
+            comparison.compare(&playback, &events);
+        }
+    }
+    Checked {
+        playback,
+        coverage: comparison.coverage,
+        mismatches: comparison.mismatches,
+    }
+}
+
+/// Opens the scenario as the page does, and shows the first group that has retry topics or a DLQ, if there is one.
+fn open(scenario: Scenario) -> Playback {
+    let groups = &scenario.setup.groups;
+    let group = groups.iter().find(|group| group.application.forwards_records());
+    let selection = Selection {
+        topic: None,
+        group: group.map(|group| group.name().to_owned()),
+    };
+
+    let run = Run::open(Plan::new(Rc::new(scenario))).expect("invariant storm-is-within-the-settings");
+    let mut playback = Playback::at(run, None, Some(0)).without_scouts();
+    playback.execute(Intent::Show(selection));
+    finish_seek(&mut playback);
+    playback
+}
+
+fn finish_seek(playback: &mut Playback) {
+    while playback.seek().is_some() {
+        playback.frame(0, || true);
+    }
+}
