@@ -13,12 +13,11 @@ pub(super) fn head(switches: &FailureControls, is_one: bool, on: &Callback<Msg>)
         let set = on.reform(move |_| Msg::Intent(Intent::Set(Setting::FAILURE_POLICY, name.to_owned())));
         (name, name == switches.policy, set)
     });
-    let about = POLICIES.iter().find(|(name, ..)| *name == switches.policy);
     html! {
         <header class="retries-head">
             <div>
                 <h2>{ "Records that cannot be processed" }</h2>
-                if let Some((_, _, about)) = about { <p>{ *about }</p> }
+                <p>{ switches.about }</p>
             </div>
             if is_one {
                 { choice("Error handling (a change restarts the run)", "policy", &policies) }

@@ -129,9 +129,6 @@ hints! {
     WaitOut, "retry-topics", [RETRY_DELAYS_MS, FAILURE_POLICY, RETRY_POISON],
         "These failures are transient. Retry with a longer [backoff], or for ever. A [poison pill] can still go to \
          the [DLQ] at once.";
-    OwnAttempts, "retries-in-order", [RETRY_KEEP_ORDER, FAILURE_POLICY],
-        "If [ordering] does not matter, use plain retry topics, where each record gets all its attempts. If it \
-         matters, retry in place.";
     ShorterWaits, "retry-topics", [RETRY_DELAYS_MS],
         "A record waits for its whole [backoff], even if the database is back. Take shorter waits, and more of them.";
     TellPoison, "poison-record", [RETRY_POISON],

@@ -21,7 +21,7 @@ pub(super) fn cause(way: &DeliveryPath, end: &RunningTest, arrivals: &Arrivals) 
         .or_else(|| of_service(*way.topics.first()?))
         .or_else(|| way.topics.iter().find_map(|topic| of_replication(way, *topic)))
         .or_else(|| way.topics.iter().find_map(|topic| of_refusals(*topic)))
-        .or_else(|| way.groups.iter().find_map(|group| of_failures(*group, end)))
+        .or_else(|| way.groups.iter().find_map(|group| of_failures(*group)))
         .or_else(|| way.groups.iter().find_map(|group| of_reading(way, *group, end)))
         .or_else(|| way.groups.iter().find_map(|group| of_counts(way, *group)))
 }
@@ -143,19 +143,17 @@ fn of_refusals(focus: Focus) -> Option<Cause> {
 }
 
 /// Returns the cause of the loss if the group has given up on records that failed.
-fn of_failures(focus: Focus, end: &RunningTest) -> Option<Cause> {
+fn of_failures(focus: Focus) -> Option<Cause> {
     let group = the_group(focus);
     let broken = u64::from(has_broken_record(focus.world()));
     let application = &focus.group().application;
     let waits_us: u64 = retry_waits(application).iter().sum();
-    let mut hint = Hint::WaitOut;
-    let mut gives_up = format!("{group} gives up after {} of retries", time_exact(waits_us));
-    if application.stream.is_kafka_streams() {
-        hint = Hint::PlainWriter;
-    } else if application.keep_order && application.tiers() > 1 && end.has_random_failures() {
-        hint = Hint::OwnAttempts;
-        gives_up = format!("in {group}, they follow their key to a later retry topic, so they get fewer attempts");
-    }
+    let gives_up = format!("{group} gives up after {} of retries", time_exact(waits_us));
+    let hint = if application.stream.is_kafka_streams() {
+        Hint::PlainWriter
+    } else {
+        Hint::WaitOut
+    };
     let mut ended = focus.fatal_errors().iter().map(|errors| errors.node);
     if ended.any(|node| focus.application_of(node) == Some(focus.group)) {
         Some(

@@ -79,11 +79,6 @@ impl RunningTest {
         })
     }
 
-    /// Whether the run has injected random processing failures.
-    pub(super) fn has_random_failures(&self) -> bool {
-        (self.actions.iter()).any(|action| matches!(action.command.split().1, Command::FailurePercent(1..)))
-    }
-
     /// Plays the fault scenario, and then waits for its records. Returns what has reached each database.
     pub(super) fn play_fault_scenario(
         &mut self,

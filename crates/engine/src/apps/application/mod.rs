@@ -13,6 +13,7 @@ mod keys_in_retry;
 mod migration;
 mod outbox;
 mod retry_record_config;
+mod retry_step;
 mod role;
 mod sink;
 mod stream;
@@ -31,6 +32,7 @@ pub use migration::{MigratedMessage, Migration, MigrationOutcome, MigrationSide,
 pub(crate) use outbox::OutboxTable;
 pub use retry_record_config::RetryRecordConfig;
 pub(crate) use retry_record_config::{ProducerOverrides, RetryRecordLimit, retry_record_settings};
+pub(crate) use retry_step::{FailedAttempt, RetryStep};
 pub use role::ConsumerRole;
 pub(crate) use sink::Sink;
 pub use sink::SinkMetrics;

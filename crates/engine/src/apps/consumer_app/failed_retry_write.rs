@@ -58,7 +58,7 @@ impl ConsumerApp {
                 .workers
                 .end_retry_write((write.partition, write.offset), Some(until_us));
         }
-        if let Some(key) = record.key.filter(|_| self.config.application.keep_order) {
+        if let Some(key) = self.ordered_key(&record) {
             let id = (record.subject, record.sequence);
             match self.config.role {
                 ConsumerRole::Retry(tier) => ctx.downstream.keys.enter(key, tier, id),

@@ -3,10 +3,10 @@
 use super::ConsumerApp;
 use super::processing::CurrentRecord;
 use super::seek_back::BackOff;
-use crate::apps::application::{ConsumerRole, FailurePolicy};
-use crate::base::Micros;
+use crate::apps::application::{ConsumerRole, FailedAttempt, FailurePolicy, RetryStep};
+use crate::base::{KeyId, Micros};
 use crate::local_call::Destination;
-use crate::log::FailureWhy;
+use crate::log::{FailureWhy, Record};
 use crate::node::AppCtx;
 use crate::trace::{Fact, PauseWhy};
 
@@ -42,26 +42,54 @@ impl ConsumerApp {
         true
     }
 
-    /// Sends the record to the next retry topic, or gives it up after the last one.
+    /// Schedules the record's next attempt, usually in a retry topic, or gives the record up after its last one.
     pub(super) fn retry_later(&mut self, current: &CurrentRecord, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) {
-        let tier = self.tier() + 1;
-        let delay_us = self.config.application.delays.after(tier.into());
-        match delay_us.filter(|_| tier <= self.config.application.tiers()) {
-            Some(delay_us) => {
+        let failed = FailedAttempt {
+            attempt,
+            tier: self.tier(),
+            is_ordered: self.ordered_key(&current.record).is_some(),
+        };
+        match failed.next_step(&self.config.application.delays) {
+            RetryStep::Forward { tier, delay_us } => {
                 let due_us = ctx.now() + self.jittered(delay_us, ctx);
                 self.forward(current, Destination::Tier(tier), (attempt, why, due_us), ctx);
             }
-            None => self.give_up_on(current, attempt, why, ctx),
+            RetryStep::PauseAndRetry { delay_us } => self.pause_and_retry(current, attempt, why, delay_us, ctx),
+            RetryStep::GiveUp => {
+                self.state.stopped.passed(current.partition);
+                self.give_up_on(current, attempt, why, ctx);
+            }
         }
     }
 
-    /// Pauses the partition at the record until its next attempt.
+    /// Returns the record's key if retries must keep its order (`retry.keep.order`).
+    pub(super) fn ordered_key(&self, record: &Record) -> Option<KeyId> {
+        if self.config.application.keep_order {
+            record.key
+        } else {
+            None
+        }
+    }
+
+    /// Retries the record without a limit, while its partition waits.
     fn stop(&mut self, current: &CurrentRecord, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) {
+        let delay_us = self.config.application.delays.delay_repeating_last(attempt);
+        self.pause_and_retry(current, attempt, why, delay_us, ctx);
+    }
+
+    /// Pauses the partition at the record until its next attempt.
+    fn pause_and_retry(
+        &mut self,
+        current: &CurrentRecord,
+        attempt: u32,
+        why: FailureWhy,
+        delay_us: Micros,
+        ctx: &mut AppCtx,
+    ) {
         self.state
             .stopped
             .failed(current.partition, current.offset, attempt, why);
-        let wait_us = self.config.application.delays.delay_repeating_last(attempt);
-        let until_us = ctx.now() + self.jittered(wait_us, ctx);
+        let until_us = ctx.now() + self.jittered(delay_us, ctx);
         self.pause_here(current, until_us, PauseWhy::Stopped, ctx);
     }
 
@@ -77,7 +105,10 @@ impl ConsumerApp {
                 .filter(|(_, last)| *last == why)
                 .map_or(0, |(attempts, _)| attempts),
             FailurePolicy::InPlace => self.state.failed.map_or(0, |(attempts, _)| attempts),
-            FailurePolicy::RetryTopics => current.headers.map_or(0, |headers| headers.attempt),
+            FailurePolicy::RetryTopics => match stopped {
+                Some((attempts, _)) => attempts,
+                None => current.headers.map_or(0, |headers| headers.attempt),
+            },
         }
     }
 
@@ -188,8 +219,9 @@ impl ConsumerApp {
             self.pause_here(&current, headers.due_us, PauseWhy::NotDue, ctx);
             return true;
         }
-        let key = current.record.key.filter(|_| self.config.application.keep_order);
-        let Some(key) = key else { return false };
+        let Some(key) = self.ordered_key(&current.record) else {
+            return false;
+        };
         let id = (current.record.subject, current.record.sequence);
         let Some(tier) = ctx.downstream.keys.follows_to(key, self.tier(), id) else {
             return false;

@@ -84,7 +84,7 @@ impl ConsumerApp {
             redrives: before.map_or(0, |headers| headers.redrives),
             bytes: 0,
         };
-        if let Some(key) = current.record.key.filter(|_| self.config.application.keep_order) {
+        if let Some(key) = self.ordered_key(&current.record) {
             let id = (current.record.subject, current.record.sequence);
             match to {
                 Destination::Tier(tier) => ctx.downstream.keys.enter(key, tier, id),

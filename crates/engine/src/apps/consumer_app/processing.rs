@@ -203,7 +203,7 @@ impl ConsumerApp {
         match outcome {
             AttemptOutcome::Done => {
                 self.forget_failures(&current);
-                if let Some(key) = current.record.key.filter(|_| self.config.application.keep_order) {
+                if let Some(key) = self.ordered_key(&current.record) {
                     ctx.downstream
                         .keys
                         .leave(key, (current.record.subject, current.record.sequence));

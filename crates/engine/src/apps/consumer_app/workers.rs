@@ -249,7 +249,11 @@ impl ConsumerApp {
         let task = &mut self.state.workers.tasks[index];
         task.state = TaskState::Finished;
         let run = task.run.clone();
-        let attempt = task.failed_attempts + 1;
+        // With retry topics, a worker only repeats an attempt if the write has failed. That must not use up a retry.
+        let attempt = match self.config.application.policy {
+            FailurePolicy::RetryTopics => 1,
+            _ => task.failed_attempts + 1,
+        };
         let Some(current) = CurrentRecord::first_of(&run) else {
             return;
         };

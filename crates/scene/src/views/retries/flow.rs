@@ -182,14 +182,18 @@ impl FlowFacts<'_> {
         }
         facts.extend(self.oldest(&waiting));
         facts.extend(self.pauses(&tier.topic));
+
+        let delay = time_exact(tier.delay_us);
+        // A record that has followed its key may have its first attempt in any topic.
+        let about = if self.run.focus().group().application.keep_order {
+            format!("in order, after {delay}")
+        } else {
+            format!("attempt {}, after {delay}", tier.tier + 1)
+        };
         TopicColumn {
             of: ColumnKind::Tier(tier.tier),
             topic: tier.topic.clone(),
-            about: format!(
-                "attempt {}, after {}",
-                u32::from(tier.tier) + 1,
-                time_exact(tier.delay_us)
-            ),
+            about,
             arrow: Some(arrow),
             waiting: tier.waiting,
             cells: waiting.iter().take(CELLS).map(|failed| self.cell(failed)).collect(),

@@ -11,6 +11,8 @@ use partitura_run::Run;
 pub struct FailureControls {
     /// The value of the setting `failure.policy`.
     pub policy: &'static str,
+    /// What the policy does with a failed record.
+    pub about: &'static str,
     /// Whether the policy ends in a dead-letter topic.
     pub has_dead_letters: bool,
     /// The setting that selects the poison records, which always fail, as written; `None` if there are none.
@@ -55,6 +57,9 @@ pub const POLICIES: [(&str, FailurePolicy, &str); 6] = [
     ),
 ];
 
+/// The description of retry topics with `retry.keep.order`.
+const ORDERED_RETRIES: &str = "The record goes to a retry topic for each backoff. Later records of its key follow it.";
+
 /// Lessons about this view.
 const LESSONS: [(&str, &str); 3] = [
     ("poison-record", "The poison pill"),
@@ -70,6 +75,11 @@ impl FailureControls {
         let poison = run.value(Setting::POISON);
         Self {
             policy: policy.map_or("", |(name, ..)| name),
+            about: match policy {
+                Some((_, FailurePolicy::RetryTopics, _)) if application.keep_order => ORDERED_RETRIES,
+                Some((.., about)) => about,
+                None => "",
+            },
             has_dead_letters: application.has_dead_letters(),
             poison: (poison != "none" && !poison.is_empty()).then_some(poison),
             percent: run.value(Setting::FAILURE_PERCENT).parse().unwrap_or(0),
