@@ -42,6 +42,7 @@ pub(crate) use limits::limits_settings;
 pub use node_set::NodeSet;
 pub(crate) use partition_map::PartitionMap;
 pub use random::Random;
+pub use record_set::RecordId;
 pub(crate) use record_set::RecordSet;
 pub use short_map::ShortMap;
 pub(crate) use system::RestartOrder;

@@ -4,6 +4,9 @@ use super::{Intervals, KeyId};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+/// Identifies a record in any topic: its subject, and its sequence number within the subject, from 1.
+pub type RecordId = (KeyId, u32);
+
 /// A set of records. A record is identified by its subject and its sequence number, wherever it is stored.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct RecordSet {

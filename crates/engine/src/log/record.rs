@@ -1,6 +1,6 @@
 //! A record as the simulation stores it: ids and sizes instead of bytes.
 
-use crate::base::{KeyId, ValueId};
+use crate::base::{KeyId, RecordId, ValueId};
 
 /// A record's timestamp, in µs from the start of the run. A producer can set any time, also one before the start.
 pub type Timestamp = i64;
@@ -24,6 +24,12 @@ pub struct Record {
 }
 
 impl Record {
+    /// The record's identity, which stays the same in a retry topic or the DLQ.
+    #[must_use]
+    pub fn id(&self) -> RecordId {
+        (self.subject, self.sequence)
+    }
+
     /// Whether the value is null. In a compacted topic such a record deletes its key.
     pub fn is_tombstone(&self) -> bool {
         self.value == Some(ValueId::NULL)

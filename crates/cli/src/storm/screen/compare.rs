@@ -1,12 +1,12 @@
 //! Holds the report, *Result*, *Retries*, *Flow* and the headline against the independent counts.
 
-use super::events::{EventCounts, RecordId};
+use super::events::EventCounts;
 use super::logs::{self, TopicBacklog};
 use crate::run::outcome::Outcome;
 use partitura_check::Coverage;
 use partitura_draw::Motion;
 use partitura_engine::apps::application::{ConsumerRole, FailurePolicy};
-use partitura_engine::base::Micros;
+use partitura_engine::base::{Micros, RecordId};
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::decimal::format_seconds;
 use partitura_engine::sim::Focus;

@@ -1,14 +1,11 @@
 //! Counts what one group has done, from the trace alone.
 
 use partitura_engine::apps::application::{ConsumerRole, Destination};
-use partitura_engine::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId};
+use partitura_engine::base::{EventId, Micros, NodeId, Offset, PartitionId, RecordId};
 use partitura_engine::log::FailureWhy;
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Event, Fact};
 use std::collections::{BTreeMap, BTreeSet};
-
-/// A record's subject and sequence number.
-pub(super) type RecordId = (KeyId, u32);
 
 /// What has happened in the main topic, a retry topic or the DLQ.
 #[derive(Debug, Clone, Copy, Default)]

@@ -1,8 +1,7 @@
 //! Finds the records that wait for one group, by reading the leaders' logs from start to end.
 
-use super::events::RecordId;
 use partitura_engine::apps::application::ConsumerRole;
-use partitura_engine::base::{Micros, NodeId, Offset, OffsetAndMetadata, PartitionId};
+use partitura_engine::base::{Micros, NodeId, Offset, OffsetAndMetadata, PartitionId, RecordId};
 use partitura_engine::log::Log;
 use partitura_engine::sim::Focus;
 use std::collections::{BTreeMap, BTreeSet};

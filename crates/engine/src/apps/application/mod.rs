@@ -27,7 +27,7 @@ pub use config::{
 pub(crate) use downstream::{AttemptOutcome, Downstream, DownstreamConfig, downstream_settings};
 pub(crate) use handled::HandledRecords;
 pub use handled::NeverRead;
-pub(crate) use keys_in_retry::KeysInRetry;
+pub(crate) use keys_in_retry::{KeyQueue, KeysInRetry};
 pub use migration::{MigratedMessage, Migration, MigrationOutcome, MigrationSide, MigrationStep};
 pub(crate) use outbox::OutboxTable;
 pub use retry_record_config::RetryRecordConfig;

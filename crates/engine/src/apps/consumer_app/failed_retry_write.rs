@@ -4,10 +4,8 @@
 
 use super::ConsumerApp;
 use super::poll::Phase;
-use crate::apps::application::ConsumerRole;
 use crate::base::{ErrorCode, Micros, Offset, PartitionId};
 use crate::local_call::Destination;
-use crate::log::Record;
 use crate::node::AppCtx;
 use crate::trace::PauseWhy;
 
@@ -50,20 +48,13 @@ impl ConsumerApp {
 
     /// Seeks back to a record whose retry write has failed, and pauses its partition briefly. Later records that are
     /// already done are processed again. A worker only retries its own record.
-    pub(super) fn stop_at(&mut self, write: FailedRetryWrite, record: Record, ctx: &mut AppCtx) {
+    pub(super) fn stop_at(&mut self, write: FailedRetryWrite, ctx: &mut AppCtx) {
         let until_us = ctx.now() + READ_AGAIN_US;
         if self.has_workers() {
             return self
                 .state
                 .workers
                 .end_retry_write((write.partition, write.offset), Some(until_us));
-        }
-        if let Some(key) = self.ordered_key(&record) {
-            let id = (record.subject, record.sequence);
-            match self.config.role {
-                ConsumerRole::Retry(tier) => ctx.downstream.keys.enter(key, tier, id),
-                ConsumerRole::Main | ConsumerRole::DeadLetter => ctx.downstream.keys.leave(key, id),
-            }
         }
         let slot = self.consumer.slot(write.partition);
         let Some(slot) = slot.filter(|slot| write.offset < self.consumer.stored_offset(*slot)) else {

@@ -3,8 +3,8 @@
 use super::ConsumerApp;
 use super::processing::CurrentRecord;
 use super::seek_back::BackOff;
-use crate::apps::application::{ConsumerRole, FailedAttempt, FailurePolicy, RetryStep};
-use crate::base::{KeyId, Micros};
+use crate::apps::application::{ConsumerRole, FailedAttempt, FailurePolicy, KeyQueue, RetryStep};
+use crate::base::{Micros, PartitionId};
 use crate::local_call::Destination;
 use crate::log::{FailureWhy, Record};
 use crate::node::AppCtx;
@@ -47,7 +47,7 @@ impl ConsumerApp {
         let failed = FailedAttempt {
             attempt,
             tier: self.tier(),
-            is_ordered: self.ordered_key(&current.record).is_some(),
+            is_ordered: self.config.application.keep_order && current.record.key.is_some(),
         };
         match failed.next_step(&self.config.application.delays) {
             RetryStep::Forward { tier, delay_us } => {
@@ -62,13 +62,15 @@ impl ConsumerApp {
         }
     }
 
-    /// Returns the record's key if retries must keep its order (`retry.keep.order`).
-    pub(super) fn ordered_key(&self, record: &Record) -> Option<KeyId> {
-        if self.config.application.keep_order {
-            record.key
-        } else {
-            None
-        }
+    /// Returns the queue of the record's key in this consumer's topic, or `None` if retries need not keep its order.
+    /// `original` is the record's partition in the main topic.
+    pub(super) fn key_queue(&self, record: &Record, original: PartitionId) -> Option<KeyQueue> {
+        let queue = KeyQueue {
+            key: record.key?,
+            tier: self.tier(),
+            partition: original.index,
+        };
+        self.config.application.keep_order.then_some(queue)
     }
 
     /// Retries the record without a limit, while its partition waits.
@@ -156,11 +158,7 @@ impl ConsumerApp {
             subject: current.record.subject,
             sequence: current.record.sequence,
         });
-        if let Some(key) = current.record.key {
-            ctx.downstream
-                .keys
-                .leave(key, (current.record.subject, current.record.sequence));
-        }
+        ctx.downstream.keys.leave(current.record.id());
         ctx.downstream.handled.skip(
             current.partition,
             (current.leader_epoch, current.offset),
@@ -219,11 +217,13 @@ impl ConsumerApp {
             self.pause_here(&current, headers.due_us, PauseWhy::NotDue, ctx);
             return true;
         }
-        let Some(key) = self.ordered_key(&current.record) else {
+
+        let (original, _) = current.original_position();
+        let Some(queue) = self.key_queue(&current.record, original) else {
             return false;
         };
-        let id = (current.record.subject, current.record.sequence);
-        let Some(tier) = ctx.downstream.keys.follows_to(key, self.tier(), id) else {
+        ctx.downstream.keys.reach(queue, current.record.id());
+        let Some(tier) = ctx.downstream.keys.follows_to(queue, current.record.id()) else {
             return false;
         };
         let attempts = current.headers.map_or(0, |headers| headers.attempt);

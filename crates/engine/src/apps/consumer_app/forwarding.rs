@@ -9,7 +9,7 @@
 use super::poll::Phase;
 use super::processing::CurrentRecord;
 use super::{ConsumerApp, FailedRetryWrite};
-use crate::apps::application::ConsumerRole;
+use crate::apps::application::{ConsumerRole, KeyQueue};
 use crate::base::{ErrorCode, LeaderEpoch, Micros, NodeId, Offset, PartitionId};
 use crate::local_call::{Destination, Exception, LocalCall, Partitioning, RelayedRecord};
 use crate::log::size::estimate_upper_bound;
@@ -84,14 +84,12 @@ impl ConsumerApp {
             redrives: before.map_or(0, |headers| headers.redrives),
             bytes: 0,
         };
-        if let Some(key) = self.ordered_key(&current.record) {
-            let id = (current.record.subject, current.record.sequence);
-            match to {
-                Destination::Tier(tier) => ctx.downstream.keys.enter(key, tier, id),
-                Destination::Output(_) | Destination::Main | Destination::DeadLetters => {
-                    ctx.downstream.keys.leave(key, id);
-                }
-            }
+        match (to, self.key_queue(&current.record, original_partition)) {
+            (Destination::Tier(tier), Some(queue)) => ctx
+                .downstream
+                .keys
+                .enter(KeyQueue { tier, ..queue }, current.record.id()),
+            _ => ctx.downstream.keys.leave(current.record.id()),
         }
         self.hand_to_relay(current, to, headers, ctx);
         self.pass(current);
@@ -252,7 +250,7 @@ impl ConsumerApp {
         }
         if self.commits_before_ack() {
             self.state.sending.in_flight.remove(index);
-            return;
+            return ctx.downstream.keys.leave(record.id());
         }
         let write = FailedRetryWrite {
             partition: sent.from,
@@ -271,7 +269,14 @@ impl ConsumerApp {
         if to == Destination::Main {
             self.redrive_failed(sent.from, sent.offset);
         } else {
-            self.stop_at(write, record, ctx);
+            let original = sent
+                .relayed
+                .headers
+                .map_or(sent.from, |headers| headers.original_partition);
+            if let Some(queue) = self.key_queue(&record, original) {
+                ctx.downstream.keys.put_back(queue, record.id());
+            }
+            self.stop_at(write, ctx);
         }
     }
 }

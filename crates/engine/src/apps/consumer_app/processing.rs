@@ -203,11 +203,7 @@ impl ConsumerApp {
         match outcome {
             AttemptOutcome::Done => {
                 self.forget_failures(&current);
-                if let Some(key) = self.ordered_key(&current.record) {
-                    ctx.downstream
-                        .keys
-                        .leave(key, (current.record.subject, current.record.sequence));
-                }
+                ctx.downstream.keys.leave(current.record.id());
                 if let Some(record) = self.take_one() {
                     self.process(&record, ctx);
                 }

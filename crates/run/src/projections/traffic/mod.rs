@@ -20,13 +20,12 @@ pub use work::{ConsumerActivity, HandledRecord, Handler, HandlingOutcome};
 
 use super::fetches::Fetch;
 use crate::RecordName;
-use partitura_engine::base::{KeyId, NodeId, PartitionId, TopicId, grown};
+use partitura_engine::base::{NodeId, PartitionId, TopicId, grown};
 use partitura_engine::log::FailureWhy;
 use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::{CommandFact, Event, Fact};
 
-/// Identifies a record across all topics: its subject, and its sequence number within the subject, from 1.
-pub type RecordId = (KeyId, u32);
+pub use partitura_engine::base::RecordId;
 
 /// The movement of the shown topic's records.
 #[derive(Debug, Clone, Default)]
