@@ -81,8 +81,8 @@ fn retry_in_place_delays_all_records_and_ends_in_the_dead_letter_topic() {
     let writes = world.first().writes();
     let reads = world.first().reads();
     assert_eq!(reads.retries.sent_to_dead_letters + reads.processed, writes.sent);
-    assert_eq!(reads.retries.dead_letters, reads.retries.sent_to_dead_letters);
-    assert_eq!(reads.retries.failed_attempts, 3 * reads.retries.dead_letters);
+    assert_eq!(world.first().retries().dead, reads.retries.sent_to_dead_letters);
+    assert_eq!(reads.retries.failed_attempts, 3 * reads.retries.sent_to_dead_letters);
 }
 
 #[test]
@@ -94,16 +94,16 @@ fn retry_topics_do_not_delay_other_records_and_redriven_dead_letters_are_process
     let reads = world.first().reads();
     let sent = writes.sent;
     let retries = reads.retries;
-    assert!(retries.dead_letters > 5, "{retries:?}");
-    assert_eq!(retries.sent_to_retry, 2 * retries.dead_letters);
-    assert_eq!(retries.failed_attempts, 3 * retries.dead_letters);
-    assert_eq!(reads.processed + retries.dead_letters, sent);
+    assert!(retries.sent_to_dead_letters > 5, "{retries:?}");
+    assert_eq!(retries.sent_to_retry, 2 * retries.sent_to_dead_letters);
+    assert_eq!(retries.failed_attempts, 3 * retries.sent_to_dead_letters);
+    assert_eq!(reads.processed + retries.sent_to_dead_letters, sent);
 
     setup.commands.push((10 * SECOND, Command::Poison(Vec::new())));
     setup.commands.push((11 * SECOND, Command::Redrive(None)));
     let world = run(&setup, 15);
     let reads = world.first().reads();
-    assert_eq!(reads.retries.redriven, retries.dead_letters);
+    assert_eq!(reads.retries.redriven, retries.sent_to_dead_letters);
     assert_eq!(reads.processed, sent);
 }
 

@@ -122,16 +122,29 @@ fn event_sentence(event: &Event, wording: &Labels) -> String {
     shortened(&capitalised(&text), LONGEST)
 }
 
+/// Returns the headline for the result of a dead letter's write. Until that result, the record has not gone anywhere.
+fn forwarding_result(fact: &Fact) -> Option<(HeadlineTone, &'static str)> {
+    match fact {
+        Fact::RecordStoredOn {
+            to: Destination::DeadLetters,
+            ..
+        } => Some((HeadlineTone::Plain, "A record is given up: it goes to the DLQ")),
+        Fact::CopyFailed {
+            to: Destination::DeadLetters,
+            ..
+        } => Some((HeadlineTone::Bad, "A record cannot be written to the DLQ")),
+        Fact::CopyFailed {
+            to: Destination::Main, ..
+        } => Some((HeadlineTone::Bad, "A dead letter cannot be sent back")),
+        _ => None,
+    }
+}
+
 /// Returns the rank, tone and text of an event's headline, or `None` if the event is not notable.
 fn rank_tone_and_text(event: &Event, wording: &Labels) -> Option<(u8, HeadlineTone, String)> {
     let fact = &event.fact;
-    if let Fact::RecordSentOn {
-        to: Destination::DeadLetters,
-        ..
-    } = fact
-    {
-        let text = "A record is given up: it goes to the DLQ";
-        return Some((2, HeadlineTone::Plain, text.to_owned()));
+    if let Some((tone, text)) = forwarding_result(fact) {
+        return Some((2, tone, text.to_owned()));
     }
     if fact
         .partition()

@@ -201,6 +201,7 @@ impl Rule {
             offset,
             subject,
             sequence,
+            ..
         } = fact
         else {
             return Ok(());
@@ -358,6 +359,8 @@ mod tests {
             offset: first.base_offset,
             subject: record.subject,
             sequence,
+            to: Destination::Main,
+            why: FailureWhy::Poison,
         };
         patient.claim(node, stored(record.sequence));
         assert_eq!(patient.diagnosis(), None);

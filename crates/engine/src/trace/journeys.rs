@@ -165,6 +165,7 @@ fn step_of(fact: &Fact) -> Option<((KeyId, u32), PartitionId, Offset, JourneySte
             offset,
             subject,
             sequence,
+            ..
         } => ((subject, sequence), partition, offset, JourneyStepKind::Stored),
         Fact::CopyFailed {
             partition,

@@ -70,30 +70,16 @@ pub struct RetryCounters {
     pub failed_attempts: u64,
     /// Records that applications skipped.
     pub skipped: u64,
-    /// Records sent to retry topics.
+    /// Acknowledged writes to retry topics.
     pub sent_to_retry: u64,
-    /// Records sent to the dead-letter topic.
+    /// Acknowledged writes to the dead-letter topic.
     pub sent_to_dead_letters: u64,
-    /// Dead letters that the application has fetched.
-    pub dead_letters: u64,
-    /// Dead letters sent back to the topic.
+    /// Acknowledged writes of dead letters back to the topic.
     pub redriven: u64,
     /// Sends of a retry, a dead letter or a redrive that failed.
     pub failed_retry_writes: u64,
-}
-
-impl RetryCounters {
-    /// Counts a failed write of a retry record, dead letter or redrive. Unless the application sends it again, the
-    /// record no longer counts as sent.
-    fn add_failed_retry_write(&mut self, to: Destination, is_resent: bool) {
-        self.failed_retry_writes += 1;
-        let sent = match to {
-            Destination::Main | Destination::Output(_) => &mut self.redriven,
-            Destination::Tier(_) => &mut self.sent_to_retry,
-            Destination::DeadLetters => &mut self.sent_to_dead_letters,
-        };
-        *sent = sent.saturating_sub((!is_resent).into());
-    }
+    /// Dead letters that a redrive could not write, and left in the DLQ.
+    pub failed_redrives: u64,
 }
 
 /// Whether a commit gets this error in normal operation, and is simply retried.
@@ -209,13 +195,15 @@ impl Reads {
             }
             Fact::AttemptFailed { .. } => self.retries.failed_attempts += 1,
             Fact::RecordSkipped { .. } => self.retries.skipped += 1,
-            Fact::DeadLetterTaken { .. } => self.retries.dead_letters += 1,
-            Fact::RecordSentOn { to, .. } => match to {
+            Fact::RecordStoredOn { to, .. } => match to {
                 Destination::Main | Destination::Output(_) => self.retries.redriven += 1,
                 Destination::Tier(_) => self.retries.sent_to_retry += 1,
                 Destination::DeadLetters => self.retries.sent_to_dead_letters += 1,
             },
-            Fact::CopyFailed { to, is_resent, .. } => self.retries.add_failed_retry_write(to, is_resent),
+            Fact::CopyFailed { to, is_resent, .. } => {
+                self.retries.failed_retry_writes += 1;
+                self.retries.failed_redrives += u64::from(to == Destination::Main && !is_resent);
+            }
             _ => {}
         }
         self.journeys.add(event);

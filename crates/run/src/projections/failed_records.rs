@@ -2,8 +2,8 @@
 //!
 //! The counts are taken from the trace as it grows, and their memory is bounded.
 
-use partitura_engine::apps::application::Destination;
-use partitura_engine::base::{KeyId, Micros, NodeId, Offset, PartitionId, ShortMap, TopicId};
+use partitura_engine::apps::application::{ConsumerRole, Destination};
+use partitura_engine::base::{KeyId, Micros, NodeId, Offset, PartitionId, ShortMap};
 use partitura_engine::log::FailureWhy;
 use partitura_engine::trace::{Event, Fact, PauseWhy};
 use std::collections::VecDeque;
@@ -15,14 +15,10 @@ pub struct FailureCounts {
     pub failed: u64,
     /// Processed without an error, at any attempt.
     pub processed: u64,
-    /// Sent to a retry topic after a failure.
-    pub sent_on: u64,
-    /// Forwarded to a retry topic without a failure, to keep the order of their key.
-    pub followed: u64,
-    /// Sent to the dead-letter topic.
-    pub dead: u64,
-    /// Sent back to the main topic.
-    pub redriven: u64,
+    /// Written to this topic after a failure, and acknowledged.
+    pub failed_in: u64,
+    /// Written to this retry topic without a failure, to keep the order of their key, and acknowledged.
+    pub followed_in: u64,
     /// Given up after a failure, and never processed.
     pub skipped: u64,
 }
@@ -75,11 +71,18 @@ pub struct SkippedRecord {
     pub at_us: Micros,
 }
 
+/// What the projection must know about the consumer of an event.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct Reader {
+    /// Whether the consumer reads the main topic, a retry topic or the DLQ.
+    pub role: ConsumerRole,
+}
+
 /// The failures of one group: counts for each topic, the records that block, and the last skipped ones.
 #[derive(Debug, Clone, Default)]
 pub struct FailedRecords {
-    /// The counts of each topic, indexed by topic id.
-    counts: Vec<FailureCounts>,
+    /// The counts of each topic, by the role of its consumers.
+    counts: ShortMap<ConsumerRole, FailureCounts>,
     /// For each paused partition, the time at which its next record is due.
     pauses: ShortMap<PartitionId, Micros>,
     blocking: Vec<BlockingRecord>,
@@ -97,9 +100,9 @@ impl FailedRecords {
     /// The maximum number of skipped records that are kept.
     pub const SKIPPED: usize = 20;
 
-    /// The counts of a topic. All are 0 if the group has not read it.
-    pub fn counts(&self, topic: TopicId) -> FailureCounts {
-        self.counts.get(usize::from(topic.0)).copied().unwrap_or_default()
+    /// The counts of the topic that the consumers with this role read.
+    pub fn counts(&self, role: ConsumerRole) -> FailureCounts {
+        self.counts.get(&role).copied().unwrap_or_default()
     }
 
     /// The end of the pause, if that partition is paused at that moment.
@@ -127,9 +130,9 @@ impl FailedRecords {
         self.longest_wait_us
     }
 
-    /// Updates the counts with an event. `topic` is the group's main topic, as opposed to its retry topics.
+    /// Updates the counts with an event. `reader` describes the consumer of that event.
     #[inline(never)]
-    pub fn absorb(&mut self, event: &Event, topic: Option<TopicId>) {
+    pub fn absorb(&mut self, event: &Event, reader: Reader) {
         match event.fact {
             Fact::RecordProcessed {
                 partition,
@@ -137,47 +140,34 @@ impl FailedRecords {
                 latency_us,
                 ..
             } => {
-                self.at(partition).processed += 1;
+                self.counts.or_default(reader.role).processed += 1;
                 self.moves_past(partition, offset, event);
-                if Some(partition.topic) == topic && !self.ended.is_empty() {
+                if reader.role == ConsumerRole::Main && !self.ended.is_empty() {
                     self.count_wait(partition, event, latency_us);
                 }
             }
-            Fact::AttemptFailed { partition, .. } => {
-                self.at(partition).failed += 1;
+            Fact::AttemptFailed { .. } => {
+                self.counts.or_default(reader.role).failed += 1;
                 self.note_failure(event);
             }
-            Fact::RecordSentOn {
-                partition,
-                offset,
-                to,
-                why,
-                ..
-            } => {
-                let ways = self.at(partition);
-                match (to, why) {
-                    (Destination::Main | Destination::Output(_), _) => ways.redriven += 1,
-                    (Destination::DeadLetters, _) => ways.dead += 1,
-                    (Destination::Tier(_), FailureWhy::Follows) => ways.followed += 1,
-                    (Destination::Tier(_), _) => ways.sent_on += 1,
-                }
+            Fact::RecordStoredOn { to, why, .. } => self.count_write(to, why),
+            Fact::RecordSentOn { partition, offset, .. } => {
                 let stood = self.moves_past(partition, offset, event);
                 self.leaving.extend(stood.map(|stood| (partition, stood)));
             }
             Fact::CopyFailed {
                 partition,
                 offset,
-                to,
                 is_resent: false,
                 ..
-            } => self.comes_back(partition, offset, to),
+            } => self.comes_back(partition, offset),
             Fact::RecordSkipped {
                 partition,
                 offset,
                 subject,
                 sequence,
             } => {
-                self.at(partition).skipped += 1;
+                self.counts.or_default(reader.role).skipped += 1;
                 self.moves_past(partition, offset, event);
                 if self.skipped.len() == Self::SKIPPED {
                     self.skipped.pop_front();
@@ -209,13 +199,17 @@ impl FailedRecords {
         }
     }
 
-    #[inline]
-    fn at(&mut self, partition: PartitionId) -> &mut FailureCounts {
-        let index = usize::from(partition.topic.0);
-        if index >= self.counts.len() {
-            self.counts.resize(index + 1, FailureCounts::default());
+    fn count_write(&mut self, to: Destination, why: FailureWhy) {
+        let counts = self.counts.or_default(match to {
+            Destination::Tier(tier) => ConsumerRole::Retry(tier),
+            Destination::DeadLetters => ConsumerRole::DeadLetter,
+            Destination::Main | Destination::Output(_) => return,
+        });
+        if why == FailureWhy::Follows {
+            counts.followed_in += 1;
+        } else {
+            counts.failed_in += 1;
         }
-        &mut self.counts[index]
     }
 
     /// Records a failed attempt. Until the record is processed, forwarded or skipped, it blocks the records behind it.
@@ -253,15 +247,8 @@ impl FailedRecords {
     }
 
     /// Handles a retry record or dead letter that could not be written: the original record blocks its partition again.
-    fn comes_back(&mut self, partition: PartitionId, offset: Offset, to: Destination) {
+    fn comes_back(&mut self, partition: PartitionId, offset: Offset) {
         let stood = self.leaving.remove(&partition).filter(|stood| stood.offset == offset);
-        let ways = self.at(partition);
-        let sent = match to {
-            Destination::Main | Destination::Output(_) => &mut ways.redriven,
-            Destination::DeadLetters => &mut ways.dead,
-            Destination::Tier(_) => &mut ways.sent_on,
-        };
-        *sent = sent.saturating_sub(1);
         if let Some(stood) = stood {
             self.blocking
                 .retain(|other| (other.partition, other.node) != (partition, stood.node));
@@ -303,7 +290,7 @@ impl FailedRecords {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use partitura_engine::base::Dictionary;
+    use partitura_engine::base::{Dictionary, TopicId};
 
     const MAIN: TopicId = TopicId(1);
     const RETRY: TopicId = TopicId(2);
@@ -333,7 +320,11 @@ mod tests {
                 cause: 0,
                 fact,
             };
-            self.records.absorb(&event, Some(MAIN));
+            let mut reader = Reader::default();
+            if fact.partition() == Some(at(RETRY)) {
+                reader.role = ConsumerRole::Retry(1);
+            }
+            self.records.absorb(&event, reader);
         }
 
         fn failed(&mut self, at_us: Micros, offset: Offset, attempt: u32) {
@@ -402,9 +393,11 @@ mod tests {
         fixture.processed(200, MAIN, 9, 150);
         fixture.processed(1_100, RETRY, 0, 1_050);
         assert!(fixture.records.blocking().is_empty() && fixture.records.waited() == 0);
-        let main = fixture.records.counts(MAIN);
-        assert_eq!((main.failed, main.sent_on, main.followed, main.processed), (1, 1, 1, 1));
-        assert_eq!(fixture.records.counts(RETRY).processed, 1);
+        let main = fixture.records.counts(ConsumerRole::Main);
+        assert_eq!((main.failed, main.processed), (1, 1));
+        let retry = fixture.records.counts(ConsumerRole::Retry(1));
+        assert_eq!(retry.processed, 1);
+        assert_eq!(retry.failed_in + retry.followed_in, 0, "no write was acknowledged");
     }
 
     #[test]
@@ -438,6 +431,6 @@ mod tests {
             );
         }
         assert_eq!(fixture.records.skipped().next().unwrap().offset, 5);
-        assert_eq!(fixture.records.counts(MAIN).skipped, 25);
+        assert_eq!(fixture.records.counts(ConsumerRole::Main).skipped, 25);
     }
 }

@@ -27,7 +27,7 @@ use crate::landmark::{Landmark, Landmarks};
 use crate::why::Labels;
 use captions::Captions;
 use clients::ClientActivity;
-use failed_records::FailedRecords;
+use failed_records::{FailedRecords, Reader};
 use fetches::Fetches;
 use keyless::KeylessRecords;
 use lasting::LastingConditions;
@@ -264,7 +264,11 @@ impl Projections {
         if !matches!(event.node, NodeId::Consumer(_)) || world.is_of_group(event) {
             let is_late = self.reading.absorb(event);
             self.traffic.absorb(event, world, topic, is_late);
-            self.retries.absorb(event, topic);
+            if let NodeId::Consumer(number) = event.node
+                && let Some(app) = world.consumer_app(number)
+            {
+                self.retries.absorb(event, Reader { role: app.role() });
+            }
         }
         self.milestones.absorb(event, topic);
         self.round_trips.absorb(event, world, topic);

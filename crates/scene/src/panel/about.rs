@@ -87,7 +87,9 @@ fn of_group(fact: &Fact) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use partitura_engine::apps::application::Destination;
     use partitura_engine::base::{BrokerId, Dictionary, PartitionId};
+    use partitura_engine::log::FailureWhy;
 
     #[test]
     fn an_event_concerns_its_partition_its_node_and_both() {
@@ -117,6 +119,8 @@ mod tests {
     fn a_dead_letter_that_was_sent_back_concerns_its_new_partition() {
         let topic = TopicId(1);
         let fact = Fact::RecordStoredOn {
+            to: Destination::DeadLetters,
+            why: FailureWhy::Poison,
             partition: PartitionId { topic, index: 2 },
             offset: 9,
             subject: Dictionary::default().key("goal").unwrap(),

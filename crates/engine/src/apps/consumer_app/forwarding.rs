@@ -34,6 +34,7 @@ struct InFlightForward {
     leader_epoch: LeaderEpoch,
     /// The time of the last `send()` of the record.
     sent_us: Micros,
+    headers: RetryHeaders,
     relayed: RelayedRecord,
 }
 
@@ -143,6 +144,7 @@ impl ConsumerApp {
             offset: current.offset,
             leader_epoch: current.leader_epoch,
             sent_us: ctx.now(),
+            headers,
             relayed: relayed.clone(),
         });
         let cause = ctx.cause();
@@ -206,6 +208,8 @@ impl ConsumerApp {
             offset,
             subject: done.relayed.record.subject,
             sequence: done.relayed.record.sequence,
+            to: done.relayed.to,
+            why: done.headers.error,
         });
         if done.relayed.to == Destination::Main {
             self.redriven(done.from, done.offset, ctx.now());
@@ -269,11 +273,7 @@ impl ConsumerApp {
         if to == Destination::Main {
             self.redrive_failed(sent.from, sent.offset);
         } else {
-            let original = sent
-                .relayed
-                .headers
-                .map_or(sent.from, |headers| headers.original_partition);
-            if let Some(queue) = self.key_queue(&record, original) {
+            if let Some(queue) = self.key_queue(&record, sent.headers.original_partition) {
                 ctx.downstream.keys.put_back(queue, record.id());
             }
             self.stop_at(write, ctx);

@@ -39,7 +39,9 @@ macro_rules! applications { ([$next:ident $($later:ident)*] $($before:tt)*) => {
         },
         event "record sent on" "an application sends a record to a retry topic or a DLQ",
     /// Consumer: a record that the application forwarded is now stored in `partition` at `offset`.
-    85 RecordStoredOn { partition: PartitionId, offset: Offset, subject: KeyId, sequence: u32 } =>
+    85 RecordStoredOn {
+        partition: PartitionId, offset: Offset, subject: KeyId, sequence: u32, to: Destination, why: FailureWhy,
+    } =>
         trace "stored {partition}@{offset} {subject}#{sequence}",
         page "learned that record {sequence} about {subject} is stored in {partition} at offset {offset}: now it may \
               commit",
@@ -59,9 +61,9 @@ macro_rules! applications { ([$next:ident $($later:ident)*] $($before:tt)*) => {
         page match to {
             Destination::Main | Destination::Output(_) => "could not send record {sequence} about {subject} back to the topic ({error}): it stays a dead letter",
             Destination::DeadLetters => "could not write the dead letter of record {sequence} about {subject} \
-                                         ({error}): it may not commit offset {offset} of {partition}",
-            Destination::Tier(_) => "could not write record {sequence} about {subject} to a retry topic ({error}): it \
-                                     may not commit offset {offset} of {partition}",
+                                         ({partition}, offset {offset}): {error}",
+            Destination::Tier(_) => "could not write record {sequence} about {subject} ({partition}, offset {offset}) to \
+                                     a retry topic: {error}",
         },
         settings &["retry.producer", "retry.max.message.bytes", "dead.letter.max.message.bytes"],
         event "copy failed" "an application cannot write a record to a retry topic or a DLQ",

@@ -2,8 +2,7 @@
 
 use super::blocked::BlockingRow;
 use crate::panel::result::Trial;
-use partitura_engine::apps::application::FailurePolicy;
-use partitura_engine::base::TopicId;
+use partitura_engine::apps::application::{ConsumerRole, FailurePolicy};
 use partitura_engine::observe::{Measure, Readings, RetriesView};
 use partitura_engine::setup::Setting;
 use partitura_engine::trace::DeliveryOutcome;
@@ -42,13 +41,11 @@ pub fn costs(run: &Run, retries: &RetriesView, stands: &[BlockingRow]) -> Vec<Co
         0 => "behind a failed record (head-of-line blocking)".to_owned(),
         us => format!("behind a failed record, {} at most", seconds_down(us)),
     };
-    let followed = || {
-        let topics = (0..).zip(world.names().topics);
-        topics.map(|(id, _)| tally.counts(TopicId(id)).followed).sum()
-    };
+    // A record that follows its key through several retry topics counts once, in the first.
+    let followed = tally.counts(ConsumerRole::Retry(1)).followed_in;
     let in_order = world.group().application.keep_order.then(|| {
         let about = "to retry, after an earlier record that failed".to_owned();
-        ("followed", "followed their key", about, followed())
+        ("followed", "followed their key", about, followed)
     });
     let written = failed.sent_to_retry + failed.sent_to_dead_letters + failed.redriven;
     let costs = [

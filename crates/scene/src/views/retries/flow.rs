@@ -121,16 +121,12 @@ impl FlowFacts<'_> {
         self.run.now()
     }
 
-    fn failure_counts(&self, topic: &str) -> FailureCounts {
-        topic_named(self.run, topic).map_or_else(FailureCounts::default, |topic| self.tally.counts(topic))
-    }
-
     fn original_topic(&self) -> &str {
         &self.run.focus().topic().name
     }
 
     fn main(&self) -> TopicColumn {
-        let counts = self.failure_counts(self.original_topic());
+        let counts = self.tally.counts(ConsumerRole::Main);
         let partitions = self.view.partitions.iter();
         let lag = partitions.map(|partition| unread(self.view, partition.index)).sum();
         TopicColumn {
@@ -165,14 +161,11 @@ impl FlowFacts<'_> {
 
     fn tier(&self, index: usize) -> TopicColumn {
         let tier = &self.retries.tiers[index];
-        let before = match index.checked_sub(1) {
-            None => self.failure_counts(self.original_topic()),
-            Some(before) => self.failure_counts(&self.retries.tiers[before].topic),
-        };
+        let counts = self.tally.counts(ConsumerRole::Retry(tier.tier));
         let arrow = Arrow {
-            failed: before.sent_on,
+            failed: counts.failed_in,
             label: if index == 0 { "failed" } else { "failed again" },
-            followed: before.followed,
+            followed: counts.followed_in,
         };
         let mut waiting: Vec<&FailedView> = tier.first.iter().collect();
         sort_by_key(&mut waiting, |failed| (failed.headers.due_us, failed.partition));
@@ -198,26 +191,19 @@ impl FlowFacts<'_> {
             waiting: tier.waiting,
             cells: waiting.iter().take(CELLS).map(|failed| self.cell(failed)).collect(),
             facts,
-            ends: ends(&self.failure_counts(&tier.topic)),
+            ends: ends(&counts),
         }
     }
 
     fn dead_letters(&self) -> TopicColumn {
-        let columns = self
-            .retries
-            .tiers
-            .iter()
-            .map(|tier| self.failure_counts(&tier.topic).dead);
-        let dead = self.failure_counts(self.original_topic()).dead + columns.sum::<u64>();
         let topic = self.run.focus().topic_for(ConsumerRole::DeadLetter);
-        let back = self.failure_counts(&topic).redriven;
         let letters: Vec<&FailedView> = self.retries.dead_letters.iter().collect();
         TopicColumn {
             of: ColumnKind::DeadLetters,
             topic,
             about: "to check by hand".to_owned(),
             arrow: Some(Arrow {
-                failed: dead,
+                failed: self.tally.counts(ConsumerRole::DeadLetter).failed_in,
                 label: "given up",
                 followed: 0,
             }),
@@ -227,7 +213,7 @@ impl FlowFacts<'_> {
             ends: vec![ColumnExit {
                 id: "redriven",
                 label: "sent back",
-                count: back,
+                count: self.retries.counters.redriven,
                 is_good: true,
             }],
         }

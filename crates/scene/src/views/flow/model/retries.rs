@@ -50,10 +50,6 @@ pub(super) fn side_lanes(
     }
     let view = moment.world.retries();
     let tally = &moment.run.projections().retries;
-    let ways = |role| {
-        let topic = moment.world.authoritative_image().topic(&moment.world.topic_for(role));
-        topic.map(|(id, _)| tally.counts(id)).unwrap_or_default()
-    };
     let lane = |role: ConsumerRole| {
         let (location, tier) = match role {
             ConsumerRole::Retry(tier) => (RetryStage::Tier(tier), view.tiers.iter().find(|one| one.tier == tier)),
@@ -82,12 +78,8 @@ pub(super) fn side_lanes(
             takes_redrives: role == moment.world.group().application.redrives_to(),
         };
         if let ConsumerRole::Retry(tier) = role {
-            let before = ways(if tier == 1 {
-                ConsumerRole::Main
-            } else {
-                ConsumerRole::Retry(tier - 1)
-            });
-            (lane.entered, lane.left) = (before.sent_on + before.followed, ways(role).processed);
+            let counts = tally.counts(role);
+            (lane.entered, lane.left) = (counts.failed_in + counts.followed_in, counts.processed);
             let last = moment.traffic.work.last(Handler::Tier(tier));
             for record in last.filter(|record| tail.is_none_or(|tail| !tail.lists(record.id))) {
                 let mut shown = handled(highlights, record, Station::RetryDone(tier));
