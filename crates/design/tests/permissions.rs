@@ -96,7 +96,7 @@ fn harm(exercise: &Setup, permissions: &[&Acl]) -> Option<String> {
                 return Some(format!("{} has not processed {name}", consumer.group()));
             }
         }
-        if app.role() == ConsumerRole::DeadLetter && !app.dead_letters().is_empty() {
+        if app.is_redriving() {
             return Some(format!("{} has not sent its letters back", consumer.group()));
         }
     }

@@ -285,7 +285,6 @@ fn the_journey_of_a_dead_letter_is_complete() {
             JourneyStepKind::SentOn { .. } => "sent on",
             JourneyStepKind::Stored => "stored",
             JourneyStepKind::RetryWriteFailed(_) => "copy failed",
-            JourneyStepKind::DeadLetter => "dead letter",
             JourneyStepKind::Processed => "processed",
             JourneyStepKind::Crashed | JourneyStepKind::Skipped => "lost",
         })

@@ -74,7 +74,7 @@ pub(super) fn RecordHistory(RecordHistoryProps { side, name, on_close }: &Record
     let shown = context.shown(*side);
     let on_close = on_close.clone();
     let run = page.run(*side);
-    let followed = followed::followed(run, &shown.palette, &run.focus().retries(), name);
+    let followed = followed::followed(run, &shown.palette, name);
     let on = context.callback_of(*side, move |context, msg| match msg {
         Msg::Follow(_) => on_close.emit(()),
         msg => update(context, msg),

@@ -37,6 +37,7 @@ mod partials_add_up;
 mod producer_order;
 mod queue_keeps_messages;
 mod quorum_epoch_monotonic;
+mod redrive_reads_the_log;
 mod result_for_each_input;
 mod results_once;
 mod retention_keeps_records;
@@ -64,6 +65,7 @@ pub(super) fn all(world: &World) -> Vec<(&'static str, Box<dyn Invariant>)> {
             && application.policy == FailurePolicy::RetryTopics
             && focus.topic().producer.is_idempotent()
     };
+    let has_dlq = |focus: Focus| focus.group().application.has_dead_letters();
     #[rustfmt::skip]
     let all: Vec<(&str, Box<dyn Invariant>)> = vec![
         ("metadata-logs-match", Box::new(metadata_logs_match::Rule::default())),
@@ -105,6 +107,7 @@ pub(super) fn all(world: &World) -> Vec<(&'static str, Box<dyn Invariant>)> {
         ("same-key-same-order", EachGroup::<same_key_same_order::Rule>::new(world, |_| true)),
         ("effects-once", EachGroup::<effects_once::Rule>::new(world, |focus| focus.group().downstream.dedup)),
         ("keys-stay-in-order", EachGroup::<keys_stay_in_order::Rule>::new(world, keeps_order)),
+        ("redrive-reads-the-log", EachGroup::<redrive_reads_the_log::Rule>::new(world, has_dlq)),
         ("shared-with-one-at-a-time", Box::new(shared_with_one_at_a_time::Rule::new(setup))),
         ("queue-keeps-messages", Box::new(queue_keeps_messages::Rule::default())),
         ("merge-keeps-order", EachGroup::<merge_keeps_order::Rule>::new(world, |focus| focus.group().order_repair)),

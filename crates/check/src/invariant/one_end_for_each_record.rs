@@ -1,18 +1,19 @@
 //! Every record that is read has exactly one outcome.
 
 use crate::{CheckContext, Invariant, InvariantError};
-use partitura_engine::apps::application::Destination;
-use partitura_engine::base::{EventId, Intervals, KeyId, NodeId, Offset, PartitionId};
+use partitura_engine::apps::application::ConsumerRole;
+use partitura_engine::base::{EventId, KeyId, NodeId, Offset, PartitionId};
 use partitura_engine::trace::Fact;
 use std::collections::BTreeMap;
 
-/// **Every record that an application reads has exactly one outcome**: it is processed, skipped by its policy, sent to
-/// a retry topic or a DLQ, or taken as a dead letter. So a consumer finishes the records of a partition in order,
+/// **Every record that an application reads has exactly one outcome**: it is processed, skipped by its policy, or sent
+/// to a retry topic or a DLQ. So a consumer finishes the records of a partition in order,
 /// starting at its position, without repetition or gap. And **records reported as stored in a retry or dead-letter
 /// topic are there**, at that offset.
 ///
 /// Workers finish records in any order, even after their partition is revoked. So does an application whose rebalance
-/// does not wait for its work. Such a consumer finishes each record at most as often as it has fetched it.
+/// does not wait for its work. A redrive leaves out the dead letters that it was not asked for. Such a consumer
+/// finishes each record at most as often as it has fetched it.
 ///
 /// Together with [`super::nothing_passed_over`], and with all groups at the end of their topics when the storm is over,
 /// this shows that every record gets an outcome. Holds under all settings. For forwarded records, it holds while no
@@ -30,8 +31,6 @@ pub(super) struct Rule {
     /// The ranges of offsets without a record for the application, from before the consumer's position was last set. A
     /// log that was truncated since has other gaps.
     gaps_in_hand: BTreeMap<(NodeId, PartitionId, Offset), Offset>,
-    /// The dead letters that each consumer has taken. A consumer does not take one again while it holds it.
-    taken: BTreeMap<(NodeId, PartitionId), Intervals>,
     /// For consumers that finish records in any order: how often each record was fetched but not yet finished.
     unended: BTreeMap<(NodeId, PartitionId, Offset), u32>,
 }
@@ -62,27 +61,9 @@ impl Rule {
         }
     }
 
-    /// Records that a consumer has taken a dead letter. Skips the earlier ones that it already holds, and any
-    /// transaction markers between them.
-    fn take(&mut self, node: NodeId, (partition, offset): (PartitionId, Offset)) {
-        let narrow = |offset| u32::try_from(offset).unwrap_or(u32::MAX);
-        let taken = self.taken.entry((node, partition)).or_default();
-        if let Some(next) = self.next.get_mut(&(node, partition)) {
-            while *next < offset {
-                match self.gaps.get(&(node, partition, *next)) {
-                    Some(to) => *next = *to,
-                    None if taken.contains(narrow(*next)) => *next += 1,
-                    None => break,
-                }
-            }
-        }
-        taken.add(narrow(offset)..narrow(offset) + 1);
-    }
-
     fn forget(&mut self, node: NodeId) {
         self.next.retain(|(of, _), _| *of != node);
         self.in_hand.retain(|(of, _), _| *of != node);
-        self.taken.retain(|(of, _), _| *of != node);
     }
 
     fn note(&mut self, node: NodeId, fact: Fact) -> Result<(), (PartitionId, String)> {
@@ -112,26 +93,17 @@ impl Rule {
             Fact::CopyFailed {
                 partition,
                 offset,
-                to,
                 is_resent: false,
                 ..
-            } if to != Destination::Main => {
+            } => {
                 for next in [&mut self.in_hand, &mut self.next] {
                     next.entry((node, partition))
                         .and_modify(|next| *next = offset.min(*next));
                 }
             }
-            Fact::DeadLetterTaken { partition, offset, .. } => {
-                self.take(node, (partition, offset));
-                return self.end(node, (partition, offset)).map_err(|text| (partition, text));
-            }
-            Fact::RecordProcessed { partition, offset, .. } | Fact::RecordSkipped { partition, offset, .. } => {
-                return self.end(node, (partition, offset)).map_err(|text| (partition, text));
-            }
-            // A redrive is not an outcome, because the dead letter was counted before.
-            Fact::RecordSentOn {
-                partition, offset, to, ..
-            } if to != Destination::Main => {
+            Fact::RecordProcessed { partition, offset, .. }
+            | Fact::RecordSkipped { partition, offset, .. }
+            | Fact::RecordSentOn { partition, offset, .. } => {
                 return self.end(node, (partition, offset)).map_err(|text| (partition, text));
             }
             _ => {}
@@ -234,8 +206,11 @@ impl Invariant for Rule {
             {
                 continue;
             }
-            let is_loose =
-                app().is_some_and(|app| app.has_workers() || !app.consumer().config().rebalance_waits_for_work);
+            let is_loose = app().is_some_and(|app| {
+                app.has_workers()
+                    || app.role() == ConsumerRole::DeadLetter
+                    || !app.consumer().config().rebalance_waits_for_work
+            });
             let noted = if is_loose {
                 self.count(event.node, event.fact)
             } else {
@@ -255,6 +230,7 @@ impl Invariant for Rule {
 mod tests {
     use super::*;
     use crate::tests::Patient;
+    use partitura_engine::apps::application::Destination;
     use partitura_engine::base::ErrorCode;
     use partitura_engine::log::FailureWhy;
 

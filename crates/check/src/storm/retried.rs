@@ -10,9 +10,14 @@ use partitura_engine::wire::OffsetSpec;
 /// Describes the first unfinished work in a group's retry topics and dead-letter topic, or returns `None` if they are
 /// drained. Assumes that all records can be processed by now.
 pub(super) fn unretried(focus: Focus, reads_count: bool) -> Option<String> {
-    let mut roles = focus.group().side_roles().into_iter();
-    let letters_stay = refuses_redrives(focus);
-    roles.find_map(|role| unread_beside(&focus, &focus.group().name_for(role), reads_count, letters_stay))
+    let group = focus.group();
+    let mut tiers = (1..=group.application.tiers()).map(ConsumerRole::Retry);
+    let unread = tiers.find_map(|role| unread_beside(&focus, &group.name_for(role), reads_count));
+    unread.or_else(|| {
+        let letters = focus.retries().dead;
+        let can_redrive = focus.redrive_client().is_some() && !refuses_redrives(focus);
+        (letters > 0 && can_redrive).then(|| format!("{} has {letters} dead letters", group.name()))
+    })
 }
 
 /// Whether dead letters are redriven to a topic whose `max.message.bytes` is too small for any retry record.
@@ -25,9 +30,9 @@ fn refuses_redrives(focus: Focus) -> bool {
     log.is_some_and(|log| log.max_message_bytes.0 == Some(TOO_SMALL.into()))
 }
 
-/// Describes the records that the group of a retry topic or of a DLQ has not finished, or returns `None` if there are
+/// Describes the records that the group of a retry topic has not finished, or returns `None` if there are
 /// none. Ignores consumers that are gone: a consumer whose `poll()` threw does not come back.
-fn unread_beside(world: &World, group: &str, reads_count: bool, letters_stay: bool) -> Option<String> {
+fn unread_beside(world: &World, group: &str, reads_count: bool) -> Option<String> {
     let beside = |(_, app): &(u8, &ConsumerApp)| app.role() != ConsumerRole::Main;
     let all: Vec<(u8, &ConsumerApp)> = world.consumer_apps_of(group).filter(beside).collect();
     let there: Vec<&(u8, &ConsumerApp)> = all
@@ -47,16 +52,14 @@ fn unread_beside(world: &World, group: &str, reads_count: bool, letters_stay: bo
             return Some(format!("not one consumer of {group} has partition {index}"));
         };
         let committed = world.group_named(group).and_then(|(_, group)| group.committed(id));
-        let counts = first.role() != ConsumerRole::DeadLetter && !reads_count;
-        if owned.processed < end || counts && committed.unwrap_or(0) < end {
+        if owned.processed < end || !reads_count && committed.unwrap_or(0) < end {
             return Some(format!(
                 "{group} has processed up to {} of {end} in partition {index}, and committed {committed:?}",
                 owned.processed
             ));
         }
     }
-    let letters: usize = there.iter().map(|(_, app)| app.dead_letters().len()).sum();
-    (letters > 0 && !letters_stay).then(|| format!("{group} has {letters} dead letters in hand"))
+    None
 }
 
 fn partitions_of(world: &World, topic: &str) -> Option<(TopicId, u16)> {

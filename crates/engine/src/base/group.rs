@@ -22,13 +22,13 @@ pub struct OffsetAndMetadata {
     /// The leader epoch of the record before `offset`, if the consumer knows it. The next consumer uses it to detect
     /// log truncation (KIP-320).
     pub leader_epoch: Option<LeaderEpoch>,
-    /// The free-form metadata string that the consumer commits with the offset. Simulated consumers have none.
+    /// The free-form metadata string that the consumer commits with the offset.
     pub metadata: Option<Arc<str>>,
 }
 
 impl OffsetAndMetadata {
     /// `offset.metadata.max.bytes`.
-    const MAX_METADATA_BYTES: usize = 4_096;
+    pub(crate) const MAX_METADATA_BYTES: usize = 4_096;
 
     /// Creates an offset without a metadata string.
     pub fn new(offset: Offset, leader_epoch: Option<LeaderEpoch>) -> Self {

@@ -25,9 +25,6 @@ impl RecordSet {
         self.subjects.entry(subject).or_default().add(sequences);
     }
 
-    pub(crate) fn is_empty(&self) -> bool {
-        self.subjects.is_empty()
-    }
 
     pub(crate) fn contains(&self, subject: KeyId, sequence: u32) -> bool {
         self.subjects.get(&subject).is_some_and(|all| all.contains(sequence))
@@ -36,6 +33,11 @@ impl RecordSet {
     /// Number of records.
     pub(crate) fn count(&self) -> u64 {
         self.subjects.values().map(Intervals::count).sum()
+    }
+
+    pub(crate) fn iter(&self) -> impl Iterator<Item = RecordId> {
+        self.by_subject()
+            .flat_map(|(subject, sequences)| sequences.iter().flatten().map(move |sequence| (subject, sequence)))
     }
 
     /// The sequence numbers of each subject.
@@ -53,6 +55,14 @@ impl RecordSet {
             }
         }
         rest
+    }
+}
+
+impl Extend<RecordId> for RecordSet {
+    fn extend<I: IntoIterator<Item = RecordId>>(&mut self, records: I) {
+        for (subject, sequence) in records {
+            self.insert(subject, sequence);
+        }
     }
 }
 

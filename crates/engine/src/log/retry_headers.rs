@@ -47,6 +47,21 @@ pub struct RetryHeaders {
 }
 
 impl RetryHeaders {
+    /// Returns the headers that are assumed for a record without any, such as one from the console producer.
+    pub(crate) fn untried(partition: PartitionId, offset: Offset, sent_us: Micros) -> Self {
+        Self {
+            attempt: 0,
+            original_partition: partition,
+            original_offset: offset,
+            sent_us,
+            error: FailureWhy::Transient,
+            first_failed_us: sent_us,
+            due_us: sent_us,
+            redrives: 0,
+            bytes: 0,
+        }
+    }
+
     /// Returns the headers with `bytes` set to their size in message format v2. Numbers take four or eight bytes.
     #[must_use]
     pub(crate) fn sized(mut self, original_topic: &str) -> Self {

@@ -1,6 +1,6 @@
 //! The commands that the world passes to nodes.
 
-use crate::apps::application::CallName;
+use crate::apps::application::{CallName, RedriveRequest};
 use crate::apps::workload::{Interval, KeyGenerator, KeySampler};
 use crate::base::{BrokerId, KeyId, Micros, NodeId, Offset, PartitionId, TopicId, ValueId};
 use crate::local_call::ProducerCall;
@@ -62,8 +62,8 @@ pub enum NodeCommand {
     Close,
     /// Share consumer that is driven by hand: make this API call.
     ShareConsumerCall(ShareCall),
-    /// DLQ consumer: send the dead letter at this partition and offset back to the source topic; `None` sends all.
-    Redrive(Option<(u16, Offset)>),
+    /// Makes the consumer of a DLQ send these dead letters back.
+    Redrive(Vec<RedriveRequest>),
     /// Worker or Pulsar broker: kill the process.
     Crash,
     /// Consumer: the application hangs, or continues.

@@ -4,13 +4,13 @@
 //! through the retry topics, the DLQ and a redrive.
 
 use crate::apps::application::{ConsumerRole, Sink};
-use crate::base::{NodeId, Offset, PartitionId, RecordSet};
+use crate::base::{Offset, PartitionId, RecordId, RecordSet};
 use crate::log::{Log, LogEntry, Record};
 use crate::sim::Focus;
 use serde::Serialize;
 
-/// The number of a topic's records in each outcome, for one group. A record counts in the first field that fits. Only a
-/// record that is `removed`, or lost from the topic itself, can also be `processed`.
+/// The number of a topic's records in each outcome, for one group. Each stored or acknowledged record counts in exactly
+/// one field. What the group has done with it comes first: a processed record stays `processed` when its log loses it.
 ///
 /// The JSON keys are those of `partitura run --json`.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
@@ -28,14 +28,44 @@ pub struct Balance {
     pub waiting: u64,
     /// Records that are still in a log, and that the group has passed without reading them.
     pub never_read: u64,
-    /// Acknowledged records that the topic, a retry topic or the DLQ has lost.
+    /// Acknowledged records that the topic has lost, and failed records that no retry topic or DLQ has any more.
     pub lost: u64,
-    /// Records that retention, compaction or DeleteRecords has removed.
+    /// Records that retention, compaction or an administrator removed from the topic before the group got them.
     pub removed: u64,
     /// The part of `never_read` that [`Focus::group_reads`] fails to count. Storms (simulation tests) check that this
     /// is 0.
     #[serde(skip)]
     pub uncounted: u64,
+}
+
+/// Makes sure that each record counts in one class of a [`Balance`].
+struct Classes<'w> {
+    /// The processed records, in both regions.
+    sinks: [Option<&'w Sink>; 2],
+    /// The records in the other classes so far.
+    counted: RecordSet,
+}
+
+impl Classes<'_> {
+    fn is_processed(&self, (subject, sequence): RecordId) -> bool {
+        self.sinks.iter().flatten().any(|sink| sink.has(subject, sequence))
+    }
+
+    /// Counts the records that have no class yet, and remembers that they have one now.
+    fn count_new(&mut self, records: impl IntoIterator<Item = RecordId>) -> u64 {
+        let is_new = |&(subject, sequence): &RecordId| {
+            !self.is_processed((subject, sequence)) && self.counted.insert(subject, sequence)
+        };
+        records.into_iter().filter(is_new).count() as u64
+    }
+
+    /// Counts the records that have a class already.
+    fn count_known(&self, records: &RecordSet) -> u64 {
+        let is_known = |&(subject, sequence): &RecordId| {
+            self.is_processed((subject, sequence)) || self.counted.contains(subject, sequence)
+        };
+        records.iter().filter(is_known).count() as u64
+    }
 }
 
 impl<'w> Focus<'w> {
@@ -48,158 +78,89 @@ impl<'w> Focus<'w> {
         if self.is_real_group() {
             return None;
         }
-        let missed = self.missed_within(u64::MAX).records;
-        let in_dlq = self.unread_in_dlq();
-        let in_retry = self.unread_in_retry_topics();
-        let skipped = self.skipped_sets();
-        let lost = self.lost_after_failure();
-        let unread = self.unread_in_topic(|_| true);
+        let (stored, aborted) = self.stored_and_aborted();
+        let identities = &self.writes().identities;
+        let mut classes = Classes {
+            sinks: self.sinks(),
+            counted: RecordSet::default(),
+        };
         let mut balance = Balance {
             processed: self.sink_in_all_regions().applied,
-            lost: self.ledger().outcomes.lost + lost.count(),
-            removed: self.removed(),
             ..Balance::default()
         };
-        let mut counted = RecordSet::default();
-        let skips_aborted = self.group().reads_committed();
-        let sinks = self.sinks();
-        for (id, log) in self.logs_for(ConsumerRole::Main) {
-            for entry in log.entries_from(log.start()) {
-                for (offset, &Record { subject, sequence, .. }) in entry.records() {
-                    if sinks.into_iter().flatten().any(|sink| sink.has(subject, sequence)) || offset < log.start() {
-                        continue;
-                    }
-                    let has = |set: &RecordSet| set.contains(subject, sequence);
-                    if skips_aborted && log.is_aborted(entry) {
-                        balance.aborted += 1;
-                    } else if !counted.insert(subject, sequence) || has(&lost) {
-                        continue;
-                    } else if skipped.iter().any(|set| has(set)) {
-                        balance.skipped += 1;
-                    } else if has(&in_dlq) {
-                        balance.in_dlq += 1;
-                    } else if has(&in_retry) || has(&unread) {
-                        balance.waiting += 1;
-                    } else if missed.has(subject, sequence) {
-                        balance.never_read += 1;
-                    } else if !self.was_removed(id, entry, offset) {
-                        balance.never_read += 1;
-                        balance.uncounted += 1;
-                    }
-                }
+
+        // What the group has done with a record, or still will.
+        let has_retry_topics = self.group().application.tiers() > 0;
+        for (topic, skipped) in self.downstreams[self.group].handled.all_skipped() {
+            if has_retry_topics || Some(*topic) == self.topic_id() {
+                balance.skipped += classes.count_new(skipped.iter());
             }
+        }
+        for role in self.group().side_roles().into_iter().rev().chain([ConsumerRole::Main]) {
+            let class = if role == ConsumerRole::DeadLetter {
+                &mut balance.in_dlq
+            } else {
+                &mut balance.waiting
+            };
+            for range in self.unread_ranges(role) {
+                *class += classes.count_new(range.records_from(0).map(|(_, record)| record.id()));
+            }
+        }
+        // Two topics have records with the same identity, and a consumer's memory does not tell them apart.
+        if self.setup.topics_of(self.group).len() == 1 {
+            let is_aborted = |&(subject, sequence): &RecordId| aborted.contains(subject, sequence);
+            balance.waiting += classes.count_new(self.held_records().filter(|id| !is_aborted(id)));
+        }
+        balance.lost = classes.count_new(self.retry_logs().lost());
+        balance.never_read = classes.count_new(self.missed_within(u64::MAX).records.iter());
+
+        // What has happened to the other records in the topic.
+        balance.aborted = classes.count_new(aborted.iter());
+        balance.removed = classes.count_new(identities.removed.iter());
+        balance.uncounted = classes.count_new(stored.iter());
+        balance.never_read += balance.uncounted;
+
+        let absent = self.absent_records();
+        let mut present = stored;
+        present.extend(
+            aborted
+                .iter()
+                .chain(identities.removed.iter())
+                .chain(absent.named.iter()),
+        );
+        // A counted record that is found nowhere else is one of those that the ledger knows only by their number.
+        let counted_unnamed =
+            (balance.processed + classes.counted.count()).saturating_sub(classes.count_known(&present));
+        let gone = classes.count_new(absent.named.iter()) + absent.unnamed.saturating_sub(counted_unnamed);
+        balance.waiting += absent.in_flight;
+        if self.is_deleted() {
+            balance.removed += gone;
+        } else {
+            balance.lost += gone;
         }
         Some(balance)
     }
 
-    /// Counts the records that the group forwarded to a retry topic or the DLQ, and that were lost there or never
-    /// arrived. Their original offsets are committed, so they are never processed.
-    #[must_use]
-    pub fn lost_in_retry(self) -> u64 {
-        self.lost_after_failure().count()
-    }
-
-    fn lost_after_failure(self) -> RecordSet {
-        let handled = &self.downstreams[self.group].handled;
-        let Some(sent_on) = self.topic_id().and_then(|topic| handled.sent_on(topic)) else {
-            return RecordSet::default();
-        };
-        let mut lost = sent_on.clone();
-        for sink in self.sinks().into_iter().flatten() {
-            lost = sink.lacking(&lost);
+    /// Returns the records in the topic's logs that the group can get, and those that it cannot, because they are
+    /// aborted.
+    fn stored_and_aborted(self) -> (RecordSet, RecordSet) {
+        let mut stored = RecordSet::default();
+        let mut aborted = RecordSet::default();
+        for (_, log) in self.logs_for(ConsumerRole::Main) {
+            for entry in log.entries_from(log.start()) {
+                let is_hidden = self.group().reads_committed() && log.is_aborted(entry);
+                let set = if is_hidden { &mut aborted } else { &mut stored };
+                let records = entry.records().filter(|(offset, _)| *offset >= log.start());
+                set.extend(records.map(|(_, record)| record.id()));
+            }
         }
-        for skipped in self.skipped_sets() {
-            lost = lost.without(skipped);
-        }
-        // Search the main topic last: it may be long, and usually nothing is left to look for.
-        let in_topic = |lost: &RecordSet| self.unread_in_topic(|record| lost.contains(record.subject, record.sequence));
-        if !lost.is_empty() {
-            lost = lost
-                .without(&self.unread_in_retry_topics())
-                .without(&self.unread_in_dlq());
-        }
-        if !lost.is_empty() {
-            lost = self.missed().records.lacking(&lost.without(&in_topic(&lost)));
-        }
-        lost
+        let aborted = aborted.without(&stored);
+        (stored, aborted)
     }
 
     /// The sinks of the group in both regions.
     fn sinks(self) -> [Option<&'w Sink>; 2] {
         [self.applied(), self.in_west().and_then(Focus::applied)]
-    }
-
-    /// The records that the group has skipped in the topic and in each retry topic.
-    fn skipped_sets(self) -> Vec<&'w RecordSet> {
-        let handled = &self.world().downstreams[self.group].handled;
-        let side = self.group().side_roles().into_iter();
-        let side = side.filter_map(|role| Some(self.partitions_for(role).next()?.topic));
-        let topics = self.topic_id().into_iter().chain(side);
-        topics.filter_map(|topic| handled.skipped(topic)).collect()
-    }
-
-    /// Returns the records that wait in a retry topic, or that the application has forwarded without an acknowledgement
-    /// yet.
-    fn unread_in_retry_topics(self) -> RecordSet {
-        let mut waiting = RecordSet::default();
-        for tier in 1..=self.group().application.tiers() {
-            self.for_each_unread(ConsumerRole::Retry(tier), |_, record| {
-                waiting.insert(record.subject, record.sequence);
-            });
-        }
-        let numbered = (1..=u8::MAX).map(NodeId::Consumer).zip(&self.nodes.consumers);
-        let own = numbered.filter(|(node, _)| self.application_of(*node) == Some(self.group));
-        for record in own.flat_map(|(_, (app, _))| app.records_in_flight()) {
-            waiting.insert(record.subject, record.sequence);
-        }
-        waiting
-    }
-
-    /// The records in the DLQ that were not redriven.
-    fn unread_in_dlq(self) -> RecordSet {
-        let mut letters = RecordSet::default();
-        if self.group().application.has_dead_letters() {
-            self.for_each_unread(ConsumerRole::DeadLetter, |is_redriven, record| {
-                if !is_redriven {
-                    letters.insert(record.subject, record.sequence);
-                }
-            });
-        }
-        letters
-    }
-
-    /// Returns the records of the main topic that match `is_wanted` and that the group has yet to read.
-    fn unread_in_topic(self, is_wanted: impl Fn(&Record) -> bool) -> RecordSet {
-        let mut unread = RecordSet::default();
-        self.for_each_unread(ConsumerRole::Main, |_, record| {
-            if is_wanted(record) {
-                unread.insert(record.subject, record.sequence);
-            }
-        });
-        unread
-    }
-
-    /// Visits the records that the consumers with this role would read after a crash. The `bool` passed to `visit` says
-    /// whether they have already handled the record's offset.
-    fn for_each_unread(self, role: ConsumerRole, mut visit: impl FnMut(bool, &Record)) {
-        let group = self.group().name_for(role);
-        for (id, log) in self.logs_for(role) {
-            let next = self.next_to_read(&group, id, log.start());
-            // An offset beyond the log end will be reset, and only the reset decides what the group skips.
-            let from = if next > log.end() {
-                log.start()
-            } else {
-                next.max(log.start())
-            };
-            for entry in log
-                .entries_from(from)
-                .filter(|entry| role == ConsumerRole::Main || !log.is_aborted(entry))
-            {
-                for (offset, record) in entry.records().filter(|(offset, _)| *offset >= from) {
-                    visit(self.has_handled(id, offset), record);
-                }
-            }
-        }
     }
 
     /// The authoritative log of each partition that the consumers with this role read.

@@ -16,6 +16,7 @@ mod merge;
 mod never_read;
 mod quorum;
 mod retries;
+mod retry_logs;
 mod share_balance;
 mod share_groups;
 mod snapshot;
@@ -31,7 +32,8 @@ pub use group_waits::GroupWaits;
 pub use measure::{Better, Condition, Measure, MeasureScope, Readings, Unit};
 pub use merge::MergedSubject;
 pub use quorum::QuorumReplica;
-pub use retries::{EffectMetrics, FailedView, RetriesView, TierView};
+pub use retries::{EffectMetrics, FailedView, RetriesView, TierPartitionView, TierView};
+pub use retry_logs::RetryLogs;
 pub use share_groups::{ShareGroupView, ShareMemberView, SharePartitionView, SharedRecordView};
 pub use system_metrics::DatabaseAgreement;
 pub use view::{

@@ -4,7 +4,7 @@
 //! the group has received it from another offset, from a retry topic, or in the other region.
 
 use crate::apps::application::{ConsumerRole, NeverRead, Sink};
-use crate::base::{NodeId, Offset, PartitionId, grown};
+use crate::base::{NodeId, Offset, PartitionId, RecordSet, grown};
 use crate::client::consumer::OwnedPartition;
 use crate::log::Log;
 use crate::sim::Focus;
@@ -22,7 +22,7 @@ pub(crate) struct Missed {
     /// The missed records in the group's retry topics.
     pub(crate) in_retry_topics: NeverRead,
     /// The missed records that are still in a log, by identity.
-    pub(super) records: Sink,
+    pub(super) records: RecordSet,
 }
 
 impl Missed {
@@ -36,7 +36,7 @@ struct Search<'w> {
     /// The records that the group has processed, for each region.
     processed: [Option<&'w Sink>; 2],
     /// The records that are counted already.
-    counted: Sink,
+    counted: RecordSet,
     /// How many more records the search may read.
     budget: u64,
 }
@@ -60,7 +60,7 @@ impl<'w> Focus<'w> {
         let west = self.in_west();
         let mut search = Search {
             processed: [self.applied(), west.and_then(Focus::applied)],
-            counted: Sink::default(),
+            counted: RecordSet::default(),
             budget,
         };
         let mut missed = Missed::default();
@@ -107,7 +107,7 @@ impl<'w> Focus<'w> {
     }
 
     /// The next offset that a group would read, also after a crash.
-    pub(super) fn next_to_read(self, group: &str, id: PartitionId, log_start: Offset) -> Offset {
+    pub(crate) fn next_to_read(self, group: &str, id: PartitionId, log_start: Offset) -> Offset {
         let reset_to = self.downstreams[self.group].handled.reset_to(id);
         let coordinator = self.group_named(group).map(|(_, group)| group);
         let resumes = match self.committed_by(group, coordinator, id) {
@@ -123,7 +123,7 @@ impl<'w> Focus<'w> {
 
     /// Returns the owner's state for the partition, if the owner has a position. If two consumers claim the partition,
     /// the one with the later generation wins.
-    fn owner_with_position(self, group: &str, id: PartitionId) -> Option<OwnedPartition> {
+    pub(crate) fn owner_with_position(self, group: &str, id: PartitionId) -> Option<OwnedPartition> {
         let running = self
             .consumers_of(group)
             .filter(|(number, _)| self.is_alive(NodeId::Consumer(*number)));
@@ -149,9 +149,11 @@ impl Search<'_> {
         // the offsets prove nothing.
         let is_remote_topic =
             role == ConsumerRole::Main && focus.setup.systems.regions.is_remote_topic(&focus.topic().name);
+        // What a retry topic no longer has counts as lost after a failure, and must not count twice.
+        let ignores_gaps = is_remote_topic || role != ConsumerRole::Main;
         let by_offset = |offsets: Range<Offset>| NeverRead {
-            records: if is_remote_topic { 0 } else { length(&offsets) },
-            skipped_by_reset: if is_remote_topic {
+            records: if ignores_gaps { 0 } else { length(&offsets) },
+            skipped_by_reset: if ignores_gaps {
                 0
             } else {
                 length(&(offsets.start..offsets.end.min(reset_to)))
@@ -204,8 +206,10 @@ impl Search<'_> {
                     .into_iter()
                     .flatten()
                     .any(|set| set.contains(record.subject, record.sequence));
-                if !is_passed_on && !has(&self.counted) && !self.processed.into_iter().flatten().any(has) {
-                    self.counted.apply(record.subject, record.sequence, true);
+                if !is_passed_on
+                    && !self.processed.into_iter().flatten().any(has)
+                    && self.counted.insert(record.subject, record.sequence)
+                {
                     never.records += 1;
                     never.skipped_by_reset += u64::from(offset < handled.reset_to(id));
                 }

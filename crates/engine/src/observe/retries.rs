@@ -1,12 +1,9 @@
 //! Views of failed records: the retry topics, the dead letters, and the side effects of processing.
 
 use crate::apps::application::{ConsumerRole, SinkMetrics};
-use crate::apps::consumer_app::{ConsumerApp, FailedRetryWrite};
-use crate::base::{KeyId, Micros, NodeId, Offset, PartitionId, TopicId};
-use crate::client::consumer::ConsumerState;
-use crate::log::{LogEntry, Record, RetryHeaders};
-use crate::server::broker::Replica;
-use crate::server::coordinator::Group;
+use crate::apps::consumer_app::FailedRetryWrite;
+use crate::base::{KeyId, Micros, NodeId, Offset, PartitionId, RecordId, TopicId};
+use crate::log::RetryHeaders;
 use crate::sim::Focus;
 use crate::trace::RetryCounters;
 
@@ -15,9 +12,9 @@ use crate::trace::RetryCounters;
 pub struct RetriesView {
     /// The retry topics, ascending.
     pub tiers: Vec<TierView>,
-    /// The first [`RetriesView::LISTED`] dead letters that the DLQ's consumers have fetched, in order of arrival.
+    /// The oldest dead letters, at most [`RetriesView::LISTED`].
     pub dead_letters: Vec<FailedView>,
-    /// Number of records in the DLQ that were not redriven, fetched or not.
+    /// Number of records in the DLQ's log that no redrive has committed.
     pub dead: u64,
     /// The failure and retry counters for the whole run.
     pub counters: RetryCounters,
@@ -47,8 +44,22 @@ pub struct TierView {
     pub delay_us: Micros,
     /// Number of records that wait.
     pub waiting: u64,
-    /// The first records of each partition, at most [`RetriesView::LISTED`] in all.
+    /// The oldest waiting records, at most [`RetriesView::LISTED`].
     pub first: Vec<FailedView>,
+    /// The partitions in which records wait.
+    pub partitions: Vec<TierPartitionView>,
+}
+
+/// A partition of a retry topic in which records wait.
+#[derive(Debug, Clone, Copy)]
+#[allow(missing_docs)] // Plain data.
+pub struct TierPartitionView {
+    pub id: PartitionId,
+    /// The first waiting record. The others wait for it, even if they are due.
+    pub head: FailedView,
+    pub waiting: u64,
+    /// Whether a live consumer reads the partition.
+    pub has_owner: bool,
 }
 
 /// A failed record in a retry topic or the DLQ.
@@ -66,8 +77,20 @@ pub struct FailedView {
     pub sequence: u32,
     /// The headers that the application added.
     pub headers: RetryHeaders,
-    /// Whether the record is a dead letter that is being sent back.
+    /// When the record was sent to this topic.
+    pub since_us: Micros,
+    /// Whether the record is a dead letter that a redrive in progress includes.
     pub is_leaving: bool,
+    /// Whether that redrive has produced the record already. Only its commit is missing.
+    pub is_sent_back: bool,
+}
+
+impl FailedView {
+    /// The record's identity.
+    #[must_use]
+    pub fn id(&self) -> RecordId {
+        (self.subject, self.sequence)
+    }
 }
 
 /// Side effects of a group's processing, counted per record.
@@ -90,36 +113,26 @@ impl Focus<'_> {
     /// Returns the group's failed records, by the retry topic or DLQ that holds them now.
     #[must_use]
     pub fn retries(&self) -> RetriesView {
-        let mut view = RetriesView {
-            counters: self.reads().retries,
-            ..RetriesView::default()
-        };
-        for role in self.group().side_roles() {
-            match role {
-                ConsumerRole::Main => {}
-                ConsumerRole::Retry(tier) => view.tiers.push(self.tier_view(tier)),
-                ConsumerRole::DeadLetter => {
-                    view.dead = self
-                        .waiting_for(role)
-                        .map(|(id, from, end)| self.count_forwarded(id, from, end))
-                        .sum();
-                    let name = self.group().name_for(role);
-                    for app in self.open_apps().filter(|app| **app.consumer().group() == *name) {
-                        view.dead += app.dead_letters().len() as u64;
-                        let remaining = RetriesView::LISTED.saturating_sub(view.dead_letters.len());
-                        let letters = app.dead_letters().iter().take(remaining).map(|letter| {
-                            let failed = failed_view(letter.partition, letter.offset, &letter.record, letter.headers);
-                            FailedView {
-                                is_leaving: letter.is_leaving,
-                                ..failed
-                            }
-                        });
-                        view.dead_letters.extend(letters);
-                    }
-                }
+        let logs = self.retry_logs();
+        let application = &self.group().application;
+        let tier_view = |tier: u8| {
+            let role = ConsumerRole::Retry(tier);
+            TierView {
+                tier,
+                topic: self.topic_for(role),
+                group: self.group().name_for(role),
+                delay_us: application.delays.after(tier.into()).unwrap_or(0),
+                waiting: logs.waiting(role),
+                first: logs.oldest(role, RetriesView::LISTED),
+                partitions: logs.partitions(role),
             }
+        };
+        RetriesView {
+            tiers: (1..=application.tiers()).map(tier_view).collect(),
+            dead_letters: logs.oldest(ConsumerRole::DeadLetter, RetriesView::LISTED),
+            dead: logs.waiting(ConsumerRole::DeadLetter),
+            counters: self.reads().retries,
         }
-        view
     }
 
     /// Returns the records that block their partition because the write to the retry topic or DLQ fails, each with its
@@ -172,21 +185,6 @@ impl Focus<'_> {
         self.downstreams[self.group].metrics(subscription.unwrap_or(0))
     }
 
-    fn open_apps(&self) -> impl Iterator<Item = &ConsumerApp> {
-        let apps = self.nodes.consumers.iter().map(|(app, _)| app);
-        apps.filter(|app| app.consumer().state() != ConsumerState::Closed)
-    }
-
-    /// The position of the partition's owner in the group of a role.
-    fn processed_by_owner(&self, role: ConsumerRole, id: PartitionId) -> Option<Offset> {
-        let name = self.group().name_for(role);
-        let of_role = self
-            .open_apps()
-            .filter(|app| app.role() == role && **app.consumer().group() == *name);
-        let mut owned = of_role.flat_map(|app| app.consumer().owned());
-        owned.find(|owned| owned.partition == id).map(|owned| owned.processed)
-    }
-
     pub(crate) fn partitions_for(&self, role: ConsumerRole) -> impl Iterator<Item = PartitionId> {
         let name = self.topic_for(role);
         let (topic, partitions) = self
@@ -194,80 +192,5 @@ impl Focus<'_> {
             .topic(&name)
             .map_or((TopicId(0), 0), |(topic, state)| (topic, state.partitions));
         (0..partitions).map(move |index| topic.partition_at(index))
-    }
-
-    fn group_for(&self, role: ConsumerRole) -> Option<&Group> {
-        self.group_named(&self.group().name_for(role)).map(|(_, group)| group)
-    }
-
-    /// Returns the first unfinished offset and the log end offset of each partition that the consumers with `role`
-    /// read.
-    fn waiting_for(&self, role: ConsumerRole) -> impl Iterator<Item = (PartitionId, Offset, Offset)> {
-        let group = self.group_for(role);
-        self.partitions_for(role).map(move |id| {
-            let committed = group.and_then(|group| group.committed(id)).unwrap_or(0);
-            let processed = self.processed_by_owner(role, id).unwrap_or(0);
-            let end = self.leader_replica(id).map_or(0, |replica| replica.log().end());
-            (id, committed.max(processed), end)
-        })
-    }
-
-    /// Counts the records between two offsets of a retry topic or the DLQ. Transaction markers and aborted records take
-    /// up offsets, but do not count.
-    fn count_forwarded(&self, id: PartitionId, from: Offset, end: Offset) -> u64 {
-        let has_transactions = self.group().application.has_transactions();
-        let Some(log) = self.leader_replica(id).filter(|_| has_transactions).map(Replica::log) else {
-            return end.saturating_sub(from);
-        };
-        let entries = log.entries_from(from).filter(|entry| !log.is_aborted(entry));
-        let records = entries.flat_map(LogEntry::records);
-        records.filter(|(offset, _)| *offset >= from).count() as u64
-    }
-
-    fn tier_view(&self, tier: u8) -> TierView {
-        let role = ConsumerRole::Retry(tier);
-        let mut view = TierView {
-            tier,
-            topic: self.topic_for(role),
-            group: self.group().name_for(role),
-            delay_us: self.group().application.delays.after(tier.into()).unwrap_or(0),
-            waiting: 0,
-            first: Vec::new(),
-        };
-        // Each partition gets its share of the list, so that the list contains the head of each.
-        let partitions = self.partitions_for(role).count().max(1);
-        let share = (RetriesView::LISTED / partitions).max(1);
-        for (id, from, end) in self.waiting_for(role) {
-            view.waiting += self.count_forwarded(id, from, end);
-            let max_listed = RetriesView::LISTED.min(view.first.len() + share);
-            let Some(replica) = self.leader_replica(id) else {
-                continue;
-            };
-            let log = replica.log();
-            for entry in log.entries_from(from).filter(|entry| !log.is_aborted(entry)) {
-                let batch = &entry.batch;
-                for ((offset, record), headers) in entry.records().zip(batch.headers()) {
-                    if offset >= from && view.first.len() < max_listed {
-                        view.first.push(failed_view(id, offset, record, *headers));
-                    }
-                }
-                if view.first.len() >= max_listed {
-                    break;
-                }
-            }
-        }
-        view
-    }
-}
-
-fn failed_view(partition: PartitionId, offset: Offset, record: &Record, headers: RetryHeaders) -> FailedView {
-    FailedView {
-        partition: partition.index,
-        offset,
-        key: record.key,
-        subject: record.subject,
-        sequence: record.sequence,
-        headers,
-        is_leaving: false,
     }
 }

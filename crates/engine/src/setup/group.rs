@@ -145,6 +145,17 @@ impl Setup {
         own.consumers == 0 && own.name().starts_with(&format!("{}-readers", topic.name))
     }
 
+    /// Whether this is the name of a group's retry topic or DLQ.
+    pub(crate) fn is_side_topic(&self, name: &str) -> bool {
+        let mut groups = self.groups.iter().enumerate();
+        groups.any(|(index, group)| {
+            group
+                .side_roles()
+                .into_iter()
+                .any(|role| self.topic_for(index, role) == name)
+        })
+    }
+
     /// The topic that a group's consumers with that role read: `orders`, `orders-retry-1`, `orders-dlq`. Groups must
     /// not read each other's failed records, so later groups on a topic add their name: `orders-billing-dlq`. With
     /// `retry.topics.shared` they do not.

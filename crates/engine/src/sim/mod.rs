@@ -21,6 +21,7 @@ mod power;
 pub(crate) mod processes;
 pub(crate) mod queue;
 mod start;
+pub(crate) mod unread;
 mod zones;
 
 pub use apps::monitor::{Alert, Metric};
@@ -99,6 +100,8 @@ pub struct World {
     is_stopped: bool,
     /// The audit of each topic's records, by topic index.
     audits: Vec<Audit>,
+    /// Where the failed records of each group are. Filled when something asks for them.
+    pub(crate) unread: unread::UnreadIndexes,
     touched: NodeSet,
     availability: Availability,
     /// The metadata image saved when a controller died or was paused, with the epoch of its last record.

@@ -67,6 +67,7 @@ impl World {
             script_held_us: None,
             script_start_us: None,
             is_stopped: false,
+            unread: Default::default(),
             audits: vec![Audit::default(); setup.topics.len()],
             touched: NodeSet::default(),
             availability: Availability::default(),

@@ -47,8 +47,6 @@ pub enum JourneyStepKind {
     Stored,
     /// The retry record or dead letter could not be written.
     RetryWriteFailed(ErrorCode),
-    /// The dead-letter consumer fetched the record, so that a person can inspect it.
-    DeadLetter,
     /// The application skipped the record.
     Skipped,
     /// The application processed the record.
@@ -85,7 +83,6 @@ impl Journeys {
             | Fact::RecordSentOn { .. }
             | Fact::RecordStoredOn { .. }
             | Fact::CopyFailed { .. }
-            | Fact::DeadLetterTaken { .. }
             | Fact::RecordSkipped { .. } => self.note(event),
             _ => {}
         }
@@ -180,12 +177,6 @@ fn step_of(fact: &Fact) -> Option<((KeyId, u32), PartitionId, Offset, JourneySte
             offset,
             JourneyStepKind::RetryWriteFailed(error),
         ),
-        Fact::DeadLetterTaken {
-            partition,
-            offset,
-            subject,
-            sequence,
-        } => ((subject, sequence), partition, offset, JourneyStepKind::DeadLetter),
         Fact::RecordSkipped {
             partition,
             offset,

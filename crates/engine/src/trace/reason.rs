@@ -139,7 +139,6 @@ reasons! {
     PauseWhy {
         NotDue: "its next record is not due", "its next record is not due yet";
         Stopped: "stopped at a record", "it cannot process the next record, and does not skip it";
-        Full: "no room for more dead letters", "it has no room for more dead letters";
         CopyFailed: "its copy is not stored", "the copy of the next record cannot be written";
     }
 

@@ -238,14 +238,16 @@ impl Statistics {
     pub(crate) fn expired(&mut self, partition: PartitionId, batch: &Batch, deltas: Range<u32>) {
         if let Some(writes) = self.writes_of(batch.producer) {
             let ordinals = batch.ordinal.saturating_add(deltas.start)..batch.ordinal.saturating_add(deltas.end);
-            writes.ledger.expire(batch.producer, partition.index, ordinals);
-        } else if let Some(topic) = self.topic_with(partition.topic).filter(|_| batch.payload().is_none()) {
-            for record in batch.records_at(deltas) {
-                self.writes[topic]
+            if writes.ledger.expire(batch.producer, partition.index, ordinals) {
+                writes
                     .identities
-                    .expired
-                    .insert(record.subject, record.sequence);
+                    .removed
+                    .extend(batch.records_at(deltas).iter().map(Record::id));
             }
+        } else if let Some(topic) = self.topic_with(partition.topic).filter(|_| batch.payload().is_none()) {
+            let records = batch.records_at(deltas).iter().map(Record::id);
+            self.writes[topic].identities.expired.extend(records.clone());
+            self.writes[topic].identities.removed.extend(records);
         }
     }
 

@@ -193,7 +193,6 @@ impl FailedRecords {
                         stands.paused_until_us = Some(until_us);
                     }
                 }
-                PauseWhy::Full => {}
             },
             _ => {}
         }

@@ -46,6 +46,8 @@ impl TopicBacklog {
         let group = focus.group().name_for(role);
         let commit = focus.group_named(&group)?.1.offset_and_metadata(id);
         let committed = commit.as_ref().map(|commit| resume_offset(commit, log));
+        // After a truncation, the offsets in the metadata belong to other records.
+        let commit = commit.filter(|commit| Some(commit.offset) == committed);
         let position = match positions(focus, &group, id)[..] {
             _ if role == ConsumerRole::DeadLetter => None,
             [] => None,

@@ -1,7 +1,7 @@
 //! Tracks which records a group has handled in each partition. A record that the group has moved past without handling
 //! it counts as never read.
 
-use crate::base::{Intervals, LeaderEpoch, Offset, PartitionId, RecordSet, ShortMap, TopicId};
+use crate::base::{Chunked, Intervals, LeaderEpoch, Offset, PartitionId, RecordId, RecordSet, ShortMap, TopicId};
 use crate::log::{Log, Record};
 use std::iter::Sum;
 use std::ops::Range;
@@ -15,6 +15,9 @@ pub(crate) struct HandledRecords {
     skipped: ShortMap<TopicId, RecordSet>,
     /// The records that were forwarded to a retry topic or the DLQ, or were redriven, by source topic.
     sent_on: ShortMap<TopicId, RecordSet>,
+    /// Lists a record when it is first forwarded, and again when it is finished. This lets the search for lost records
+    /// look only at what has changed.
+    changes: Chunked<RecordId>,
 }
 
 #[derive(Debug, Clone, Default)]
@@ -79,6 +82,7 @@ impl HandledRecords {
     /// Notes that the record with this leader epoch and offset was skipped on purpose.
     pub(crate) fn skip(&mut self, partition: PartitionId, (epoch, offset): (LeaderEpoch, Offset), record: &Record) {
         self.processed(partition, epoch, offset..offset + 1);
+        self.finish(std::slice::from_ref(record));
         self.skipped
             .or_default(partition.topic)
             .insert(record.subject, record.sequence);
@@ -87,9 +91,39 @@ impl HandledRecords {
     /// Notes that the record with this leader epoch and offset was forwarded to another topic.
     pub(crate) fn send_on(&mut self, partition: PartitionId, (epoch, offset): (LeaderEpoch, Offset), record: &Record) {
         self.processed(partition, epoch, offset..offset + 1);
+        if !self.has_forwarded(record.id()) {
+            self.changes.push(record.id());
+        }
         self.sent_on
             .or_default(partition.topic)
             .insert(record.subject, record.sequence);
+    }
+
+    /// Notes that these records were processed or skipped.
+    #[inline]
+    pub(crate) fn finish(&mut self, records: &[Record]) {
+        if self.sent_on.is_empty() {
+            return;
+        }
+        for record in records {
+            if self.has_forwarded(record.id()) {
+                self.changes.push(record.id());
+            }
+        }
+    }
+
+    pub(crate) fn changes(&self) -> &Chunked<RecordId> {
+        &self.changes
+    }
+
+    /// Whether the record was ever forwarded. Only a group with a single topic forwards records.
+    pub(crate) fn has_forwarded(&self, (subject, sequence): RecordId) -> bool {
+        self.sent_on.values().any(|set| set.contains(subject, sequence))
+    }
+
+    /// The records that were skipped on purpose, with the topic in which that happened.
+    pub(crate) fn all_skipped(&self) -> impl Iterator<Item = (&TopicId, &RecordSet)> {
+        self.skipped.iter()
     }
 
     /// The records of a topic that were skipped on purpose.
@@ -138,7 +172,7 @@ impl HandledRecords {
 }
 
 /// Converts an offset to `u32`. All offsets of a run fit into 32 bits.
-fn narrow(offset: Offset) -> u32 {
+pub(super) fn narrow(offset: Offset) -> u32 {
     u32::try_from(offset).unwrap_or(u32::MAX)
 }
 

@@ -8,6 +8,6 @@ pub enum ConsumerRole {
     Main,
     /// Reads the retry topic of this tier (starting at 1), and retries each record when it is due.
     Retry(u8),
-    /// Reads the dead-letter topic, and holds its records until a user redrives them.
+    /// Reads the dead-letter topic when a user asks for a redrive, and sends its records back.
     DeadLetter,
 }

@@ -99,10 +99,14 @@ impl ConsumerApp {
                 self.retry_commit(ctx.now());
                 self.resume(ctx);
             }
-            // Only with the cooperative protocol does an application work during a rebalance. Held dead letters must
-            // stay uncommitted. The redriven ones are committed at the next redrive.
+            // Only with the cooperative protocol does an application work during a rebalance. A redrive repeats its
+            // commit by itself.
             CommitResult::Rebalancing if self.config.role != ConsumerRole::DeadLetter => {
                 self.consumer.defer_commit();
+                self.resume(ctx);
+            }
+            CommitResult::Stored if self.config.role == ConsumerRole::DeadLetter => {
+                self.on_redrive_committed();
                 self.resume(ctx);
             }
             _ => self.resume(ctx),

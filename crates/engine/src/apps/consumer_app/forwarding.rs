@@ -11,14 +11,14 @@ use super::processing::CurrentRecord;
 use super::{ConsumerApp, FailedRetryWrite};
 use crate::apps::application::{ConsumerRole, KeyQueue};
 use crate::base::{ErrorCode, LeaderEpoch, Micros, NodeId, Offset, PartitionId};
+use crate::client::consumer::RecordRange;
 use crate::local_call::{Destination, Exception, LocalCall, Partitioning, RelayedRecord};
 use crate::log::size::estimate_upper_bound;
 use crate::log::{FailureWhy, Record, RetryHeaders};
 use crate::node::{AppCtx, Bug};
 use crate::trace::Fact;
 
-/// The forwarded records that the producer has not acknowledged yet. These are at most the records of one poll, or the
-/// held dead letters.
+/// The forwarded records that the producer has not acknowledged yet. These are at most the records of one poll.
 #[derive(Debug, Clone, Default)]
 pub(super) struct ForwardedRecords {
     in_flight: Vec<InFlightForward>,
@@ -166,9 +166,23 @@ impl ConsumerApp {
         self.config.application.commits_before_ack && self.config.role != ConsumerRole::DeadLetter
     }
 
-    /// The records that were handed to the producer, and are not acknowledged yet.
-    pub(crate) fn records_in_flight(&self) -> impl Iterator<Item = &Record> {
-        self.state.sending.in_flight.iter().map(|sent| &sent.relayed.record)
+    /// The forwarded records that are not acknowledged yet, each with the time of its `send()`.
+    pub(crate) fn forwards_in_flight(&self) -> impl Iterator<Item = (&RelayedRecord, Micros)> {
+        self.state
+            .sending
+            .in_flight
+            .iter()
+            .map(|sent| (&sent.relayed, sent.sent_us))
+    }
+
+    /// The unfinished records in this process's memory. It will handle them even if the log no longer has them.
+    pub(crate) fn held_records(&self) -> impl Iterator<Item = &Record> {
+        let polled = self.state.work.iter().chain(self.state.workers.unfinished());
+        let forwarded = self.forwards_in_flight().map(|(relayed, _)| &relayed.record);
+        polled
+            .flat_map(RecordRange::records)
+            .chain(self.consumer.buffered_records())
+            .chain(forwarded)
     }
 
     fn call_relay(&self, relayed: RelayedRecord, ctx: &mut AppCtx) {
@@ -212,7 +226,7 @@ impl ConsumerApp {
             why: done.headers.error,
         });
         if done.relayed.to == Destination::Main {
-            self.redriven(done.from, done.offset, ctx.now());
+            self.state.redrive.acknowledge(done.from, done.offset);
         }
         self.state.workers.end_retry_write((done.from, done.offset), None);
         let failed = &mut self.state.failed_retry_writes;
@@ -271,7 +285,7 @@ impl ConsumerApp {
         }
         self.state.sending.in_flight.remove(index);
         if to == Destination::Main {
-            self.redrive_failed(sent.from, sent.offset);
+            self.state.redrive.keep(sent.from, sent.offset);
         } else {
             if let Some(queue) = self.key_queue(&record, sent.headers.original_partition) {
                 ctx.downstream.keys.put_back(queue, record.id());

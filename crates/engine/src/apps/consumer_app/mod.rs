@@ -1,7 +1,7 @@
 //! The process of a consumer's application. It uses [Kafka's consumer](Consumer), as a real application would.
 //!
 //! The usual application polls, processes record after record, commits the processed offsets and polls again. With
-//! other settings it has workers, retries records, keeps dead letters, writes results, keeps the state of a stream, or prints like
+//! other settings it has workers, retries records, redrives dead letters, writes results, keeps the state of a stream, or prints like
 //! `kafka-console-consumer`. `run_thread` takes the place of its thread. It runs after every input, and continues as
 //! far as it can.
 
@@ -9,7 +9,6 @@ mod batch;
 mod blocked_partitions;
 mod commit;
 mod config;
-mod dead_letters;
 mod deserializer;
 mod emit;
 mod failed_retry_write;
@@ -23,6 +22,7 @@ mod pausing;
 mod poll;
 mod printer;
 mod processing;
+mod redrive;
 mod refusal;
 mod restore;
 mod results;
@@ -144,7 +144,7 @@ impl ConsumerApp {
             Input::Timer(Timer::App(AppTimer::Commit)) => _ = self.state.interval.alarm.rang(ctx.now()),
             Input::Timer(Timer::Client(timer)) => self.consumer.on_timer(timer, ctx),
             Input::Command(NodeCommand::Close) => self.close(),
-            Input::Command(NodeCommand::Redrive(only)) => self.redrive(only, ctx),
+            Input::Command(NodeCommand::Redrive(requests)) => self.state.redrive.request(requests),
             Input::Command(NodeCommand::Stall(stalled)) => self.stall(stalled, ctx),
             Input::Command(NodeCommand::Slow(processing_us)) => self.state.pace.processing_us = processing_us,
             Input::Command(NodeCommand::Seek(to, topic)) => self.consumer.seek(to, topic),
@@ -184,6 +184,7 @@ impl ConsumerApp {
             match event {
                 ConsumerEvent::CommitAnswered(result) => self.after_commit(result, ctx),
                 ConsumerEvent::CommittedOffsets(answer) => {
+                    self.state.redrive.load(&answer.offsets);
                     if let Some(results) = self.results() {
                         results.committed = Some(answer);
                     }

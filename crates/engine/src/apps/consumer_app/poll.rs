@@ -1,10 +1,10 @@
 //! The application's loop: it polls, processes record after record, and commits.
 
 use super::blocked_partitions::BlockedPartitions;
-use super::dead_letters::DeadLetters;
 use super::forwarding::ForwardedRecords;
 use super::interval_commit::IntervalCommit;
 use super::pace::ProcessingSpeed;
+use super::redrive::Redrive;
 use super::restore::Restoring;
 use super::seek_back::BackOff;
 use super::transform::Transform;
@@ -38,8 +38,8 @@ pub(super) enum Phase {
     Heartbeating,
 }
 
-/// The in-memory state of the application's process. It holds at most `max.poll.records` records. Dead letters and the
-/// records of workers have bounds of their own.
+/// The in-memory state of the application's process. It holds at most `max.poll.records` records. The records of
+/// workers have a bound of their own.
 #[derive(Debug, Clone, Default)]
 pub(super) struct AppState {
     /// The phase of the thread while it is not inside a consumer call.
@@ -64,7 +64,7 @@ pub(super) struct AppState {
     /// by now.
     pub(super) failed_retry_writes: Vec<FailedRetryWrite>,
     pub(super) stopped: BlockedPartitions,
-    pub(super) letters: DeadLetters,
+    pub(super) redrive: Redrive,
     pub(super) pace: ProcessingSpeed,
     pub(super) transform: Transform,
     pub(super) interval: IntervalCommit,
@@ -112,6 +112,9 @@ impl ConsumerApp {
         while self.may_take_records(ctx) {
             if self.has_workers() {
                 return self.poll_for_workers(ctx);
+            }
+            if self.config.role == ConsumerRole::DeadLetter && !self.continue_redrive(ctx) {
+                return;
             }
             let max_records = self.max_poll_records();
             let stream = &self.config.application.stream;
@@ -262,9 +265,10 @@ impl ConsumerApp {
             self.call_next(ProducerCall::Flush);
         } else if !self.state.sending.is_empty() {
             self.set_phase(Phase::Flushing);
+        } else if self.config.role == ConsumerRole::DeadLetter {
+            self.commit_redriven();
         } else if self.consumer.config().auto_commit
             || self.config.application.commit == CommitStrategy::BeforeProcessing
-            || self.config.role == ConsumerRole::DeadLetter
         {
             let is_done = self.state.work.is_empty();
             self.set_phase(if is_done { Phase::Polling } else { Phase::Processing });

@@ -78,7 +78,7 @@ impl ConsumerApp {
                 return self.try_in(wait_us, ctx);
             }
             if self.config.role == ConsumerRole::DeadLetter {
-                self.take_dead_letters(ctx);
+                self.redrive_polled(ctx);
                 continue;
             }
             if !self.is_plain(ctx) {
@@ -248,7 +248,7 @@ impl ConsumerApp {
         let first = run.entry.offset_at(run.from as usize);
         let mut offset = first;
         let counts = ctx.counts_partials();
-        let records = &batch.records()[run.from as usize..run.to as usize];
+        let records = run.records();
         let headers = batch.headers();
         for (index, record) in (run.from as usize..).zip(records) {
             let latency_us = match headers.get(index) {
@@ -271,6 +271,7 @@ impl ConsumerApp {
         let subscription = self.consumer.topic_index(partition.topic);
         let forgets = ctx.has_bug(Bug::DedupForgets);
         ctx.downstream.apply(subscription, records, forgets);
+        ctx.downstream.handled.finish(records);
         ctx.downstream
             .handled
             .processed(partition, run.entry.leader_epoch, first..offset);

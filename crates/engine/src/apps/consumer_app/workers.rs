@@ -86,8 +86,12 @@ impl Workers {
 
     /// Returns how many more records the workers can accept.
     pub(super) fn free_capacity(&self) -> u32 {
+        Self::MAX_RECORDS.saturating_sub(self.unfinished().count() as u32)
+    }
+
+    pub(super) fn unfinished(&self) -> impl Iterator<Item = &RecordRange> {
         let unfinished = self.tasks.iter().filter(|task| task.state != TaskState::Finished);
-        Self::MAX_RECORDS.saturating_sub(unfinished.count() as u32)
+        unfinished.map(|task| &task.run)
     }
 
     /// Forgets all records, because the application stops.

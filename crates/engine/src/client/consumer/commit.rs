@@ -61,20 +61,31 @@ impl Consumer {
 
     /// Starts `commitSync(offsets)` with plain offsets, which carry no leader epoch.
     pub(crate) fn commit_without_epochs(&mut self, offsets: Vec<(PartitionId, Offset)>) {
-        self.commit_sync(Vec::new());
-        self.commit.offsets = offsets.into_iter().map(|(id, offset)| (id, offset.into())).collect();
+        self.commit_as_given(offsets.into_iter().map(|(id, offset)| (id, offset.into())).collect());
     }
 
     /// Starts `commitSync(offsets)` for records that the application has polled, adding their leader epochs.
     pub(crate) fn commit_sync(&mut self, offsets: Vec<(PartitionId, Offset)>) {
-        self.commit = SyncCommit::default();
-        self.commit_again(offsets);
+        self.commit_as_given(self.with_epochs(offsets));
     }
 
-    /// Like [`Consumer::commit_sync`], but a response to the previous commit also counts for this one.
-    pub(crate) fn commit_again(&mut self, offsets: Vec<(PartitionId, Offset)>) {
+    /// Starts `commitSync(offsets)` with exactly these leader epochs and metadata.
+    pub(crate) fn commit_as_given(&mut self, offsets: Vec<(PartitionId, OffsetAndMetadata)>) {
         self.call = Some(Call::CommitSync);
-        self.commit.offsets = self.with_epochs(offsets);
+        self.commit = SyncCommit {
+            offsets,
+            ..SyncCommit::default()
+        };
+    }
+
+    /// The offsets of the current or the last `commitSync()`.
+    pub(crate) fn last_commit(&self) -> &[(PartitionId, OffsetAndMetadata)] {
+        &self.commit.offsets
+    }
+
+    /// Whether `commitSync()` would send a request now, rather than throw at once.
+    pub(crate) fn may_commit(&self) -> bool {
+        self.is_member_or_assigned() && !self.membership.is_rebalancing()
     }
 
     fn is_member_or_assigned(&self) -> bool {

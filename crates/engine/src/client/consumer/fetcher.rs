@@ -9,7 +9,7 @@ use super::poll::RecordRange;
 use super::{Consumer, ConsumerEvent};
 use crate::base::{BrokerId, ErrorCode, EventId, Micros, PartitionId, TopicId};
 use crate::client::common::{InFlightRequest, divergent_offset, is_stale_leader};
-use crate::log::{LogEntry, Timestamp};
+use crate::log::{LogEntry, Record, Timestamp};
 use crate::node::{Alarm, Bug, ClientTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::{
@@ -253,6 +253,17 @@ impl TopicPartitionState {
 }
 
 impl Consumer {
+    /// The fetched records that `poll()` has not returned yet.
+    pub(crate) fn buffered_records(&self) -> impl Iterator<Item = &Record> {
+        self.fetcher.completed.iter().flat_map(|fetch| {
+            let position = self.fetcher.owned[fetch.slot].position;
+            let records = fetch.entries[fetch.next..].iter().flat_map(LogEntry::records);
+            records
+                .filter(move |(offset, _)| *offset >= position)
+                .map(|(_, record)| record)
+        })
+    }
+
     /// Sends a fetch to every broker that has none in flight.
     pub(super) fn send_fetches(&mut self, ctx: &mut Ctx) {
         if self.fetcher.order.lacks_leader {

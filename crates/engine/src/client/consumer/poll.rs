@@ -4,7 +4,7 @@ use super::Consumer;
 use super::membership::MemberState;
 use super::state::Lifecycle;
 use crate::base::{EventId, Micros, Offset, PartitionId};
-use crate::log::LogEntry;
+use crate::log::{LogEntry, Record};
 use crate::node::Ctx;
 use crate::trace::Fact;
 use std::collections::VecDeque;
@@ -37,6 +37,11 @@ impl RecordRange {
     /// The slot of records whose processing advances no offset of the consumer, because their partition is no longer
     /// owned or worker threads have them.
     pub(crate) const NO_SLOT: usize = usize::MAX;
+
+    #[inline]
+    pub(crate) fn records(&self) -> &[Record] {
+        &self.entry.batch.records()[self.from as usize..self.to as usize]
+    }
 }
 
 impl Consumer {

@@ -14,7 +14,7 @@ use crate::trace::Fact;
 use std::sync::Arc;
 
 /// The state of a producer in a consumer's process: the records that have no outcome yet. Bounded by the consumer to
-/// the records of one poll, or their dead letters.
+/// the records of one poll.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Relay {
     /// Records that are not in a batch yet.

@@ -116,7 +116,7 @@ impl Focus<'_> {
             let mut owned = consumer.owned();
             owned.find(|owned| owned.partition == id)?.committed
         });
-        owned.max()
+        owned.max().or_else(|| Some(self.last_commit(name, id)?.offset))
     }
 
     /// Returns the number of the consumer that believes it owns the partition. If two do, the higher generation wins:

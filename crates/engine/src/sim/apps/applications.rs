@@ -4,11 +4,11 @@
 use crate::apps::application::{ApplicationConfig, CommitStrategy, ConsumerRole, Guarantee, Poison, PoisonTarget};
 use crate::apps::consumer_app::{ConsumerApp, ConsumerAppConfig, OutputTopic};
 use crate::assignor::Strategy;
-use crate::base::{EventId, KeyId, NodeId, Offset, Random, ServerAssignor};
+use crate::base::{KeyId, NodeId, Offset, Random, ServerAssignor};
 use crate::client::consumer::{Consumer, ConsumerConfig};
 use crate::client::producer::{Producer, ProducerConfig};
 use crate::log::LogConfig;
-use crate::node::{NewTopic, NodeCommand};
+use crate::node::NewTopic;
 use crate::setup::{Setup, TopicSetup};
 use crate::sim::World;
 use crate::sim::start::bootstrap;
@@ -143,17 +143,6 @@ impl World {
             }
         }
         self.downstreams[group].set_poison(subjects, offsets);
-    }
-
-    /// Tells the consumers of a group that hold dead letters to send them back to the topic.
-    pub(crate) fn redrive(&mut self, group: usize, only: Option<(u16, Offset)>, cause: EventId) {
-        for number in 1..=self.nodes.consumers.len() {
-            if let Ok(number) = u8::try_from(number)
-                && self.application_of(NodeId::Consumer(number)) == Some(group)
-            {
-                self.send_command(NodeId::Consumer(number), NodeCommand::Redrive(only), cause);
-            }
-        }
     }
 }
 

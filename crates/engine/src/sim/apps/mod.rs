@@ -4,6 +4,7 @@ pub(super) mod applications;
 pub(super) mod monitor;
 pub(super) mod operations;
 pub(super) mod operator;
+mod redrive;
 pub(super) mod regions;
 pub(super) mod source;
 pub(super) mod systems;

@@ -201,10 +201,11 @@ impl World {
             Command::Poison(rules) => return self.set_poison(group, rules),
             Command::FailurePercent(percent) => return self.downstreams[group].set_failure_percent(*percent),
             Command::Downstream { down } => return self.downstreams[group].set_down(*down),
-            Command::Redrive(_) if !self.setup.groups[group].application.has_dead_letters() => {
-                return self.had_no_effect(command, "the group has no DLQ: see failure.policy");
+            Command::Redrive(only) => {
+                return self
+                    .redrive(group, *only, cause)
+                    .unwrap_or_else(|why| self.had_no_effect(command, why));
             }
-            Command::Redrive(only) => return self.redrive(group, *only, cause),
             Command::FallBehind { partition, broker } => {
                 let id = self.trace.statistics.id(topic).map(|id| id.partition_at(*partition));
                 if let Err(error) = self.fall_behind(id, *broker, cause) {

@@ -115,6 +115,10 @@ impl World {
         let Some(id) = self.image().topic(&new.name).map(|(id, _)| id) else {
             return;
         };
+        if self.setup.is_side_topic(&new.name) {
+            // The group's clients find their topic by its name.
+            return;
+        }
         let known = self.setup.find_topic(&new.name);
         let setup = Arc::make_mut(&mut self.setup);
         let Some(topic) = known.or_else(|| setup.add_silent_topic(&new.name, new.partitions)) else {

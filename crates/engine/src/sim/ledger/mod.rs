@@ -19,12 +19,12 @@ mod real_repeats;
 mod real_retries;
 mod real_write;
 
-pub(super) use audit::Audit;
+pub(super) use audit::{Audit, AuthoritativeReplica};
 pub(super) use real_clients::PartitionLedger;
 pub(super) use real_repeats::RecentRecords;
 pub(super) use real_write::RealWrite;
 
-use crate::base::{EventId, Intervals, NodeId, Offset, PartitionId, grown};
+use crate::base::{EventId, Intervals, NodeId, Offset, PartitionId, RecordSet, grown};
 use crate::sim::queue::QueuedEvent;
 use crate::sim::{Focus, World};
 use crate::trace::{LedgerColumn, LedgerLine, LedgerMetrics, OutcomeCounts};
@@ -36,7 +36,40 @@ use std::ops::Range;
 /// Identifies a record by partition, producer and ordinal.
 type RecordId = (u16, NodeId, u32);
 
+/// The acknowledged records that a topic's logs do not have, although nothing has removed them on purpose.
+#[derive(Debug, Default)]
+pub(crate) struct AbsentRecords {
+    /// The absent records whose identity the ledger knows. The records of applications are all here, absent or not.
+    pub(crate) named: RecordSet,
+    /// The number of absent records beyond [`Ledger::LINES`](crate::trace::Ledger::LINES).
+    pub(crate) unnamed: u64,
+    /// The number of records that are still on their way to the leader, with `acks=0`.
+    pub(crate) in_flight: u64,
+}
+
 impl Focus<'_> {
+    /// Finds the records that the topic has lost, or that were deleted with it.
+    pub(crate) fn absent_records(&self) -> AbsentRecords {
+        let audit = self.audited();
+        let writes = self.writes();
+        let mut absent = AbsentRecords::default();
+        absent
+            .named
+            .extend(writes.identities.acknowledged.iter().flat_map(RecordSet::iter));
+
+        for (producer, partition, _) in writes.ledger.lanes() {
+            let arriving = self.on_their_way(producer, partition);
+            for ordinal in self.absent_ordinals(&audit, producer, partition).into_iter().flatten() {
+                match writes.ledger.line(producer, partition, ordinal) {
+                    _ if arriving.iter().any(|ordinals| ordinals.contains(&ordinal)) => absent.in_flight += 1,
+                    Some(line) => _ = absent.named.insert(line.subject, line.sequence),
+                    None => absent.unnamed += 1,
+                }
+            }
+        }
+        absent
+    }
+
     /// Counts the topic's records in each column of the ledger: sent, acknowledged, lost, stored twice and so on.
     #[must_use]
     pub fn ledger(&self) -> LedgerMetrics {
@@ -177,12 +210,19 @@ impl Focus<'_> {
     /// (with acks=0, a producer does not wait for their arrival). Records held by a network cut count as lost until
     /// they arrive. A deleted topic has none.
     fn lost(&self, audit: &Audit, producer: NodeId, partition: u16) -> Vec<Range<u32>> {
-        let Some(lane) = self
-            .writes()
-            .ledger
-            .lane(producer, partition)
-            .filter(|_| !self.is_deleted())
-        else {
+        if self.is_deleted() {
+            return Vec::new();
+        }
+        let mut missing = self.absent_ordinals(audit, producer, partition);
+        for arriving in self.on_their_way(producer, partition) {
+            missing = missing.into_iter().flat_map(|range| cut(range, &arriving)).collect();
+        }
+        missing
+    }
+
+    /// Returns the ordinals of a producer's acknowledged records that are neither in the leader's log nor expired.
+    fn absent_ordinals(&self, audit: &Audit, producer: NodeId, partition: u16) -> Vec<Range<u32>> {
+        let Some(lane) = self.writes().ledger.lane(producer, partition) else {
             return Vec::new();
         };
         let mut gone = Intervals::default();
@@ -193,16 +233,14 @@ impl Focus<'_> {
                 .for_each(|range| _ = gone.add(range)),
             None => gone.clone_from(&lane.acknowledged),
         }
-        let mut missing: Vec<Range<u32>> = gone.without(&lane.expired).collect();
-        if self.topic().producer.acks == Acks::None {
-            for arriving in self.on_their_way(producer, partition) {
-                missing = missing.into_iter().flat_map(|range| cut(range, &arriving)).collect();
-            }
-        }
-        missing
+        gone.without(&lane.expired).collect()
     }
 
+    /// Returns the ordinals that are in flight although they count as acknowledged, which needs `acks=0`.
     fn on_their_way(&self, producer: NodeId, partition: u16) -> Vec<Range<u32>> {
+        if self.topic().producer.acks != Acks::None {
+            return Vec::new();
+        }
         let messages = self.queue.iter().filter_map(|(_, due)| match due {
             QueuedEvent::Message(parcel) if parcel.from == producer => Some(&parcel.message),
             _ => None,

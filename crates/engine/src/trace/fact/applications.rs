@@ -82,11 +82,11 @@ macro_rules! applications { ([$next:ident $($later:ident)*] $($before:tt)*) => {
         trace "pauses {partition} until {until_us:s}: {why}",
         page "paused {partition} until {until_us:ms} ms: {why}",
         event "partition paused" "an application pauses a partition",
-    /// Consumer: the application read a record from the dead-letter topic.
+    /// Consumer: a redrive read a record from the dead-letter topic, to send it back.
     88 DeadLetterTaken { partition: PartitionId, offset: Offset, subject: KeyId, sequence: u32 } =>
-        trace "has dead letter {partition}@{offset} {subject}#{sequence}",
+        trace "reads dead letter {partition}@{offset} {subject}#{sequence}",
         page "took record {sequence} about {subject} from the DLQ ({partition}, offset {offset})",
-        event "dead letter taken" "a person takes a dead letter from its topic",
+        event "dead letter taken" "a redrive reads a dead letter from its topic",
     /// Consumer: processing a record crashed the application's process.
     89 ApplicationCrashed { partition: PartitionId, offset: Offset, subject: KeyId, sequence: u32 } =>
         trace "killed by {partition}@{offset} {subject}#{sequence}",

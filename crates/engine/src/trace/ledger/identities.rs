@@ -14,6 +14,8 @@ pub(crate) struct Identities {
     pub(crate) acknowledged: Vec<RecordSet>,
     /// The records of applications and systems that retention, compaction or DeleteRecords has removed from a replica.
     pub(crate) expired: RecordSet,
+    /// Like `expired`, but with the records of producers, too.
+    pub(crate) removed: RecordSet,
     /// The records that retention or DeleteRecords has removed from a replica, except aborted ones. Tracked only for
     /// the topic that MirrorMaker replicates.
     pub(crate) deleted: RecordSet,

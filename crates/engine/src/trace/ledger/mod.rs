@@ -282,10 +282,9 @@ impl Ledger {
             .get(usize::from(partition))
     }
 
-    pub(crate) fn expire(&mut self, producer: NodeId, partition: u16, ordinals: Range<u32>) {
-        if let Some(lane) = lane_of(&mut self.lanes, producer, partition) {
-            lane.expired.add(ordinals);
-        }
+    /// Notes that a replica has removed these records. Returns whether it is the first to remove any of them.
+    pub(crate) fn expire(&mut self, producer: NodeId, partition: u16, ordinals: Range<u32>) -> bool {
+        lane_of(&mut self.lanes, producer, partition).is_some_and(|lane| lane.expired.add(ordinals) > 0)
     }
 
     /// Returns the record outcomes of each pair of a producer and a partition.

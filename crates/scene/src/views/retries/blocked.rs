@@ -166,7 +166,12 @@ pub fn letters(retries: &RetriesView, palette: &Palette, now: Micros) -> Vec<Dea
     let row = |letter: &partitura_engine::observe::FailedView| DeadLetterRow {
         tile: RecordMark::new(palette, letter.subject, letter.sequence),
         at: (letter.partition, letter.offset),
-        error: letter.headers.error.name(),
+        // The application never writes a dead letter without an attempt, but another producer can.
+        error: if letter.headers.attempt == 0 {
+            "no headers"
+        } else {
+            letter.headers.error.name()
+        },
         attempts: letter.headers.attempt,
         first_failed_us: letter.headers.first_failed_us,
         age: seconds_down(now.saturating_sub(letter.headers.first_failed_us)),

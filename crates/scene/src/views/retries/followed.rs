@@ -2,10 +2,9 @@
 
 use super::blocked::failure_text;
 use crate::palette::{Palette, RecordMark};
-use partitura_engine::apps::application::Destination;
+use partitura_engine::apps::application::{ConsumerRole, Destination};
 use partitura_engine::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId};
 use partitura_engine::log::RetryHeaders;
-use partitura_engine::observe::{FailedView, RetriesView};
 use partitura_engine::trace::{JourneyStep, JourneyStepKind, MarkKind};
 use partitura_format::{clock_ms, seconds_down, time_exact};
 use partitura_run::history::Mark;
@@ -63,16 +62,26 @@ pub fn journey(run: &Run, name: &RecordName) -> Option<(KeyId, Vec<JourneyStep>)
 }
 
 /// Returns the history of the named record. `None` before its first failure, or if the run no longer tracks it.
-pub fn followed(run: &Run, palette: &Palette, retries: &RetriesView, name: &RecordName) -> Option<FollowedRecord> {
+pub fn followed(run: &Run, palette: &Palette, name: &RecordName) -> Option<FollowedRecord> {
     let (subject, steps) = journey(run, name)?;
-    let here = |failed: &&FailedView| failed.subject == subject && failed.sequence == name.sequence;
-    let mut waiting = retries.tiers.iter().flat_map(|tier| &tier.first).filter(here);
-    let dead = retries.dead_letters.iter().find(here);
-    let headers = dead.or_else(|| waiting.next()).map(|failed| &failed.headers);
+    let logs = run.focus().retry_logs();
+    let found = logs.find((subject, name.sequence));
+    let dead = found
+        .filter(|(role, _)| *role == ConsumerRole::DeadLetter)
+        .map(|(_, letter)| letter);
+    let headers = found.as_ref().map(|(_, failed)| &failed.headers);
+
+    // The steps end where the application let go of the record. Only the logs know what has happened since.
+    let state = match dead {
+        Some(letter) if letter.is_leaving => "on its way".to_owned(),
+        Some(_) => "in the DLQ: waits for a person".to_owned(),
+        None if logs.is_gone((subject, name.sequence)) => "lost: the group will never get it".to_owned(),
+        None => state(run, &steps),
+    };
     let names = run.world().names();
     Some(FollowedRecord {
         tile: RecordMark::new(palette, subject, name.sequence),
-        state: state(run, &steps),
+        state,
         locations: locations(run, &steps),
         headers: headers.map_or_else(Vec::new, |headers| {
             table(headers, names.topic(headers.original_partition.topic))
@@ -95,11 +104,10 @@ fn state(run: &Run, steps: &[JourneyStep]) -> String {
     match last.what {
         JourneyStepKind::Processed => format!("processed at {}", clock_ms(last.at_us)),
         JourneyStepKind::Skipped => format!("skipped at {}", clock_ms(last.at_us)),
-        JourneyStepKind::DeadLetter => "in the DLQ: waits for a person".to_owned(),
         JourneyStepKind::Crashed => "killed its consumer".to_owned(),
         JourneyStepKind::Failed { .. } => "is tried again in place".to_owned(),
         JourneyStepKind::SentOn { .. } => "on its way".to_owned(),
-        JourneyStepKind::RetryWriteFailed(_) => "its copy cannot be written".to_owned(),
+        JourneyStepKind::RetryWriteFailed(_) => "cannot be written to the next topic".to_owned(),
         JourneyStepKind::Stored => {
             let topic = names.topic(last.partition.topic);
             match due.map(|due| due.saturating_sub(run.now())).filter(|left| *left > 0) {
@@ -159,11 +167,7 @@ fn line(step: &JourneyStep) -> RecordEvent {
             about = "now its consumer can commit past it";
             ("stored here and acknowledged".to_owned(), None, "")
         }
-        JourneyStepKind::RetryWriteFailed(error) => {
-            about = "its consumer may not commit past it";
-            ("its copy is not stored:".to_owned(), Some(error.name()), "bad")
-        }
-        JourneyStepKind::DeadLetter => ("waits for a person to check it".to_owned(), None, "bad"),
+        JourneyStepKind::RetryWriteFailed(error) => ("the write failed:".to_owned(), Some(error.name()), "bad"),
         JourneyStepKind::Skipped => ("skipped: never processed".to_owned(), None, "bad"),
         JourneyStepKind::Processed => ("processed".to_owned(), None, "ok"),
     };
@@ -210,13 +214,13 @@ pub fn marks(run: &Run, name: &RecordName) -> Vec<Mark> {
     };
     let mark = |step: &JourneyStep| {
         let (kind, what) = match step.what {
-            JourneyStepKind::Failed { .. } | JourneyStepKind::Stored | JourneyStepKind::DeadLetter => return None,
+            JourneyStepKind::Failed { .. } | JourneyStepKind::Stored => return None,
             JourneyStepKind::SentOn { to, .. } => match to {
                 Destination::Main | Destination::Output(_) => (MarkKind::You, "sent back".to_owned()),
                 Destination::Tier(tier) => (MarkKind::Retry, format!("to retry {tier}")),
                 Destination::DeadLetters => (MarkKind::Symptom, "a dead letter".to_owned()),
             },
-            JourneyStepKind::RetryWriteFailed(_) => (MarkKind::Symptom, "its copy fails".to_owned()),
+            JourneyStepKind::RetryWriteFailed(_) => (MarkKind::Symptom, "its write fails".to_owned()),
             JourneyStepKind::Crashed => (MarkKind::Symptom, "kills its consumer".to_owned()),
             JourneyStepKind::Skipped => (MarkKind::Symptom, "skipped".to_owned()),
             JourneyStepKind::Processed => (MarkKind::Stable, "processed".to_owned()),

@@ -51,7 +51,7 @@ impl RetriesScene {
     ) -> Self {
         let retries = run.focus().retries();
         let blocking = blocking_rows(run, view, palette);
-        let chosen = chosen.map(|name| (name.clone(), followed(run, palette, &retries, name)));
+        let chosen = chosen.map(|name| (name.clone(), followed(run, palette, name)));
         Self {
             switches: FailureControls::from_run(run, view),
             has_failed: retries.counters.failed_attempts > 0,

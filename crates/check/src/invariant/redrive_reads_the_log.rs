@@ -1,0 +1,97 @@
+//! A redrive cannot bring back what the DLQ has deleted.
+
+use crate::{CheckContext, GroupInvariant, InvariantError};
+use partitura_engine::apps::application::{ConsumerRole, Destination};
+use partitura_engine::base::{Offset, PartitionId};
+use partitura_engine::sim::Focus;
+use partitura_engine::trace::{CommandFact, Fact};
+use std::collections::BTreeMap;
+
+/// **A redriven record was in the DLQ's log when the redrive began.** Holds under all settings.
+#[derive(Debug, Default)]
+pub(super) struct Rule {
+    /// The lowest log start offset among the replicas of each partition, when the redrive in progress began.
+    log_starts: BTreeMap<PartitionId, Offset>,
+    was_redriving: bool,
+}
+
+impl Rule {
+    fn begin(&mut self, focus: Focus) {
+        let image = focus.authoritative_image();
+        let Some((topic, _)) = image.topic(&focus.topic_for(ConsumerRole::DeadLetter)) else {
+            return;
+        };
+        for (id, _) in image.partitions_of(topic) {
+            let replicas = focus.world().brokers().filter_map(|broker| broker.replica(id));
+            self.log_starts
+                .insert(id, replicas.map(|replica| replica.log.start()).min().unwrap_or(0));
+        }
+    }
+}
+
+impl GroupInvariant for Rule {
+    fn check(&mut self, moment: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
+        for event in moment.events() {
+            match event.fact {
+                Fact::Commanded(CommandFact::Redrive(_)) if !self.was_redriving => {
+                    self.begin(focus);
+                    self.was_redriving = true;
+                }
+                Fact::RecordSentOn {
+                    partition,
+                    offset,
+                    to: Destination::Main,
+                    ..
+                } if focus.is_of_group(event) => {
+                    moment.count();
+                    let start = self.log_starts.get(&partition).copied().unwrap_or(0);
+                    if offset < start {
+                        let name = moment.name_of(partition);
+                        let message = format!("offset {offset} of {name} is redriven, but the log began at {start}");
+                        return Err(InvariantError::at(event.id, message));
+                    }
+                }
+                _ => {}
+            }
+        }
+        if self.was_redriving {
+            self.was_redriving = focus.redrive_client().is_some_and(|(_, client)| client.is_redriving());
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::tests::Patient;
+    use partitura_engine::log::FailureWhy;
+
+    #[test]
+    fn a_redrive_of_a_deleted_record_is_noticed() {
+        let mut patient = Patient::healthy();
+        let partition = patient.partition();
+        let (node, _) = patient.reader();
+        let subject = patient.record().subject;
+        patient.claim(
+            node,
+            Fact::RecordSentOn {
+                partition,
+                offset: 4,
+                subject,
+                sequence: 1,
+                to: Destination::Main,
+                due_us: 0,
+                why: FailureWhy::Poison,
+            },
+        );
+
+        let mut rule = Rule::default();
+        rule.log_starts.insert(partition, 5);
+        assert!(
+            patient
+                .finding_of_group(&mut rule)
+                .is_some_and(|found| found.contains("the log began at 5"))
+        );
+    }
+}

@@ -1,0 +1,67 @@
+//! The action `redrive`. Like an operator, it looks up what the DLQ has, and asks the redrive client to send that back.
+
+use crate::apps::application::{ConsumerRole, RedriveRequest};
+use crate::base::{EventId, NodeId, Offset};
+use crate::node::NodeCommand;
+use crate::sim::World;
+
+impl World {
+    /// Redrives a group's dead letters: all of them, or `only` the one at a partition and offset.
+    ///
+    /// # Errors
+    /// Returns the reason if the action has no effect.
+    pub(crate) fn redrive(
+        &mut self,
+        group: usize,
+        only: Option<(u16, Offset)>,
+        cause: EventId,
+    ) -> Result<(), &'static str> {
+        let focus = self.on(self.setup.topics_of(group)[0], group);
+        let application = &focus.group().application;
+        if !application.has_dead_letters() {
+            return Err("the group has no DLQ: see failure.policy");
+        }
+        if focus.partitions_for(ConsumerRole::DeadLetter).next().is_none() {
+            return Err("the DLQ does not exist");
+        }
+        if focus.partitions_for(application.redrives_to()).next().is_none() {
+            return Err("the topic that the dead letters would go to does not exist");
+        }
+        let (number, client) = focus
+            .redrive_client()
+            .ok_or("the consumer of the DLQ, which redrives, does not run")?;
+
+        let mut requests = Vec::new();
+        let mut is_any_new = false;
+        for dlq in focus.unread_ranges(ConsumerRole::DeadLetter) {
+            let partition = dlq.partition;
+            let is_wanted = |offset: &Offset| only.is_none_or(|letter| letter == (partition.index, *offset));
+            let wanted: Vec<Offset> = dlq
+                .records_from(0)
+                .map(|(offset, _)| offset)
+                .filter(is_wanted)
+                .collect();
+            if let (Some(&first), Some(&last)) = (wanted.first(), wanted.last()) {
+                requests.push(RedriveRequest {
+                    partition,
+                    offsets: first..last + 1,
+                    at_us: self.now,
+                });
+            }
+            is_any_new |= wanted.iter().any(|&offset| {
+                let sent_us = dlq.locate(offset).map_or(0, |(batch, index)| batch.sent_us(index));
+                !client.is_asked_to_redrive(partition, offset, sent_us)
+            });
+        }
+
+        match only {
+            _ if is_any_new => {
+                self.send_command(NodeId::Consumer(number), NodeCommand::Redrive(requests), cause);
+                Ok(())
+            }
+            _ if !requests.is_empty() => Err("the dead letters are being sent back already"),
+            Some(_) => Err("the DLQ has no dead letter at that offset"),
+            None => Err("the DLQ has no dead letters"),
+        }
+    }
+}

@@ -1,0 +1,155 @@
+//! An index of a group's unread records by their identity. It tells where a failed record waits, and which are lost.
+//!
+//! The page asks that for every frame, so a refresh reads only what has changed. The index is a cache: it has the same
+//! content whenever and however often it was refreshed, and nothing in the run depends on it.
+
+use super::{AuthoritativeReplica, UnreadRange};
+use crate::apps::application::RedrivenOffsets;
+use crate::base::{Chunked, Offset, PartitionId, RecordId, ShortMap, TopicId, grown};
+use std::cell::{RefCell, RefMut};
+use std::collections::{BTreeSet, VecDeque};
+
+/// The index of each group.
+#[derive(Debug, Default)]
+pub(crate) struct UnreadIndexes(RefCell<Vec<UnreadIndex>>);
+
+impl Clone for UnreadIndexes {
+    /// Returns empty indexes, so that a keyframe does not grow with the backlog.
+    fn clone(&self) -> Self {
+        Self::default()
+    }
+}
+
+impl UnreadIndexes {
+    pub(crate) fn of_group(&self, group: usize) -> RefMut<'_, UnreadIndex> {
+        RefMut::map(self.0.borrow_mut(), |indexes| grown(indexes, group))
+    }
+}
+
+/// The unread records of one group, in its topic, its retry topics and its DLQ.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct UnreadIndex {
+    partitions: ShortMap<PartitionId, IndexedRange>,
+    locations: BTreeSet<(RecordId, PartitionId, Offset)>,
+    /// The forwarded records that are not finished, and have no location.
+    missing: BTreeSet<RecordId>,
+    changes_seen: usize,
+}
+
+/// An [`UnreadRange`] as the last refresh found it.
+#[derive(Debug, Clone, Default)]
+struct IndexedRange {
+    records: VecDeque<(Offset, RecordId)>,
+    replica: Option<AuthoritativeReplica>,
+    redriven: RedrivenOffsets,
+    rewrites: u32,
+    start: Offset,
+    /// The offset from which on records may still be aborted.
+    stable_end: Offset,
+    end: Offset,
+}
+
+impl IndexedRange {
+    /// Returns the offset up to which the indexed records are still correct.
+    fn valid_end(&self, range: &UnreadRange) -> Offset {
+        let log = range.log;
+        // A leader only appends within its epoch. Any other replica may have truncated its log.
+        let has_only_grown = log.end() == self.end || range.replica.leads && log.end() > self.end;
+        let was_compacted = log.rewrites() != self.rewrites && log.may_have_removed(range.start);
+        let is_same_log = self.replica == Some(range.replica) && has_only_grown && !was_compacted;
+        if is_same_log && self.start <= range.start && self.redriven == range.redriven {
+            self.stable_end
+        } else {
+            0
+        }
+    }
+}
+
+impl UnreadIndex {
+    /// Brings the index up to date. `is_open` tells whether a record is forwarded and not finished, and `changes` lists
+    /// a record whenever that has changed.
+    pub(crate) fn refresh(
+        &mut self,
+        ranges: &[UnreadRange],
+        changes: &Chunked<RecordId>,
+        is_open: impl Fn(RecordId) -> bool,
+    ) {
+        let new_changes = std::mem::replace(&mut self.changes_seen, changes.len())..changes.len();
+        let mut changed: Vec<RecordId> = new_changes.filter_map(|index| changes.get(index).copied()).collect();
+
+        let mut before = std::mem::take(&mut self.partitions);
+        for range in ranges {
+            let indexed = before.remove(&range.partition).unwrap_or_default();
+            self.refresh_range(indexed, range, &mut changed);
+        }
+        // The partitions that are left belong to deleted topics.
+        for (partition, indexed) in before.iter() {
+            for &(offset, id) in &indexed.records {
+                self.locations.remove(&(id, *partition, offset));
+                changed.push(id);
+            }
+        }
+
+        for id in changed {
+            if is_open(id) && self.locations(id).next().is_none() {
+                self.missing.insert(id);
+            } else {
+                self.missing.remove(&id);
+            }
+        }
+    }
+
+    /// Updates one partition, and adds the records that have left its range to `changed`.
+    fn refresh_range(&mut self, indexed: IndexedRange, range: &UnreadRange, changed: &mut Vec<RecordId>) {
+        let valid = range.start..indexed.valid_end(range);
+        let mut records = indexed.records;
+        let is_stale = |(offset, _): &mut (Offset, RecordId)| !valid.contains(offset);
+        while let Some((offset, id)) = records.pop_front_if(is_stale).or_else(|| records.pop_back_if(is_stale)) {
+            self.locations.remove(&(id, range.partition, offset));
+            changed.push(id);
+        }
+
+        for (offset, record) in range.records_from(valid.end) {
+            records.push_back((offset, record.id()));
+            self.locations.insert((record.id(), range.partition, offset));
+            self.missing.remove(&record.id());
+        }
+
+        let log = range.log;
+        let indexed = IndexedRange {
+            records,
+            replica: Some(range.replica),
+            redriven: range.redriven.clone(),
+            rewrites: log.rewrites(),
+            start: range.start,
+            stable_end: log.last_stable(log.end()),
+            end: log.end(),
+        };
+        self.partitions.insert(range.partition, indexed);
+    }
+
+    /// The partitions and offsets at which a record is unread.
+    pub(crate) fn locations(&self, id: RecordId) -> impl Iterator<Item = (PartitionId, Offset)> {
+        let from_first = self.locations.range((id, TopicId(0).partition_at(0), 0)..);
+        from_first
+            .take_while(move |(other, ..)| *other == id)
+            .map(|&(_, partition, offset)| (partition, offset))
+    }
+
+    /// The offsets from `from` on that wait in a range: its owner, if it has one, has not handled them yet.
+    pub(crate) fn waiting(&self, range: &UnreadRange, from: Offset) -> impl ExactSizeIterator<Item = Offset> {
+        static NONE: VecDeque<(Offset, RecordId)> = VecDeque::new();
+        let records = self
+            .partitions
+            .get(&range.partition)
+            .map_or(&NONE, |indexed| &indexed.records);
+        let from = from.max(range.position.unwrap_or(0));
+        let first = records.partition_point(|(offset, _)| *offset < from);
+        records.range(first..).map(|(offset, _)| *offset)
+    }
+
+    /// The forwarded records that are not finished, and that no unread range has.
+    pub(crate) fn missing(&self) -> &BTreeSet<RecordId> {
+        &self.missing
+    }
+}

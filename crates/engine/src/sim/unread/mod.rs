@@ -1,0 +1,150 @@
+//! Finds the part of each log that a group has yet to read: in its topic, its retry topics and its DLQ.
+
+mod index;
+
+pub(crate) use index::{UnreadIndex, UnreadIndexes};
+
+use super::ledger::AuthoritativeReplica;
+use super::{Focus, World};
+use crate::apps::application::{ConsumerRole, RedrivenOffsets};
+use crate::apps::consumer_app::ConsumerApp;
+use crate::base::{NodeId, Offset, OffsetAndMetadata, PartitionId};
+use crate::log::{Batch, CoordinatorRecord, Log, LogEntry, Record};
+use crate::server::coordinator::{OFFSETS_TOPIC, partition_of};
+
+/// The records of one partition that a group would read after a crash.
+#[derive(Debug)]
+pub(crate) struct UnreadRange<'w> {
+    pub(crate) role: ConsumerRole,
+    pub(crate) partition: PartitionId,
+    replica: AuthoritativeReplica,
+    log: &'w Log,
+    start: Offset,
+    /// The next offset that the partition's owner will process. `None` without an owner, and for a DLQ.
+    pub(crate) position: Option<Offset>,
+    /// The dead letters past `start` that were redriven out of turn.
+    redriven: RedrivenOffsets,
+    skips_aborted: bool,
+}
+
+impl<'w> UnreadRange<'w> {
+    /// Iterates over the unread records from `from` on.
+    pub(crate) fn records_from(&self, from: Offset) -> impl Iterator<Item = (Offset, &'w Record)> {
+        let from = from.max(self.start);
+        self.log
+            .entries_from(from)
+            .filter(|entry| !(self.skips_aborted && self.log.is_aborted(entry)))
+            .flat_map(LogEntry::records)
+            .filter(move |(offset, _)| *offset >= from && !self.redriven.contains(*offset))
+    }
+
+    /// Returns the batch of the record at `offset`, and the record's index in it.
+    pub(crate) fn locate(&self, offset: Offset) -> Option<(&'w Batch, usize)> {
+        let entry = self.log.entries_from(offset).next()?;
+        Some((&entry.batch, entry.record_at(offset)?.0))
+    }
+}
+
+impl<'w> Focus<'w> {
+    /// Returns the unread range of each partition that the group's consumers with this role read.
+    pub(crate) fn unread_ranges(self, role: ConsumerRole) -> Vec<UnreadRange<'w>> {
+        let group = self.group().name_for(role);
+        self.partitions_for(role)
+            .filter_map(|partition| self.unread_range(&group, role, partition))
+            .collect()
+    }
+
+    fn unread_range(self, group: &str, role: ConsumerRole, partition: PartitionId) -> Option<UnreadRange<'w>> {
+        let world = self.world();
+        let (replica, log) = world.authoritative_replica(partition, world.image().partitions.get(&partition)?)?;
+        let commit = world.last_commit(group, partition);
+        let resumes_at = commit.as_ref().map(|commit| resume_offset(commit, log));
+
+        let mut redriven = RedrivenOffsets::default();
+        let mut position = None;
+        let start = if role == ConsumerRole::DeadLetter {
+            // After a truncation, the listed offsets belong to other records.
+            if let Some(commit) = commit.filter(|commit| Some(commit.offset) == resumes_at) {
+                redriven.add_listed(&commit);
+            }
+            resumes_at.unwrap_or(0)
+        } else {
+            position = self.owner_with_position(group, partition).map(|owned| owned.processed);
+            let next = self.next_to_read(group, partition, log.start());
+            match resumes_at {
+                Some(offset) if commit.is_some_and(|commit| offset < commit.offset) => next.min(offset),
+                _ => resume_offset(&next.into(), log),
+            }
+        };
+        Some(UnreadRange {
+            role,
+            partition,
+            replica,
+            log,
+            start: start.max(log.start()),
+            position: position.filter(|position| *position <= log.end()),
+            redriven,
+            skips_aborted: role != ConsumerRole::Main || self.group().reads_committed(),
+        })
+    }
+
+    /// The group's live processes with their numbers, also those that read its retry topics and its DLQ.
+    pub(crate) fn live_apps(self) -> impl Iterator<Item = (u8, &'w ConsumerApp)> {
+        let apps = self.world().nodes.consumers.iter().map(|(app, _)| app);
+        (1..=u8::MAX).zip(apps).filter(move |(number, _)| {
+            let node = NodeId::Consumer(*number);
+            self.application_of(node) == Some(self.group) && self.is_alive(node)
+        })
+    }
+
+    /// The consumer that redrives the group's dead letters, with its number. `None` if it does not run.
+    #[must_use]
+    pub fn redrive_client(self) -> Option<(u8, &'w ConsumerApp)> {
+        self.live_apps()
+            .find(|(_, app)| app.role() == ConsumerRole::DeadLetter && app.consumer().is_open())
+    }
+}
+
+/// Returns where a consumer continues after this commit. If the log has lost records, that is where it diverges
+/// (KIP-320). An offset beyond the end will be reset, and only that reset decides what the group skips.
+fn resume_offset(commit: &OffsetAndMetadata, log: &Log) -> Offset {
+    let epoch_end = commit.leader_epoch.and_then(|epoch| log.end_offset_for(epoch));
+    let offset = epoch_end.map_or(commit.offset, |epoch| epoch.end_offset.min(commit.offset));
+    if offset > log.end() { log.start() } else { offset }
+}
+
+impl World {
+    /// Returns a group's committed offset. While no broker coordinates the group, it is read from `__consumer_offsets`.
+    pub(crate) fn last_commit(&self, name: &str, id: PartitionId) -> Option<OffsetAndMetadata> {
+        if let Some((_, group)) = self.group_named(name) {
+            return group.offset_and_metadata(id);
+        }
+        if self
+            .brokers()
+            .any(|broker| self.is_alive(broker.id().into()) && broker.coordinates(name))
+        {
+            return None;
+        }
+
+        let offsets = partition_of(name, OFFSETS_TOPIC, self.image())?;
+        let (_, log) = self.authoritative_replica(offsets, self.image().partitions.get(&offsets)?)?;
+        let entries = log.entries_backwards().filter(|entry| !log.is_aborted(entry));
+        for record in entries.flat_map(|entry| entry.batch.coordinator_records().iter().rev()) {
+            match record {
+                CoordinatorRecord::Offset {
+                    group,
+                    partition,
+                    offset,
+                    ..
+                } if *partition == id && **group == *name => {
+                    return Some(offset.clone());
+                }
+                CoordinatorRecord::OffsetTombstone { group, partition } if *partition == id && **group == *name => {
+                    break;
+                }
+                _ => {}
+            }
+        }
+        None
+    }
+}
