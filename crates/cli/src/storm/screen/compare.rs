@@ -115,7 +115,7 @@ impl Comparison {
         self.result(&moment);
         self.retry_columns(&moment, &scene);
         self.retry_lists(&moment, &scene);
-        self.flow(&moment);
+        self.flow(&moment, &scene);
         self.headline(&moment);
     }
 
@@ -271,7 +271,7 @@ impl Comparison {
         }
     }
 
-    fn flow(&mut self, moment: &Moment) {
+    fn flow(&mut self, moment: &Moment, scene: &RetriesScene) {
         let Some(view) = DrawnView::of(ViewId::Flow) else {
             return;
         };
@@ -291,7 +291,7 @@ impl Comparison {
             let counter = lane.and_then(|lane| lane.value).unwrap_or(0);
             self.equal("Flow: waiting", counter, moment.waiting(role));
         }
-        if !moment.events.has_writes_in_flight() {
+        if !moment.events.has_writes_in_flight() && scene.letters.iter().all(|letter| !letter.is_leaving) {
             let tiles = hotspots.iter().filter(|hotspot| {
                 hotspot.description.contains("a dead letter")
                     && hotspot.value.is_none()

@@ -2,7 +2,6 @@
 //!
 //! All data comes from the events of the run, and is bounded in size.
 
-mod detours;
 mod meter;
 mod named;
 mod routes;
@@ -11,7 +10,6 @@ mod samples;
 mod tests;
 mod work;
 
-pub use detours::{Detour, Detours, RetryStage};
 pub(super) use meter::Meter;
 pub use named::{NamedRecord, NamedRecords};
 pub use routes::{Route, RouteKey, Routes};
@@ -20,6 +18,7 @@ pub use work::{ConsumerActivity, HandledRecord, Handler, HandlingOutcome};
 
 use super::fetches::Fetch;
 use crate::RecordName;
+use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::{NodeId, PartitionId, TopicId, grown};
 use partitura_engine::log::FailureWhy;
 use partitura_engine::sim::{Focus, World};
@@ -38,8 +37,6 @@ pub struct Traffic {
     pub processed: Samples,
     /// The recent records and the throughput of each consumer.
     pub work: ConsumerActivity,
-    /// The failed records that are in a retry topic, or dead letters.
-    pub detours: Detours,
     /// The records that the lesson highlights, and the most recent records with a text value.
     pub named: NamedRecords,
     /// Whether the service that the application calls is down, so that every attempt fails.
@@ -56,7 +53,7 @@ impl Traffic {
 
     /// Forgets what the consumers did, because another group is shown from now on.
     pub(super) fn forget_group(&mut self) {
-        (self.work, self.detours, self.processed) = Default::default();
+        (self.work, self.processed) = Default::default();
     }
 
     /// Prepares for the next events, and must be called before they are absorbed. `highlighted` lists the records that
@@ -71,6 +68,10 @@ impl Traffic {
     #[inline(never)]
     pub(super) fn absorb(&mut self, event: &Event, world: Focus, topic: Option<TopicId>, is_late: bool) {
         let is_shown = |partition: PartitionId| Some(partition.topic) == topic;
+        let tier = || match world.consumer_app(event.node.number())?.role() {
+            ConsumerRole::Retry(tier) => Some(tier),
+            ConsumerRole::Main | ConsumerRole::DeadLetter => None,
+        };
         match event.fact {
             Fact::RecordSent {
                 partition,
@@ -106,10 +107,9 @@ impl Traffic {
             } => {
                 let mut record = HandledRecord::new(event, (subject, sequence), partition.index, latency_us);
                 self.is_service_down = false;
-                let tier = self.detours.end(record.id);
                 let is_again = is_shown(partition) && self.work.pass(partition.index, offset);
                 record.outcome = HandlingOutcome::new(is_again, is_late);
-                let handler = match tier {
+                let handler = match tier() {
                     _ if is_shown(partition) => Handler::Node(event.node),
                     Some(tier) => Handler::Tier(tier),
                     None => return,
@@ -135,40 +135,23 @@ impl Traffic {
             } => {
                 let mut record = HandledRecord::new(event, (subject, sequence), partition.index, 0);
                 record.outcome = HandlingOutcome::Skipped;
-                let tier = self.detours.end(record.id).filter(|_| !is_shown(partition));
                 if is_shown(partition) {
                     self.work.pass(partition.index, offset);
                 }
-                self.handled(event, tier.map_or(Handler::Node(event.node), Handler::Tier), record);
+                self.handled(event, tier().map_or(Handler::Node(event.node), Handler::Tier), record);
             }
-            Fact::RecordSentOn { partition, offset, .. } => {
-                if is_shown(partition) {
-                    self.work.pass(partition.index, offset);
-                    self.work
-                        .count_work(Handler::Node(event.node), partition.index, event.at);
-                }
-                self.detours.add(event, is_shown(partition));
-            }
-            Fact::RecordStoredOn {
-                partition,
-                subject,
-                sequence,
-                ..
-            } if !is_shown(partition) => {
-                self.detours.arrive_in_retry_topic((subject, sequence));
+            Fact::RecordSentOn { partition, offset, .. } if is_shown(partition) => {
+                self.work.pass(partition.index, offset);
+                self.work
+                    .count_work(Handler::Node(event.node), partition.index, event.at);
             }
             Fact::CopyFailed {
                 partition,
                 offset,
-                subject,
-                sequence,
                 is_resent: false,
                 ..
-            } => {
-                if is_shown(partition) {
-                    self.work.move_to(partition.index, offset);
-                }
-                self.detours.turn_back((subject, sequence));
+            } if is_shown(partition) && !world.group().application.commits_before_ack => {
+                self.work.move_to(partition.index, offset);
             }
             Fact::PositionSet { partition, offset, .. } if is_shown(partition) => {
                 self.work.move_to(partition.index, offset);

@@ -56,22 +56,6 @@ fn the_counts_of_the_consumers_make_the_total() {
 }
 
 #[test]
-fn a_poison_record_passes_each_retry_topic_and_comes_back() {
-    let mut run = lesson_at("retry-topics", 0);
-    let id = (run.world().dictionary().find_key("order-9").unwrap(), 14);
-    let mut indices = Vec::new();
-    for at_us in (0..62_100_000).step_by(2_000) {
-        run.advance_to(at_us, || true);
-        indices.push(run.projections().traffic.detours.get(id).map(|detour| detour.stage));
-    }
-    indices.dedup();
-    let tier = |tier| Some(RetryStage::Tier(tier));
-    let dead = Some(RetryStage::Dead);
-    let back = Some(RetryStage::Main);
-    assert_eq!(indices, [None, tier(1), tier(2), tier(3), dead, back, None]);
-}
-
-#[test]
 fn listed_events_are_named_and_know_their_turn() {
     let run = lesson_at("world-cup", 2_300_000);
     let named = run.projections().traffic.named.all();

@@ -13,7 +13,7 @@ use partitura_engine::observe::PartitionView;
 use partitura_engine::server::share::RecordState;
 use partitura_format::seconds_down;
 use partitura_lesson::Detail;
-use partitura_run::projections::traffic::{RecordId, RetryStage, RouteKey};
+use partitura_run::projections::traffic::{RecordId, RouteKey};
 use partitura_run::symptom::{Symptom, SymptomArea, SymptomKind};
 use std::iter::successors;
 
@@ -285,13 +285,17 @@ fn waiting_record(
     let (id, key, sent_us) = record_at(log, offset)?;
     let mut record = highlights.record(id, index, Station::Lane, sent_us);
     (record.key, record.offset) = (Some(key), Some(offset));
-    match moment.traffic.detours.get(id) {
-        Some(detour) if detour.stage == RetryStage::Main => {
-            (record.came_from, record.travels) = ((Station::Dead, highlights.age_ms(detour.since_us)), true);
-        }
+    if moment
+        .detours
+        .get(&id)
+        .is_some_and(|detour| detour.station != Station::Lane)
+    {
         // The record is already in a retry topic, but its consumer has not moved on yet.
-        Some(_) => return None,
-        None => {}
+        return None;
+    }
+    let is_redriven = !log.entries_from(offset).next()?.batch.headers().is_empty();
+    if is_redriven {
+        (record.came_from, record.travels) = ((Station::Dead, highlights.age_ms(sent_us)), true);
     }
     Some(record)
 }
@@ -397,7 +401,7 @@ pub(super) fn add_travellers(
                 .any(|record| record.id == id && record.handled.is_some());
             let is_placed = handled.contains(&FlowRecordId::Record(id))
                 || placed.any(|record| record.id == FlowRecordId::Record(id));
-            !is_placed && !is_listed && moment.traffic.detours.get(id).is_none()
+            !is_placed && !is_listed && !moment.detours.contains_key(&id)
         };
         let sent = moment
             .traffic
@@ -422,11 +426,10 @@ pub(super) fn add_travellers(
         }
         // A redriven dead letter is briefly in neither topic.
         let redriven = moment
-            .traffic
             .detours
-            .all()
-            .filter(|(_, detour)| (detour.stage, detour.partition) == (RetryStage::Main, index));
-        for (id, detour) in redriven.take(Pile::MAX_TILES as usize) {
+            .iter()
+            .filter(|(_, detour)| (detour.station, detour.partition) == (Station::Lane, index));
+        for (&id, detour) in redriven.take(Pile::MAX_TILES as usize) {
             if lane
                 .records
                 .iter()

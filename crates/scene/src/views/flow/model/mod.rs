@@ -2,6 +2,7 @@
 //! them.
 
 mod consumers;
+mod detours;
 mod highlights;
 mod lanes;
 mod retries;
@@ -25,12 +26,14 @@ use crate::rates::usual_rate;
 use crate::target::Target;
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::Micros;
+use partitura_engine::base::RecordId;
 use partitura_engine::observe::{ClusterView, ShareGroupView};
 use partitura_engine::sim::Focus;
 use partitura_lesson::{Detail, IntendedSymptoms};
 use partitura_run::Run;
 use partitura_run::projections::traffic::Traffic;
 use partitura_run::symptom::{Symptom, Symptoms};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// One moment of a run, as the view *Flow* shows it.
@@ -89,6 +92,7 @@ struct ModelInputs<'a> {
     view: &'a ClusterView,
     symptoms: &'a Symptoms,
     traffic: &'a Traffic,
+    detours: BTreeMap<RecordId, detours::Detour>,
     now: Micros,
     shared: Option<&'a ShareGroupView>,
 }
@@ -122,6 +126,7 @@ impl FlowModel {
             view: &view,
             symptoms: &symptoms,
             traffic: &run.projections().traffic,
+            detours: detours::detours(run),
             now: run.now(),
             shared: shared.or(share_groups.first().filter(|_| shown.pointed.share_groups)),
         };

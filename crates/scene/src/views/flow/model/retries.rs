@@ -1,13 +1,14 @@
 //! The retry topics and the dead-letter topic, as lanes below those of the topic.
 
 use super::consumers::handled;
+use super::detours::{Detour, station_of};
 use super::{FlowHighlights, FlowOutput, ModelInputs};
 use crate::views::flow::record::{FlowRecord, Station};
 use partitura_draw::RecordLook;
 use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::Micros;
 use partitura_format::seconds_down;
-use partitura_run::projections::traffic::{Detour, Handler, RecordId, RetryStage};
+use partitura_run::projections::traffic::{Handler, RecordId};
 use tiny_sort::stable::sort_by_key;
 
 /// A retry topic or the dead-letter topic, with all its partitions.
@@ -32,7 +33,6 @@ pub(in crate::views::flow) struct SideLane {
 impl SideLane {
     /// The maximum number of records that are all drawn large. With more, only the named ones are.
     pub(in crate::views::flow) const LARGE: usize = 7;
-    const MAX: usize = 200;
 
     pub(in crate::views::flow) fn station(&self) -> Station {
         self.tier.map_or(Station::Dead, |(tier, _)| Station::Retry(tier))
@@ -51,22 +51,17 @@ pub(super) fn side_lanes(
     let view = moment.world.retries();
     let tally = &moment.run.projections().retries;
     let lane = |role: ConsumerRole| {
-        let (location, tier) = match role {
-            ConsumerRole::Retry(tier) => (RetryStage::Tier(tier), view.tiers.iter().find(|one| one.tier == tier)),
-            _ => (RetryStage::Dead, None),
-        };
-        let mut here: Vec<(RecordId, &Detour)> = moment
-            .traffic
+        let tier = view.tiers.iter().find(|tier| role == ConsumerRole::Retry(tier.tier));
+        let mut here: Vec<_> = moment
             .detours
-            .all()
-            .filter(|(_, one)| one.stage == location)
+            .iter()
+            .filter(|(_, detour)| detour.station == station_of(role))
             .collect();
         sort_by_key(&mut here, |(_, detour)| detour.since_us);
         let is_few = here.len() <= SideLane::LARGE;
-        // Sample by sequence number, so that the sample is stable from one frame to the next.
-        let stride = here.len().div_ceil(SideLane::MAX).next_power_of_two() as u32;
-        here.retain(|(id, _)| id.1 % stride == 0 || highlights.named.iter().any(|record| record.id == *id));
-        let shown = here.iter().map(|(id, detour)| waiting(highlights, *id, detour, is_few));
+        let shown = here
+            .iter()
+            .map(|(id, detour)| waiting(highlights, **id, detour, is_few));
         let mut lane = SideLane {
             tier: tier.map(|tier| (tier.tier, tier.delay_us)),
             topic: moment.world.topic_for(role),
@@ -94,23 +89,18 @@ pub(super) fn side_lanes(
 }
 
 fn waiting(highlights: &FlowHighlights, id: RecordId, detour: &Detour, is_few: bool) -> (f64, FlowRecord) {
-    let station = |location| match location {
-        RetryStage::Main => Station::Lane,
-        RetryStage::Tier(tier) => Station::Retry(tier),
-        RetryStage::Dead => Station::Dead,
-    };
-    let mut record = highlights.record(id, detour.partition, station(detour.stage), detour.since_us);
-    record.came_from = (station(detour.from), highlights.age_ms(detour.since_us));
+    let mut record = highlights.record(id, detour.partition, detour.station, detour.since_us);
+    record.came_from = (detour.from, highlights.age_ms(detour.since_us));
     (record.travels, record.is_quiet) = (true, record.title.is_none() && !highlights.named.is_empty());
-    record.look = match detour.stage {
-        RetryStage::Dead => RecordLook::Dead,
+    record.look = match detour.station {
+        Station::Dead => RecordLook::Dead,
         _ if detour.follows => RecordLook::Plain,
         _ => RecordLook::Failed,
     };
     let whole = detour.due_us.saturating_sub(detour.since_us);
     let left = detour.due_us.saturating_sub(highlights.now);
     let share_left = left as f64 / whole.max(1) as f64;
-    if detour.stage != RetryStage::Dead && (is_few || record.title.is_some()) {
+    if detour.station != Station::Dead && (is_few || record.title.is_some()) {
         record.timer = Some((share_left, seconds_down(left)));
     }
     (1.0 - share_left, record)
