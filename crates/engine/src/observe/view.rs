@@ -101,6 +101,8 @@ pub struct PartitionView {
     pub begun: Vec<std::ops::Range<Offset>>,
     /// The number of offsets in `begun` that are already finished. These do not count as unprocessed.
     pub finished_ahead: u64,
+    /// The offsets past the position that the log has deleted. They count in `lag`, but not in `unprocessed`.
+    pub deleted_ahead: u64,
     /// Records per second sent to the partition, averaged over the last seconds.
     pub in_per_s: u32,
     /// Records per second of the partition that the group processed, averaged over the last seconds.

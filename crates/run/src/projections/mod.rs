@@ -267,7 +267,11 @@ impl Projections {
             if let NodeId::Consumer(number) = event.node
                 && let Some(app) = world.consumer_app(number)
             {
-                self.retries.absorb(event, Reader { role: app.role() });
+                let reader = Reader {
+                    role: app.role(),
+                    worker_order: app.has_workers().then_some(app.config().application.worker_order),
+                };
+                self.retries.absorb(event, reader);
             }
         }
         self.milestones.absorb(event, topic);

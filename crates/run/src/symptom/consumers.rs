@@ -2,12 +2,10 @@
 
 use super::{Observed, Severity, Symptom, SymptomKind, partitions_with, process_symptom, records_wait};
 use crate::projections::watch::LagTrend;
-use partitura_engine::apps::application::Destination;
-use partitura_engine::base::{ErrorCode, Micros, NodeId};
+use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::observe::{BrokerView, ConsumerView, GroupView};
 use partitura_engine::sim::ProcessState;
 use partitura_engine::trace::{GroupHistory, SpanEnd};
-use tiny_sort::stable::sort;
 
 /// The longest normal time for which a partition has no owner while it moves to another consumer.
 const HANDOVER_US: Micros = 500_000;
@@ -16,8 +14,6 @@ const REBALANCE_US: Micros = 6_000_000;
 /// The longest normal duration of a rebalance with KIP-848. Each step waits for a heartbeat, and heartbeats are less
 /// frequent.
 const RECONCILE_US: Micros = 16_000_000;
-/// How long a record must keep failing before it counts as blocking its partition.
-const RETRY_US: Micros = 500_000;
 
 pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
     let view = observed.view;
@@ -33,9 +29,6 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
         let members = view.consumers.iter().filter(|consumer| *consumer.group == *group.id);
         list.extend(members.filter_map(|consumer| consumer_down(observed, group, consumer)));
     }
-    let failed_retry_writes = failed_retry_writes(observed);
-    blocked_partitions(observed, &failed_retry_writes, list);
-    list.extend(failed_retry_writes);
     list.extend(group_stuck(observed));
     list.extend(no_coordinator(observed));
     list.extend(no_owner(observed));
@@ -60,72 +53,17 @@ fn consumer_down(observed: &Observed, group: &GroupView, consumer: &ConsumerView
         return None;
     }
     let mut sentence = format!("{} {state}", observed.name(consumer.node));
+    if group.id != observed.view.group.id {
+        // The consumer reads a retry topic or the DLQ, so no partition of the main topic waits for it.
+        sentence += &format!(": it belongs to {}", group.id);
+        return Some(Symptom::new(SymptomKind::ConsumerDown, severity, &sentence).at_nodes([consumer.node]));
+    }
     if !member.assigned.is_empty() {
         sentence += &format!(": {}", partitions_with(&member.assigned, "waits", "wait"));
     }
     let symptom = Symptom::new(SymptomKind::ConsumerDown, severity, &sentence).at_nodes([consumer.node]);
     let size = unprocessed(observed, &member.assigned);
     Some(symptom.in_partitions(member.assigned.iter().copied()).with_size(size))
-}
-
-/// Returns a symptom for each partition of the topic or its retry topics that is blocked because a retry record or dead
-/// letter cannot be written.
-fn failed_retry_writes(observed: &Observed) -> Vec<Symptom> {
-    let writes = observed.world.failed_retry_writes().into_iter();
-    let symptoms = writes.map(|(node, write)| {
-        let what = match write.to {
-            Destination::DeadLetters => "a dead letter",
-            _ => "a copy for a retry",
-        };
-        let why = match write.error {
-            ErrorCode::MessageTooLarge | ErrorCode::RecordListTooLarge => "is too large",
-            _ => "cannot be written",
-        };
-        let is_of_topic = Some(write.partition.topic) == observed.world.topic_id();
-        let index = is_of_topic.then_some(write.partition.index);
-        let partition_name = match index {
-            Some(index) => format!("P{index}"),
-            None => observed.world.names().partition(write.partition),
-        };
-        let records = unprocessed(observed, index.as_slice());
-        let mut sentence = format!("{what} {why}, and blocks {partition_name}");
-        if records > 1 {
-            sentence += &format!(": {} behind it", records_wait(records - 1));
-        }
-        let symptom = Symptom::new(SymptomKind::PartitionBlocked, Severity::Fault, &sentence);
-        symptom.in_partitions(index).at_nodes([node]).with_size(records)
-    });
-    symptoms.collect()
-}
-
-fn blocked_partitions(observed: &Observed, known: &[Symptom], list: &mut Vec<Symptom>) {
-    let blocking = observed.projections.retries.blocking().iter().filter(|record| {
-        observed.is_shown
-            && Some(record.partition.topic) == observed.world.topic_id()
-            && observed.view.now_us >= record.since_us + RETRY_US
-    });
-    let mut blocked: Vec<(u16, NodeId)> = Vec::new();
-    for record in blocking {
-        let index = record.partition.index;
-        let partition = observed.view.partitions.get(usize::from(index));
-        // The next owner, or an offset reset, may have moved past the failing record.
-        let next = partition.and_then(|partition| partition.position.or(partition.committed));
-        let is_known = known.iter().any(|symptom| symptom.partitions.contains(&index));
-        if !is_known && next.is_none_or(|next| next <= record.offset) {
-            blocked.retain(|(other, _)| *other != index);
-            blocked.push((index, record.node));
-        }
-    }
-    sort(&mut blocked);
-    for (index, node) in blocked {
-        let records = unprocessed(observed, &[index]);
-        let mut sentence = format!("a failing record blocks P{index}");
-        if records > 1 {
-            sentence += &format!(": {} behind it", records_wait(records - 1));
-        }
-        let symptom = Symptom::new(SymptomKind::PartitionBlocked, Severity::Fault, &sentence);
-        list.push(symptom.in_partitions([index]).at_nodes([node]).with_size(records));
-    }
 }
 
 fn group_stuck(observed: &Observed) -> Option<Symptom> {

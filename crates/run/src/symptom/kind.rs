@@ -68,7 +68,7 @@ pub enum SymptomKind {
     /// The service that the application calls is down.
     SinkDown,
     /// A record keeps failing, or its retry record or dead letter cannot be written. The symptom's size is the number
-    /// of unprocessed records in the partition.
+    /// of records that are stuck, including that one.
     PartitionBlocked,
     /// A consumer is down, paused or hung, but is still a group member. The symptom's size is the number of records
     /// waiting for it.
@@ -79,6 +79,8 @@ pub enum SymptomKind {
     NoOwner,
     /// The lag of one partition grows. The symptom's size is the number of unprocessed records.
     LagGrows,
+    /// Records wait in a retry topic long after their delay. A fault if no consumer reads them.
+    RetriesOverdue,
     /// No controller leads the quorum. A warning while a majority can still elect one.
     NoController,
     /// A region is down.
@@ -113,6 +115,10 @@ pub enum SymptomKind {
     ControllerDown,
     /// Partitions have replicas that are not in sync.
     UnderReplicated,
+    /// Failed records are in no retry topic or DLQ any more. This never ends, so it ranks below what can be fixed.
+    LostAfterFailure,
+    /// A group with failures has skipped records, by its policy or through a reset of its offsets.
+    RecordsSkipped,
 }
 
 impl SymptomKind {
@@ -134,6 +140,9 @@ impl SymptomKind {
             Self::GroupStuck => (Reading, "group stuck"),
             Self::NoOwner => (Reading, "no owner"),
             Self::LagGrows => (Reading, "lag grows"),
+            Self::RetriesOverdue => (Reading, "retries overdue"),
+            Self::LostAfterFailure => (Reading, "records lost"),
+            Self::RecordsSkipped => (Reading, "records skipped"),
             Self::NoController => (Cluster, "no controller"),
             Self::RegionDown => (Systems, "region down"),
             Self::BrokerDown => (Cluster, "broker down"),

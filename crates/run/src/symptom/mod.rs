@@ -6,15 +6,18 @@
 //! **Invariant:** the symptoms at a given time depend only on the plan, not on how playback reached that time.
 
 mod behind;
+mod blockage;
 mod bottleneck;
 mod cluster;
 mod consumers;
+mod failures;
 mod heat;
 mod kind;
 mod producers;
 mod security;
 mod systems;
 
+pub use blockage::Blockage;
 pub use bottleneck::{BROKER_LIMIT_PERMILLE, Bottleneck, BottleneckCause, ConsumerLoad, Remedy, capacity_factor};
 pub use cluster::is_cut_off;
 pub use heat::Heat;
@@ -107,16 +110,18 @@ impl Symptoms {
     /// The symptoms of any topic and group of the run. `view` is the snapshot of `world`.
     pub fn from_view(run: &Run, world: Focus, view: &ClusterView) -> Self {
         let shown = run.focus();
+        let is_shown = (world.topic, world.group) == (shown.topic, shown.group);
         let observed = Observed {
             world,
             view,
             projections: run.projections(),
-            is_shown: (world.topic, world.group) == (shown.topic, shown.group),
+            blockages: if is_shown { run.blockages(view) } else { Vec::new() },
         };
         let mut list = Vec::new();
         let waiting = producers::find(&observed, &mut list);
         cluster::find(&observed, waiting.iter().sum(), &mut list);
         consumers::find(&observed, &mut list);
+        failures::find(&observed, &mut list);
         security::find(&observed, &mut list);
         systems::find(&observed, &mut list);
         Self { list, waiting }.sorted()
@@ -263,9 +268,8 @@ struct Observed<'a> {
     world: Focus<'a>,
     view: &'a ClusterView,
     projections: &'a Projections,
-    /// Whether the run shows this topic and group. Projections such as the retries cover only those, but the symptom
-    /// watch covers all.
-    is_shown: bool,
+    /// The failing records that block others. Only those of the shown topic and group are known.
+    blockages: Vec<Blockage>,
 }
 
 impl Observed<'_> {

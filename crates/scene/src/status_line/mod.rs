@@ -33,6 +33,12 @@ pub struct StatusLine {
     pub announcement: String,
 }
 
+fn has_lost(symptoms: &Symptoms) -> bool {
+    symptoms
+        .iter()
+        .any(|symptom| matches!(symptom.kind, SymptomKind::RecordsLost | SymptomKind::LostAfterFailure))
+}
+
 impl StatusLine {
     /// Builds the status line of the run on `side` from its `symptoms`. `None` if there is nothing to report, or while
     /// a lesson question is open, because the line could reveal the answer.
@@ -84,8 +90,7 @@ impl StatusLine {
         let line = Self::from_symptom(symptom, symptoms, beside);
         // The point of the crash preset with `acks=all` is that nothing is lost, so the line says so.
         let is_safe_crash = |tried: &PlayedPreset| tried.preset == Preset::Crash && !tried.can_be_made_safe(playback);
-        let has_lost = symptoms.of_kind(SymptomKind::RecordsLost).is_some();
-        match playback.tried().is_some_and(is_safe_crash) && !has_lost {
+        match playback.tried().is_some_and(is_safe_crash) && !has_lost(symptoms) {
             true => Some(line.without_loss()),
             false => Some(line),
         }
@@ -103,7 +108,12 @@ impl StatusLine {
     /// those left over from an earlier step and, in the view *Brokers*, those of consumers.
     fn from_lesson_step(playback: &Playback, symptoms: &Symptoms) -> Option<Self> {
         let Some(caption) = playback.caption() else {
-            let is_past = |kind| matches!(kind, SymptomKind::RecordsLost | SymptomKind::SendsFail);
+            let is_past = |kind| {
+                matches!(
+                    kind,
+                    SymptomKind::RecordsLost | SymptomKind::SendsFail | SymptomKind::RecordsSkipped
+                )
+            };
             let is_unseen =
                 |kind: SymptomKind| playback.step_view() == ViewId::Brokers && kind.area() == SymptomArea::Reading;
             let symptom = symptoms.iter().find(|one| !is_past(one.kind) && !is_unseen(one.kind))?;
@@ -127,7 +137,6 @@ impl StatusLine {
     /// In a comparison, adds that no acknowledged record is lost if only the other run has lost some.
     #[must_use]
     pub fn beside_other_run(self, own: &Symptoms, other: &Symptoms) -> Self {
-        let has_lost = |symptoms: &Symptoms| symptoms.of_kind(SymptomKind::RecordsLost).is_some();
         match has_lost(other) && !has_lost(own) {
             true => self.without_loss(),
             false => self,

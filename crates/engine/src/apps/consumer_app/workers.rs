@@ -75,6 +75,10 @@ impl Task {
         matches!(self.state, TaskState::Working(_) | TaskState::Forwarding)
     }
 
+    fn is_failing(&self) -> bool {
+        self.has_worker() && self.failed_attempts > 0
+    }
+
     fn offset(&self) -> Offset {
         self.run.entry.offset_at(self.run.from as usize)
     }
@@ -156,6 +160,29 @@ impl ConsumerApp {
             });
         }
         all
+    }
+
+    /// Returns how many records wait for the failed record at this offset, because they must stay in order with it.
+    /// `None` if no worker has that record.
+    #[must_use]
+    pub fn waiting_behind_worker(&self, partition: PartitionId, offset: Offset) -> Option<u64> {
+        let tasks = &self.state.workers.tasks;
+        let failing = tasks
+            .iter()
+            .find(|task| task.is_failing() && task.run.partition == partition && task.offset() == offset)?;
+        let waits =
+            |task: &&Task| task.state == TaskState::Waiting && task.scope.is_some() && task.scope == failing.scope;
+        Some(tasks.iter().filter(waits).count() as u64)
+    }
+
+    /// Whether failing records hold up all other records: they occupy each worker, or the records behind them have
+    /// filled the queue.
+    #[must_use]
+    pub fn are_workers_blocked(&self) -> bool {
+        let workers = &self.state.workers;
+        let busy = workers.tasks.iter().filter(|task| task.has_worker()).count();
+        let failing = workers.tasks.iter().filter(|task| task.is_failing()).count();
+        failing == busy && (busy == usize::from(self.config.application.workers) || workers.free_capacity() == 0)
     }
 
     /// Returns the offset ranges of a partition that workers have started on, beyond the finished prefix. Each flag

@@ -32,6 +32,9 @@ impl Focus<'_> {
             let begun = begun.unwrap_or_default();
             let finished = begun.iter().filter(|(_, is_finished)| *is_finished);
             let finished_ahead: u64 = finished.map(|(offsets, _)| offsets.end - offsets.start).sum();
+            let done = position.or(committed).unwrap_or(0) + finished_ahead;
+            let log_start = self.authoritative_replica(id, state).map_or(0, |(_, log)| log.start());
+            let deleted_ahead = log_start.min(high_watermark).saturating_sub(done);
             // Kafka computes these metrics at leaders only.
             let is_led = state.leader.is_some();
             let min_isr = self.effective_min_isr(topic, state);
@@ -56,7 +59,8 @@ impl Focus<'_> {
                 recent_permille: permille(recent(index), all_recent),
                 top: self.top_keys(index),
                 lag: high_watermark.saturating_sub(committed.unwrap_or(0)),
-                unprocessed: high_watermark.saturating_sub(position.or(committed).unwrap_or(0) + finished_ahead),
+                unprocessed: high_watermark.saturating_sub(done + deleted_ahead),
+                deleted_ahead,
                 heat_permille: self.partition_heat(id, state.leader),
                 committed,
                 position,

@@ -39,8 +39,8 @@ pub(super) struct BacklogChange {
 pub(super) struct Backlog {
     /// The group's index in the setup.
     pub(super) group: usize,
-    /// The next offset to process.
-    position: Offset,
+    /// The next offset to process. With workers, the offset that they would have reached in order.
+    pub(super) position: Offset,
     /// The number of the consumer that last read the partition.
     pub(super) consumer: u8,
     /// The longest delay that the settings can add before a record reaches the application.

@@ -159,20 +159,29 @@ impl SymptomWatch {
     }
 
     fn absorb_of_consumer(&mut self, event: &Event, world: &World) {
-        let (partition, position) = match event.fact {
-            Fact::PositionSet { partition, offset, .. }
-            | Fact::CopyFailed { partition, offset, .. }
-            | Fact::OffsetsSkipped {
-                partition, to: offset, ..
-            } => (partition, offset),
+        // The position after the event, and the change in the number of finished offsets.
+        let (partition, position, finished) = match event.fact {
+            Fact::PositionSet { partition, offset, .. } => (partition, offset, None),
+            Fact::CopyFailed {
+                partition,
+                offset,
+                is_resent,
+                ..
+            } => (partition, offset, Some(if is_resent { 0 } else { -1 })),
+            Fact::OffsetsSkipped { partition, from, to } => (partition, to, Some((to - from).cast_signed())),
             Fact::RecordProcessed { partition, offset, .. }
             | Fact::RecordSkipped { partition, offset, .. }
-            | Fact::RecordSentOn { partition, offset, .. } => (partition, offset + 1),
+            | Fact::RecordSentOn { partition, offset, .. } => (partition, offset + 1, Some(1)),
             _ => return,
         };
         let Some(group) = world.application_of(event.node) else {
             return;
         };
+        let application = &world.setup().groups[group].application;
+        if application.commits_before_ack && matches!(event.fact, Fact::CopyFailed { .. }) {
+            return;
+        }
+
         let watched = self.at(partition);
         let is_own = |backlog: &Backlog| backlog.group == group;
         if !watched.backlogs.iter().any(is_own) && world.is_listed(partition.topic) {
@@ -181,6 +190,14 @@ impl SymptomWatch {
                 .push(Backlog::new(group, event.at, usual_read_us(world, group)));
         }
         if let Some(backlog) = watched.backlogs.iter_mut().find(|backlog| is_own(backlog)) {
+            // Workers pass a record that is stuck, so their last offset says nothing about the backlog.
+            let position = match finished {
+                Some(change) if application.workers > 1 => backlog
+                    .position
+                    .saturating_add_signed(change)
+                    .min(watched.high_watermark),
+                _ => position,
+            };
             backlog.read(event.node.number(), position, watched.high_watermark);
         }
     }

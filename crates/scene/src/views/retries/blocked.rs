@@ -3,10 +3,11 @@
 use crate::palette::{Palette, RecordMark};
 use partitura_engine::base::{Micros, Offset};
 use partitura_engine::log::FailureWhy;
-use partitura_engine::observe::{ClusterView, ReplicaView, RetriesView};
+use partitura_engine::observe::{ClusterView, RetriesView};
 use partitura_format::{clock_ms, counted, seconds_down};
 use partitura_run::Run;
-use partitura_run::projections::failed_records::{BlockingRecord, SkippedRecord};
+use partitura_run::projections::failed_records::{BlockedScope, BlockingRecord, SkippedRecord};
+use partitura_run::symptom::Blockage;
 use partitura_run::why::node;
 
 /// A record that blocks the ones behind it.
@@ -43,67 +44,64 @@ pub struct SkippedRow {
     pub at_us: Micros,
 }
 
-/// Returns the group's lag on partition `index`: the high watermark minus its position, or else its committed offset.
-pub(super) fn unread(view: &ClusterView, index: u16) -> u64 {
-    let Some(row) = view.partitions.iter().find(|partition| partition.index == index) else {
-        return 0;
+/// Returns the records that hold up others now.
+pub fn blocking_rows(run: &Run, view: &ClusterView, palette: &Palette) -> Vec<BlockingRow> {
+    let row = |blockage: &Blockage| {
+        let record = &blockage.record;
+        BlockingRow {
+            tile: RecordMark::new(palette, record.subject, record.sequence),
+            location: format!("{} @ {}", blockage.partition_name, record.offset),
+            what: what_is_blocked(run, palette, blockage),
+            since_us: record.since_us,
+            blocked_for: seconds_down(run.now().saturating_sub(record.since_us)),
+            attempts: record.attempts,
+            error: record.why.name(),
+            next: next_attempt(run, record),
+            behind: blockage.behind,
+        }
     };
-    let leads = |replica: &&ReplicaView| replica.partition == index && Some(replica.broker) == row.leader;
-    let leader = view.replicas.iter().find(leads);
-    let high_watermark = leader.map_or(0, |leader| leader.high_watermark);
-    high_watermark.saturating_sub(row.position.or(row.committed).unwrap_or(0))
+    run.blockages(view).iter().map(row).collect()
 }
 
-/// Returns the records that block a partition now, except those whose consumer no longer owns the partition.
-pub fn blocking_rows(run: &Run, view: &ClusterView, palette: &Palette) -> Vec<BlockingRow> {
-    let application = &run.focus().group().application;
-    let now = run.now();
-    let row = |stands: &BlockingRecord| {
-        // After the partition has another owner, the record blocks nothing any more.
-        let owner = view.consumers.iter().find(|consumer| {
-            consumer.node == stands.node
-                && *consumer.group == *run.focus().group().consumer.group
-                && consumer
-                    .owned
-                    .iter()
-                    .any(|owned| owned.partition == stands.partition.index)
-        })?;
-        let index = stands.partition.index;
-        let offset = stands.offset;
-        let (what, behind) = if application.policy.blocks_consumer() {
-            let owned = owner.owned.iter().map(|owned| unread(view, owned.partition));
-            let partitions = counted(owner.owned.len() as u64, "partition");
-            let who = node(stands.node);
-            (
-                format!("{who} is blocked at P{index} @ {offset}, with {partitions}"),
-                owned.sum::<u64>(),
+fn what_is_blocked(run: &Run, palette: &Palette, blockage: &Blockage) -> String {
+    let Blockage {
+        record,
+        partition_name: partition,
+        ..
+    } = blockage;
+    let offset = record.offset;
+    match blockage.scope {
+        BlockedScope::Consumer => {
+            let owned = run
+                .world()
+                .consumer(record.node.number())
+                .map_or(0, |consumer| consumer.owned().len());
+            let partitions = counted(owned as u64, "partition");
+            format!(
+                "{} is blocked at {partition} @ {offset}, with {partitions}",
+                node(record.node)
             )
-        } else {
-            (format!("P{index} is blocked at offset {offset}"), unread(view, index))
-        };
-        let wait_us = application
-            .delay_after(stands.attempts)
-            .filter(|_| application.jitter_percent == 0);
-        let in_place = wait_us.map(|wait_us| stands.tried_us + wait_us);
-        let next_us = stands.paused_until_us.or(in_place);
-        Some(BlockingRow {
-            tile: RecordMark::new(palette, stands.subject, stands.sequence),
-            location: format!("P{} @ {}", stands.partition.index, stands.offset),
-            what,
-            since_us: stands.since_us,
-            blocked_for: seconds_down(now.saturating_sub(stands.since_us)),
-            attempts: stands.attempts,
-            error: stands.why.name(),
-            next: match next_us.map(|next_us| next_us.saturating_sub(now)) {
-                None => "soon".to_owned(),
-                Some(0) => "now".to_owned(),
-                Some(left) => format!("in {}", seconds_down(left)),
-            },
-            // The lag includes the blocking record itself.
-            behind: behind.saturating_sub(1),
-        })
+        }
+        BlockedScope::Partition(_) => format!("{partition} is blocked at offset {offset}"),
+        BlockedScope::Key(_, subject) => format!(
+            "{} is blocked at {partition} @ {offset}. Other keys pass",
+            palette.text(subject)
+        ),
+        BlockedScope::Commit => format!("{partition} cannot commit past offset {offset}"),
+    }
+}
+
+fn next_attempt(run: &Run, record: &BlockingRecord) -> String {
+    let application = &run.focus().group().application;
+    let next_us = match (record.paused_until_us, application.delay_after(record.attempts)) {
+        (Some(until_us), _) => until_us,
+        (None, Some(delay_us)) if application.jitter_percent == 0 => record.tried_us + delay_us,
+        _ => return "soon".to_owned(),
     };
-    run.projections().retries.blocking().iter().filter_map(row).collect()
+    match next_us.saturating_sub(run.now()) {
+        0 => "now".to_owned(),
+        left_us => format!("in {}", seconds_down(left_us)),
+    }
 }
 
 /// Returns the most recently skipped records, the newest first.

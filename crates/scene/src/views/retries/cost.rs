@@ -29,11 +29,12 @@ pub fn costs(run: &Run, retries: &RetriesView, stands: &[BlockingRow]) -> Vec<Co
     let tally = &run.projections().retries;
     let failed = &retries.counters;
     let mut readings = Readings::new(world);
-    let [out_of_order, repeated, ignored, skipped] = [
+    let [out_of_order, repeated, ignored, skipped, lost] = [
         Measure::OUT_OF_ORDER,
         Measure::EFFECTS_REPEATED,
         Measure::EFFECTS_IGNORED,
         Measure::SKIPPED,
+        Measure::LOST_IN_RETRY,
     ]
     .map(|measure| readings.value(measure, None));
     let waiting: u64 = stands.iter().map(|stands| stands.behind).sum();
@@ -70,6 +71,14 @@ pub fn costs(run: &Run, retries: &RetriesView, stands: &[BlockingRow]) -> Vec<Co
             repeated + ignored,
         )),
         Some(("skipped", "skipped", "never processed".to_owned(), skipped)),
+        (lost > 0).then(|| {
+            (
+                "lost",
+                "lost",
+                "committed, but in no retry topic or DLQ".to_owned(),
+                lost,
+            )
+        }),
     ];
     let cost = |(id, name, about, count)| Cost { id, name, about, count };
     costs.into_iter().flatten().map(cost).collect()

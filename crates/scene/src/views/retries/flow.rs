@@ -1,10 +1,9 @@
 //! The flow of records: a column for each topic, and arrows between them.
 
-use super::blocked::unread;
 use crate::palette::{Palette, RecordMark};
 use partitura_engine::apps::application::ConsumerRole;
-use partitura_engine::base::{Micros, PartitionId, TopicId};
-use partitura_engine::observe::{ClusterView, FailedView, RetriesView};
+use partitura_engine::base::Micros;
+use partitura_engine::observe::{ClusterView, FailedView, RetriesView, TierView};
 use partitura_format::{counted, grouped, seconds_down, time_exact};
 use partitura_run::Run;
 use partitura_run::projections::failed_records::{FailedRecords, FailureCounts};
@@ -110,12 +109,6 @@ pub fn columns(run: &Run, view: &ClusterView, palette: &Palette, retries: &Retri
     columns
 }
 
-fn topic_named(run: &Run, name: &str) -> Option<TopicId> {
-    let topics = run.world().names().topics;
-    let index = topics.iter().position(|topic| **topic == *name)?;
-    u16::try_from(index).ok().map(TopicId)
-}
-
 impl FlowFacts<'_> {
     fn now(&self) -> Micros {
         self.run.now()
@@ -128,7 +121,7 @@ impl FlowFacts<'_> {
     fn main(&self) -> TopicColumn {
         let counts = self.tally.counts(ConsumerRole::Main);
         let partitions = self.view.partitions.iter();
-        let lag = partitions.map(|partition| unread(self.view, partition.index)).sum();
+        let lag = partitions.map(|partition| partition.unprocessed).sum();
         TopicColumn {
             topic: self.original_topic().to_owned(),
             about: "the first attempt".to_owned(),
@@ -168,13 +161,18 @@ impl FlowFacts<'_> {
             followed: counts.followed_in,
         };
         let mut waiting: Vec<&FailedView> = tier.first.iter().collect();
-        sort_by_key(&mut waiting, |failed| (failed.headers.due_us, failed.partition));
+        sort_by_key(&mut waiting, |failed| (self.due_us(tier, failed), failed.partition));
         let mut facts = Vec::new();
-        if let Some(head) = waiting.first() {
-            facts.push(("next".to_owned(), self.due(head.headers.due_us)));
+        if let Some(due_us) = tier
+            .partitions
+            .iter()
+            .map(|partition| self.due_us(tier, &partition.head))
+            .min()
+        {
+            facts.push(("next".to_owned(), self.due(due_us)));
         }
         facts.extend(self.oldest(&waiting));
-        facts.extend(self.pauses(&tier.topic));
+        facts.extend(self.pauses(tier));
 
         let delay = time_exact(tier.delay_us);
         // A record that has followed its key may have its first attempt in any topic.
@@ -189,7 +187,11 @@ impl FlowFacts<'_> {
             about,
             arrow: Some(arrow),
             waiting: tier.waiting,
-            cells: waiting.iter().take(CELLS).map(|failed| self.cell(failed)).collect(),
+            cells: waiting
+                .iter()
+                .take(CELLS)
+                .map(|failed| self.retry_cell(tier, failed))
+                .collect(),
             facts,
             ends: ends(&counts),
         }
@@ -208,7 +210,11 @@ impl FlowFacts<'_> {
                 followed: 0,
             }),
             waiting: self.retries.dead,
-            cells: letters.iter().take(CELLS).map(|failed| self.cell(failed)).collect(),
+            cells: letters
+                .iter()
+                .take(CELLS)
+                .map(|failed| self.dead_cell(failed))
+                .collect(),
             facts: self.oldest(&letters).into_iter().collect(),
             ends: vec![ColumnExit {
                 id: "redriven",
@@ -219,15 +225,11 @@ impl FlowFacts<'_> {
         }
     }
 
-    /// Lists up to three paused partitions of `topic`, the first to resume first, and counts the rest.
-    fn pauses(&self, topic: &str) -> Vec<(String, String)> {
-        let Some(topic) = topic_named(self.run, topic) else {
-            return Vec::new();
-        };
-        let indexes = self.view.partitions.iter().map(|partition| partition.index);
-        let paused = indexes.filter_map(|index| {
-            let until = self.tally.paused_until(PartitionId { topic, index }, self.now())?;
-            Some((until, index))
+    /// Lists up to three paused partitions of a retry topic, the first to resume first, and counts the rest.
+    fn pauses(&self, tier: &TierView) -> Vec<(String, String)> {
+        let paused = tier.partitions.iter().filter_map(|partition| {
+            let until = self.tally.paused_until(partition.id, self.now())?;
+            Some((until, partition.id.index))
         });
         let mut paused: Vec<(Micros, u16)> = paused.collect();
         sort(&mut paused);
@@ -249,17 +251,36 @@ impl FlowFacts<'_> {
         }
     }
 
-    fn cell(&self, failed: &FailedView) -> WaitingRecord {
-        let tile = RecordMark::new(self.palette, failed.subject, failed.sequence);
-        let mut letters = self.retries.dead_letters.iter();
-        let is_dead = letters.any(|letter| std::ptr::eq(letter, failed));
-        let state = if failed.is_leaving {
-            "on its way back".to_owned()
-        } else if is_dead {
-            counted(failed.headers.attempt.into(), "attempt")
+    /// Returns the earliest time at which a record is tried. It must also wait for the head of its partition.
+    fn due_us(&self, tier: &TierView, failed: &FailedView) -> Micros {
+        let partition = tier
+            .partitions
+            .iter()
+            .find(|partition| partition.id.index == failed.partition);
+        let head_us = partition.map_or(0, |partition| {
+            let paused_until = self.tally.paused_until(partition.id, self.now());
+            partition.head.headers.due_us.max(paused_until.unwrap_or(0))
+        });
+        failed.headers.due_us.max(head_us)
+    }
+
+    fn retry_cell(&self, tier: &TierView, failed: &FailedView) -> WaitingRecord {
+        let due_us = self.due_us(tier, failed);
+        self.cell(failed, &self.due(due_us), due_us <= self.now())
+    }
+
+    fn dead_cell(&self, letter: &FailedView) -> WaitingRecord {
+        let attempts = counted(letter.headers.attempt.into(), "attempt");
+        let state = if letter.is_leaving {
+            "on its way back"
         } else {
-            self.due(failed.headers.due_us)
+            &attempts
         };
+        self.cell(letter, state, letter.is_leaving)
+    }
+
+    fn cell(&self, failed: &FailedView, state: &str, is_due: bool) -> WaitingRecord {
+        let tile = RecordMark::new(self.palette, failed.subject, failed.sequence);
         WaitingRecord {
             description: format!(
                 "{}, P{} @ {}, {state}",
@@ -267,7 +288,7 @@ impl FlowFacts<'_> {
                 failed.partition,
                 failed.offset
             ),
-            is_due: failed.is_leaving || (!is_dead && failed.headers.due_us <= self.now()),
+            is_due,
             tile,
         }
     }

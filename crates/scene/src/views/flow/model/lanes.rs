@@ -197,7 +197,7 @@ fn lane(moment: &ModelInputs, highlights: &FlowHighlights, partition: &Partition
         return lane;
     }
     let mut front = partition.position.or(partition.committed).unwrap_or(0);
-    let end = front + partition.unprocessed + partition.finished_ahead;
+    let end = front + partition.unprocessed + partition.finished_ahead + partition.deleted_ahead;
     // A crashed consumer's position stays visible until the next consumer takes over. An empty group has no position,
     // because its offsets may be reset.
     if has_marks && !has_workers && !lane.has_position && moment.view.group.members > 0 {

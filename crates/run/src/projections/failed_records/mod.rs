@@ -2,7 +2,7 @@
 //!
 //! The counts are taken from the trace as it grows, and their memory is bounded.
 
-use partitura_engine::apps::application::{ConsumerRole, Destination};
+use partitura_engine::apps::application::{ConsumerRole, Destination, WorkerOrder};
 use partitura_engine::base::{KeyId, Micros, NodeId, Offset, PartitionId, ShortMap};
 use partitura_engine::log::FailureWhy;
 use partitura_engine::trace::{Event, Fact, PauseWhy};
@@ -48,6 +48,12 @@ pub struct BlockingRecord {
     pub paused_until_us: Option<Micros>,
 }
 
+impl BlockingRecord {
+    fn is_in(&self, partition: PartitionId, node: NodeId) -> bool {
+        self.partition == partition && self.node == node
+    }
+}
+
 /// The last period during which a consumer or partition was blocked. Records sent before its end and processed after it
 /// were delayed.
 #[derive(Debug, Clone, Copy)]
@@ -76,6 +82,38 @@ pub struct SkippedRecord {
 pub struct Reader {
     /// Whether the consumer reads the main topic, a retry topic or the DLQ.
     pub role: ConsumerRole,
+    /// The order that the consumer's workers keep; `None` without workers.
+    pub worker_order: Option<WorkerOrder>,
+}
+
+impl Reader {
+    fn has_workers(self) -> bool {
+        self.worker_order.is_some()
+    }
+}
+
+/// The records that wait for a failing one.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum BlockedScope {
+    /// All records of the consumer's partitions.
+    Consumer,
+    /// The later records of one partition.
+    Partition(PartitionId),
+    /// The later records of one subject in a partition. Workers process the others.
+    Key(PartitionId, KeyId),
+    /// No record waits, but the committed offset cannot advance.
+    Commit,
+}
+
+impl BlockedScope {
+    /// Returns what waits for a record that fails in a worker, while other workers are free.
+    pub(crate) fn behind_worker(record: &BlockingRecord, order: WorkerOrder) -> Self {
+        match order {
+            WorkerOrder::Key => Self::Key(record.partition, record.subject),
+            WorkerOrder::Partition => Self::Partition(record.partition),
+            WorkerOrder::None => Self::Commit,
+        }
+    }
 }
 
 /// The failures of one group: counts for each topic, the records that block, and the last skipped ones.
@@ -89,8 +127,8 @@ pub struct FailedRecords {
     /// The last record of each partition that was forwarded after a failure. It blocks again if its retry record or
     /// dead letter cannot be written.
     leaving: ShortMap<PartitionId, BlockingRecord>,
-    /// The last blocked period of each consumer, keyed also by partition if only that partition was blocked.
-    ended: ShortMap<(NodeId, Option<PartitionId>), BlockedPeriod>,
+    /// The last blocked period of each consumer, by what was blocked.
+    ended: ShortMap<(NodeId, BlockedScope), BlockedPeriod>,
     skipped: VecDeque<SkippedRecord>,
     waited: u64,
     longest_wait_us: Micros,
@@ -99,6 +137,8 @@ pub struct FailedRecords {
 impl FailedRecords {
     /// The maximum number of skipped records that are kept.
     pub const SKIPPED: usize = 20;
+    /// The maximum number of blocked periods that are kept. Each key can have one.
+    const PERIODS: usize = 256;
 
     /// The counts of the topic that the consumers with this role read.
     pub fn counts(&self, role: ConsumerRole) -> FailureCounts {
@@ -110,7 +150,7 @@ impl FailedRecords {
         self.pauses.get(&partition).copied().filter(|until| *until > now)
     }
 
-    /// The records that block now: at most one for each partition and consumer.
+    /// The records whose last attempt has failed. [`Run::blockages`](crate::Run::blockages) has those that still block.
     pub fn blocking(&self) -> &[BlockingRecord] {
         &self.blocking
     }
@@ -137,22 +177,23 @@ impl FailedRecords {
             Fact::RecordProcessed {
                 partition,
                 offset,
+                subject,
                 latency_us,
                 ..
             } => {
                 self.counts.or_default(reader.role).processed += 1;
-                self.moves_past(partition, offset, event);
+                self.moves_past(partition, offset, event, reader);
                 if reader.role == ConsumerRole::Main && !self.ended.is_empty() {
-                    self.count_wait(partition, event, latency_us);
+                    self.count_wait(partition, subject, event, latency_us);
                 }
             }
             Fact::AttemptFailed { .. } => {
                 self.counts.or_default(reader.role).failed += 1;
-                self.note_failure(event);
+                self.note_failure(event, reader);
             }
             Fact::RecordStoredOn { to, why, .. } => self.count_write(to, why),
             Fact::RecordSentOn { partition, offset, .. } => {
-                let stood = self.moves_past(partition, offset, event);
+                let stood = self.moves_past(partition, offset, event, reader);
                 self.leaving.extend(stood.map(|stood| (partition, stood)));
             }
             Fact::CopyFailed {
@@ -160,7 +201,17 @@ impl FailedRecords {
                 offset,
                 is_resent: false,
                 ..
-            } => self.comes_back(partition, offset),
+            } => self.comes_back(partition, offset, reader),
+            // A seek or a reset leaves the failing record behind.
+            Fact::PositionSet {
+                partition,
+                offset,
+                committed: false,
+            } if !reader.has_workers() => {
+                self.blocking
+                    .retain(|record| record.partition != partition || record.offset == offset);
+            }
+            Fact::ConsumerStarted if reader.has_workers() => self.blocking.retain(|record| record.node != event.node),
             Fact::RecordSkipped {
                 partition,
                 offset,
@@ -168,7 +219,7 @@ impl FailedRecords {
                 sequence,
             } => {
                 self.counts.or_default(reader.role).skipped += 1;
-                self.moves_past(partition, offset, event);
+                self.moves_past(partition, offset, event, reader);
                 if self.skipped.len() == Self::SKIPPED {
                     self.skipped.pop_front();
                 }
@@ -184,16 +235,18 @@ impl FailedRecords {
                 partition,
                 until_us,
                 why,
-            } => match why {
-                PauseWhy::NotDue => drop(self.pauses.insert(partition, until_us)),
-                PauseWhy::Stopped | PauseWhy::CopyFailed => {
-                    let here =
-                        |stands: &&mut BlockingRecord| (stands.partition, stands.node) == (partition, event.node);
-                    if let Some(stands) = self.blocking.iter_mut().find(here) {
-                        stands.paused_until_us = Some(until_us);
-                    }
+            } => {
+                self.pauses.insert(partition, until_us);
+                let record = self
+                    .blocking
+                    .iter_mut()
+                    .find(|record| record.is_in(partition, event.node));
+                if why != PauseWhy::NotDue
+                    && let Some(record) = record
+                {
+                    record.paused_until_us = Some(until_us);
                 }
-            },
+            }
             _ => {}
         }
     }
@@ -212,7 +265,7 @@ impl FailedRecords {
     }
 
     /// Records a failed attempt. Until the record is processed, forwarded or skipped, it blocks the records behind it.
-    fn note_failure(&mut self, event: &Event) {
+    fn note_failure(&mut self, event: &Event, reader: Reader) {
         let Fact::AttemptFailed {
             partition,
             offset,
@@ -229,8 +282,11 @@ impl FailedRecords {
             .iter()
             .filter(|s| (s.partition, s.offset) == (partition, offset));
         let since_us = same.map(|stands| stands.since_us).min().unwrap_or(event.at);
-        let before = |stands: &BlockingRecord| (stands.partition, stands.node) == (partition, event.node);
-        self.blocking.retain(|stands| !before(stands));
+        // A single thread has one failing record in a partition. Each worker can have its own.
+        let is_replaced = |other: &BlockingRecord| {
+            other.is_in(partition, event.node) && (!reader.has_workers() || other.offset == offset)
+        };
+        self.blocking.retain(|other| !is_replaced(other));
         self.blocking.push(BlockingRecord {
             partition,
             offset,
@@ -246,37 +302,63 @@ impl FailedRecords {
     }
 
     /// Handles a retry record or dead letter that could not be written: the original record blocks its partition again.
-    fn comes_back(&mut self, partition: PartitionId, offset: Offset) {
-        let stood = self.leaving.remove(&partition).filter(|stood| stood.offset == offset);
-        if let Some(stood) = stood {
+    fn comes_back(&mut self, partition: PartitionId, offset: Offset, reader: Reader) {
+        if let Some(record) = self.leaving.remove(&partition).filter(|record| record.offset == offset) {
             self.blocking
-                .retain(|other| (other.partition, other.node) != (partition, stood.node));
-            self.blocking.push(stood);
+                .retain(|other| reader.has_workers() || !other.is_in(partition, record.node));
+            self.blocking.push(record);
         }
     }
 
-    /// Notes that the application is done with the record at `offset`. Returns the record that was blocking the
-    /// partition, if any.
-    fn moves_past(&mut self, partition: PartitionId, offset: Offset, event: &Event) -> Option<BlockingRecord> {
-        let here = |stands: &BlockingRecord| (stands.partition, stands.node) == (partition, event.node);
-        let index = self.blocking.iter().position(|s| here(s) && s.offset <= offset)?;
-        let stood = self.blocking.remove(index);
+    /// Notes that the application is done with the record at `offset`. Returns the record whose block has ended, if any.
+    fn moves_past(
+        &mut self,
+        partition: PartitionId,
+        offset: Offset,
+        event: &Event,
+        reader: Reader,
+    ) -> Option<BlockingRecord> {
+        // Workers finish later records while an earlier one still fails.
+        let is_passed =
+            |record: &BlockingRecord| record.offset == offset || record.offset < offset && !reader.has_workers();
+        let index = self
+            .blocking
+            .iter()
+            .position(|record| record.is_in(partition, event.node) && is_passed(record))?;
+        let record = self.blocking.remove(index);
+
         // A record that is sent on or skipped at once has blocked nothing.
-        if stood.since_us < event.at {
-            let held = stood.paused_until_us.map(|_| partition);
-            let ended = BlockedPeriod {
-                from_us: stood.since_us,
-                to_us: event.at,
+        if record.since_us < event.at {
+            let scope = match reader.worker_order {
+                Some(order) => BlockedScope::behind_worker(&record, order),
+                None if record.paused_until_us.is_some() => BlockedScope::Partition(partition),
+                None => BlockedScope::Consumer,
             };
-            self.ended.insert((event.node, held), ended);
+            if self.ended.len() >= Self::PERIODS {
+                let oldest_us = self.ended.values().map(|period| period.to_us).min();
+                self.ended.retain(|_, period| Some(period.to_us) != oldest_us);
+            }
+            self.ended.insert(
+                (event.node, scope),
+                BlockedPeriod {
+                    from_us: record.since_us,
+                    to_us: event.at,
+                },
+            );
         }
-        Some(stood)
+        Some(record)
     }
 
-    fn count_wait(&mut self, partition: PartitionId, event: &Event, latency_us: Micros) {
+    fn count_wait(&mut self, partition: PartitionId, subject: KeyId, event: &Event, latency_us: Micros) {
         let sent_us = event.at.saturating_sub(latency_us);
-        let of_partition = self.ended.get(&(event.node, Some(partition)));
-        let ended = of_partition.or_else(|| self.ended.get(&(event.node, None)));
+        let scopes = [
+            BlockedScope::Key(partition, subject),
+            BlockedScope::Partition(partition),
+            BlockedScope::Consumer,
+        ];
+        let ended = scopes
+            .into_iter()
+            .find_map(|scope| self.ended.get(&(event.node, scope)));
         // The failed record itself has not waited for others.
         if let Some(ended) = ended.filter(|ended| sent_us < ended.to_us && ended.to_us < event.at) {
             self.waited += 1;
@@ -287,149 +369,4 @@ impl FailedRecords {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use partitura_engine::base::{Dictionary, TopicId};
-
-    const MAIN: TopicId = TopicId(1);
-    const RETRY: TopicId = TopicId(2);
-
-    fn at(topic: TopicId) -> PartitionId {
-        PartitionId { topic, index: 0 }
-    }
-
-    struct Fixture {
-        records: FailedRecords,
-        subject: KeyId,
-    }
-
-    impl Fixture {
-        fn new() -> Self {
-            Self {
-                records: FailedRecords::default(),
-                subject: Dictionary::default().key("goal").unwrap(),
-            }
-        }
-
-        fn tell(&mut self, at: Micros, fact: Fact) {
-            let event = Event {
-                id: at,
-                at,
-                node: NodeId::Consumer(1),
-                cause: 0,
-                fact,
-            };
-            let mut reader = Reader::default();
-            if fact.partition() == Some(at(RETRY)) {
-                reader.role = ConsumerRole::Retry(1);
-            }
-            self.records.absorb(&event, reader);
-        }
-
-        fn failed(&mut self, at_us: Micros, offset: Offset, attempt: u32) {
-            let subject = self.subject;
-            let why = FailureWhy::Poison;
-            self.tell(
-                at_us,
-                Fact::AttemptFailed {
-                    partition: at(MAIN),
-                    offset,
-                    subject,
-                    sequence: 1,
-                    attempt,
-                    why,
-                },
-            );
-        }
-
-        fn processed(&mut self, at_us: Micros, topic: TopicId, offset: Offset, latency_us: Micros) {
-            let subject = self.subject;
-            self.tell(
-                at_us,
-                Fact::RecordProcessed {
-                    partition: at(topic),
-                    offset,
-                    subject,
-                    sequence: 1,
-                    latency_us,
-                },
-            );
-        }
-    }
-
-    #[test]
-    fn records_behind_a_failed_one_have_waited_but_later_ones_have_not() {
-        let mut fixture = Fixture::new();
-        fixture.failed(100, 7, 1);
-        fixture.failed(200, 7, 2);
-        let stands = fixture.records.blocking()[0];
-        assert_eq!((stands.since_us, stands.attempts, stands.offset), (100, 2, 7));
-        fixture.processed(300, MAIN, 7, 250);
-        assert!(fixture.records.blocking().is_empty());
-        assert_eq!(fixture.records.waited(), 0, "the failed record itself");
-        fixture.processed(310, MAIN, 8, 260);
-        fixture.processed(320, MAIN, 9, 100);
-        fixture.processed(330, MAIN, 10, 20);
-        assert_eq!((fixture.records.waited(), fixture.records.longest_wait_us()), (2, 200));
-    }
-
-    #[test]
-    fn a_record_that_is_sent_on_at_once_blocks_nothing() {
-        let mut fixture = Fixture::new();
-        fixture.failed(100, 7, 1);
-        let subject = fixture.subject;
-        let sent_on = |why, offset| Fact::RecordSentOn {
-            partition: at(MAIN),
-            offset,
-            subject,
-            sequence: 1,
-            to: Destination::Tier(1),
-            due_us: 1_100,
-            why,
-        };
-        fixture.tell(100, sent_on(FailureWhy::Poison, 7));
-        fixture.tell(150, sent_on(FailureWhy::Follows, 8));
-        fixture.processed(200, MAIN, 9, 150);
-        fixture.processed(1_100, RETRY, 0, 1_050);
-        assert!(fixture.records.blocking().is_empty() && fixture.records.waited() == 0);
-        let main = fixture.records.counts(ConsumerRole::Main);
-        assert_eq!((main.failed, main.processed), (1, 1));
-        let retry = fixture.records.counts(ConsumerRole::Retry(1));
-        assert_eq!(retry.processed, 1);
-        assert_eq!(retry.failed_in + retry.followed_in, 0, "no write was acknowledged");
-    }
-
-    #[test]
-    fn a_pause_ends_at_its_time() {
-        let mut fixture = Fixture::new();
-        fixture.tell(
-            100,
-            Fact::PartitionPaused {
-                partition: at(RETRY),
-                until_us: 900,
-                why: PauseWhy::NotDue,
-            },
-        );
-        assert_eq!(fixture.records.paused_until(at(RETRY), 899), Some(900));
-        assert_eq!(fixture.records.paused_until(at(RETRY), 900), None);
-    }
-
-    #[test]
-    fn only_the_last_skipped_records_are_kept() {
-        let mut fixture = Fixture::new();
-        let subject = fixture.subject;
-        for offset in 0..FailedRecords::SKIPPED as u64 + 5 {
-            fixture.tell(
-                offset,
-                Fact::RecordSkipped {
-                    partition: at(MAIN),
-                    offset,
-                    subject,
-                    sequence: 1,
-                },
-            );
-        }
-        assert_eq!(fixture.records.skipped().next().unwrap().offset, 5);
-        assert_eq!(fixture.records.counts(ConsumerRole::Main).skipped, 25);
-    }
-}
+mod tests;

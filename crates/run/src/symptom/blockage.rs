@@ -1,0 +1,116 @@
+//! Finds the failing records that hold up others right now, for the headline and the view *Retries*.
+//!
+//! The trace says which records have failed. Whether they still block, and how much waits for them, comes from the
+//! consumers and the logs.
+
+use crate::Run;
+use crate::projections::failed_records::{BlockedScope, BlockingRecord};
+use partitura_engine::apps::application::ConsumerRole;
+use partitura_engine::apps::consumer_app::ConsumerApp;
+use partitura_engine::base::PartitionId;
+use partitura_engine::observe::ClusterView;
+use partitura_engine::sim::Focus;
+use tiny_sort::stable::sort_by_key;
+
+/// A failing record, and what waits for it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
+pub struct Blockage {
+    pub record: BlockingRecord,
+    /// The name of the record's partition: `P1` in the main topic, and else `orders-retry-3-1`.
+    pub partition_name: String,
+    pub scope: BlockedScope,
+    /// The number of records that wait. A record that waits for several failing ones counts only once.
+    pub behind: u64,
+}
+
+impl Run {
+    /// Returns the records that block the shown group, by partition and offset. `view` is that group's snapshot.
+    pub fn blockages(&self, view: &ClusterView) -> Vec<Blockage> {
+        let focus = self.focus();
+        let failed = self.projections().retries.blocking().iter();
+        let mut blockages: Vec<Blockage> = failed.filter_map(|record| Blockage::new(record, focus, view)).collect();
+        sort_by_key(&mut blockages, |blockage| {
+            (blockage.record.partition, blockage.record.offset)
+        });
+
+        // The first record of a blocked consumer also accounts for the rest of that consumer's backlog.
+        for (number, app) in focus.own_apps().filter(|(_, app)| blocks_all_partitions(app)) {
+            let is_of_app = |blockage: &Blockage| blockage.record.node.number() == number;
+            let counted: u64 = blockages
+                .iter()
+                .filter(|blockage| is_of_app(blockage))
+                .map(|blockage| blockage.behind + 1)
+                .sum();
+            if let Some(first) = blockages.iter_mut().find(|blockage| is_of_app(blockage)) {
+                let backlog: u64 = app
+                    .consumer()
+                    .owned()
+                    .map(|owned| backlog(focus, view, app.role(), owned.partition))
+                    .sum();
+                first.behind += backlog.saturating_sub(counted);
+                first.scope = BlockedScope::Consumer;
+            }
+        }
+        blockages
+    }
+}
+
+impl Blockage {
+    /// Returns `None` if the record's consumer no longer has it.
+    fn new(record: &BlockingRecord, focus: Focus, view: &ClusterView) -> Option<Self> {
+        let partition = record.partition;
+        let app = focus.consumer_app(record.node.number())?;
+        let (scope, behind) = if app.has_workers() {
+            let scope = BlockedScope::behind_worker(record, app.config().application.worker_order);
+            (scope, app.waiting_behind_worker(partition, record.offset)?)
+        } else {
+            app.consumer()
+                .owned()
+                .find(|owned| owned.partition == partition && owned.processed <= record.offset)?;
+            // The backlog includes the failing record itself.
+            (
+                BlockedScope::Partition(partition),
+                backlog(focus, view, app.role(), partition).saturating_sub(1),
+            )
+        };
+        Some(Self {
+            record: *record,
+            partition_name: partition_name(focus, partition),
+            scope,
+            behind,
+        })
+    }
+}
+
+/// Whether a failing record of this application holds up all of its partitions.
+fn blocks_all_partitions(app: &ConsumerApp) -> bool {
+    if app.has_workers() {
+        app.are_workers_blocked()
+    } else {
+        app.config().application.policy.blocks_consumer()
+    }
+}
+
+/// Returns the number of unprocessed records in a partition of the shown topic, or of one of its retry topics.
+pub(super) fn backlog(focus: Focus, view: &ClusterView, role: ConsumerRole, id: PartitionId) -> u64 {
+    if role != ConsumerRole::Main {
+        let partitions = focus.retry_logs().partitions(role);
+        return partitions
+            .iter()
+            .find(|partition| partition.id == id)
+            .map_or(0, |partition| partition.waiting);
+    }
+    match view.partitions.get(usize::from(id.index)) {
+        Some(partition) if Some(id.topic) == focus.topic_id() => partition.unprocessed,
+        _ => 0,
+    }
+}
+
+pub(super) fn partition_name(focus: Focus, id: PartitionId) -> String {
+    if Some(id.topic) == focus.topic_id() {
+        format!("P{}", id.index)
+    } else {
+        focus.names().partition(id)
+    }
+}

@@ -1,0 +1,136 @@
+//! Symptoms of records that the application could not process: they block others, wait too long, or are lost.
+
+use super::blockage::{backlog, partition_name};
+use super::{Observed, Severity, Symptom, SymptomKind, records_wait};
+use crate::projections::failed_records::BlockedScope;
+use partitura_engine::apps::application::{ConsumerRole, Destination};
+use partitura_engine::apps::consumer_app::ConsumerApp;
+use partitura_engine::base::{ErrorCode, Micros, NodeId, PartitionId};
+use partitura_engine::observe::TierPartitionView;
+use partitura_format::counted;
+
+/// How long a record must keep failing before it counts as blocking.
+const BLOCKS_AFTER_US: Micros = 500_000;
+/// How long a retry may be late before that is a symptom. A rebalance of its group takes less.
+const OVERDUE_AFTER_US: Micros = 6_000_000;
+
+pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
+    if observed.world.reads().retries.failed_attempts == 0 {
+        return;
+    }
+    blocked_partitions(observed, list);
+    overdue_retries(observed, list);
+    list.extend(lost_after_failure(observed));
+    list.extend(never_processed(observed));
+}
+
+/// Adds one symptom for each blocked partition of the topic and its retry topics.
+fn blocked_partitions(observed: &Observed, list: &mut Vec<Symptom>) {
+    let Observed { world, view, .. } = *observed;
+    let mut reported = Vec::new();
+    let mut report = |partition: PartitionId, node: NodeId, mut sentence: String, behind: u64| {
+        if reported.contains(&partition) {
+            return;
+        }
+        reported.push(partition);
+        if behind > 0 {
+            sentence += &format!(": {} behind it", records_wait(behind));
+        }
+        let index = (Some(partition.topic) == world.topic_id()).then_some(partition.index);
+        let symptom = Symptom::new(SymptomKind::PartitionBlocked, Severity::Fault, &sentence);
+        list.push(symptom.in_partitions(index).at_nodes([node]).with_size(behind + 1));
+    };
+
+    for (node, write) in world.failed_retry_writes() {
+        let what = match write.to {
+            Destination::DeadLetters => "a dead letter",
+            _ => "a retry record",
+        };
+        let why = match write.error {
+            ErrorCode::MessageTooLarge | ErrorCode::RecordListTooLarge => "is too large",
+            _ => "cannot be written",
+        };
+        let sentence = format!("{what} {why}, and blocks {}", partition_name(world, write.partition));
+        let role = world
+            .consumer_app(node.number())
+            .map_or(ConsumerRole::Main, ConsumerApp::role);
+        report(
+            write.partition,
+            node,
+            sentence,
+            backlog(world, view, role, write.partition).saturating_sub(1),
+        );
+    }
+
+    for blockage in &observed.blockages {
+        let name = &blockage.partition_name;
+        let sentence = match blockage.scope {
+            BlockedScope::Consumer | BlockedScope::Partition(_) => format!("a failing record blocks {name}"),
+            BlockedScope::Key(..) => format!("a failing record blocks its key in {name}"),
+            BlockedScope::Commit => format!("a failing record blocks the commits of {name}"),
+        };
+        if view.now_us >= blockage.record.since_us + BLOCKS_AFTER_US {
+            report(
+                blockage.record.partition,
+                blockage.record.node,
+                sentence,
+                blockage.behind,
+            );
+        }
+    }
+}
+
+fn overdue_retries(observed: &Observed, list: &mut Vec<Symptom>) {
+    let logs = observed.world.retry_logs();
+    let is_overdue = |partition: &&TierPartitionView| {
+        let due_us = partition.head.headers.due_us.max(partition.head.since_us);
+        observed.view.now_us >= due_us + OVERDUE_AFTER_US
+    };
+
+    for role in (1..=observed.world.group().application.tiers()).map(ConsumerRole::Retry) {
+        let partitions = logs.partitions(role);
+        let has_owners = partitions
+            .iter()
+            .filter(is_overdue)
+            .map(|partition| partition.has_owner)
+            .min();
+        let (severity, problem) = match has_owners {
+            None => continue,
+            Some(true) => (Severity::Warning, "retries are overdue"),
+            Some(false) => (Severity::Fault, "no consumer reads the retries"),
+        };
+        let records = partitions.iter().map(|partition| partition.waiting).sum();
+        let sentence = format!(
+            "{problem}: {} in {}",
+            records_wait(records),
+            observed.world.topic_for(role)
+        );
+        list.push(
+            Symptom::new(SymptomKind::RetriesOverdue, severity, &sentence)
+                .in_group()
+                .with_size(records),
+        );
+    }
+}
+
+fn lost_after_failure(observed: &Observed) -> Option<Symptom> {
+    let lost = observed.world.lost_in_retry();
+    let sentence = match lost {
+        0 => return None,
+        1 => "a failed record is lost: no retry topic or DLQ has it".to_owned(),
+        _ => format!(
+            "{} are lost: no retry topic or DLQ has them",
+            counted(lost, "failed record")
+        ),
+    };
+    Some(Symptom::new(SymptomKind::LostAfterFailure, Severity::Fault, &sentence).with_size(lost))
+}
+
+fn never_processed(observed: &Observed) -> Option<Symptom> {
+    let records = observed.world.reads().retries.skipped + observed.world.effects().lost;
+    if records == 0 {
+        return None;
+    }
+    let sentence = format!("the group has skipped {}", counted(records, "record"));
+    Some(Symptom::new(SymptomKind::RecordsSkipped, Severity::Warning, &sentence).with_size(records))
+}
