@@ -108,12 +108,13 @@ pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Summar
         } else {
             format!(" in {}", group.group)
         };
+        answers.extend(out_of_order(group, &of_group));
         answers.extend(group.waits.iter().flat_map(|own| waits(own, &of_group)));
         answers.extend(group.failed_commits.iter().map(|own| failed_commits(own, &of_group)));
     }
     answers.extend(outcome.regions.iter().flat_map(regions));
     answers.push(unwritable(outcome));
-    answers.push(count_of(DeliveryOutcome::InDeadLetters, String::new()));
+    answers.push(count_of(DeliveryOutcome::InDeadLetters, redrive_state(outcome)));
     answers.push(SummaryLine {
         each: first(&outcome.refused_requests, |request| {
             let at = format_seconds(request.at_us);
@@ -143,6 +144,31 @@ fn lost(in_partitions: String, in_retry: u64) -> String {
         (true, _) => after_failure,
         (false, _) => format!("{in_partitions}, {after_failure}"),
     }
+}
+
+/// Says why dead letters are left in spite of a redrive.
+fn redrive_state(outcome: &Outcome) -> String {
+    match outcome.failed_redrives {
+        _ if outcome.outcomes.dead_letters == 0 => String::new(),
+        0 if outcome.is_redriving => "a redrive has not finished".to_owned(),
+        0 => String::new(),
+        failed => format!("a redrive could not write {failed}"),
+    }
+}
+
+fn out_of_order(group: &Group, of_group: &str) -> Option<SummaryLine> {
+    let records = group.reordered.iter().map(|part| part.records).sum();
+    let causes: Vec<String> = group
+        .reordered
+        .iter()
+        .map(|part| format!("{} because of {}", part.records, part.cause))
+        .collect();
+    SummaryLine::if_any(
+        &format!("out of order{of_group}"),
+        records,
+        "record",
+        &causes.join(", "),
+    )
 }
 
 fn failed_commits(failed: &FailedCommits, of_group: &str) -> SummaryLine {
@@ -307,7 +333,7 @@ fn rare(outcome: &Outcome) -> impl Iterator<Item = SummaryLine> {
             ..answer
         });
     let blocked_records = &outcome.blocked_by_copy;
-    let about = "the copy of a failed record cannot be written, so its offset is not committed";
+    let about = "a retry record or dead letter cannot be written, so its offset is not committed";
     let blocked =
         SummaryLine::if_any("blocked", blocked_records.len() as u64, "partition", about).map(|answer| SummaryLine {
             each: first(blocked_records, |record| {

@@ -2,6 +2,7 @@
 
 mod answers;
 mod fatal_errors;
+mod ordering;
 pub(crate) mod outcome;
 mod played;
 mod questions;

@@ -2,6 +2,7 @@
 //! effect.
 
 use super::fatal_errors::EndedProcess;
+use super::ordering::Reordered;
 use super::waits::Waits;
 use partitura_engine::apps::application::{ConsumerRole, Destination, NeverRead};
 use partitura_engine::base::{BrokerIds, ErrorCode, Micros};
@@ -47,6 +48,10 @@ pub(crate) struct Outcome {
     /// Failed records that block their partition at the end of the run, because their retry record or dead letter
     /// cannot be written.
     pub(super) blocked_by_copy: Vec<BlockedByRetryWrite>,
+    /// Dead letters that a redrive could not write, and left in the DLQ.
+    pub(super) failed_redrives: u64,
+    /// Whether a redrive still has dead letters to send back.
+    pub(super) is_redriving: bool,
     /// The producer calls that threw an exception, in all topics. Empty except for the first topic of the run.
     pub(super) calls_that_threw: Vec<ThrownExceptionCount>,
     /// The processes that a fatal error has stopped, in all topics and regions. Empty except for the first topic of the
@@ -179,6 +184,8 @@ pub(crate) struct Group {
     pub(crate) balance: Option<Balance>,
     /// The group's failed offset commits. `None` if there were none.
     pub(super) failed_commits: Option<FailedCommits>,
+    /// The records that were processed out of order, by cause. Empty for a share group, which promises no order.
+    pub(super) reordered: Vec<Reordered>,
     pub(super) partitions: Vec<GroupPartition>,
 }
 
@@ -293,6 +300,11 @@ impl Outcome {
             given_up_by_share_groups: read(Measure::SHARE_REJECTED) + read(Measure::SHARE_ARCHIVED),
             skipped: world.groups().map(|group| group.reads().retries.skipped).sum(),
             blocked_by_copy: world.groups().flat_map(BlockedByRetryWrite::all_in).collect(),
+            failed_redrives: world.groups().map(|group| group.reads().retries.failed_redrives).sum(),
+            is_redriving: world
+                .groups()
+                .filter_map(Focus::redrive_client)
+                .any(|(_, client)| client.is_redriving()),
             calls_that_threw: thrown
                 .map(|(&(call, exception), &times)| ThrownExceptionCount { call, exception, times })
                 .collect(),
@@ -396,6 +408,7 @@ impl Group {
         Self {
             waits: group.waits().map(Waits::from),
             failed_commits: FailedCommits::of(group),
+            reordered: Reordered::all_in(group),
             ..Self::of(reads, group.balance())
         }
     }
@@ -416,6 +429,7 @@ impl Group {
             waits: None,
             balance,
             failed_commits: None,
+            reordered: Vec::new(),
             partitions: (0..).zip(&reads.partitions).map(partition).collect(),
         }
     }

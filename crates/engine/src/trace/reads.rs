@@ -5,7 +5,7 @@ use super::merge::Merge;
 use super::partials::Partials;
 use super::recent::Recent;
 use super::{Event, Fact, JourneyStep, LatencyHistogram, MergeMetrics};
-use crate::base::{ErrorCode, KeyId, Micros, PartitionId, TopicId, grown};
+use crate::base::{ErrorCode, KeyId, Micros, PartitionId, RecordId, RecordSet, TopicId, grown};
 use crate::local_call::Destination;
 use crate::wire::Api;
 
@@ -16,6 +16,10 @@ pub struct Reads {
     pub processed: u64,
     /// Records that were processed after a later one about the same subject.
     pub out_of_order: u64,
+    /// The part of `out_of_order` that came from a retry topic.
+    pub late_after_retry: u64,
+    /// The part of `out_of_order` that a redrive had sent back.
+    pub late_after_redrive: u64,
     /// Sum of the latencies of processed records, from `send()` to the end of processing.
     pub latency_sum_us: u64,
     /// The distribution of the latencies of processed records, from `send()` to the end of processing.
@@ -38,6 +42,7 @@ pub struct Reads {
     pub(super) of: (usize, usize),
     /// The id of the topic, once it exists.
     pub(super) topic: Option<TopicId>,
+    pub(super) redriven: RecordSet,
     pub(super) journeys: Journeys,
     /// The merge step that restores the order of each subject's records; `None` without `order.repair`.
     pub(super) merge: Option<Box<Merge>>,
@@ -60,6 +65,8 @@ pub struct SubjectReads {
     pub processed: u64,
     /// The number of the subject's records that were processed after a later one.
     pub out_of_order: u64,
+    /// The part of `out_of_order` that neither a retry topic nor a redrive explains.
+    pub late_in_topic: u64,
     highest: u32,
 }
 
@@ -195,6 +202,12 @@ impl Reads {
             }
             Fact::AttemptFailed { .. } => self.retries.failed_attempts += 1,
             Fact::RecordSkipped { .. } => self.retries.skipped += 1,
+            Fact::RecordSentOn {
+                subject,
+                sequence,
+                to: Destination::Main,
+                ..
+            } => _ = self.redriven.insert(subject, sequence),
             Fact::RecordStoredOn { to, .. } => match to {
                 Destination::Main | Destination::Output(_) => self.retries.redriven += 1,
                 Destination::Tier(_) => self.retries.sent_to_retry += 1,
@@ -231,9 +244,25 @@ impl Reads {
         self.processed += 1;
         let about = grown(&mut self.subjects, subject.index());
         about.processed += 1;
-        let late = sequence < about.highest;
-        about.highest = about.highest.max(sequence);
-        about.out_of_order += u64::from(late);
-        self.out_of_order += u64::from(late);
+        if sequence < about.highest {
+            self.add_late(partition, (subject, sequence));
+        } else {
+            about.highest = sequence;
+        }
+    }
+
+    /// Counts a record that was processed after a later one about the same subject.
+    #[inline(never)]
+    fn add_late(&mut self, partition: PartitionId, (subject, sequence): RecordId) {
+        let about = &mut self.subjects[subject.index()];
+        about.out_of_order += 1;
+        self.out_of_order += 1;
+        if self.redriven.contains(subject, sequence) {
+            self.late_after_redrive += 1;
+        } else if self.topic != Some(partition.topic) {
+            self.late_after_retry += 1;
+        } else {
+            about.late_in_topic += 1;
+        }
     }
 }
