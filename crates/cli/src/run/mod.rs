@@ -120,7 +120,7 @@ fn play(run: &mut Run, link: Option<&Link>, args: &Args, trace: Option<&Path>) -
         Some(path) => play_into(&mut playing, until, path)?,
         None => playing.run_until(until),
     }
-    let mut summary = Summary::of(&run.scenario, &playing.world);
+    let mut summary = Summary::of(run, &playing.world);
     if args.until.is_none() && until < end {
         let end = format_seconds(end);
         summary.notes.push(format!(

@@ -2,12 +2,12 @@
 //! missing there.
 
 use super::outcome::{Outcome, Unwritable};
+use super::played::Run;
 use super::questions::Question;
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{Measure, Readings};
-use partitura_engine::setup::notes;
+use partitura_engine::setup::notes_with_actions;
 use partitura_engine::sim::{Focus, World};
-use partitura_lesson::Scenario;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -90,13 +90,14 @@ pub(super) struct Partition {
 }
 
 impl Summary {
-    pub(super) fn of(scenario: &Scenario, world: &World) -> Self {
+    pub(super) fn of(run: &Run, world: &World) -> Self {
+        let scenario = &run.scenario;
         let mut topics = world.topics().map(Topic::of);
         Self {
             scenario: scenario.id.clone(),
             seed: scenario.setup.seed,
             until_us: world.now(),
-            notes: notes(&scenario.setup),
+            notes: notes_with_actions(&scenario.setup, run.actions.iter().cloned()),
             events: world.trace().count(),
             digest: format!("{:016x}", world.trace().digest()),
             first: topics.next().expect("invariant a-run-has-a-topic"),

@@ -41,8 +41,8 @@ pub use tool_fields::{CONSUMER_PROPERTIES, PRODUCER_PROPERTIES};
 pub use topic::TopicSetup;
 pub(crate) use topic::topic_settings;
 pub use validate::{
-    SetupProblem, all_groups, check_command, check_group, check_group_count, check_nodes, find_named, notes, problems,
-    validate,
+    SetupProblem, all_groups, check_command, check_group, check_group_count, check_nodes, find_named, notes,
+    notes_with_actions, problems, validate,
 };
 
 use crate::apps::systems::SystemsConfig;

@@ -1,7 +1,7 @@
 //! The settings of a run as text for the panel.
 
 use partitura_engine::base::ShortMap;
-use partitura_engine::setup::{Scope, Setting, notes};
+use partitura_engine::setup::{Scope, Setting, notes_with_actions};
 use partitura_run::Run;
 
 /// The values of a run's settings, as text for the panel *Settings*.
@@ -49,7 +49,13 @@ impl Values {
             topic: run.scope_prefix(Scope::Topic).map(str::to_owned),
             group: run.scope_prefix(Scope::Group).map(str::to_owned),
             is_design: run.scenario().challenge.is_some(),
-            notes: notes(run.world().setup()),
+            notes: notes_with_actions(
+                run.world().setup(),
+                run.plan()
+                    .actions
+                    .iter()
+                    .map(|action| (action.at_us, action.command.clone())),
+            ),
         }
     }
 }

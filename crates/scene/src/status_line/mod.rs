@@ -53,6 +53,9 @@ impl StatusLine {
             let key = record.text.as_deref().unwrap_or_default();
             return Some(Self::plain(&format!("{key} goes to P{}", record.partition)));
         }
+        if let Some(line) = Self::from_futile_action(playback, side, symptoms) {
+            return Some(line);
+        }
         if let Some(line) = Self::from_design(playback, side, symptoms) {
             return Some(line);
         }
@@ -94,6 +97,33 @@ impl StatusLine {
             true => Some(line.without_loss()),
             false => Some(line),
         }
+    }
+
+    /// Says why the user's last action had no effect, for a few seconds.
+    fn from_futile_action(playback: &Playback, side: Side, symptoms: &Symptoms) -> Option<Self> {
+        let run = playback.runs().or_left(side);
+        let failed = run.world().last_not_done()?;
+        if failed.error.is_some() || run.now() > failed.at_us + FRESH_US {
+            return None;
+        }
+        // A script may repeat what the user has done already, such as the start of a broker. That is no news.
+        run.plan()
+            .actions
+            .iter()
+            .rfind(|action| action.at_us <= run.now())
+            .filter(|action| action.command == failed.command)?;
+
+        let has_fault = symptoms.worst().is_some_and(Symptom::is_fault);
+        Some(Self {
+            tone: if has_fault {
+                HeadlineTone::Bad
+            } else {
+                HeadlineTone::Warn
+            },
+            at_us: Some(failed.at_us),
+            beside: symptoms.worst().map(|symptom| symptoms.without_count(symptom)),
+            ..Self::plain(&format!("No effect: {}", failed.why))
+        })
     }
 
     fn without_loss(self) -> Self {

@@ -13,13 +13,14 @@ mod retries;
 mod streams;
 mod systems;
 mod transactions;
+mod unknown_targets;
 mod workers;
 mod zones;
 
 pub use command::{check_command, check_nodes};
 pub(super) use lists::find_in;
 pub use lists::{all_groups, check_group, check_group_count, find_named};
-pub use notes::notes;
+pub use notes::{notes, notes_with_actions};
 
 use super::decimal;
 use super::setting::{OF_CLASSIC_GROUPS, Setting, SettingKind};

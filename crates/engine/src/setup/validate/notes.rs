@@ -2,9 +2,11 @@
 //! about behaviour of a client library that is not simulated.
 
 use crate::apps::application::{FailurePolicy, Guarantee, RetryDelays};
+use crate::base::Micros;
 use crate::setup::setting::Setting;
 use crate::setup::{Setup, TopicSetup, decimal, settings_without_effect};
 use crate::trace::Command;
+use std::borrow::Cow;
 
 /// Returns notes about settings with an unexpected effect, one sentence each. The setup can be played nevertheless.
 #[must_use]
@@ -22,6 +24,7 @@ pub fn notes(setup: &Setup) -> Vec<String> {
     notes.extend(nothing_is_flushed(setup));
     notes.extend(registry_without_service(setup));
     notes.extend(delays_beside_preset(setup));
+    notes.extend(super::unknown_targets::notes(setup));
     notes.extend(super::zones::rack_without_selector(setup));
     notes.extend(super::other_brokers::ignored_priority(setup));
     let ids = setup.broker_ids.0.len();
@@ -46,6 +49,16 @@ pub fn notes(setup: &Setup) -> Vec<String> {
     notes.extend(super::libraries::not_played(setup));
     notes.extend(RANGES.iter().filter_map(|range| range.note(setup)));
     notes
+}
+
+/// Like [`notes`], for a run in which a user takes these actions, too.
+#[must_use]
+pub fn notes_with_actions(setup: &Setup, actions: impl IntoIterator<Item = (Micros, Command)>) -> Vec<String> {
+    let mut setup = Cow::Borrowed(setup);
+    for action in actions {
+        setup.to_mut().commands.push(action);
+    }
+    notes(&setup)
 }
 
 /// `min.insync.replicas` above the replication factor acts like the replication factor (KIP-966,

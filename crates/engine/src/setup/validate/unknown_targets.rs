@@ -1,0 +1,97 @@
+//! Notes about salts and poison pills that select no record.
+
+use crate::apps::application::{Poison, PoisonTarget};
+use crate::apps::workload::KeyRule;
+use crate::setup::{Scope, Setup};
+use crate::trace::{AdminCall, Command};
+
+/// Returns a note for each key or partition that a salt or a poison pill names, but that no record of the scenario has.
+pub(super) fn notes(setup: &Setup) -> Vec<String> {
+    let mut notes = Vec::new();
+    for (index, topic) in setup.topics.iter().enumerate() {
+        let later = setup.commands_for(index).filter_map(|(_, command)| match command {
+            Command::Key(rule) => Some(rule),
+            _ => None,
+        });
+        for rule in [&topic.workload.key].into_iter().chain(later) {
+            let KeyRule::Salt { only, .. } = rule else { continue };
+            for key in only.iter().filter(|key| !may_have_key(setup, index, key)) {
+                notes.push(format!(
+                    "the salt for {key} has no effect: no record of {} has that key",
+                    topic.name
+                ));
+            }
+        }
+    }
+
+    for (index, group) in setup.groups.iter().enumerate() {
+        let later = setup.commands.iter().flat_map(|(_, command)| match command.split() {
+            (name, Command::Poison(rules)) if setup.addressee(Scope::Group, name) == Some(index) => &rules[..],
+            _ => &[],
+        });
+        let topics = setup.topics_of(index);
+        notes.extend(
+            group
+                .downstream
+                .poison
+                .iter()
+                .chain(later)
+                .filter_map(|rule| poison_note(setup, &topics, rule)),
+        );
+    }
+    notes.dedup();
+    notes
+}
+
+fn poison_note(setup: &Setup, topics: &[usize], rule: &Poison) -> Option<String> {
+    match &rule.what {
+        PoisonTarget::Key(key) if !topics.iter().any(|topic| may_have_key(setup, *topic, key)) => Some(format!(
+            "the poison pill for {key} has no effect: no record has that key"
+        )),
+        PoisonTarget::Offset { partition, .. }
+            if !topics.iter().any(|topic| may_have_partition(setup, *topic, *partition)) =>
+        {
+            Some(format!(
+                "the poison pill in partition {partition} has no effect: there is no such partition"
+            ))
+        }
+        _ => None,
+    }
+}
+
+fn may_have_key(setup: &Setup, index: usize, key: &str) -> bool {
+    let topic = &setup.topics[index];
+    // The setup does not tell which keys other writers use.
+    let has_other_writers = topic.producers == 0
+        || setup.serves_clients
+        || setup.systems.service_topic == topic.name
+        || setup
+            .groups
+            .iter()
+            .any(|group| group.application.has_output_to(&topic.name))
+        || has_admin_call(setup, AdminCall::Produce);
+    let is_sent_later = setup.commands_for(index).any(|(_, command)| match command {
+        Command::Keys(keys) => keys.iter().any(|other| other == key),
+        Command::Send { key: sent, .. } => sent.as_deref() == Some(key),
+        _ => false,
+    });
+
+    has_other_writers
+        || is_sent_later
+        || topic.workload.keys.iter().any(|other| other == key)
+        || topic.workload.listed.iter().any(|event| event.key == key)
+}
+
+fn may_have_partition(setup: &Setup, topic: usize, partition: u16) -> bool {
+    let is_added = |(_, command): (_, &Command)| matches!(command, Command::AddPartitions(count) if *count > partition);
+    partition < setup.topics[topic].partitions
+        || setup.commands_for(topic).any(is_added)
+        || has_admin_call(setup, AdminCall::CreatePartitions)
+}
+
+fn has_admin_call(setup: &Setup, wanted: AdminCall) -> bool {
+    setup
+        .commands
+        .iter()
+        .any(|(_, command)| matches!(command, Command::Admin { call, .. } if *call == wanted))
+}
