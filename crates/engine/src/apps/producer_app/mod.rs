@@ -93,6 +93,12 @@ impl ProducerApp {
                 value,
                 partition,
             }) => {
+                // The application salts this key like any other, unless the partition is given. It keeps the key even
+                // if its own records have none.
+                let key = match key {
+                    Some(key) if partition.is_none() => self.keying.key(key, ctx.now(), ctx.random()).or(Some(key)),
+                    _ => key,
+                };
                 let mut pending = records::with_text(key, subject, value, ctx);
                 pending.partition = partition;
                 return self.send(pending, producer, subjects, ctx);

@@ -179,6 +179,13 @@ impl KeyGenerator {
         keys.unwrap_or_default()
     }
 
+    /// Whether the rule spreads this subject, but the generator was created without it.
+    pub(crate) fn lacks_keys_of(&self, subject: KeyId, dictionary: &Dictionary) -> bool {
+        self.rule.keys_per_subject() > 0
+            && self.keys_of(subject).is_empty()
+            && self.rule.applies_to(dictionary.key_text(subject))
+    }
+
     /// Picks the key for a record of `subject` that is sent at `now`, or `None` if records have no key. Draws a random
     /// number only if there is a choice.
     #[must_use]

@@ -55,6 +55,8 @@ fn parts<'a>(form: &ActionForm, rest: &'a str) -> Option<ActionParts<'a>> {
         [] if rest.is_empty() => Vec::new(),
         [] => return None,
         [_] => vec![rest.trim()],
+        // Without a second colon, the text is the value of a record that has no key.
+        ["{key}", "{value}"] => rest.splitn(2, ':').collect(),
         // The value of a record is the rest of the text, with its colons and spaces. It may be empty.
         [_, "{value}"] => rest
             .split_once(':')

@@ -27,6 +27,8 @@ pub(crate) struct Source {
     keys: Vec<KeyId>,
     /// All keys since the start, in the order of their first use.
     known: Vec<KeyId>,
+    /// The subjects that only records sent by hand have, and that the key rule applies to.
+    salted_by_hand: Vec<KeyId>,
     pub(crate) distribution: KeyDistribution,
     pub(crate) weights: Vec<u32>,
     /// How records get their keys.
@@ -48,6 +50,7 @@ impl Source {
             bursts,
             last_sent_rate: None,
             known: keys.clone(),
+            salted_by_hand: Vec::new(),
             keys,
             distribution: workload.distribution,
             weights: workload.weights.clone(),
@@ -242,6 +245,7 @@ impl World {
             let listed: Vec<KeyId> = listed.filter_map(|event| dictionary.key(&event.key)).collect();
             subjects.clone_from(&self.sources[topic].keys);
             add_new(&mut subjects, &listed);
+            add_new(&mut subjects, &self.sources[topic].salted_by_hand);
         }
         match KeyGenerator::new(rule, &subjects, dictionary) {
             Ok(keying) => {
@@ -303,6 +307,12 @@ impl World {
         let key = key.map(|_| subject);
         let value = Arc::make_mut(&mut self.dictionary).value(value);
         add_new(&mut self.sources[topic].known, key.as_slice());
+        let keying = &self.sources[topic].keying;
+        if key.is_some() && partition.is_none() && keying.lacks_keys_of(subject, &self.dictionary) {
+            let rule = keying.rule().clone();
+            self.sources[topic].salted_by_hand.push(subject);
+            self.set_key_rule(topic, &rule, cause);
+        }
         let index = KeySampler::producer_of(subject, self.setup.topics[topic].producers);
         if let Some(producer) = self.setup.producers_of(topic).nth(index) {
             let send = NodeCommand::Send {

@@ -238,6 +238,11 @@ commands! {
         | { key: None, value, partition: Some(partition) } [partition, value]
             file "send-to:{partition}:{value}"
             limit partition 0..=LAST_PARTITION, "send-to must name a partition of {}, not {}"
+        | { key: Some(key), value, partition: None } [key, value]
+            file "send:{key}:{value}" "send:key:value"
+                "sends one record, whose key is salted like the others; `send:value` has no key"
+        | { key: None, value, partition: None } [value]
+            file "send:{value}"
         | { key, partition: None, .. } [key]
             trace "send one record with key {key}"
             page "sent one record with key {key}"
