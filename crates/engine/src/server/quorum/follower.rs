@@ -96,7 +96,12 @@ impl Quorum {
     /// after a backoff (`KafkaRaftClient.endEpochElectionBackoff`).
     pub(super) fn on_end_epoch(&mut self, to: ReplyTo, request: QuorumEpochRequest, ctx: &mut Ctx) {
         let error = self.hear_leader(to, request, ctx);
-        let deadline_us = ctx.now() + self.successor_backoff(request.successor_rank);
+        let deadline_us = ctx.now()
+            + successor_backoff(
+                request.successor_rank,
+                self.voters.saturating_sub(1),
+                self.config.election_backoff_max_us,
+            );
         if error == ErrorCode::None
             && let EpochState::Follower(following) = &mut self.state
             && following.leader == request.leader
@@ -105,17 +110,6 @@ impl Quorum {
             following.waits_for = ctx.cause();
         }
         self.answer_epoch(to, error, ResponseBody::EndQuorumEpoch, ctx);
-    }
-
-    /// Returns the election backoff of the successor at `index` (`RaftUtil.binaryExponentialElectionBackoff`). It is 0
-    /// for the first, and doubles from the second on, capped at `controller.quorum.election.backoff.max.ms`.
-    fn successor_backoff(&self, index: u8) -> Micros {
-        let max_backoff_us = self.config.election_backoff_max_us;
-        let successors = u32::from(self.voters.saturating_sub(1));
-        match u32::from(index).checked_sub(1) {
-            None => 0,
-            Some(step) => ((max_backoff_us >> successors.min(63)) << step.min(63)).clamp(1, max_backoff_us.max(1)),
-        }
     }
 
     fn hear_leader(&mut self, to: ReplyTo, request: QuorumEpochRequest, ctx: &mut Ctx) -> ErrorCode {
@@ -142,5 +136,29 @@ impl Quorum {
             leader: self.leader,
         };
         ctx.respond(to, body(response));
+    }
+}
+
+/// Returns how long the successor with this rank waits before it stands for election. The first does not wait, and the
+/// last waits half of `max_backoff_us` (`KafkaRaftClient.strictExponentialElectionBackoffMs`).
+fn successor_backoff(rank: u8, successors: u8, max_backoff_us: Micros) -> Micros {
+    match rank {
+        0 => 0,
+        _ if rank >= successors => max_backoff_us,
+        _ => (max_backoff_us >> (successors - 1)) << (rank - 1),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::successor_backoff;
+
+    #[test]
+    fn the_backoff_of_successors_doubles_up_to_half_the_maximum() {
+        assert_eq!([0, 1].map(|rank| successor_backoff(rank, 2, 1_000)), [0, 500]);
+        assert_eq!(
+            [0, 1, 2, 3].map(|rank| successor_backoff(rank, 4, 1_000)),
+            [0, 125, 250, 500]
+        );
     }
 }
