@@ -77,7 +77,8 @@ impl DynamicConfigs {
 
     /// Whether adding the `entries` that set a value keeps the total within [`DynamicConfigs::MAX`].
     pub(crate) fn has_capacity_for(&self, entries: &[ConfigEntry]) -> bool {
-        let added = entries.iter().filter(|entry| entry.value.is_some()).count();
+        let is_new = |entry: &&ConfigEntry| entry.value.is_some() && self.get(&entry.resource, &entry.name).is_none();
+        let added = entries.iter().filter(is_new).count();
         added == 0 || self.0.len() + added <= Self::MAX
     }
 
@@ -160,5 +161,23 @@ impl DynamicConfigs {
     fn search(&self, resource: &str, name: &str) -> Result<usize, usize> {
         self.0
             .binary_search_by(|entry| (&*entry.resource, &*entry.name).cmp(&(resource, name)))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_config_can_be_overwritten_at_the_limit() {
+        let entry = |topic: usize| ConfigEntry {
+            resource: format!("topics/{topic}").into(),
+            name: "retention.ms".into(),
+            value: Some("1".into()),
+        };
+        let mut configs = DynamicConfigs::default();
+        (0..DynamicConfigs::MAX).for_each(|topic| configs.apply(&entry(topic)));
+        assert!(configs.has_capacity_for(&[entry(0)]));
+        assert!(!configs.has_capacity_for(&[entry(DynamicConfigs::MAX)]));
     }
 }
