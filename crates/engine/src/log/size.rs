@@ -7,7 +7,7 @@
 pub const RECORD_BATCH_OVERHEAD: u32 = 61;
 
 /// The `header_bytes` of a record without headers: their count takes one byte.
-pub(crate) const NO_HEADER_BYTES: u32 = 1;
+pub const NO_HEADER_BYTES: u32 = 1;
 
 /// The maximum bytes of a record besides key, value and headers: length 5, timestamp 10, offset 5, attributes 1
 /// (`DefaultRecord.MAX_RECORD_OVERHEAD`).
@@ -77,7 +77,7 @@ pub fn batch_bytes(record_bytes: impl IntoIterator<Item = u32>) -> u32 {
 ///
 /// The producer checks it against `max.request.size`. A batch opened for the record has a [`write_limit`] of
 /// at least this size.
-pub(crate) fn estimate_upper_bound(key_len: Option<u32>, value_len: Option<u32>, header_bytes: u32) -> u32 {
+pub fn estimate_upper_bound(key_len: Option<u32>, value_len: Option<u32>, header_bytes: u32) -> u32 {
     let overhead = u64::from(RECORD_BATCH_OVERHEAD + MAX_RECORD_OVERHEAD);
     narrow(overhead + nullable_bytes(key_len) + nullable_bytes(value_len) + u64::from(header_bytes))
 }

@@ -408,3 +408,20 @@ fn random_commands_break_nothing() {
         typist.assert_that_the_link_replays();
     }
 }
+
+#[test]
+fn a_key_counts_against_max_request_size() {
+    let mut typist = Typist::new();
+    typist.type_for(5, "kafka-topics $B --create --topic keyed");
+    let options =
+        "--reader-property parse.key=true --reader-property key.separator=: --command-property max.request.size=200";
+    let line = format!(
+        "echo {}:v | kafka-console-producer $B --topic keyed {options}",
+        "k".repeat(200)
+    );
+    let output = typist.type_for(5, &line).concat();
+    assert!(
+        output.contains("287 bytes when serialized which is larger than 200"),
+        "{output}"
+    );
+}

@@ -7,6 +7,7 @@ use super::client::{fail, is_idempotent, properties, simulated};
 use super::{Tool, option_error_with_help};
 use crate::call::Call;
 use crate::thrown::{JavaException, Outcome, Stop, usage};
+use partitura_engine::log::size::{NO_HEADER_BYTES, estimate_upper_bound};
 use partitura_engine::setup::{PRODUCER_PROPERTIES, Setting};
 use partitura_engine::trace::Fields;
 pub(super) use sending::ConsoleProducerJob;
@@ -115,10 +116,10 @@ fn run(call: &mut Call) -> Outcome {
     Err(Stop::Runs(Box::new(sending)))
 }
 
-/// Returns the `RecordTooLargeException` that `send()` throws if a record with a value of this size exceeds
+/// Returns the `RecordTooLargeException` that `send()` throws if a record with a key and a value of these sizes exceeds
 /// `max.request.size`.
-pub(super) fn too_large(value_bytes: u64, properties: &Fields) -> Option<JavaException> {
-    let bytes = value_bytes + 88;
+pub(super) fn too_large(key_bytes: Option<u32>, value_bytes: u32, properties: &Fields) -> Option<JavaException> {
+    let bytes = u64::from(estimate_upper_bound(key_bytes, Some(value_bytes), NO_HEADER_BYTES));
     let max_bytes = properties.number(Setting::MAX_REQUEST_SIZE).unwrap_or(1_048_576);
     let message = format!(
         "The message is {bytes} bytes when serialized which is larger than {max_bytes}, which is the value of the \

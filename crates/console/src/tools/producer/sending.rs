@@ -219,6 +219,7 @@ impl ConsoleProducerJob {
             .image()
             .topic(&self.topic)
             .map(|(_, state)| call.image().configs.log_config(state, None));
+        let key_bytes = record.key.map(|key| call.world().dictionary().key_bytes(key));
         let needs_key = record.key.is_none() && log.as_ref().is_some_and(|log| log.cleanup.compact);
         match error {
             ErrorCode::InvalidRecord if !needs_key => JavaException::new(
@@ -249,7 +250,11 @@ impl ConsoleProducerJob {
                     ms(Setting::DELIVERY_TIMEOUT_MS.name, 120_000) + 1
                 ),
             ),
-            ErrorCode::MessageTooLarge if let Some(own) = too_large(record.value_bytes.into(), &self.properties) => own,
+            ErrorCode::MessageTooLarge
+                if let Some(own) = too_large(key_bytes, record.value_bytes, &self.properties) =>
+            {
+                own
+            }
             _ => JavaException::from_error(error),
         }
     }

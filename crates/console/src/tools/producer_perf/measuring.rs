@@ -48,7 +48,8 @@ impl PerfTestJob {
     }
 
     fn exception(&self, error: ErrorCode) -> JavaException {
-        let own = too_large(self.fields.number("record.size").unwrap_or(0), &self.fields);
+        let value_bytes = self.fields.number("record.size").unwrap_or(0);
+        let own = too_large(None, value_bytes.try_into().unwrap_or(u32::MAX), &self.fields);
         own.filter(|_| error == ErrorCode::MessageTooLarge)
             .unwrap_or_else(|| JavaException::from_error(error))
     }
