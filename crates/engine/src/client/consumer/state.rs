@@ -103,6 +103,12 @@ impl Consumer {
         self.fetcher.owned.iter().map(OwnedPartition::from)
     }
 
+    /// Whether a broker throttles the consumer at `now`, because of a quota.
+    #[must_use]
+    pub fn is_throttled(&self, now: Micros) -> bool {
+        self.requests.last_throttled_until(now).is_some()
+    }
+
     /// Whether the application is outside `poll()`, such as when it processes records or waits for their commit.
     #[must_use]
     pub fn is_busy(&self) -> bool {

@@ -210,14 +210,20 @@ fn draw_gate(sheet: &mut Sheet, gate: &Gate, columns: &Columns, top: f64, broker
     ));
 }
 
-/// Draws a client with its waiting records. Returns whether it is a producer that a broker currently throttles.
+/// Draws a client with its waiting records. Returns whether a broker currently throttles it.
 fn draw_client(sheet: &mut Sheet, client: NodeId, columns: &Columns, y: f64) -> bool {
     let (waiting, is_throttled) = match (client, sheet.world.producer(client.number())) {
         (NodeId::Producer(number), Some(own)) => (
             own.waiting() + sheet.world.producer_backlog(number),
             own.throttled_until(sheet.now).is_some(),
         ),
-        _ => (unread(sheet, client.number()), false),
+        _ => (
+            unread(sheet, client.number()),
+            sheet
+                .world
+                .consumer(client.number())
+                .is_some_and(|consumer| consumer.is_throttled(sheet.now)),
+        ),
     };
     let ink = topic_ink(sheet, client);
     let line = sheet.font + 4.0;
