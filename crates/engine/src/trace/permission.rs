@@ -88,10 +88,10 @@ impl Fact {
         }
     }
 
-    /// The fact that a consumer's `poll()` has thrown because authentication failed.
-    pub(crate) fn poll_cannot_authenticate() -> Self {
+    /// The fact that a consumer's call has thrown because authentication failed.
+    pub(crate) fn cannot_authenticate(call: &'static str) -> Self {
         Self::CallThrew {
-            call: "poll",
+            call,
             exception: ErrorCode::SaslAuthenticationFailed.name(),
         }
     }

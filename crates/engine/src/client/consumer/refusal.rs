@@ -43,8 +43,13 @@ impl Consumer {
             cause,
             is_fatal,
         } = *self.refusal.take()?;
+        let call = if self.call == Some(Call::CommitSync) {
+            "commitSync"
+        } else {
+            "poll"
+        };
         ctx.set_cause(cause);
-        ctx.record_as_cause(permission.map_or(Fact::poll_cannot_authenticate(), |permission| {
+        ctx.record_as_cause(permission.map_or(Fact::cannot_authenticate(call), |permission| {
             Fact::not_authorized(error, permission)
         }));
         if self.is_open() && (is_fatal || self.has(Quirk::ConsumerEnds)) {

@@ -136,7 +136,7 @@ impl ShareConsumer {
         if let ResponseBody::SaslAuthenticate(_) = response.body
             && let Some(asked) = self.requests.find(response.correlation)
         {
-            ctx.record_as_cause(Fact::poll_cannot_authenticate());
+            ctx.record_as_cause(Fact::cannot_authenticate("poll"));
             let lost = self.requests.close(asked.to, asked.channel, ctx);
             return self.on_lost(&lost, ctx);
         }
