@@ -7,4 +7,5 @@ mod cli;
 mod keys;
 mod links;
 mod report;
+mod retries;
 mod size;

@@ -5,7 +5,7 @@ use std::path::Path;
 use std::process::Command;
 
 /// Runs a command on a case. Returns the exit status, and all that the command has printed.
-fn partitura(command: &str, case: &str, arguments: &[&str]) -> (i32, String) {
+pub(crate) fn partitura(command: &str, case: &str, arguments: &[&str]) -> (i32, String) {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/cases").join(case);
     let mut program = Command::new(env!("CARGO_BIN_EXE_partitura"));
     let output = program.arg(command).arg(path).args(arguments).output().unwrap();
@@ -13,7 +13,7 @@ fn partitura(command: &str, case: &str, arguments: &[&str]) -> (i32, String) {
     (output.status.code().unwrap(), text)
 }
 
-fn run(case: &str, arguments: &[&str]) -> Value {
+pub(crate) fn run(case: &str, arguments: &[&str]) -> Value {
     let (_, text) = partitura("run", case, &[&["--json"], arguments].concat());
     serde_json::from_str(&text).unwrap_or_else(|_| panic!("{text}"))
 }

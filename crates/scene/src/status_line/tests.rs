@@ -101,3 +101,38 @@ fn it_gives_nothing_away_while_a_question_is_open() {
     assert!(playback.is_asking() && !Symptoms::from_run(playback.run()).is_empty());
     assert_eq!(line(&playback), None);
 }
+
+#[test]
+fn a_poison_pill_behind_workers_is_a_fault() {
+    let parts = "rate=20;partitions=1;consumers=1;own.keys=k1,k2,k3,k4;workers=4;@10=poison:key:k1";
+    assert!(
+        free(parts, 30)
+            .text
+            .starts_with("A failing record blocks its key in P0: ")
+    );
+    assert!(
+        free(parts, 150).text.starts_with("A failing record blocks P0: "),
+        "the workers are full"
+    );
+}
+
+#[test]
+fn an_action_without_effect_says_why() {
+    let parts = "rate=20;failure.policy=retry-topics;@10=redrive:all";
+    assert_eq!(free(parts, 11).text, "No effect: the DLQ has no dead letters");
+    assert!(!free(parts, 20).text.contains("effect"));
+}
+
+#[test]
+fn a_dead_letter_that_never_arrives_is_reported_as_lost() {
+    let link = "v1;scenario=retry-topics;retry.commit=before-ack;dead.letter.max.message.bytes=300";
+    let playback = open(link, None, Some(25 * SECOND));
+    assert_eq!(
+        line(&playback).unwrap().text,
+        "A failed record is lost: no retry topic or DLQ has it"
+    );
+    assert_eq!(
+        playback.run().projections().headline().unwrap().text,
+        "A record cannot be written to the DLQ"
+    );
+}

@@ -1,0 +1,185 @@
+//! Retries, DLQs and redrives together with other settings and faults, as `partitura run` reports them.
+
+use crate::cases::{partitura, run};
+use serde_json::Value;
+
+/// A run with 174 dead letters from 21 s on, whose DLQ keeps them.
+const FULL_DLQ: &str = "topic-expires-before-its-dlq.toml";
+
+fn run_with(case: &str, actions: &[&str]) -> Value {
+    let arguments: Vec<&str> = actions.iter().flat_map(|action| ["--do", action]).collect();
+    run(case, &arguments)
+}
+
+/// Returns the classes of the balance that have records, such as `in_dlq 174, processed 619`.
+fn balance(report: &Value) -> String {
+    let classes = report["groups"][0]["balance"].as_object().unwrap().iter();
+    let mut classes: Vec<String> = classes
+        .filter(|(_, count)| **count != 0)
+        .map(|(class, count)| format!("{class} {count}"))
+        .collect();
+    classes.sort();
+    classes.join(", ")
+}
+
+fn reasons_for_no_effect(report: &Value) -> Vec<&str> {
+    let actions = report["actions_without_effect"].as_array().unwrap();
+    actions
+        .iter()
+        .map(|action| action["reason"].as_str().unwrap())
+        .collect()
+}
+
+#[test]
+fn a_redrive_does_not_bring_back_expired_dead_letters() {
+    for (case, expected) in [
+        ("dead-letters-expire.toml", "lost 176, processed 410"),
+        ("dlq-expires-before-redrive.toml", "lost 174, processed 619"),
+    ] {
+        let report = run(case, &[]);
+        assert_eq!(balance(&report), expected);
+        assert_eq!(report["dead_letters"], 0);
+        assert_eq!(reasons_for_no_effect(&report), ["the DLQ has no dead letters"]);
+    }
+}
+
+#[test]
+fn a_deleted_dlq_loses_its_dead_letters() {
+    let report = run_with(FULL_DLQ, &["50=delete-topic:jobs-dlq", "60=redrive:all"]);
+    assert_eq!(balance(&report), "lost 174, processed 619");
+    assert_eq!(reasons_for_no_effect(&report), ["the DLQ does not exist"]);
+}
+
+#[test]
+fn dead_letters_outlive_their_originals() {
+    assert_eq!(balance(&run(FULL_DLQ, &[])), "in_dlq 174, processed 619");
+}
+
+#[test]
+fn a_redrive_sends_all_dead_letters_and_a_second_finds_none() {
+    let report = run_with("large-redrive.toml", &["40.001=redrive:all", "100=redrive:all"]);
+    assert_eq!(report["observables"]["redriven"], 2699);
+    assert_eq!(report["dead_letters"], 0);
+    assert_eq!(
+        reasons_for_no_effect(&report),
+        [
+            "the dead letters are being sent back already",
+            "the DLQ has no dead letters"
+        ]
+    );
+}
+
+#[test]
+fn a_dead_letter_from_the_middle_is_redriven_once_even_after_a_restart() {
+    let actions = [
+        "30=redrive:0:5",
+        "32=stop:c4",
+        "34=start:c4",
+        "50=redrive:0:5",
+        "60=redrive:all",
+    ];
+    let before = run_with(FULL_DLQ, &actions[..4]);
+    assert_eq!(before["dead_letters"], 173);
+    assert_eq!(
+        reasons_for_no_effect(&before),
+        ["the DLQ has no dead letter at that offset"]
+    );
+
+    let after = run_with(FULL_DLQ, &actions);
+    assert_eq!(balance(&after), "processed 793");
+    assert_eq!(after["observables"]["redriven"], 174);
+}
+
+#[test]
+fn a_record_that_fails_again_is_not_redriven_in_a_loop() {
+    let report = run_with(FULL_DLQ, &["50=downstream:down", "51=redrive:all"]);
+    assert_eq!(report["observables"]["redriven"], 174);
+    assert_eq!(report["dead_letters"], 174);
+}
+
+#[test]
+fn a_redrive_that_the_topic_rejects_leaves_the_dead_letters() {
+    let report = run_with(
+        FULL_DLQ,
+        &["50=alter-configs:topics/jobs:max.message.bytes=200", "55=redrive:all"],
+    );
+    assert_eq!(report["failed_redrives"], 174);
+    assert_eq!(report["dead_letters"], 174);
+}
+
+#[test]
+fn a_redrive_without_its_client_says_so() {
+    let report = run("redrive-client-is-down.toml", &[]);
+    assert_eq!(report["dead_letters"], 176);
+    assert_eq!(
+        reasons_for_no_effect(&report),
+        ["the consumer of the DLQ, which redrives, does not run"]
+    );
+}
+
+#[test]
+fn ordered_retries_give_each_record_its_attempts() {
+    let report = run("ordered-retries-with-random-failures.toml", &[]);
+    assert_eq!(balance(&report), "processed 1184");
+    assert_eq!(report["out_of_order"], 0);
+}
+
+#[test]
+fn lost_ordering_is_marked_with_its_cause() {
+    let line = |case, arguments: &[&str]| {
+        let (_, text) = partitura("run", case, arguments);
+        text.lines()
+            .find(|line| line.starts_with("! out of order"))
+            .unwrap_or_default()
+            .to_owned()
+    };
+    assert!(line("old-price-wins.toml", &[]).ends_with("1 because of a retry topic"));
+    assert_eq!(line("old-price-wins.toml", &["--set", "retry.keep.order=on"]), "");
+    assert!(line(FULL_DLQ, &["--do", "50=redrive:all"]).ends_with("because of a redrive"));
+
+    let slow = |more: &[&str]| {
+        line(
+            "salt-for-an-unknown-key.toml",
+            &[&["--set", "processing.ms=60"], more].concat(),
+        )
+    };
+    assert!(slow(&["--set", "key=salt:8"]).ends_with("because of a salted key"));
+    let grown = [
+        "--set",
+        "key=subject",
+        "--set",
+        "consumers=2",
+        "--set",
+        "rate=50",
+        "--set",
+        "metadata.max.age.ms=1000",
+        "--do",
+        "20=add-partitions:5",
+    ];
+    assert!(slow(&grown).contains("because of added partitions"));
+}
+
+#[test]
+fn a_salt_or_a_poison_pill_that_selects_no_record_gets_a_note() {
+    let notes = |arguments: &[&str]| {
+        run(
+            "salt-for-an-unknown-key.toml",
+            &[&["--until", "1s"], arguments].concat(),
+        )["notes"]
+            .to_string()
+    };
+    assert!(notes(&[]).contains("the salt for k9 has no effect"));
+    assert!(notes(&["--set", "poison=key:k9"]).contains("the poison pill for k9 has no effect"));
+    assert!(notes(&["--do", "5=poison:offset:9:1"]).contains("no such partition"));
+    assert_eq!(notes(&["--do", "5=send:k9:x"]), "[]");
+}
+
+#[test]
+fn records_sent_by_hand_are_salted() {
+    for send in ["5=send:k1:x", "5=send:new:x"] {
+        let mut arguments = vec!["--set", "rate=0", "--set", "key=salt:8", "--until", "6s"];
+        arguments.extend(["--do", send].repeat(20));
+        let partitions = &run("salt-for-an-unknown-key.toml", &arguments)["partitions"];
+        assert!(partitions[0]["records"] != 0 && partitions[1]["records"] != 0, "{send}");
+    }
+}
