@@ -205,6 +205,10 @@ impl World {
         }
         let residents: Vec<NodeId> = process.residents.iter().rev().map(|resident| resident.node).collect();
         for node in residents {
+            if !self.processes.is_there(node) {
+                // The controller could not start, and has taken the broker down with it.
+                break;
+            }
             // The disk may have changed while the broker was down.
             if let NodeId::Broker(n) = node {
                 let bytes_per_s = self.disk_of(BrokerId(n));
