@@ -1,7 +1,7 @@
 //! Requests of an administrator. Those about groups go through the [client](crate::client::admin). The others reach the
 //! active controller at once, and are repeated while there is none.
 
-use crate::base::{ErrorCode, EventId, Micros, NodeId, Offset, PartitionId};
+use crate::base::{ErrorCode, EventId, Micros, NodeId, Offset, PartitionId, QuorumEpoch};
 use crate::client::admin::{API_TIMEOUT_US, AdminTask, GroupOperation, RETRY_BACKOFF_US};
 use crate::node::NodeCommand;
 use crate::sim::queue::QueuedEvent;
@@ -17,6 +17,15 @@ pub(crate) struct ControllerCall {
     command: Option<Command>,
     cause: EventId,
     until_us: Micros,
+    /// Where a controller has appended the request, while the caller waits for its commit.
+    appended: Option<AppendedRecord>,
+}
+
+/// The position of a record in the metadata log.
+#[derive(Debug, Clone, Copy)]
+struct AppendedRecord {
+    epoch: QuorumEpoch,
+    offset: usize,
 }
 
 impl World {
@@ -49,16 +58,19 @@ impl World {
             command: Some(command.clone()),
             cause,
             until_us: self.now + API_TIMEOUT_US,
+            appended: None,
         });
     }
 
     /// Sends the active controller a request that prepares the cluster for a new client, without a command behind it.
+    /// It is repeated if a change of the controller loses it.
     pub(crate) fn ask_controller_for_client(&mut self, request: AdminRequest, cause: EventId) {
         self.administer(ControllerCall {
             request,
             command: None,
             cause,
             until_us: self.now + API_TIMEOUT_US,
+            appended: None,
         });
     }
 
@@ -72,6 +84,7 @@ impl World {
                 command: None,
                 cause,
                 until_us: self.now,
+                appended: None,
             };
             self.queue.push(self.now, QueuedEvent::Admin(Box::new(call)));
         }
@@ -130,9 +143,31 @@ impl World {
             .ok_or(ErrorCode::LeaderNotAvailable)
     }
 
+    /// Waits until a request is committed, and sends it again if another controller's log does not have it.
+    fn await_commit(&mut self, mut call: ControllerCall, appended: AppendedRecord) {
+        call.appended = Some(appended);
+        if let Some(leader) = self.quorum_leader() {
+            let has_record = leader
+                .metadata_log()
+                .get(appended.offset)
+                .is_some_and(|entry| entry.epoch == appended.epoch);
+            if !has_record {
+                call.appended = None;
+            } else if leader.high_watermark() > appended.offset as Offset {
+                return;
+            }
+        }
+        if self.now < call.until_us {
+            self.queue
+                .push(self.now + RETRY_BACKOFF_US, QueuedEvent::Admin(Box::new(call)));
+        }
+    }
+
     /// Sends the request to the active controller, or schedules a retry if there is none.
     pub(crate) fn administer(&mut self, call: ControllerCall) {
-        if let Some(command @ Command::RemoveBroker(broker)) = &call.command
+        if let Some(appended) = call.appended {
+            self.await_commit(call, appended);
+        } else if let Some(command @ Command::RemoveBroker(broker)) = &call.command
             && self.is_alive((*broker).into())
         {
             self.had_no_effect(command, "it was started again before a controller could unregister it");
@@ -142,6 +177,16 @@ impl World {
             match (result, &call.command, &call.request) {
                 (Ok(()), Some(command), request) => self.accepted(request, command, call.cause),
                 (Ok(()), None, AdminRequest::CreateTopic(topic)) => self.adopt_topic(topic, call.cause),
+                (Ok(()), None, _) if self.now < call.until_us => {
+                    let log = self.authority().metadata_log();
+                    if let Some(last) = log.last() {
+                        let appended = AppendedRecord {
+                            epoch: last.epoch,
+                            offset: log.len() - 1,
+                        };
+                        self.await_commit(call, appended);
+                    }
+                }
                 (Err(error), Some(command), _) => self.refused(command, error),
                 (_, None, _) => {}
             }
