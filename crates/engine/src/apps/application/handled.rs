@@ -60,13 +60,7 @@ impl HandledRecords {
         self.partitions.get(&partition).map_or(0, |lane| lane.reset_to)
     }
 
-    /// Marks a range of offsets as handled.
-    pub(crate) fn done(&mut self, partition: PartitionId, offsets: Range<Offset>) {
-        let range = narrow(offsets.start)..narrow(offsets.end);
-        self.partitions.or_default(partition).done.add(range);
-    }
-
-    /// Marks a range of offsets as processed. `epoch` is the leader epoch in which their records were appended.
+    /// Marks a range of offsets as handled. `epoch` is the leader epoch in which their records were appended.
     pub(crate) fn processed(&mut self, partition: PartitionId, epoch: LeaderEpoch, offsets: Range<Offset>) {
         let lane = self.partitions.or_default(partition);
         lane.done.add(narrow(offsets.start)..narrow(offsets.end));
@@ -185,11 +179,11 @@ mod tests {
         let partition = TopicId(0).partition_at(1);
         let mut handled = HandledRecords::default();
         assert!(handled.gaps(partition, 0).is_empty(), "it has not begun");
-        handled.done(partition, 3..6);
+        handled.processed(partition, 0, 3..6);
         handled.processed(partition, 0, 8..10);
         assert_eq!(handled.gaps(partition, 9), [0..3, 6..8]);
         assert!(handled.gaps(partition, 0).is_empty(), "it reads everything again");
-        handled.done(partition, 0..12);
+        handled.processed(partition, 0, 0..12);
         assert!(handled.gaps(partition, 12).is_empty());
     }
 }

@@ -189,7 +189,9 @@ impl ConsumerApp {
                         results.committed = Some(answer);
                     }
                 }
-                ConsumerEvent::Skipped(partition, offsets) => ctx.downstream.handled.done(partition, offsets),
+                ConsumerEvent::Skipped(partition, epoch, offsets) => {
+                    ctx.downstream.handled.processed(partition, epoch, offsets)
+                }
                 ConsumerEvent::PositionReset(partition, offset) => ctx.downstream.handled.reset(partition, offset),
             }
         }

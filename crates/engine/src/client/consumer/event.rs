@@ -1,7 +1,7 @@
 //! What a consumer reports to its application, besides records.
 
 use super::{CommitResult, Consumer};
-use crate::base::{Offset, PartitionId};
+use crate::base::{LeaderEpoch, Offset, PartitionId};
 use crate::wire::OffsetFetchResponse;
 use std::ops::Range;
 
@@ -14,7 +14,8 @@ pub(crate) enum ConsumerEvent {
     /// The coordinator has sent the group's committed offsets.
     CommittedOffsets(OffsetFetchResponse),
     /// The position has skipped these offsets, which hold no record for the application.
-    Skipped(PartitionId, Range<Offset>),
+    /// The leader epoch is that of the last batch that the consumer has looked at.
+    Skipped(PartitionId, LeaderEpoch, Range<Offset>),
     /// `auto.offset.reset` has set the position.
     PositionReset(PartitionId, Offset),
 }

@@ -29,7 +29,11 @@ impl TopicPartitionState {
             let partition = self.id;
             let from = std::mem::replace(&mut self.position, to);
             self.skipped_from = Some(self.skipped_from.unwrap_or(from));
-            events.push_back(ConsumerEvent::Skipped(partition, from..to));
+            events.push_back(ConsumerEvent::Skipped(
+                partition,
+                self.position_epoch.unwrap_or(0),
+                from..to,
+            ));
             ctx.record(Fact::OffsetsSkipped { partition, from, to });
         }
     }
