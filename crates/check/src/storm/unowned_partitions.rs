@@ -43,13 +43,28 @@ pub(super) fn rebalance_commands(storm: &Storm, world: &World, now: Micros) -> V
     );
     let adds = |(_, command): &(Micros, Command)| matches!(command.split().1, Command::AddPartitions(_));
     let hides = |(_, command): &(Micros, Command)| super::permissions::may_hide_topic(command);
+    let mut stuck = groups_with_unowned_partitions(world);
     for group in &storm.calm_setup.groups {
         let is_static = !group.consumer.instance_id.is_empty();
         if storm.faults.iter().any(adds) || is_static && storm.faults.iter().any(hides) {
             commands.push((now, one_more(group.name(), world)));
         }
+        if is_static && storm.faults.iter().any(hides) {
+            let has_nothing = |name: &String| {
+                world
+                    .consumers_of(name)
+                    .all(|(_, consumer)| consumer.owned().len() == 0)
+            };
+            stuck.extend(
+                group
+                    .side_roles()
+                    .into_iter()
+                    .map(|role| group.name_for(role))
+                    .filter(has_nothing),
+            );
+        }
     }
-    for group in groups_with_unowned_partitions(world) {
+    for group in stuck {
         let beside = world
             .consumer_apps_of(&group)
             .find(|(_, app)| app.role() != ConsumerRole::Main);
