@@ -98,6 +98,14 @@ impl Focus<'_> {
         if !owned && has_some {
             return DrainTime::Never(NoDrainReason::NoOwner);
         }
+        if left
+            <= self
+                .group()
+                .application
+                .usual_batch_backlog(in_per_s.min(out_per_s).into())
+        {
+            return DrainTime::Empty;
+        }
         at_rates(left, in_per_s, out_per_s)
     }
 }

@@ -136,3 +136,23 @@ fn a_dead_letter_that_never_arrives_is_reported_as_lost() {
         "A record cannot be written to the DLQ"
     );
 }
+
+#[test]
+fn batches_that_keep_up_do_not_fall_behind() {
+    let falls_behind = |size: u32, second: u64| {
+        let link =
+            format!("v1;scenario=poison-record;retry.poison=off;processing.batch.size={size};processing.call.ms=500");
+        let playback = open(&link, None, Some(second * SECOND));
+        let in_report = !playback.run().focus().waits().unwrap().growing.is_empty();
+        [
+            Symptoms::from_run(playback.run())
+                .of_kind(SymptomKind::LagGrows)
+                .is_some(),
+            in_report,
+        ]
+    };
+    for second in (20..=56).step_by(3) {
+        assert_eq!(falls_behind(20, second), [false; 2], "at {second} s");
+    }
+    assert_eq!(falls_behind(5, 30), [true; 2]);
+}

@@ -252,6 +252,20 @@ impl ApplicationConfig {
         }
     }
 
+    /// Returns the backlog that batch processing can have while it keeps up with `per_s` records a second, or 0 without
+    /// batches. Records pile up during each call, and only that fills the batches.
+    #[must_use]
+    pub fn usual_batch_backlog(&self, per_s: u64) -> u64 {
+        // A record waits for up to three polls: the one in progress, the one that is prefetched, and its own. Each
+        // takes two or three calls, because its last batch is rarely full.
+        const CALLS: u64 = 8;
+        if self.batch_size > 1 {
+            per_s * CALLS * self.call_us / 1_000_000
+        } else {
+            0
+        }
+    }
+
     /// Number of retry topics.
     pub fn tiers(&self) -> u8 {
         match self.policy {

@@ -3,6 +3,7 @@
 //! The high watermark is compared with the position, not with the committed offset, which lags by
 //! `auto.commit.interval.ms` even in a healthy group.
 
+use partitura_engine::apps::application::ApplicationConfig;
 use partitura_engine::base::{Micros, Offset};
 
 /// The number of samples that a trend is computed from. They span two seconds.
@@ -102,7 +103,7 @@ impl Backlog {
     }
 
     /// Updates the trend after a sample. `change` is the total over all backlogs of the same consumer.
-    pub(super) fn judge(&mut self, change: BacklogChange, now_us: Micros) {
+    pub(super) fn judge(&mut self, change: BacklogChange, application: &ApplicationConfig, now_us: Micros) {
         let Some([(high_watermark, records), (last_end, _), .., (old_end, _)]) = self.samples else {
             return;
         };
@@ -111,7 +112,8 @@ impl Backlog {
             None => (MIN_RECORDS, last_end),
             Some(_) => (MIN_RECORDS / 2, last_end.midpoint(high_watermark)),
         };
-        if records < min_records || self.position >= recent_end {
+        let per_s = (high_watermark - old_end) * 1_000_000 / (Self::SAMPLE_US * (SAMPLES as u64 - 1));
+        if records < min_records.max(application.usual_batch_backlog(per_s)) || self.position >= recent_end {
             (self.kept_up_us, self.is_starting, self.trend) = (now_us, false, None);
             return;
         }

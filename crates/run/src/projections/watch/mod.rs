@@ -67,7 +67,7 @@ impl SymptomWatch {
     #[inline(never)]
     pub(crate) fn absorb(&mut self, event: &Event, world: &World) {
         if event.at >= self.sample_us {
-            self.sample(event.at);
+            self.sample(event.at, world);
         }
         match event.node {
             NodeId::Producer(_) => self.absorb_of_producer(event, world),
@@ -202,7 +202,7 @@ impl SymptomWatch {
         }
     }
 
-    fn sample(&mut self, now_us: Micros) {
+    fn sample(&mut self, now_us: Micros, world: &World) {
         self.sample_us = (now_us / Backlog::SAMPLE_US + 1) * Backlog::SAMPLE_US;
         let mut changes: Vec<BacklogChange> = Vec::new();
         for partition in self.partitions.iter_mut().flatten() {
@@ -216,7 +216,8 @@ impl SymptomWatch {
             .flatten()
             .flat_map(|partition| &mut partition.backlogs)
         {
-            backlog.judge(changes[usize::from(backlog.consumer)], now_us);
+            let application = &world.setup().groups[backlog.group].application;
+            backlog.judge(changes[usize::from(backlog.consumer)], application, now_us);
         }
     }
 
