@@ -47,6 +47,10 @@ jobs:
           # The date gives each night its own seeds. Those of 2027-01-31 begin at 202701310000.
           first=$(($(date --utc +%Y%m%d) * STORMS))
           $PARTITURA storm --seeds "$first..$((first + STORMS))" --minutes 70 | tee storms.txt
+      - name: Compare the screen with the logs
+        run: |
+          first=$(($(date --utc +%Y%m%d) * STORMS))
+          $PARTITURA storm --screen --seeds "$first..$((first + 2000))" --minutes 10
       - name: Print the commands that replay the failed storms
         if: failure()
         run: |
