@@ -4,6 +4,7 @@ use super::retries::TOO_SMALL;
 use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::base::{NodeId, Offset, PartitionId, TopicId};
+use partitura_engine::server::broker::Replica;
 use partitura_engine::sim::{Focus, World};
 use partitura_engine::wire::OffsetSpec;
 
@@ -52,7 +53,9 @@ fn unread_beside(world: &World, group: &str, reads_count: bool) -> Option<String
             return Some(format!("not one consumer of {group} has partition {index}"));
         };
         let committed = world.group_named(group).and_then(|(_, group)| group.committed(id));
-        if owned.processed < end || !reads_count && committed.unwrap_or(0) < end {
+        // A group has nothing to commit for records that were deleted before it read them.
+        let start = leader_of(world, id).map_or(0, |replica| replica.log.start());
+        if owned.processed < end || !reads_count && committed.unwrap_or(0).max(start) < end {
             return Some(format!(
                 "{group} has processed up to {} of {end} in partition {index}, and committed {committed:?}",
                 owned.processed
@@ -67,10 +70,12 @@ fn partitions_of(world: &World, topic: &str) -> Option<(TopicId, u16)> {
     Some((id, state.partitions))
 }
 
+fn leader_of(world: &World, id: PartitionId) -> Option<&Replica> {
+    world.broker_of(world.authoritative_image().leader(id)?)?.replica(id)
+}
+
 fn end_of(world: &World, id: PartitionId) -> Offset {
-    let leader = world.authoritative_image().leader(id);
-    let replica = leader.and_then(|leader| world.broker_of(leader)?.replica(id));
-    replica.map_or(0, |replica| replica.high_watermark)
+    leader_of(world, id).map_or(0, |replica| replica.high_watermark)
 }
 
 pub(super) fn unshared(focus: Focus) -> Option<String> {

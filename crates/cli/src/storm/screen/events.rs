@@ -73,7 +73,7 @@ impl EventCounts {
                 && let Some(app) = focus.consumer_app(number)
             {
                 self.count(event, app.role(), focus);
-                self.track_failures(event);
+                self.track_failures(event, app.has_workers());
             }
         }
     }
@@ -145,7 +145,7 @@ impl EventCounts {
         }
     }
 
-    fn track_failures(&mut self, event: &Event) {
+    fn track_failures(&mut self, event: &Event, has_workers: bool) {
         let node = event.node;
         let is_at =
             |record: &FailingRecord, partition, offset| record.partition == partition && record.offset == offset;
@@ -153,6 +153,9 @@ impl EventCounts {
             Fact::AttemptFailed { partition, offset, .. }
                 if !self.failing.iter().any(|record| is_at(record, partition, offset)) =>
             {
+                // A thread that repeats its poll can fail at an earlier record this time.
+                self.failing
+                    .retain(|record| has_workers || record.partition != partition);
                 self.failing.push(FailingRecord {
                     node,
                     partition,

@@ -50,6 +50,13 @@ impl TopicBacklog {
         let commit = commit.filter(|commit| Some(commit.offset) == committed);
         let position = match positions(focus, &group, id)[..] {
             _ if role == ConsumerRole::DeadLetter => None,
+            // Only the coming reset decides which records wait.
+            [] if committed.is_none()
+                && role != ConsumerRole::Main
+                && focus.group().application.retries_start_at_latest =>
+            {
+                return None;
+            }
             [] => None,
             [position] if position <= log.end() => Some(position),
             // Two consumers claim the partition, or its owner has not noticed a truncation yet.
