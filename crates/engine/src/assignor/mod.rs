@@ -6,7 +6,7 @@
 //! sorted by id here, topics by their order, and partitions ascending. Racks (KIP-881) are ignored.
 //!
 //! **Invariant:** each partition of a subscribed topic gets one owner that subscribes to it. Only `cooperative-sticky`
-//! holds back partitions that change their owner.
+//! holds back partitions that change their owner, and only `simple`, the assignor of share groups, gives them several.
 
 mod constrained;
 pub(crate) mod cooperative_sticky;
@@ -16,6 +16,7 @@ pub mod range;
 pub(crate) mod roundrobin;
 pub mod server_uniform;
 mod server_uniform_mixed;
+pub mod simple;
 pub(crate) mod sticky;
 mod strategy;
 

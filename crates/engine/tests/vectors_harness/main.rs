@@ -22,4 +22,5 @@ mod producer_state;
 mod records;
 mod replica_placement;
 mod replication;
+mod share_assignor;
 mod tally;

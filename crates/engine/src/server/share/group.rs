@@ -1,5 +1,6 @@
 //! The members of a share group at its coordinator (`ShareGroup`, `GroupMetadataManager.shareGroupHeartbeat`).
 
+use crate::assignor::simple::{self, Subscriber};
 use crate::base::{ErrorCode, GroupId, MemberId, Micros, NodeId, PartitionId};
 use crate::wire::{ShareConfig, ShareGroupHeartbeatRequest, ShareMember};
 use std::sync::Arc;
@@ -178,28 +179,19 @@ impl ShareGroup {
     /// Assigns the partitions of each topic to its subscribers.
     fn assign(&mut self, now: Micros) {
         (self.assignment_epoch, self.assigned_at_us) = (self.epoch, Some(now));
-        let mut assignments = vec![Vec::new(); self.members.len()];
-        for (topic, partitions) in &self.topics {
-            let subscribes = |member: &&ShareGroupMember| member.topics.contains(topic);
-            let count = self.members.iter().filter(subscribes).count();
-            let own = self.members.iter().zip(&mut assignments);
-            for (index, (_, assigned)) in own.filter(|(member, _)| subscribes(member)).enumerate() {
-                assigned.extend(simple_assignment(partitions, count, index));
+        let subscriber = |member: &ShareGroupMember| {
+            let subscribed = self.topics.iter().filter(|(name, _)| member.topics.contains(name));
+            Subscriber {
+                topics: subscribed.filter_map(|(_, ready)| Some(ready.first()?.topic)).collect(),
+                owned: member.assignment.to_vec(),
             }
-        }
+        };
+        let subscribers: Vec<_> = self.members.iter().map(subscriber).collect();
+        let partitions: Vec<_> = self.topics.iter().flat_map(|(_, ready)| ready).copied().collect();
+
+        let assignments = simple::assign(&partitions, &subscribers);
         for (member, assigned) in self.members.iter_mut().zip(assignments) {
             member.assignment = assigned.into();
         }
     }
-}
-
-/// Returns the partitions of member `index` out of `members`. Partitions are assigned round robin. If there are fewer
-/// partitions than members, they are assigned again, so that every member gets one. Kafka's assignor also keeps
-/// previous assignments. That is not needed here, because a partition need not be revoked before another member reads
-/// it.
-pub(crate) fn simple_assignment(partitions: &[PartitionId], members: usize, index: usize) -> Vec<PartitionId> {
-    let deals = partitions.len().max(members);
-    let mine = (0..deals).filter(|deal| members > 0 && deal % members == index);
-    mine.filter_map(|deal| partitions.get(deal % partitions.len().max(1)).copied())
-        .collect()
 }

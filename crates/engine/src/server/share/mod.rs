@@ -22,8 +22,6 @@ pub use config::{AcknowledgementMode, ShareGroupSetup};
 pub use dead_letters::{DEAD_LETTER_PREFIX, ShareDeadLetter};
 pub(crate) use dead_letters::{DeadLetterReason, DeadLetterTopics};
 pub use group::ShareGroup;
-#[cfg(test)]
-pub(crate) use group::simple_assignment;
 pub(crate) use group::{ReadyTopic, ShareGroupMember};
 pub use partition::RecordState;
 pub(crate) use partition::{AcquireLimits, SharePartition, Transition};

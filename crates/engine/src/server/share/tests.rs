@@ -319,18 +319,6 @@ fn partitions(count: u16) -> Vec<PartitionId> {
 }
 
 #[test]
-fn partitions_are_dealt_round_robin_and_shared_by_surplus_members() {
-    let of = |count, members, index| {
-        let assigned = simple_assignment(&partitions(count), members, index);
-        assigned.iter().map(|id| id.index).collect::<Vec<_>>()
-    };
-    assert_eq!([0, 1, 2].map(|index| of(4, 3, index)), [vec![0, 3], vec![1], vec![2]]);
-    assert_eq!([0, 1, 2].map(|index| of(1, 3, index)), [vec![0], vec![0], vec![0]]);
-    assert_eq!([0, 1, 2].map(|index| of(2, 3, index)), [vec![0], vec![1], vec![0]]);
-    assert!(of(0, 2, 1).is_empty());
-}
-
-#[test]
 fn the_record_limit_mode_splits_batches() {
     let mut shared = shared(5, 2_000);
     let log = log(&[20]);
