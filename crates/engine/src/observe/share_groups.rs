@@ -141,11 +141,13 @@ impl Focus<'_> {
             let id = PartitionId { topic, index };
             let broker = self.broker(self.image().leader(id)?)?;
             let high_watermark = broker.replica(id)?.high_watermark;
-            Some(partition_view(
-                index,
-                broker.share_partition(group, id)?,
-                high_watermark,
-            ))
+            if let Some(shared) = broker.share_partition(group, id) {
+                return Some(partition_view(index, shared, high_watermark));
+            }
+            // A leader caches the state only while members fetch from it, but the lag grows without them, too.
+            let state = self.share_states.last_known(id, group)?;
+            let shared = SharePartition::restored(self.share_group_config(group), 0, state);
+            Some(partition_view(index, &shared, high_watermark))
         });
         seen.collect()
     }

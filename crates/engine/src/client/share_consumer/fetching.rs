@@ -1,11 +1,11 @@
 //! ShareFetch: sends acknowledgements and fetches records (`ShareConsumeRequestManager`).
 
 use super::{AcquiredRecord, ShareConsumer};
-use crate::base::{BrokerId, ErrorCode, PartitionId, ShortMap};
+use crate::base::{BrokerId, ErrorCode, Micros, PartitionId, ShortMap};
 use crate::node::Ctx;
 use crate::trace::Fact;
 use crate::wire::{
-    Api, RequestBody, ShareFetchRequest, ShareFetchResponse, SharePartitionRequest, SharePartitionResponse,
+    AcquireMode, Api, RequestBody, ShareFetchRequest, ShareFetchResponse, SharePartitionRequest, SharePartitionResponse,
 };
 
 /// The backoff after a ShareFetch response with an error. Metadata is refreshed meanwhile.
@@ -14,12 +14,37 @@ const FETCH_RETRY_MS: u64 = 100;
 impl ShareConsumer {
     /// Sends one request to each available broker, with the acknowledgements of its records. With `wants_more`, the
     /// request also fetches from the assigned partitions that the broker leads.
+    ///
+    /// With `record_limit`, only one broker at a time is asked for records, or together they could exceed the limit. So
+    /// each idle broker holds the consumer up for `fetch.max.wait.ms`.
     pub(super) fn send_fetches(&mut self, wants_more: bool, ctx: &mut Ctx) {
+        let asks_all = self.config.acquire_mode == AcquireMode::BatchOptimized;
+        self.fetch_target
+            .take_if(|broker| self.requests.in_flight_to(*broker, Api::ShareFetch) == 0);
+        if wants_more && !asks_all && self.fetch_target.is_none() {
+            self.fetch_target = self.next_fetch_target(ctx.now());
+        }
+
         for (broker, partitions) in self.by_leader(wants_more) {
-            if self.requests.can_send_request(broker, Api::ShareFetch, ctx.now()) {
-                self.send_fetch(broker, &partitions, wants_more, false, ctx);
+            let fetches = wants_more && (asks_all || self.fetch_target == Some(broker));
+            let acknowledges = partitions.iter().any(|id| self.acknowledgements.contains_key(id));
+            if (fetches || acknowledges) && self.requests.can_send_request(broker, Api::ShareFetch, ctx.now()) {
+                self.send_fetch(broker, &partitions, fetches, false, ctx);
             }
         }
+    }
+
+    /// Picks the available leader whose partition has waited longest for its turn (`ShareConsumeRequestManager.poll`).
+    fn next_fetch_target(&mut self, now: Micros) -> Option<BrokerId> {
+        let image = self.metadata.image()?;
+        let (partition, leader) = (self.assignment().iter())
+            .filter_map(|partition| Some((*partition, image.leader(*partition)?)))
+            .filter(|(_, leader)| self.requests.can_send_request(*leader, Api::ShareFetch, now))
+            .min_by_key(|(partition, _)| self.fetch_order.iter().position(|asked| asked == partition))?;
+
+        self.fetch_order.retain(|asked| *asked != partition);
+        self.fetch_order.push(partition);
+        Some(leader)
     }
 
     /// Requests new metadata while an assigned partition has no known leader (`ShareConsumeRequestManager.poll`:

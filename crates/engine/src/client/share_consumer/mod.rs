@@ -48,6 +48,10 @@ pub struct ShareConsumer {
     done: Vec<AcquiredRecord>,
     /// Acknowledgements that were not sent yet.
     acknowledgements: ShortMap<PartitionId, Vec<AcknowledgementBatch>>,
+    /// With `record_limit`: the broker that the consumer is asking for records.
+    fetch_target: Option<BrokerId>,
+    /// With `record_limit`: the partitions whose leaders have been asked, least recent first.
+    fetch_order: Vec<PartitionId>,
     /// The number of the processing timer for the current record. Timers with older numbers are ignored.
     round: u32,
     /// The state of an externally driven application. `None` if the application polls and processes by itself.
@@ -84,6 +88,8 @@ impl ShareConsumer {
             unprocessed: VecDeque::new(),
             done: Vec::new(),
             acknowledgements: ShortMap::new(),
+            fetch_target: None,
+            fetch_order: Vec::new(),
             round: 0,
             driver: config.is_led.then(Box::default),
             config,
@@ -127,7 +133,7 @@ impl ShareConsumer {
         }
         if self.is_closing {
             self.finish_close(ctx);
-        } else {
+        } else if !self.is_closed {
             self.go_on(ctx);
         }
     }

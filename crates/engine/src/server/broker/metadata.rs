@@ -162,6 +162,7 @@ impl Broker {
     /// Completes parked requests that can no longer succeed here, because the leader or the epoch has changed.
     fn release_waiting(&mut self, partition: PartitionId, lost_leadership: bool, ctx: &mut Ctx) {
         if lost_leadership {
+            self.sharing.resign(partition);
             self.complete_produces(partition, ctx);
             self.coordinate(CoordinatorEvent::Resigned(partition), ctx);
         }

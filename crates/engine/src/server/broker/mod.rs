@@ -375,9 +375,9 @@ impl Broker {
             NodeId::Controller(_) => self.on_controller_disconnect(from, ctx),
             NodeId::External(_) => {
                 self.quotas.forget_socket(from, channel);
-                self.end_share_sessions(channel, ctx);
+                self.end_share_sessions(from, channel, ctx);
             }
-            NodeId::ShareConsumer(_) => self.on_share_disconnect(from, channel, ctx),
+            NodeId::ShareConsumer(_) => self.end_share_sessions(from, channel, ctx),
             _ => {}
         }
     }

@@ -104,9 +104,12 @@ impl ShareShard {
         let mut topics = Vec::new();
         for (topic, state) in turn.image.topics.iter() {
             if subscriptions.clone().any(|names| names.contains(&state.name)) {
+                // A partition that is added to a known topic starts at 0, whatever `share.auto.offset.reset` says
+                // (`buildInitializeShareGroupStateRequest`).
+                let is_known = states.partitions_of(id).any(|known| known.topic == *topic);
                 let partitions = turn.image.partitions_of(*topic).map(|(partition, _)| partition);
                 let ready: Vec<_> = partitions
-                    .filter(|partition| states.initialize(*partition, id))
+                    .filter(|partition| states.initialize(*partition, id, is_known.then_some(0)))
                     .collect();
                 topics.extend((!ready.is_empty()).then(|| (state.name.clone(), ready)));
             }

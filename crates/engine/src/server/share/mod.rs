@@ -12,6 +12,7 @@ mod config;
 mod dead_letters;
 mod group;
 mod partition;
+mod record;
 pub mod settings;
 mod states;
 #[cfg(test)]
@@ -23,7 +24,8 @@ pub use dead_letters::{DEAD_LETTER_PREFIX, ShareDeadLetter};
 pub(crate) use dead_letters::{DeadLetterReason, DeadLetterTopics};
 pub use group::ShareGroup;
 pub(crate) use group::{ReadyTopic, ShareGroupMember};
-pub use partition::RecordState;
-pub(crate) use partition::{AcquireLimits, SharePartition, Transition};
+pub(crate) use partition::{AcquireLimits, SharePartition};
+pub use record::RecordState;
+pub(crate) use record::{SharedRecord, Transition};
 pub use states::ShareOffsets;
 pub(crate) use states::{ShareState, ShareStates};

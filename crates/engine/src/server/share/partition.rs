@@ -1,53 +1,11 @@
 //! A share group's state of one partition (`SharePartition`).
 
-use super::ShareState;
-use crate::base::{ErrorCode, LeaderEpoch, Micros, NodeId, Offset};
+use super::{RecordState, ShareState, SharedRecord, Transition};
+use crate::base::{ErrorCode, LeaderEpoch, Micros, Offset};
 use crate::log::LogEntry;
 use crate::trace::ShareStep;
 use crate::wire::{AcknowledgeType, AcknowledgementBatch, AcquireMode, AcquiredRecords, ShareConfig, ShareMember};
 use std::collections::VecDeque;
-
-/// The state of a record (`SharePartition.RecordState`).
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum RecordState {
-    /// Any member may acquire the record.
-    Available,
-    /// A member holds the record until its lock expires.
-    Acquired,
-    /// A member has accepted the record.
-    Acknowledged,
-    /// The record is not delivered again, after a rejection or too many deliveries.
-    Archived,
-}
-
-/// The delivery state of a record between the start offset and the end offset of a share partition.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct SharedRecord {
-    pub state: RecordState,
-    /// The number of times the record has been acquired.
-    pub delivery_count: u16,
-    /// The member that holds the record, or held it last.
-    pub member: ShareMember,
-    /// When the lock expires, while the record is acquired.
-    pub locked_until_us: Micros,
-    /// First offset of the batch in which the record was first acquired (`InFlightBatch`).
-    batch: Offset,
-}
-
-/// One change of state of some consecutive records.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Transition {
-    /// The kind of state change.
-    pub step: ShareStep,
-    /// Offset of the first record.
-    pub first: Offset,
-    /// Number of records.
-    pub records: u32,
-    /// The highest delivery count among the records whose state changes.
-    pub delivery_count: u16,
-    /// The member that held the records.
-    pub member: ShareMember,
-}
 
 /// A share group's state of one partition. All records before `start` are finished, and none from `end` on was ever
 /// acquired. Bounded: at most [`ShareConfig::max_record_locks`] records lie between.
@@ -86,16 +44,10 @@ impl SharePartition {
 
     /// Restores the state written by an earlier leader. No record is acquired.
     pub fn restored(config: ShareConfig, leader_epoch: LeaderEpoch, written: &ShareState) -> Self {
-        let no_member = ShareMember {
-            node: NodeId::User,
-            incarnation: 0,
-        };
-        let records = written.records.iter().map(|(state, delivery_count)| SharedRecord {
-            state: *state,
-            delivery_count: *delivery_count,
-            member: no_member,
-            locked_until_us: 0,
+        let records = written.records.iter().map(|record| SharedRecord {
             batch: written.start,
+            is_in_transition: false,
+            ..*record
         });
         Self {
             config,
@@ -122,6 +74,11 @@ impl SharePartition {
         self.leader_epoch
     }
 
+    /// Keeps the state for a new epoch of the same leader.
+    pub(crate) fn set_leader_epoch(&mut self, epoch: LeaderEpoch) {
+        self.leader_epoch = epoch;
+    }
+
     /// The share-partition start offset: all earlier records are acknowledged or archived.
     pub fn start(&self) -> Offset {
         self.start
@@ -139,10 +96,7 @@ impl SharePartition {
 
     /// The next offset to read: the first available record, or the end (`nextFetchOffset`).
     pub(crate) fn next_fetch_offset(&self) -> Offset {
-        let available = self
-            .records
-            .iter()
-            .position(|record| record.state == RecordState::Available);
+        let available = self.records.iter().position(SharedRecord::is_acquirable);
         self.start + available.unwrap_or(self.records.len()) as u64
     }
 
@@ -239,7 +193,7 @@ impl SharePartition {
             let available: Vec<Offset> = (offset..end)
                 .take_while(|offset| self.record(*offset).batch == batch)
                 .inspect(|of| offset = of + 1)
-                .filter(|offset| self.record(*offset).state == RecordState::Available)
+                .filter(|offset| self.record(*offset).is_acquirable())
                 .collect();
             let worst = available.iter().map(|offset| self.record(*offset).delivery_count).max();
             let allowed = self.allowed(available.len(), worst.unwrap_or(0));
@@ -284,6 +238,7 @@ impl SharePartition {
             member,
             locked_until_us: 0,
             batch: first,
+            is_in_transition: false,
         };
         if self.records.is_empty() {
             self.start = first;
@@ -316,7 +271,7 @@ impl SharePartition {
         record.locked_until_us = locked_until_us;
     }
 
-    /// Applies a member's acknowledgements, all or none.
+    /// Applies a member's acknowledgements, all or none. Call [`Self::complete_transitions`] once they are written.
     ///
     /// # Errors
     /// `INVALID_RECORD_STATE` for a record that the member does not hold, `INVALID_REQUEST` for one
@@ -342,6 +297,14 @@ impl SharePartition {
         }
         self.move_start();
         Ok(transitions)
+    }
+
+    /// Lets fetches acquire the records that were just released. Returns whether the last write moved the start offset.
+    pub(crate) fn complete_transitions(&mut self) -> bool {
+        for record in &mut self.records {
+            record.is_in_transition = false;
+        }
+        self.described_start.is_some_and(|before| before < self.start)
     }
 
     fn check(&self, member: ShareMember, batch: &AcknowledgementBatch) -> Result<(), ErrorCode> {
@@ -376,7 +339,10 @@ impl SharePartition {
                 record.locked_until_us = now + lock;
                 self.note(ShareStep::Renewed, offset, transitions);
             }
-            AcknowledgeType::Release => self.give_back(offset, ShareStep::Released, transitions),
+            AcknowledgeType::Release => {
+                record.is_in_transition = true;
+                self.give_back(offset, ShareStep::Released, transitions);
+            }
         }
     }
 
@@ -437,8 +403,7 @@ impl SharePartition {
 
     /// Advances the start offset past acknowledged and archived records (`maybeUpdateCachedStateAndOffsets`).
     fn move_start(&mut self) {
-        let is_done = |record: &SharedRecord| matches!(record.state, RecordState::Acknowledged | RecordState::Archived);
-        while self.records.front().is_some_and(is_done) {
+        while self.records.front().is_some_and(SharedRecord::is_finished) {
             self.records.pop_front();
             self.start += 1;
         }

@@ -1,6 +1,6 @@
 //! The persistent state of share partitions.
 
-use super::{DeadLetterTopics, RecordState, SharePartition};
+use super::{DeadLetterTopics, RecordState, SharePartition, SharedRecord};
 use crate::base::{ErrorCode, GroupId, LeaderEpoch, Offset, PartitionId, ShortMap};
 
 /// The share coordinator with its topic `__share_group_state` (`ShareCoordinatorService`), reduced to the stored state.
@@ -24,13 +24,14 @@ pub struct ShareState {
     leader_epoch: LeaderEpoch,
     /// The offset at which the group started to read. `None` if it has never read the partition.
     began: Option<Offset>,
-    /// The start offset that tools show: see [`SharePartition::described_start`].
+    /// The start offset that tools show: see [`SharePartition::described_start`]. While it is `None`, Kafka has
+    /// stored no start offset, and `start` only tells observers where the last leader began.
     described_start: Option<Offset>,
     /// The share-partition start offset: all earlier records are acknowledged or archived.
     pub(super) start: Offset,
     /// The state and delivery count of each record from `start` on. Acquired records are written as available, without
     /// counting the current delivery.
-    pub(super) records: Vec<(RecordState, u16)>,
+    pub(super) records: Vec<SharedRecord>,
 }
 
 /// A group's progress in a partition, as `kafka-share-groups.sh --describe` shows it.
@@ -45,12 +46,17 @@ pub struct ShareOffsets {
 }
 
 impl ShareStates {
-    /// Handles InitializeShareGroupState: creates the group's state of the partition. Returns whether the state already
-    /// existed.
-    pub(crate) fn initialize(&mut self, partition: PartitionId, group: &GroupId) -> bool {
+    /// Handles InitializeShareGroupState: creates the group's state of the partition. Without a `start`, the leader
+    /// applies `share.auto.offset.reset`. Returns whether the state already existed.
+    pub(crate) fn initialize(&mut self, partition: PartitionId, group: &GroupId, start: Option<Offset>) -> bool {
         let key = (partition, group.clone());
         let had_one = self.all.contains_key(&key);
-        self.all.or_default(key);
+        self.all.or_insert_with(key, || ShareState {
+            began: start,
+            described_start: start,
+            start: start.unwrap_or(0),
+            ..ShareState::default()
+        });
         had_one
     }
 
@@ -72,15 +78,22 @@ impl ShareStates {
             return false;
         }
         state.leader_epoch = shared.leader_epoch();
-        state.began.get_or_insert(shared.start());
         state.described_start = shared.described_start().or(state.described_start);
+        if state.described_start.is_none() {
+            state.began = Some(shared.start());
+        }
+
         state.start = shared.start();
         state.records.clear();
         state
             .records
             .extend(shared.records().map(|(_, record)| match record.state {
-                RecordState::Acquired => (RecordState::Available, record.delivery_count.saturating_sub(1)),
-                settled => (settled, record.delivery_count),
+                RecordState::Acquired => SharedRecord {
+                    state: RecordState::Available,
+                    delivery_count: record.delivery_count.saturating_sub(1),
+                    ..*record
+                },
+                _ => *record,
             }));
         true
     }
@@ -100,11 +113,11 @@ impl ShareStates {
             return true;
         };
         let record = state.records.get(index as usize);
-        record.is_some_and(|(state, _)| matches!(state, RecordState::Acknowledged | RecordState::Archived))
+        record.is_some_and(SharedRecord::is_finished)
     }
 
-    /// Handles ReadShareGroupState from the leader of `leader_epoch`. Returns `None` if the group has never read the
-    /// partition.
+    /// Handles ReadShareGroupState from the leader of `leader_epoch`. Returns `None` until a record of the partition
+    /// has been acknowledged or released, because only that stores the start offset.
     ///
     /// # Errors
     /// `FENCED_LEADER_EPOCH` if there is a newer leader (`ShareCoordinatorShard.maybeGetReadStateError`).
@@ -118,16 +131,20 @@ impl ShareStates {
         if found.is_some_and(|state| leader_epoch < state.leader_epoch) {
             return Err(ErrorCode::FencedLeaderEpoch);
         }
-        Ok(found.filter(|state| state.began.is_some()))
+        Ok(found.filter(|state| state.described_start.is_some()))
+    }
+
+    /// The last state of a partition that the group has started to read, for observers.
+    pub(crate) fn last_known(&self, partition: PartitionId, group: &str) -> Option<&ShareState> {
+        let found = self.all.get(&(partition, group.into()));
+        found.filter(|state| state.began.is_some())
     }
 
     /// The group's progress in a partition that ends at `end`. `None` until the group has finished or
     /// released a record there.
     pub fn describe(&self, partition: PartitionId, group: &GroupId, end: Offset) -> Option<ShareOffsets> {
         let state = self.all.get(&(partition, group.clone()))?;
-        let is_finished =
-            |(state, _): &&(RecordState, u16)| matches!(state, RecordState::Acknowledged | RecordState::Archived);
-        let finished = state.records.iter().filter(is_finished).count() as u64;
+        let finished = state.records.iter().filter(|record| record.is_finished()).count() as u64;
         Some(ShareOffsets {
             start: state.described_start?,
             lag: end.saturating_sub(state.start + finished),

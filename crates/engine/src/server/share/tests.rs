@@ -1,6 +1,5 @@
 //! Tests of share partitions and share groups, after `SharePartitionTest` and `ShareGroupTest`.
 
-use super::partition::SharedRecord;
 use super::*;
 use crate::base::{ErrorCode, GroupId, Micros, NodeId, Offset, PartitionId, TopicId};
 use crate::log::{Log, LogEntry};
@@ -37,6 +36,7 @@ fn shared(limit: u16, locks: u32) -> SharePartition {
 
 /// Acquires the next records for the member. Returns them as `first-last×count`.
 fn acquire(shared: &mut SharePartition, member: ShareMember, log: &[LogEntry], most: u32, now: Micros) -> String {
+    shared.complete_transitions();
     let from = shared.next_fetch_offset();
     let entries: Vec<LogEntry> = log.iter().filter(|entry| entry.end_offset() > from).cloned().collect();
     let up_to = log.last().map_or(0, LogEntry::end_offset);
@@ -301,6 +301,7 @@ fn a_former_leader_is_fenced() {
     let mut states = ShareStates::default();
     let (partition, group): (_, GroupId) = (partitions(1)[0], Arc::from("workers"));
     let led = |epoch, start| SharePartition::new(ShareConfig::default(), epoch, start);
+    states.initialize(partition, &group, Some(0));
     assert!(states.write(partition, &group, &led(1, 10)));
     assert!(states.write(partition, &group, &led(2, 20)));
     assert!(!states.write(partition, &group, &led(1, 11)));

@@ -1,6 +1,6 @@
 //! ShareFetch and ShareAcknowledge (`SharePartitionManager`, `DelayedShareFetch`).
 
-use super::ParkedShareFetch;
+use super::{ParkedShareFetch, ShareSession};
 use crate::base::{ErrorCode, GroupId, Micros, NodeId, Offset, PartitionId};
 use crate::log::{LogEntry, Record};
 use crate::node::{BrokerTimer, Bug, Ctx, ReplyTo};
@@ -24,11 +24,36 @@ impl Broker {
     ) {
         let acknowledged = self.apply_acknowledgements(&mut request, ctx);
         if request.is_final {
-            self.sharing.sessions.remove(&request.member);
-            self.release_member(request.member, ctx);
-        } else if to.node.is_external() {
-            self.sharing.sessions.insert(request.member, to.channel);
+            self.end_share_session(request.member, ctx);
+        } else {
+            let session = ShareSession {
+                group: request.group.clone(),
+                channel: to.channel,
+            };
+            self.sharing.sessions.insert(request.member, session);
         }
+
+        let group = request.group.clone();
+        self.acquire_or_park(to, request, acknowledged.clone(), ctx);
+
+        // Kafka fetches while the acknowledgements are still being written, and then wakes the parked fetches only if
+        // the start offset has moved (`SharePartition.rollbackOrProcessStateUpdates`). So on a quiet partition, a
+        // released record waits for `fetch.max.wait.ms`.
+        for (partition, _) in acknowledged {
+            let shared = self.sharing.partitions.get_mut(&(partition, group.clone()));
+            if shared.is_some_and(SharePartition::complete_transitions) {
+                self.complete_share_fetches(partition, ctx);
+            }
+        }
+    }
+
+    fn acquire_or_park(
+        &mut self,
+        to: ReplyTo,
+        request: ShareFetchRequest,
+        acknowledged: Vec<(PartitionId, ErrorCode)>,
+        ctx: &mut Ctx,
+    ) {
         let found = self.acquire(&request, ctx);
         let wants = request.partitions.iter().any(|partition| partition.fetch);
         if !found.is_empty() || request.max_wait_us == 0 || !wants {
@@ -68,7 +93,6 @@ impl Broker {
     }
 
     /// Applies the acknowledgements of a share fetch, atomically per partition, and returns each partition's result.
-    /// Released records may complete other members' fetches.
     fn apply_acknowledgements(
         &mut self,
         request: &mut ShareFetchRequest,
@@ -87,9 +111,6 @@ impl Broker {
                 heard.push((*partition, result.err().unwrap_or(ErrorCode::None)));
             }
         }
-        for (partition, _) in &heard {
-            self.complete_share_fetches(*partition, ctx);
-        }
         heard
     }
 
@@ -102,7 +123,11 @@ impl Broker {
         ctx: &mut Ctx,
     ) -> Result<(), ErrorCode> {
         let now = ctx.now();
-        let result = self.shared(group, partition, ctx);
+        // Only a fetch loads the state, and a former leader has dropped it (`SharePartitionManager.acknowledge`).
+        let result = match self.share_partition(group, partition) {
+            Some(_) => self.shared(group, partition, ctx),
+            None => Err(ErrorCode::UnknownTopicOrPartition),
+        };
         let result = result.and_then(|shared| shared.acknowledge(member, batches, now));
         match result.and_then(|transitions| self.write_shared(group, partition, ctx).map(|()| transitions)) {
             Ok(transitions) => {
@@ -137,8 +162,8 @@ impl Broker {
         Err(ErrorCode::NotLeaderOrFollower)
     }
 
-    /// Returns a group's share state of a partition: cached, read from `ShareStates`, or new if the group has never
-    /// read the partition. Fails if this broker is not the leader.
+    /// Returns a group's share state of a partition: cached, read from `ShareStates`, or new if no start offset is
+    /// stored. Fails if this broker is not the leader.
     fn shared(
         &mut self,
         group: &GroupId,
@@ -154,15 +179,20 @@ impl Broker {
         }
         let epoch = replica.leader_epoch;
         let key = (partition, group.clone());
-        // State cached in an earlier leader epoch may be out of date.
-        if self
-            .sharing
-            .partitions
-            .get(&key)
-            .is_some_and(|shared| shared.leader_epoch() != epoch)
+
+        // A reassignment bumps the epoch even if the leader stays. The locks survive that, unless another leader has
+        // taken over the state in between.
+        if let Some(shared) = self.sharing.partitions.get_mut(&key)
+            && shared.leader_epoch() != epoch
         {
-            self.sharing.partitions.remove(&key);
+            if ctx.share_states().read(partition, group, shared.leader_epoch()).is_ok() {
+                shared.set_leader_epoch(epoch);
+                ctx.share_states().write(partition, group, shared);
+            } else {
+                self.sharing.partitions.remove(&key);
+            }
         }
+
         let own = self.image.share_groups.get(group);
         let config = own.map_or(&self.config.sharing, |own| own);
         if !self.sharing.partitions.contains_key(&key) {
@@ -308,7 +338,8 @@ impl Broker {
             .take_due(&mut sharing.parked, deadline, BrokerTimer::ParkedShareFetch, ctx);
         for parked in due {
             ctx.set_cause(parked.cause);
-            self.answer_share_fetch(parked.to, Vec::new(), parked.acknowledged, ctx);
+            let found = self.acquire(&parked.request, ctx);
+            self.answer_share_fetch(parked.to, found, parked.acknowledged, ctx);
         }
         self.drain_held(ctx);
     }
@@ -332,36 +363,35 @@ impl Broker {
         self.drain_held(ctx);
     }
 
-    /// Ends the share session of a member whose fetch connection is closed.
-    pub(in crate::server::broker) fn on_share_disconnect(&mut self, from: NodeId, channel: Channel, ctx: &mut Ctx) {
-        let NodeId::ShareConsumer(_) = from else { return };
-        if channel != Channel::Data {
-            return;
-        }
-        self.sharing.parked.retain(|parked| parked.to.node != from);
-        let records = self.sharing.partitions.values().flat_map(SharePartition::records);
-        let mut members: Vec<ShareMember> = records
-            .map(|(_, record)| record.member)
-            .filter(|member| member.node == from)
-            .collect();
-        members.dedup();
-        for member in members {
-            self.release_member(member, ctx);
-        }
-    }
+    /// Ends the share sessions on a closed connection. The client's other connections keep theirs.
+    pub(in crate::server::broker) fn end_share_sessions(&mut self, from: NodeId, channel: Channel, ctx: &mut Ctx) {
+        // A socket identifies the connection of a real client by itself.
+        let is_closed = |node: NodeId, own: Channel| own == channel && (node == from || from.is_external());
+        self.sharing
+            .parked
+            .retain(|parked| !is_closed(parked.to.node, parked.to.channel));
 
-    /// Ends the share sessions on a closed connection of a real client. Its other connections keep theirs.
-    pub(in crate::server::broker) fn end_share_sessions(&mut self, channel: Channel, ctx: &mut Ctx) {
-        self.sharing.parked.retain(|parked| parked.to.channel != channel);
-        let ended: Vec<_> = self.sharing.sessions.extract_if(|_, own| *own == channel).collect();
-        for (member, _) in ended {
-            self.release_member(member, ctx);
+        let ended: Vec<ShareMember> = (self.sharing.sessions.iter())
+            .filter(|(member, session)| is_closed(member.node, session.channel))
+            .map(|(member, _)| *member)
+            .collect();
+        for member in ended {
+            self.end_share_session(member, ctx);
             self.drain_held(ctx);
         }
     }
 
-    fn release_member(&mut self, member: ShareMember, ctx: &mut Ctx) {
+    /// Releases a member's records. When a group's last session ends, the broker drops its cached state, including any
+    /// start offset that was never stored (`onGroupEmpty` in `SharePartitionManager`).
+    fn end_share_session(&mut self, member: ShareMember, ctx: &mut Ctx) {
         self.release_records(|shared| shared.release_member(member), false, ctx);
+
+        let sharing = &mut self.sharing;
+        if let Some(ended) = sharing.sessions.remove(&member)
+            && sharing.sessions.values().all(|open| open.group != ended.group)
+        {
+            sharing.partitions.retain(|(_, group), _| *group != ended.group);
+        }
     }
 
     /// Releases records by applying `how` to each share partition, then completes the fetches that wait for them. A

@@ -15,10 +15,17 @@ pub(super) struct SharePartitionManager {
     partitions: ShortMap<(PartitionId, GroupId), SharePartition>,
     /// Fetches that wait for records to acquire (`DelayedShareFetch`). At most one per connection.
     parked: Vec<ParkedShareFetch>,
-    /// The connection of the share session of each member that is a real client.
-    sessions: ShortMap<ShareMember, Channel>,
+    /// The open share sessions.
+    sessions: ShortMap<ShareMember, ShareSession>,
     parked_alarm: Alarm,
     lock_alarm: Alarm,
+}
+
+/// A member's share session, which ends with its connection.
+#[derive(Debug, Clone)]
+struct ShareSession {
+    group: GroupId,
+    channel: Channel,
 }
 
 #[derive(Debug, Clone)]
@@ -35,6 +42,12 @@ impl SharePartitionManager {
     /// Whether the broker has neither share partitions nor parked share fetches.
     pub(super) fn is_idle(&self) -> bool {
         self.partitions.is_empty() && self.parked.is_empty()
+    }
+
+    /// Drops the cached state and the locks of a partition that the broker no longer leads
+    /// (`SharePartitionListener.onBecomingFollower`).
+    pub(super) fn resign(&mut self, partition: PartitionId) {
+        self.partitions.retain(|(cached, _), _| *cached != partition);
     }
 }
 
