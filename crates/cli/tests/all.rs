@@ -8,4 +8,5 @@ mod keys;
 mod links;
 mod report;
 mod retries;
+mod share_cases;
 mod size;

@@ -291,7 +291,7 @@ fn each_record_is_in_one_class_of_the_balance_at_any_moment() {
         let mut world = world(settings);
         for tenths in 1..150 {
             world.run_until(tenths * SECOND / 10);
-            let balance = world.first().share_balance(0);
+            let balance = world.first().share_outcome(0).balance;
             let counted = balance.processed + balance.waiting + balance.skipped + balance.in_dlq + balance.never_read;
             let writes = world.first().writes();
             let is_balanced = (writes.acknowledged..=writes.sent).contains(&counted);
@@ -301,7 +301,7 @@ fn each_record_is_in_one_class_of_the_balance_at_any_moment() {
             );
         }
         finish(&mut world);
-        let balance = world.first().share_balance(0);
+        let balance = world.first().share_outcome(0).balance;
         let classes = [balance.skipped, balance.in_dlq, balance.never_read];
         assert_eq!(
             classes.map(|records| records > 0),
@@ -321,7 +321,7 @@ fn aborted_records_are_counted_in_the_balance_and_as_a_measure() {
     ]);
     world.run_until(10 * SECOND);
     finish(&mut world);
-    let balance = world.first().share_balance(0);
+    let balance = world.first().share_outcome(0).balance;
     assert!(balance.aborted > 0 && balance.processed > 0, "{balance:?}");
     assert_eq!(balance.processed + balance.aborted, observe(&world, "stored"));
     assert_eq!(observe(&world, "aborted_records"), balance.aborted);
@@ -339,5 +339,7 @@ fn records_that_retention_removes_are_counted() {
     let removed = observe(&world, "removed");
     assert!(removed > 0);
     assert_eq!(removed + observe(&world, "stored"), observe(&world, "acknowledged"));
-    assert_eq!(world.first().share_balance(0).removed, removed);
+    let balance = world.first().share_outcome(0).balance;
+    assert!(balance.processed > 0, "{balance:?}");
+    assert_eq!(balance.processed + balance.removed, observe(&world, "acknowledged"));
 }

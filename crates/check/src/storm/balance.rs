@@ -28,7 +28,7 @@ pub(super) fn unbalanced_share_group(focus: Focus, checker: &Checker) -> Option<
     // finished.
     let loss = checker.history().topic_loss(&topic.name);
     topic.share_groups.iter().enumerate().find_map(|(index, group)| {
-        let balance = focus.share_balance(index);
+        let balance = focus.share_outcome(index).balance;
         let is_wrong = checker.applies("each-record-is-counted", loss) && balance.uncounted > 0;
         is_wrong.then(|| format!("the share group {} has passed records unread: {balance:?}", group.name))
     })

@@ -109,7 +109,14 @@ pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Summar
             format!(" in {}", group.group)
         };
         answers.extend(out_of_order(group, &of_group));
-        answers.extend(group.waits.iter().flat_map(|own| waits(own, &of_group)));
+        if let Some(own) = &group.waits {
+            let [longest, unowned, rebalances, growing] = waits(own, &of_group);
+            match group.kind {
+                // A share group has neither owners nor rebalances that stop it.
+                "share" => answers.extend([longest, growing]),
+                _ => answers.extend([longest, unowned, rebalances, growing]),
+            }
+        }
         answers.extend(group.failed_commits.iter().map(|own| failed_commits(own, &of_group)));
     }
     answers.extend(outcome.regions.iter().flat_map(regions));

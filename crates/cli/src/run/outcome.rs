@@ -176,8 +176,8 @@ pub(crate) struct Group {
     pub(super) processed_again: u64,
     pub(super) never_read: u64,
     pub(super) skipped_by_reset: u64,
-    /// The group's waiting times, rebalances and growing lag. `None` for a share group, and for a group that has never
-    /// had a consumer.
+    /// The group's waiting times, rebalances and growing lag. `None` for a consumer group that has never had
+    /// a consumer.
     pub(super) waits: Option<Waits>,
     /// The topic's records, counted by their state for this group: processed, waiting, lost and so on. `None` for a
     /// group of real clients.
@@ -223,12 +223,18 @@ impl Outcome {
         let mut read = |measure| readings.value(measure, None);
         // The share groups come last.
         let mut consumer_groups = world.groups();
-        let mut share_groups = 0..;
+        let shared: Vec<_> = (0..world.topic().share_groups.len())
+            .map(|index| world.share_outcome(index))
+            .collect();
+        let mut share_groups = shared.iter().enumerate();
         let group = |reads: &GroupReads| match consumer_groups.next() {
-            Some(group) => Group::of_consumer_group(reads, group),
-            None => Group::of(reads, share_groups.next().map(|index| world.share_balance(index))),
+            Some(group) => Some(Group::of_consumer_group(reads, group)),
+            None => share_groups.next().map(|(index, outcome)| Group {
+                waits: Some(world.share_waits(index).into()),
+                ..Group::of(reads, Some(outcome.balance))
+            }),
         };
-        let groups: Vec<Group> = world.group_reads().iter().map(group).collect();
+        let groups: Vec<Group> = world.group_reads().iter().filter_map(group).collect();
         let sum = |of: fn(&Group) -> u64| groups.iter().map(of).sum();
         let partitions = origin.view().partitions.into_iter();
         let outages = partitions.filter_map(|row| Unwritable::of(origin, row.index));
@@ -260,14 +266,16 @@ impl Outcome {
                 .map(Focus::stream)
         };
         let has_service = world.setup().systems.service_topic == world.topic().name;
-        let lost_in_retry = world.groups().map(Focus::lost_in_retry).sum();
+        let lost_dead_letters = shared.iter().map(|outcome| outcome.lost_dead_letters);
+        let lost_in_retry = world.groups().map(Focus::lost_in_retry).chain(lost_dead_letters).sum();
         let outcomes = origin.ledger().outcomes;
         Self {
             lost_in_retry,
             outcomes: OutcomeCounts {
                 lost: outcomes.lost + lost_in_retry,
                 refused: origin.writes().failed,
-                dead_letters: world.groups().map(|group| group.retries().dead).sum(),
+                dead_letters: world.groups().map(|group| group.retries().dead).sum::<u64>()
+                    + world.share_dead_letters().count() as u64,
                 processed_twice: sum(|group| group.processed_again),
                 ..outcomes
             },

@@ -25,6 +25,15 @@ impl RecordSet {
         self.subjects.entry(subject).or_default().add(sequences);
     }
 
+    /// Adds all records of `other`, and returns how many of them are new.
+    pub(crate) fn insert_all(&mut self, other: &Self) -> u64 {
+        let before = self.count();
+        for (subject, sequences) in other.by_subject() {
+            sequences.iter().for_each(|range| self.insert_range(subject, range));
+        }
+        self.count() - before
+    }
+
 
     pub(crate) fn contains(&self, subject: KeyId, sequence: u32) -> bool {
         self.subjects.get(&subject).is_some_and(|all| all.contains(sequence))

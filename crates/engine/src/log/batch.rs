@@ -2,7 +2,9 @@
 
 use super::records::Records;
 use super::size::{NO_HEADER_BYTES, RECORD_BATCH_OVERHEAD, record_bytes};
-use super::{BatchFormat, Codec, Content, CoordinatorRecord, Marker, Payload, Record, RetryHeaders, Timestamp};
+use super::{
+    BatchFormat, Codec, Content, CoordinatorRecord, DeadLetterHeaders, Marker, Payload, Record, RetryHeaders, Timestamp,
+};
 use crate::base::{Dictionary, Micros, NodeId, ProducerEpoch, ProducerId, Sequence};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
@@ -12,7 +14,7 @@ use std::rc::Rc;
 /// share one instance.
 #[derive(Debug, Clone)]
 pub struct Batch {
-    /// The producer, or the broker for a coordinator's records.
+    /// The producer, or the broker for a coordinator's records and a share group's dead letters.
     pub producer: NodeId,
     /// The number of records that the producer sent to this partition before this batch. Identifies the records,
     /// whatever happens to them. Not part of Kafka's format.
@@ -38,6 +40,7 @@ pub struct Batch {
 pub(super) struct Extras {
     pub(super) coordinator_records: Vec<CoordinatorRecord>,
     pub(super) headers: Vec<RetryHeaders>,
+    pub(super) dead_letter_headers: Vec<DeadLetterHeaders>,
     pub(super) timestamps: Vec<Timestamp>,
     /// Offsets relative to the batch, after compaction.
     offset_deltas: Vec<u32>,
@@ -119,6 +122,11 @@ impl Batch {
     #[inline]
     pub fn headers(&self) -> &[RetryHeaders] {
         self.extras.as_ref().map_or(&[], |extras| &extras.headers)
+    }
+
+    /// The headers, one per record, if the batch holds dead letters of share groups; otherwise empty.
+    pub fn dead_letter_headers(&self) -> &[DeadLetterHeaders] {
+        self.extras.as_ref().map_or(&[], |extras| &extras.dead_letter_headers)
     }
 
     /// The reference to the batch's original bytes. `None` unless a real client has written the batch.
@@ -306,6 +314,9 @@ impl Batch {
                 .coordinator_records
                 .extend(self.coordinator_records().get(index).cloned());
             extras.headers.extend(headers);
+            let of_letter = self.dead_letter_headers().get(index);
+            extras.dead_letter_headers.extend(of_letter.cloned());
+            let header_bytes = headers.map(|own| own.bytes).or(of_letter.map(DeadLetterHeaders::bytes));
             extras.timestamps.push(self.timestamp_at(index));
             extras.offset_deltas.push(self.offset_delta(index));
             plain_bytes += record_bytes(
@@ -313,7 +324,7 @@ impl Batch {
                 delta_ms(self.timestamp_at(index)),
                 record.key.map(|key| dictionary.key_bytes(key)),
                 Some(record.value_bytes),
-                headers.map_or(NO_HEADER_BYTES, |headers| headers.bytes),
+                header_bytes.unwrap_or(NO_HEADER_BYTES),
             );
         }
         Rc::new(Self {

@@ -6,7 +6,8 @@ use super::size::{
     NO_HEADER_BYTES, RECORD_BATCH_OVERHEAD, estimate_upper_bound, has_capacity_for, is_full, record_bytes, write_limit,
 };
 use super::{
-    Batch, BatchSequence, Codec, CompressionEstimate, Content, CoordinatorRecord, Record, RetryHeaders, Timestamp,
+    Batch, BatchSequence, Codec, CompressionEstimate, Content, CoordinatorRecord, DeadLetterHeaders, Record,
+    RetryHeaders, Timestamp,
 };
 use crate::base::{Dictionary, KeyId, Micros, NodeId};
 use std::rc::Rc;
@@ -116,6 +117,23 @@ impl BatchBuilder {
             extras.timestamps.extend(sent.chain([timestamp]));
         }
         true
+    }
+
+    /// Like [`BatchBuilder::try_add`], for a batch of dead letters that is built all at once.
+    pub(crate) fn try_add_dead_letter(
+        &mut self,
+        record: Record,
+        headers: &DeadLetterHeaders,
+        dictionary: &Dictionary,
+    ) -> bool {
+        let fits = self.try_add_sized(record, headers.bytes(), self.base_timestamp_us, dictionary);
+        if fits {
+            self.extras
+                .get_or_insert_default()
+                .dead_letter_headers
+                .push(headers.clone());
+        }
+        fits
     }
 
     /// Like [`BatchBuilder::try_add_with`], but takes only the size of the headers and does not store them. Inlined,

@@ -5,7 +5,7 @@ use crate::base::{BrokerId, Dictionary, EventId, KeyId, Micros, NodeId, Partitio
 use crate::local_call::LocalCall;
 use crate::log::{Batch, RemoteStore};
 use crate::server::share::ShareStates;
-use crate::trace::{Fact, FatalError, Sent, Trace};
+use crate::trace::{Fact, FatalError, Sent, ShareCounters, Trace};
 use crate::wire::{AdminRequest, Channel, Message, Request, RequestBody, Response, ResponseBody, WorkMessage};
 use std::ops::Range;
 
@@ -128,6 +128,12 @@ impl<'w> Ctx<'w> {
             self.trace.statistics.deleted(partition, batch, offset_deltas.clone());
         }
         self.expired(partition, batch, offset_deltas);
+    }
+
+    /// The share counters of a partition's topic, for details that events do not carry. `None` if the topic has no
+    /// simulated share group.
+    pub(crate) fn share_counters(&mut self, partition: PartitionId) -> Option<&mut ShareCounters> {
+        self.trace.statistics.share_counters(partition)
     }
 
     /// Reports to the statistics that a broker has acknowledged a batch from a consumer application or a system around

@@ -112,7 +112,7 @@ impl Focus<'_> {
 
 /// Estimates the time to process the `left` records plus those that arrive meanwhile. `left` excludes processed
 /// records: they only wait for the next commit, whatever the rates.
-fn at_rates(left: u64, in_per_s: u32, out_per_s: u32) -> DrainTime {
+pub(super) fn at_rates(left: u64, in_per_s: u32, out_per_s: u32) -> DrainTime {
     if left <= u64::from(in_per_s) {
         return DrainTime::Empty;
     }

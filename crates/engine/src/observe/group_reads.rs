@@ -24,8 +24,18 @@ pub struct GroupReads {
 
 impl Focus<'_> {
     /// Returns the totals of each group that reads the topic: consumer groups first, then share groups.
+    ///
+    /// For a share group this reads the whole topic, so it is too slow to call on every frame.
     #[must_use]
     pub fn group_reads(&self) -> Vec<GroupReads> {
+        let mut reads = self.consumer_group_reads();
+        reads.extend(self.share_group_reads());
+        reads
+    }
+
+    /// Returns the totals of each consumer group that reads the topic.
+    #[must_use]
+    pub fn consumer_group_reads(&self) -> Vec<GroupReads> {
         let groups = self.groups().map(|focus| {
             let effects = focus.sink_in_all_regions();
             let missed = focus.missed();
@@ -38,7 +48,7 @@ impl Focus<'_> {
                 partitions: missed.partitions,
             }
         });
-        groups.chain(self.share_group_reads()).collect()
+        groups.collect()
     }
 
     /// Whether the group has received the record at this offset, or has passed the offset because it held no record to
@@ -64,20 +74,12 @@ impl Focus<'_> {
     fn share_group_reads(&self) -> impl Iterator<Item = GroupReads> {
         let groups = self.topic().share_groups.iter().enumerate();
         groups.map(|(index, group)| {
-            let name = group.name.as_str().into();
             let counted = self.writes().share.group(index);
-            let skipped = self.topic_partitions().map(|(id, _)| {
-                let records = self.share_states.began(id, &name).unwrap_or(0);
-                NeverRead {
-                    records,
-                    skipped_by_reset: records,
-                }
-            });
-            let partitions: Vec<NeverRead> = skipped.collect();
+            let partitions = self.share_outcome(index).never_read;
             GroupReads {
                 group: group.name.clone(),
                 is_share: true,
-                processed: counted.map_or(0, |group| group.processed),
+                processed: counted.map_or(0, |group| group.processed.count()),
                 processed_again: counted.map_or(0, |group| group.processed_again),
                 never_read: partitions.iter().copied().sum(),
                 partitions,

@@ -1,11 +1,12 @@
 //! How well a group keeps up: the longest latency, the time that partitions had no owner, and growing lag.
 
+use super::drain::at_rates;
 use super::{Drain, DrainTime};
 use crate::base::Micros;
 use crate::sim::Focus;
 
 /// How well a group has kept up with a topic, over the run so far.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct GroupWaits {
     /// The longest time from `send()` to the end of processing, or until now for a record that still waits.
     pub longest_us: Micros,
@@ -38,7 +39,6 @@ impl Focus<'_> {
         let processed_us = (latency.count() > 0).then(|| latency.percentile_us(1_000));
         let oldest = ages.max().filter(|(age_us, _)| Some(*age_us) > processed_us);
         let unowned = view.group.partitions.iter().rev().max_by_key(|row| row.unowned_us);
-        let grows = |drain: &Drain| matches!(drain.when, DrainTime::Never(_)) && drain.in_per_s > drain.out_per_s;
         Some(GroupWaits {
             longest_us: oldest.map(|(age_us, _)| age_us).or(processed_us).unwrap_or(0),
             still_waits_in: oldest.map(|(_, partition)| partition),
@@ -50,4 +50,46 @@ impl Focus<'_> {
             growing: self.drain().into_iter().filter(grows).collect(),
         })
     }
+
+    /// Summarises how well a share group has kept up. `group` is an index into the topic's `share.groups`.
+    ///
+    /// # Panics
+    /// If the topic has no such share group.
+    #[must_use]
+    pub fn share_waits(self, group: usize) -> GroupWaits {
+        let counters = self.writes().share.group(group);
+        let mut waits = GroupWaits {
+            longest_us: counters.map_or(0, |own| own.longest_wait_us),
+            ..GroupWaits::default()
+        };
+        for shared in self.share_groups()[group].partitions.iter().filter(|own| own.lag > 0) {
+            let partition = shared.partition;
+            let age_us = self
+                .leader_of(partition)
+                .map_or(0, |leader| self.age_of(leader, shared.start));
+            if age_us > waits.longest_us {
+                waits.longest_us = age_us;
+                waits.still_waits_in = Some(partition);
+            }
+
+            let writes = self.writes().partitions.get(usize::from(partition));
+            let in_per_s = writes.map_or(0, |writes| writes.in_per_s(self.now));
+            let out_per_s = counters.map_or(0, |own| own.out_per_s(partition, self.now));
+            let drain = Drain {
+                partition,
+                lag: shared.lag,
+                in_per_s,
+                out_per_s,
+                when: at_rates(shared.lag, in_per_s, out_per_s),
+            };
+            if grows(&drain) {
+                waits.growing.push(drain);
+            }
+        }
+        waits
+    }
+}
+
+fn grows(drain: &Drain) -> bool {
+    matches!(drain.when, DrainTime::Never(_)) && drain.in_per_s > drain.out_per_s
 }

@@ -1,26 +1,37 @@
 //! Accounts for each record of a topic, as one share group has handled it.
 
 use super::Balance;
-use crate::apps::application::ConsumerRole;
-use crate::base::{GroupId, NodeId, Offset, PartitionId, RecordSet};
-use crate::log::Record;
+use crate::apps::application::{ConsumerRole, NeverRead};
+use crate::base::{GroupId, RecordSet, grown};
+use crate::log::{DeadLetterHeaders, Record};
+use crate::server::share::DEAD_LETTER_PREFIX;
 use crate::sim::Focus;
 use crate::wire::IsolationLevel;
-use std::collections::BTreeSet;
 
-/// The outcome of an unprocessed record at one offset. A duplicate has several offsets, and counts once, as the
-/// earliest variant that any of them has.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Class {
-    Waiting,
-    InDlq,
-    Skipped,
-    SkippedByReset,
-    /// The group has passed the record, and nothing explains why.
-    Passed,
+/// What has become of a topic's records in one share group.
+#[derive(Debug, Clone, Default)]
+pub struct ShareOutcome {
+    /// The number of records in each class. No record is in two.
+    pub balance: Balance,
+    /// The part of `balance.lost` whose dead letter was never written, or is no longer in the dead-letter topic.
+    pub lost_dead_letters: u64,
+    /// By partition: the records that the group has passed unread, or that were deleted before it read them.
+    pub never_read: Vec<NeverRead>,
 }
 
-impl Focus<'_> {
+/// The records in a topic's logs, by where a share group stands. A duplicate can be in several sets.
+#[derive(Default)]
+struct StoredRecords {
+    all: RecordSet,
+    aborted: RecordSet,
+    unfinished: RecordSet,
+    /// By partition: the records before the offset at which the group began.
+    before_start: Vec<RecordSet>,
+    /// By partition: the records whose offsets the group has finished.
+    finished: Vec<RecordSet>,
+}
+
+impl<'w> Focus<'w> {
     /// Counts the topic's records by their outcome in a share group. `group` is an index into the topic's
     /// `share.groups`.
     ///
@@ -29,93 +40,98 @@ impl Focus<'_> {
     /// # Panics
     /// If the topic has no such share group.
     #[must_use]
-    pub fn share_balance(self, group: usize) -> Balance {
-        let counters = self.writes().share.group(group);
+    pub fn share_outcome(self, group: usize) -> ShareOutcome {
+        let name: GroupId = self.topic().share_groups[group].name.as_str().into();
+        let counters = &self.writes().share;
+        let given_up = counters.given_up.get(&name).cloned().unwrap_or_default();
+        let stored = self.stored_records(&name);
+        let mut in_dlq = RecordSet::default();
+        for (record, _) in self.share_dead_letters().filter(|(_, headers)| headers.group == name) {
+            in_dlq.insert(record.subject, record.sequence);
+        }
+
+        // A record belongs to the first class that claims it.
+        let mut counted = RecordSet::default();
+        let mut claim = |records: &RecordSet| counted.insert_all(records);
         let mut balance = Balance {
-            processed: counters.map_or(0, |counters| counters.processed),
-            lost: self.ledger().outcomes.lost,
-            removed: self.removed(),
+            processed: counters.group(group).map_or(0, |own| claim(&own.processed)),
+            in_dlq: claim(&in_dlq),
+            waiting: claim(&stored.unfinished),
             ..Balance::default()
         };
-        let classifier = Classifier::new(self, group);
-        let mut unprocessed = Vec::new();
+        let lost_dead_letters = claim(&given_up.for_dlq);
+        balance.skipped = claim(&given_up.skipped);
+
+        let mut never_read = vec![NeverRead::default(); self.topic_partitions().count()];
+        for (missed, records) in never_read.iter_mut().zip(&stored.before_start) {
+            missed.skipped_by_reset = claim(records);
+            missed.records = missed.skipped_by_reset;
+            balance.never_read += missed.records;
+        }
+        for (missed, records) in never_read.iter_mut().zip(&counters.deleted) {
+            let deleted = claim(records);
+            missed.records += deleted;
+            balance.removed += deleted;
+        }
+        // Each replica compacts by itself, so a record that the group has passed as a gap may still be in this log.
+        balance.removed += claim(&counters.removed);
+        for (missed, records) in never_read.iter_mut().zip(&stored.finished) {
+            let passed = claim(records);
+            missed.records += passed;
+            balance.never_read += passed;
+            balance.uncounted += passed;
+        }
+        balance.aborted = claim(&stored.aborted);
+
+        // The ledger also counts the records that the topic lost after the group had handled them.
+        let lost_later = counted.without(&stored.all).without(&counters.removed).count();
+        balance.lost = self.ledger().outcomes.lost.saturating_sub(lost_later) + lost_dead_letters;
+        ShareOutcome {
+            balance,
+            lost_dead_letters,
+            never_read,
+        }
+    }
+
+    fn stored_records(self, group: &GroupId) -> StoredRecords {
+        let skips_aborted = self.share_group_config(group).isolation == IsolationLevel::ReadCommitted;
+        let mut stored = StoredRecords::default();
         for (id, log) in self.logs_for(ConsumerRole::Main) {
+            let began = self.share_states.began(id, group).unwrap_or(0);
             for entry in log.entries_from(log.start()) {
-                for (offset, &Record { subject, sequence, .. }) in entry.records() {
-                    let is_processed = counters.is_some_and(|counters| counters.has_processed(subject, sequence));
-                    if is_processed || offset < log.start() {
-                        continue;
-                    }
-                    if classifier.skips_aborted && log.is_aborted(entry) {
-                        balance.aborted += 1;
-                        continue;
-                    }
-                    let class = classifier.class(id, offset);
-                    if class != Class::Passed || !self.was_removed(id, entry, offset) {
-                        unprocessed.push((class, subject, sequence));
-                    }
+                for (offset, record) in entry.records().filter(|(offset, _)| *offset >= log.start()) {
+                    let records = if skips_aborted && log.is_aborted(entry) {
+                        &mut stored.aborted
+                    } else if !self.share_states.is_finished(id, group, offset) {
+                        &mut stored.unfinished
+                    } else if offset < began {
+                        grown(&mut stored.before_start, id.index.into())
+                    } else {
+                        grown(&mut stored.finished, id.index.into())
+                    };
+                    records.insert(record.subject, record.sequence);
+                    stored.all.insert(record.subject, record.sequence);
                 }
             }
         }
-        tiny_sort::stable::sort_by_key(&mut unprocessed, |(class, ..)| *class);
-        let mut counted = RecordSet::default();
-        for (class, subject, sequence) in unprocessed {
-            if !counted.insert(subject, sequence) {
-                continue;
-            }
-            match class {
-                Class::Waiting => balance.waiting += 1,
-                Class::InDlq => balance.in_dlq += 1,
-                Class::Skipped => balance.skipped += 1,
-                Class::SkippedByReset => balance.never_read += 1,
-                Class::Passed => {
-                    balance.never_read += 1;
-                    balance.uncounted += 1;
-                }
-            }
-        }
-        balance
-    }
-}
-
-/// Finds the [`Class`] of an offset in one share group.
-struct Classifier<'w> {
-    focus: Focus<'w>,
-    group: GroupId,
-    members: Vec<NodeId>,
-    skips_aborted: bool,
-    dead_letters: BTreeSet<(PartitionId, Offset)>,
-}
-
-impl<'w> Classifier<'w> {
-    fn new(focus: Focus<'w>, index: usize) -> Self {
-        let group: GroupId = focus.topic().share_groups[index].name.as_str().into();
-        let own_config = focus.image().share_groups.get(&group);
-        let config = own_config.map_or(&focus.setup.broker.sharing, |own| own);
-        let letters = focus.share_states.letters.all().filter(|letter| letter.group == group);
-        let consumers = focus.share_consumers_of(index);
-        Self {
-            focus,
-            members: consumers.map(|index| NodeId::ShareConsumer(index as u8 + 1)).collect(),
-            skips_aborted: config.isolation == IsolationLevel::ReadCommitted,
-            dead_letters: letters.map(|letter| (letter.partition, letter.offset)).collect(),
-            group,
-        }
+        stored
     }
 
-    fn class(&self, id: PartitionId, offset: Offset) -> Class {
-        let states = &self.focus.share_states;
-        let has_given_up = |member: &NodeId| self.focus.writes().share.has_given_up(*member, id, offset);
-        if !states.is_finished(id, &self.group, offset) {
-            Class::Waiting
-        } else if self.dead_letters.contains(&(id, offset)) {
-            Class::InDlq
-        } else if self.members.iter().any(has_given_up) {
-            Class::Skipped
-        } else if states.began(id, &self.group).is_some_and(|began| offset < began) {
-            Class::SkippedByReset
-        } else {
-            Class::Passed
-        }
+    /// Returns the dead letters of this topic's records that are in the logs of dead-letter topics, for all share
+    /// groups.
+    pub fn share_dead_letters(self) -> impl Iterator<Item = (&'w Record, &'w DeadLetterHeaders)> {
+        let world = self.world();
+        let image = world.image();
+        let logs = (image.topics.iter())
+            .filter(|(_, topic)| topic.name.starts_with(DEAD_LETTER_PREFIX))
+            .flat_map(|(topic, _)| image.partitions_of(*topic))
+            .filter_map(|(id, state)| world.authoritative_replica(id, state));
+        let letters = logs.flat_map(|(_, log)| {
+            log.entries_from(log.start()).flat_map(|entry| {
+                let letters = entry.batch.records().iter().zip(entry.batch.dead_letter_headers());
+                letters.skip(entry.index_of(log.start()))
+            })
+        });
+        letters.filter(move |(_, headers)| Some(headers.partition.topic) == self.topic_id())
     }
 }

@@ -168,6 +168,7 @@ fn partition_view(partition: u16, shared: &SharePartition, high_watermark: Offse
         match record.state {
             RecordState::Acquired => view.acquired += 1,
             RecordState::Available => view.available += 1,
+            RecordState::Archiving => {}
             RecordState::Acknowledged | RecordState::Archived => view.finished += 1,
         }
         if view.records.len() < SharePartitionView::SHOWN {

@@ -54,7 +54,7 @@ impl World {
             processes: Processes::new(setup),
             nodes: nodes(setup),
             sources: sources.collect(),
-            share_states: share_states(setup),
+            share_states: ShareStates::default(),
             remote_store: RemoteStore::new(setup.broker.remote_read_us),
             downstreams: Vec::new(),
             not_done: FailedCommandLog::default(),
@@ -83,6 +83,7 @@ impl World {
             world.trace.statistics.add_topic(topic.producers);
         }
         world.trace.statistics.mirrored = setup.find_topic(&setup.systems.regions.topic);
+        world.trace.statistics.shared = setup.share_groups().map(|(topic, _)| topic).collect();
         setup.groups.iter().for_each(|_| world.open_group());
         (0..setup.topics.len()).for_each(|topic| world.configure_producers(topic));
         world.start_nodes();
@@ -213,17 +214,6 @@ pub(super) fn producers_of(setup: &Setup, index: usize) -> Vec<(Producer, Random
         ));
     }
     producers
-}
-
-/// Creates the initial state of the share groups. If a dead-letter topic is configured, creates it and permits share
-/// groups to write to it.
-fn share_states(setup: &Setup) -> ShareStates {
-    let mut states = ShareStates::default();
-    let topic = &setup.broker.sharing.dead_letter_topic;
-    if !topic.is_empty() {
-        states.letters.create(topic, true);
-    }
-    states
 }
 
 fn with_a_group_for_each_topic(given: &Setup) -> Setup {

@@ -1,7 +1,9 @@
 //! Events of share groups, and their counters.
 
 use super::ShareStep;
-use crate::base::{Intervals, KeyId, NodeId, Offset, PartitionId, ShortMap};
+use super::recent::Recent;
+use crate::base::{GroupId, KeyId, Micros, NodeId, Offset, PartitionId, RecordSet, ShortMap, grown};
+use crate::log::Record;
 
 /// An event of a range of consecutive records in a share group, such as their acquisition or release.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -43,10 +45,6 @@ pub struct ShareCounters {
     pub archived: u64,
     /// Records whose acknowledgement was refused.
     pub refused: u64,
-    /// Records that were written to a dead-letter topic.
-    pub dead_lettered: u64,
-    /// Records that should have been written to a dead-letter topic, and were lost.
-    pub dead_letters_lost: u64,
     /// Records that applications processed, including repeated ones.
     pub processed: u64,
     /// Processing attempts that failed.
@@ -57,34 +55,49 @@ pub struct ShareCounters {
     pub out_of_order: u64,
     /// The counters of each share group, by group index.
     groups: Vec<ShareGroupCounters>,
-    /// By member and partition: the offsets that the member failed on, rejected, or held until they were archived.
-    given_up: ShortMap<(NodeId, u16), Intervals>,
+    /// The records that each group has given up on.
+    pub(crate) given_up: ShortMap<GroupId, GivenUpRecords>,
+    /// The records that retention, compaction or DeleteRecords has removed from a replica.
+    pub(crate) removed: RecordSet,
+    /// By partition: the part of `removed` that was neither compacted nor aborted.
+    pub(crate) deleted: Vec<RecordSet>,
+}
+
+/// The records that a share group has rejected, delivered too often, or accepted implicitly after a failure.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct GivenUpRecords {
+    /// The records that were meant to get a dead letter. Only the dead-letter topic knows whether they have one.
+    pub(crate) for_dlq: RecordSet,
+    /// All other records.
+    pub(crate) skipped: RecordSet,
 }
 
 /// The counters of one share group.
 #[derive(Debug, Clone, Default)]
 pub struct ShareGroupCounters {
-    /// Records that the group has processed, each counted once.
-    pub processed: u64,
+    /// The records that the group has processed.
+    pub(crate) processed: RecordSet,
     /// Times that the group processed a record again.
     pub processed_again: u64,
-    /// By subject: the processed sequence numbers, and the highest of them.
-    subjects: Vec<(Intervals, u32)>,
+    /// The longest time from `send()` to the end of processing.
+    pub(crate) longest_wait_us: Micros,
+    /// By subject: the highest processed sequence number.
+    highest: Vec<u32>,
+    /// By partition: the records that were processed in the last seconds.
+    recent: Vec<Recent>,
 }
 
 impl ShareGroupCounters {
-    /// Whether the group has processed this record.
-    pub(crate) fn has_processed(&self, subject: KeyId, sequence: u32) -> bool {
-        let processed = self.subjects.get(subject.index());
-        processed.is_some_and(|(sequences, _)| sequences.contains(sequence))
+    /// Records per second of a partition that the group has processed, averaged over the seconds before `now`.
+    pub(crate) fn out_per_s(&self, partition: u16, now: Micros) -> u32 {
+        self.recent
+            .get(usize::from(partition))
+            .map_or(0, |recent| recent.per_s(now))
     }
 }
 
 impl ShareCounters {
     pub(super) fn add(&mut self, fact: &ShareFact) {
-        if matches!(fact.step, ShareStep::Rejected | ShareStep::Archived) {
-            self.add_given_up(fact.member, fact.partition, fact.first, fact.records);
-        }
         let records = u64::from(fact.records);
         match fact.step {
             ShareStep::Acquired => {
@@ -101,27 +114,21 @@ impl ShareCounters {
             ShareStep::SessionEnded => self.session_ended += records,
             ShareStep::Archived => self.archived += records,
             ShareStep::AcknowledgeRefused => self.refused += records,
-            ShareStep::DeadLettered => self.dead_lettered += records,
-            ShareStep::DeadLetterLost => self.dead_letters_lost += records,
+            ShareStep::DeadLettered | ShareStep::DeadLetterLost => {}
         }
     }
 
-    /// Counts a failed attempt. In implicit mode the next `poll()` accepts the record, so no broker sees the failure.
-    pub(super) fn add_failed(&mut self, member: NodeId, partition: PartitionId, offset: Offset) {
-        self.failed += 1;
-        self.add_given_up(member, partition, offset, 1);
+    pub(crate) fn add_given_up(&mut self, group: &GroupId, record: &Record, is_for_dlq: bool) {
+        let GivenUpRecords { for_dlq, skipped } = self.given_up.or_default(group.clone());
+        let records = if is_for_dlq { for_dlq } else { skipped };
+        records.insert(record.subject, record.sequence);
     }
 
-    fn add_given_up(&mut self, member: NodeId, partition: PartitionId, first: Offset, records: u32) {
-        let first = u32::try_from(first).unwrap_or(u32::MAX);
-        let offsets = self.given_up.or_default((member, partition.index));
-        offsets.add(first..first.saturating_add(records));
-    }
-
-    /// Whether the member failed on the record at this offset, rejected it, or held it until it was archived.
-    pub(crate) fn has_given_up(&self, member: NodeId, partition: PartitionId, offset: Offset) -> bool {
-        let offsets = self.given_up.get(&(member, partition.index));
-        offsets.is_some_and(|offsets| u32::try_from(offset).is_ok_and(|offset| offsets.contains(offset)))
+    /// Notes how long a record took that the group at index `group` has processed just now.
+    pub(crate) fn add_wait(&mut self, group: u8, partition: u16, sent_us: Micros, now: Micros) {
+        let group = grown(&mut self.groups, group.into());
+        group.longest_wait_us = group.longest_wait_us.max(now.saturating_sub(sent_us));
+        grown(&mut group.recent, partition.into()).add(now);
     }
 
     /// Returns the counters of the share group at index `group`, or `None` if there are none yet.
@@ -131,24 +138,14 @@ impl ShareCounters {
     }
 
     pub(super) fn add_processed(&mut self, group: u8, subject: KeyId, sequence: u32) {
-        let group = usize::from(group);
-        if group >= self.groups.len() {
-            self.groups.resize_with(group + 1, ShareGroupCounters::default);
-        }
-        let group = &mut self.groups[group];
-        let subjects = &mut group.subjects;
-        let index = subject.index();
-        if index >= subjects.len() {
-            subjects.resize_with(index + 1, Default::default);
-        }
-        let (done, highest) = &mut subjects[index];
+        let group = grown(&mut self.groups, group.into());
         self.processed += 1;
-        if done.add(sequence..sequence + 1) == 0 {
+        if !group.processed.insert(subject, sequence) {
             self.processed_again += 1;
             group.processed_again += 1;
-        } else {
-            group.processed += 1;
         }
+
+        let highest = grown(&mut group.highest, subject.index());
         self.out_of_order += u64::from(sequence < *highest);
         *highest = (*highest).max(sequence);
     }

@@ -1,7 +1,9 @@
 //! Attributes each event to the counters of its topic or group.
 
 use super::merge::Merge;
-use super::{Event, Fact, FatalError, FatalErrors, Reads, ShareFact, SlowestAck, TopicWrites, fatal_errors};
+use super::{
+    Event, Fact, FatalError, FatalErrors, Reads, ShareCounters, ShareFact, SlowestAck, TopicWrites, fatal_errors,
+};
 use crate::base::{KeyId, Limits, Micros, NodeId, PartitionId, TopicId, grown};
 use crate::log::{Batch, Record};
 use std::ops::Range;
@@ -24,6 +26,8 @@ pub(crate) struct Statistics {
     has_partials: bool,
     /// The index of the topic that MirrorMaker replicates from this region.
     pub(crate) mirrored: Option<usize>,
+    /// The indexes of the topics that simulated share groups read.
+    pub(crate) shared: Vec<usize>,
     pub(crate) fatal_errors: Vec<FatalErrors>,
 }
 
@@ -234,8 +238,21 @@ impl Statistics {
         }
     }
 
+    pub(crate) fn share_counters(&mut self, partition: PartitionId) -> Option<&mut ShareCounters> {
+        let topic = self
+            .shared
+            .iter()
+            .find(|topic| self.ids[**topic] == Some(partition.topic))?;
+        Some(&mut self.writes[*topic].share)
+    }
+
     /// Reports records that retention, compaction or DeleteRecords has removed. `deltas` are offsets within the batch.
     pub(crate) fn expired(&mut self, partition: PartitionId, batch: &Batch, deltas: Range<u32>) {
+        if let Some(share) = self.share_counters(partition) {
+            for record in batch.records_at(deltas.clone()) {
+                share.removed.insert(record.subject, record.sequence);
+            }
+        }
         if let Some(writes) = self.writes_of(batch.producer) {
             let ordinals = batch.ordinal.saturating_add(deltas.start)..batch.ordinal.saturating_add(deltas.end);
             if writes.ledger.expire(batch.producer, partition.index, ordinals) {
@@ -253,6 +270,11 @@ impl Statistics {
 
     /// Reports records that retention or DeleteRecords has removed, and that were not aborted.
     pub(crate) fn deleted(&mut self, partition: PartitionId, batch: &Batch, deltas: Range<u32>) {
+        if let Some(share) = self.share_counters(partition) {
+            for record in batch.records_at(deltas.clone()) {
+                grown(&mut share.deleted, partition.index.into()).insert(record.subject, record.sequence);
+            }
+        }
         if let Some(topic) = self.mirrored.filter(|topic| self.ids[*topic] == Some(partition.topic)) {
             for record in batch.records_at(deltas) {
                 self.writes[topic]

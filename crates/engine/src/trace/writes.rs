@@ -208,7 +208,7 @@ impl TopicWrites {
             Fact::ProducerEpochBumped { epoch } => self.producer_epoch = self.producer_epoch.max(epoch),
             Fact::Truncated { records, .. } => self.truncated += u64::from(records),
             Fact::Share(share) => self.share.add(&share),
-            Fact::ShareFailed { partition, offset, .. } => self.share.add_failed(event.node, partition, offset),
+            Fact::ShareFailed { .. } => self.share.failed += 1,
             Fact::ShareProcessed {
                 group,
                 subject,

@@ -282,6 +282,8 @@ pub struct NewTopic {
     pub unclean: Option<bool>,
     /// The topic's log settings.
     pub log: LogConfig,
+    /// `errors.deadletterqueue.group.enable`.
+    pub accepts_dead_letters: bool,
     /// The number of active brokers that the controller waits for before it creates the topic.
     pub when_brokers: u8,
 }

@@ -158,6 +158,8 @@ pub enum Channel {
     Coordinator,
     /// The connection on which a transaction coordinator sends markers.
     Markers,
+    /// The connection on which a broker produces the dead letters of share groups.
+    DeadLetters,
     /// The connection of a consumer without a group that shares its process with another client.
     Reader,
     /// A connection of a real client. Once closed, it is never reopened.

@@ -8,7 +8,6 @@ use crate::tools::uuid;
 use partitura_engine::apps::consumer_app::PrintedRecords;
 use partitura_engine::base::{Offset, PartitionId, ValueId};
 use partitura_engine::log::{CoordinatorRecord, LogEntry, Record, RetryHeaders};
-use partitura_engine::server::share::ShareDeadLetter;
 use partitura_engine::trace::Fields;
 
 pub(in crate::tools) const MADE_UP: &str =
@@ -87,7 +86,10 @@ impl FormattedRecord {
             .value
             .and_then(|value| dictionary.headers(value))
             .unwrap_or_default();
-        shown.headers = typed.lines().map(str::to_owned).collect();
+        shown.headers = match batch.dead_letter_headers().get(index) {
+            Some(headers) => headers.entries().map(|(name, value)| format!("{name}:{value}")).into(),
+            None => typed.lines().map(str::to_owned).collect(),
+        };
         shown.headers.extend(
             batch
                 .headers()
@@ -102,27 +104,6 @@ impl FormattedRecord {
             value => text(call, value),
         };
         shown
-    }
-
-    pub(super) fn from_dead_letter(call: &Call, letter: &ShareDeadLetter, offset: Offset) -> Self {
-        let topic = call
-            .name_of(letter.partition)
-            .map(|partition| partition.topic)
-            .unwrap_or_default();
-        Self {
-            timestamp: format!("CreateTime:{}", millis(letter.at_us)),
-            offset,
-            headers: letter
-                .headers(&topic)
-                .iter()
-                .map(|(name, value)| format!("{name}:{value}"))
-                .collect(),
-            key: letter
-                .key
-                .map(|key| call.world().dictionary().key_text(key).to_string()),
-            value: text(call, letter.value),
-            ..Self::default()
-        }
     }
 }
 

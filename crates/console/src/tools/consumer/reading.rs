@@ -32,9 +32,8 @@ pub(super) struct ConsoleReader {
     timeout_us: Option<Micros>,
     /// The number of the simulated consumer. `None` until its topic exists.
     consumer: Option<u8>,
-    /// The number of consumed records handled so far. `dead_letters` counts the dead letters of share groups.
+    /// The number of consumed records handled so far.
     count: u64,
-    dead_letters: usize,
     last_us: Micros,
     first_event: EventId,
     skips_errors: bool,
@@ -58,7 +57,6 @@ impl ConsoleReader {
             timeout_us: timeout_ms.map(|ms| ms.saturating_mul(1_000)),
             consumer: None,
             count: 0,
-            dead_letters: 0,
             last_us: call.world().now(),
             skips_errors: call.options.has("skip-message-on-error"),
             first_event: call.world().trace().count(),
@@ -78,10 +76,6 @@ impl ConsoleReader {
         call.admin(AdminCall::OpenConsumer, &self.group, self.fields.clone())?;
         self.consumer = Some(call.world().consumer_count() as u8);
         call.run.show(topic, Some(&self.group));
-        // The engine stores the dead letters of share groups outside the topic's log, so skip the old ones here.
-        if self.fields.get(Setting::AUTO_OFFSET_RESET) != Some("earliest") {
-            self.dead_letters = call.world().dead_letters(topic).len();
-        }
         Ok(())
     }
 
@@ -90,7 +84,6 @@ impl ConsoleReader {
         let Some(app) = self.consumer.and_then(|number| world.consumer_app(number)) else {
             return Ok(());
         };
-        let before = self.count + self.dead_letters as u64;
         let seen = self.count;
         for part in app.printer().last.iter().filter(|part| part.before >= seen) {
             if part.before > self.count {
@@ -114,18 +107,7 @@ impl ConsoleReader {
                 }
             }
         }
-        for letter in world
-            .dead_letters(self.fields.get("topic").unwrap_or_default())
-            .iter()
-            .skip(self.dead_letters)
-        {
-            self.formatter.print(
-                call,
-                &FormattedRecord::from_dead_letter(call, letter, self.dead_letters as u64),
-            )?;
-            self.dead_letters += 1;
-        }
-        if self.count + self.dead_letters as u64 > before {
+        if self.count > seen {
             (self.last_us, self.has_explained) = (world.now(), true);
         }
         Ok(())
@@ -197,7 +179,7 @@ impl Job for ConsoleReader {
             call.note(STATUS_MISLEADS);
             self.end = Some(Stop::Exit(0));
         }
-        let total = self.count + self.dead_letters as u64;
+        let total = self.count;
         call.err(&format!("Processed a total of {total} messages"));
         let has_all = self
             .fields

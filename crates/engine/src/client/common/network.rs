@@ -129,9 +129,21 @@ impl NetworkClient {
 
     /// Sends a request. Returns its correlation id.
     pub(crate) fn send(&mut self, to: BrokerId, round: u32, body: RequestBody, ctx: &mut Ctx) -> u32 {
+        self.send_on(channel_of(body.api()), to, round, body, ctx)
+    }
+
+    /// Like [`NetworkClient::send`], on a connection of the caller's choice.
+    #[inline(always)]
+    pub(crate) fn send_on(
+        &mut self,
+        channel: Channel,
+        to: BrokerId,
+        round: u32,
+        body: RequestBody,
+        ctx: &mut Ctx,
+    ) -> u32 {
         let api = body.api();
         let now = ctx.now();
-        let channel = channel_of(api);
         let timeout_us = timeout_of(&body, self.config.request_timeout_us);
         let has_response = !matches!(&body, RequestBody::Produce(request) if request.acks == Acks::None);
         let is_answered_at_once = is_answered_at_once(&body);

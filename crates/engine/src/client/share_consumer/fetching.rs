@@ -146,6 +146,7 @@ impl ShareConsumer {
                             delivery_count: range.delivery_count,
                             subject: record.subject,
                             sequence: record.sequence,
+                            sent_us: entry.batch.sent_us(entry.index_of(offset)),
                             ends_batch: offset + 1 == entry.end_offset() || offset == range.last,
                         });
                     }

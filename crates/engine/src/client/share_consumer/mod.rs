@@ -15,7 +15,7 @@ pub(crate) use driver::ShareDriver;
 pub use driver::{Acknowledged, Delivered, IllegalCall};
 
 use crate::apps::application::AttemptOutcome;
-use crate::base::{BrokerId, ErrorCode, KeyId, NodeId, Offset, PartitionId, ShortMap};
+use crate::base::{BrokerId, ErrorCode, KeyId, Micros, NodeId, Offset, PartitionId, ShortMap};
 use crate::client::common::{InFlightRequest, Metadata, NetworkClient};
 use crate::log::{FailureWhy, Record};
 use crate::node::{AppCtx, AppTimer, ClientTimer, Ctx, Input, NodeCommand, Timer};
@@ -66,6 +66,8 @@ struct AcquiredRecord {
     delivery_count: u16,
     subject: KeyId,
     sequence: u32,
+    /// When `send()` took the record.
+    sent_us: Micros,
     /// Whether this is the last acquired record of its batch.
     ends_batch: bool,
 }
@@ -302,9 +304,21 @@ impl ShareConsumer {
                     sequence: record.sequence,
                     delivery_count: record.delivery_count,
                 });
+                let now = ctx.now();
+                if let Some(counters) = ctx.share_counters(record.partition) {
+                    counters.add_wait(self.config.group_number, record.partition.index, record.sent_us, now);
+                }
                 self.settle(record, AcknowledgeType::Accept);
             }
-            AttemptOutcome::Failed(why) => self.fail(record, why, ctx),
+            AttemptOutcome::Failed(why) => {
+                // In implicit mode no broker learns of the failure, so none can report it.
+                if self.config.acknowledgement_mode == AcknowledgementMode::Implicit
+                    && let Some(counters) = ctx.share_counters(record.partition)
+                {
+                    counters.add_given_up(&self.config.consumer.group, &about, false);
+                }
+                self.fail(record, why, ctx);
+            }
             AttemptOutcome::Crash => {
                 ctx.record_as_cause(Fact::ApplicationCrashed {
                     partition: record.partition,

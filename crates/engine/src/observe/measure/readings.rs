@@ -244,7 +244,7 @@ impl Readings<'_> {
     /// Records that the group will never read. Includes its retry topics if no partition is selected.
     pub(super) fn never_read(&self) -> NeverRead {
         if let MeasureSubject::Partition(index) = self.selection {
-            let groups = self.world.group_reads();
+            let groups = self.world.consumer_group_reads();
             let own = groups
                 .iter()
                 .find(|group| group.group == self.world.group().name())

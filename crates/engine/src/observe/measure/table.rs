@@ -322,8 +322,8 @@ measures! { |s|
     share_session_ended (Run) "records that came back because their member was gone" = s.writes().share.session_ended;
     share_archived (Run) "records that were delivered too often" = s.writes().share.archived;
     share_refused (Run) "records whose acknowledgement was refused" = s.writes().share.refused;
-    share_dead_lettered (Run) "records that share groups wrote to a DLQ"
-        = s.writes().share.dead_lettered;
+    share_dead_lettered (Run) "dead letters of share groups that are in a DLQ"
+        = s.world.share_dead_letters().count() as u64;
     share_processed (Run) "how often share consumers processed a record" = s.writes().share.processed;
     share_failed (Run) "how often a share consumer failed to process a record" = s.writes().share.failed;
     share_processed_again (Run) "how often share consumers processed a record again"

@@ -352,7 +352,7 @@ impl Broker {
             }
             Some(ResponseBody::BrokerHeartbeat(r)) => self.on_heartbeat(r, ctx),
             Some(ResponseBody::FetchMetadataLog(r)) => self.on_metadata_log(from, &r, ctx),
-            Some(ResponseBody::AddPartitionsToTxn(_) | ResponseBody::WriteTxnMarkers(_)) => {
+            Some(ResponseBody::AddPartitionsToTxn(_) | ResponseBody::WriteTxnMarkers(_) | ResponseBody::Produce(_)) => {
                 self.on_peer_response(correlation, body, ctx);
             }
             Some(ResponseBody::CreateTopics(_)) => self.controller.is_creating_topic = false,

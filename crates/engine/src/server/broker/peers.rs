@@ -1,4 +1,5 @@
-//! A broker's requests to other brokers about transactions. Requests to the broker itself also go over the network.
+//! A broker's requests to other brokers about transactions and dead letters. Requests to the broker itself also go
+//! over the network.
 
 use super::markers::SentMarkers;
 use super::verification::PendingVerification;
@@ -45,7 +46,7 @@ impl Peers {
 }
 
 impl Broker {
-    /// Handles the response to a transaction request sent to another broker. `body` is `None` if the request was lost.
+    /// Handles the response to a request sent to another broker. `body` is `None` if the request was lost.
     pub(super) fn on_peer_response(&mut self, correlation: u32, body: Option<ResponseBody>, ctx: &mut Ctx) {
         let peers = &mut self.peers;
         peers.client.take(correlation);
@@ -63,6 +64,8 @@ impl Broker {
                 Some(ResponseBody::WriteTxnMarkers(results)) => self.on_markers_written(sent, &results, ctx),
                 _ => self.on_markers_written(sent, &[], ctx),
             }
+        } else {
+            self.on_dead_letters_produced(correlation, body.as_ref(), ctx);
         }
     }
 
@@ -92,6 +95,7 @@ impl Broker {
                 due.into_iter()
                     .for_each(|verifying| self.ask_transaction_coordinator(verifying, ctx));
                 self.send_markers(ctx);
+                self.send_dead_letters(ctx);
             }
             _ => {}
         }

@@ -6,7 +6,7 @@ use crate::base::{BrokerId, ErrorCode, Micros, TopicId};
 use crate::log::LogConfig;
 use crate::node::{ControllerTimer, Ctx, NewTopic};
 use crate::trace::{Election, Fact};
-use crate::wire::{MetadataRecord, PartitionState};
+use crate::wire::{ConfigEntry, MetadataRecord, PartitionState};
 
 /// The time that the simulated administrator takes to create a topic once the cluster is ready.
 const ADMINISTRATOR_US: Micros = 30_000;
@@ -81,6 +81,14 @@ impl Controller {
         if new.log != LogConfig::default() {
             let config = new.log.clone().into();
             self.write(MetadataRecord::LogConfig { topic, config }, created);
+        }
+        if new.accepts_dead_letters {
+            let entry = ConfigEntry {
+                resource: format!("topics/{name}").into(),
+                name: ConfigEntry::ACCEPTS_DEAD_LETTERS.into(),
+                value: Some("true".into()),
+            };
+            self.write(MetadataRecord::Config(entry.into()), created);
         }
         self.add_partitions(topic, 0, assignments, ctx);
         ctx.set_cause(cause);

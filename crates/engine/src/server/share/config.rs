@@ -1,5 +1,8 @@
 //! Settings of share groups.
 
+/// `errors.deadletterqueue.topic.name.prefix`: the prefix of all dead-letter topics.
+pub const DEAD_LETTER_PREFIX: &str = "dlq.";
+
 /// `share.acknowledgement.mode`: how records are acknowledged.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum AcknowledgementMode {

@@ -9,7 +9,6 @@
 
 mod call;
 mod config;
-mod dead_letters;
 mod group;
 mod partition;
 mod record;
@@ -19,9 +18,7 @@ mod states;
 mod tests;
 
 pub use call::ShareCall;
-pub use config::{AcknowledgementMode, ShareGroupSetup};
-pub use dead_letters::{DEAD_LETTER_PREFIX, ShareDeadLetter};
-pub(crate) use dead_letters::{DeadLetterReason, DeadLetterTopics};
+pub use config::{AcknowledgementMode, DEAD_LETTER_PREFIX, ShareGroupSetup};
 pub use group::ShareGroup;
 pub(crate) use group::{ReadyTopic, ShareGroupMember};
 pub(crate) use partition::{AcquireLimits, SharePartition};

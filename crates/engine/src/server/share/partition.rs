@@ -332,7 +332,7 @@ impl SharePartition {
                 self.note(ShareStep::Accepted, offset, transitions);
             }
             AcknowledgeType::Reject => {
-                record.state = RecordState::Archived;
+                self.give_up(offset);
                 self.note(ShareStep::Rejected, offset, transitions);
             }
             AcknowledgeType::Renew => {
@@ -356,14 +356,29 @@ impl SharePartition {
             "only an acquired record is released"
         );
         let is_last = record.delivery_count >= limit;
-        record.state = if is_last {
-            RecordState::Archived
-        } else {
-            RecordState::Available
-        };
+        record.state = RecordState::Available;
         self.note(step, offset, transitions);
         if is_last {
+            self.give_up(offset);
             self.note(ShareStep::Archived, offset, transitions);
+        }
+    }
+
+    /// Ends the deliveries of a record. With a dead-letter topic, it holds the start offset until [`Self::archive`].
+    fn give_up(&mut self, offset: Offset) {
+        self.record_mut(offset).state = if self.config.dead_letter_topic.is_empty() {
+            RecordState::Archived
+        } else {
+            RecordState::Archiving
+        };
+    }
+
+    /// Archives a record whose dead letter was written, or has failed for good (`initiateDLQAndArchive`).
+    pub(crate) fn archive(&mut self, offset: Offset) {
+        if (self.start..self.end()).contains(&offset) && self.record(offset).state == RecordState::Archiving {
+            self.record_mut(offset).state = RecordState::Archived;
+            self.described_start = Some(self.start);
+            self.move_start();
         }
     }
 

@@ -13,6 +13,8 @@ pub enum RecordState {
     Acquired,
     /// A member has accepted the record.
     Acknowledged,
+    /// The group has given up on the record, and the leader is writing its dead letter (KIP-1191).
+    Archiving,
     /// The record is not delivered again, after a rejection or too many deliveries.
     Archived,
 }

@@ -1,6 +1,6 @@
 //! The persistent state of share partitions.
 
-use super::{DeadLetterTopics, RecordState, SharePartition, SharedRecord};
+use super::{RecordState, SharePartition, SharedRecord};
 use crate::base::{ErrorCode, GroupId, LeaderEpoch, Offset, PartitionId, ShortMap};
 
 /// The share coordinator with its topic `__share_group_state` (`ShareCoordinatorService`), reduced to the stored state.
@@ -13,8 +13,6 @@ pub struct ShareStates {
     created: Vec<GroupId>,
     /// The states that an administrator has changed, and that their leaders may still have in their caches.
     pub(crate) altered: Vec<(PartitionId, GroupId)>,
-    /// The dead-letter topics of share groups.
-    pub letters: DeadLetterTopics,
 }
 
 /// The last written state of a partition for one group.

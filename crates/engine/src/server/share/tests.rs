@@ -62,7 +62,7 @@ fn states(shared: &SharePartition) -> String {
         RecordState::Available => 'v',
         RecordState::Acquired => 'a',
         RecordState::Acknowledged => 'd',
-        RecordState::Archived => 'x',
+        RecordState::Archiving | RecordState::Archived => 'x',
     };
     let letters: String = shared.records().map(|(_, record)| letter(record)).collect();
     format!("{}:{letters}", shared.start())

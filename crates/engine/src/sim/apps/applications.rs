@@ -31,6 +31,7 @@ impl World {
             min_insync_replicas: like.min_insync_replicas,
             unclean: like.unclean_leader_election,
             log: like.log.clone(),
+            accepts_dead_letters: *name == *setup.broker.sharing.dead_letter_topic,
             when_brokers: self.cluster_brokers().count() as u8,
         };
         let own = setup.topics.iter().filter(|topic| !topic.is_created_by_client);
@@ -61,6 +62,12 @@ impl World {
                     ..new(&name, like)
                 });
             }
+        }
+        if let Some((name, like)) = setup.share_dead_letter_topic() {
+            wanted.push(NewTopic {
+                log: LogConfig::default(),
+                ..new(name, &setup.topics[like])
+            });
         }
         wanted.extend(self.topics_of_systems());
         wanted

@@ -155,6 +155,7 @@ impl World {
                 cleanup: CleanupPolicy::COMPACT,
                 ..LogConfig::default()
             },
+            accepts_dead_letters: false,
             when_brokers: self.cluster_brokers().count() as u8,
         })
     }

@@ -104,16 +104,9 @@ impl World {
         }
     }
 
-    /// Applies an altered config to the simulation. Returns the follow-up request that a config of a share group or a
-    /// default quota needs.
-    fn effect_of(&mut self, entry: &ConfigEntry) -> Option<AdminRequest> {
-        let value = entry.value.as_deref();
+    /// Returns the follow-up request that an altered config of a share group or a default quota needs.
+    fn effect_of(&self, entry: &ConfigEntry) -> Option<AdminRequest> {
         match entry.resource.split_once('/')? {
-            ("topics", topic) if *entry.name == *"errors.deadletterqueue.group.enable" => {
-                let is_on = value.is_some_and(|value| value.eq_ignore_ascii_case("true"));
-                self.share_states.letters.permit(topic, is_on);
-                None
-            }
             ("groups", group) => Some(self.setup.broker.sharing.request_for(group, self.image())),
             ("clients", "") => entry.default_quota(),
             _ => None,

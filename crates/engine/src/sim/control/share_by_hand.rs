@@ -4,7 +4,7 @@
 use crate::base::{BrokerId, ErrorCode, GroupId, NodeId, Offset, PartitionId};
 use crate::client::share_consumer::ShareDriver;
 use crate::node::NodeCommand;
-use crate::server::share::{ShareCall, ShareDeadLetter, ShareOffsets};
+use crate::server::share::{ShareCall, ShareOffsets};
 use crate::sim::World;
 use crate::wire::{AdminRequest, ShareConfig};
 use std::sync::Arc;
@@ -57,27 +57,21 @@ impl World {
         Ok(())
     }
 
-    /// Creates a dead-letter topic. `permits` is its `errors.deadletterqueue.group.enable`.
-    pub fn create_dead_letter_topic(&mut self, name: &str, permits: bool) {
-        self.share_states.letters.create(name, permits);
-    }
-
-    /// The records of a dead-letter topic.
-    #[must_use]
-    pub fn dead_letters(&self, topic: &str) -> &[ShareDeadLetter] {
-        self.share_states.letters.letters(topic)
-    }
-
     /// Returns the partitions in which a share group has state, each with the group's offsets. The offsets are `None`
     /// if the group has not finished or released any record there yet.
     #[must_use]
     pub fn share_offsets(&self, group: &str) -> Vec<(u16, Option<ShareOffsets>)> {
-        let id: GroupId = group.into();
-        let described = self.share_states.partitions_of(group).map(|partition| {
-            let end = self.high_watermark(partition);
-            (partition.index, self.share_states.describe(partition, &id, end))
-        });
-        described.collect()
+        let partitions = self.share_states.partitions_of(group);
+        partitions
+            .map(|id| (id.index, self.share_offsets_in(group, id)))
+            .collect()
+    }
+
+    /// Returns a share group's offsets in one partition, as [`World::share_offsets`] does.
+    #[must_use]
+    pub fn share_offsets_in(&self, group: &str, partition: PartitionId) -> Option<ShareOffsets> {
+        self.share_states
+            .describe(partition, &group.into(), self.high_watermark(partition))
     }
 
     fn high_watermark(&self, partition: PartitionId) -> Offset {

@@ -46,7 +46,7 @@ fn is_simulated(entry: &ConfigEntry) -> bool {
             "topics",
             "min.insync.replicas"
             | "unclean.leader.election.enable"
-            | "errors.deadletterqueue.group.enable"
+            | ConfigEntry::ACCEPTS_DEAD_LETTERS
             | "follower.replication.throttled.replicas",
         )
         | (

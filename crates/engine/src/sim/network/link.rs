@@ -27,7 +27,7 @@ pub(crate) struct Link {
     pub(crate) stale: Channels,
     /// For each channel, the number of connections that the other side has closed without the sender having noticed
     /// yet. Responses on them are dropped.
-    closed: [u16; 4],
+    closed: [u16; 5],
     /// The total size of all messages that the link has carried.
     pub(crate) carried_bytes: u64,
     /// Current faults of the link; `None` for a healthy link.
@@ -93,7 +93,13 @@ impl Direction {
 pub(crate) struct Channels(u8);
 
 impl Channels {
-    const ALL: [Channel; 4] = [Channel::Data, Channel::Coordinator, Channel::Markers, Channel::Reader];
+    const ALL: [Channel; 5] = [
+        Channel::Data,
+        Channel::Coordinator,
+        Channel::Markers,
+        Channel::Reader,
+        Channel::DeadLetters,
+    ];
 
     /// The index of a channel's bit; `None` for the connection of a real client, which the world tracks itself.
     fn index(channel: Channel) -> Option<usize> {
@@ -102,6 +108,7 @@ impl Channels {
             Channel::Coordinator => Some(1),
             Channel::Markers => Some(2),
             Channel::Reader => Some(3),
+            Channel::DeadLetters => Some(4),
             Channel::Socket(_) => None,
         }
     }
@@ -140,7 +147,7 @@ impl Link {
             free_at: 0,
             open: Channels::default(),
             stale: Channels::default(),
-            closed: [0; 4],
+            closed: [0; 5],
             carried_bytes: 0,
             faults: None,
         }
@@ -179,7 +186,7 @@ impl Link {
     pub(crate) fn forget_all(&mut self) {
         self.open = Channels::default();
         self.stale = Channels::default();
-        self.closed = [0; 4];
+        self.closed = [0; 5];
     }
 
     /// Returns whether the other side has closed the connection on which the sender responds.

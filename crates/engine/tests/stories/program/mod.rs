@@ -138,6 +138,7 @@ impl Program {
             min_insync_replicas: own.min_insync_replicas,
             unclean: own.unclean_leader_election,
             log: own.log.clone(),
+            accepts_dead_letters: false,
             when_brokers: 0,
         };
         let created = self

@@ -360,14 +360,19 @@ impl<'a> Clients<'a> {
         let topic = self.readers.get(name).map_or("", String::as_str);
         let world = &self.others.program.world;
         let texts = world.dictionary();
-        let source = &world.setup().topics[0].name;
-        let letters = world.dead_letters(topic).iter().enumerate().map(|(offset, letter)| {
-            let headers: BTreeMap<&str, String> = letter.headers(source).into_iter().collect();
+        let image = world.authoritative_image();
+        let partition = image.topic(topic).map(|(topic, _)| topic.partition_at(0));
+        let leader = partition.and_then(|id| world.broker_of(image.leader(id)?)?.replica(id));
+        let entries = leader.into_iter().flat_map(|leader| leader.log.entries_from(0));
+        let letters = entries.flat_map(|entry| entry.records().zip(entry.batch.dead_letter_headers()));
+        let letters = letters.map(|((offset, letter), headers)| {
+            let headers = BTreeMap::from(headers.entries());
+            let value = if letter.is_tombstone() { None } else { letter.value };
             json!({
                 "partition": 0,
                 "offset": offset,
                 "key": letter.key.map(|key| texts.key_text(key).to_string()),
-                "value": letter.value.map(|value| texts.value_text(value).to_string()),
+                "value": value.map(|value| texts.value_text(value).to_string()),
                 "headers": headers,
             })
         });

@@ -13,6 +13,7 @@ use partitura_engine::server::share::settings;
 use partitura_engine::setup::{Setting, Setup};
 use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{Fact, ProcessFault, ShareStep};
+use partitura_engine::wire::{AdminRequest, NewTopic};
 use results::offsets_of;
 use serde_json::{Value, json};
 
@@ -138,8 +139,17 @@ impl<'a> Player<'a> {
         let compared = |played: Value, expected: Value| Ok(Some((played, expected)));
         match text("do") {
             "createTopic" if is_for_letters(self.story, text("topic")) => {
-                let permits = step["config"]["errors.deadletterqueue.group.enable"] == "true";
-                self.world().create_dead_letter_topic(text("topic"), permits);
+                let topic = NewTopic {
+                    name: text("topic").into(),
+                    partitions: 1,
+                    replication_factor: 1,
+                    accepts_dead_letters: step["config"]["errors.deadletterqueue.group.enable"] == "true",
+                    ..NewTopic::default()
+                };
+                let created = self
+                    .world()
+                    .ask_active_controller(AdminRequest::CreateTopic(topic.into()));
+                created.expect("the controller creates the topic");
             }
             "createTopic" | "producer" | "subscribe" | "note" => {}
             "send" => return compared(self.clients.send(step)?, json!(offsets_of(&expected["offsets"]))),

@@ -140,7 +140,7 @@ fn row(world: Focus, palette: &Palette, shared: &SharePartitionView) -> ShareRow
                 RecordState::Available => ShareCellState::Available,
                 RecordState::Acquired => ShareCellState::Acquired(known.member.number(), left(known)),
                 RecordState::Acknowledged => ShareCellState::Acknowledged,
-                RecordState::Archived => ShareCellState::Archived,
+                RecordState::Archiving | RecordState::Archived => ShareCellState::Archived,
             },
             None if offset < shared.start => ShareCellState::Passed,
             None => ShareCellState::Available,

@@ -1,11 +1,11 @@
 //! ShareFetch and ShareAcknowledge (`SharePartitionManager`, `DelayedShareFetch`).
 
 use super::{ParkedShareFetch, ShareSession};
-use crate::base::{ErrorCode, GroupId, Micros, NodeId, Offset, PartitionId};
-use crate::log::{LogEntry, Record};
+use crate::base::{ErrorCode, GroupId, Micros, NodeId, PartitionId};
+use crate::log::LogEntry;
 use crate::node::{BrokerTimer, Bug, Ctx, ReplyTo};
 use crate::server::broker::Broker;
-use crate::server::share::{AcquireLimits, DeadLetterReason, ShareDeadLetter, SharePartition, Transition};
+use crate::server::share::{AcquireLimits, SharePartition, Transition};
 use crate::trace::{Fact, ShareFact, ShareStep};
 use crate::wire::{
     AcknowledgementBatch, AcquiredRecords, Channel, IsolationLevel, ResponseBody, ShareFetchRequest,
@@ -132,7 +132,7 @@ impl Broker {
         match result.and_then(|transitions| self.write_shared(group, partition, ctx).map(|()| transitions)) {
             Ok(transitions) => {
                 record_transitions(partition, &transitions, ctx);
-                self.send_dead_letters(group, partition, &transitions, ctx);
+                self.on_given_up(group, partition, &transitions, ctx);
                 Ok(())
             }
             Err(error) => {
@@ -152,7 +152,12 @@ impl Broker {
     /// Persists a partition's share state. If another leader has fenced this one, the cached state is dropped with its
     /// unwritten changes (`SharePartition.rollbackOrProcessStateUpdates`,
     /// `SharePartitionManager.fencedSharePartitionHandler`).
-    fn write_shared(&mut self, group: &GroupId, partition: PartitionId, ctx: &mut Ctx) -> Result<(), ErrorCode> {
+    pub(super) fn write_shared(
+        &mut self,
+        group: &GroupId,
+        partition: PartitionId,
+        ctx: &mut Ctx,
+    ) -> Result<(), ErrorCode> {
         let key = (partition, group.clone());
         let shared = self.sharing.partitions.get(&key);
         if shared.is_some_and(|shared| ctx.share_states().write(partition, group, shared)) {
@@ -207,6 +212,7 @@ impl Broker {
             };
             ctx.share_states().write(partition, group, &fresh);
             self.sharing.partitions.insert(key.clone(), fresh);
+            self.resume_dead_letters(group, partition, ctx);
         }
         let found = self.sharing.partitions.get_mut(&key);
         found.ok_or(ErrorCode::UnknownTopicOrPartition)
@@ -417,7 +423,7 @@ impl Broker {
             counts
         });
         for (partition, group, transitions) in changed {
-            self.send_dead_letters(&group, partition, &transitions, ctx);
+            self.on_given_up(&group, partition, &transitions, ctx);
             self.complete_share_fetches(partition, ctx);
         }
     }
@@ -448,64 +454,5 @@ pub(super) fn record_transitions(partition: PartitionId, transitions: &[Transiti
             records: transition.records,
             delivery_count: transition.delivery_count,
         }));
-    }
-}
-
-impl Broker {
-    /// Writes a dead letter for each record that was rejected or delivered too often, if the group has a dead-letter
-    /// topic. If the write fails, the dead letter is lost, and the record is still not redelivered.
-    pub(super) fn send_dead_letters(
-        &self,
-        group: &GroupId,
-        partition: PartitionId,
-        transitions: &[Transition],
-        ctx: &mut Ctx,
-    ) {
-        let config = self.share_config(group);
-        if config.dead_letter_topic.is_empty() {
-            return;
-        }
-        for transition in transitions {
-            let why = match transition.step {
-                ShareStep::Rejected => DeadLetterReason::Rejected,
-                ShareStep::Archived => DeadLetterReason::TooManyDeliveries,
-                _ => continue,
-            };
-            for offset in transition.first..transition.first + u64::from(transition.records) {
-                let Some(record) = self.record_at(partition, offset) else {
-                    continue;
-                };
-                let letter = ShareDeadLetter {
-                    at_us: ctx.now(),
-                    partition,
-                    offset,
-                    group: group.clone(),
-                    delivery_count: transition.delivery_count,
-                    why,
-                    key: None,
-                    value: None,
-                };
-                let is_written = ctx.share_states().letters.write(config, letter, &record);
-                let step = if is_written {
-                    ShareStep::DeadLettered
-                } else {
-                    ShareStep::DeadLetterLost
-                };
-                let told = Transition {
-                    step,
-                    first: offset,
-                    records: 1,
-                    ..*transition
-                };
-                record_transitions(partition, &[told], ctx);
-            }
-        }
-    }
-
-    fn record_at(&self, partition: PartitionId, offset: Offset) -> Option<Record> {
-        let log = &self.replicas.get(partition)?.log;
-        let entry = log.read(offset, Offset::MAX, 1, true).into_iter().next()?;
-        let index = usize::try_from(offset.checked_sub(entry.base_offset)?).ok()?;
-        entry.batch.records().get(index).copied()
     }
 }

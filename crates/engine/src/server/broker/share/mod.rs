@@ -1,5 +1,6 @@
 //! Share groups at the broker: the state of the partitions it leads.
 
+mod dead_letters;
 mod fetch;
 
 use crate::base::{ErrorCode, EventId, GroupId, Micros, PartitionId, ShortMap};
@@ -17,6 +18,8 @@ pub(super) struct SharePartitionManager {
     parked: Vec<ParkedShareFetch>,
     /// The open share sessions.
     sessions: ShortMap<ShareMember, ShareSession>,
+    /// The dead letters that are being written, oldest first. The limit on record locks bounds them.
+    dead_letters: Vec<dead_letters::PendingLetter>,
     parked_alarm: Alarm,
     lock_alarm: Alarm,
 }

@@ -99,7 +99,7 @@ pub(super) fn lanes(moment: &ModelInputs, highlights: &FlowHighlights, columns: 
         .collect();
     if moment.world.group().application.workers > 1 {
         // Workers can also skip records below the last offset that they have finished. Only the engine counts those.
-        let reads = moment.world.group_reads();
+        let reads = moment.world.consumer_group_reads();
         let name = moment.world.group().name();
         let own = reads.iter().find(|reads| reads.group == name);
         for (lane, partition) in lanes.iter_mut().zip(&partitions) {
