@@ -126,15 +126,18 @@ fn side_topics(lines: &mut CommentedFile, setup: &Setup, group: usize) {
 fn share_groups(lines: &mut CommentedFile, setup: &Setup) {
     let cluster = SettingValues::of_cluster(setup);
     let letters = cluster.get(DEAD_LETTERS);
-    let configs = cluster.all_changed(OF_SHARE_GROUPS);
-    if let Some((like, _)) = setup
-        .share_groups()
-        .next()
-        .filter(|_| letters.starts_with(DEAD_LETTER_PREFIX))
-    {
+    let mut configs = cluster.all_changed(OF_SHARE_GROUPS);
+    if setup.share_groups().next().is_some() && letters.starts_with(DEAD_LETTER_PREFIX) {
         lines.paragraph("For the records that share groups give up (KIP-1191).");
-        let permit = [("errors.deadletterqueue.group.enable", "true".to_owned())];
-        create(lines, &letters, &size(setup, like), &permit);
+        let mut of_topic = vec![("errors.deadletterqueue.group.enable", "true".to_owned())];
+        if let Some((_, like)) = setup.share_dead_letter_topic() {
+            of_topic.extend(replication(setup, like));
+            create(lines, &letters, &size(setup, like), &of_topic);
+        } else {
+            alter(lines, &format!("topics --entity-name {}", quote(&letters)), &of_topic);
+        }
+        // By default, a dead letter has neither a key nor a value.
+        configs.push(("errors.deadletterqueue.copy.record.enable", "true".to_owned()));
     }
     for (_, group) in setup.share_groups().filter(|_| !configs.is_empty()) {
         lines.line("");

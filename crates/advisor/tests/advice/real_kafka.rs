@@ -79,6 +79,23 @@ fn an_empty_cleanup_policy_is_set_after_the_topic_is_created() {
 }
 
 #[test]
+fn the_dead_letters_of_a_share_group_get_a_topic_and_keep_their_values() {
+    // The second design lists the dead-letter topic among its own.
+    for more in ["", ";more.topics=dlq.events"] {
+        let files = files(&format!(
+            "share.groups=workers:2;errors.deadletterqueue.topic.name=dlq.events{more}"
+        ));
+        let script = text(&files, "create-topics.sh");
+        assert_eq!(script.matches("--topic dlq.events").count(), 1, "{script}");
+        assert!(script.contains("errors.deadletterqueue.group.enable=true"), "{script}");
+        assert!(
+            script.contains("errors.deadletterqueue.copy.record.enable=true"),
+            "{script}"
+        );
+    }
+}
+
+#[test]
 fn any_name_is_one_word_for_the_shell_and_gives_a_file_of_its_own() {
     let names = ["it's a $(name)\n; x", "Orders", "orders", &"x".repeat(249)];
     let mut setup = Setup::new(0, names[0]);
