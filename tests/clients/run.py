@@ -34,7 +34,9 @@ def own_check(client, words, name):
     TESTS[f"{client}_{name}"] = check
 
 
-for name in ["codecs", "classic_group", "consumer_group", "share_group", "transactions", "crash", "streams"]:
+for name in [
+    "codecs", "classic_group", "consumer_group", "share_group", "share_dead_letters", "transactions", "crash", "streams"
+]:
     own_check("java", lambda: [*java(), "Checks"], name)
 for name in ["codecs", "large_record", "classic_group", "consumer_group", "transactions"]:
     own_check("librdkafka", lambda: [*python(), HERE / "librdkafka.py"], name)

@@ -97,6 +97,7 @@ public class Checks extends Clients {
         admin.alterShareGroupOffsets("workers", Map.of(jobs, 1L)).all().get();
         var offsets = admin.listShareGroupOffsets(Map.of("workers", new ListShareGroupOffsetsSpec()));
         equal(offsets.all().get().get("workers").get(jobs).startOffset(), 1L);
+        equal(offsets.all().get().get("workers").get(jobs).lag(), Optional.of(3L));
 
         var one = worker();
         var types = new AcknowledgeType[] {AcknowledgeType.ACCEPT, AcknowledgeType.RELEASE, AcknowledgeType.REJECT};
@@ -125,6 +126,44 @@ public class Checks extends Clients {
         admin.deleteShareGroupOffsets("workers", Set.of("jobs")).all().get();
         admin.deleteShareGroups(List.of("workers")).all().get();
         equal(admin.listGroups().all().get().size(), 0);
+    }
+
+    /** A rejected record is copied to the dead-letter topic, with the broker's headers instead of its own. */
+    static void shareDeadLetters() throws Exception {
+        create("jobs", 1);
+        var admin = Admin.create(config());
+        var topic = new NewTopic("dlq.jobs", 1, (short) 3);
+        admin.createTopics(List.of(topic.configs(Map.of("errors.deadletterqueue.group.enable", "true")))).all().get();
+        var configs = List.of(
+                new ConfigEntry("errors.deadletterqueue.topic.name", "dlq.jobs"),
+                new ConfigEntry("errors.deadletterqueue.copy.record.enable", "true"));
+        var changes = configs.stream().map(entry -> new AlterConfigOp(entry, AlterConfigOp.OpType.SET)).toList();
+        var group = new ConfigResource(ConfigResource.Type.GROUP, "workers");
+        admin.incrementalAlterConfigs(Map.of(group, changes)).all().get();
+        admin.alterShareGroupOffsets("workers", Map.of(new TopicPartition("jobs", 0), 0L)).all().get();
+
+        try (var producer = producer("linger.ms=1000", "compression.type=gzip")) {
+            var bad = new ProducerRecord<>("jobs", "key", "bad");
+            bad.headers().add("own", new byte[1]);
+            producer.send(new ProducerRecord<>("jobs", "good"));
+            producer.send(bad);
+        }
+        work(worker(), AcknowledgeType.ACCEPT, AcknowledgeType.REJECT);
+
+        var reader = new KafkaConsumer<>(config(), new StringDeserializer(), new StringDeserializer());
+        reader.assign(List.of(new TopicPartition("dlq.jobs", 0)));
+        reader.seekToBeginning(List.of());
+        var got = new ArrayList<String>();
+        while (got.isEmpty()) {
+            for (var letter : reader.poll(TICK)) {
+                got.add(letter.key() + "=" + letter.value());
+                for (var header : letter.headers()) got.add(header.key() + "=" + new String(header.value()));
+            }
+        }
+        equal(got, List.of(
+                "key=bad", "__dlq.errors.topic=jobs", "__dlq.errors.partition=0", "__dlq.errors.offset=1",
+                "__dlq.errors.group=workers", "__dlq.errors.delivery.count=1",
+                "__dlq.errors.message=Offset rejected by client."));
     }
 
     /** The offsets of the input are committed or aborted with the output. */
@@ -193,6 +232,7 @@ public class Checks extends Clients {
             case "classic_group" -> group("group.protocol=classic", "heartbeat.interval.ms=200");
             case "consumer_group" -> group("group.protocol=consumer");
             case "share_group" -> shareGroup();
+            case "share_dead_letters" -> shareDeadLetters();
             case "transactions" -> transactions();
             case "crash" -> crash();
             case "streams" -> WordCount.check();

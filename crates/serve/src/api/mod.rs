@@ -37,6 +37,7 @@ mod sasl;
 mod scram_credentials;
 mod share_fetch;
 mod share_group;
+mod share_lag;
 mod share_offsets;
 mod share_session;
 mod share_version_2;
@@ -191,7 +192,7 @@ apis! {
     ShareGroupDescribe 1..=1 => share_group::describe,
     ShareFetch 1..=2 => share_fetch::fetch,
     ShareAcknowledge 1..=2 => share_fetch::acknowledge,
-    DescribeShareGroupOffsets 0..=0 => share_offsets::describe,
+    DescribeShareGroupOffsets 0..=1 => share_offsets::describe,
     AlterShareGroupOffsets 0..=0 => share_offsets::alter,
     DeleteShareGroupOffsets 0..=0 => share_offsets::delete,
     DescribeTopicPartitions 0..=0 => metadata::describe_topic_partitions,
@@ -222,6 +223,10 @@ pub(crate) fn translate(mut frame: Bytes, cx: &mut Context) -> Result<Translated
     let dispatch = |body, cx: &mut Context| dispatch(key, body, correlation_id, cx);
     let call = match (key, version) {
         (ApiKey::ShareFetch | ApiKey::ShareAcknowledge, 2) => share_version_2::translate(key, &frame, cx, dispatch),
+        (ApiKey::DescribeShareGroupOffsets, 1) => {
+            cx.version = 0;
+            dispatch(frame, cx).map(|call| call.map(share_lag::in_version_1))
+        }
         _ => dispatch(frame, cx),
     };
     match call {

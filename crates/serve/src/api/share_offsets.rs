@@ -62,7 +62,7 @@ fn start_offsets(
         let allowed = cx.authorize(AdminApi::DescribeTopics, &name);
         let topic = allowed.ok().and(cx.topic(&name));
         let partitions = indexes.into_iter().map(|index| {
-            let offsets = states.describe(cx.partition(topic, index), &group, 0);
+            let offsets = cx.world.share_offsets_in(&group, cx.partition(topic, index));
             DescribeShareGroupOffsetsResponsePartition::default()
                 .with_partition_index(index)
                 .with_error_code(code(&allowed))

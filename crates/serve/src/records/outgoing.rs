@@ -6,7 +6,7 @@ use super::header::BatchHeader;
 use super::record::{Header, RecordBytes, write_record};
 use crate::ServeLimits;
 use partitura_engine::base::Dictionary;
-use partitura_engine::log::{Batch, LogEntry, PayloadId, Record, Timestamp};
+use partitura_engine::log::{Batch, DeadLetterHeaders, LogEntry, PayloadId, Record, Timestamp};
 use partitura_engine::sim::World;
 
 /// Appends the log entry to `out` as a record batch.
@@ -23,7 +23,7 @@ pub(crate) fn write_entry(
     let batch = &*entry.batch;
     let (mut header, records) = match batch.payload() {
         Some(payload) => real(batch, payload.id, payloads)?,
-        None => simulated(batch, world.dictionary(), millis),
+        None => simulated(batch, world.dictionary(), payloads, millis)?,
     };
     (header.base_offset, header.leader_epoch) = (entry.base_offset.cast_signed(), entry.leader_epoch.cast_signed());
     if let Some(appended) = batch.log_append_time() {
@@ -34,10 +34,13 @@ pub(crate) fn write_entry(
     Ok(())
 }
 
+fn damaged() -> String {
+    "the temporary file with the batches is damaged".to_owned()
+}
+
 /// Returns the header and record bytes of a real client's batch, as received. If compaction has removed records,
 /// returns the remaining ones, uncompressed.
 fn real(batch: &Batch, id: PayloadId, payloads: &mut Payloads) -> Result<(BatchHeader, Vec<u8>), String> {
-    let damaged = || "the temporary file with the batches is damaged".to_owned();
     let mut stored = payloads.load(id).map_err(|error| format!("{}: {error}", damaged()))?;
     let (mut header, packed) = BatchHeader::read(&stored).map_err(|_| damaged())?;
     if batch.len() == batch.offsets() {
@@ -55,9 +58,14 @@ fn real(batch: &Batch, id: PayloadId, payloads: &mut Payloads) -> Result<(BatchH
     Ok((header, kept.concat()))
 }
 
-/// Builds the header and record bytes of a transaction marker or a simulated client's batch. A coordinator's records
-/// have no serialized form, so its batches are empty.
-fn simulated(batch: &Batch, dictionary: &Dictionary, millis: impl Fn(Timestamp) -> i64) -> (BatchHeader, Vec<u8>) {
+/// Builds the header and record bytes of a transaction marker, dead letters, or a simulated client's batch. A
+/// coordinator's records have no serialized form, so its batches are empty.
+fn simulated(
+    batch: &Batch,
+    dictionary: &Dictionary,
+    payloads: &mut Payloads,
+    millis: impl Fn(Timestamp) -> i64,
+) -> Result<(BatchHeader, Vec<u8>), String> {
     let record_count = if batch.coordinator_records().is_empty() {
         batch.records().len()
     } else {
@@ -74,14 +82,34 @@ fn simulated(batch: &Batch, dictionary: &Dictionary, millis: impl Fn(Timestamp) 
             batch.offset_delta(index),
             millis(batch.create_time_at(index)) - base_timestamp_ms,
         );
-        let key = record.key.map(|key| dictionary.key_text(key).as_bytes());
-        let value = value_of(record, dictionary);
-        write_record(
-            deltas,
-            (key, value.as_deref().map(str::as_bytes)),
-            &headers_of(record, dictionary),
-            &mut records,
-        );
+        let letter = batch.dead_letter_headers().get(index);
+        let of_letter = letter.map(DeadLetterHeaders::entries);
+        let headers = match &of_letter {
+            Some(entries) => Vec::from_iter(
+                entries
+                    .iter()
+                    .map(|(name, value)| (name.as_bytes(), Some(value.as_bytes()))),
+            ),
+            None => headers_of(record, dictionary),
+        };
+
+        if let Some(source) = letter.and_then(|letter| letter.copied_from) {
+            let copy = |_: &BatchHeader, original: RecordBytes| {
+                write_record(deltas, (original.key, original.value), &headers, &mut records);
+            };
+            payloads
+                .with_record(source.payload, source.offset_delta, copy)
+                .ok_or_else(damaged)?;
+        } else {
+            let key = record.key.map(|key| dictionary.key_text(key).as_bytes());
+            let value = value_of(record, dictionary);
+            write_record(
+                deltas,
+                (key, value.as_deref().map(str::as_bytes)),
+                &headers,
+                &mut records,
+            );
+        }
     }
     if let Some(marker) = batch.marker() {
         // `ControlRecordType` and `EndTransactionMarker`, each in version 0.
@@ -104,7 +132,7 @@ fn simulated(batch: &Batch, dictionary: &Dictionary, millis: impl Fn(Timestamp) 
         base_sequence: numbered.map_or(-1, |sequence| sequence.base.cast_signed()),
         records: record_count as i32 + i32::from(batch.marker().is_some()),
     };
-    (header, records)
+    Ok((header, records))
 }
 
 /// Returns the value of a simulated record, or `None` for a tombstone. A workload record has only a size, so it gets

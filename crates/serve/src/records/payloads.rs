@@ -45,17 +45,27 @@ impl Payloads {
         Ok(batch)
     }
 
-    /// Returns the record at `index` in a stored batch, for the live page. `None` if there is no such batch or record.
-    pub(crate) fn record(&mut self, id: PayloadId, index: u32) -> Option<StoredRecord> {
+    /// Calls `read` with the record at `index` in a stored batch. Returns `None` if there is no such batch or record.
+    pub(super) fn with_record<T>(
+        &mut self,
+        id: PayloadId,
+        index: u32,
+        read: impl FnOnce(&BatchHeader, RecordBytes) -> T,
+    ) -> Option<T> {
         let batch = self.load(id).ok()?;
         let (header, packed) = BatchHeader::read(&batch).ok()?;
         let plain = unpack(header.codec()?, packed, ServeLimits::UNPACKED_BYTES).ok()?;
         let record = RecordBytes::all(&plain).nth(index as usize)?;
+        Some(read(&header, record))
+    }
+
+    /// Returns the record at `index` in a stored batch, for the live page. `None` if there is no such batch or record.
+    pub(crate) fn record(&mut self, id: PayloadId, index: u32) -> Option<StoredRecord> {
         let header_of = |(name, value): (&[u8], Option<&[u8]>)| StoredHeader {
             name: Excerpt::new(name),
             value: value.map(Excerpt::new),
         };
-        Some(StoredRecord {
+        self.with_record(id, index, |header, record| StoredRecord {
             timestamp_ms: header.base_timestamp_ms.saturating_add(record.timestamp_delta_ms),
             key: record.key.map(Excerpt::new),
             value: record.value.map(Excerpt::new),

@@ -111,7 +111,7 @@ pub(crate) fn sample(key: ApiKey, v: i16, known: &Known) -> Vec<u8> {
         ApiKey::ShareGroupDescribe => or_empty(&with!(m::ShareGroupDescribeRequest { group_ids: [share::group(), g.into()] }), v),
         ApiKey::ShareFetch => share::in_version(or_empty(&share::fetch("m", known.sequence - 1, known.topic, &[2]), 1), v, 24, &[1, 0]),
         ApiKey::ShareAcknowledge => share::in_version(or_empty(&share::acknowledge("m", known.sequence - 1, known.topic, &[1, 3]), 1), v, 4, &[0]),
-        ApiKey::DescribeShareGroupOffsets => or_empty(&share::describe_offsets(), v),
+        ApiKey::DescribeShareGroupOffsets => share::relabeled(or_empty(&share::describe_offsets(), 0), v),
         ApiKey::AlterShareGroupOffsets => or_empty(&share::alter_offsets(generation.into()), v),
         ApiKey::DeleteShareGroupOffsets => or_empty(&share::delete_offsets(), v),
         ApiKey::DescribeTopicPartitions => or_empty(&m::DescribeTopicPartitionsRequest::default(), v),

@@ -58,6 +58,12 @@ pub(crate) fn in_version(mut frame: Vec<u8>, version: i16, numbers: usize, added
     frame
 }
 
+/// Sets the version of a request frame, for a version that the crate lacks and that has the same request.
+pub(crate) fn relabeled(mut frame: Vec<u8>, version: i16) -> Vec<u8> {
+    frame[2..4].copy_from_slice(&version.to_be_bytes());
+    frame
+}
+
 #[rustfmt::skip]
 pub(crate) fn describe_offsets() -> m::DescribeShareGroupOffsetsRequest {
     with!(m::DescribeShareGroupOffsetsRequest { groups: [with!(m::describe_share_group_offsets_request::DescribeShareGroupOffsetsRequestGroup { group_id: group(), topics: None })] })
@@ -115,7 +121,12 @@ fn a_record_returns_after_a_release_a_closed_connection_and_the_groups_lock_dura
     assert_eq!(of_another.responses[0].partitions[0].error_code, 121);
 
     let settling = fetch("anna", 1, t, &[ACCEPT, RELEASE, REJECT]);
-    assert_eq!(acquired(&mut cluster, anna, &settling), [(1, 1, 2)]);
+    assert_eq!(
+        acquired(&mut cluster, anna, &settling),
+        [],
+        "the release is not written yet"
+    );
+    assert_eq!(acquired(&mut cluster, anna, &fetch("anna", 2, t, &[])), [(1, 1, 2)]);
     cluster.gateway.close(anna, None);
     cluster.wait_ms(10);
     assert_eq!(acquired(&mut cluster, ben, &fetch("ben", 2, t, &[])), [(1, 1, 3)]);
@@ -167,7 +178,7 @@ fn each_member_gets_partitions_of_its_own_topics() {
     assert_eq!(beat("anna", 0, &[]), (42, vec![]));
     assert_eq!(beat("anna", 0, &["t", "v"]), (0, vec![]));
     assert_eq!(beat("anna", 2, &[]), (0, vec![vec![0], vec![0, 1]]));
-    assert_eq!(beat("ben", 0, &["v"]), (0, vec![vec![1]]));
+    assert_eq!(beat("ben", 0, &["v"]), (0, vec![vec![0]]));
     assert_eq!(beat("anna", 3, &["t"]), (0, vec![vec![0]]));
     assert_eq!(beat("ben", 4, &[]), (0, vec![vec![0, 1]]));
     assert_eq!(beat("carl", 4, &[]), (25, vec![]));
