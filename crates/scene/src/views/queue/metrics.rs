@@ -82,8 +82,8 @@ pub fn rows(run: &Run, work: Option<&WorkBand>, topic: &TopicBand, shares: &[Sha
         row(
             "who",
             "Who gets a record",
-            "In a group, one consumer reads each partition, so extra consumers have no work. In a queue or a share group, \
-             all have work.",
+            "In a group, one consumer reads each partition, so extra consumers have no work. In a queue, all have work. \
+             A share group spreads its members evenly over the partitions.",
             who(work, topic, shares),
         ),
         row(
