@@ -4,8 +4,8 @@
 //! through the retry topics, the DLQ and a redrive.
 
 use crate::apps::application::{ConsumerRole, Sink};
-use crate::base::{Offset, PartitionId, RecordId, RecordSet};
-use crate::log::{Log, LogEntry, Record};
+use crate::base::{PartitionId, RecordId, RecordSet};
+use crate::log::{Log, LogEntry};
 use crate::sim::Focus;
 use serde::Serialize;
 
@@ -38,8 +38,23 @@ pub struct Balance {
     pub uncounted: u64,
 }
 
+impl Balance {
+    /// The number of records in all classes.
+    #[must_use]
+    pub fn total(&self) -> u64 {
+        self.processed
+            + self.aborted
+            + self.skipped
+            + self.in_dlq
+            + self.waiting
+            + self.never_read
+            + self.lost
+            + self.removed
+    }
+}
+
 /// Makes sure that each record counts in one class of a [`Balance`].
-struct Classes<'w> {
+pub(super) struct Classes<'w> {
     /// The processed records, in both regions.
     sinks: [Option<&'w Sink>; 2],
     /// The records in the other classes so far.
@@ -47,6 +62,14 @@ struct Classes<'w> {
 }
 
 impl Classes<'_> {
+    /// Starts with these records counted.
+    pub(super) fn with(counted: RecordSet) -> Self {
+        Self {
+            sinks: [None; 2],
+            counted,
+        }
+    }
+
     fn is_processed(&self, (subject, sequence): RecordId) -> bool {
         self.sinks.iter().flatten().any(|sink| sink.has(subject, sequence))
     }
@@ -78,7 +101,7 @@ impl<'w> Focus<'w> {
         if self.is_real_group() {
             return None;
         }
-        let (stored, aborted) = self.stored_and_aborted();
+        let (mut stored, aborted) = self.stored_and_aborted();
         let identities = &self.writes().identities;
         let mut classes = Classes {
             sinks: self.sinks(),
@@ -120,17 +143,20 @@ impl<'w> Focus<'w> {
         balance.uncounted = classes.count_new(stored.iter());
         balance.never_read += balance.uncounted;
 
+        stored.insert_all(&aborted);
+        self.add_absent(&mut balance, classes, stored);
+        Some(balance)
+    }
+
+    /// Completes a balance with the acknowledged records that are neither `stored` in the topic nor removed from it.
+    pub(super) fn add_absent(self, balance: &mut Balance, mut classes: Classes, stored: RecordSet) {
         let absent = self.absent_records();
-        let mut present = stored;
-        present.extend(
-            aborted
-                .iter()
-                .chain(identities.removed.iter())
-                .chain(absent.named.iter()),
-        );
+        let mut named = stored;
+        named.insert_all(&self.writes().identities.removed);
+        named.insert_all(&absent.named);
+
         // A counted record that is found nowhere else is one of those that the ledger knows only by their number.
-        let counted_unnamed =
-            (balance.processed + classes.counted.count()).saturating_sub(classes.count_known(&present));
+        let counted_unnamed = balance.total().saturating_sub(classes.count_known(&named));
         let gone = classes.count_new(absent.named.iter()) + absent.unnamed.saturating_sub(counted_unnamed);
         balance.waiting += absent.in_flight;
         if self.is_deleted() {
@@ -138,7 +164,6 @@ impl<'w> Focus<'w> {
         } else {
             balance.lost += gone;
         }
-        Some(balance)
     }
 
     /// Returns the records in the topic's logs that the group can get, and those that it cannot, because they are
@@ -176,18 +201,6 @@ impl<'w> Focus<'w> {
             ConsumerRole::Main => self.topic_partitions().filter_map(|(id, _)| log(id)).collect(),
             _ => self.partitions_for(role).filter_map(log).collect(),
         }
-    }
-
-    /// Whether another replica has removed this record. Each replica compacts by itself, so a consumer can pass a gap
-    /// at one leader, where a later leader still has the record.
-    pub(super) fn was_removed(self, id: PartitionId, entry: &LogEntry, offset: Offset) -> bool {
-        let writes = self.writes();
-        let batch = &entry.batch;
-        let ordinal = batch.ordinal.saturating_add((offset - entry.base_offset) as u32);
-        let lane = writes.ledger.lane(batch.producer, id.index);
-        let is_expired =
-            |(_, record): (_, &Record)| writes.identities.expired.contains(record.subject, record.sequence);
-        lane.is_some_and(|lane| lane.expired.contains(ordinal)) || entry.record_at(offset).is_some_and(is_expired)
     }
 
     /// The number of the topic's records that belong to aborted transactions, and are still in a log.

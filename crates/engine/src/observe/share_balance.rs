@@ -1,6 +1,7 @@
 //! Accounts for each record of a topic, as one share group has handled it.
 
 use super::Balance;
+use super::balance::Classes;
 use crate::apps::application::{ConsumerRole, NeverRead};
 use crate::base::{GroupId, RecordSet, grown};
 use crate::log::{DeadLetterHeaders, Record};
@@ -74,7 +75,7 @@ impl<'w> Focus<'w> {
             balance.removed += deleted;
         }
         // Each replica compacts by itself, so a record that the group has passed as a gap may still be in this log.
-        balance.removed += claim(&counters.removed);
+        balance.removed += claim(&self.writes().identities.removed);
         for (missed, records) in never_read.iter_mut().zip(&stored.finished) {
             let passed = claim(records);
             missed.records += passed;
@@ -83,9 +84,8 @@ impl<'w> Focus<'w> {
         }
         balance.aborted = claim(&stored.aborted);
 
-        // The ledger also counts the records that the topic lost after the group had handled them.
-        let lost_later = counted.without(&stored.all).without(&counters.removed).count();
-        balance.lost = self.ledger().outcomes.lost.saturating_sub(lost_later) + lost_dead_letters;
+        balance.lost = lost_dead_letters;
+        self.add_absent(&mut balance, Classes::with(counted), stored.all);
         ShareOutcome {
             balance,
             lost_dead_letters,

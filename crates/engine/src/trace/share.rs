@@ -57,9 +57,7 @@ pub struct ShareCounters {
     groups: Vec<ShareGroupCounters>,
     /// The records that each group has given up on.
     pub(crate) given_up: ShortMap<GroupId, GivenUpRecords>,
-    /// The records that retention, compaction or DeleteRecords has removed from a replica.
-    pub(crate) removed: RecordSet,
-    /// By partition: the part of `removed` that was neither compacted nor aborted.
+    /// By partition: the records that retention or DeleteRecords has removed from a replica, except aborted ones.
     pub(crate) deleted: Vec<RecordSet>,
 }
 

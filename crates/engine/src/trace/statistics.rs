@@ -248,11 +248,6 @@ impl Statistics {
 
     /// Reports records that retention, compaction or DeleteRecords has removed. `deltas` are offsets within the batch.
     pub(crate) fn expired(&mut self, partition: PartitionId, batch: &Batch, deltas: Range<u32>) {
-        if let Some(share) = self.share_counters(partition) {
-            for record in batch.records_at(deltas.clone()) {
-                share.removed.insert(record.subject, record.sequence);
-            }
-        }
         if let Some(writes) = self.writes_of(batch.producer) {
             let ordinals = batch.ordinal.saturating_add(deltas.start)..batch.ordinal.saturating_add(deltas.end);
             if writes.ledger.expire(batch.producer, partition.index, ordinals) {

@@ -171,15 +171,7 @@ impl Comparison {
                 .iter()
                 .any(|group| group.application.written_topics().any(|topic| topic == name));
         if !has_other_writers {
-            let sum = balance.processed
-                + balance.aborted
-                + balance.skipped
-                + balance.in_dlq
-                + balance.waiting
-                + balance.never_read
-                + balance.lost
-                + balance.removed;
-            self.within("balance: sum", sum, writes.acknowledged..=writes.sent);
+            self.within("balance: sum", balance.total(), writes.acknowledged..=writes.sent);
         }
     }
 
