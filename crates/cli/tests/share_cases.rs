@@ -101,6 +101,11 @@ fn dead_letters_are_counted_in_the_log_of_their_topic() {
             [letters; 2],
             "{actions:?}"
         );
+        assert_eq!(
+            report["observables"]["share_dead_letters_lost"],
+            3 - letters,
+            "{actions:?}"
+        );
         assert_eq!([&report["lost"], &balance["lost"]], [3 - letters; 2], "{actions:?}");
     }
 }

@@ -1,5 +1,6 @@
 //! How well a group keeps up: the longest latency, the time that partitions had no owner, and growing lag.
 
+use super::SharePartitionView;
 use super::drain::at_rates;
 use super::{Drain, DrainTime};
 use crate::base::Micros;
@@ -51,6 +52,13 @@ impl Focus<'_> {
         })
     }
 
+    /// Returns the age of the first record that a share group has not finished in a partition.
+    #[must_use]
+    pub fn share_wait_us(self, shared: &SharePartitionView) -> Micros {
+        self.leader_of(shared.partition)
+            .map_or(0, |leader| self.age_of(leader, shared.start))
+    }
+
     /// Summarises how well a share group has kept up. `group` is an index into the topic's `share.groups`.
     ///
     /// # Panics
@@ -64,9 +72,7 @@ impl Focus<'_> {
         };
         for shared in self.share_groups()[group].partitions.iter().filter(|own| own.lag > 0) {
             let partition = shared.partition;
-            let age_us = self
-                .leader_of(partition)
-                .map_or(0, |leader| self.age_of(leader, shared.start));
+            let age_us = self.share_wait_us(shared);
             if age_us > waits.longest_us {
                 waits.longest_us = age_us;
                 waits.still_waits_in = Some(partition);

@@ -93,6 +93,40 @@ impl<'w> Focus<'w> {
         }
     }
 
+    /// Counts the records that share groups have given up, and whose dead letter is in no log. Unlike
+    /// [`Self::share_outcome`], this does not read the topic's backlog.
+    #[must_use]
+    pub fn lost_share_dead_letters(self) -> u64 {
+        let counters = &self.writes().share;
+        let mut lost = 0;
+        for (index, group) in self.topic().share_groups.iter().enumerate() {
+            let name: GroupId = group.name.as_str().into();
+            let Some(given_up) = counters.given_up.get(&name) else {
+                continue;
+            };
+
+            let mut kept = RecordSet::default();
+            let letters = self.share_dead_letters().filter(|(_, headers)| headers.group == name);
+            kept.extend(letters.map(|(record, _)| record.id()));
+            // A record stays in flight while its dead letter is being written.
+            for (id, log) in self.logs_for(ConsumerRole::Main) {
+                let record_at = |offset| log.entries_from(offset).next()?.record_at(offset);
+                kept.extend(
+                    self.share_states
+                        .in_flight(id, &name)
+                        .filter_map(record_at)
+                        .map(|(_, record)| record.id()),
+                );
+            }
+
+            let missing = given_up.for_dlq.without(&kept);
+            lost += counters
+                .group(index)
+                .map_or(missing.count(), |group| missing.without(&group.processed).count());
+        }
+        lost
+    }
+
     fn stored_records(self, group: &GroupId) -> StoredRecords {
         let skips_aborted = self.share_group_config(group).isolation == IsolationLevel::ReadCommitted;
         let mut stored = StoredRecords::default();

@@ -101,6 +101,8 @@ pub enum SymptomKind {
     LagStays,
     /// One partition has a large lag, which shrinks.
     LagDrains,
+    /// Records have waited long for a share group.
+    ShareGroupBehind,
     /// No broker coordinates the group, so it cannot commit.
     NoCoordinator,
     /// A quota slows clients down.
@@ -153,6 +155,7 @@ impl SymptomKind {
             Self::ProcessDown => (Systems, "process down"),
             Self::LagStays => (Reading, "lag stays"),
             Self::LagDrains => (Reading, "lag drains"),
+            Self::ShareGroupBehind => (Reading, "share group behind"),
             Self::NoCoordinator => (Reading, "no coordinator"),
             Self::Throttled => (Writing, "throttled"),
             Self::SlowWrites => (Writing, "slow writes"),

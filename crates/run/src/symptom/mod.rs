@@ -15,6 +15,7 @@ mod heat;
 mod kind;
 mod producers;
 mod security;
+mod share_groups;
 mod systems;
 
 pub use blockage::Blockage;
@@ -122,6 +123,7 @@ impl Symptoms {
         cluster::find(&observed, waiting.iter().sum(), &mut list);
         consumers::find(&observed, &mut list);
         failures::find(&observed, &mut list);
+        share_groups::find(&observed, &mut list);
         security::find(&observed, &mut list);
         systems::find(&observed, &mut list);
         Self { list, waiting }.sorted()

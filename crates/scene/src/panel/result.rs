@@ -61,6 +61,8 @@ lines! {
     EFFECTS_REPEATED "took effect twice" "an idempotent consumer prevents this" None, true;
     IN_RETRY "in retry topics" "they wait for their next attempt" None, false;
     DEAD_LETTERS (InDeadLetters.label()) (InDeadLetters.about()) None, false;
+    SHARE_DEAD_LETTERED "in a share group’s DLQ" "rejected, or delivered too often" None, false;
+    SHARE_DEAD_LETTERS_LOST "lost by a share group" "given up, but in no DLQ" None, true;
     ABORTED_RECORDS "aborted" "read_committed consumers do not get them" None, false;
     REMOVED "removed from the log" "by retention, compaction or DeleteRecords" None, false;
     PROCESSED_IN_BOTH "processed in both regions" "duplicates after a failover" None, true;

@@ -156,3 +156,18 @@ fn batches_that_keep_up_do_not_fall_behind() {
     }
     assert_eq!(falls_behind(5, 30), [true; 2]);
 }
+
+#[test]
+fn a_share_group_that_is_stuck_or_loses_dead_letters_is_not_healthy() {
+    let group =
+        "rate=5;own.keys=a,b;partitions=1;consumers=0;share.groups=workers:1;share.acknowledgement.mode=explicit";
+    let slow = free(&format!("{group};processing.ms=400"), 50);
+    assert!(
+        slow.text.starts_with("The share group workers is behind in P0"),
+        "{slow:?}"
+    );
+
+    let rejects = format!("{group};poison=key:a;errors.deadletterqueue.topic.name=dlq.a;@20=delete-topic:dlq.a");
+    assert_ne!(free(&rejects, 19).tone, HeadlineTone::Bad);
+    assert!(free(&rejects, 22).text.starts_with("A share group has lost "));
+}

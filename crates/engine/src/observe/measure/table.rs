@@ -324,6 +324,8 @@ measures! { |s|
     share_refused (Run) "records whose acknowledgement was refused" = s.writes().share.refused;
     share_dead_lettered (Run) "dead letters of share groups that are in a DLQ"
         = s.world.share_dead_letters().count() as u64;
+    share_dead_letters_lost (Run) "records that share groups gave up, and whose dead letter is in no DLQ"
+        = s.world.lost_share_dead_letters();
     share_processed (Run) "how often share consumers processed a record" = s.writes().share.processed;
     share_failed (Run) "how often a share consumer failed to process a record" = s.writes().share.failed;
     share_processed_again (Run) "how often share consumers processed a record again"

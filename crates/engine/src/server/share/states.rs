@@ -132,6 +132,15 @@ impl ShareStates {
         Ok(found.filter(|state| state.described_start.is_some()))
     }
 
+    /// The offsets that the group has acquired at some time, and not finished.
+    pub(crate) fn in_flight(&self, partition: PartitionId, group: &str) -> impl Iterator<Item = Offset> {
+        let state = self.last_known(partition, group);
+        let records = state.into_iter().flat_map(|state| (state.start..).zip(&state.records));
+        records
+            .filter(|(_, record)| !record.is_finished())
+            .map(|(offset, _)| offset)
+    }
+
     /// The last state of a partition that the group has started to read, for observers.
     pub(crate) fn last_known(&self, partition: PartitionId, group: &str) -> Option<&ShareState> {
         let found = self.all.get(&(partition, group.into()));

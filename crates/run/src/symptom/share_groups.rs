@@ -1,0 +1,41 @@
+//! Symptoms of the topic's share groups.
+
+use super::{Observed, Severity, Symptom, SymptomKind, partition_names, records_wait};
+use partitura_engine::base::Micros;
+use partitura_engine::observe::{ShareGroupView, SharePartitionView};
+use partitura_format::counted;
+
+/// How long a record may wait beyond its processing time. A new group needs about half of this to start.
+const BEHIND_AFTER_US: Micros = 10_000_000;
+
+pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
+    let groups = observed.world.share_groups();
+    list.extend(groups.iter().filter_map(|group| behind(observed, group)));
+
+    let lost = observed.world.lost_share_dead_letters();
+    if lost > 0 {
+        let sentence = format!("a share group has lost {}", counted(lost, "dead letter"));
+        list.push(Symptom::new(SymptomKind::LostAfterFailure, Severity::Fault, &sentence).with_size(lost));
+    }
+}
+
+fn behind(observed: &Observed, group: &ShareGroupView) -> Option<Symptom> {
+    let world = observed.world;
+    let max_wait_us = BEHIND_AFTER_US + world.group().application.processing_us;
+    let is_behind =
+        |partition: &&SharePartitionView| partition.lag > 0 && world.share_wait_us(partition) >= max_wait_us;
+    let behind = group.partitions.iter().filter(is_behind);
+    let partitions: Vec<u16> = behind.clone().map(|partition| partition.partition).collect();
+    if partitions.is_empty() {
+        return None;
+    }
+
+    let records = behind.map(|partition| partition.lag).sum();
+    let sentence = format!(
+        "the share group {} is behind in {}: {}",
+        group.id,
+        partition_names(&partitions),
+        records_wait(records)
+    );
+    Some(Symptom::new(SymptomKind::ShareGroupBehind, Severity::Warning, &sentence).with_size(records))
+}
