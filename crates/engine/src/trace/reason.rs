@@ -177,8 +177,8 @@ reasons! {
              delivery {delivery_count}"
             ["errors.deadletterqueue.topic.name"];
         DeadLetterLost: "lost their dead letter, had last by",
-            "could not write {records} of {partition} from offset {first} to the DLQ, and they are \
-             lost: {member} had them last, delivery {delivery_count}"
+            "gave up writing {records} of {partition} from offset {first} to the DLQ, and archived them \
+             anyway: {member} had them last, delivery {delivery_count}"
             ["errors.deadletterqueue.topic.name"];
     }
 

@@ -20,7 +20,7 @@ pub struct ConfigEntry {
 
 impl ConfigEntry {
     /// The topic config that lets share groups write their dead letters to a topic.
-    pub const ACCEPTS_DEAD_LETTERS: &str = "errors.deadletterqueue.group.enable";
+    pub(crate) const ACCEPTS_DEAD_LETTERS: &str = "errors.deadletterqueue.group.enable";
 
     /// Creates the entry that sets a user's password, or deletes it for `None` (`UserScramCredentialRecord`).
     pub fn password(user: &str, password: Option<&str>) -> Self {

@@ -373,13 +373,18 @@ impl SharePartition {
         };
     }
 
-    /// Archives a record whose dead letter was written, or has failed for good (`initiateDLQAndArchive`).
-    pub(crate) fn archive(&mut self, offset: Offset) {
-        if (self.start..self.end()).contains(&offset) && self.record(offset).state == RecordState::Archiving {
-            self.record_mut(offset).state = RecordState::Archived;
-            self.described_start = Some(self.start);
-            self.move_start();
+    /// Archives records whose dead letters were written, or have failed for good (`initiateDLQAndArchive`). Returns
+    /// whether the start offset has moved.
+    pub(crate) fn archive(&mut self, offsets: impl Iterator<Item = Offset>) -> bool {
+        let before = self.start;
+        for offset in offsets {
+            if (before..self.end()).contains(&offset) && self.record(offset).state == RecordState::Archiving {
+                self.record_mut(offset).state = RecordState::Archived;
+                self.described_start = Some(before);
+            }
         }
+        self.move_start();
+        self.start > before
     }
 
     /// Releases records whose lock has expired.

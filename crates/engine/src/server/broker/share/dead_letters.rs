@@ -217,17 +217,22 @@ impl Broker {
             self.produce_dead_letters(leader, by_partition, ctx);
         }
 
-        for letter in letters {
-            match letter.state {
-                LetterState::Written => self.archive_original(&letter, ShareStep::DeadLettered, ctx),
-                LetterState::Failed => self.archive_original(&letter, ShareStep::DeadLetterLost, ctx),
-                LetterState::Waiting { until_us } if until_us > ctx.now() => {
-                    self.peers.wake_at(until_us, ctx);
-                    self.sharing.dead_letters.push(letter);
-                }
-                // The next response from the leader brings us back here.
-                LetterState::Waiting { .. } | LetterState::InFlight { .. } => self.sharing.dead_letters.push(letter),
+        // A dead letter that is due and still waits goes out after the leader's next response.
+        for letter in &letters {
+            if let LetterState::Waiting { until_us } = letter.state
+                && until_us > ctx.now()
+            {
+                self.peers.wake_at(until_us, ctx);
             }
+        }
+
+        let is_done = |letter: &mut PendingLetter| matches!(letter.state, LetterState::Written | LetterState::Failed);
+        let done: Vec<_> = letters.extract_if(.., is_done).collect();
+        self.sharing.dead_letters = letters;
+        for same in
+            done.chunk_by(|a, b| a.headers.partition == b.headers.partition && a.headers.group == b.headers.group)
+        {
+            self.archive_originals(same, ctx);
         }
     }
 
@@ -291,33 +296,34 @@ impl Broker {
         self.send_dead_letters(ctx);
     }
 
-    fn archive_original(&mut self, letter: &PendingLetter, step: ShareStep, ctx: &mut Ctx) {
+    /// Archives the records of finished dead letters, which all belong to one share partition, in a single write.
+    fn archive_originals(&mut self, letters: &[PendingLetter], ctx: &mut Ctx) {
+        let Some(last) = letters.last() else { return };
         let DeadLetterHeaders {
-            partition,
-            offset,
-            ref group,
-            ..
-        } = letter.headers;
-        let transition = Transition {
-            step,
-            first: offset,
+            partition, ref group, ..
+        } = last.headers;
+        let transitions = letters.iter().map(|letter| Transition {
+            step: match letter.state {
+                LetterState::Written => ShareStep::DeadLettered,
+                _ => ShareStep::DeadLetterLost,
+            },
+            first: letter.headers.offset,
             records: 1,
             delivery_count: letter.headers.delivery_count,
             member: letter.member,
-        };
-        record_transitions(partition, &[transition], ctx);
+        });
+        record_transitions(partition, &transitions.collect::<Vec<_>>(), ctx);
 
+        let offsets = letters.iter().map(|letter| letter.headers.offset);
         if let Some(shared) = self.sharing.partitions.get_mut(&(partition, group.clone())) {
-            let start = shared.start();
-            shared.archive(offset);
-            let has_moved = shared.start() > start;
+            let has_moved = shared.archive(offsets);
             if self.write_shared(group, partition, ctx).is_ok() && has_moved {
                 self.complete_share_fetches(partition, ctx);
             }
-        } else if let Ok(Some(written)) = ctx.share_states().read(partition, group, letter.leader_epoch) {
+        } else if let Ok(Some(written)) = ctx.share_states().read(partition, group, last.leader_epoch) {
             // The cache was dropped meanwhile, but no other leader has taken over the state.
-            let mut shared = SharePartition::restored(self.share_config(group).clone(), letter.leader_epoch, written);
-            shared.archive(offset);
+            let mut shared = SharePartition::restored(self.share_config(group).clone(), last.leader_epoch, written);
+            shared.archive(offsets);
             ctx.share_states().write(partition, group, &shared);
         }
     }
