@@ -166,7 +166,7 @@ impl EventCounts {
             Fact::RecordProcessed { partition, offset, .. }
             | Fact::RecordSkipped { partition, offset, .. }
             | Fact::RecordSentOn { partition, offset, .. } => {
-                self.failing.retain(|record| !is_at(record, partition, offset))
+                self.failing.retain(|record| !is_at(record, partition, offset));
             }
             Fact::PositionSet { partition, .. }
             | Fact::LogTruncationDetected { partition, .. }

@@ -190,7 +190,7 @@ impl ConsumerApp {
                     }
                 }
                 ConsumerEvent::Skipped(partition, epoch, offsets) => {
-                    ctx.downstream.handled.processed(partition, epoch, offsets)
+                    ctx.downstream.handled.processed(partition, epoch, offsets);
                 }
                 ConsumerEvent::PositionReset(partition, offset) => ctx.downstream.handled.reset(partition, offset),
             }

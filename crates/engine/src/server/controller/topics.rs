@@ -88,7 +88,7 @@ impl Controller {
                 name: ConfigEntry::ACCEPTS_DEAD_LETTERS.into(),
                 value: Some("true".into()),
             };
-            self.write(MetadataRecord::Config(entry.into()), created);
+            self.write(MetadataRecord::Config(entry), created);
         }
         self.add_partitions(topic, 0, assignments, ctx);
         ctx.set_cause(cause);
