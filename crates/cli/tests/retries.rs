@@ -183,3 +183,16 @@ fn records_sent_by_hand_are_salted() {
         assert!(partitions[0]["records"] != 0 && partitions[1]["records"] != 0, "{send}");
     }
 }
+
+#[test]
+fn a_redrive_that_may_not_write_gives_up() {
+    let arguments = [
+        ["--set", "security.protocol=SASL_SSL"],
+        ["--set", "group.sasl.username=al"],
+        ["--do", "30=add-acl:al:operation=Write,topic=jobs,deny"],
+        ["--do", "50=redrive:all"],
+    ];
+    let report = run(FULL_DLQ, arguments.as_flattened());
+    assert_eq!([&report["dead_letters"], &report["failed_redrives"]], [174; 2]);
+    assert_eq!(report["is_redriving"], false);
+}

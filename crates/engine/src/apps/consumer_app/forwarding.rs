@@ -248,6 +248,7 @@ impl ConsumerApp {
         let is_resent = sent.sent_us < ctx.now()
             && !has_transactions
             && !self.commits_before_ack()
+            && !error.is_auth_error()
             && !matches!(
                 error,
                 ErrorCode::MessageTooLarge | ErrorCode::RecordListTooLarge | ErrorCode::InvalidRecord
