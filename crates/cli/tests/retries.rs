@@ -196,3 +196,12 @@ fn a_redrive_that_may_not_write_gives_up() {
     assert_eq!([&report["dead_letters"], &report["failed_redrives"]], [174; 2]);
     assert_eq!(report["is_redriving"], false);
 }
+
+#[test]
+fn the_producer_finds_a_dlq_that_was_created_again() {
+    let create = "7=create-topic:jobs-dlq:partitions=3,replication.factor=3";
+    let report = run_with(FULL_DLQ, &["5=delete-topic:jobs-dlq", create]);
+    let balance = &report["groups"][0]["balance"];
+    assert_eq!([&balance["waiting"], &balance["lost"]], [0, 0]);
+    assert_eq!(report["dead_letters"], 174);
+}

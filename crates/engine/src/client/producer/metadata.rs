@@ -179,16 +179,12 @@ impl ProducerMetadata {
             self.request_update();
             return self.equivalent_responses;
         };
-        self.topic = Some(topic);
         self.known_since_us.get_or_insert(now);
         let known = self.partitions();
-        self.take_over(image, topic);
+        self.topic = Some(self.update_topic(image, self.topic, topic));
         for other in 0..self.others.len() {
             match image.topic(&self.others[other].0) {
-                Some((topic, _)) => {
-                    self.others[other].1 = Some(topic);
-                    self.take_over(image, topic);
-                }
+                Some((topic, _)) => self.others[other].1 = Some(self.update_topic(image, self.others[other].1, topic)),
                 None => self.request_update(),
             }
         }
@@ -197,6 +193,28 @@ impl ProducerMetadata {
         self.find_available();
         self.refresh.is_requested |= self.available.len() < self.partitions.len();
         self.equivalent_responses
+    }
+
+    /// Updates the partitions of one topic, and returns its newest id.
+    ///
+    /// Batches are queued by the topic's name. So if it was deleted and created again, they go to the new topic, whose
+    /// leader epochs start again.
+    fn update_topic(&mut self, image: &MetadataImage, known: Option<TopicId>, told: TopicId) -> TopicId {
+        match known {
+            Some(known) if known > told => return known,
+            Some(known) if known < told => {
+                for (id, leadership) in self.ids.iter_mut().zip(&mut self.partitions) {
+                    let successor = PartitionId { topic: told, ..*id };
+                    if id.topic == known && image.partitions.contains_key(&successor) {
+                        *id = successor;
+                        leadership.epoch = 0;
+                    }
+                }
+            }
+            _ => {}
+        }
+        self.take_over(image, told);
+        told
     }
 
     fn take_over(&mut self, image: &MetadataImage, topic: TopicId) {
