@@ -205,3 +205,11 @@ fn the_producer_finds_a_dlq_that_was_created_again() {
     assert_eq!([&balance["waiting"], &balance["lost"]], [0, 0]);
     assert_eq!(report["dead_letters"], 174);
 }
+
+#[test]
+fn dead_letters_go_back_to_a_topic_that_was_created_again() {
+    let create = "44=create-topic:jobs:partitions=3,replication.factor=3";
+    let report = run_with(FULL_DLQ, &["42=delete-topic:jobs", create, "50=redrive:all"]);
+    assert_eq!(report["observables"]["redriven"], 174);
+    assert_eq!(report["acknowledged"], 0, "the rate is still 0");
+}

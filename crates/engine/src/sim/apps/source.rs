@@ -61,6 +61,14 @@ impl Source {
         source
     }
 
+    /// Continues the workload of a deleted topic of the same name, at its last rate. The new records must not reuse the
+    /// sequence numbers of old ones, which a group or another region may know.
+    pub(crate) fn continue_from(&mut self, old: Self) {
+        self.subjects = old.subjects;
+        self.per_second = old.per_second;
+        self.bursts = old.bursts;
+    }
+
     fn sample(&mut self, topic: &TopicSetup) {
         let dealing = topic.workload.subjects;
         let producers = topic.producers;

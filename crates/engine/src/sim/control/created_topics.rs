@@ -130,10 +130,9 @@ impl World {
         let producers = producers_of(&self.setup, topic);
         let source = Source::new(&setup.topics[topic], Arc::make_mut(&mut self.dictionary));
         if known.is_some() {
-            // The new records must not reuse the sequence numbers of old ones, which a group or another region may
-            // know.
             let old = std::mem::replace(&mut self.sources[topic], source);
-            (self.sources[topic].subjects, self.audits[topic]) = (old.subjects, Audit::default());
+            self.sources[topic].continue_from(old);
+            self.audits[topic] = Audit::default();
             self.trace.statistics.restart_topic(topic);
             for (number, producer) in setup.producers_of(topic).zip(producers) {
                 let index = usize::from(number) - 1;
