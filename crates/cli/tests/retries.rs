@@ -213,3 +213,9 @@ fn dead_letters_go_back_to_a_topic_that_was_created_again() {
     assert_eq!(report["observables"]["redriven"], 174);
     assert_eq!(report["acknowledged"], 0, "the rate is still 0");
 }
+
+#[test]
+fn a_reset_of_the_redrive_group_brings_the_dead_letters_back() {
+    let actions = ["50=redrive:all", "60=stop:c4", "65=reset-offsets:readers-dlq:earliest"];
+    assert_eq!(run_with(FULL_DLQ, &actions)["dead_letters"], 174);
+}

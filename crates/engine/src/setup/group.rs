@@ -156,6 +156,17 @@ impl Setup {
         })
     }
 
+    /// Returns the retry topic or DLQ that the group with this id reads, if it reads one.
+    pub(crate) fn side_topic_of(&self, group_id: &str) -> Option<String> {
+        self.groups.iter().enumerate().find_map(|(index, group)| {
+            let role = group
+                .side_roles()
+                .into_iter()
+                .find(|role| group.name_for(*role) == group_id)?;
+            Some(self.topic_for(index, role))
+        })
+    }
+
     /// The topic that a group's consumers with that role read: `orders`, `orders-retry-1`, `orders-dlq`. Groups must
     /// not read each other's failed records, so later groups on a topic add their name: `orders-billing-dlq`. With
     /// `retry.topics.shared` they do not.

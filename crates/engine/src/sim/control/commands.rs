@@ -64,7 +64,11 @@ impl World {
                 let names = topics
                     .iter()
                     .map(|topic| self.setup.topics[*topic].name.as_str().into());
-                return self.ask_coordinator(group, GroupOperation::Reset(names.collect(), *to), command, cause);
+                let names = match self.setup.side_topic_of(group) {
+                    Some(own) => [own.into()].into(),
+                    None => names.collect(),
+                };
+                return self.ask_coordinator(group, GroupOperation::Reset(names, *to), command, cause);
             }
             Command::DeleteGroup { group } if self.is_share_group(group) => {
                 return self
