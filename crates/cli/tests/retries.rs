@@ -219,3 +219,10 @@ fn a_reset_of_the_redrive_group_brings_the_dead_letters_back() {
     let actions = ["50=redrive:all", "60=stop:c4", "65=reset-offsets:readers-dlq:earliest"];
     assert_eq!(run_with(FULL_DLQ, &actions)["dead_letters"], 174);
 }
+
+#[test]
+fn dead_letters_before_the_committed_offset_are_never_read() {
+    let report = run_with(FULL_DLQ, &["42=stop:c4", "45=commit-offsets:readers-dlq:jobs-dlq-0=39"]);
+    assert_eq!(balance(&report), "in_dlq 135, never_read 39, processed 619");
+    assert_eq!(report["lost"], 0);
+}

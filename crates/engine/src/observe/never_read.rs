@@ -19,7 +19,7 @@ const MAX_READ: u64 = 50_000;
 pub(crate) struct Missed {
     /// The missed records of each partition of the topic, by partition index.
     pub(crate) partitions: Vec<NeverRead>,
-    /// The missed records in the group's retry topics.
+    /// The missed records in the group's retry topics and its DLQ.
     pub(crate) in_retry_topics: NeverRead,
     /// The missed records that are still in a log, by identity.
     pub(super) records: RecordSet,
@@ -73,9 +73,7 @@ impl<'w> Focus<'w> {
             }
         }
         let roles = self.group().side_roles().into_iter();
-        let of_retries = roles
-            .filter(|role| *role != ConsumerRole::DeadLetter)
-            .flat_map(|role| self.partitions_for(role).map(move |id| (role, id)).collect::<Vec<_>>());
+        let of_retries = roles.flat_map(|role| self.partitions_for(role).map(move |id| (role, id)).collect::<Vec<_>>());
         missed.in_retry_topics = of_retries.map(|(role, id)| search.partition(self, role, id)).sum();
         missed.records = search.counted;
         missed
