@@ -226,3 +226,22 @@ fn dead_letters_before_the_committed_offset_are_never_read() {
     assert_eq!(balance(&report), "in_dlq 135, never_read 39, processed 619");
     assert_eq!(report["lost"], 0);
 }
+
+#[test]
+fn the_report_warns_of_retries_that_nobody_reads() {
+    let (_, text) = partitura("run", FULL_DLQ, &["--do", "9=stop:c3"]);
+    assert!(
+        text.contains("192 records  they wait in jobs-retry-1, which lacks a consumer"),
+        "{text}"
+    );
+}
+
+#[test]
+fn the_report_tells_of_a_redrive_that_a_crash_has_ended() {
+    let report = run_with(
+        FULL_DLQ,
+        &["45=pause:c4", "50=redrive:all", "52=crash:c4", "55=start:c4"],
+    );
+    assert_eq!(report["left_by_redrive"], 174);
+    assert_eq!(report["is_redriving"], false);
+}

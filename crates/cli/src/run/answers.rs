@@ -121,7 +121,8 @@ pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Summar
     }
     answers.extend(outcome.regions.iter().flat_map(regions));
     answers.push(unwritable(outcome));
-    answers.push(count_of(DeliveryOutcome::InDeadLetters, redrive_state(outcome)));
+    answers.push(count_of(DeliveryOutcome::InDeadLetters, about_dead_letters(outcome)));
+    answers.extend(retry_problems(outcome));
     answers.push(SummaryLine {
         each: first(&outcome.refused_requests, |request| {
             let at = format_seconds(request.at_us);
@@ -153,14 +154,42 @@ fn lost(in_partitions: String, in_retry: u64) -> String {
     }
 }
 
-/// Says why dead letters are left in spite of a redrive.
-fn redrive_state(outcome: &Outcome) -> String {
-    match outcome.failed_redrives {
-        _ if outcome.outcomes.dead_letters == 0 => String::new(),
-        0 if outcome.is_redriving => "a redrive has not finished".to_owned(),
-        0 => String::new(),
-        failed => format!("a redrive could not write {failed}"),
-    }
+/// Says why dead letters are left in spite of a redrive, and why the balance has fewer.
+fn about_dead_letters(outcome: &Outcome) -> String {
+    let redrive = match (outcome.left_by_redrive, outcome.failed_redrives) {
+        (0, _) => None,
+        (_, 0) if outcome.is_redriving => Some("a redrive has not finished".to_owned()),
+        (left, 0) => Some(format!("the last redrive has left {left} uncommitted")),
+        (_, failed) => Some(format!("a redrive could not write {failed}")),
+    };
+
+    let balances = outcome.groups.iter().filter_map(|group| group.balance);
+    let surplus = outcome
+        .outcomes
+        .dead_letters
+        .saturating_sub(balances.map(|balance| balance.in_dlq).sum());
+    let duplicates = (surplus > 0).then(|| format!("{surplus} of them duplicates, or processed anyway"));
+    Vec::from_iter(redrive.into_iter().chain(duplicates)).join("; ")
+}
+
+/// Returns lines for retries that are overdue, and for failed writes of retry records.
+fn retry_problems(outcome: &Outcome) -> impl Iterator<Item = SummaryLine> {
+    let overdue = outcome.overdue_retries.iter().map(|overdue| {
+        let cause = if overdue.has_consumers {
+            ""
+        } else {
+            ", which lacks a consumer"
+        };
+        let about = format!("they wait in {}{cause}", overdue.topic);
+        SummaryLine::count("retries overdue", overdue.records, "record", about)
+    });
+    let about = "to a retry topic or the DLQ, or of a redrive";
+    overdue.chain(SummaryLine::if_any(
+        "failed writes",
+        outcome.failed_retry_writes,
+        "time",
+        about,
+    ))
 }
 
 fn out_of_order(group: &Group, of_group: &str) -> Option<SummaryLine> {

@@ -6,7 +6,7 @@ use super::ordering::Reordered;
 use super::waits::Waits;
 use partitura_engine::apps::application::{ConsumerRole, Destination, NeverRead};
 use partitura_engine::base::{BrokerIds, ErrorCode, Micros};
-use partitura_engine::observe::{Balance, GroupReads, Measure, Readings};
+use partitura_engine::observe::{Balance, GroupReads, Measure, OverdueRetries, Readings};
 use partitura_engine::setup::{Scope, Setting, write_action_for};
 use partitura_engine::sim::{Command, FailedCommand, Focus, Selection, World};
 use partitura_engine::trace::OutcomeCounts;
@@ -48,6 +48,13 @@ pub(crate) struct Outcome {
     /// Failed records that block their partition at the end of the run, because their retry record or dead letter
     /// cannot be written.
     pub(super) blocked_by_copy: Vec<BlockedByRetryWrite>,
+    /// The retry topics in which records wait long after their delay, at the end of the run.
+    pub(crate) overdue_retries: Vec<OverdueRetries>,
+    /// Failed sends to a retry topic or a DLQ, or of a redrive. Not serialized, because the JSON has it in `observables`.
+    #[serde(skip)]
+    pub(super) failed_retry_writes: u64,
+    /// Dead letters that the last redrive was asked to send back, and that are still in the DLQ.
+    pub(super) left_by_redrive: u64,
     /// Dead letters that a redrive could not write, and left in the DLQ.
     pub(super) failed_redrives: u64,
     /// Whether a redrive still has dead letters to send back.
@@ -308,6 +315,12 @@ impl Outcome {
             given_up_by_share_groups: read(Measure::SHARE_REJECTED) + read(Measure::SHARE_ARCHIVED),
             skipped: world.groups().map(|group| group.reads().retries.skipped).sum(),
             blocked_by_copy: world.groups().flat_map(BlockedByRetryWrite::all_in).collect(),
+            overdue_retries: world.groups().flat_map(|group| group.retry_logs().overdue()).collect(),
+            failed_retry_writes: world
+                .groups()
+                .map(|group| group.reads().retries.failed_retry_writes)
+                .sum(),
+            left_by_redrive: world.groups().map(|group| group.retry_logs().left_by_redrive()).sum(),
             failed_redrives: world.groups().map(|group| group.reads().retries.failed_redrives).sum(),
             is_redriving: world
                 .groups()

@@ -33,7 +33,7 @@ pub use measure::{Better, Condition, Measure, MeasureScope, Readings, Unit};
 pub use merge::MergedSubject;
 pub use quorum::QuorumReplica;
 pub use retries::{EffectMetrics, FailedView, RetriesView, TierPartitionView, TierView};
-pub use retry_logs::RetryLogs;
+pub use retry_logs::{OverdueRetries, RetryLogs};
 pub use share_balance::ShareOutcome;
 pub use share_groups::{ShareGroupView, ShareMemberView, SharePartitionView, SharedRecordView};
 pub use system_metrics::DatabaseAgreement;

@@ -7,10 +7,25 @@ use crate::base::{Micros, Offset, RecordId};
 use crate::log::{Record, RetryHeaders};
 use crate::sim::Focus;
 use crate::sim::unread::{UnreadIndex, UnreadRange};
+use serde::Serialize;
 use std::cell::RefMut;
 use std::collections::BTreeSet;
 use std::iter::successors;
 use tiny_sort::stable::sort_by_key;
+
+/// How long a retry may be late before it is overdue. A rebalance of its group takes less.
+const OVERDUE_AFTER_US: Micros = 6_000_000;
+
+/// A retry topic in which records wait long after their delay.
+#[derive(Debug, Clone, Serialize)]
+pub struct OverdueRetries {
+    /// The name of the retry topic.
+    pub topic: String,
+    /// The number of records that wait in it, overdue or not.
+    pub records: u64,
+    /// Whether each overdue partition has a live consumer.
+    pub has_consumers: bool,
+}
 
 /// The logs of a group's retry topics and its DLQ at one moment. No query reads the whole backlog.
 #[derive(Debug)]
@@ -114,6 +129,45 @@ impl<'w> RetryLogs<'w> {
             })
         };
         self.ranges(role).filter_map(partition).collect()
+    }
+
+    /// Returns the retry topics whose next record should have been retried long ago.
+    #[must_use]
+    pub fn overdue(&self) -> Vec<OverdueRetries> {
+        let is_overdue = |partition: &&TierPartitionView| {
+            let due_us = partition.head.headers.due_us.max(partition.head.since_us);
+            self.focus.now() >= due_us + OVERDUE_AFTER_US
+        };
+        let of_topic = |role| {
+            let partitions = self.partitions(role);
+            Some(OverdueRetries {
+                has_consumers: partitions
+                    .iter()
+                    .filter(is_overdue)
+                    .map(|partition| partition.has_owner)
+                    .min()?,
+                records: partitions.iter().map(|partition| partition.waiting).sum(),
+                topic: self.focus.topic_for(role),
+            })
+        };
+        let tiers = 1..=self.focus.group().application.tiers();
+        tiers.map(ConsumerRole::Retry).filter_map(of_topic).collect()
+    }
+
+    /// Counts the dead letters that the last redrive was asked to send back, and that are still in the DLQ.
+    ///
+    /// This reads the DLQ, so it is too slow to call on every frame.
+    #[must_use]
+    pub fn left_by_redrive(&self) -> u64 {
+        let requests = &self.focus.world().downstreams[self.focus.group].last_redrive;
+        let letters = self.oldest(ConsumerRole::DeadLetter, usize::MAX);
+        let is_requested = |letter: &&FailedView| {
+            let mut own = requests
+                .iter()
+                .filter(|request| request.partition.index == letter.partition);
+            own.any(|request| request.covers(request.partition, letter.offset, letter.since_us))
+        };
+        letters.iter().filter(is_requested).count() as u64
     }
 
     /// Returns about `max` of the records that wait in a retry topic or the DLQ, or all if there are no more. They are

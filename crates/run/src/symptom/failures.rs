@@ -6,13 +6,11 @@ use crate::projections::failed_records::BlockedScope;
 use partitura_engine::apps::application::{ConsumerRole, Destination};
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::base::{ErrorCode, Micros, NodeId, PartitionId};
-use partitura_engine::observe::TierPartitionView;
+
 use partitura_format::counted;
 
 /// How long a record must keep failing before it counts as blocking.
 const BLOCKS_AFTER_US: Micros = 500_000;
-/// How long a retry may be late before that is a symptom. A rebalance of its group takes less.
-const OVERDUE_AFTER_US: Micros = 6_000_000;
 
 pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
     if observed.world.reads().retries.failed_attempts == 0 {
@@ -81,34 +79,17 @@ fn blocked_partitions(observed: &Observed, list: &mut Vec<Symptom>) {
 }
 
 fn overdue_retries(observed: &Observed, list: &mut Vec<Symptom>) {
-    let logs = observed.world.retry_logs();
-    let is_overdue = |partition: &&TierPartitionView| {
-        let due_us = partition.head.headers.due_us.max(partition.head.since_us);
-        observed.view.now_us >= due_us + OVERDUE_AFTER_US
-    };
-
-    for role in (1..=observed.world.group().application.tiers()).map(ConsumerRole::Retry) {
-        let partitions = logs.partitions(role);
-        let has_owners = partitions
-            .iter()
-            .filter(is_overdue)
-            .map(|partition| partition.has_owner)
-            .min();
-        let (severity, problem) = match has_owners {
-            None => continue,
-            Some(true) => (Severity::Warning, "retries are overdue"),
-            Some(false) => (Severity::Fault, "no consumer reads the retries"),
+    for overdue in observed.world.retry_logs().overdue() {
+        let (severity, problem) = if overdue.has_consumers {
+            (Severity::Warning, "retries are overdue")
+        } else {
+            (Severity::Fault, "no consumer reads the retries")
         };
-        let records = partitions.iter().map(|partition| partition.waiting).sum();
-        let sentence = format!(
-            "{problem}: {} in {}",
-            records_wait(records),
-            observed.world.topic_for(role)
-        );
+        let sentence = format!("{problem}: {} in {}", records_wait(overdue.records), overdue.topic);
         list.push(
             Symptom::new(SymptomKind::RetriesOverdue, severity, &sentence)
                 .in_group()
-                .with_size(records),
+                .with_size(overdue.records),
         );
     }
 }

@@ -60,6 +60,10 @@ impl Moment<'_> {
         self.backlogs.range(tiers).map(|(_, backlog)| backlog)
     }
 
+    fn has_overdue_retries(&self) -> bool {
+        self.retry_topics().any(|backlog| backlog.overdue_us >= OVERDUE_US)
+    }
+
     fn is_finished(&self, id: &RecordId) -> bool {
         self.events.processed.contains(id) || self.events.skipped.contains(id)
     }
@@ -142,6 +146,14 @@ impl Comparison {
                 moment.waiting(ConsumerRole::DeadLetter),
             );
             self.equal("report: skipped", outcome.skipped, events.total(|topic| topic.skipped));
+        }
+
+        if moment.has_overdue_retries() {
+            self.equal(
+                "report: warnings of overdue retries",
+                (!outcome.overdue_retries.is_empty()).into(),
+                1,
+            );
         }
 
         let group = outcome.groups.iter().find(|group| group.group == focus.group().name());
@@ -305,10 +317,9 @@ impl Comparison {
             .failing
             .iter()
             .any(|record| now >= record.since_us + STUCK_US);
-        let is_overdue = moment.retry_topics().any(|backlog| backlog.overdue_us >= OVERDUE_US);
         let problems = [
             ("headline: warnings of a blocking record", is_blocked),
-            ("headline: warnings of overdue retries", is_overdue),
+            ("headline: warnings of overdue retries", moment.has_overdue_retries()),
             ("headline: warnings of lost records", *moment.gone().start() > 0),
             (
                 "headline: warnings of skipped records",

@@ -68,6 +68,8 @@ pub(crate) struct Downstream {
     pub keys: KeysInRetry,
     /// The records that the application has handled, in all partitions that it reads.
     pub handled: HandledRecords,
+    /// What the user's last redrive has asked for.
+    pub last_redrive: Vec<super::RedriveRequest>,
     /// The number of `commitSync()` calls that threw because authorization or authentication failed.
     pub denied_commits: u64,
     /// One sink for each topic of `group.topics`, because each topic has its own sequence numbers.

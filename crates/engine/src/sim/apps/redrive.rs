@@ -56,6 +56,7 @@ impl World {
 
         match only {
             _ if is_any_new => {
+                self.downstreams[group].last_redrive.clone_from(&requests);
                 self.send_command(NodeId::Consumer(number), NodeCommand::Redrive(requests), cause);
                 Ok(())
             }
