@@ -30,8 +30,15 @@ impl Reordered {
             in_partition.push("the order of the writes");
         }
 
+        // Ordered retries only keep the order of one key in one partition.
+        let after_retry = if group.group().application.keep_order && group.key_rule().spreads() {
+            format!("a retry topic and {}", causes_of_spread(group).join(" or "))
+        } else {
+            "a retry topic".to_owned()
+        };
+
         let counts = [
-            (reads.late_after_retry, "a retry topic".to_owned()),
+            (reads.late_after_retry, after_retry),
             (reads.late_after_redrive, "a redrive".to_owned()),
             (spread, across_partitions.join(" or ")),
             (in_topic - spread, in_partition.join(" or ")),
@@ -78,7 +85,7 @@ fn causes_within_a_partition(group: Focus) -> Vec<&'static str> {
     };
     let candidates = [
         ("parallel workers", application.workers > 1 && !workers_keep_order),
-        ("records that were read again", effects.repeated + effects.ignored > 0),
+        ("duplicates", effects.repeated + effects.ignored > 0),
         (
             "producer retries without idempotence",
             group.writes().retried > 0 && !group.topic().producer.is_idempotent(),
