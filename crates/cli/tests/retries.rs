@@ -245,3 +245,10 @@ fn the_report_tells_of_a_redrive_that_a_crash_has_ended() {
     assert_eq!(report["left_by_redrive"], 174);
     assert_eq!(report["is_redriving"], false);
 }
+
+#[test]
+fn the_dlq_of_kafka_streams_is_counted() {
+    let (_, text) = partitura("run", "streams-dlq.toml", &[]);
+    assert!(text.contains("601 processed, 192 in the DLQ"), "{text}");
+    assert!(text.contains("Kafka Streams has no redrive"), "{text}");
+}

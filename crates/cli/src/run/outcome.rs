@@ -281,7 +281,10 @@ impl Outcome {
             outcomes: OutcomeCounts {
                 lost: outcomes.lost + lost_in_retry,
                 refused: origin.writes().failed,
-                dead_letters: world.groups().map(|group| group.retries().dead).sum::<u64>()
+                dead_letters: world
+                    .groups()
+                    .map(|group| group.retries().dead + group.stream_dead_letters().len() as u64)
+                    .sum::<u64>()
                     + world.share_dead_letters().count() as u64,
                 processed_twice: sum(|group| group.processed_again),
                 ..outcomes

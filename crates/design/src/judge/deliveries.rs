@@ -113,10 +113,7 @@ impl Deliveries {
                     self.broken = Some((subject, sequence));
                 }
                 (Fact::RecordSkipped { subject, sequence, .. }, node) if Some((subject, sequence)) == self.broken => {
-                    let has_no_dlq = |group: &usize| {
-                        let stream = &world.setup().groups[*group].application.stream;
-                        !stream.is_kafka_streams() || stream.dead_letter_topic.is_empty()
-                    };
+                    let has_no_dlq = |group: &usize| world.setup().groups[*group].application.stream_dlq().is_none();
                     let group = world.application_of(node).filter(has_no_dlq);
                     self.discarded.extend(group.map(|group| (event.at, group)));
                 }

@@ -341,7 +341,7 @@ fn stream_step(group: &GroupSetup) -> String {
 fn on_failure(application: &ApplicationConfig, record: &str, is_ordered: bool) -> String {
     let stream = &application.stream;
     let waits = retry_waits_text(application);
-    let has_dlq = application.has_dead_letters() || stream.is_kafka_streams() && !stream.dead_letter_topic.is_empty();
+    let has_dlq = application.has_dead_letters() || application.stream_dlq().is_some();
     let (give_up, poison) = match has_dlq {
         true => ("send it to the DLQ", " A poison pill goes straight to the DLQ."),
         false => ("skip it", " A poison pill is skipped at once."),

@@ -113,6 +113,7 @@ impl<'w> Focus<'w> {
         };
 
         // What the group has done with a record, or still will.
+        balance.in_dlq = classes.count_new(self.stream_dead_letters());
         let has_retry_topics = self.group().application.tiers() > 0;
         for (topic, skipped) in self.downstreams[self.group].handled.all_skipped() {
             if has_retry_topics || Some(*topic) == self.topic_id() {
@@ -146,6 +147,27 @@ impl<'w> Focus<'w> {
         stored.insert_all(&aborted);
         self.add_absent(&mut balance, classes, stored);
         Some(balance)
+    }
+
+    /// Returns the records that a Kafka Streams application has skipped, and that its dead-letter topic has.
+    #[must_use]
+    pub fn stream_dead_letters(self) -> Vec<RecordId> {
+        let dlq = self
+            .group()
+            .application
+            .stream_dlq()
+            .and_then(|name| self.setup.find_topic(name));
+        let skipped = self
+            .topic_id()
+            .and_then(|topic| self.downstreams[self.group].handled.skipped(topic));
+        let (Some(dlq), Some(skipped)) = (dlq, skipped) else {
+            return Vec::new();
+        };
+        let (stored, _) = self.world().on(dlq, self.group).stored_and_aborted();
+        skipped
+            .iter()
+            .filter(|&(subject, sequence)| stored.contains(subject, sequence))
+            .collect()
     }
 
     /// Completes a balance with the acknowledged records that are neither `stored` in the topic nor removed from it.

@@ -329,13 +329,13 @@ impl ApplicationConfig {
 
     /// The topics of `output.topic`, and then the dead-letter topic of Kafka Streams, if the application has one.
     pub fn written_topics(&self) -> impl Iterator<Item = &str> {
+        self.output_topics().chain(self.stream_dlq())
+    }
+
+    /// The dead-letter topic of Kafka Streams, if the application has one.
+    pub fn stream_dlq(&self) -> Option<&str> {
         let name = self.stream.dead_letter_topic.as_str();
-        let letters = if self.stream.is_kafka_streams() && !name.is_empty() {
-            Some(name)
-        } else {
-            None
-        };
-        self.output_topics().chain(letters)
+        (self.stream.is_kafka_streams() && !name.is_empty()).then_some(name)
     }
 
     /// The calls that the application makes for each poll, in their order.

@@ -25,7 +25,7 @@ impl ConsumerApp {
     /// Sends a failed record to the dead-letter topic of Kafka Streams, if there is one. The producer of the results
     /// writes it, so it is aborted together with them.
     pub(super) fn send_stream_dead_letter(&mut self, current: &CurrentRecord, ctx: &mut AppCtx) {
-        if self.is_kafka_streams() && !self.config.application.stream.dead_letter_topic.is_empty() {
+        if self.config.application.stream_dlq().is_some() {
             let after_outputs = self.config.outputs.len();
             self.send_to(after_outputs, (Partitioning::ByKey, None), current.record, None, ctx);
         }

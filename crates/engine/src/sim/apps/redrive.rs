@@ -18,6 +18,9 @@ impl World {
     ) -> Result<(), &'static str> {
         let focus = self.on(self.setup.topics_of(group)[0], group);
         let application = &focus.group().application;
+        if application.stream_dlq().is_some() {
+            return Err("Kafka Streams has no redrive: its DLQ is a topic for another group to read");
+        }
         if !application.has_dead_letters() {
             return Err("the group has no DLQ: see failure.policy");
         }
