@@ -18,6 +18,11 @@ pub(crate) fn known(number: u64) -> Option<Difference> {
         36 | 493 => (true, Some(numbers), "the milliseconds since the last fetch"),
         156..=158 | 160 | 162 | 165 | 172 | 470 | 471 => (true, Some(order_of_lines), "which partition is read first"),
         181 | 182 => (true, None, "which partitions are read before --max-messages is reached"),
+        243 | 244 => (
+            true,
+            Some(|text| replaced(text, r"([:,])\d", "${1}0")),
+            "which partition the share assignor moves, which depends on the topic id",
+        ),
         451 | 453..=455 | 475 | 544 | 546 | 547 => (true, Some(numbers), "producer ids, and the age of a transaction"),
         457 | 458 => (true, None, "producer ids, which also decide the order of the rows"),
         601 | 625 => (
