@@ -114,6 +114,10 @@ impl Script {
                 topics.entry(setup.topic_for(index, role)).or_insert(script);
             }
         }
+        if let Some((name, like)) = setup.share_dead_letter_topic() {
+            let enables_unclean = setup.topics[like].unclean_leader_election.unwrap_or(unclean);
+            topics.insert(name.to_owned(), TopicScript::new(LogConfig::default(), enables_unclean));
+        }
         let compacted = LogConfig {
             cleanup: CleanupPolicy::COMPACT,
             ..LogConfig::default()

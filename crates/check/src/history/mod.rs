@@ -8,6 +8,7 @@ mod promise;
 mod races;
 mod removal;
 mod restores;
+mod shares;
 pub(crate) mod snapshot;
 pub(crate) mod transactions;
 
@@ -24,6 +25,7 @@ use partitura_engine::sim::World;
 use partitura_engine::trace::{Election, Event, Fact};
 use partitura_engine::wire::{Api, Feature, MetadataImage};
 use promise::DurabilityGuarantee;
+use shares::ShareHistory;
 use snapshot::{ChangedReplica, ReplicaSnapshot};
 use std::collections::{BTreeMap, BTreeSet};
 use transactions::{TransactionPart, Transactions};
@@ -44,6 +46,7 @@ pub(super) struct History {
     transactions: Transactions,
     numbering: SequenceTracker,
     offsets: GroupOffsets,
+    shares: ShareHistory,
     image_version: (u8, Offset),
     image_changed: bool,
     /// Whether a paused process has resumed in the last step. Such a process handles many inputs in one step.
@@ -65,6 +68,7 @@ impl History {
             transactions: Transactions::new(&levels_of(Feature::Transaction, setup)),
             numbering: SequenceTracker::default(),
             offsets: GroupOffsets::default(),
+            shares: ShareHistory::default(),
             image_version: (0, 0),
             image_changed: false,
             has_resumed: false,
@@ -101,6 +105,11 @@ impl History {
     /// The committed offsets of all groups, read from the committed records of `__consumer_offsets`.
     pub(super) fn offsets(&self) -> &GroupOffsets {
         &self.offsets
+    }
+
+    /// The records that share consumers have handled.
+    pub(super) fn shares(&self) -> &ShareHistory {
+        &self.shares
     }
 
     /// Whether the last step has changed the authoritative metadata.
@@ -232,6 +241,7 @@ impl History {
         for event in world.trace().since(seen) {
             self.numbering.note_event(event, world, &self.partitions);
             self.transactions.note_event(event);
+            self.shares.note_event(event);
             self.note_exemption(event, world);
             let NodeId::Broker(number) = event.node else { continue };
             let broker = BrokerId(number);

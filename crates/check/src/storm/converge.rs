@@ -3,6 +3,7 @@
 use super::balance::{unbalanced, unbalanced_share_group};
 use super::retried::{unretried, unshared, unworked};
 use super::settled::unsettled;
+use super::share_counts::miscounted_share_group;
 use crate::invariant::commits::overtaken;
 use crate::{Checker, PartitionHistory, Waiver};
 use partitura_engine::apps::application::RetryRecordConfig;
@@ -64,6 +65,7 @@ pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
             .or_else(|| lost_acknowledged(topic, checker))
             .or_else(|| topic.groups().find_map(|focus| unbalanced(focus, checker)))
             .or_else(|| unbalanced_share_group(topic, checker))
+            .or_else(|| miscounted_share_group(topic, checker))
     };
     replicated
         .or_else(|| world.topics().find_map(unfinished))

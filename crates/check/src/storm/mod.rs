@@ -24,6 +24,7 @@ mod retries;
 mod retry_topics;
 mod scenario;
 mod settled;
+mod share_counts;
 mod sharing;
 mod shrink;
 mod systems;

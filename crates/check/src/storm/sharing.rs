@@ -8,7 +8,7 @@ use partitura_engine::server::share::{AcknowledgementMode, ShareGroupSetup};
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::Command;
 use partitura_engine::trace::ProcessFault;
-use partitura_engine::wire::OffsetSpec;
+use partitura_engine::wire::{AcquireMode, OffsetSpec};
 
 /// Percentage of storms with share groups, a work queue, or both.
 const SHARE_PERCENT: u32 = 30;
@@ -78,4 +78,14 @@ fn share_groups(setup: &mut Setup, draw: &mut StormRng) {
     sharing.record_lock_duration_us = draw.millis(500, 4_000);
     sharing.delivery_count_limit = draw.one_of(&[2, 3, 5]);
     sharing.auto_offset_reset = draw.one_of(&[OffsetSpec::Earliest, OffsetSpec::Earliest, OffsetSpec::Latest]);
+
+    let mut draw = StormRng::named(setup.seed, "storm share options");
+    if draw.percent(60) {
+        sharing.dead_letter_topic = "dlq.shared".into();
+        // Implicit mode accepts failed records, so it would hardly ever make a dead letter.
+        setup.stormy_topic_mut().acknowledgement_mode = AcknowledgementMode::Explicit;
+    }
+    if draw.percent(30) {
+        setup.stormy_topic_mut().acquire_mode = AcquireMode::RecordLimit;
+    }
 }
