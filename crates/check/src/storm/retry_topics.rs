@@ -22,23 +22,7 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     let mut draw = StormRng::named(setup.seed, "storm retry topics");
     for (group, role) in side_topics(setup) {
         let topic = setup.topic_for(group, role);
-        if draw.percent(REMOVAL_PERCENT) {
-            speed_up_cleanup(setup, &mut draw);
-            let removal = if draw.percent(70) {
-                format!(
-                    "alter-configs:topics/{topic}:retention.ms={},segment.ms=500",
-                    draw.between(100, 5_000)
-                )
-            } else {
-                format!(
-                    "delete-records-of:{topic}-{}:offset={}",
-                    draw.below(2),
-                    draw.between(1, 20)
-                )
-            };
-            faults.push((draw.between(START_US, calm_us - 1), action(&removal)));
-        }
-
+        faults.extend(removal(&topic, setup, calm_us, &mut draw));
         if role == ConsumerRole::DeadLetter {
             for _ in 0..draw.small(0, 4) {
                 let letter = (draw.small(0, 1).into(), draw.between(0, 8));
@@ -47,7 +31,27 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
             }
         }
     }
+    if let Some(topic) = setup.share_dead_letter_topic().map(|(name, _)| name.to_owned()) {
+        faults.extend(removal(&topic, setup, calm_us, &mut draw));
+    }
     faults.sort_by_key(|(at, _)| *at);
+}
+
+/// Sometimes returns a fault that removes records from the topic.
+fn removal(topic: &str, setup: &mut Setup, calm_us: Micros, draw: &mut StormRng) -> Option<(Micros, Command)> {
+    if !draw.percent(REMOVAL_PERCENT) {
+        return None;
+    }
+
+    speed_up_cleanup(setup, draw);
+    let removal = if draw.percent(70) {
+        let retention_ms = draw.between(100, 5_000);
+        format!("alter-configs:topics/{topic}:retention.ms={retention_ms},segment.ms=500")
+    } else {
+        let partition = draw.below(2);
+        format!("delete-records-of:{topic}-{partition}:offset={}", draw.between(1, 20))
+    };
+    Some((draw.between(START_US, calm_us - 1), action(&removal)))
 }
 
 /// Makes records fail in each group for a good part of the storm, and lets some retries wait for seconds.

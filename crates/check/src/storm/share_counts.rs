@@ -8,7 +8,7 @@ use partitura_engine::server::share::AcknowledgementMode;
 use partitura_engine::sim::{Focus, World};
 use std::collections::BTreeSet;
 
-/// Describes the first count of a share group that is wrong, once the cluster has recovered. `None` if all are right.
+/// Describes the first count of a share group that is wrong, once the cluster has recovered. `None` if all are correct.
 pub(super) fn miscounted_share_group(focus: Focus, checker: &Checker) -> Option<String> {
     let groups = focus.share_groups();
     groups.iter().enumerate().find_map(|(index, group)| {
@@ -53,6 +53,13 @@ fn compare(focus: Focus, group: &ShareGroupView, shown: Balance, checker: &Check
     let is_in = |offsets: &BTreeSet<_>, own: &LoggedRecord| offsets.contains(&(own.partition, own.offset));
     let lost = count_new(&records, &|own| !dlq.is_empty() && is_in(&history.given_up, own));
     expect("lost", shown.lost, lost + focus.ledger().outcomes.lost as usize)?;
+    if topic.share_groups.len() == 1 {
+        expect(
+            "lost, on the page",
+            Measure::SHARE_DEAD_LETTERS_LOST.read(focus, None, None),
+            lost,
+        )?;
+    }
     let is_implicit = topic.acknowledgement_mode == AcknowledgementMode::Implicit;
     let is_skipped = |own: &LoggedRecord| is_in(&history.given_up, own) || is_implicit && is_in(&history.failed, own);
     expect("skipped", shown.skipped, count_new(&records, &is_skipped))?;
