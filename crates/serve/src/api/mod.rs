@@ -37,10 +37,8 @@ mod sasl;
 mod scram_credentials;
 mod share_fetch;
 mod share_group;
-mod share_lag;
 mod share_offsets;
 mod share_session;
-mod share_version_2;
 mod topics;
 mod transactions;
 mod validation;
@@ -220,16 +218,7 @@ pub(crate) fn translate(mut frame: Bytes, cx: &mut Context) -> Result<Translated
         .map_err(|why| format!("the header of {key:?} is damaged: {why}"))?;
     cx.state.note_client_id(header.client_id.as_deref());
     cx.version = version;
-    let dispatch = |body, cx: &mut Context| dispatch(key, body, correlation_id, cx);
-    let call = match (key, version) {
-        (ApiKey::ShareFetch | ApiKey::ShareAcknowledge, 2) => share_version_2::translate(key, &frame, cx, dispatch),
-        (ApiKey::DescribeShareGroupOffsets, 1) => {
-            cx.version = 0;
-            dispatch(frame, cx).map(|call| call.map(share_lag::in_version_1))
-        }
-        _ => dispatch(frame, cx),
-    };
-    match call {
+    match dispatch(key, frame, correlation_id, cx) {
         Some(Err(why)) => Err(format!("{key:?} version {version} is refused: {why}")),
         Some(Ok(mut call)) => {
             // Metadata picks its own injected error, because only its translation knows which topics the request names.

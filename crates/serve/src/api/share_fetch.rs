@@ -61,12 +61,16 @@ pub(super) fn acknowledge(
         });
         ShareAcknowledgeResponse::default()
             .with_error_code(response.error_code)
+            .with_acquisition_lock_timeout_ms(response.acquisition_lock_timeout_ms)
             .with_responses(topics.collect())
     })
 }
 
 /// The maximum length of a member id, which is that of a UUID as text.
 const LONGEST_MEMBER_ID: usize = 36;
+
+/// The value of `ShareAcquireMode` for `share.acquire.mode=record_limit` (KIP-1206).
+const RECORD_LIMIT: i8 = 1;
 
 /// The leader id and epoch that give no hint of the current leader, so that the client refreshes its metadata.
 const NO_LEADER: (i32, i32) = (-1, -1);
@@ -168,7 +172,10 @@ fn for_broker(
         max_wait_us: micros(request.max_wait_ms),
         max_bytes: optional(request.max_bytes).unwrap_or(0).min(ServeLimits::FETCH_BYTES),
         max_records: optional(request.max_records).unwrap_or(0),
-        acquire_mode: AcquireMode::BatchOptimized,
+        acquire_mode: match request.share_acquire_mode {
+            RECORD_LIMIT => AcquireMode::RecordLimit,
+            _ => AcquireMode::BatchOptimized,
+        },
         partitions,
     };
     Ok((fetch, results))

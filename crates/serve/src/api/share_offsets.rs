@@ -44,7 +44,8 @@ pub(super) fn describe(
     })
 }
 
-/// Returns the start offsets of a share group. A partition that has none, or does not exist, gets -1 and no error.
+/// Returns the start offsets and the lag of a share group. A partition that has no start offset, or does not exist,
+/// gets -1 and no error.
 fn start_offsets(
     wanted: DescribeShareGroupOffsetsRequestGroup,
     cx: &Context,
@@ -67,6 +68,7 @@ fn start_offsets(
                 .with_partition_index(index)
                 .with_error_code(code(&allowed))
                 .with_start_offset(offsets.map_or(-1, |own| own.start.cast_signed()))
+                .with_lag(offsets.map_or(-1, |own| own.lag.cast_signed()))
                 .with_leader_epoch(offsets.map_or(0, |own| own.leader_epoch.cast_signed()))
         });
         DescribeShareGroupOffsetsResponseTopic::default()

@@ -210,7 +210,7 @@ pub(super) fn commit_offsets(
         group: shared(&request.group_id),
         member: shared(&request.member_id),
         instance: request.group_instance_id.as_deref().map(shared),
-        generation: optional(request.generation_id),
+        generation: optional(request.generation_id_or_member_epoch),
         offsets: Vec::new(),
     };
     let requests = offsets.into_requests(commit).map(|commit| {

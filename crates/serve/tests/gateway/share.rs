@@ -48,22 +48,6 @@ pub(crate) fn acknowledge(member: &'static str, epoch: i32, topic: Uuid, types: 
     with!(m::ShareAcknowledgeRequest { group_id: group(), member_id: StrBytes::from(member), share_session_epoch: epoch, topics: [topic] })
 }
 
-/// The crate lacks version 2. That has `added` after the member id `m` and some bytes of numbers.
-pub(crate) fn in_version(mut frame: Vec<u8>, version: i16, numbers: usize, added: &[u8]) -> Vec<u8> {
-    if version == 2 {
-        let index = frame.windows(2).position(|bytes| bytes == b"\x02m").unwrap() + 2 + numbers;
-        frame.splice(index..index, added.iter().copied());
-        frame[3] = 2;
-    }
-    frame
-}
-
-/// Sets the version of a request frame, for a version that the crate lacks and that has the same request.
-pub(crate) fn relabeled(mut frame: Vec<u8>, version: i16) -> Vec<u8> {
-    frame[2..4].copy_from_slice(&version.to_be_bytes());
-    frame
-}
-
 #[rustfmt::skip]
 pub(crate) fn describe_offsets() -> m::DescribeShareGroupOffsetsRequest {
     with!(m::DescribeShareGroupOffsetsRequest { groups: [with!(m::describe_share_group_offsets_request::DescribeShareGroupOffsetsRequestGroup { group_id: group(), topics: None })] })
@@ -138,6 +122,26 @@ fn a_record_returns_after_a_release_a_closed_connection_and_the_groups_lock_dura
     assert_eq!(acquired(&mut cluster, ben, &fetch("ben", 4, t, &[])), [(1, 1, 4)]);
     let report = cluster.finish().report;
     assert_eq!((report.metrics.never_fetched, report.clients[0].fetched), (0, 6));
+}
+
+#[test]
+fn version_2_limits_the_records_and_the_offsets_have_a_lag() {
+    let (mut cluster, t, coordinator) = with_records();
+    configure(&mut cluster, "share.auto.offset.reset", "earliest");
+    let socket = cluster.connect(1);
+
+    let one_record = fetch("anna", 0, t, &[]).with_max_records(1).with_share_acquire_mode(1);
+    let fetched = cluster.call_on(socket, &one_record, 2).unwrap();
+    assert_eq!(fetched.responses[0].partitions[0].acquired_records[0].last_offset, 0);
+
+    let accepted = cluster
+        .call_on(socket, &acknowledge("anna", 1, t, &[ACCEPT]), 2)
+        .unwrap();
+    assert_eq!(accepted.acquisition_lock_timeout_ms, 30_000);
+
+    let described = cluster.call(coordinator, &describe_offsets(), 1).unwrap();
+    assert_eq!(described.groups[0].topics[0].partitions[0].lag, 2);
+    cluster.finish();
 }
 
 #[test]

@@ -72,9 +72,9 @@ pub(super) fn play(probe: &mut Probe) {
         .case("another producer id", |r| r.producer_id = 900.into())
         .case("a future epoch", |r| r.producer_epoch = 9)
         .case("an unknown topic", |r| r.topics[0].name = s("nope"))
-        .case("a generation in an unknown group", |r| (r.group_id, r.generation_id) = (s("nope"), 1))
-        .case("an unknown member", |r| (r.group_id, r.member_id, r.generation_id) = (s("g"), s("nope"), 1))
-        .case("a future epoch of a member", |r| (r.group_id, r.member_id, r.generation_id) = (s("h"), s("m"), 9))
+        .case("a generation in an unknown group", |r| (r.group_id, r.generation_id_or_member_epoch) = (s("nope"), 1))
+        .case("an unknown member", |r| (r.group_id, r.member_id, r.generation_id_or_member_epoch) = (s("g"), s("nope"), 1))
+        .case("a future epoch of a member", |r| (r.group_id, r.member_id, r.generation_id_or_member_epoch) = (s("h"), s("m"), 9))
         .case("no member of a group with members", |r| r.group_id = s("g"));
 
     probe.given(4, &end);
