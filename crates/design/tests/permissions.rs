@@ -1,7 +1,7 @@
 //! A design runs with exactly the permissions of its export, and fails without each of them.
 
 use partitura_advisor::real_kafka::design_files;
-use partitura_engine::apps::application::{ConsumerRole, Poison, PoisonTarget, RetryDelays};
+use partitura_engine::apps::application::{Poison, PoisonTarget, RetryDelays};
 use partitura_engine::apps::workload::Rate;
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::server::coordinator::is_internal_topic;

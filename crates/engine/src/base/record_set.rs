@@ -34,7 +34,6 @@ impl RecordSet {
         self.count() - before
     }
 
-
     pub(crate) fn contains(&self, subject: KeyId, sequence: u32) -> bool {
         self.subjects.get(&subject).is_some_and(|all| all.contains(sequence))
     }
