@@ -251,4 +251,14 @@ fn the_dlq_of_kafka_streams_is_counted() {
     let (_, text) = partitura("run", "streams-dlq.toml", &[]);
     assert!(text.contains("601 processed, 192 in the DLQ"), "{text}");
     assert!(text.contains("Kafka Streams has no redrive"), "{text}");
+
+    // The application ends at the first failure. It skips nothing, but each attempt leaves a dead letter.
+    let report = run(
+        "streams-dlq.toml",
+        &["--set", "failure.policy=stop", "--set", "consumers=1"],
+    );
+    assert_eq!(
+        [&report["dead_letters"], &report["observables"]["dead_letters"]],
+        [1; 2]
+    );
 }

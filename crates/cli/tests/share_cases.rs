@@ -74,6 +74,16 @@ fn records_that_are_skipped_after_an_unclean_election_are_reported() {
 }
 
 #[test]
+fn dead_letters_outlive_a_topic_that_is_created_again() {
+    let create = "115=create-topic:jobs:partitions=1,replication.factor=1";
+    let report = run(
+        "share-dead-letters.toml",
+        &["--do", "110=delete-topic:jobs", "--do", create],
+    );
+    assert_eq!([&report["dead_letters"], &report["lost"]], [3, 0]);
+}
+
+#[test]
 fn dead_letters_are_counted_in_the_log_of_their_topic() {
     let alter = |configs: &str| format!("25=alter-configs:topics/dlq.jobs:{configs}");
     let cases: [(&[&str], u64); 10] = [

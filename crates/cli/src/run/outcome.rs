@@ -281,11 +281,7 @@ impl Outcome {
             outcomes: OutcomeCounts {
                 lost: outcomes.lost + lost_in_retry,
                 refused: origin.writes().failed,
-                dead_letters: world
-                    .groups()
-                    .map(|group| group.retries().dead + group.stream_dead_letters().len() as u64)
-                    .sum::<u64>()
-                    + world.share_dead_letters().count() as u64,
+                dead_letters: world.groups().map(Focus::dead_letters).sum::<u64>() + world.share_dead_letters(),
                 processed_twice: sum(|group| group.processed_again),
                 ..outcomes
             },

@@ -113,7 +113,7 @@ impl<'w> Focus<'w> {
         };
 
         // What the group has done with a record, or still will.
-        balance.in_dlq = classes.count_new(self.stream_dead_letters());
+        balance.in_dlq = classes.count_new(self.skipped_with_stream_dead_letter().iter());
         let has_retry_topics = self.group().application.tiers() > 0;
         for (topic, skipped) in self.downstreams[self.group].handled.all_skipped() {
             if has_retry_topics || Some(*topic) == self.topic_id() {
@@ -150,24 +150,16 @@ impl<'w> Focus<'w> {
     }
 
     /// Returns the records that a Kafka Streams application has skipped, and that its dead-letter topic has.
-    #[must_use]
-    pub fn stream_dead_letters(self) -> Vec<RecordId> {
-        let dlq = self
-            .group()
-            .application
-            .stream_dlq()
-            .and_then(|name| self.setup.find_topic(name));
-        let skipped = self
-            .topic_id()
-            .and_then(|topic| self.downstreams[self.group].handled.skipped(topic));
-        let (Some(dlq), Some(skipped)) = (dlq, skipped) else {
-            return Vec::new();
-        };
-        let (stored, _) = self.world().on(dlq, self.group).stored_and_aborted();
-        skipped
-            .iter()
-            .filter(|&(subject, sequence)| stored.contains(subject, sequence))
-            .collect()
+    fn skipped_with_stream_dead_letter(self) -> RecordSet {
+        let handled = &self.downstreams[self.group].handled;
+        let mut records = RecordSet::default();
+        if let Some(skipped) = self.topic_id().and_then(|topic| handled.skipped(topic)) {
+            for range in self.stream_dlq_ranges() {
+                let letters = range.records_from(0).map(|(_, record)| record.id());
+                records.extend(letters.filter(|&(subject, sequence)| skipped.contains(subject, sequence)));
+            }
+        }
+        records
     }
 
     /// Completes a balance with the acknowledged records that are neither `stored` in the topic nor removed from it.

@@ -4,6 +4,7 @@
 
 mod balance;
 mod configs;
+mod dead_letters;
 mod drain;
 mod features;
 mod flights;

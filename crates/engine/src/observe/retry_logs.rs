@@ -6,7 +6,7 @@ use crate::apps::consumer_app::ConsumerApp;
 use crate::base::{Micros, Offset, RecordId};
 use crate::log::{Record, RetryHeaders};
 use crate::sim::Focus;
-use crate::sim::unread::{UnreadIndex, UnreadRange};
+use crate::sim::unread::{IndexScope, UnreadIndex, UnreadRange};
 use serde::Serialize;
 use std::cell::RefMut;
 use std::collections::BTreeSet;
@@ -83,7 +83,7 @@ impl<'w> Focus<'w> {
 
 impl<'w> RetryLogs<'w> {
     fn index(&self) -> RefMut<'w, UnreadIndex> {
-        self.focus.world().unread.of_group(self.focus.group)
+        self.focus.world().unread.get(IndexScope::Group(self.focus.group))
     }
 
     fn ranges(&self, role: ConsumerRole) -> impl Iterator<Item = &UnreadRange<'w>> {

@@ -4,8 +4,6 @@ use super::Balance;
 use super::balance::Classes;
 use crate::apps::application::{ConsumerRole, NeverRead};
 use crate::base::{GroupId, RecordSet, grown};
-use crate::log::{DeadLetterHeaders, Record};
-use crate::server::share::DEAD_LETTER_PREFIX;
 use crate::sim::Focus;
 use crate::wire::IsolationLevel;
 
@@ -32,7 +30,7 @@ struct StoredRecords {
     finished: Vec<RecordSet>,
 }
 
-impl<'w> Focus<'w> {
+impl Focus<'_> {
     /// Counts the topic's records by their outcome in a share group. `group` is an index into the topic's
     /// `share.groups`.
     ///
@@ -47,8 +45,9 @@ impl<'w> Focus<'w> {
         let given_up = counters.given_up.get(&name).cloned().unwrap_or_default();
         let stored = self.stored_records(&name);
         let mut in_dlq = RecordSet::default();
-        for (record, _) in self.share_dead_letters().filter(|(_, headers)| headers.group == name) {
-            in_dlq.insert(record.subject, record.sequence);
+        let letters = self.letters_of_share_group(&name);
+        for range in letters.iter().flat_map(|filter| self.share_dlq_ranges(filter)) {
+            in_dlq.extend(range.records_from(0).map(|(_, record)| record.id()));
         }
 
         // A record belongs to the first class that claims it.
@@ -93,40 +92,6 @@ impl<'w> Focus<'w> {
         }
     }
 
-    /// Counts the records that share groups have given up, and whose dead letter is in no log. Unlike
-    /// [`Self::share_outcome`], this does not read the topic's backlog.
-    #[must_use]
-    pub fn lost_share_dead_letters(self) -> u64 {
-        let counters = &self.writes().share;
-        let mut lost = 0;
-        for (index, group) in self.topic().share_groups.iter().enumerate() {
-            let name: GroupId = group.name.as_str().into();
-            let Some(given_up) = counters.given_up.get(&name) else {
-                continue;
-            };
-
-            let mut kept = RecordSet::default();
-            let letters = self.share_dead_letters().filter(|(_, headers)| headers.group == name);
-            kept.extend(letters.map(|(record, _)| record.id()));
-            // A record stays in flight while its dead letter is being written.
-            for (id, log) in self.logs_for(ConsumerRole::Main) {
-                let record_at = |offset| log.entries_from(offset).next()?.record_at(offset);
-                kept.extend(
-                    self.share_states
-                        .in_flight(id, &name)
-                        .filter_map(record_at)
-                        .map(|(_, record)| record.id()),
-                );
-            }
-
-            let missing = given_up.for_dlq.without(&kept);
-            lost += counters
-                .group(index)
-                .map_or(missing.count(), |group| missing.without(&group.processed).count());
-        }
-        lost
-    }
-
     fn stored_records(self, group: &GroupId) -> StoredRecords {
         let skips_aborted = self.share_group_config(group).isolation == IsolationLevel::ReadCommitted;
         let mut stored = StoredRecords::default();
@@ -149,23 +114,5 @@ impl<'w> Focus<'w> {
             }
         }
         stored
-    }
-
-    /// Returns the dead letters of this topic's records that are in the logs of dead-letter topics, for all share
-    /// groups.
-    pub fn share_dead_letters(self) -> impl Iterator<Item = (&'w Record, &'w DeadLetterHeaders)> {
-        let world = self.world();
-        let image = world.image();
-        let logs = (image.topics.iter())
-            .filter(|(_, topic)| topic.name.starts_with(DEAD_LETTER_PREFIX))
-            .flat_map(|(topic, _)| image.partitions_of(*topic))
-            .filter_map(|(id, state)| world.authoritative_replica(id, state));
-        let letters = logs.flat_map(|(_, log)| {
-            log.entries_from(log.start()).flat_map(|entry| {
-                let letters = entry.batch.records().iter().zip(entry.batch.dead_letter_headers());
-                letters.skip(entry.index_of(log.start()))
-            })
-        });
-        letters.filter(move |(_, headers)| Some(headers.partition.topic) == self.topic_id())
     }
 }

@@ -2,7 +2,7 @@
 
 use super::ShareStep;
 use super::recent::Recent;
-use crate::base::{GroupId, KeyId, Micros, NodeId, Offset, PartitionId, RecordSet, ShortMap, grown};
+use crate::base::{Chunked, GroupId, KeyId, Micros, NodeId, Offset, PartitionId, RecordId, RecordSet, ShortMap, grown};
 use crate::log::Record;
 
 /// An event of a range of consecutive records in a share group, such as their acquisition or release.
@@ -68,6 +68,8 @@ pub(crate) struct GivenUpRecords {
     pub(crate) for_dlq: RecordSet,
     /// All other records.
     pub(crate) skipped: RecordSet,
+    /// The records of `for_dlq`, listed when they are given up, and again if a slow member still processes them.
+    pub(crate) changes: Chunked<RecordId>,
 }
 
 /// The counters of one share group.
@@ -117,9 +119,13 @@ impl ShareCounters {
     }
 
     pub(crate) fn add_given_up(&mut self, group: &GroupId, record: &Record, is_for_dlq: bool) {
-        let GivenUpRecords { for_dlq, skipped } = self.given_up.or_default(group.clone());
-        let records = if is_for_dlq { for_dlq } else { skipped };
-        records.insert(record.subject, record.sequence);
+        let given_up = self.given_up.or_default(group.clone());
+        if is_for_dlq {
+            given_up.for_dlq.insert(record.subject, record.sequence);
+            given_up.changes.push(record.id());
+        } else {
+            given_up.skipped.insert(record.subject, record.sequence);
+        }
     }
 
     /// Notes how long a record took that the group at index `group` has processed just now.
@@ -146,5 +152,11 @@ impl ShareCounters {
         let highest = grown(&mut group.highest, subject.index());
         self.out_of_order += u64::from(sequence < *highest);
         *highest = (*highest).max(sequence);
+
+        for given_up in self.given_up.values_mut() {
+            if given_up.for_dlq.contains(subject, sequence) {
+                given_up.changes.push((subject, sequence));
+            }
+        }
     }
 }

@@ -216,7 +216,7 @@ measures! { |s|
     failed_attempts (Run) "failed attempts to process a record" = s.reads().retries.failed_attempts;
     skipped (Run) "records that an application skipped, because of its failure policy" = s.reads().retries.skipped;
     in_retry (Run) "records in retry topics that are not finished" = s.world.retries().in_retry();
-    dead_letters (Run) "records in the DLQ that were not redriven" = s.world.retries().dead;
+    dead_letters (Run) "records in the DLQ that were not redriven" = s.world.dead_letters();
     redriven (Run) "dead letters that were sent back" = s.reads().retries.redriven;
     fatal_errors (Run) "how often an error has ended a process, such as a full disk or a failed task, in both regions"
         = Region::ALL.into_iter().filter_map(|region| s.world.region(region))
@@ -323,7 +323,7 @@ measures! { |s|
     share_archived (Run) "records that were delivered too often" = s.writes().share.archived;
     share_refused (Run) "records whose acknowledgement was refused" = s.writes().share.refused;
     share_dead_lettered (Run) "dead letters of share groups that are in a DLQ"
-        = s.world.share_dead_letters().count() as u64;
+        = s.world.share_dead_letters();
     share_dead_letters_lost (Run) "records that share groups gave up, and whose dead letter is in no DLQ"
         = s.world.lost_share_dead_letters();
     share_processed (Run) "how often share consumers processed a record" = s.writes().share.processed;

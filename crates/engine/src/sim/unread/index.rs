@@ -3,15 +3,26 @@
 //! The page asks that for every frame, so a refresh reads only what has changed. The index is a cache: it has the same
 //! content whenever and however often it was refreshed, and nothing in the run depends on it.
 
-use super::{AuthoritativeReplica, UnreadRange};
+use super::{AuthoritativeReplica, ShareLetterFilter, UnreadRange};
 use crate::apps::application::RedrivenOffsets;
-use crate::base::{Chunked, Offset, PartitionId, RecordId, ShortMap, TopicId, grown};
+use crate::base::{Chunked, Offset, PartitionId, RecordId, ShortMap, TopicId};
 use std::cell::{RefCell, RefMut};
 use std::collections::{BTreeSet, VecDeque};
 
-/// The index of each group.
+/// The records that one index covers. A group is given by its index in the setup.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum IndexScope {
+    /// The unread records of a group, in its topic, its retry topics and its DLQ.
+    Group(usize),
+    /// The records in the dead-letter topic of a Kafka Streams application.
+    StreamDlq(usize),
+    /// The records in the dead-letter topics of share groups that pass the filter.
+    ShareDlq(ShareLetterFilter),
+}
+
+/// The indexes that observers have asked for.
 #[derive(Debug, Default)]
-pub(crate) struct UnreadIndexes(RefCell<Vec<UnreadIndex>>);
+pub(crate) struct UnreadIndexes(RefCell<ShortMap<IndexScope, UnreadIndex>>);
 
 impl Clone for UnreadIndexes {
     /// Returns empty indexes, so that a keyframe does not grow with the backlog.
@@ -21,12 +32,12 @@ impl Clone for UnreadIndexes {
 }
 
 impl UnreadIndexes {
-    pub(crate) fn of_group(&self, group: usize) -> RefMut<'_, UnreadIndex> {
-        RefMut::map(self.0.borrow_mut(), |indexes| grown(indexes, group))
+    pub(crate) fn get(&self, scope: IndexScope) -> RefMut<'_, UnreadIndex> {
+        RefMut::map(self.0.borrow_mut(), |indexes| indexes.or_default(scope))
     }
 }
 
-/// The unread records of one group, in its topic, its retry topics and its DLQ.
+/// The records of one [`IndexScope`].
 #[derive(Debug, Clone, Default)]
 pub(crate) struct UnreadIndex {
     partitions: ShortMap<PartitionId, IndexedRange>,
@@ -126,6 +137,11 @@ impl UnreadIndex {
             end: log.end(),
         };
         self.partitions.insert(range.partition, indexed);
+    }
+
+    /// The number of indexed records, including duplicates.
+    pub(crate) fn count(&self) -> u64 {
+        self.locations.len() as u64
     }
 
     /// The partitions and offsets at which a record is unread.

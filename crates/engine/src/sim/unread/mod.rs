@@ -2,13 +2,13 @@
 
 mod index;
 
-pub(crate) use index::{UnreadIndex, UnreadIndexes};
+pub(crate) use index::{IndexScope, UnreadIndex, UnreadIndexes};
 
 use super::ledger::AuthoritativeReplica;
 use super::{Focus, World};
 use crate::apps::application::{ConsumerRole, RedrivenOffsets};
 use crate::apps::consumer_app::ConsumerApp;
-use crate::base::{NodeId, Offset, OffsetAndMetadata, PartitionId};
+use crate::base::{GroupId, NodeId, Offset, OffsetAndMetadata, PartitionId, TopicId};
 use crate::log::{Batch, CoordinatorRecord, Log, LogEntry, Record};
 use crate::server::coordinator::{OFFSETS_TOPIC, partition_of};
 
@@ -25,6 +25,27 @@ pub(crate) struct UnreadRange<'w> {
     /// The dead letters past `start` that were redriven out of turn.
     redriven: RedrivenOffsets,
     skips_aborted: bool,
+    filter: Option<ShareLetterFilter>,
+}
+
+/// Selects dead letters of share groups by their headers, because several topics and groups can have the same
+/// dead-letter topic.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum ShareLetterFilter {
+    /// The dead letters of all groups for a topic name, also those from before the topic was created again.
+    Topic(String),
+    /// The dead letters of one group for one topic.
+    Group { topic: TopicId, group: GroupId },
+}
+
+impl ShareLetterFilter {
+    fn accepts(&self, entry: &LogEntry, offset: Offset) -> bool {
+        let headers = entry.batch.dead_letter_headers().get(entry.index_of(offset));
+        headers.is_some_and(|headers| match self {
+            Self::Topic(name) => *headers.topic == **name,
+            Self::Group { topic, group } => headers.partition.topic == *topic && headers.group == *group,
+        })
+    }
 }
 
 impl<'w> UnreadRange<'w> {
@@ -34,8 +55,12 @@ impl<'w> UnreadRange<'w> {
         self.log
             .entries_from(from)
             .filter(|entry| !(self.skips_aborted && self.log.is_aborted(entry)))
-            .flat_map(LogEntry::records)
-            .filter(move |(offset, _)| *offset >= from && !self.redriven.contains(*offset))
+            .flat_map(move |entry| entry.records().filter(move |(offset, _)| self.includes(entry, *offset)))
+            .filter(move |(offset, _)| *offset >= from)
+    }
+
+    fn includes(&self, entry: &LogEntry, offset: Offset) -> bool {
+        !self.redriven.contains(offset) && self.filter.as_ref().is_none_or(|filter| filter.accepts(entry, offset))
     }
 
     /// Returns the batch of the record at `offset`, and the record's index in it.
@@ -85,6 +110,7 @@ impl<'w> Focus<'w> {
             position: position.filter(|position| *position <= log.end()),
             redriven,
             skips_aborted: role != ConsumerRole::Main || self.group().reads_committed(),
+            filter: None,
         })
     }
 
@@ -114,6 +140,33 @@ fn resume_offset(commit: &OffsetAndMetadata, log: &Log) -> Offset {
 }
 
 impl World {
+    /// Returns the whole logs of the dead-letter topics whose names match. No redrive reads these topics.
+    pub(crate) fn dead_letter_ranges(
+        &self,
+        has_name: impl Fn(&str) -> bool,
+        filter: Option<&ShareLetterFilter>,
+    ) -> Vec<UnreadRange<'_>> {
+        let image = self.image();
+        let topics = image.topics.iter().filter(|(_, topic)| has_name(&topic.name));
+        topics
+            .flat_map(|(topic, _)| image.partitions_of(*topic))
+            .filter_map(|(partition, state)| {
+                let (replica, log) = self.authoritative_replica(partition, state)?;
+                Some(UnreadRange {
+                    role: ConsumerRole::DeadLetter,
+                    partition,
+                    replica,
+                    log,
+                    start: log.start(),
+                    position: None,
+                    redriven: RedrivenOffsets::default(),
+                    skips_aborted: true,
+                    filter: filter.cloned(),
+                })
+            })
+            .collect()
+    }
+
     /// Returns a group's committed offset. While no broker coordinates the group, it is read from `__consumer_offsets`.
     pub(crate) fn last_commit(&self, name: &str, id: PartitionId) -> Option<OffsetAndMetadata> {
         if let Some((_, group)) = self.group_named(name) {
