@@ -214,6 +214,7 @@ fn a_run_ends_with_the_main_results_and_marks_problems() {
         "  refused",
         "! never read",
         "  processed twice",
+        "! out of order",
         "! longest wait",
         "! without an owner",
         "! rebalances",
@@ -230,7 +231,7 @@ fn a_run_ends_with_the_main_results_and_marks_problems() {
         assert!(answer.starts_with(expected), "{answer:?} is not {expected:?}");
     }
     assert!(answers[3].contains("skipped by auto.offset.reset"), "{}", answers[3]);
-    assert!(answers[9].contains("from 10 s to"), "{}", answers[9]);
+    assert!(answers[10].contains("from 10 s to"), "{}", answers[10]);
     assert!(!text.contains('\u{1b}'), "no colours where nobody sees them");
 }
 

@@ -84,8 +84,7 @@ fn harm(exercise: &Setup, permissions: &[&Acl]) -> Option<String> {
         return Some(format!("{name} has got no record"));
     }
     for number in (1..=u8::MAX).take(world.consumer_count()) {
-        let app = world.consumer_app(number).unwrap();
-        let consumer = app.consumer();
+        let consumer = world.consumer_app(number).unwrap().consumer();
         for name in &consumer.config().topics {
             let partition = image.topic(name).unwrap().0.partition_at(0);
             let owned = consumer.owned().find(|owned| owned.partition == partition);
@@ -96,8 +95,10 @@ fn harm(exercise: &Setup, permissions: &[&Acl]) -> Option<String> {
                 return Some(format!("{} has not processed {name}", consumer.group()));
             }
         }
-        if app.is_redriving() {
-            return Some(format!("{} has not sent its letters back", consumer.group()));
+    }
+    for (index, group) in exercise.groups.iter().enumerate() {
+        if world.on(exercise.topics_of(index)[0], index).retries().dead > 0 {
+            return Some(format!("{} has not sent its letters back", group.name()));
         }
     }
     let is_unshared = |(topic, _)| world.on_topic(topic).writes().share.processed == 0;

@@ -291,7 +291,7 @@ fn the_journey_of_a_dead_letter_is_complete() {
         .collect();
     let hop = ["failed", "sent on", "stored"];
     let mut expected: Vec<&str> = hop.repeat(3);
-    expected.extend(["dead letter", "sent on", "stored", "processed"]);
+    expected.extend(["sent on", "stored", "processed"]);
     let mut found = told.clone();
     // The next consumer may receive the record before the producer's callback reports that it is stored.
     found.sort_unstable();

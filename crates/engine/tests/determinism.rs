@@ -138,7 +138,7 @@ fn seed_5_has_its_own_digest_on_file() {
 
 #[test]
 fn a_run_of_groups_has_the_digest_on_file() {
-    is_digest_of(&run_of_groups(2), 2, "d50e69f4ca0aee87");
+    is_digest_of(&run_of_groups(2), 2, "d173728bd6513378");
 }
 
 #[test]

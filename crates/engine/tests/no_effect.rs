@@ -17,11 +17,7 @@ fn an_action_that_ends_no_fault_is_listed() {
         (2_000, "fall-behind:0:b2"),
         (2_000, "slow-disk:b1:5000"),
     ];
-    let world = play(
-        1,
-        &[("failure.policy", "in-place")],
-        &[&faults[..], &endings].concat(),
-        4_000,
-    );
+    // Only dead letters give the redrive an effect. The tests of the command line cover that.
+    let world = play(1, &[], &[&faults[..], &endings[..3]].concat(), 4_000);
     assert_eq!(world.not_done(), []);
 }

@@ -1,8 +1,12 @@
 //! Runs the check on a sample of storms, and on the cases that once showed wrong numbers.
 
-use super::{check, play};
+use super::{check, finish_seek, play};
 use partitura_check::Storm;
 use partitura_lesson::Scenario;
+use partitura_run::Side;
+use partitura_run::intent::Intent;
+use partitura_scene::shown::ShownRun;
+use partitura_scene::views::retries::RetriesScene;
 use rayon::prelude::*;
 
 /// For more: `partitura storm --screen --seeds 0..2000`.
@@ -16,12 +20,21 @@ fn the_screen_matches_the_logs_in_storms() {
     assert_eq!(violation, None);
 }
 
-/// Checks a case, and that the comparison called `name` had something to count in it.
-fn assert_matches(case: &str, name: &str) {
+/// Checks a case, and that the comparison called `name` had something to count in it. Returns the view *Retries* at
+/// the end of the case.
+fn assert_matches(case: &str, name: &str) -> RetriesScene {
     let path = format!("{}/tests/cases/{case}.toml", env!("CARGO_MANIFEST_DIR"));
-    let checked = check(Scenario::parse(&std::fs::read_to_string(path).unwrap()).unwrap());
+    let scenario = Scenario::parse(&std::fs::read_to_string(path).unwrap()).unwrap();
+    let end_us = scenario.until_us;
+    let mut checked = check(scenario);
     assert_eq!(checked.mismatches, [""; 0]);
     assert!(checked.coverage[name].applied > 0, "{name}");
+
+    let playback = &mut checked.playback;
+    playback.execute(Intent::GoTo(end_us));
+    finish_seek(playback);
+    let shown = ShownRun::from_playback(playback, Side::Left, false, &ShownRun::default());
+    RetriesScene::from_run(playback.run(), &shown.view, &shown.palette, &shown.symptoms, None)
 }
 
 #[test]
@@ -31,12 +44,16 @@ fn expired_dead_letters_leave_the_screen() {
 
 #[test]
 fn a_poison_pill_behind_workers_is_shown() {
-    assert_matches("poison-pill-behind-workers", "Retries: rows of a blocking record");
+    let scene = assert_matches("poison-pill-behind-workers", "Retries: rows of a blocking record");
+    assert_eq!(scene.blocking[0].behind, 103);
 }
 
 #[test]
 fn a_rejected_write_does_not_count_as_followed() {
-    assert_matches("retry-topic-rejects-followers", "Retries: followed");
+    let scene = assert_matches("retry-topic-rejects-followers", "Retries: followed");
+    let retry_topic = &scene.columns[1];
+    let arrow = retry_topic.arrow.as_ref().unwrap();
+    assert_eq!([arrow.failed, arrow.followed, retry_topic.waiting], [1, 10, 11]);
 }
 
 #[test]

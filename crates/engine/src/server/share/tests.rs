@@ -113,6 +113,8 @@ fn a_released_record_is_available_and_keeps_its_delivery_count() {
         (ShareStep::Accepted, 3, 1, 1),
     ];
     assert_eq!(told, expected);
+    assert_eq!(shared.next_fetch_offset(), 4, "the release is not written yet");
+    shared.complete_transitions();
     assert_eq!((states(&shared).as_str(), shared.next_fetch_offset()), ("1:vvd", 1));
     assert_eq!(acquire(&mut shared, BEN, &log, 500, 2), "1-2×2");
 }
@@ -237,6 +239,7 @@ fn at_most_max_record_locks_records_are_in_progress() {
     shared.acknowledge(ANNA, &[say(3, 3, Accept)], 0).unwrap();
     assert!(!shared.can_acquire()); // the window counts from its start, not by what is out
     shared.acknowledge(ANNA, &[say(4, 4, Release)], 0).unwrap();
+    shared.complete_transitions();
     assert!(shared.can_acquire(), "what came back can be had in a full window");
     assert_eq!(acquire(&mut shared, BEN, &log, 500, 0), "4-4×2");
     shared.acknowledge(ANNA, &[say(0, 2, Accept)], 0).unwrap();

@@ -175,8 +175,10 @@ fn commands_keep_their_digest() {
     let is_for_real_clients =
         |command: &Command| matches!(command, Command::Leader(_) | Command::Recover | Command::LoseAnswer);
     let is_catch_up = |command: &Command| *command == Command::CatchUp;
+    let is_send_by_key = |command: &Command| matches!(command, Command::Send { partition: None, .. });
     assert_eq!(
         digest_of(&|command| !came_later(command)
+            && !is_send_by_key(command)
             && !is_for_real_clients(command)
             && !is_for_systems(command)
             && !is_for_console(command)

@@ -23,10 +23,10 @@ impl Fixture {
         }
     }
 
-    fn tell(&mut self, at: Micros, fact: Fact) {
+    fn tell(&mut self, at_us: Micros, fact: Fact) {
         let event = Event {
-            id: at,
-            at,
+            id: at_us,
+            at: at_us,
             node: NodeId::Consumer(1),
             cause: 0,
             fact,
