@@ -11,7 +11,7 @@ use partitura_engine::apps::consumer_app::Windows;
 use partitura_engine::base::{KeyId, NodeId, Offset};
 use partitura_engine::log::{LogEntry, Timestamp};
 use partitura_engine::sim::Focus;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Record counts by window start and subject.
 type Totals = BTreeMap<(Timestamp, KeyId), u32>;
@@ -46,6 +46,7 @@ pub(super) fn unwritten(focus: Focus, checker: &Checker) -> Option<String> {
     if !checker.applies("results-are-complete", why) {
         return None;
     }
+    let deleted = deleted_after_failure(focus, history);
     let mut first = None;
     for output in setup.outputs_of(focus.group) {
         let group = focus.group().name();
@@ -58,11 +59,13 @@ pub(super) fn unwritten(focus: Focus, checker: &Checker) -> Option<String> {
             let all = own.committed_between(0, Offset::MAX);
             all.filter(move |entry| is_input(entry, own, focus))
         });
-        let mut records = read.flat_map(|entry| entry.batch.records());
-        if let Some(record) = records.find(|record| results.binary_search(&(record.subject, record.sequence)).is_err())
+        let mut records = read
+            .flat_map(|entry| entry.batch.records())
+            .map(|record| (record.subject, record.sequence));
+        if let Some((subject, sequence)) =
+            records.find(|id| results.binary_search(id).is_err() && !deleted.contains(id))
         {
-            let subject = focus.dictionary().key_text(record.subject);
-            let sequence = record.sequence;
+            let subject = focus.dictionary().key_text(subject);
             return Some(format!(
                 "{group} has written no result of {subject}#{sequence} to {topic}"
             ));
@@ -74,6 +77,21 @@ pub(super) fn unwritten(focus: Focus, checker: &Checker) -> Option<String> {
         }
     }
     None
+}
+
+/// Returns the records that retention or `delete-records` has removed from the group's retry topics or its DLQ. Their
+/// originals are committed, so they may never get a result.
+fn deleted_after_failure(focus: Focus, history: &History) -> BTreeSet<RecordId> {
+    let mut deleted = BTreeSet::new();
+    for role in focus.group().side_roles() {
+        for (_, partition) in history.topic(&focus.topic_for(role)) {
+            let end = partition.deleted_before();
+            let records = partition.committed_between(0, end).flat_map(LogEntry::records);
+            let removed = records.filter(|(offset, _)| *offset < end);
+            deleted.extend(removed.map(|(_, record)| (record.subject, record.sequence)));
+        }
+    }
+    deleted
 }
 
 /// Whether the group has a consumer for its topic, for each retry topic, and for its dead letters.
