@@ -50,8 +50,9 @@ impl TopicBacklog {
         let commit = commit.filter(|commit| Some(commit.offset) == committed);
         let position = match positions(focus, &group, id)[..] {
             _ if role == ConsumerRole::DeadLetter => None,
-            // Only the coming reset decides which records wait.
-            [] if committed.is_none()
+            // Until the first commit, the next reset decides which records the group gets.
+            _ if committed.is_none()
+                && log.end() > 0
                 && role != ConsumerRole::Main
                 && focus.group().application.retries_start_at_latest =>
             {
