@@ -172,6 +172,17 @@ fn a_salt_or_a_poison_pill_that_selects_no_record_gets_a_note() {
     assert!(notes(&["--set", "poison=key:k9"]).contains("the poison pill for k9 has no effect"));
     assert!(notes(&["--do", "5=poison:offset:9:1"]).contains("no such partition"));
     assert_eq!(notes(&["--do", "5=send:k9:x"]), "[]");
+    assert!(notes(&["--set", "errors.deadletterqueue.topic.name=dlq.jobs"]).contains("no effect without share.groups"));
+}
+
+#[test]
+fn a_poison_pill_for_a_processed_record_says_so() {
+    let late = run_with(FULL_DLQ, &["8=poison:offset:0:1"]);
+    assert!(reasons_for_no_effect(&late)[0].starts_with("the group is past that offset"));
+    assert_eq!(
+        reasons_for_no_effect(&run_with(FULL_DLQ, &["8=poison:offset:0:200"])),
+        [""; 0]
+    );
 }
 
 #[test]

@@ -151,6 +151,25 @@ impl World {
         }
         self.downstreams[group].set_poison(subjects, offsets);
     }
+
+    /// Whether these poison pills only name offsets that the group has processed without a failure.
+    pub(crate) fn is_past_all(&self, group: usize, poison: &[Poison]) -> bool {
+        let is_past = |rule: &Poison| {
+            let PoisonTarget::Offset { partition, offset } = rule.what else {
+                return false;
+            };
+            self.setup.topics_of(group).into_iter().all(|topic| {
+                let focus = self.on(topic, group);
+                // A record that has failed before can come back from a retry topic or the DLQ.
+                let is_final = focus.reads().retries.failed_attempts == 0 && focus.topic().share_groups.is_empty();
+                is_final
+                    && focus
+                        .topic_id()
+                        .is_some_and(|id| focus.has_handled(id.partition_at(partition), offset))
+            })
+        };
+        !poison.is_empty() && poison.iter().all(is_past)
+    }
 }
 
 /// The application of a group's consumer with that number and role, not started yet.

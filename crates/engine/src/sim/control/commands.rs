@@ -202,7 +202,15 @@ impl World {
             Command::Heal if self.network.is_sound() => return self.had_no_effect(command, "the network has no fault"),
             Command::Heal => return self.heal(),
             Command::HoldScript => return self.hold_script(),
-            Command::Poison(rules) => return self.set_poison(group, rules),
+            Command::Poison(rules) => {
+                if self.is_past_all(group, rules) {
+                    self.had_no_effect(
+                        command,
+                        "the group is past that offset, so the record fails only in a replay",
+                    );
+                }
+                return self.set_poison(group, rules);
+            }
             Command::FailurePercent(percent) => return self.downstreams[group].set_failure_percent(*percent),
             Command::Downstream { down } => return self.downstreams[group].set_down(*down),
             Command::Redrive(only) => {
