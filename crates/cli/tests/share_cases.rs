@@ -74,6 +74,29 @@ fn records_that_are_skipped_after_an_unclean_election_are_reported() {
 }
 
 #[test]
+fn failed_records_that_are_accepted_implicitly_are_reported() {
+    let report = run(
+        "share-dead-letters.toml",
+        &["--set", "share.acknowledgement.mode=implicit"],
+    );
+    assert_eq!([&report["skipped"], &report["observables"]["share_skipped"]], [3; 2]);
+    assert_eq!(report["dead_letters"], 0);
+}
+
+#[test]
+fn what_only_consumer_groups_have_says_that_it_has_no_effect() {
+    let arguments = ["--set", "failure.policy=skip", "--do", "60=redrive:all"];
+    let (_, text) = partitura("run", "share-dead-letters.toml", &arguments);
+    assert!(text.contains("failure.policy has no effect on share groups"), "{text}");
+    assert!(text.contains("share groups have no redrive"), "{text}");
+}
+
+#[test]
+fn a_group_without_consumers_does_not_wait_beside_a_share_group() {
+    assert!(run("share-dead-letters.toml", &[])["groups"][0]["waits"].is_null());
+}
+
+#[test]
 fn dead_letters_outlive_a_topic_that_is_created_again() {
     let create = "115=create-topic:jobs:partitions=1,replication.factor=1";
     let report = run(

@@ -312,7 +312,8 @@ impl Outcome {
             dropped_before_send: read(Measure::DROPPED),
             send_blocked_us: origin.blocked_us(),
             given_up_by_share_groups: read(Measure::SHARE_REJECTED) + read(Measure::SHARE_ARCHIVED),
-            skipped: world.groups().map(|group| group.reads().retries.skipped).sum(),
+            skipped: world.groups().map(|group| group.reads().retries.skipped).sum::<u64>()
+                + world.skipped_by_share_groups(),
             blocked_by_copy: world.groups().flat_map(BlockedByRetryWrite::all_in).collect(),
             overdue_retries: world.groups().flat_map(|group| group.retry_logs().overdue()).collect(),
             failed_retry_writes: world

@@ -28,7 +28,8 @@ impl Focus<'_> {
     #[must_use]
     pub fn waits(self) -> Option<GroupWaits> {
         let latency = &self.reads().latency;
-        if self.own_apps().next().is_none() && latency.count() == 0 && self.setup().groups.len() > 1 {
+        let has_other_groups = self.setup().groups.len() > 1 || !self.topic().share_groups.is_empty();
+        if self.own_apps().next().is_none() && latency.count() == 0 && has_other_groups {
             return None;
         }
         let view = self.view();

@@ -4,6 +4,7 @@ use super::Balance;
 use super::balance::Classes;
 use crate::apps::application::{ConsumerRole, NeverRead};
 use crate::base::{GroupId, RecordSet, grown};
+use crate::server::share::ShareGroupSetup;
 use crate::sim::Focus;
 use crate::wire::IsolationLevel;
 
@@ -90,6 +91,26 @@ impl Focus<'_> {
             lost_dead_letters,
             never_read,
         }
+    }
+
+    /// Counts the records that share groups have given up without a dead-letter topic, or have accepted implicitly
+    /// after a failure. Unlike [`Self::share_outcome`], this reads no log.
+    #[must_use]
+    pub fn skipped_by_share_groups(self) -> u64 {
+        let counters = &self.writes().share;
+        let skipped_by = |(index, group): (usize, &ShareGroupSetup)| {
+            let skipped = &counters.given_up.get(group.name.as_str())?.skipped;
+            Some(match counters.group(index) {
+                Some(group) => skipped.without(&group.processed).count(),
+                None => skipped.count(),
+            })
+        };
+        self.topic()
+            .share_groups
+            .iter()
+            .enumerate()
+            .filter_map(skipped_by)
+            .sum()
     }
 
     fn stored_records(self, group: &GroupId) -> StoredRecords {

@@ -17,6 +17,12 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
         let sentence = format!("a share group has lost {}", counted(lost, "dead letter"));
         list.push(Symptom::new(SymptomKind::LostAfterFailure, Severity::Fault, &sentence).with_size(lost));
     }
+
+    let skipped = observed.world.skipped_by_share_groups();
+    if skipped > 0 {
+        let sentence = format!("a share group has skipped {}", counted(skipped, "record"));
+        list.push(Symptom::new(SymptomKind::RecordsSkipped, Severity::Warning, &sentence).with_size(skipped));
+    }
 }
 
 fn behind(observed: &Observed, group: &ShareGroupView) -> Option<Symptom> {

@@ -167,6 +167,9 @@ fn a_share_group_that_is_stuck_or_loses_dead_letters_is_not_healthy() {
         "{slow:?}"
     );
 
+    let skips = free(&format!("{group};poison=key:a"), 20);
+    assert!(skips.text.starts_with("A share group has skipped "), "{skips:?}");
+
     let rejects = format!("{group};poison=key:a;errors.deadletterqueue.topic.name=dlq.a;@20=delete-topic:dlq.a");
     assert_ne!(free(&rejects, 19).tone, HeadlineTone::Bad);
     assert!(free(&rejects, 22).text.starts_with("A share group has lost "));

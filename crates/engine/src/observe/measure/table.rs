@@ -326,6 +326,8 @@ measures! { |s|
         = s.world.share_dead_letters();
     share_dead_letters_lost (Run) "records that share groups gave up, and whose dead letter is in no DLQ"
         = s.world.lost_share_dead_letters();
+    share_skipped (Run) "records that share groups gave up without a DLQ, or accepted implicitly after a failure"
+        = s.world.skipped_by_share_groups();
     share_processed (Run) "how often share consumers processed a record" = s.writes().share.processed;
     share_failed (Run) "how often a share consumer failed to process a record" = s.writes().share.failed;
     share_processed_again (Run) "how often share consumers processed a record again"
