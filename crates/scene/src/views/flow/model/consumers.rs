@@ -104,9 +104,7 @@ pub(super) fn consumers(
         let Some(node) = consumer.node.filter(|_| consumer.workers.is_empty()) else {
             continue;
         };
-        let last = moment.traffic.work.last(Handler::Node(node));
-        let last = last.filter(|record| tail.is_none_or(|tail| !tail.lists(record.id)));
-        consumer.records = last
+        consumer.records = last_handled(moment, Handler::Node(node), tail)
             .map(|record| handled(highlights, record, Station::Consumer(node)))
             .collect();
     }
@@ -135,6 +133,19 @@ pub(super) fn consumers(
         });
     }
     (consumers, links)
+}
+
+/// Returns the last records of a handler that have no tile elsewhere: in the output, or as a duplicate in a retry topic
+/// or the DLQ.
+pub(super) fn last_handled<'a>(
+    moment: &'a ModelInputs,
+    handler: Handler,
+    tail: Option<&'a FlowOutput>,
+) -> impl Iterator<Item = &'a HandledRecord> {
+    let last = moment.traffic.work.last(handler);
+    last.filter(move |record| {
+        tail.is_none_or(|tail| !tail.lists(record.id)) && !moment.detours.contains_key(&record.id)
+    })
 }
 
 pub(super) fn handled(highlights: &FlowHighlights, record: &HandledRecord, station: Station) -> FlowRecord {

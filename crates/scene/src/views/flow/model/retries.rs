@@ -1,6 +1,6 @@
 //! The retry topics and the dead-letter topic, as lanes below those of the topic.
 
-use super::consumers::handled;
+use super::consumers::{handled, last_handled};
 use super::detours::{Detour, station_of};
 use super::{FlowHighlights, FlowOutput, ModelInputs};
 use crate::views::flow::record::{FlowRecord, Station};
@@ -75,8 +75,7 @@ pub(super) fn side_lanes(
         if let ConsumerRole::Retry(tier) = role {
             let counts = tally.counts(role);
             (lane.entered, lane.left) = (counts.failed_in + counts.followed_in, counts.processed);
-            let last = moment.traffic.work.last(Handler::Tier(tier));
-            for record in last.filter(|record| tail.is_none_or(|tail| !tail.lists(record.id))) {
+            for record in last_handled(moment, Handler::Tier(tier), tail) {
                 let mut shown = handled(highlights, record, Station::RetryDone(tier));
                 shown.came_from = (Station::Retry(tier), highlights.age_ms(record.at_us));
                 shown.travels |= is_few;
