@@ -81,6 +81,7 @@ fn failed_records_that_are_accepted_implicitly_are_reported() {
     );
     assert_eq!([&report["skipped"], &report["observables"]["share_skipped"]], [3; 2]);
     assert_eq!(report["dead_letters"], 0);
+    assert!(report["notes"].to_string().contains("so it gets no dead letter"));
 }
 
 #[test]

@@ -10,6 +10,7 @@ mod other_brokers;
 mod outputs;
 mod plain_loop;
 mod retries;
+mod share_groups;
 mod streams;
 mod systems;
 mod transactions;

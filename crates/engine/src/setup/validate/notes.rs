@@ -24,8 +24,8 @@ pub fn notes(setup: &Setup) -> Vec<String> {
     notes.extend(nothing_is_flushed(setup));
     notes.extend(registry_without_service(setup));
     notes.extend(delays_beside_preset(setup));
-    notes.extend(share_dlq_without_share_group(setup));
-    notes.extend(policy_for_share_group(setup));
+    notes.extend(jitter_without_backoff(setup));
+    notes.extend(super::share_groups::notes(setup));
     notes.extend(super::unknown_targets::notes(setup));
     notes.extend(super::zones::rack_without_selector(setup));
     notes.extend(super::other_brokers::ignored_priority(setup));
@@ -151,33 +151,12 @@ fn delays_beside_preset(setup: &Setup) -> Option<String> {
         .then(|| "failure.policy=spring-default does not use retry.delays.ms: seek-back does".to_owned())
 }
 
-/// Warns if the dead-letter topic of share groups is set for a run that only has consumer groups. This is not an error,
-/// because real clients can form a share group.
-fn share_dlq_without_share_group(setup: &Setup) -> Option<String> {
-    let has_share_group = setup.share_groups().next().is_some() || setup.serves_clients;
-    if has_share_group || setup.broker.sharing.dead_letter_topic.is_empty() {
-        return None;
-    }
-    let note = "errors.deadletterqueue.topic.name has no effect without share.groups: a consumer group gets its DLQ \
-                from failure.policy";
-    Some(note.to_owned())
-}
-
-/// Warns if `failure.policy` is set for a run whose only consumers belong to share groups.
-fn policy_for_share_group(setup: &Setup) -> Option<String> {
-    let adds_consumers = |(_, command): &(_, Command)| matches!(command.split().1, Command::Consumers(1..));
-    let has_consumers =
-        setup.groups.iter().any(|group| group.consumers > 0) || setup.commands.iter().any(adds_consumers);
-    let has_policy = setup
-        .groups
-        .iter()
-        .any(|group| group.application.policy != FailurePolicy::Stop);
-    if has_consumers || !has_policy || setup.share_consumer_count() == 0 {
-        return None;
-    }
-    let note = "failure.policy has no effect on share groups: they follow share.acknowledgement.mode and \
-                group.share.delivery.count.limit";
-    Some(note.to_owned())
+/// Warns that `failure.policy=spring-default` retries at once, so there is no backoff to vary.
+fn jitter_without_backoff(setup: &Setup) -> Option<String> {
+    let mut applications = setup.groups.iter().map(|group| &group.application);
+    applications
+        .any(|one| one.policy == FailurePolicy::SpringDefault && one.jitter_percent > 0)
+        .then(|| "retry.jitter.percent has no effect with failure.policy=spring-default: it has no backoff".to_owned())
 }
 
 /// Warns if `disk.flush.ms` is set but nothing is ever flushed. This is not an error, because an action can set

@@ -21,7 +21,7 @@ impl World {
         if application.stream_dlq().is_some() {
             return Err("Kafka Streams has no redrive: its DLQ is a topic for another group to read");
         }
-        if !application.has_dead_letters() && !focus.topic().share_groups.is_empty() {
+        if focus.dead_letters() == 0 && focus.share_dead_letters() > 0 {
             return Err("share groups have no redrive: another group must read their DLQ");
         }
         if !application.has_dead_letters() {

@@ -1,0 +1,66 @@
+//! Notes about settings that a user may expect to apply to share groups, or to consumer groups, but that do not.
+//!
+//! None of them is an error, because an action or a real client can add the missing kind of group.
+
+use crate::server::share::AcknowledgementMode;
+use crate::setup::{Setting, Setup};
+use crate::trace::Command;
+
+/// The settings of an application that a share consumer ignores. It processes one record at a time, and leaves retries
+/// to the broker.
+const FOR_CONSUMER_GROUPS: [&Setting; 5] = [
+    Setting::FAILURE_POLICY,
+    Setting::RETRY_DELAYS_MS,
+    Setting::WORKERS,
+    Setting::PROCESSING_BATCH_SIZE,
+    Setting::SINK_DEDUP,
+];
+
+pub(super) fn notes(setup: &Setup) -> Vec<String> {
+    let mut notes = ignored_by_share_groups(setup);
+    notes.extend(unused_dead_letter_topic(setup).map(str::to_owned));
+    notes
+}
+
+/// Returns a note for each setting of consumer groups in a run whose consumers all belong to share groups.
+fn ignored_by_share_groups(setup: &Setup) -> Vec<String> {
+    let adds_consumers = |(_, command): &(_, Command)| matches!(command.split().1, Command::Consumers(1..));
+    let has_consumer_group =
+        setup.groups.iter().any(|group| group.consumers > 0) || setup.commands.iter().any(adds_consumers);
+    if has_consumer_group || setup.share_consumer_count() == 0 {
+        return Vec::new();
+    }
+
+    FOR_CONSUMER_GROUPS
+        .iter()
+        .filter(|setting| setting.read(setup) != setting.default())
+        .map(|setting| {
+            format!(
+                "{} has no effect on share groups, only on consumer groups",
+                setting.name
+            )
+        })
+        .collect()
+}
+
+/// Says why the dead-letter topic of share groups will not get the records that fail.
+fn unused_dead_letter_topic(setup: &Setup) -> Option<&'static str> {
+    if setup.broker.sharing.dead_letter_topic.is_empty() || setup.serves_clients {
+        return None;
+    }
+
+    let is_implicit = |topic: usize| setup.topics[topic].acknowledgement_mode == AcknowledgementMode::Implicit;
+    if setup.share_groups().next().is_none() {
+        Some(
+            "errors.deadletterqueue.topic.name has no effect without share.groups: a consumer group gets its DLQ from \
+             failure.policy",
+        )
+    } else if setup.share_groups().any(|(topic, _)| is_implicit(topic)) {
+        Some(
+            "with share.acknowledgement.mode=implicit, poll() accepts a record that has failed, so it gets no dead \
+             letter",
+        )
+    } else {
+        None
+    }
+}
