@@ -273,3 +273,25 @@ fn the_dlq_of_kafka_streams_is_counted() {
         [1; 2]
     );
 }
+
+#[test]
+fn a_record_that_its_topic_and_the_dlq_have_lost_counts_once() {
+    let mut arguments = vec!["--set", "retention.ms=-1", "--set", "more.groups=audit:1"];
+    for action in ["50=lose-disk:b1", "50=lose-disk:b2", "50=lose-disk:b3", "51=recover"] {
+        arguments.extend(["--do", action]);
+    }
+    let report = run(FULL_DLQ, &arguments);
+    assert_eq!([&report["lost"], &report["lost_in_retry"]], [793, 0]);
+    assert_eq!(balance(&report), "lost 174, processed 619");
+}
+
+#[test]
+fn the_longest_wait_includes_records_in_retry_topics() {
+    let (_, text) = partitura("run", FULL_DLQ, &["--set", "retry.delays.ms=200000"]);
+    let line = text.lines().find(|line| line.starts_with("! longest wait")).unwrap();
+    assert!(line.ends_with("of jobs-retry-1"), "{line}");
+
+    let waits = &run(FULL_DLQ, &["--set", "retry.delays.ms=200000"])["groups"][0]["waits"];
+    let seconds = waits["longest_us"].as_f64().unwrap() / 1e6;
+    assert_eq!(seconds.round(), 90.0, "the outage began at 10 s of 100");
+}

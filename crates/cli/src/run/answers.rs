@@ -221,9 +221,10 @@ fn failed_commits(failed: &FailedCommits, of_group: &str) -> SummaryLine {
 /// is appended to the name of each line.
 fn waits(waits: &Waits, of_group: &str) -> [SummaryLine; 4] {
     let name = |what: &str| format!("{what}{of_group}");
-    let still_waits = waits
-        .still_waits_in
-        .map(|partition| format!("the record still waits in partition {partition}"));
+    let still_waits = waits.still_waits_in.map(|partition| match &waits.retry_topic {
+        Some(topic) => format!("the record still waits in partition {partition} of {topic}"),
+        None => format!("the record still waits in partition {partition}"),
+    });
     let unowned = waits
         .unowned_partition
         .map(|partition| format!("partition {partition}"));

@@ -273,8 +273,7 @@ impl Outcome {
                 .map(Focus::stream)
         };
         let has_service = world.setup().systems.service_topic == world.topic().name;
-        let lost_dead_letters = shared.iter().map(|outcome| outcome.lost_dead_letters);
-        let lost_in_retry = world.groups().map(Focus::lost_in_retry).chain(lost_dead_letters).sum();
+        let lost_in_retry = world.lost_only_after_failure();
         let outcomes = origin.ledger().outcomes;
         Self {
             lost_in_retry,

@@ -149,6 +149,31 @@ impl<'w> Focus<'w> {
         Some(balance)
     }
 
+    /// Counts the records that some group has lost after a failure, except those that the topic itself has lost. So this
+    /// can be added to the losses in the [ledger](Self::ledger).
+    ///
+    /// This reads the whole topic, so it is too slow to call on every frame.
+    #[must_use]
+    pub fn lost_only_after_failure(self) -> u64 {
+        let mut lost = RecordSet::default();
+        for group in self.groups() {
+            lost.extend(group.retry_logs().lost());
+        }
+        for group in 0..self.topic().share_groups.len() {
+            lost.insert_all(&self.share_outcome(group).lost_dead_letters);
+        }
+        if lost.count() == 0 || self.is_deleted() {
+            return lost.count();
+        }
+
+        let (stored, aborted) = self.stored_and_aborted();
+        let lost_by_topic = lost
+            .without(&stored)
+            .without(&aborted)
+            .without(&self.writes().identities.removed);
+        lost.count() - lost_by_topic.count()
+    }
+
     /// Returns the records that a Kafka Streams application has skipped, and that its dead-letter topic has.
     fn skipped_with_stream_dead_letter(self) -> RecordSet {
         let handled = &self.downstreams[self.group].handled;

@@ -3,6 +3,7 @@
 use super::SharePartitionView;
 use super::drain::at_rates;
 use super::{Drain, DrainTime};
+use crate::apps::application::ConsumerRole;
 use crate::base::Micros;
 use crate::sim::Focus;
 
@@ -13,6 +14,8 @@ pub struct GroupWaits {
     pub longest_us: Micros,
     /// The partition of the record behind `longest_us`, if that record is still unprocessed.
     pub still_waits_in: Option<u16>,
+    /// The retry topic of that partition, if the record waits in one.
+    pub retry_topic: Option<String>,
     /// The partition that has been without an owner for the longest total time since its first assignment, and that
     /// time.
     pub unowned: Option<(u16, Micros)>,
@@ -22,9 +25,20 @@ pub struct GroupWaits {
     pub growing: Vec<Drain>,
 }
 
+/// A record that the group has not processed yet. The oldest one is the greatest.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct WaitingRecord {
+    /// The time since the record's first `send()`.
+    age_us: Micros,
+    role: ConsumerRole,
+    partition: u16,
+}
+
 impl Focus<'_> {
     /// Summarises how well the group has kept up. Returns `None` if it has never had a consumer and other groups exist,
     /// because no record waits for it then.
+    ///
+    /// This reads the retry topics, so it is too slow to call on every frame.
     #[must_use]
     pub fn waits(self) -> Option<GroupWaits> {
         let latency = &self.reads().latency;
@@ -34,22 +48,43 @@ impl Focus<'_> {
         }
         let view = self.view();
         let waiting = view.partitions.iter().filter(|row| row.unprocessed > 0);
-        let ages = waiting.filter_map(|row| {
+        let in_topic = waiting.filter_map(|row| {
             let next = row.position.or(row.committed).unwrap_or(0);
-            Some((self.age_of(self.leader_of(row.index)?, next), row.index))
+            Some(WaitingRecord {
+                age_us: self.age_of(self.leader_of(row.index)?, next),
+                role: ConsumerRole::Main,
+                partition: row.index,
+            })
         });
         let processed_us = (latency.count() > 0).then(|| latency.percentile_us(1_000));
-        let oldest = ages.max().filter(|(age_us, _)| Some(*age_us) > processed_us);
+        let oldest = in_topic.chain(self.waiting_retries()).max();
+        let oldest = oldest.filter(|record| Some(record.age_us) > processed_us);
         let unowned = view.group.partitions.iter().rev().max_by_key(|row| row.unowned_us);
         Some(GroupWaits {
-            longest_us: oldest.map(|(age_us, _)| age_us).or(processed_us).unwrap_or(0),
-            still_waits_in: oldest.map(|(_, partition)| partition),
+            longest_us: oldest.map(|record| record.age_us).or(processed_us).unwrap_or(0),
+            still_waits_in: oldest.map(|record| record.partition),
+            retry_topic: oldest
+                .filter(|record| record.role != ConsumerRole::Main)
+                .map(|record| self.topic_for(record.role)),
             unowned: unowned
                 .filter(|row| row.unowned_us > 0)
                 .map(|row| (row.partition, row.unowned_us)),
             // The first rebalance only forms the group, so it does not count.
             rebalances: self.history().map_or(0, |group| group.rebalanced.saturating_sub(1)),
             growing: self.drain().into_iter().filter(grows).collect(),
+        })
+    }
+
+    fn waiting_retries(self) -> impl Iterator<Item = WaitingRecord> {
+        let logs = self.retry_logs();
+        let roles = (1..=self.group().application.tiers()).map(ConsumerRole::Retry);
+        roles.flat_map(move |role| {
+            let records = logs.oldest(role, usize::MAX).into_iter();
+            records.map(move |failed| WaitingRecord {
+                age_us: self.now().saturating_sub(failed.headers.sent_us),
+                role,
+                partition: failed.partition,
+            })
         })
     }
 

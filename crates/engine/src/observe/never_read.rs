@@ -194,16 +194,16 @@ impl Search<'_> {
         let entries = log.entries_between(offsets.start, offsets.end);
         let mut never = NeverRead::default();
         for entry in entries.filter(|entry| !(skips_aborted && log.is_aborted(entry))) {
-            // A redriven dead letter was forwarded from this topic before, but must still be read again.
-            let is_redriven = role == ConsumerRole::Main && !entry.batch.headers().is_empty();
-            let passed_on =
-                [handled.skipped(id.topic), handled.sent_on(id.topic)].map(|set| set.filter(|_| !is_redriven));
             for (offset, record) in entry.records().filter(|(offset, _)| offsets.contains(offset)) {
                 let has = |sink: &Sink| sink.has(record.subject, record.sequence);
-                let is_passed_on = passed_on
-                    .into_iter()
-                    .flatten()
-                    .any(|set| set.contains(record.subject, record.sequence));
+                // A redriven dead letter was forwarded from this topic before, but must still be read again.
+                let headers = entry.batch.headers().get(entry.index_of(offset));
+                let is_redriven = headers.is_some_and(|headers| role == ConsumerRole::Main || headers.redrives > 0);
+                let is_passed_on = !is_redriven
+                    && [handled.skipped(id.topic), handled.sent_on(id.topic)]
+                        .into_iter()
+                        .flatten()
+                        .any(|set| set.contains(record.subject, record.sequence));
                 if !is_passed_on
                     && !self.processed.into_iter().flatten().any(has)
                     && self.counted.insert(record.subject, record.sequence)

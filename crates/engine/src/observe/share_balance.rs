@@ -14,7 +14,7 @@ pub struct ShareOutcome {
     /// The number of records in each class. No record is in two.
     pub balance: Balance,
     /// The part of `balance.lost` whose dead letter was never written, or is no longer in the dead-letter topic.
-    pub lost_dead_letters: u64,
+    pub(super) lost_dead_letters: RecordSet,
     /// By partition: the records that the group has passed unread, or that were deleted before it read them.
     pub never_read: Vec<NeverRead>,
 }
@@ -53,14 +53,17 @@ impl Focus<'_> {
 
         // A record belongs to the first class that claims it.
         let mut counted = RecordSet::default();
-        let mut claim = |records: &RecordSet| counted.insert_all(records);
         let mut balance = Balance {
-            processed: counters.group(group).map_or(0, |own| claim(&own.processed)),
-            in_dlq: claim(&in_dlq),
-            waiting: claim(&stored.unfinished),
+            processed: counters
+                .group(group)
+                .map_or(0, |own| counted.insert_all(&own.processed)),
+            in_dlq: counted.insert_all(&in_dlq),
+            waiting: counted.insert_all(&stored.unfinished),
             ..Balance::default()
         };
-        let lost_dead_letters = claim(&given_up.for_dlq);
+        let lost_dead_letters = given_up.for_dlq.without(&counted);
+        let mut claim = |records: &RecordSet| counted.insert_all(records);
+        balance.lost = claim(&lost_dead_letters);
         balance.skipped = claim(&given_up.skipped);
 
         let mut never_read = vec![NeverRead::default(); self.topic_partitions().count()];
@@ -84,7 +87,6 @@ impl Focus<'_> {
         }
         balance.aborted = claim(&stored.aborted);
 
-        balance.lost = lost_dead_letters;
         self.add_absent(&mut balance, Classes::with(counted), stored.all);
         ShareOutcome {
             balance,

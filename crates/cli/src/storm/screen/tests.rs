@@ -20,6 +20,14 @@ fn the_screen_matches_the_logs_in_storms() {
     assert_eq!(violation, None);
 }
 
+#[test]
+fn seeds_that_once_failed_pass() {
+    // A reset skips a redriven record in a retry topic. A dead letter has a duplicate that was processed.
+    for seed in [24_000_323, 24_002_111] {
+        assert_eq!(play(&Storm::with_failures(seed)).violation, None, "seed {seed}");
+    }
+}
+
 /// Checks a case, and that the comparison called `name` had something to count in it. Returns the view *Retries* at
 /// the end of the case.
 fn assert_matches(case: &str, name: &str) -> RetriesScene {
