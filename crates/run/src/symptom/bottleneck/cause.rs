@@ -13,6 +13,8 @@ pub enum BottleneckCause {
     Restore,
     /// One record fails again and again.
     Blocked,
+    /// A retry record or a dead letter cannot be written.
+    RetryWrite,
     /// The consumer waits for retries, and later records wait with it.
     Retries,
     /// One key alone has more traffic than a consumer can process.
@@ -36,6 +38,7 @@ impl BottleneckCause {
             Self::NoConsumer => "Start a consumer. A shorter session.timeout.ms replaces a dead one sooner.",
             Self::Restore => "A compacted changelog makes a restore shorter.",
             Self::Blocked => "Move the record aside, to a retry topic or a DLQ. More consumers cannot help.",
+            Self::RetryWrite => "Check that the retry topic or DLQ exists, has a leader, and accepts the record.",
             Self::Retries => "With retry topics, later records do not wait for one that fails.",
             Self::HotKey => "Salt the key, or make the work faster. More partitions, consumers or workers cannot help.",
             Self::TooFewPartitions => {

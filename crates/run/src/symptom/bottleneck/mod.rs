@@ -145,12 +145,21 @@ impl LaggingConsumer<'_> {
             let sentence = "the service that the consumers call is down".to_owned();
             return Some((BottleneckCause::Retries, sentence));
         }
+        if let Some(write) = self.app.failed_retry_writes().next() {
+            let sentence = format!(
+                "a failed record cannot leave P{}: {}",
+                write.partition.index,
+                write.error.name()
+            );
+            return Some((BottleneckCause::RetryWrite, sentence));
+        }
+
         let owned = self.consumer.owned.iter();
         let rows = owned.filter_map(|own| self.view.partitions.get(usize::from(own.partition)));
         let done: f64 = rows.map(|row| f64::from(row.out_per_s)).sum();
         // A busy consumer can also leave a partition untouched for seconds, while it works on another one.
         let is_idle = self.partition.out_per_s == 0 && self.capacity().is_none_or(|capacity| done < capacity / 2.0);
-        let is_blocked = self.app.failed_retry_writes().next().is_some() || is_idle && self.retries_in_place();
+        let is_blocked = is_idle && self.retries_in_place();
         is_blocked.then(|| (BottleneckCause::Blocked, format!("a failing record blocks P{index}")))
     }
 

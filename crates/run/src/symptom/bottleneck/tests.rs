@@ -45,6 +45,11 @@ fn each_cause_is_named_with_its_metrics() {
         ),
         ("rate=20;poison=offset:1:5", Blocked, "a failing record blocks P1*"),
         (
+            "rate=20;poison=offset:1:5;failure.policy=in-place;retry.delays.ms=1;dead.letter.max.message.bytes=200",
+            RetryWrite,
+            "a failed record cannot leave P1: MESSAGE_TOO_LARGE*",
+        ),
+        (
             "rate=60;failure.percent=20;failure.policy=in-place;retry.delays.ms=500",
             Retries,
             "P* between its retries",

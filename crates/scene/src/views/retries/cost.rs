@@ -38,7 +38,9 @@ pub fn costs(run: &Run, retries: &RetriesView, stands: &[BlockingRow]) -> Vec<Co
     ]
     .map(|measure| readings.value(measure, None));
     let waiting: u64 = stands.iter().map(|stands| stands.behind).sum();
-    let longest = match tally.longest_wait_us() {
+    let blocking = stands.iter().filter(|row| row.behind > 0);
+    let blocked_us = blocking.map(|row| run.now().saturating_sub(row.since_us)).max();
+    let longest = match tally.longest_wait_us().max(blocked_us.unwrap_or(0)) {
         0 => "behind a failed record (head-of-line blocking)".to_owned(),
         us => format!("behind a failed record, {} at most", seconds_down(us)),
     };

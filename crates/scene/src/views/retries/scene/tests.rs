@@ -67,7 +67,6 @@ fn failed_records_wait_in_the_first_retry_topic_and_are_processed_there() {
     let scene = played.look(None);
     let tier = &scene.columns[1];
     assert!(tier.waiting > 30 && tier.cells.len() == CELLS, "{tier:?}");
-    assert!(tier.arrow.as_ref().unwrap().failed >= tier.waiting);
     assert!(
         tier.facts[0].1.starts_with("due in 0") || tier.facts[0].1.starts_with("due in 1"),
         "{tier:?}"
@@ -78,6 +77,8 @@ fn failed_records_wait_in_the_first_retry_topic_and_are_processed_there() {
     );
     assert!(tier.cells[0].description.contains("due in") && !tier.cells[0].is_due);
     let later = played.at(12);
+    // The arrow counts a record only when its write is acknowledged.
+    assert!(later.columns[1].arrow.as_ref().unwrap().failed >= tier.waiting);
     assert_eq!(later.columns[1].waiting, 0);
     assert_eq!(
         count(&later, 1, "processed"),
