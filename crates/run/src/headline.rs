@@ -4,7 +4,7 @@ use crate::why::{Labels, executed_command_label, node, sentence, subject};
 use partitura_engine::apps::application::Destination;
 use partitura_engine::base::{Micros, NodeId, TopicId};
 use partitura_engine::sim::Focus;
-use partitura_engine::trace::{CommandFact, Election, Event, Fact, GroupStateName, Style};
+use partitura_engine::trace::{CommandFact, Election, Event, Fact, GroupStateName, ShareFact, ShareStep, Style};
 use partitura_engine::wire::QuorumRole;
 use partitura_format::{capitalised, counted, shortened};
 use partitura_lesson::{IntendedSymptom, IntendedSymptoms, ShownEvent};
@@ -56,6 +56,9 @@ impl Headline {
     /// Returns the headline for an event, or `None` if the event is not notable.
     #[inline(never)]
     pub fn from_event(event: &Event, world: Focus, topic: Option<TopicId>) -> Option<Self> {
+        if had_no_effect(event, world) {
+            return None;
+        }
         let names = world.names();
         let (rank, tone, text) = rank_tone_and_text(event, &Labels { names, topic })?;
         Some(Self {
@@ -116,6 +119,15 @@ impl Headline {
     }
 }
 
+/// Whether the event is an action that has changed nothing, so that its headline would be false.
+fn had_no_effect(event: &Event, world: Focus) -> bool {
+    let Fact::Commanded(command) = event.fact else {
+        return false;
+    };
+    let mut not_done = world.not_done().iter();
+    not_done.any(|failed| failed.at_us == event.at && failed.error.is_none() && failed.command.fact() == command)
+}
+
 /// Any event as a sentence: `Consumer 2 processed …`.
 fn event_sentence(event: &Event, wording: &Labels) -> String {
     let text = format!("{} {}", subject(event, false, wording), sentence(&event.fact, wording));
@@ -128,7 +140,11 @@ fn forwarding_result(fact: &Fact) -> Option<(HeadlineTone, &'static str)> {
         Fact::RecordStoredOn {
             to: Destination::DeadLetters,
             ..
-        } => Some((HeadlineTone::Plain, "A record is given up: it goes to the DLQ")),
+        }
+        | Fact::Share(ShareFact {
+            step: ShareStep::DeadLettered,
+            ..
+        }) => Some((HeadlineTone::Plain, "A record is given up: it goes to the DLQ")),
         Fact::CopyFailed {
             to: Destination::DeadLetters,
             ..

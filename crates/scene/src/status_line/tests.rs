@@ -120,7 +120,8 @@ fn a_poison_pill_behind_workers_is_a_fault() {
 fn an_action_without_effect_says_why() {
     let parts = "rate=20;failure.policy=retry-topics;@10=redrive:all";
     assert_eq!(free(parts, 11).text, "No effect: the DLQ has no dead letters");
-    assert!(!free(parts, 20).text.contains("effect"));
+    let later = free(parts, 20).text.to_lowercase();
+    assert!(!later.contains("effect") && !later.contains("redrive"), "{later}");
 }
 
 #[test]
@@ -171,6 +172,6 @@ fn a_share_group_that_is_stuck_or_loses_dead_letters_is_not_healthy() {
     assert!(skips.text.starts_with("A share group has skipped "), "{skips:?}");
 
     let rejects = format!("{group};poison=key:a;errors.deadletterqueue.topic.name=dlq.a;@20=delete-topic:dlq.a");
-    assert_ne!(free(&rejects, 19).tone, HeadlineTone::Bad);
+    assert_eq!(free(&rejects, 19).text, "A record is given up: it goes to the DLQ");
     assert!(free(&rejects, 22).text.starts_with("A share group has lost "));
 }

@@ -604,12 +604,12 @@ commands! {
             file "redrive:all" "redrive:all"
                 "sends the dead letters back to the topic; `redrive:1:17` only the one at offset 17 of partition 1 of \
                 the dead-letter topic"
-            trace "redrive the DLQ" page "sent back all dead letters" mark "dead letters sent back"
+            trace "redrive the DLQ" page "started a redrive of all dead letters" mark "redrive"
         | (Some((partition, offset))) [partition, offset]
             file "redrive:{partition}:{offset}"
             trace "redrive dead letter {partition}:{offset}"
-            page "sent back the dead letter of partition {partition}, offset {offset}"
-            mark "dead letters sent back";
+            page "started a redrive of the dead letter at partition {partition}, offset {offset}"
+            mark "redrive";
 
     // Consumers and their applications.
 
