@@ -40,8 +40,8 @@ impl Plan {
         Ok(scenario)
     }
 
-    /// Returns [`Plan::scripted`] as TOML, and the number of manually sent records that the file cannot hold. Such a
-    /// record becomes a scripted event, which needs a key and cannot name a partition.
+    /// Returns [`Plan::scripted`] as TOML, and the number of manually sent records that the file cannot hold. A
+    /// record with an ambiguous colon becomes a scripted event, which needs a key and cannot name a partition.
     pub fn to_file(&self) -> Result<(String, usize), String> {
         let mut scenario = self.scripted()?;
         let setup = &mut scenario.setup;
@@ -121,9 +121,9 @@ mod tests {
     }
 
     #[test]
-    fn a_file_keeps_records_with_a_key_or_a_partition_and_counts_the_others() {
-        let sent = plan("v1;scenario=empty-cluster;@4=send:zoe:Hi;@5=send-to:1:Ho;@6=send:Hu");
+    fn a_file_keeps_records_that_were_sent_by_hand_and_counts_the_ambiguous_ones() {
+        let sent = plan("v1;scenario=empty-cluster;@4=send:user%3A7:Hi;@5=send-to:1:Ho;@6=send:Hu;@7=send:12%3A00");
         assert_eq!(sent.to_file().unwrap().1, 1);
-        assert!(metrics(reopened(&sent)).contains(&("processed", 2)));
+        assert!(metrics(reopened(&sent)).contains(&("processed", 3)));
     }
 }

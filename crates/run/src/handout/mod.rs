@@ -241,7 +241,7 @@ mod tests {
 
     #[test]
     fn the_file_of_a_changed_run_has_only_the_task_and_names_what_it_lacks() {
-        let (run, file) = opened("v1;scenario=broker-dies;acks=1;step=1;at=5;@4=send:Hu");
+        let (run, file) = opened("v1;scenario=broker-dies;acks=1;step=1;at=5;@4=send:12%3A00");
         let (draft, said) = run.handout_file(file, &form("", "Look.")).unwrap();
         assert!(said.contains("cannot hold 1 of the records"), "{said}");
         let lesson = Scenario::parse(&draft.file()).unwrap();

@@ -109,8 +109,8 @@ pub fn suggest_action(text: &str) -> Option<&'static str> {
     nearest(name, forms.chain(live.map(|setting| setting.name)).chain(["send"]))
 }
 
-/// Writes an action, so that [`parse_action`] reads it again. Returns `None` for a manually sent record that has no
-/// explicit partition, or has a colon that would be ambiguous.
+/// Writes an action, so that [`parse_action`] reads it again. Returns `None` for a manually sent record with a colon
+/// that would be ambiguous.
 #[must_use]
 pub fn write_action(command: &Command) -> Option<String> {
     match command {
