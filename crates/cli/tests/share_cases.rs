@@ -48,7 +48,7 @@ fn a_hot_partition_gets_two_of_four_members_and_its_lag_is_reported() {
     let case = "share-four-members-three-partitions.toml";
     assert_eq!(processed(case, &[]), 58);
     let (_, text) = partitura("run", case, &[]);
-    for line in ["! longest wait in workers", "! lag grows in workers"] {
+    for line in ["! longest wait", "! lag grows"] {
         assert!(text.contains(line), "{text}");
     }
 }

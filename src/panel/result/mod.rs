@@ -71,6 +71,7 @@ pub(super) fn ResultPanel() -> Html {
         metrics: scene::metrics(run.focus()),
         intended: page.playback.intended(),
         is_real_group: run.focus().is_real_group(),
+        has_only_share_groups: run.focus().is_unused_group() && !run.focus().topic().share_groups.is_empty(),
         has_regions: run.focus().mirrored().is_some(),
         trials: match kept.as_ref().map_or(run.plan(), |(kept, _)| &kept.plan) {
             _ if run.is_live() => Rc::default(),
@@ -128,6 +129,8 @@ struct ResultPanelModel {
     has_regions: bool,
     /// Whether the group has only real clients as consumers. No broker knows what those have processed.
     is_real_group: bool,
+    /// Whether share groups read the topic, and the shown consumer group has never had a consumer.
+    has_only_share_groups: bool,
     /// The ledger of the previous run, and the trial that is running now.
     kept: Option<(Rc<KeptResult>, Trial)>,
     /// The trials on offer.
@@ -158,6 +161,7 @@ fn view(props: &ResultPanelModel) -> Html {
     let opened = lines().find(|(line, _)| line.column.is_some() && line.column == props.open);
     let rows: Vec<_> = lines()
         .enumerate()
+        .filter(|(_, (line, _))| !(props.has_only_share_groups && line.is_about_group()))
         .filter(|(index, (line, now))| {
             let before = props.kept.as_ref().map_or(0, |(kept, _)| kept.metrics[*index]);
             (line.is_always_shown(props.has_regions) && !(props.is_real_group && line.needs_application()))

@@ -49,7 +49,7 @@ fn partition(row: &PartitionRow, topic: &TopicBand) -> Html {
                 }) }
             </span>
             <span class="q-end tabular" aria-hidden="true">
-                { grouped(row.end.saturating_sub(row.start)) }{ " kept" }
+                { grouped(row.kept) }{ " kept" }
                 { symptom_badge(topic.marks.partitions.get(&row.index)) }
             </span>
             <div class="q-reaches" aria-hidden="true">

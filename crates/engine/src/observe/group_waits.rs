@@ -35,17 +35,23 @@ struct WaitingRecord {
 }
 
 impl Focus<'_> {
-    /// Summarises how well the group has kept up. Returns `None` if it has never had a consumer and other groups exist,
-    /// because no record waits for it then.
+    /// Whether the group has never had a consumer, and other groups exist. No record waits for such a group.
+    #[must_use]
+    pub fn is_unused_group(self) -> bool {
+        let has_other_groups = self.setup().groups.len() > 1 || !self.topic().share_groups.is_empty();
+        has_other_groups && self.own_apps().next().is_none() && self.reads().latency.count() == 0
+    }
+
+    /// Summarises how well the group has kept up. Returns `None` for an [unused group](Self::is_unused_group).
     ///
     /// This reads the retry topics, so it is too slow to call on every frame.
     #[must_use]
     pub fn waits(self) -> Option<GroupWaits> {
-        let latency = &self.reads().latency;
-        let has_other_groups = self.setup().groups.len() > 1 || !self.topic().share_groups.is_empty();
-        if self.own_apps().next().is_none() && latency.count() == 0 && has_other_groups {
+        if self.is_unused_group() {
             return None;
         }
+
+        let latency = &self.reads().latency;
         let view = self.view();
         let waiting = view.partitions.iter().filter(|row| row.unprocessed > 0);
         let in_topic = waiting.filter_map(|row| {

@@ -61,6 +61,8 @@ lines! {
     EFFECTS_REPEATED "took effect twice" "an idempotent consumer prevents this" None, true;
     IN_RETRY "in retry topics" "they wait for their next attempt" None, false;
     DEAD_LETTERS (InDeadLetters.label()) (InDeadLetters.about()) None, false;
+    SHARE_PROCESSED "processed by share groups" "a duplicate counts again" None, false;
+    SHARE_LAG "share lag" "not finished by share groups yet" None, false;
     SHARE_DEAD_LETTERED "in a share group’s DLQ" "rejected, or delivered too often" None, false;
     SHARE_DEAD_LETTERS_LOST "lost by a share group" "given up, but in no DLQ" None, true;
     SHARE_SKIPPED "skipped by a share group" "they failed, and got no dead letter" None, true;
@@ -110,6 +112,12 @@ impl ResultLine {
         .contains(&self.measure)
     }
 
+    /// Whether the line is about the progress of the shown consumer group.
+    #[must_use]
+    pub fn is_about_group(&self) -> bool {
+        self.measure == Measure::UNPROCESSED || self.needs_application()
+    }
+
     /// Whether the line is shown although its count is 0.
     #[must_use]
     pub fn is_always_shown(&self, has_regions: bool) -> bool {
@@ -122,7 +130,7 @@ impl ResultLine {
         {
             return has_regions;
         }
-        self.measure == Measure::UNPROCESSED || self.needs_application() || self.column.is_some()
+        self.is_about_group() || self.column.is_some()
     }
 }
 

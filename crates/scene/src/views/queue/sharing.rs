@@ -60,7 +60,7 @@ pub struct ShareCell {
 /// The state of a record in a share group.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ShareCellState {
-    /// Finished, and before the start offset.
+    /// Acknowledged, and before the start offset.
     Passed,
     /// Available to any member.
     Available,
@@ -88,12 +88,13 @@ pub fn bands(world: Focus, palette: &Palette) -> Vec<ShareBand> {
     groups
         .iter()
         .take(GROUPS)
-        .map(|group| band(world, palette, group))
+        .enumerate()
+        .map(|(index, group)| band(world, palette, index, group))
         .collect()
 }
 
-fn band(world: Focus, palette: &Palette, group: &ShareGroupView) -> ShareBand {
-    let row = |partition: &SharePartitionView| row(world, palette, partition);
+fn band(world: Focus, palette: &Palette, index: usize, group: &ShareGroupView) -> ShareBand {
+    let row = |partition: &SharePartitionView| row(world, palette, index, partition);
     let records = || group.partitions.iter().flat_map(|partition| &partition.records);
     let is_gone = |node: NodeId| {
         let mut members = group.members.iter();
@@ -129,7 +130,7 @@ fn band(world: Focus, palette: &Palette, group: &ShareGroupView) -> ShareBand {
     }
 }
 
-fn row(world: Focus, palette: &Palette, shared: &SharePartitionView) -> ShareRow {
+fn row(world: Focus, palette: &Palette, group: usize, shared: &SharePartitionView) -> ShareRow {
     let first = shared.start.saturating_sub(PASSED);
     let cell = |offset: Offset| {
         let record = world.record_at(shared.partition, offset)?;
@@ -142,8 +143,9 @@ fn row(world: Focus, palette: &Palette, shared: &SharePartitionView) -> ShareRow
                 RecordState::Acknowledged => ShareCellState::Acknowledged,
                 RecordState::Archiving | RecordState::Archived => ShareCellState::Archived,
             },
-            None if offset < shared.start => ShareCellState::Passed,
-            None => ShareCellState::Available,
+            None if offset >= shared.start => ShareCellState::Available,
+            None if world.has_accepted(group, (record.subject, record.sequence)) => ShareCellState::Passed,
+            None => ShareCellState::Archived,
         };
         Some(ShareCell {
             tile: RecordMark::new(palette, record.subject, record.sequence),
@@ -157,7 +159,7 @@ fn row(world: Focus, palette: &Palette, shared: &SharePartitionView) -> ShareRow
         index: shared.partition,
         start: shared.start,
         counts: (shared.lag.saturating_sub(out), shared.acquired, shared.finished),
-        cells: (first..first + CELLS as u64).map_while(cell).collect(),
+        cells: (first..first + CELLS as u64).filter_map(cell).collect(),
     }
 }
 

@@ -43,8 +43,8 @@ pub struct PartitionRow {
     pub index: u16,
     /// The offset of the first cell.
     pub from: Offset,
-    /// The log start offset.
-    pub start: Offset,
+    /// Number of records in the log.
+    pub kept: u64,
     /// The log end offset.
     pub end: Offset,
     /// The last records, at most [`CELLS`].
@@ -87,10 +87,11 @@ impl TopicBand {
         let logs: Vec<&Log> = world.longest_logs().map(Replica::log).collect();
         let row = |(partition, log): (&PartitionView, &&Log)| row(view, palette, partition, &groups, log);
         let of_shown = groups.first().into_iter().flat_map(|group| &group.partitions);
+        let unread = of_shown.filter(|part| !is_read(part, view));
 
         Self {
             topic: world.topic().name.clone(),
-            kept: logs.iter().map(|log| log.end().saturating_sub(log.start())).sum(),
+            kept: logs.iter().map(|log| records_in(log)).sum(),
             rows: view.partitions.iter().zip(&logs).take(ROWS).map(row).collect(),
             marks: TopicMarks::new(
                 symptoms,
@@ -99,10 +100,21 @@ impl TopicBand {
             partitions: view.partitions.len(),
             groups: groups.iter().map(|group| (group.id.clone(), group.processed)).collect(),
             consumers: consumers().map(consumer_summary).collect(),
-            held: of_shown.filter(|part| !is_read(part, view)).map(|part| part.lag).sum(),
+            held: if world.is_unused_group() {
+                0
+            } else {
+                unread.map(|part| part.lag).sum()
+            },
             owners: consumers().filter(|consumer| !consumer.owned.is_empty()).count(),
         }
     }
+}
+
+/// Counts the records in a log. Its offsets would also count transaction markers and compacted records.
+fn records_in(log: &Log) -> u64 {
+    let entries = log.entries_from(log.start());
+    let records = entries.map(|entry| u64::from(entry.batch.len()) - entry.index_of(log.start()) as u64);
+    records.sum()
 }
 
 /// The groups that read the topic. Groups of retry topics and of the dead-letter topic are left out.
@@ -142,7 +154,7 @@ fn row(
     PartitionRow {
         index,
         from,
-        start,
+        kept: records_in(log),
         end,
         cells: (from..end).map(cell).collect(),
         reaches: groups.iter().map(reach).collect(),
@@ -207,7 +219,7 @@ impl PartitionRow {
     /// The text for screen readers.
     #[must_use]
     pub fn description(&self, groups: &[(String, u64)]) -> String {
-        let kept = counted(self.end.saturating_sub(self.start), "record");
+        let kept = counted(self.kept, "record");
         let mut text = format!("Partition {}: {kept} kept", self.index);
         for (reach, (group, _)) in self.reaches.iter().zip(groups) {
             let committed = grouped(reach.committed);

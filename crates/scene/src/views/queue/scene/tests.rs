@@ -163,3 +163,32 @@ fn each_record_of_a_share_group_shows_its_state() {
     assert!(later.shares[0].unread > 0, "{:?}", later.shares[0].members);
     assert_ne!(metric(&later, "held", 2), "0");
 }
+
+#[test]
+fn a_rejected_record_stays_archived_behind_the_start_offset() {
+    let mut played = Played::with(&[
+        ("consumers", "0"),
+        ("share.groups", "workers:2"),
+        ("share.acknowledgement.mode", "explicit"),
+        ("downstream", "down"),
+        ("rate", "2"),
+    ]);
+    let scene = played.at_ms(30_000);
+    let rows = &scene.shares[0].rows;
+    let passed = rows
+        .iter()
+        .flat_map(|row| row.cells.iter().filter(|cell| cell.offset < row.start));
+    let mut states: Vec<ShareCellState> = passed.map(|cell| cell.state).collect();
+    states.dedup();
+    assert_eq!(states, [ShareCellState::Archived]);
+    assert_eq!(scene.topic.held, 0, "no consumer has crashed");
+}
+
+#[test]
+fn transaction_markers_are_not_counted_as_records() {
+    let mut played = Played::with(&[("transactional.id", "scores"), ("transaction.interval.ms", "100")]);
+    let scene = played.at_ms(10_000);
+    let offsets: u64 = scene.topic.rows.iter().map(|row| row.end).sum();
+    let sent = played.0.focus().writes().sent;
+    assert!(scene.topic.kept > 0 && scene.topic.kept <= sent && sent < offsets);
+}
