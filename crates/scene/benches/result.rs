@@ -65,7 +65,8 @@ fn bench_frames(bencher: Bencher, settings: &str, records: u64) {
     let scenario = Scenario::parse(&file).expect("the scenario is valid");
     let mut run = Run::open(Plan::new(Rc::new(scenario))).expect("the scenario can be played");
     run.advance_to(records * 1_000_000 / RECORDS_PER_S, || true);
-    metrics(run.focus());
+    // The first frame builds the indexes.
+    _ = metrics(run.focus());
 
     let run = RefCell::new(run);
     bencher
