@@ -185,7 +185,7 @@ fn view(props: &ResultPanelModel) -> Html {
             }
             <DataTable ruled=true {class} head={head(props)} {rows} />
             if props.bottleneck.is_none() { { trials } }
-            { merged(&props.merged) }
+            if !props.has_only_share_groups { { merged(&props.merged) } }
             if let Some((line, all)) = opened { { list(props, line.name, all) } }
         </div>
     }
