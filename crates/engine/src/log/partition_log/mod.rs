@@ -223,6 +223,14 @@ impl Log {
         first.base_offset >= self.end || self.start == self.end && self.bytes() == 0
     }
 
+    /// Drops the segments of a log that has no records left, if `first` begins before its end. Retention may not have
+    /// deleted them yet (`Partition.appendRecordsToFollowerOrFutureReplica`).
+    pub(crate) fn prepare_to_follow(&mut self, first: &LogEntry, now: Micros) {
+        if first.base_offset < self.end && self.start == self.end && self.bytes() > 0 {
+            self.restart_at(self.end, now);
+        }
+    }
+
     /// Appends fetched batches to one segment with the leader's offsets, if the log [can](Self::can_follow) accept
     /// them. A compacted leader leaves gaps. Returns by how many offsets the log end has advanced.
     pub fn append_as_follower(&mut self, entries: Vec<LogEntry>) -> u32 {

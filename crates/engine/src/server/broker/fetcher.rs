@@ -355,12 +355,13 @@ impl Broker {
                             let bytes = fetched.entries.iter().map(|entry| u64::from(entry.batch.size_bytes()));
                             self.throttle.count(bytes.sum(), rate, ctx.now());
                         }
-                        let log = self.replicas.get(fetched.partition).map(|replica| &replica.log);
-                        if log
-                            .zip(fetched.entries.first())
-                            .is_some_and(|(log, first)| !log.can_follow(first))
+                        if let Some(first) = fetched.entries.first()
+                            && let Some(replica) = self.replicas.get_mut(fetched.partition)
                         {
-                            fetcher.fail(fetched.partition);
+                            replica.log.prepare_to_follow(first, ctx.now());
+                            if !replica.log.can_follow(first) {
+                                fetcher.fail(fetched.partition);
+                            }
                         }
                         self.append_as_follower(fetched, ctx);
                         self.update_requested(leader, index, following, ctx);
