@@ -89,8 +89,7 @@ pub(super) fn restarts(world: &World) -> Vec<Command> {
     };
     let restart = |node| {
         let faults = match world.process_state(node) {
-            ProcessState::Running => &[ProcessFault::Crash, ProcessFault::Start][..],
-            ProcessState::ShuttingDown => &[ProcessFault::Crash],
+            ProcessState::Running | ProcessState::ShuttingDown => &[ProcessFault::Crash, ProcessFault::Start][..],
             _ => &[],
         };
         faults.iter().map(move |&fault| Command::Process { node, fault })
