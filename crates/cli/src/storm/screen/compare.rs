@@ -99,7 +99,9 @@ impl Comparison {
         let shown = ShownRun::from_playback(playback, Side::Left, false, &ShownRun::default());
         let focus = playback.run().focus();
         self.now_us = focus.now();
-        let Some(backlogs) = logs::read(focus) else { return };
+        let Some(backlogs) = logs::read(focus, events) else {
+            return;
+        };
 
         let moment = Moment {
             playback,

@@ -48,6 +48,8 @@ pub(super) struct EventCounts {
     pub(super) forwarded: BTreeSet<RecordId>,
     pub(super) redriven: u64,
     pub(super) failing: Vec<FailingRecord>,
+    /// The offset of each partition's last reset. Without a commit, the group never goes back before it.
+    pub(super) resets: BTreeMap<PartitionId, Offset>,
 }
 
 impl EventCounts {
@@ -113,6 +115,11 @@ impl EventCounts {
                 is_resent: false,
                 ..
             } => _ = self.take_write(node, (subject, sequence)),
+            Fact::PositionSet {
+                partition,
+                offset,
+                committed: false,
+            } => _ = self.resets.insert(partition, offset),
             Fact::ProcessCrashed | Fact::ProcessStopped => self.writes.retain(|write| write.node != node),
             _ => {}
         }

@@ -1,5 +1,6 @@
 //! Finds the records that wait for one group, by reading the leaders' logs from start to end.
 
+use super::events::EventCounts;
 use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::{Micros, NodeId, Offset, OffsetAndMetadata, PartitionId, RecordId};
 use partitura_engine::log::Log;
@@ -19,12 +20,14 @@ pub(super) struct TopicBacklog {
 
 /// Reads the group's topics. Returns `None` while a partition has no leader or a group has no coordinator, because no
 /// single log is the truth then.
-pub(super) fn read(focus: Focus) -> Option<BTreeMap<ConsumerRole, TopicBacklog>> {
+pub(super) fn read(focus: Focus, events: &EventCounts) -> Option<BTreeMap<ConsumerRole, TopicBacklog>> {
     let roles = [ConsumerRole::Main].into_iter().chain(focus.group().side_roles());
-    roles.map(|role| Some((role, read_topic(focus, role)?))).collect()
+    roles
+        .map(|role| Some((role, read_topic(focus, role, events)?)))
+        .collect()
 }
 
-fn read_topic(focus: Focus, role: ConsumerRole) -> Option<TopicBacklog> {
+fn read_topic(focus: Focus, role: ConsumerRole, events: &EventCounts) -> Option<TopicBacklog> {
     let mut backlog = TopicBacklog::default();
     let image = focus.authoritative_image();
     let Some((topic, _)) = image.topic(&focus.topic_for(role)) else {
@@ -36,13 +39,20 @@ fn read_topic(focus: Focus, role: ConsumerRole) -> Option<TopicBacklog> {
         if !replica.is_leader() || replica.leader_epoch != state.leader_epoch {
             return None;
         }
-        backlog.add_partition(focus, role, id, &replica.log)?;
+        backlog.add_partition(focus, role, id, &replica.log, events)?;
     }
     Some(backlog)
 }
 
 impl TopicBacklog {
-    fn add_partition(&mut self, focus: Focus, role: ConsumerRole, id: PartitionId, log: &Log) -> Option<()> {
+    fn add_partition(
+        &mut self,
+        focus: Focus,
+        role: ConsumerRole,
+        id: PartitionId,
+        log: &Log,
+        events: &EventCounts,
+    ) -> Option<()> {
         let group = focus.group().name_for(role);
         let commit = focus.group_named(&group)?.1.offset_and_metadata(id);
         let committed = commit.as_ref().map(|commit| resume_offset(commit, log));
@@ -64,7 +74,8 @@ impl TopicBacklog {
             _ => return None,
         };
         let first_waiting = position.or(committed).unwrap_or(0);
-        let first_uncommitted = first_waiting.min(committed.unwrap_or(0));
+        let reset = events.resets.get(&id).copied();
+        let first_uncommitted = first_waiting.min(committed.or(reset).unwrap_or(0));
 
         let waiting_before = self.waiting;
         for entry in log.entries_from(log.start()) {

@@ -22,8 +22,12 @@ fn the_screen_matches_the_logs_in_storms() {
 
 #[test]
 fn seeds_that_once_failed_pass() {
-    // A reset skips a redriven record in a retry topic. A dead letter has a duplicate that was processed.
-    for seed in [24_000_323, 24_002_111] {
+    let seeds = [
+        24_000_323, // A reset skips a redriven record in a retry topic.
+        24_002_111, // A dead letter has a duplicate that was processed.
+        25_001_691, // A reset skips the original of a deleted dead letter.
+    ];
+    for seed in seeds {
         assert_eq!(play(&Storm::with_failures(seed)).violation, None, "seed {seed}");
     }
 }
