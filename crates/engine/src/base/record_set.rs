@@ -3,6 +3,7 @@
 use super::{Intervals, KeyId};
 use std::collections::BTreeMap;
 use std::ops::Range;
+use tiny_sort::stable::sort;
 
 /// Identifies a record in any topic: its subject, and its sequence number within the subject, from 1.
 pub type RecordId = (KeyId, u32);
@@ -14,6 +15,19 @@ pub(crate) struct RecordSet {
 }
 
 impl RecordSet {
+    /// Builds a set from records in any order. Inserting them one by one takes quadratic time if their sequence numbers
+    /// interleave, as those of a salted key do across partitions.
+    pub(crate) fn from_unsorted(mut records: Vec<RecordId>) -> Self {
+        sort(&mut records);
+        let mut set = Self::default();
+        for run in records.chunk_by(|a, b| a.0 == b.0 && b.1 - a.1 <= 1) {
+            let (subject, first) = run[0];
+            let (_, last) = run[run.len() - 1];
+            set.insert_range(subject, first..last.saturating_add(1));
+        }
+        set
+    }
+
     /// Adds a record. Returns whether it is new.
     pub(crate) fn insert(&mut self, subject: KeyId, sequence: u32) -> bool {
         let sequences = self.subjects.entry(subject).or_default();

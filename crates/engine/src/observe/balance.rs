@@ -208,17 +208,18 @@ impl<'w> Focus<'w> {
     /// Returns the records in the topic's logs that the group can get, and those that it cannot, because they are
     /// aborted.
     fn stored_and_aborted(self) -> (RecordSet, RecordSet) {
-        let mut stored = RecordSet::default();
-        let mut aborted = RecordSet::default();
+        let mut stored = Vec::new();
+        let mut aborted = Vec::new();
         for (_, log) in self.logs_for(ConsumerRole::Main) {
             for entry in log.entries_from(log.start()) {
                 let is_hidden = self.group().reads_committed() && log.is_aborted(entry);
-                let set = if is_hidden { &mut aborted } else { &mut stored };
+                let ids = if is_hidden { &mut aborted } else { &mut stored };
                 let records = entry.records().filter(|(offset, _)| *offset >= log.start());
-                set.extend(records.map(|(_, record)| record.id()));
+                ids.extend(records.map(|(_, record)| record.id()));
             }
         }
-        let aborted = aborted.without(&stored);
+        let stored = RecordSet::from_unsorted(stored);
+        let aborted = RecordSet::from_unsorted(aborted).without(&stored);
         (stored, aborted)
     }
 
