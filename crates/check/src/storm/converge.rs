@@ -228,7 +228,8 @@ pub(super) fn work_done(world: &World) -> u64 {
         .flat_map(Focus::groups)
         .map(|focus| focus.reads().processed);
     let failed = world.topics().map(|topic| topic.writes().failed);
-    ends.chain(processed).chain(failed).sum()
+    let shared = world.topics().map(|topic| topic.writes().share.processed);
+    ends.chain(processed).chain(shared).chain(failed).sum()
 }
 
 /// Returns the waiver, if any, under which a follower may never replicate again. A divergent follower is truncated to
