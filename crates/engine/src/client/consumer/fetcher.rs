@@ -1,4 +1,4 @@
-//! Fetching: one request at a time to each broker, for the partitions whose buffer is empty (`AbstractFetch`,
+//! Fetching: one request at a time to each broker, for the partitions whose buffer has room (`AbstractFetch`,
 //! `FetchBuffer`, `FetchCollector`).
 
 use super::config::{ConsumerConfig, TruncationDetection};
@@ -6,6 +6,7 @@ use super::fetch_order::FetchOrder;
 use super::gaps::Aborted;
 use super::owned::{PositionState, TopicPartitionState};
 use super::poll::RecordRange;
+use super::prefetch::{CHANNEL_RECORDS, Prefetch, SHORT_FETCH_WAIT_US};
 use super::{Consumer, ConsumerEvent};
 use crate::base::{BrokerId, ErrorCode, EventId, Micros, PartitionId, TopicId};
 use crate::client::common::{InFlightRequest, divergent_offset, is_stale_leader};
@@ -30,14 +31,15 @@ struct CompletedFetch {
     why: EventId,
 }
 
-/// The owned partitions and their buffered records. Each partition buffers at most one fetch, which
-/// `max.partition.fetch.bytes` limits.
+/// The owned partitions and their buffered records. [`Prefetch`] limits the buffers.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Fetcher {
     /// The owned partitions, ascending. A partition's index in this list is called its slot.
     pub(super) owned: Vec<TopicPartitionState>,
     completed: VecDeque<CompletedFetch>,
     turns: u64,
+    /// The records that were returned from the first buffer while others waited. Only for [`Prefetch::Interleaved`].
+    returned_in_turn: u32,
     order: FetchOrder,
     pub(super) alarm: Alarm,
 }
@@ -187,7 +189,7 @@ impl Fetcher {
                 fetch.next += usize::from(records == 0 || owned.position >= entry.end_offset());
             }
             if fetch.next == fetch.entries.len() {
-                owned.skip_to(owned.fetched, events, ctx);
+                owned.skip_to(fetch.entries.last().map_or(0, LogEntry::end_offset), events, ctx);
                 self.completed.pop_front();
             }
         }
@@ -195,6 +197,17 @@ impl Fetcher {
             Some((max_records - left, why))
         } else {
             None
+        }
+    }
+
+    /// Counts the records of a poll, and moves on to the next partition once it has waited behind a full channel.
+    pub(super) fn take_turns(&mut self, returned: u32) {
+        self.returned_in_turn += returned;
+        if self.completed.len() <= 1 {
+            self.returned_in_turn = 0;
+        } else if self.returned_in_turn >= CHANNEL_RECORDS {
+            self.returned_in_turn = 0;
+            self.completed.rotate_left(1);
         }
     }
 
@@ -228,12 +241,9 @@ impl Fetcher {
 }
 
 impl TopicPartitionState {
-    /// Whether the partition can be fetched now. Its buffer must be empty.
+    /// Whether the partition can be fetched now, if its buffer has room.
     fn is_fetchable(&self, now: Micros) -> bool {
-        self.position_state == PositionState::Known
-            && self.fetched == self.position
-            && self.retry_at <= now
-            && self.paused_until <= now
+        self.position_state == PositionState::Known && self.retry_at <= now && self.paused_until <= now
     }
 
     /// Builds this partition's entry in a Fetch request.
@@ -242,12 +252,12 @@ impl TopicPartitionState {
         let says_epoch = config.truncation_detection != TruncationDetection::Never && !ctx.has_bug(Bug::NoFetchFencing);
         FetchPartition {
             partition: self.id,
-            fetch_offset: self.position,
+            fetch_offset: self.fetched,
             current_leader_epoch: Some(self.leader_epoch),
             last_fetched_epoch: if says_epoch { self.last_epoch } else { None },
             log_start: 0,
             max_bytes: config.max_partition_fetch_bytes,
-            is_idle: self.knows_end && self.high_watermark == self.position && self.last_stable == self.position,
+            is_idle: self.knows_end && self.high_watermark == self.fetched && self.last_stable == self.fetched,
         }
     }
 }
@@ -264,7 +274,7 @@ impl Consumer {
         })
     }
 
-    /// Sends a fetch to every broker that has none in flight.
+    /// Sends a fetch to every broker that has none in flight, as far as the library's [`Prefetch`] allows.
     pub(super) fn send_fetches(&mut self, ctx: &mut Ctx) {
         if self.fetcher.order.lacks_leader {
             self.metadata.request_update();
@@ -275,13 +285,26 @@ impl Consumer {
             self.check_preferred_replicas(ctx);
             self.fetcher.regroup();
         }
+
+        let prefetch = Prefetch::from_config(&self.config);
+        if prefetch.is_full(&self.fetcher.owned) {
+            return;
+        }
         let now = ctx.now();
         let busy = self.requests.busy_brokers(Api::Fetch, now);
         for (broker, slots) in self.fetcher.order.iter().filter(|(broker, _)| !busy.contains(*broker)) {
+            let is_from_broker = |fetch: &CompletedFetch| self.fetcher.owned[fetch.slot].read_replica() == Some(broker);
+            let has_buffered = || self.fetcher.completed.iter().any(is_from_broker);
+            let max_wait_us = match prefetch {
+                Prefetch::PerBroker if has_buffered() => continue,
+                Prefetch::Interleaved if has_buffered() => self.config.fetch_max_wait_us.min(SHORT_FETCH_WAIT_US),
+                _ => self.config.fetch_max_wait_us,
+            };
+
             let mut partitions = Vec::with_capacity(slots.len());
             for owned in slots.iter().map(|slot| &self.fetcher.owned[*slot]) {
                 debug_assert_eq!(owned.read_replica(), Some(broker), "the partitions were not regrouped");
-                if owned.is_fetchable(now) {
+                if owned.is_fetchable(now) && prefetch.has_room_in(owned) {
                     partitions.push(owned.request(&self.config, ctx));
                 }
             }
@@ -292,7 +315,7 @@ impl Consumer {
                 replica: None,
                 rack: rack.clone(),
                 isolation: self.config.isolation,
-                max_wait_us: self.config.fetch_max_wait_us,
+                max_wait_us,
                 min_bytes: self.config.fetch_min_bytes,
                 max_bytes: self.config.fetch_max_bytes,
                 partitions: partitions.into(),
@@ -316,12 +339,18 @@ impl Consumer {
             // records (`FetchCollector`: "Discarding stale fetch response"). It is also stale if the application has
             // moved the position ("since it no longer has valid position").
             let owned = &self.fetcher.owned[slot];
-            let is_stale = owned.fetched != owned.position || owned.position_state != PositionState::Known;
+            let has_room = Prefetch::from_config(&self.config).has_room_in(owned);
+            let follows_buffer = owned.buffered() == 0 || has_room && fetched.fetch_offset == owned.fetched;
+            let is_stale = !follows_buffer || owned.position_state != PositionState::Known;
             // Only a response for the current position may move it ("the fetched offset does not match the current
             // offset").
             let moves_position = fetched.error == ErrorCode::OffsetOutOfRange || fetched.diverging.is_some();
             match fetched.error {
                 ErrorCode::None | ErrorCode::OffsetOutOfRange if is_stale => {}
+                // The application first gets the records that are already in the queue.
+                _ if moves_position && owned.buffered() > 0 => {
+                    self.fetcher.back_off(slot, self.config.retry_backoff_us, ctx);
+                }
                 _ if moves_position && fetched.fetch_offset != owned.position => {}
                 // A follower may lag, so only the leader can say that an offset does not exist.
                 ErrorCode::OffsetOutOfRange if fetched.served_by == ServedBy::Follower => {
@@ -389,8 +418,8 @@ impl Consumer {
     fn buffer(&mut self, slot: usize, fetched: FetchedPartition, ctx: &mut Ctx) {
         let owned = &mut self.fetcher.owned[slot];
         debug_assert!(
-            owned.position_state == PositionState::Known && owned.fetched == owned.position,
-            "a partition has one buffered fetch at most, and needs a position"
+            owned.position_state == PositionState::Known && Prefetch::from_config(&self.config).has_room_in(owned),
+            "a fetch needs a position, and room in the buffer"
         );
         (owned.high_watermark, owned.last_stable) = (fetched.high_watermark, fetched.last_stable);
         owned.knows_end = true;
@@ -407,10 +436,10 @@ impl Consumer {
         };
         let end = last.end_offset();
         let last_epoch = last.leader_epoch;
-        if end <= owned.position || first.base_offset.min(fetched.fetch_offset) > owned.position {
+        if end <= owned.fetched || first.base_offset.min(fetched.fetch_offset) > owned.fetched {
             return; // The fetch was sent before the position moved.
         }
-        let base_offset = first.base_offset.max(owned.position);
+        let base_offset = first.base_offset.max(owned.fetched);
         let records = u32::try_from(end - base_offset).unwrap_or(u32::MAX);
         let why = ctx.record(Fact::RecordsFetched {
             partition: owned.id,
@@ -421,6 +450,9 @@ impl Consumer {
         owned.turn = self.fetcher.turns;
         owned.last_epoch = Some(last_epoch);
         owned.fetched = end;
+        if let Some(record) = first.batch.records().first() {
+            owned.record_bytes = record.value_bytes;
+        }
         if let Some(broker) = owned.read_replica() {
             self.fetcher.order.move_to_end(slot, broker);
         }

@@ -23,6 +23,7 @@ mod modern;
 mod owned;
 mod poll;
 mod positions;
+mod prefetch;
 mod quirks;
 mod read_replica;
 mod rebalance;

@@ -39,6 +39,8 @@ pub(super) struct TopicPartitionState {
     pub(super) last_epoch: Option<LeaderEpoch>,
     /// The next offset to fetch. Beyond the position while records are buffered.
     pub(super) fetched: Offset,
+    /// The value size of a recently fetched record, to estimate the bytes in the buffer.
+    pub(super) record_bytes: u32,
     /// The next offset that the application will process.
     pub(super) processed: Offset,
     /// The leader epoch of the record before `processed`, if it is known.
@@ -80,6 +82,7 @@ impl TopicPartitionState {
             position_epoch: None,
             last_epoch: None,
             fetched: 0,
+            record_bytes: 0,
             processed: 0,
             processed_epoch: None,
             before_poll: (0, None),
@@ -94,6 +97,11 @@ impl TopicPartitionState {
             retry_at: 0,
             paused_until: 0,
         }
+    }
+
+    /// The number of offsets that are fetched, but that `poll()` has not returned yet.
+    pub(super) fn buffered(&self) -> u64 {
+        self.fetched.saturating_sub(self.position)
     }
 
     /// Sets the position to `offset`, without a leader epoch.

@@ -2,6 +2,7 @@
 
 use super::Consumer;
 use super::membership::MemberState;
+use super::prefetch::Prefetch;
 use super::state::Lifecycle;
 use crate::base::{EventId, Micros, Offset, PartitionId};
 use crate::log::{LogEntry, Record};
@@ -126,6 +127,11 @@ impl Consumer {
     /// fetches, so that they run while the application processes the records.
     pub(crate) fn poll_records(&mut self, max_records: u32, into: &mut VecDeque<RecordRange>, ctx: &mut Ctx) -> bool {
         let polled = self.fetcher.collect(max_records, into, &mut self.events, ctx);
+        if let Some((records, _)) = polled
+            && Prefetch::from_config(&self.config) == Prefetch::Interleaved
+        {
+            self.fetcher.take_turns(records);
+        }
         self.end_poll(polled, ctx)
     }
 

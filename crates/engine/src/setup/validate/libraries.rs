@@ -85,6 +85,8 @@ const NOT_PLAYED_OF_CONSUMERS: &[NotSimulated<GroupSetup>] = &[
     (&[FranzGo], "returns an error when it finds its log cut", |_| true),
     (&[Sarama], "works on its partitions side by side, as workers do with worker.order=partition",
         |group| group.application.workers == 1),
+    (&[Sarama], "buffers less than Java, so a cold partition waits about a third as long behind a hot one",
+        |group| group.application.processing_us > 0),
     (&[Kafkajs, Sarama], "lets a rebalance wait for its own workers", |group| group.application.workers > 1),
     (&[Kafkajs], "sends no heartbeats while all its own workers are busy", |group| group.application.workers > 1),
     (&[Kafkajs, Platformatic], "has no max.poll.records",
