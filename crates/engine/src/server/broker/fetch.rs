@@ -293,10 +293,7 @@ impl Broker {
         for parked in self.purgatory.expired_fetches(ctx) {
             ctx.set_cause(parked.cause);
             let read = self.read_parked(&parked, &[], ctx.bug);
-            // Without a replica selector a follower wakes no fetches, but a real client may still ask it for records.
-            let was_missed = |fetched: &FetchedPartition| {
-                !fetched.entries.is_empty() && (self.config.is_rack_aware || fetched.served_by != ServedBy::Follower)
-            };
+            let was_missed = |fetched: &FetchedPartition| !fetched.entries.is_empty();
             debug_assert!(
                 parked.request.min_bytes > 1 || ctx.bug.is_some() || !read.response.partitions.iter().any(was_missed),
                 "a fetch that waits for any record is answered when one is readable, and not at its deadline"

@@ -483,7 +483,7 @@ impl Broker {
         }
         replica.log.delete_records_before(log_start.min(replica.high_watermark));
         // Consumers that fetch from this follower may be waiting (`ReplicaFetcherThread.completeDelayedFetchRequests`).
-        if moved.is_some() && self.config.is_rack_aware {
+        if moved.is_some() {
             self.complete_fetches(partition, ctx);
         }
         ctx.set_cause(cause);
