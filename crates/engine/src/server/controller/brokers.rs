@@ -37,8 +37,13 @@ impl Controller {
                 self.answer_registration(to, ErrorCode::None, existing.epoch, ctx);
                 return;
             }
-            if self.is_duplicate(broker, existing, &request, ctx) {
-                // The broker retries until the session of its previous process has expired.
+            // Even a clean shutdown leaves the session open, so the broker retries until it has expired.
+            let timeout_us = self.config.broker_session_timeout_us;
+            if self
+                .active_state
+                .sessions
+                .is_valid(broker, existing.epoch, ctx.now(), timeout_us)
+            {
                 self.answer_registration(to, ErrorCode::DuplicateBrokerRegistration, 0, ctx);
                 return;
             }
@@ -60,20 +65,6 @@ impl Controller {
         self.write(record, ctx.cause());
         self.extend_session(broker, epoch, ctx);
         self.answer_registration(to, ErrorCode::None, epoch, ctx);
-    }
-
-    /// Whether another process with this id may be alive: its session is open, and it did not shut down cleanly.
-    fn is_duplicate(
-        &self,
-        broker: BrokerId,
-        existing: &BrokerState,
-        request: &BrokerRegistrationRequest,
-        ctx: &Ctx,
-    ) -> bool {
-        let stopped_in_order = existing.in_controlled_shutdown || request.previous_broker_epoch == Some(existing.epoch);
-        let timeout_us = self.config.broker_session_timeout_us;
-        let sessions = &self.active_state.sessions;
-        !stopped_in_order && sessions.is_valid(broker, existing.epoch, ctx.now(), timeout_us)
     }
 
     /// Updates the partitions of a registering broker for the end of its previous incarnation.
@@ -222,8 +213,7 @@ impl Controller {
         self.remove_from_isrs(broker, ctx);
     }
 
-    /// Fences a broker: it can neither lead nor be in an ISR (`handleBrokerFenced`). The record keeps whether it was
-    /// shutting down, so that its next process can register at once.
+    /// Fences a broker: it can neither lead nor be in an ISR (`handleBrokerFenced`).
     pub(super) fn fence(&mut self, broker: BrokerId, why: FenceWhy, ctx: &mut Ctx) {
         ctx.record_as_cause(Fact::BrokerFenced { broker, why });
         self.remove_from_isrs(broker, ctx);

@@ -167,7 +167,7 @@ impl Broker {
     }
 
     /// Schedules a retry of the registration or heartbeat, with an exponential backoff from 100 ms up to the session
-    /// timeout (`resendExponentialBackoff`).
+    /// timeout.
     pub(super) fn communicate_after_failure(&mut self, ctx: &mut Ctx) {
         let max_backoff_us = self.config.session_timeout_us;
         let lifecycle = &mut self.controller.lifecycle;
@@ -205,10 +205,13 @@ impl Broker {
     }
 
     pub(in crate::server::broker) fn on_registered(&mut self, response: BrokerRegistrationResponse, ctx: &mut Ctx) {
-        if response.error != ErrorCode::None {
-            // The session of the previous process may still be open.
-            self.communicate_after_failure(ctx);
-            return;
+        match response.error {
+            ErrorCode::None => {}
+            // The session of the previous process is still open (`scheduleNextCommunicationAfterFailure`).
+            ErrorCode::DuplicateBrokerRegistration => {
+                return self.communicate_in(self.config.heartbeat_interval_us, ctx);
+            }
+            _ => return self.communicate_after_failure(ctx),
         }
         let lifecycle = &mut self.controller.lifecycle;
         lifecycle.failures = 0;

@@ -280,14 +280,13 @@ fn the_previous_broker_epoch_is_sent_only_after_a_clean_stop() {
         harness.answer_fetch(ErrorCode::FencedLeaderEpoch, 1, Some(2), Vec::new());
         let again = last!(harness, BrokerRegistration);
         assert_eq!((again.incarnation, again.previous_broker_epoch), (2, previous));
-        // The last process still has a session, so the broker retries with a growing pause.
+        // The last process still has a session, so the broker retries after a heartbeat interval.
         harness.answer(registration(ErrorCode::DuplicateBrokerRegistration, 0));
-        harness.pass(SECOND / 10);
-        harness.answer(registration(ErrorCode::DuplicateBrokerRegistration, 0));
-        harness.pass(SECOND / 10);
+        harness.pass(SECOND);
+        assert_eq!(harness.count(Api::BrokerRegistration), 2);
+        harness.answer_fetch(ErrorCode::None, 1, Some(2), Vec::new());
+        harness.pass(SECOND);
         assert_eq!(harness.count(Api::BrokerRegistration), 3);
-        harness.pass(SECOND / 10);
-        assert_eq!(harness.count(Api::BrokerRegistration), 4);
     }
 }
 

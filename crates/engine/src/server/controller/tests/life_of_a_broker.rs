@@ -190,11 +190,16 @@ fn a_restarted_broker_registers_after_its_old_session_has_expired() {
 }
 
 #[test]
-fn after_a_clean_shutdown_a_broker_registers_at_once() {
+fn a_clean_shutdown_does_not_end_the_session() {
     let mut harness = cluster();
     let epoch = harness.epoch(3);
     let offset = harness.controller.image.offset;
     assert!(harness.heartbeat(3, offset, true).should_shut_down);
+    assert_eq!(
+        harness.register(3, 2, Some(epoch)).error,
+        ErrorCode::DuplicateBrokerRegistration
+    );
+    harness.beat_until(9 * SECOND, &[3]);
     assert_eq!(harness.register(3, 2, Some(epoch)).error, ErrorCode::None);
 }
 
