@@ -5,7 +5,9 @@
 //! [postcard](https://postcard.jamesmunns.com): first the header, then the entries.
 
 use partitura_engine::base::Micros;
-use partitura_engine::setup::{ScopedSetting, apply_all, check_command, check_nodes, parse_action_for, validate};
+use partitura_engine::setup::{
+    ScopedSetting, Setting, apply_all, check_command, check_nodes, parse_action_for, validate,
+};
 use partitura_engine::sim::{Command, World};
 use partitura_engine::wire::ExternalInput;
 use partitura_lesson::Scenario;
@@ -49,6 +51,10 @@ impl JournalHeader {
         let named = |(name, value): &(String, String)| Ok((ScopedSetting::named(name)?, value.clone()));
         let settings = self.settings.iter().map(named).collect::<Result<Vec<_>, String>>()?;
         let setup = &mut scenario.setup;
+        // The tests of real clients should not wait for a simulated JVM, unless they ask for it.
+        if Setting::BROKER_STARTUP_MS.read(setup) == Setting::BROKER_STARTUP_MS.default() {
+            setup.broker.startup_us = 0;
+        }
         apply_all(&settings, setup).map_err(|(_, message)| message)?;
         settings
             .iter()

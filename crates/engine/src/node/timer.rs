@@ -13,6 +13,8 @@ pub enum Timer {
 /// A timer of a broker.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum BrokerTimer {
+    /// `broker.startup.ms` has passed since the process started.
+    Startup,
     /// A produce request in the purgatory may have timed out.
     ParkedProduce,
     /// A fetch request in the purgatory may have reached its `max_wait`.

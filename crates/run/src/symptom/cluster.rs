@@ -82,7 +82,12 @@ fn of_broker(observed: &Observed, broker: &BrokerView) -> Option<Symptom> {
         None if is_cut_off(observed.view, broker.id) => (SymptomKind::BrokerCutOff, Severity::Fault, "is cut off"),
         // Every broker starts out fenced.
         None if !broker.unfenced && observed.watch().has_served(broker.id) => {
-            (SymptomKind::BrokerFenced, Severity::Warning, "is fenced")
+            let has_registered = observed
+                .world
+                .broker_of(broker.id)
+                .is_some_and(|node| node.registered_epoch().is_some());
+            let state = if has_registered { "is fenced" } else { "is starting" };
+            (SymptomKind::BrokerFenced, Severity::Warning, state)
         }
         None => return None,
     };

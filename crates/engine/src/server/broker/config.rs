@@ -74,6 +74,10 @@ config! {
         /// Whether a broker hands over its partitions before it stops. If not, a stop causes the same gap as a crash.
         #[setting(290, controlled.shutdown.enable, Cluster, Switch)]
         pub controlled_shutdown: bool = true,
+        /// How long a restarted or added broker takes before it contacts the controller: the JVM starts, and loads
+        /// Kafka. With large logs to recover, a real one can take minutes.
+        #[setting(294, broker.startup.ms, Cluster, millis(0, HOUR_MS))]
+        pub startup_us: Micros = 3_000_000,
         /// How late a leader acts on the news that another broker leads. Until then it acknowledges records with
         /// acks=1, and they are lost. An idle machine needs no time. A busy one lost the records of 100 to 200 ms.
         #[setting(298, broker.resign.delay.ms, Cluster, millis(0, 5_000))]

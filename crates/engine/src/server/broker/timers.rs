@@ -23,6 +23,7 @@ impl Broker {
     #[inline(never)]
     fn on_own_timer(&mut self, timer: BrokerTimer, ctx: &mut Ctx) {
         match timer {
+            BrokerTimer::Startup => self.contact_controller(ctx),
             BrokerTimer::ParkedProduce => self.on_produce_timeout(ctx),
             BrokerTimer::ParkedFetch => self.on_fetch_timeout(ctx),
             BrokerTimer::Fetcher(leader) => self.on_fetcher_timer(BrokerId(leader), ctx),

@@ -38,6 +38,7 @@ const LABELS: &[(&str, &str)] = &[
     ("group.topics", "topics of the group"),
     ("records.max", "record limit"),
     ("controllers", "controllers"),
+    ("broker.startup.ms", "broker startup time (ms)"),
     ("broker.resign.delay.ms", "delay until a deposed leader resigns (ms)"),
     ("producer.client", "producer library"),
     ("broker.records.per.second", "broker capacity (records/s)"),

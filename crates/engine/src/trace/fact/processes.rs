@@ -35,7 +35,8 @@ macro_rules! processes { ([$next:ident $($later:ident)*] $($before:tt)*) => { $n
     /// Broker: its process started.
     10 BrokerStarted is MILESTONE =>
         trace "started",
-        page "started, and registers with the active controller",
+        page "started, and will register with the active controller",
+        settings &["broker.startup.ms"],
         event "started" "a broker or a consumer starts",
     /// Broker: lost all data in its log directories.
     9 DiskLost is MILESTONE =>

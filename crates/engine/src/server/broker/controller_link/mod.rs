@@ -140,6 +140,16 @@ impl ControllerLink {
 impl Broker {
     pub(super) fn start(&mut self, ctx: &mut Ctx) {
         self.controller.since = ctx.record_as_cause(Fact::BrokerStarted);
+        // A run begins when its first brokers are ready.
+        if self.incarnations == 0 || self.config.startup_us == 0 {
+            self.contact_controller(ctx);
+        } else {
+            ctx.timer_in(self.config.startup_us, BrokerTimer::Startup);
+        }
+    }
+
+    /// Looks for the active controller, in order to register there.
+    pub(super) fn contact_controller(&mut self, ctx: &mut Ctx) {
         self.controller.lifecycle.next_us = Some(ctx.now());
         self.fetch_metadata_log(ctx);
     }
