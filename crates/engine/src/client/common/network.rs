@@ -293,6 +293,17 @@ impl NetworkClient {
         lost
     }
 
+    /// Stops counting the idle connections to `bootstrap.servers` as connections to brokers. Java's client gives those
+    /// addresses node ids of their own, so it never prefers a broker only because it bootstrapped from it.
+    pub(crate) fn forget_bootstrap_connections(&mut self) {
+        for ((broker, _), connection) in self.connections.iter_mut() {
+            let is_idle = self.in_flight.iter().all(|request| request.to != *broker);
+            if is_idle && connection.state == ConnectionState::Open {
+                *connection = Connection::default();
+            }
+        }
+    }
+
     /// Holds back requests to a broker for `throttle_ms`, because the client is over its quota. An existing throttle is
     /// never shortened (`NetworkClient.maybeThrottle`).
     pub(crate) fn throttle(&mut self, to: BrokerId, throttle_ms: u64, ctx: &mut Ctx) {
@@ -472,6 +483,7 @@ fn timeout_of(body: &RequestBody, request_timeout_us: Micros) -> Micros {
 fn is_answered_at_once(body: &RequestBody) -> bool {
     match body {
         RequestBody::JoinGroup(join) => join.member.is_empty() && join.instance.is_none(),
+        RequestBody::Fetch(fetch) => fetch.max_wait_us < CONNECTION_SETUP_TIMEOUT_US,
         RequestBody::SyncGroup(_) | RequestBody::Produce(_) => false,
         _ => true,
     }

@@ -29,6 +29,9 @@ impl Consumer {
         // (`client.isUnavailable(coordinator)`).
         if found.is_some_and(|broker| self.requests.can_send(broker, Channel::Coordinator, now)) {
             self.membership.heard_of_coordinator(now);
+            if std::mem::take(&mut self.is_bootstrapping) {
+                self.requests.forget_bootstrap_connections();
+            }
         } else {
             self.coordinator.forget();
             self.back_off_coordinator(ctx);

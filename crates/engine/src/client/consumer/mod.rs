@@ -69,6 +69,8 @@ pub struct Consumer {
     requests: NetworkClient,
     metadata: Metadata,
     coordinator: CoordinatorLookup,
+    /// Whether the consumer has yet to find its first coordinator, which it does through `bootstrap.servers`.
+    is_bootstrapping: bool,
     /// The timer for the end of the backoff before the next request about the coordinator.
     coordinator_alarm: Alarm,
     /// Whether the consumer has subscribed, and so is managed by its group. Otherwise its partitions come from
@@ -107,6 +109,7 @@ impl Consumer {
             client_id,
             metadata: Metadata::new(bootstrap),
             coordinator: CoordinatorLookup::default(),
+            is_bootstrapping: true,
             coordinator_alarm: Alarm::default(),
             is_subscribed: true,
             membership: Membership::new(config.instance_of(id)),
