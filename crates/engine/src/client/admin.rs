@@ -122,6 +122,9 @@ impl AdminClient {
         match input {
             Input::Message { from, message } => match (from, message) {
                 (_, Message::Response(response)) => self.on_response(*response, ctx),
+                (NodeId::Broker(broker), Message::Accepted(channel)) => {
+                    self.requests.accepted(BrokerId(broker), channel);
+                }
                 (NodeId::Broker(broker), Message::Disconnect(channel)) => {
                     let lost = self.requests.disconnected(BrokerId(broker), channel, ctx);
                     self.on_lost(&lost.unwrap_or_default(), ctx);

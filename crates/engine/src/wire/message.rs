@@ -172,6 +172,9 @@ pub enum Channel {
 pub enum Message {
     Request(Box<Request>),
     Response(Box<Response>),
+    /// The sender's machine has accepted the connection, although its process is frozen. A running process shows that
+    /// with its first response.
+    Accepted(Channel),
     /// The sender has closed the connection. Arrives after everything sent on it before, as in TCP.
     Disconnect(Channel),
     /// A message of the work queue, which is not part of Kafka's protocol.
@@ -184,7 +187,7 @@ impl Message {
         let channel = match self {
             Message::Request(request) => request.channel,
             Message::Response(response) => response.channel,
-            Message::Disconnect(channel) => *channel,
+            Message::Accepted(channel) | Message::Disconnect(channel) => *channel,
             Message::Work(_) => return None,
         };
         match channel {

@@ -138,6 +138,10 @@ impl ConsumerApp {
                 from: NodeId::Broker(broker),
                 message: Message::Disconnect(channel),
             } => self.consumer.on_disconnect(BrokerId(broker), channel, ctx),
+            Input::Message {
+                from: NodeId::Broker(broker),
+                message: Message::Accepted(channel),
+            } => self.consumer.on_accepted(BrokerId(broker), channel),
             Input::Timer(Timer::App(AppTimer::Processed(number))) => self.on_processed(number, ctx),
             Input::Timer(Timer::App(AppTimer::Workers)) => self.on_workers_timer(ctx),
             Input::Timer(Timer::App(AppTimer::Reopen)) => self.call_next(ProducerCall::Reopen),

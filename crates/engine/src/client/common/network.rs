@@ -205,6 +205,16 @@ impl NetworkClient {
         Some(asked)
     }
 
+    /// Ends the setup timeout of a connection that the broker's machine has accepted. From now on, only
+    /// `request.timeout.ms` limits the wait.
+    pub(crate) fn accepted(&mut self, to: BrokerId, channel: Channel) {
+        for request in &mut self.in_flight {
+            if request.to == to && request.channel == channel {
+                request.opens = false;
+            }
+        }
+    }
+
     /// Returns the deadline for the response. A request that opens a connection gets the shorter setup timeout
     /// (`ClusterConnectionStates.isConnectionSetupTimeout`). A producer applies that only until the connection is open,
     /// as in Kafka; a consumer always applies it.

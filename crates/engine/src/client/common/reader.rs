@@ -246,7 +246,7 @@ impl TopicReader {
         match message {
             Message::Disconnect(channel) => *channel == Channel::Reader,
             Message::Response(response) => response.channel == Channel::Reader,
-            Message::Request(_) | Message::Work(_) => false,
+            Message::Request(_) | Message::Accepted(_) | Message::Work(_) => false,
         }
     }
 

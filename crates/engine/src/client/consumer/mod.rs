@@ -269,6 +269,11 @@ impl Consumer {
         self.on_lost(&lost, ctx);
     }
 
+    /// Handles a connection that the machine of a frozen broker has accepted.
+    pub(crate) fn on_accepted(&mut self, broker: BrokerId, channel: Channel) {
+        self.requests.accepted(broker, channel);
+    }
+
     /// Handles a connection that a broker has closed or refused.
     pub(crate) fn on_disconnect(&mut self, broker: BrokerId, channel: Channel, ctx: &mut Ctx) {
         let Some(lost) = self.requests.disconnected(broker, channel, ctx) else {

@@ -162,6 +162,7 @@ impl Producer {
                 }
                 _ => self.on_response(*response, caller, ctx),
             },
+            Message::Accepted(channel) => self.requests.accepted(from, channel),
             Message::Disconnect(channel) => self.on_disconnect(from, channel, ctx),
             Message::Request(_) | Message::Work(_) => {}
         }

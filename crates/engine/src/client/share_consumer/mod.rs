@@ -126,6 +126,10 @@ impl ShareConsumer {
                 from: NodeId::Broker(broker),
                 message: Message::Disconnect(channel),
             } => self.on_disconnect(BrokerId(broker), channel, ctx),
+            Input::Message {
+                from: NodeId::Broker(broker),
+                message: Message::Accepted(channel),
+            } => self.requests.accepted(BrokerId(broker), channel),
             Input::Timer(Timer::Client(timer)) => self.on_timer(timer, ctx),
             Input::Timer(Timer::App(AppTimer::Processed(round))) if round == self.round => self.finish_record(ctx),
             Input::Timer(_) => {}

@@ -205,7 +205,7 @@ impl Broker {
             } => self.on_disconnect(from, channel, ctx),
             Input::Timer(timer) => self.on_timer(timer, ctx),
             Input::Message {
-                message: Message::Work(_),
+                message: Message::Accepted(_) | Message::Work(_),
                 ..
             } => {}
             Input::Command(NodeCommand::SetDisk(bytes_per_s)) => self.set_disk(bytes_per_s, ctx),

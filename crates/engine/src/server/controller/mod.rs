@@ -114,7 +114,7 @@ impl Controller {
                 self.deferred_responses.retain(|held| !held.is_for(from));
                 self.quorum.on_disconnect(from, ctx);
             }
-            Message::Work(_) => {}
+            Message::Accepted(_) | Message::Work(_) => {}
         }
     }
 

@@ -266,7 +266,22 @@ impl World {
     }
 
     fn close_connection(&mut self, from: NodeId, to: NodeId, channel: Channel, cause: EventId) {
-        let message = Message::Disconnect(channel);
+        self.send_from_machine(from, to, Message::Disconnect(channel), cause);
+    }
+
+    /// Lets the machine of a frozen broker accept a simulated client's connection, as its kernel would.
+    fn accept_connection(&mut self, server: NodeId, client: NodeId, channel: Channel, cause: EventId) {
+        let has_setup_timeout = !matches!(
+            client,
+            NodeId::Broker(_) | NodeId::External(_) | NodeId::System(System::Link)
+        );
+        if has_setup_timeout && broker_of(server).is_some() {
+            self.send_from_machine(server, client, Message::Accepted(channel), cause);
+        }
+    }
+
+    /// Sends a message that comes from a node's operating system, and not from its process.
+    fn send_from_machine(&mut self, from: NodeId, to: NodeId, message: Message, cause: EventId) {
         let bytes = message.wire_bytes();
         let parcel = Parcel {
             from,
@@ -293,7 +308,12 @@ impl World {
         let connects = matches!(message, Message::Request(_) | Message::Disconnect(_));
         match (self.processes.reach(to, incarnation, connects), message) {
             (Reachability::Handled, message) => self.hand_over(to, Input::Message { from, message }, cause),
-            (Reachability::Waits, message) => self.wait(to, Input::Message { from, message }, cause),
+            (Reachability::Waits, message) => {
+                if let Message::Request(request) = &message {
+                    self.accept_connection(to, from, request.channel, cause);
+                }
+                self.wait(to, Input::Message { from, message }, cause);
+            }
             (Reachability::Void | Reachability::Refused(_), Message::Disconnect(channel)) => {
                 self.network.never_heard(from, to, channel);
             }

@@ -85,7 +85,7 @@ impl Network {
                 link.open.remove(*channel);
                 link.stale.remove(*channel);
             }
-            Message::Work(_) => {}
+            Message::Accepted(_) | Message::Work(_) => {}
         }
         if link.is_cut() {
             SendOutcome::Cut

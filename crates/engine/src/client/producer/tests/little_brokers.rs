@@ -261,7 +261,7 @@ impl LittleBrokers {
             }
             Message::Disconnect(_) => self.forget(broker),
             Message::Work(_) => {}
-            Message::Response(_) => {}
+            Message::Response(_) | Message::Accepted(_) => {}
         }
     }
 
