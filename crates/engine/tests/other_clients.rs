@@ -70,7 +70,8 @@ fn a_clean_stop_on_a_busy_machine_loses_records_of_the_same_libraries() {
 fn a_silent_leader_stops_the_writes_for_about_as_long() {
     // The real aiokafka tries the silent broker again, and kafka-go waits for no answer.
     for client in libraries().filter(|client| !["aiokafka", "kafka-go"].contains(client)) {
-        let world = producing(client, &[], &[(3_000, "pause:b1")], 320_000);
+        // The real records were this small. Larger ones would fill a batch, which restarts the sleep of Java's sender.
+        let world = producing(client, &[("value.bytes", "9")], &[(3_000, "pause:b1")], 320_000);
         let waited = metric(&world, "longest_ack_ms") as f64 / 1e3;
         let (least, most) = seen("leader_silent", client, "longest_stall_s");
         assert!(

@@ -253,6 +253,11 @@ impl NetworkClient {
         }
     }
 
+    /// Sets the request timeout timer to `at`, for a client that does not notice an overdue response at once.
+    pub(crate) fn check_deadlines_at(&mut self, at: Micros, ctx: &mut Ctx) {
+        self.timeout_alarm.arm(at, ClientTimer::RequestTimeout, ctx);
+    }
+
     /// Closes all connections with overdue responses. Returns the requests that are lost with them.
     pub(crate) fn close_overdue(&mut self, ctx: &mut Ctx) -> Vec<InFlightRequest> {
         let mut lost = Vec::new();

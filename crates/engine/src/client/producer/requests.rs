@@ -2,8 +2,9 @@
 
 use super::idempotence::ProducerIdAndEpoch;
 use super::{Caller, Producer};
-use crate::base::{BrokerId, ErrorCode};
+use crate::base::{BrokerId, ErrorCode, Micros};
 use crate::client::common::InFlightRequest;
+use crate::client::defaults::ClientLibrary;
 use crate::node::{ClientTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::{Api, Channel, InitProducerIdResponse, MetadataImage, RequestBody};
@@ -128,6 +129,11 @@ impl Producer {
         if !self.requests.has_timed_out(ctx.now()) {
             return;
         }
+        if let Some(wake_up_us) = self.sleeps_through_timeout(ctx.now()) {
+            self.sender.has_missed_timeout = true;
+            return self.requests.check_deadlines_at(wake_up_us, ctx);
+        }
+
         let trigger = ctx.cause();
         while let Some(late) = self.requests.overdue(ctx.now()) {
             ctx.set_cause(late.cause);
@@ -143,6 +149,16 @@ impl Producer {
             ctx.set_cause(trigger);
         }
         self.requests.watch_deadlines(ctx);
+    }
+
+    /// Returns when the sender wakes up by itself, if it is asleep while a Produce request is overdue. Java's sender
+    /// looks for timeouts only when it wakes up, and without work it sleeps for a whole `request.timeout.ms`
+    /// (`NetworkClient.poll`).
+    fn sleeps_through_timeout(&self, now: Micros) -> Option<Micros> {
+        let is_java = matches!(self.config.library, ClientLibrary::None | ClientLibrary::Java);
+        let wake_up_us = self.sender.last_run_us + self.config.request_timeout_us;
+        let is_asleep = self.sender.last_run_us < now && now < wake_up_us;
+        (is_java && is_asleep && self.requests.overdue(now)?.api == Api::Produce).then_some(wake_up_us)
     }
 
     /// Handles the requests that are lost with a connection. Batches are retried, the oldest first, so without

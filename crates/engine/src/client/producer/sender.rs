@@ -21,6 +21,10 @@ pub(super) struct Sender {
     /// Timer for the next request for a producer id after a failed one.
     pub(super) id_alarm: Alarm,
     pub(super) id_not_before_us: Micros,
+    /// When the sender's thread last woke up.
+    pub(super) last_run_us: Micros,
+    /// Whether a request timed out while the sender's thread was asleep.
+    pub(super) has_missed_timeout: bool,
     latencies: NodeLatencies,
     /// The brokers whose last connection was refused or closed by the broker, and did not time out.
     pub(super) refused_by: BrokerSet,
@@ -86,6 +90,11 @@ impl Producer {
     /// Runs one iteration of the sender (`Sender.runOnce`): updates the producer's epoch, metadata and id as needed,
     /// then sends the batches that are ready.
     pub(super) fn run_sender(&mut self, ctx: &mut Ctx) {
+        self.sender.last_run_us = ctx.now();
+        if std::mem::take(&mut self.sender.has_missed_timeout) {
+            self.requests.check_deadlines_at(ctx.now(), ctx);
+        }
+
         let trigger = ctx.cause();
         if let Some(epoch) = self.idempotence.maybe_bump_epoch() {
             ctx.record_as_cause(Fact::ProducerEpochBumped { epoch });
