@@ -253,7 +253,10 @@ fn unreplicated(id: PartitionId, state: &PartitionState, world: &World) -> Optio
     let Some(leader) = state.leader else {
         return Some(format!("{name} has no leader"));
     };
-    if state.isr.len() < state.replicas.len() || !state.adding.is_empty() || !state.removing.is_empty() {
+    // A second reassignment can remove a replica that the first is still adding. Kafka never completes that one:
+    // see `findings/kafka-reassigning-back-never-completes.sh`.
+    let can_complete = !state.adding.iter().any(|broker| state.removing.contains(broker));
+    if state.isr.len() < state.replicas.len() || state.is_reassigning() && can_complete {
         return Some(format!(
             "{name} has replicas {:?} and in sync {:?}, adding {:?}, removing {:?}",
             state.replicas, state.isr, state.adding, state.removing

@@ -336,8 +336,8 @@ impl PartitionChange<'_> {
         (!self.isr.is_empty()).then(|| self.clean())
     }
 
-    /// Completes a reassignment by removing the old replicas, once all target replicas are in sync
-    /// (`maybeCompleteReassignment`).
+    /// Completes a reassignment by removing the old replicas, once the added ones are in sync. If the replication
+    /// factor falls, all that stay must be in sync (`PartitionReassignmentReplicas.maybeCompleteReassignment`).
     pub(super) fn complete_reassignment(&mut self) {
         if self.adding.is_empty() && self.removing.is_empty() {
             return;
@@ -345,8 +345,9 @@ impl PartitionChange<'_> {
         let stays = |replica: &BrokerId| !self.removing.contains(replica);
         let isr: Vec<BrokerId> = self.isr.iter().copied().filter(stays).collect();
         let replicas: Vec<BrokerId> = self.replicas.iter().copied().filter(stays).collect();
-        let complete = !isr.is_empty() && !replicas.is_empty() && replicas.iter().all(|replica| isr.contains(replica));
-        if complete {
+        let are_in_sync = |brokers: &[BrokerId]| brokers.iter().all(|broker| isr.contains(broker));
+        let shrinks = self.adding.len() < self.removing.len();
+        if !isr.is_empty() && are_in_sync(&self.adding) && (!shrinks || are_in_sync(&replicas)) {
             self.isr = isr;
             self.replicas = replicas;
             self.removing.clear();

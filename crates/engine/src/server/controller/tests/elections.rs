@@ -273,3 +273,17 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn reassignments_complete_when_kafkas_class_says_so() {
+    let list = |text: &str| -> Vec<BrokerId> { text.split(' ').map(|id| BrokerId(id.parse().unwrap())).collect() };
+    let vectors = include_str!("../../../../tests/vectors/reassignments.csv");
+    for line in vectors.lines().skip(1) {
+        let fields: Vec<Vec<BrokerId>> = line.split(',').map(list).collect();
+        let [replicas, target, isr, replicas_after, isr_after] = fields.try_into().unwrap();
+        let before = PartitionState::new(replicas.into(), isr.into(), None);
+        let mut after = change(&before).reassign(&target);
+        after.complete_reassignment();
+        assert_eq!((after.replicas, after.isr), (replicas_after, isr_after), "{line}");
+    }
+}
