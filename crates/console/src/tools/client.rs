@@ -43,7 +43,13 @@ pub(super) fn simulated(call: &Call, properties: &Fields, table: &'static str) -
         match ConfigDefinition::all(table).find(|definition| definition.name == name && name != USER) {
             None if user.is_some() && (name.starts_with("sasl.") || name == Setting::SECURITY_PROTOCOL.name) => {}
             Some(definition) => {
-                let checked = definition.check(name, value.unwrap_or_default().trim());
+                let value = value.unwrap_or_default().trim();
+                let mut checked = definition.check(name, value);
+                if name == Setting::PARTITIONER_CLASS.name && checked.is_err() {
+                    checked = Err(format!(
+                        "Invalid value {value} for configuration {name}: Class {value} could not be found."
+                    ));
+                }
                 fields.set(name, &checked.map_err(|message| JavaException::config(&message))?);
             }
             None => others.push(name),

@@ -11,6 +11,7 @@ compression.type STRING _ none,gzip,snappy,lz4,zstd
 client.id STRING
 signed.in.as STRING
 enable.idempotence BOOLEAN
+partitioner.class STRING _ org.apache.kafka.clients.producer.RoundRobinPartitioner
 linger.ms LONG _ 0..
 request.timeout.ms INT _ 0..
 delivery.timeout.ms INT _ 0..

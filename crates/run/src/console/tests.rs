@@ -425,3 +425,24 @@ fn a_key_counts_against_max_request_size() {
         "{output}"
     );
 }
+
+#[test]
+fn the_round_robin_partitioner_fills_each_partition() {
+    let mut typist = Typist::new();
+    typist.out("kafka-topics $B --create --topic notes --partitions 3");
+    let produce = "seq 6 | kafka-console-producer $B --topic notes --command-property partitioner.class=";
+    assert_eq!(
+        typist.note(&format!(
+            "{produce}org.apache.kafka.clients.producer.RoundRobinPartitioner"
+        )),
+        ""
+    );
+    assert_eq!(
+        typist.out("kafka-get-offsets $B --topic notes"),
+        "notes:0:2\nnotes:1:2\nnotes:2:2\n"
+    );
+
+    let [_, error, _] = typist.type_for(100, &format!("{produce}shop.ByRegion"));
+    assert!(error.contains("Class shop.ByRegion could not be found."), "{error}");
+    typist.assert_that_the_link_replays();
+}

@@ -2,6 +2,7 @@
 
 use super::perf_test::{PerfLoad, PerfTest};
 use super::writer::{SystemClient, SystemProducer};
+use crate::client::producer::partitioner_class::{NamedPartitioner, PartitionerClass};
 use crate::local_call::{Destination, Exception, LocalCall, Partitioning, ProducerCall};
 use crate::log::Record;
 use crate::node::{Ctx, Input};
@@ -16,6 +17,8 @@ pub struct ConsoleProducer {
     /// The sticky partition for records without a key: a random number that chooses it, and the bytes sent there so far
     /// (KIP-794).
     sticky: Option<(u32, u32)>,
+    /// The counter of `RoundRobinPartitioner`, or `None` for the built-in partitioner.
+    round_robin: Option<u32>,
     is_in_call: bool,
     failed: Vec<(Record, Exception)>,
     test: Option<PerfTest>,
@@ -31,6 +34,8 @@ impl ConsoleProducer {
             topic: client.config.topic.clone(),
             batch_size: client.config.batch_size,
             sticky: None,
+            round_robin: (client.config.partitioner_of(1) == PartitionerClass::Named(NamedPartitioner::ROUND_ROBIN))
+                .then_some(0),
             is_in_call: false,
             failed: Vec::new(),
             test: None,
@@ -74,6 +79,10 @@ impl ConsoleProducer {
     pub(crate) fn send(&mut self, record: Record, partition: Option<u16>, ctx: &mut Ctx) {
         let to = match (partition, record.key) {
             (Some(index), _) => Partitioning::Index(index),
+            (None, _) if let Some(turn) = self.round_robin => {
+                self.round_robin = Some(turn.wrapping_add(1));
+                Partitioning::Available(turn)
+            }
             (None, Some(_)) => Partitioning::ByKey,
             (None, None) => {
                 self.sticky.take_if(|(_, bytes)| *bytes >= self.batch_size);

@@ -6,6 +6,7 @@ use crate::assignor::Strategy;
 use crate::base::{ErrorCode, EventId, NodeId, Random, System, ValueId};
 use crate::client::consumer::{Consumer, ConsumerConfig, Protocol};
 use crate::client::producer::ProducerConfig;
+use crate::client::producer::partitioner_class::{NamedPartitioner, PartitionerClass};
 use crate::log::{Codec, Record};
 use crate::node::Ctx;
 use crate::setup::Limits;
@@ -42,6 +43,10 @@ pub(super) fn set_producer_properties(config: &mut ProducerConfig, fields: &Fiel
     let is_chosen = |codec: &Codec| fields.get("compression.type") == Some(codec.name());
     config.compression = Codec::ALL.into_iter().find(is_chosen).unwrap_or_default();
     config.enable_idempotence = fields.get("enable.idempotence") != Some("false");
+    // Kafka 4.4 comes with no other partitioner.
+    if fields.get("partitioner.class").is_some() {
+        config.partitioners = vec![PartitionerClass::Named(NamedPartitioner::ROUND_ROBIN)];
+    }
     if let Some(id) = fields.get("client.id") {
         config.client_id = id.into();
     }
