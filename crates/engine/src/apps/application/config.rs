@@ -101,6 +101,10 @@ config! {
         /// How long the application works on each record. If records come faster, the lag grows.
         #[setting(760, processing.ms, Consumers, millis(0, HOUR_MS))]
         pub processing_us: Micros = 0,
+        /// Records that take longer than processing.ms: key:ad-1:5000 makes each record about ad-1 take 5 s, and
+        /// percent:2:5000 does so for 2 % of all records. The records behind a slow one wait, even if no partition is hot.
+        #[setting(765, slow.records, Consumers, form::<Option<SlowRecords>>(), inherited(false))]
+        pub slow_records: Option<super::SlowRecords> = None,
         /// The fixed time of each call to the database or service, beside processing.ms for each of its records. A
         /// batch pays it only once.
         #[setting(761, processing.call.ms, Consumers, millis(0, HOUR_MS))]

@@ -17,6 +17,7 @@ mod retry_record_config;
 mod retry_step;
 mod role;
 mod sink;
+mod slow_records;
 mod stream;
 
 pub use crate::local_call::Destination;
@@ -38,5 +39,6 @@ pub(crate) use retry_step::{FailedAttempt, RetryStep};
 pub use role::ConsumerRole;
 pub(crate) use sink::Sink;
 pub use sink::SinkMetrics;
+pub use slow_records::{SlowRecords, SlowTarget};
 pub use stream::{Emit, Restore, StreamConfig, StreamOperation, StreamRefusal};
 pub(crate) use stream::{RepartitionTopic, StreamMetrics, stream_settings};

@@ -26,7 +26,8 @@ impl ConsumerApp {
         runs.flat_map(|run| (run.from..run.to).filter_map(|index| CurrentRecord::at(run, index)))
     }
 
-    fn batch(&self) -> impl Iterator<Item = CurrentRecord> {
+    /// Returns the records of the next call.
+    pub(super) fn batch(&self) -> impl Iterator<Item = CurrentRecord> {
         self.rest_of_partition()
             .take(self.config.application.batch_size as usize)
     }

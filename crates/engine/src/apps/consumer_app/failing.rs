@@ -124,7 +124,7 @@ impl ConsumerApp {
             return true;
         };
         self.state.failed = Some((attempt, since));
-        let wait_us = self.jittered(delay_us, ctx) + self.next_call_us();
+        let wait_us = self.jittered(delay_us, ctx) + self.next_call_us(ctx);
         self.try_in(wait_us, ctx);
         false
     }

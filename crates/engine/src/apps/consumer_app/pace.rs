@@ -2,8 +2,12 @@
 
 use super::ConsumerApp;
 use crate::base::Micros;
+use crate::log::Record;
 use crate::node::AppCtx;
 use crate::trace::Fact;
+
+/// The number of records after which older ones count half in the average processing time.
+const RECENT_RECORDS: u64 = 1_000;
 
 /// The application's speed.
 #[derive(Debug, Clone, Copy, Default)]
@@ -15,24 +19,57 @@ pub(super) struct ProcessingSpeed {
     /// The number of the processing timer that expired while the application was hanging. The record is finished when
     /// it resumes.
     done: Option<u32>,
+    /// The number of recently processed records. Only counted with `slow.records`.
+    recent_records: u64,
+    /// The time that the slow ones among them took beyond the usual.
+    recent_extra_us: Micros,
 }
 
 impl ConsumerApp {
-    /// The processing time per record. With batch processing, it includes the record's share of the fixed cost of a
-    /// full batch.
+    /// The average processing time per record. It includes the recent slow records, and with batch processing the
+    /// record's share of the fixed cost of a full batch.
     #[must_use]
     pub fn processing_us(&self) -> Micros {
         let application = &self.config.application;
         let full_batch = application.batch_size.min(self.consumer.config().max_poll_records);
-        self.record_us() + application.call_us.div_ceil(full_batch.max(1).into())
+        let pace = &self.state.pace;
+        let extra_us = pace.recent_extra_us.checked_div(pace.recent_records).unwrap_or(0);
+        self.usual_record_us() + extra_us + application.call_us.div_ceil(full_batch.max(1).into())
     }
 
     /// The duration of the next call to the downstream service, including all of its records.
-    pub(super) fn next_call_us(&self) -> Micros {
-        self.config.application.call_us + self.record_us() * self.batch_len() as u64
+    pub(super) fn next_call_us(&self, ctx: &AppCtx) -> Micros {
+        let application = &self.config.application;
+        let records_us = match application.slow_records {
+            None => self.usual_record_us() * self.batch_len() as u64,
+            Some(_) => self.batch().map(|current| self.record_us(&current.record, ctx)).sum(),
+        };
+        application.call_us + records_us
     }
 
-    fn record_us(&self) -> Micros {
+    /// The processing time of one record, without the fixed cost of its call.
+    pub(super) fn record_us(&self, record: &Record, ctx: &AppCtx) -> Micros {
+        self.config
+            .application
+            .record_us(record.id(), self.usual_record_us(), ctx.dictionary())
+    }
+
+    /// Adds processed records to the average of [`ConsumerApp::processing_us`].
+    #[cold]
+    pub(super) fn count_slow_records(&mut self, records: &[Record], ctx: &AppCtx) {
+        for record in records {
+            let extra_us = self.record_us(record, ctx) - self.usual_record_us();
+            let pace = &mut self.state.pace;
+            if pace.recent_records == RECENT_RECORDS {
+                pace.recent_records /= 2;
+                pace.recent_extra_us /= 2;
+            }
+            pace.recent_records += 1;
+            pace.recent_extra_us += extra_us;
+        }
+    }
+
+    pub(super) fn usual_record_us(&self) -> Micros {
         self.state
             .pace
             .processing_us

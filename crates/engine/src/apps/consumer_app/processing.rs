@@ -89,8 +89,9 @@ impl ConsumerApp {
                     continue;
                 }
             }
-            if self.next_call_us() > 0 || self.is_stalled() {
-                return self.start_record(ctx);
+            let call_us = self.next_call_us(ctx);
+            if call_us > 0 || self.is_stalled() {
+                return self.try_in(call_us, ctx);
             }
             if !self.handle_front(ctx) {
                 return;
@@ -104,10 +105,6 @@ impl ConsumerApp {
             && self.state.failed.is_none()
             && !self.config.has_registry
             && ctx.downstream.is_failure_free()
-    }
-
-    fn start_record(&mut self, ctx: &mut AppCtx) {
-        self.try_in(self.next_call_us(), ctx);
     }
 
     /// Schedules the next attempt at the current record.
@@ -141,7 +138,8 @@ impl ConsumerApp {
         if !self.is_plain(ctx) {
             return self.attempt(ctx);
         }
-        let whole = self.next_call_us() == 0 && !self.commits_by_itself(CommitStrategy::EachRecord);
+        let takes_no_time = self.config.application.slow_records.is_none() && self.next_call_us(ctx) == 0;
+        let whole = takes_no_time && !self.commits_by_itself(CommitStrategy::EachRecord);
         let record = if whole {
             self.state.work.pop_front()
         } else {
@@ -266,6 +264,9 @@ impl ConsumerApp {
                 ctx.count_partial(partition, record.key, record.subject);
             }
             offset += 1;
+        }
+        if self.config.application.slow_records.is_some() {
+            self.count_slow_records(records, ctx);
         }
         self.consumer.store_offset(run.slot, offset, run.entry.leader_epoch);
         let subscription = self.consumer.topic_index(partition.topic);

@@ -10,7 +10,7 @@ use super::processing::CurrentRecord;
 use crate::apps::application::{AttemptOutcome, CallName, FailurePolicy, WorkerOrder};
 use crate::base::{EventId, KeyId, Micros, Offset, PartitionId, ShortMap};
 use crate::client::consumer::RecordRange;
-use crate::log::FailureWhy;
+use crate::log::{FailureWhy, Record};
 use crate::node::{Alarm, AppCtx, AppTimer};
 use std::collections::VecDeque;
 use std::ops::Range;
@@ -119,7 +119,7 @@ impl Workers {
     }
 
     /// Gives each free worker the oldest waiting record that can start without breaking `worker.order`.
-    fn hand_out(&mut self, workers: u8, until: Micros) {
+    fn hand_out(&mut self, workers: u8, until: impl Fn(&Record) -> Micros) {
         let busy = self.tasks.iter().filter(|task| task.has_worker());
         let mut busy: Vec<(u8, OrderingScope)> = busy.map(|task| (task.worker, task.scope)).collect();
         for task in self.tasks.iter_mut().filter(|task| task.state == TaskState::Waiting) {
@@ -129,7 +129,7 @@ impl Workers {
             if task.scope.is_none() || busy.iter().all(|(_, lane)| *lane != task.scope) {
                 let is_free = |worker: &u8| busy.iter().all(|(other, _)| other != worker);
                 task.worker = (0..workers).find(is_free).unwrap_or(0);
-                task.state = TaskState::Working(until);
+                task.state = TaskState::Working(until(&task.run.records()[0]));
                 busy.push((task.worker, task.scope));
             }
         }
@@ -263,10 +263,14 @@ impl ConsumerApp {
             self.end_attempt(index, ctx);
         }
         self.store_finished_prefix();
-        let count = self.config.application.workers;
-        let until = now + self.processing_us();
+
+        let application = &self.config.application;
+        let usual_us = self.usual_record_us();
+        let until = |record: &Record| {
+            now + application.call_us + application.record_us(record.id(), usual_us, ctx.dictionary())
+        };
         let workers = &mut self.state.workers;
-        workers.hand_out(count, until);
+        workers.hand_out(application.workers, until);
         let ends = workers.tasks.iter().filter_map(|task| match task.state {
             TaskState::Working(until) => Some(until),
             _ => None,
@@ -317,7 +321,7 @@ impl ConsumerApp {
         };
         match delay_us.filter(|_| !is_fatal) {
             Some(delay_us) => {
-                let wait_us = self.jittered(delay_us, ctx) + self.processing_us();
+                let wait_us = self.jittered(delay_us, ctx) + application.call_us + self.record_us(&current.record, ctx);
                 return TaskState::Working(ctx.now() + wait_us.max(MIN_WAIT_US));
             }
             None if policy == FailurePolicy::RetryTopics && !is_fatal => self.retry_later(current, attempt, why, ctx),

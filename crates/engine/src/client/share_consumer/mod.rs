@@ -280,7 +280,12 @@ impl ShareConsumer {
 
     fn begin_record(&mut self, ctx: &mut Ctx) {
         self.round = self.round.wrapping_add(1);
-        ctx.timer_in(self.config.application.processing_us, AppTimer::Processed(self.round));
+        let application = &self.config.application;
+        let usual_us = application.processing_us;
+        let work_us = self.unprocessed.front().map_or(usual_us, |record| {
+            application.record_us((record.subject, record.sequence), usual_us, ctx.dictionary())
+        });
+        ctx.timer_in(work_us, AppTimer::Processed(self.round));
     }
 
     /// Ends the processing of the current record, which succeeds, fails or crashes the application. Then begins the

@@ -7,7 +7,7 @@ use super::kind::{Area, millis, number};
 use super::lists::{MoreGroup, MoreTopics};
 use super::other_brokers::BINDING_KEY;
 use crate::apps::application::{
-    Poison, ProducerOverrides, RetryDelays, RetryRecordLimit, application_settings, downstream_settings,
+    Poison, ProducerOverrides, RetryDelays, RetryRecordLimit, SlowRecords, application_settings, downstream_settings,
     retry_record_settings, stream_settings,
 };
 use crate::apps::systems::{DeliveryLimit, other_brokers_settings, regions_settings, systems_settings};

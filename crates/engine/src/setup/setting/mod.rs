@@ -17,6 +17,7 @@ mod retry_record_forms;
 mod scoped;
 mod share_group;
 mod simulator_only;
+mod slow_records;
 mod spelling;
 
 pub use forms::{MAX_KEY_BYTES, MAX_KEYS, check_key};

@@ -74,6 +74,7 @@ const LABELS: &[(&str, &str)] = &[
     ("workers", "workers"),
     ("processing.batch.size", "records per call"),
     ("worker.order", "ordering among workers"),
+    ("slow.records", "slow records"),
     ("poll.limit", "leave the group when polls stop"),
     ("rebalance.waits.for.work", "finish work before a rebalance"),
     ("heartbeats", "heartbeats"),

@@ -2,7 +2,7 @@
 //! about behaviour of a client library that is not simulated.
 
 use crate::apps::application::{FailurePolicy, Guarantee, RetryDelays};
-use crate::base::Micros;
+use crate::base::{Micros, System};
 use crate::setup::setting::Setting;
 use crate::setup::{Setup, TopicSetup, decimal, settings_without_effect};
 use crate::trace::Command;
@@ -25,6 +25,7 @@ pub fn notes(setup: &Setup) -> Vec<String> {
     notes.extend(registry_without_service(setup));
     notes.extend(delays_beside_preset(setup));
     notes.extend(jitter_without_backoff(setup));
+    notes.extend(slow_records_without_effect(setup));
     notes.extend(super::share_groups::notes(setup));
     notes.extend(super::unknown_targets::notes(setup));
     notes.extend(super::zones::rack_without_selector(setup));
@@ -51,6 +52,22 @@ pub fn notes(setup: &Setup) -> Vec<String> {
     notes.extend(super::libraries::not_played(setup));
     notes.extend(RANGES.iter().filter_map(|range| range.note(setup)));
     notes
+}
+
+fn slow_records_without_effect(setup: &Setup) -> Option<String> {
+    let other_brokers = [System::RabbitMq, System::Sqs, System::Pulsar];
+    let has_other_consumers =
+        setup.work_queue.workers > 0 || other_brokers.iter().any(|system| setup.systems.has(*system));
+    setup.groups.iter().find_map(|group| {
+        let slow = group.application.slow_records.as_ref()?;
+        if slow.processing_us <= group.application.processing_us {
+            Some("slow.records has no effect: its time is not above processing.ms".to_owned())
+        } else if has_other_consumers {
+            Some("slow.records applies only to Kafka's consumers, not to those of other brokers".to_owned())
+        } else {
+            None
+        }
+    })
 }
 
 /// Like [`notes`], for a run in which a user takes these actions, too.

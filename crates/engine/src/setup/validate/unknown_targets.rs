@@ -1,6 +1,6 @@
-//! Notes about salts and poison pills that select no record.
+//! Notes about salts, poison pills and slow records that select no record.
 
-use crate::apps::application::{Poison, PoisonTarget};
+use crate::apps::application::{Poison, PoisonTarget, SlowTarget};
 use crate::apps::workload::KeyRule;
 use crate::setup::{Scope, Setup};
 use crate::trace::{AdminCall, Command};
@@ -30,6 +30,12 @@ pub(super) fn notes(setup: &Setup) -> Vec<String> {
             _ => &[],
         });
         let topics = setup.topics_of(index);
+        if let Some(slow) = &group.application.slow_records
+            && let SlowTarget::Key(key) = &slow.target
+            && !topics.iter().any(|topic| may_have_key(setup, *topic, key))
+        {
+            notes.push(format!("slow.records has no effect: no record has the key {key}"));
+        }
         notes.extend(
             group
                 .downstream
