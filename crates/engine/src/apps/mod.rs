@@ -6,3 +6,5 @@ pub(crate) mod producer_app;
 pub mod systems;
 pub mod work_queue;
 pub mod workload;
+
+pub use producer_app::GeneratedRecord;

@@ -9,6 +9,21 @@ use crate::trace::FatalErrors;
 use crate::wire::MetadataImage;
 
 impl World {
+    /// Keeps each record that the producers' applications generate from now on, so that a real cluster can get the same
+    /// workload. The run stays the same, but its memory grows with each record.
+    pub fn capture_workload(&mut self) {
+        for app in &mut self.nodes.producer_apps {
+            app.captured.get_or_insert_default();
+        }
+    }
+
+    /// The records that a producer's application has generated since [`World::capture_workload`], oldest first.
+    #[must_use]
+    pub fn captured_workload(&self, producer: u8) -> &[crate::apps::GeneratedRecord] {
+        let app = self.nodes.producer_apps.get(usize::from(producer).wrapping_sub(1));
+        app.and_then(|app| app.captured.as_deref()).unwrap_or_default()
+    }
+
     /// The errors that have ended processes of this region, the earliest first.
     #[must_use]
     pub fn fatal_errors(&self) -> &[FatalErrors] {

@@ -37,6 +37,15 @@ impl World {
         Self::with_dictionary(setup, Dictionary::default())
     }
 
+    /// Like [`World::new`], but with another seed for all except the controllers. The traffic and its timing differ,
+    /// while the replicas are placed as before, so the script's faults still hit the same roles.
+    #[must_use]
+    pub fn with_traffic_seed(setup: &Setup, seed: u64) -> Self {
+        let mut world = Self::new(&Setup { seed, ..setup.clone() });
+        world.nodes.controllers = Self::new(setup).nodes.controllers;
+        world
+    }
+
     /// Creates a world with an existing dictionary, so that its keys have the same ids as in another world.
     pub(super) fn with_dictionary(setup: &Setup, mut dictionary: Dictionary) -> Self {
         assert_bounds(setup);

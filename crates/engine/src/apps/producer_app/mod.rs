@@ -25,6 +25,19 @@ pub(crate) struct ListedRecord {
     pub(crate) timestamp: Option<Timestamp>,
 }
 
+/// A record of the workload, as its application generated it. `send()` may still block on it, or refuse it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct GeneratedRecord {
+    /// When the record was due.
+    pub at_us: Micros,
+    /// The record's key, subject and size.
+    pub record: Record,
+    /// The partition, if the application chose one.
+    pub partition: Option<u16>,
+    /// The timestamp, if the application set one.
+    pub timestamp: Option<Timestamp>,
+}
+
 /// The application of a producer, which generates records and calls `send()`. While `send()` blocks, a `Waits` source
 /// generates nothing, so only listed and manually sent records are added. A `Queues` source keeps generating, up to a
 /// limit.
@@ -50,6 +63,8 @@ pub(crate) struct ProducerApp {
     destinations: Vec<NodeId>,
     /// Whether records go only to `destinations`, and not to Kafka.
     skips_kafka: bool,
+    /// All records so far, if [`World::capture_workload`](crate::sim::World::capture_workload) has asked for them.
+    pub(crate) captured: Option<Vec<GeneratedRecord>>,
 }
 
 impl ProducerApp {

@@ -1,6 +1,6 @@
 //! Generates the records of a producer's application: their timing and their content.
 
-use super::ProducerApp;
+use super::{GeneratedRecord, ProducerApp};
 use crate::apps::workload::{Interval, KeySampler, SourceKind, Subjects};
 use crate::base::{KeyId, Micros, ValueId};
 use crate::client::producer::{PendingSend, Producer};
@@ -80,7 +80,7 @@ impl ProducerApp {
         };
         let is_plain = self.limits.is_empty() && !self.skips_kafka && self.timestamps.is_none() && !self.awaits_answers;
         let may_send = !producer.is_blocked() && !self.stopped && !ctx.is_record_limit_reached();
-        if is_plain && may_send && producer.append_at_once(record, self, ctx) {
+        if is_plain && may_send && self.captured.is_none() && producer.append_at_once(record, self, ctx) {
             *last_sequence += 1;
             return self.draw_arrival(ctx);
         }
@@ -127,15 +127,27 @@ impl ProducerApp {
             return;
         }
         if producer.is_too_large(record.key, record.value_bytes, ctx) {
-            return;
+            return self.capture(&pending, ctx);
         }
         record.sequence = subjects.next(record.subject);
         let by_rule = || self.timestamps.map(|rule| rule.draw(ctx.now(), ctx.random()));
         pending.timestamp = pending.timestamp.or_else(by_rule);
+        self.capture(&pending, ctx);
         if self.skips_kafka {
             return self.send_elsewhere(pending.record, pending.cause, ctx);
         }
         self.offer(pending, producer, ctx);
+    }
+
+    fn capture(&mut self, pending: &PendingSend, ctx: &Ctx) {
+        if let Some(captured) = &mut self.captured {
+            captured.push(GeneratedRecord {
+                at_us: ctx.now(),
+                record: pending.record,
+                partition: pending.partition,
+                timestamp: pending.timestamp,
+            });
+        }
     }
 }
 
