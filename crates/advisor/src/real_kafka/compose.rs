@@ -148,7 +148,7 @@ fn nodes(setup: &Setup) -> Vec<Node> {
 fn shared_settings(setup: &Setup, nodes: &[Node], values: &SettingValues) -> Settings {
     let controllers = nodes.iter().filter(|node| node.is_controller);
     let voters = controllers.map(|node| format!("{}@{}:{CONTROLLER_PORT}", node.id, node.name()));
-    let mut all = vec![
+    let listeners = [
         ("controller.quorum.voters", joined(voters, ",")),
         ("controller.listener.names", "CONTROLLER".to_owned()),
         (
@@ -157,6 +157,17 @@ fn shared_settings(setup: &Setup, nodes: &[Node], values: &SettingValues) -> Set
         ),
         ("inter.broker.listener.name", "INTERNAL".to_owned()),
     ];
+    let mut all: Settings = listeners.map(|(name, value)| (name.to_owned(), value)).into();
+    all.extend(server_settings(setup, values));
+    all
+}
+
+/// Returns the configs that all brokers and controllers of a design share, apart from their addresses.
+pub fn server_configs(setup: &Setup) -> Vec<(String, String)> {
+    server_settings(setup, &SettingValues::of_cluster(setup))
+}
+
+fn server_settings(setup: &Setup, values: &SettingValues) -> Settings {
     // Kafka cannot create its internal topics with more replicas than brokers.
     let number = |name| values.get(name).parse().unwrap_or(u8::MAX).min(setup.brokers);
     let transaction_log_replicas = number(Setting::TRANSACTION_STATE_LOG_REPLICATION_FACTOR);
@@ -176,7 +187,7 @@ fn shared_settings(setup: &Setup, nodes: &[Node], values: &SettingValues) -> Set
         ("share.coordinator.state.topic.replication.factor", setup.brokers.min(3)),
         ("share.coordinator.state.topic.min.isr", setup.brokers.min(2)),
     ];
-    all.extend(internal.map(|(name, count)| (name, count.to_string())));
+    let mut all = Vec::from(internal.map(|(name, count)| (name, count.to_string())));
     all.extend(
         [topics::OF_REPLICATION, OF_SERVERS]
             .iter()

@@ -12,7 +12,9 @@ mod producer;
 mod topics;
 mod values;
 
+pub use compose::server_configs;
 pub(crate) use producer::has_producers;
+pub use topics::{side_topic_configs, topic_configs};
 
 use partitura_engine::setup::Setup;
 use partitura_format::joined;

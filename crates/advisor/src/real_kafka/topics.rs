@@ -4,6 +4,7 @@ use super::DesignFile;
 use super::lines::CommentedFile;
 use super::values::SettingValues;
 use crate::instructions::SERVER;
+use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::BrokerId;
 use partitura_engine::server::share::DEAD_LETTER_PREFIX;
 use partitura_engine::setup::{Setting, Setup};
@@ -61,8 +62,7 @@ pub(super) fn script(setup: &Setup) -> DesignFile {
     ));
     lines.line("PATH=\"${KAFKA_BIN:+$KAFKA_BIN:}$PATH\"");
     for (index, topic) in setup.topics.iter().enumerate() {
-        let mut configs = replication(setup, index);
-        configs.extend(SettingValues::of_topic(setup, index).all_changed(OF_LOG));
+        let configs = topic_configs(setup, index);
         let placed = topic.assignment.replicas(
             topic.partitions,
             topic.replication_factor,
@@ -85,6 +85,27 @@ pub(super) fn script(setup: &Setup) -> DesignFile {
         alter(&mut lines, "clients --entity-default", &quotas);
     }
     lines.into_file(NAME.to_owned())
+}
+
+/// Returns the configs that the topic at this index is created with, by the names of their settings.
+pub fn topic_configs(setup: &Setup, topic: usize) -> Vec<(&'static str, String)> {
+    let mut configs = replication(setup, topic);
+    configs.extend(SettingValues::of_topic(setup, topic).all_changed(OF_LOG));
+    configs
+}
+
+/// Returns the configs that a group's retry topic or DLQ is created with.
+pub fn side_topic_configs(setup: &Setup, group: usize, role: ConsumerRole) -> Vec<(&'static str, String)> {
+    let like = setup.topics_of(group)[0];
+    let limit = setup.groups[group]
+        .application
+        .copies
+        .limit_for(role)
+        .map(|bytes| bytes.to_string());
+    let limit = limit.or_else(|| SettingValues::of_topic(setup, like).changed(Setting::MAX_MESSAGE_BYTES));
+    let mut configs = replication(setup, like);
+    configs.extend(limit.map(|bytes| (Setting::MAX_MESSAGE_BYTES.name, bytes)));
+    configs
 }
 
 fn size(setup: &Setup, topic: usize) -> String {
@@ -115,10 +136,7 @@ fn side_topics(lines: &mut CommentedFile, setup: &Setup, group: usize) {
         lines.paragraph(&format!("For the records that fail in the group {}.", own.name()));
     }
     for role in own.side_roles() {
-        let limit = own.application.copies.limit_for(role).map(|bytes| bytes.to_string());
-        let limit = limit.or_else(|| SettingValues::of_topic(setup, like).changed(Setting::MAX_MESSAGE_BYTES));
-        let mut configs = replication(setup, like);
-        configs.extend(limit.map(|bytes| (Setting::MAX_MESSAGE_BYTES.name, bytes)));
+        let configs = side_topic_configs(setup, group, role);
         create(lines, &setup.topic_for(group, role), &size(setup, like), &configs);
     }
 }
