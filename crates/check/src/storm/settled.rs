@@ -6,6 +6,7 @@ use partitura_engine::apps::application::{Guarantee, StreamOperation};
 use partitura_engine::apps::systems::{CONNECT_OFFSETS_TOPIC, Database, OtherConsumer, ServiceWrites};
 use partitura_engine::base::{NodeId, System};
 use partitura_engine::log::{Log, LogEntry, Record};
+use partitura_engine::setup::GroupSetup;
 use partitura_engine::sim::{Focus, ProcessState, World};
 use partitura_engine::trace::Region;
 
@@ -66,12 +67,10 @@ fn unmirrored(world: &World, checker: &Checker) -> Option<String> {
         if !checker.applies("mirror-copies-all", waiver) {
             return None;
         }
+        let is_all_processed = has_consumer(world.mirrored()) && !commits_polled_records(source.group());
         let missing = (
             world.mirrored_from(region)?.not_mirrored,
-            world
-                .unprocessed_from(region)
-                .filter(|_| has_consumer(world.mirrored()))
-                .unwrap_or(0),
+            world.unprocessed_from(region).filter(|_| is_all_processed).unwrap_or(0),
         );
         (missing != (0, 0)).then(|| {
             format!(
@@ -82,6 +81,13 @@ fn unmirrored(world: &World, checker: &Checker) -> Option<String> {
             )
         })
     })
+}
+
+/// Whether a failover can close a consumer between a poll and the end of its processing, while auto-commit is on.
+/// `close()` then commits the position, which is past the records that the application has dropped.
+fn commits_polled_records(group: &GroupSetup) -> bool {
+    let holds_records = group.consumer.heartbeats_between_records || group.application.processing_us > 0;
+    holds_records && group.consumer.commits_unfinished()
 }
 
 /// Whether MirrorMaker's task has failed in a region whose remote topic limits the age of records. The remote topic
