@@ -13,6 +13,7 @@ mod keys;
 mod logs;
 mod machines;
 mod mistakes;
+mod pacing;
 mod permissions;
 mod pipelines;
 mod play;
@@ -76,7 +77,9 @@ impl Storm {
 
     /// Generates the storm with that seed.
     pub fn from_seed(seed: u64) -> Self {
-        draw::storm(seed, false)
+        let mut storm = draw::storm(seed, false);
+        pacing::add(&mut storm.calm_setup);
+        storm
     }
 
     /// Generates a storm in which records always fail. It may damage retry topics and DLQs for good, so the cluster
@@ -85,6 +88,7 @@ impl Storm {
         let mut storm = draw::storm(seed, true);
         retry_topics::add_failures(&mut storm);
         retry_topics::add_lasting_damage(&mut storm);
+        pacing::add(&mut storm.calm_setup);
         storm
     }
 

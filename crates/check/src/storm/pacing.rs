@@ -1,0 +1,31 @@
+//! Varies how fast brokers start, how far consumers fetch ahead, and which records are slow. Uses its own random
+//! stream, so that the rest of the storm does not change.
+
+use super::draw::StormRng;
+use partitura_engine::apps::application::{SlowRecords, SlowTarget};
+use partitura_engine::client::defaults::ClientLibrary::{Aiokafka, ConfluentKafka, KafkaGo};
+use partitura_engine::setup::{Setup, validate};
+
+pub(super) fn add(setup: &mut Setup) {
+    let mut draw = StormRng::named(setup.seed, "storm pacing");
+    // An instant start races with the old process's connections, and leaves time for more faults.
+    setup.broker.startup_us = if draw.percent(30) { draw.millis(1, 3_000) } else { 0 };
+
+    for index in 0..setup.groups.len() {
+        let mut changed = setup.clone();
+        let group = &mut changed.groups[index];
+        // A library also decides how a consumer reacts to a missing ACL, and the invariants expect Java's way.
+        if draw.percent(25) && !setup.broker.is_secured {
+            group.consumer.library = draw.one_of(&[Aiokafka, ConfluentKafka, ConfluentKafka, KafkaGo]);
+        }
+        if draw.percent(10) && group.application.processing_us > 0 {
+            group.application.slow_records = Some(SlowRecords {
+                target: SlowTarget::Percent(2),
+                processing_us: 10 * group.application.processing_us,
+            });
+        }
+        if validate(&changed).is_ok() {
+            *setup = changed;
+        }
+    }
+}
