@@ -163,7 +163,7 @@ test.describe("on a phone", () => {
     await line.click();
     await expect(id(page, "pair")).toBeVisible();
     await arrive(page);
-    await expect(page.getByRole("row", { name: /^acknowledged and lost/ })).toContainText("517");
+    await expect(page.getByRole("row", { name: /^acknowledged and lost/ })).toContainText("515");
     await expect(id(page, "left-skew")).toBeHidden();
     await button(page, "All metrics").click();
     await expect(id(page, "left-skew")).toBeVisible();

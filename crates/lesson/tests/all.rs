@@ -2,6 +2,7 @@
 //!
 //! `cargo test -p partitura-lesson --test all scenario_files::` runs the tests of one file.
 
+mod answers;
 mod broker_ids;
 mod identity;
 mod incidents;
