@@ -21,6 +21,7 @@ mod scenario_readme;
 mod secured;
 mod setting_pairs;
 mod slow_records;
+mod stated_numbers;
 mod streams;
 mod systems;
 mod terms;
