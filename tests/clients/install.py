@@ -12,11 +12,12 @@ ROOT = HERE.parent.parent
 EXAMPLES = ROOT / "examples"
 TARGET = ROOT / "target" / "clients"
 JAVA = ["java", "-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]
+PACKAGES = {"javac": "a JDK, version 17 or later", "mvn": "Apache Maven"}
 
 
 def call(*words, folder=ROOT):
     if not shutil.which(words[0]):
-        raise RuntimeError(f"`{words[0]}` is missing: install it, then run this again.")
+        raise RuntimeError(f"`{words[0]}` is missing: install {PACKAGES.get(words[0], 'it')}, then run this again.")
     done = subprocess.run(words, cwd=folder, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=600)
     if done.returncode != 0:
         raise RuntimeError(f"`{words[0]}` has failed:\n{done.stdout}")
@@ -36,6 +37,7 @@ def installed(name, pins, install):
 
 
 def compiled(name, project, *more_paths):
+    call("javac", "-version")  # Without a JDK, Maven's own message is about JAVA_HOME.
     pom = project / "pom.xml"
     copy = ["mvn", "-q", "-B", "-f", pom, "dependency:copy-dependencies", "-DincludeScope=runtime"]
     jars = installed(name, pom, lambda folder: call(*copy, f"-DoutputDirectory={folder}"))
@@ -93,3 +95,11 @@ def kafkajs(script):
         call("npm", "ci", "--ignore-scripts", folder=folder)
 
     return ["node", shutil.copy(project / script, installed("kafkajs", project / "package-lock.json", install))]
+
+
+if __name__ == "__main__":
+    # For `cargo xtask test kafka`: prints the words that start Java, one on each line.
+    try:
+        print(*java(), sep="\n")
+    except RuntimeError as error:
+        sys.exit(str(error))
