@@ -33,7 +33,7 @@ pub(super) static RULES: [Rule; 5] = [
             moment.act(1_000, "stop", followers);
             moment.act(4_000, "lose-disk", leader);
             moment.act(5_000, "start", moment.replicas);
-            15
+            17
         },
         remark: Some(
             "If 4.1 or later is finalized already, the minimum may be 1 now. A topic with its own value keeps that.",

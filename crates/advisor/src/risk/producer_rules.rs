@@ -66,7 +66,7 @@ pub(super) static RULES: [Rule; 5] = [
     },
     Rule {
         title: "Few retries",
-        fault_description: "Only one replica is up for 8 s. The producer has acks=all, and min.insync.replicas is 2.",
+        fault_description: "Only one replica is up for about 10 s. The producer has acks=all, and min.insync.replicas is 2.",
         harm: Harm::FAILED,
         check: Check::Client(Role::Producer, |client, brokers| {
             has_few_retries(&client.settings).then(|| longer_retries(&client.settings, brokers))
@@ -74,8 +74,8 @@ pub(super) static RULES: [Rule; 5] = [
         inject_faults: |moment| {
             moment.script.set(Setting::ACKS, "all");
             moment.act(0, "stop", &moment.replicas[1..]);
-            moment.act(8_000, "start", &moment.replicas[1..]);
-            13
+            moment.act(7_000, "start", &moment.replicas[1..]);
+            15
         },
         remark: None,
     },

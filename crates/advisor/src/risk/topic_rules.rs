@@ -59,7 +59,7 @@ pub(super) static RULES: [Rule; 6] = [
             moment.act(0, "stop", followers);
             moment.act(3_000, "lose-disk", leader);
             moment.act(4_000, "start", moment.replicas);
-            14
+            16
         },
         remark: None,
     },
@@ -78,8 +78,9 @@ pub(super) static RULES: [Rule; 6] = [
             moment.act(0, "stop", follower);
             moment.act(3_000, "stop", others);
             moment.act(4_000, "start", follower);
-            moment.act(9_000, "start", others);
-            12
+            // The follower can only register once its old session has expired.
+            moment.act(13_000, "start", others);
+            18
         },
         remark: None,
     },

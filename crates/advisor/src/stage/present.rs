@@ -10,8 +10,10 @@ use tiny_sort::stable::sort_by_key;
 const FALL_BEHIND_MS: u64 = 8_100;
 /// The time between consecutive actions, because a leader changes its ISR with one request at a time.
 const ACTION_INTERVAL_MS: u64 = 40;
-/// The time that stopped brokers need to start, and replicas to catch up.
-const REPAIR_MS: u64 = 5_000;
+/// The time that replicas need to catch up.
+const CATCH_UP_MS: u64 = 5_000;
+/// The time that stopped brokers need on top of that. They have only just stopped, so their old sessions must expire.
+const RESTART_MS: u64 = 9_000;
 
 /// Returns the broker that leads the partition in the run before any broker is stopped. For an offline partition, that
 /// is the last replica that could lead.
@@ -136,6 +138,6 @@ impl Stage {
 
         self.act_on(script, at_ms, "start", &self.down);
         script.act(at_ms, "catch-up");
-        at_ms + REPAIR_MS
+        at_ms + CATCH_UP_MS + if self.down.is_empty() { 0 } else { RESTART_MS }
     }
 }
