@@ -106,6 +106,11 @@ fn play_out(storm: &Storm, world: &mut World, checker: &mut Checker) -> Result<(
                 }
             }
             throttled_until = clients::throttled_until(world, seen, storm).max(throttled_until);
+            // A slow disk shows no progress until it has written a whole fetch.
+            let queues = world.first().view().brokers.into_iter().map(|broker| broker.queue_us);
+            if let Some(queue_us @ 1..) = queues.max() {
+                throttled_until = throttled_until.max(look_at + queue_us);
+            }
             seen = world.trace().count();
             let done = converge::work_done(world);
             if done != work.0 {
