@@ -151,8 +151,8 @@ noticed! {
     a_cleaner_that_passes_open_transactions: CleanerPassesOpenTransactions by "compaction-keeps-latest";
     tombstones_and_markers_that_go_early: DeleteRetentionIgnored by "compaction-keeps-latest";
     offsets_of_aborted_transactions: AbortedOffsetsApplied from 44 by "result-for-each-input", "nothing-passed-over";
-    transactional_commits_of_former_members: TransactionalCommitNotFenced from 420
-        by "results-once", "commits-go-forward";
+    transactional_commits_of_former_members: TransactionalCommitNotFenced from 807
+        by "results-once", "commits-go-forward", "all-is-well-again";
     a_coordinator_that_loads_too_little: LastBatchNotLoaded by "coordinator-loads-commits";
     a_revocation_that_is_not_awaited: RevocationNotAwaited by "assignment-is-legal";
     describe_that_is_enough: DescribeIsEnough from 37 by "only-with-the-right";

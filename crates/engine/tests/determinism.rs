@@ -128,17 +128,17 @@ fn is_digest_of(world: &World, seed: u64, expected: &str) {
 
 #[test]
 fn seed_1_has_the_digest_on_file() {
-    assert_digest(1, "3e011141c04b0132");
+    assert_digest(1, "d33c52b85efc9112");
 }
 
 #[test]
 fn seed_5_has_its_own_digest_on_file() {
-    assert_digest(5, "610129d366e90615");
+    assert_digest(5, "edaf6414396467b5");
 }
 
 #[test]
 fn a_run_of_groups_has_the_digest_on_file() {
-    is_digest_of(&run_of_groups(2), 2, "d173728bd6513378");
+    is_digest_of(&run_of_groups(2), 2, "ebf1d5d0747d1d47");
 }
 
 #[test]

@@ -85,7 +85,7 @@ fn a_wiped_follower_copies_only_the_disk_and_serves_all_as_leader() {
         (31_000, "stop:b1"),
         (33_000, "consumers:1"),
     ];
-    let world = tiered(&[], &actions, 22_500);
+    let world = tiered(&[], &actions, 25_500);
     assert!(log_at(&world, 2).local_start() > 100);
     let world = tiered(&[], &actions, 50_000);
     assert_eq!((metric(&world, "leader"), metric(&world, "lost")), (2, 0));

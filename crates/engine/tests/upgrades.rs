@@ -37,7 +37,7 @@ fn an_upgrade_restarts_brokers_and_controllers_and_finalizing_closes_the_way_bac
 #[test]
 fn a_broker_that_missed_the_finalizing_ends_before_it_is_registered() {
     let actions = [(3_000, "stop:b3"), (8_000, "finalize:4.4"), (9_000, "restart:b3:4.0")];
-    let world = play(1, &[("release.version", "4.0")], &actions, 12_000);
+    let world = play(1, &[("release.version", "4.0")], &actions, 15_000);
     assert_eq!(errors(&world), [(NodeId::Broker(3), FatalError::VersionTooOld)]);
     let mut registered = world.metadata().brokers.values();
     assert!(registered.all(|state| state.version == KafkaVersion::V4_4));

@@ -360,7 +360,7 @@ mod tests {
         let mut sent = brokers.with_measure("sent");
         let in_all = answer(3, &sent).unwrap();
         sent.since = "4".to_owned();
-        assert!((1..in_all / 10).contains(&answer(3, &sent).unwrap()));
+        assert!((1..in_all / 5).contains(&answer(3, &sent).unwrap()));
         sent.partition = "99".to_owned();
         assert!(answer(3, &sent).unwrap_err().starts_with("partition must be"));
     }

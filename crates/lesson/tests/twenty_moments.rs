@@ -15,7 +15,7 @@ fn loses(scenario: &Scenario, acks: &str, crash_us: Micros) -> bool {
     }
     setup.commands[0].0 = crash_us;
     let mut world = World::new(&setup);
-    world.run_until(23_000_000);
+    world.run_until(20_000_000);
     assert_eq!(
         Measure::named("live_brokers").unwrap().read(world.first(), None, None),
         2

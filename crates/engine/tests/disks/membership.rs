@@ -18,7 +18,7 @@ fn replica_counts(world: &World, topic: &str) -> Vec<usize> {
 fn a_new_broker_gets_only_new_topics_until_a_reassignment() {
     let actions = [
         (5, "add-broker"),
-        (7, "create-topic:new:partitions=4,replication.factor=3"),
+        (9, "create-topic:new:partitions=4,replication.factor=3"),
         (20, "reassign-topic:1,2,3,4"),
     ];
     let mut world = play("partitions=4", &actions, 19);
@@ -43,13 +43,13 @@ fn a_broker_leaves_only_without_replicas_and_a_rolling_restart_leaves_it_out() {
     let actions = [
         (5, "add-broker"),
         (6, "remove-broker:b1"),
-        (7, "reassign-topic:2,3,4"),
+        (9, "reassign-topic:2,3,4"),
         (12, "remove-broker:b1"),
         (13, "reassign-all:2,3,4"),
         (18, "remove-broker:b1"),
         (25, "rolling-restart"),
     ];
-    let world = play("", &actions, 70);
+    let world = play("", &actions, 90);
     let whys: Vec<&str> = world.not_done().iter().map(|one| one.why).collect();
     assert!(matches!(whys[..], [first, second] if first.contains("reassign them") && second.contains("own topics")));
     assert_eq!(world.first().view().brokers[0].process, ProcessState::Removed);
@@ -63,7 +63,7 @@ fn a_broker_leaves_only_without_replicas_and_a_rolling_restart_leaves_it_out() {
 
 #[test]
 fn a_new_broker_joins_the_smallest_rack_unless_one_is_named() {
-    let world = play("racks=2", &[(2, "add-broker"), (3, "add-broker:x")], 5);
+    let world = play("racks=2", &[(2, "add-broker"), (3, "add-broker:x")], 7);
     let racks = world
         .metadata()
         .brokers
