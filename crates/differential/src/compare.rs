@@ -1,0 +1,181 @@
+//! Compares a recording with simulated runs of the same experiment.
+
+use crate::experiment::{Experiment, SECOND};
+use crate::metric::{Metric, metrics_of};
+use crate::placement::{self, Placement};
+use crate::recording::Recording;
+use crate::simulated::SimulatedRun;
+use crate::tolerance::Kind;
+use partitura_engine::base::Micros;
+use partitura_format::{counted, joined};
+
+/// The number of simulated runs that make up the range of a metric.
+const SEEDS: u64 = 20;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Verdict {
+    /// Kafka had the value of the scenario's own run.
+    Equal,
+    WithinTolerance,
+    Differs,
+    /// The real cluster could not be asked, for example because a partition was offline.
+    NotMeasured,
+}
+
+impl Verdict {
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Self::Equal => "equal",
+            Self::WithinTolerance => "within tolerance",
+            Self::Differs => "DIFFERS",
+            Self::NotMeasured => "not measured",
+        }
+    }
+}
+
+/// A line of the table. For a series, it shows the first sample that differs, or else the peak.
+#[derive(Debug, Clone)]
+pub(crate) struct Row {
+    pub(crate) metric: String,
+    /// The value in the scenario's own run, and the range of all runs if they differ.
+    pub(crate) simulated: String,
+    pub(crate) real: String,
+    pub(crate) verdict: Verdict,
+}
+
+/// Returns a row for each metric, and one for the placement of keys.
+pub(crate) fn compare(experiment: &Experiment, recording: &Recording) -> Vec<Row> {
+    let (world, placement) = placement::simulate(experiment);
+    let metrics = metrics_of(&world);
+    let mut comparison = Comparison {
+        experiment,
+        recording,
+        runs: Vec::new(),
+    };
+
+    let mut rows = Vec::new();
+    for run in 0..SEEDS {
+        comparison.runs.push(SimulatedRun::play(experiment, run, &metrics));
+        let indexed = metrics.iter().enumerate();
+        rows = indexed
+            .map(|(index, metric)| comparison.row(index, *metric, metric.name(world.setup())))
+            .collect();
+        // Further seeds could only widen the ranges.
+        if rows.iter().all(|row: &Row| row.verdict != Verdict::Differs) {
+            break;
+        }
+    }
+    rows.splice(0..0, placement_row(&placement, &recording.placement));
+    rows
+}
+
+fn placement_row(simulated: &Placement, real: &Placement) -> Option<Row> {
+    let common: Vec<&String> = real.keys().filter(|key| simulated.contains_key(*key)).collect();
+    if let Some(key) = common.iter().find(|key| simulated[**key] != real[**key]) {
+        return Some(Row {
+            metric: format!("partitions of {key}"),
+            simulated: joined(&simulated[*key], ", "),
+            real: joined(&real[*key], ", "),
+            verdict: Verdict::Differs,
+        });
+    }
+    (!real.is_empty()).then(|| Row {
+        metric: "placement of keys".to_owned(),
+        simulated: counted(simulated.len() as u64, "key"),
+        real: "the same".to_owned(),
+        verdict: if common.is_empty() {
+            Verdict::Differs
+        } else {
+            Verdict::Equal
+        },
+    })
+}
+
+struct Comparison<'a> {
+    experiment: &'a Experiment,
+    recording: &'a Recording,
+    /// The scenario's own run, and then those with other seeds.
+    runs: Vec<SimulatedRun>,
+}
+
+/// A real value, and the simulated ones that it is compared with.
+struct Point {
+    at_us: Micros,
+    real: u64,
+    /// The value in the scenario's own run.
+    expected: u64,
+    /// The values of all runs, within the window of the metric's kind.
+    candidates: Vec<u64>,
+}
+
+impl Comparison<'_> {
+    fn row(&self, index: usize, metric: Metric, mut name: String) -> Row {
+        let kind = metric.quantity.kind();
+        let workload = self.recording.workloads[metric.topic];
+        let points = self.points(index, metric, &name);
+        let differs = |point: &&Point| !kind.accepts(point.real, &point.candidates, workload, self.experiment.end_us);
+
+        let (shown, verdict) = match (
+            points.iter().find(differs),
+            points.iter().max_by_key(|point| point.real),
+        ) {
+            (Some(first), _) => (first, Verdict::Differs),
+            (_, Some(peak)) if points.iter().all(|point| point.real == point.expected) => (peak, Verdict::Equal),
+            (_, Some(peak)) => (peak, Verdict::WithinTolerance),
+            (_, None) => {
+                return Row {
+                    metric: name,
+                    simulated: String::new(),
+                    real: String::new(),
+                    verdict: Verdict::NotMeasured,
+                };
+            }
+        };
+
+        if metric.quantity.is_series() {
+            name += &format!(" at {} s", shown.at_us / SECOND);
+        }
+        let mut simulated = kind.format(shown.expected);
+        if let (Some(&min), Some(&max)) = (shown.candidates.iter().min(), shown.candidates.iter().max())
+            && min < max
+        {
+            simulated += &format!(" ({} to {})", kind.format(min), kind.format(max));
+        }
+        Row {
+            metric: name,
+            simulated,
+            real: kind.format(shown.real),
+            verdict,
+        }
+    }
+
+    fn points(&self, index: usize, metric: Metric, name: &str) -> Vec<Point> {
+        let kind = metric.quantity.kind();
+        // Another seed makes a few more or fewer records, so a total is shifted to the recorded workload.
+        let adjusted = |run: &SimulatedRun, value: u64| match kind {
+            Kind::Total => (value + self.recording.workloads[metric.topic]).saturating_sub(run.workloads[metric.topic]),
+            _ => value,
+        };
+        let values = |run: &SimulatedRun, at_us, window_us| -> Vec<u64> {
+            run.around(index, at_us, window_us)
+                .map(|value| adjusted(run, value))
+                .collect()
+        };
+
+        let recorded = self.recording.metrics.get(name).into_iter().flatten();
+        let samples = self.experiment.sample_times(metric.quantity).zip(recorded);
+        let points = samples.filter_map(|(at_us, real)| {
+            Some(Point {
+                at_us,
+                real: (*real)?,
+                expected: values(&self.runs[0], at_us, 0)[0],
+                candidates: self
+                    .runs
+                    .iter()
+                    .flat_map(|run| values(run, at_us, kind.window_us()))
+                    .collect(),
+            })
+        });
+        points.collect()
+    }
+}
