@@ -56,3 +56,18 @@ jobs:
         run: |
           echo "Check out $GITHUB_SHA, and run:"
           sed -nE "s|^ *([0-9]{12}) .*|$PARTITURA storm --seed \1 --shrink|p" storms.txt
+
+  kafka:
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - name: Install Rust
+        run: *install-rust
+      - name: Play the lessons on real Kafka
+        run: cargo xtask test kafka
+      - name: Play new variations on real Kafka
+        if: ${{ !cancelled() }}
+        run: cargo xtask test kafka "variation-$(date --utc +%Y%m%d)"{0..9}

@@ -56,6 +56,9 @@ cargo xtask test clients [NAME…]
                      `partitura serve` with Java, Kafka's tools, librdkafka, Go and Spring
 cargo xtask test suites [--all] [NAME…]
                      `partitura serve` under the test suites of franz-go, sarama and kafka-go, beside a real Kafka
+cargo xtask test kafka [--record] [--reuse] [LESSON | FILE | LINK]…
+                     play scenarios on real Kafka and in the engine, and compare them; --record saves the results for
+                     the tests, and --reuse evaluates the last real run again
 cargo xtask monkey [SEED [ACTIONS | MINUTESm | steps]]
                      random clicks and keys on the built page, or a look at every step of every lesson
 cargo xtask bench    all benchmarks: native, and wasm in Chromium; `bench DIST` measures another build beside

@@ -30,3 +30,12 @@ pub(super) fn run_suites(arguments: &[&str]) -> Outcome {
     script.arg("tests/clients/suites.py").args(arguments);
     run::run(&mut script, "The suites have failed: see above.")
 }
+
+/// Plays scenarios on real Kafka, and compares the engine with it. This takes real time, so no tier has it.
+pub(super) fn run_on_kafka(arguments: &[&str]) -> Outcome {
+    let mut command = run::cargo(["run", "--package=partitura-differential", "--"]);
+    run::run(
+        command.args(arguments),
+        "The comparison with Kafka has failed: see above.",
+    )
+}

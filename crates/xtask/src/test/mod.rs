@@ -25,6 +25,7 @@ pub(crate) fn test(arguments: &[&str]) -> Outcome<bool> {
         ["page"] => Selection::page(),
         ["clients", names @ ..] => Selection::clients(names),
         ["suites", arguments @ ..] => return clients::run_suites(arguments).map(|()| true),
+        ["kafka", arguments @ ..] => return clients::run_on_kafka(arguments).map(|()| true),
         ["changed"] => changed::select(&workspace, None)?,
         ["changed", commit] => changed::select(&workspace, Some(commit))?,
         [filter] if !filter.starts_with('-') => Selection::by_name(&workspace, filter)?,
