@@ -108,6 +108,16 @@ test("a step says what its lesson rests on", async ({ page }) => {
   await expectAccessible(page);
 });
 
+test("a recorded lesson shows its results on real Kafka", async ({ page }) => {
+  await visit(page, `${LEADER_DIES};step=1`);
+  await id(page, "step-why").locator("summary").press("Enter");
+  const table = id(page, "recorded");
+  await expect(table.getByRole("columnheader")).toHaveText(["The whole lesson", "Simulated", "On Kafka 4.4.0"]);
+  const slowestAck = table.getByRole("row", { name: /Slowest acknowledgement/ });
+  await expect(slowestAck.getByRole("cell")).toHaveText([/^[\d.]+\ss$/, /^[\d.]+\ss$/]);
+  await expectAccessible(page);
+});
+
 test("the stage of a lesson shows only the details that its step draws", async ({ page }) => {
   await visit(page, `${LEADER_DIES};step=1`);
   const metrics = {
