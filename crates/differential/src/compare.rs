@@ -162,12 +162,15 @@ impl Comparison<'_> {
                 .collect()
         };
 
-        let recorded = self.recording.metrics.get(name).into_iter().flatten();
+        let mut recorded = self.recording.metrics.get(name).cloned().unwrap_or_default();
+        if kind == Kind::State {
+            recorded = without_transients(&recorded);
+        }
         let samples = self.experiment.sample_times(metric.quantity).zip(recorded);
         let points = samples.filter_map(|(at_us, real)| {
             Some(Point {
                 at_us,
-                real: (*real)?,
+                real: real?,
                 expected: values(&self.runs[0], at_us, 0)[0],
                 candidates: self
                     .runs
@@ -177,5 +180,28 @@ impl Comparison<'_> {
             })
         });
         points.collect()
+    }
+}
+
+/// Leaves out each value that differs from both its neighbours. A real sample can fall into a rebalance, and catch a
+/// state that is over before the simulation is sampled again.
+fn without_transients(samples: &[Option<u64>]) -> Vec<Option<u64>> {
+    let mut lasting = samples.to_vec();
+    for (index, [before, value, after]) in (1..).zip(samples.array_windows()) {
+        if value != before && value != after {
+            lasting[index] = None;
+        }
+    }
+    lasting
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_state_counts_if_it_lasts_for_two_samples_or_is_the_last() {
+        let lasting = without_transients(&[4, 0, 4, 4, 3].map(Some));
+        assert_eq!(lasting, [Some(4), None, Some(4), Some(4), Some(3)]);
     }
 }
