@@ -32,7 +32,8 @@ pub(super) static RULES: [Rule; 5] = [
             script.act(at_ms + 200, "finalize:4.4");
             moment.act(1_000, "stop", followers);
             moment.act(4_000, "lose-disk", leader);
-            moment.act(5_000, "start", moment.replicas);
+            moment.act(5_000, "start", followers);
+            moment.act(11_000, "start", leader);
             17
         },
         remark: Some(

@@ -58,7 +58,9 @@ pub(super) static RULES: [Rule; 6] = [
             let (leader, followers) = moment.replicas.split_at(1);
             moment.act(0, "stop", followers);
             moment.act(3_000, "lose-disk", leader);
-            moment.act(4_000, "start", moment.replicas);
+            moment.act(4_000, "start", followers);
+            // The followers must be back first, or an unclean election would cause a loss that is not this rule's.
+            moment.act(10_000, "start", leader);
             16
         },
         remark: None,
