@@ -234,6 +234,7 @@ mod tests {
             Patient::sick(|setup| {
                 setup.bug = bug;
                 setup.brokers = 1;
+                setup.broker.startup_us = 0;
                 setup.broker.groups.offsets_topic_replication_factor = 1;
                 setup.topics[0].replication_factor = 1;
                 setup.broker.min_insync_replicas = 1;

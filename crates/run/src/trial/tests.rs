@@ -35,7 +35,8 @@ fn a_stop_counts_only_between_its_two_readings() {
     );
     assert!(!readings[1].partitions[0].isr.contains(&12));
     assert!((1_800_000..=2_000_000).contains(&readings[1].stopped_us()));
-    assert!((1_000_000..5_000_000).contains(&readings[2].stopped_us()));
+    // The broker registers once its old session has expired, 9 s after the stop.
+    assert!((7_000_000..12_000_000).contains(&readings[2].stopped_us()));
     assert_eq!(
         (readings[3].stopped_us(), readings[3].metric(Measure::LIVE_BROKERS)),
         (0, 3)

@@ -111,7 +111,7 @@ fn repeated_fetches_are_folded() {
             "Broker 2 told broker 1 that there is nothing new",
             "Broker 1 asked broker 1 for records of P2 from offset 41",
             "38 more, the same",
-            "Broker 2 started, and registers with the active controller",
+            "Broker 2 started, and will register with the active controller",
         ]
     );
     assert_eq!(why.end, ChainEnd::Itself);
