@@ -4,7 +4,7 @@
 use super::draw::StormRng;
 use partitura_engine::apps::application::{SlowRecords, SlowTarget};
 use partitura_engine::client::defaults::ClientLibrary::{Aiokafka, ConfluentKafka, KafkaGo};
-use partitura_engine::setup::{Setup, validate};
+use partitura_engine::setup::{ScopedSetting, Setup, validate};
 
 pub(super) fn add(setup: &mut Setup) {
     let mut draw = StormRng::named(setup.seed, "storm pacing");
@@ -24,8 +24,22 @@ pub(super) fn add(setup: &mut Setup) {
                 processing_us: 10 * group.application.processing_us,
             });
         }
+        mark_overrides(&mut changed, index);
         if validate(&changed).is_ok() {
             *setup = changed;
+        }
+    }
+}
+
+/// Marks the new values as the group's own. That includes each setting of a library's preset, for which the storm
+/// keeps its own value. A scenario file only has the marked ones.
+fn mark_overrides(setup: &mut Setup, index: usize) {
+    for name in ["consumer.client", "slow.records"] {
+        let own = ScopedSetting::named(&format!("{}/{name}", setup.groups[index].name())).expect("it is a setting");
+        if own.read(setup) != own.setting.default() {
+            let mut applied = setup.clone();
+            own.apply(&own.read(setup), &mut applied).expect("it was just read");
+            setup.groups[index].overrides = applied.groups.swap_remove(index).overrides;
         }
     }
 }
