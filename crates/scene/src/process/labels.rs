@@ -16,6 +16,7 @@ impl ProcessStatus {
             Self::Slow(us) => return time_exact(us) + " each",
             Self::Stalled => "no poll()",
             Self::Leaving => "leaving",
+            Self::Starting => "starting",
             Self::Stopping => "stopping",
             Self::CutOff => "cut off",
             Self::Fenced => "fenced",

@@ -18,6 +18,13 @@ fn statuses(view: &ClusterView) -> Vec<ProcessStatus> {
 }
 
 #[test]
+fn a_new_broker_is_starting_until_it_registers() {
+    let status_at = |at_us| statuses(&open("add-broker", at_us).run().focus().view())[3];
+    assert_eq!(status_at(24_000_000), ProcessStatus::Starting);
+    assert_eq!(status_at(28_000_000), ProcessStatus::Running);
+}
+
+#[test]
 fn the_process_state_comes_before_the_fencing() {
     let mut view = view(4);
     view.brokers[2].unfenced = false;

@@ -59,7 +59,11 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
     let version = sheet.world.version_of(broker.id.into());
     let version = version.filter(|_| sheet.world.uses_versions()).map(KafkaVersion::name);
     if let Some(word) = state {
-        let is_fenced = !broker.unfenced && !matches!(status, ProcessStatus::Fenced | ProcessStatus::Removed);
+        let is_fenced = !broker.unfenced
+            && !matches!(
+                status,
+                ProcessStatus::Starting | ProcessStatus::Fenced | ProcessStatus::Removed
+            );
         let short = line(&word).strong().or(line(&status.simple_label()).strong(), space);
         let whole = if let Some(version) = version {
             let both = |word: &str| line(&format!("{version}, {word}")).strong();
@@ -81,7 +85,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
         shapes.extend(role_badges(cluster, broker, rect));
     }
     sheet.layer(format!("broker-{}", broker.id.0), shapes);
-    if let Some((centre, radius)) = ring {
+    if let Some((centre, radius)) = ring.filter(|_| status != ProcessStatus::Starting) {
         let session = Session::of(broker, view, sheet.world);
         let mut shapes = session_ring(sheet, session, centre, radius);
         let bounds = Rect::new(left, rect.y + header * 0.63, space - pad / 2.0, header * 0.25);

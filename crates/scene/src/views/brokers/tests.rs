@@ -185,7 +185,7 @@ fn in_a_rolling_restart_the_crown_leaves_first_and_the_next_broker_waits_for_the
     assert!(layer(&picture(&open("empty-cluster", 3 * SECOND)), "rolling").is_empty());
     let leaving = picture(&open_step("upgrade", 1, 7 * SECOND));
     assert!(crowned(&leaving) != 1 && !layer(&leaving, "rolling").is_empty());
-    let mut playback = open_step("upgrade", 3, 23 * SECOND);
+    let mut playback = open_step("upgrade", 3, 26 * SECOND);
     let lacks = |playback: &Playback| {
         picture(playback)
             .layers
@@ -193,6 +193,6 @@ fn in_a_rolling_restart_the_crown_leaves_first_and_the_next_broker_waits_for_the
             .any(|layer| layer.id.starts_with("lack-") && layer.id.ends_with("-B2"))
     };
     assert!(lacks(&playback));
-    go_to(&mut playback, 28 * SECOND);
+    go_to(&mut playback, 32 * SECOND);
     assert!(!lacks(&playback));
 }
