@@ -56,12 +56,15 @@ pub(super) static RULES: [Rule; 6] = [
         },
         inject_faults: |moment| {
             let (leader, followers) = moment.replicas.split_at(1);
-            moment.act(0, "stop", followers);
+            let (last_in_sync, others) = followers.split_at(1);
+            moment.act(0, "stop", others);
+            moment.act(500, "stop", last_in_sync);
             moment.act(3_000, "lose-disk", leader);
-            moment.act(4_000, "start", followers);
-            // The followers must be back first, or an unclean election would cause a loss that is not this rule's.
-            moment.act(10_000, "start", leader);
-            16
+            // It must be back first, or an unclean election would cause a loss that is not this rule's.
+            moment.act(4_000, "start", last_in_sync);
+            moment.act(12_000, "start", others);
+            moment.act(12_000, "start", leader);
+            19
         },
         remark: None,
     },
