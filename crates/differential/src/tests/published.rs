@@ -44,8 +44,8 @@ differences that remain.
 
 ## Recorded lessons
 
-| Lesson | Result | Simulated | Real |
-| --- | --- | --- | --- |
+| Result | Simulated | Real |
+| --- | --- | --- |
 ";
 
 const NOT_RECORDED: &str = "
@@ -117,13 +117,13 @@ fn handbook_page(lessons: &[Scenario], recorded: &[RecordedLesson]) -> String {
             continue;
         };
         let differs = known_differences().any(|known| known.starts_with(&format!("{}: ", lesson.id)));
-        let mut title = format!(
-            "{}{}",
+        page += &format!(
+            "| **{}**{} | | |\n",
             lesson.title,
             if differs { " (with a known difference)" } else { "" }
         );
         for RecordedResult { label, simulated, real } in &summary.results {
-            page += &format!("| {} | {label} | {simulated} | {real} |\n", std::mem::take(&mut title));
+            page += &format!("| {label} | {simulated} | {real} |\n");
         }
     }
     page += &format!(
