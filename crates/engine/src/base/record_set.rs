@@ -17,13 +17,21 @@ pub(crate) struct RecordSet {
 impl RecordSet {
     /// Builds a set from records in any order. Inserting them one by one takes quadratic time if their sequence numbers
     /// interleave, as those of a salted key do across partitions.
-    pub(crate) fn from_unsorted(mut records: Vec<RecordId>) -> Self {
-        sort(&mut records);
+    pub(crate) fn from_unsorted(records: Vec<RecordId>) -> Self {
+        let mut by_subject = BTreeMap::<KeyId, Vec<u32>>::new();
+        for (subject, sequence) in records {
+            by_subject.entry(subject).or_default().push(sequence);
+        }
+
         let mut set = Self::default();
-        for run in records.chunk_by(|a, b| a.0 == b.0 && b.1 - a.1 <= 1) {
-            let (subject, first) = run[0];
-            let (_, last) = run[run.len() - 1];
-            set.insert_range(subject, first..last.saturating_add(1));
+        for (subject, mut sequences) in by_subject {
+            // Most subjects are in one partition, and so in order already.
+            if !sequences.is_sorted() {
+                sort(&mut sequences);
+            }
+            for run in sequences.chunk_by(|a, b| b - a <= 1) {
+                set.insert_range(subject, run[0]..run[run.len() - 1].saturating_add(1));
+            }
         }
         set
     }
