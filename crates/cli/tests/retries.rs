@@ -157,6 +157,15 @@ fn lost_ordering_is_marked_with_its_cause() {
         "20=add-partitions:5",
     ];
     assert!(slow(&grown).contains("because of added partitions"));
+    assert!(line("ordered-retries-and-more-partitions.toml", &[]).contains("a retry topic and added partitions"));
+}
+
+#[test]
+fn a_redrive_reorders_the_records_of_the_other_groups_too() {
+    let report = run("redrive-beside-other-groups.toml", &[]);
+    let cause = |group: usize| &report["groups"][group]["reordered"][0]["cause"];
+    assert_eq!(cause(1), "another group's redrive or duplicates");
+    assert_eq!(cause(2), "a share group, which has no ordering");
 }
 
 #[test]

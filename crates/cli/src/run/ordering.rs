@@ -1,6 +1,6 @@
 //! Explains why a group has processed records out of order.
 
-use partitura_engine::apps::application::WorkerOrder;
+use partitura_engine::apps::application::{ConsumerRole, WorkerOrder};
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::sim::Focus;
 use serde::Serialize;
@@ -31,7 +31,9 @@ impl Reordered {
         }
 
         // Ordered retries only keep the order of one key in one partition.
-        let after_retry = if group.group().application.keep_order && group.key_rule().spreads() {
+        let is_spread =
+            group.key_rule().spreads() || group.writes().subjects.iter().any(|writes| writes.partitions() > 1);
+        let after_retry = if group.group().application.keep_order && is_spread {
             format!("a retry topic and {}", causes_of_spread(group).join(" or "))
         } else {
             "a retry topic".to_owned()
@@ -48,6 +50,15 @@ impl Reordered {
             .filter(|(records, _)| *records > 0)
             .map(|(records, cause)| Self { records, cause })
             .collect()
+    }
+
+    /// Returns the count of the topic's share group with this index, or `None` if it has kept the order.
+    pub(super) fn in_share_group(topic: Focus, index: usize) -> Option<Self> {
+        let records = topic.writes().share.group(index)?.out_of_order;
+        (records > 0).then(|| Self {
+            records,
+            cause: "a share group, which has no ordering".to_owned(),
+        })
     }
 }
 
@@ -83,7 +94,13 @@ fn causes_within_a_partition(group: Focus) -> Vec<&'static str> {
         WorkerOrder::Key => !group.key_rule().spreads(),
         WorkerOrder::None => false,
     };
+    let has_redriven = |other: Focus| {
+        other.group().name() != group.group().name()
+            && other.group().application.redrives_to() == ConsumerRole::Main
+            && other.reads().retries.redriven > 0
+    };
     let candidates = [
+        ("another group's redrive", group.groups().any(has_redriven)),
         ("parallel workers", application.workers > 1 && !workers_keep_order),
         ("duplicates", effects.repeated + effects.ignored > 0),
         (

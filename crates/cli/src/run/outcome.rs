@@ -238,6 +238,7 @@ impl Outcome {
             Some(group) => Some(Group::of_consumer_group(reads, group)),
             None => share_groups.next().map(|(index, outcome)| Group {
                 waits: Some(world.share_waits(index).into()),
+                reordered: Reordered::in_share_group(world, index).into_iter().collect(),
                 ..Group::of(reads, Some(outcome.balance))
             }),
         };

@@ -79,6 +79,8 @@ pub struct ShareGroupCounters {
     pub(crate) processed: RecordSet,
     /// Times that the group processed a record again.
     pub processed_again: u64,
+    /// Records that the group processed after a later record with the same subject.
+    pub out_of_order: u64,
     /// The longest time from `send()` to the end of processing.
     pub(crate) longest_wait_us: Micros,
     /// By subject: the highest processed sequence number.
@@ -151,6 +153,7 @@ impl ShareCounters {
 
         let highest = grown(&mut group.highest, subject.index());
         self.out_of_order += u64::from(sequence < *highest);
+        group.out_of_order += u64::from(sequence < *highest);
         *highest = (*highest).max(sequence);
 
         for given_up in self.given_up.values_mut() {
