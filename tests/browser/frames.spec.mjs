@@ -6,6 +6,9 @@ import { openFlow, POISON } from "./flow.mjs";
 import { flowAtLimits, oneRun, twelveTopics, twoRuns } from "./scenes.mjs";
 import { expect, frames, id, open, pass, playUntil, test, visit } from "./support.mjs";
 
+/** Up to this many records in flight are drawn as tiles on one path, which `countWork` cannot count. */
+const MAX_TILES = 24;
+
 /** Counts the calls of browser functions, the records drawn, and the elements changed. */
 function countWork() {
   const count = { calls: 0, records: 0, elements: 0 };
@@ -22,7 +25,7 @@ function countWork() {
       source,
       mapped(imports, (functions) => mapped(functions, countingCalls)),
     );
-  // Each record in flight is drawn as a circle.
+  // Beyond `MAX_TILES`, each record in flight is drawn as a circle.
   const canvas = CanvasRenderingContext2D.prototype;
   canvas.arc = counting("records", canvas.arc);
 
@@ -71,7 +74,7 @@ for (const { name, scene, turns, calls, elements } of [
     const others = costs.filter(({ elements }) => elements > 3);
     expect(others.length, "frames of a second in which a part of the page is drawn").toBeLessThanOrEqual(turns);
     for (const { calls, records } of costs.filter(({ elements }) => elements <= 3).slice(1)) {
-      expect(calls, `calls for ${records} records`).toBeLessThanOrEqual(60 + 4 * records);
+      expect(calls, `calls for ${records} records`).toBeLessThanOrEqual(60 + 4 * Math.max(records, MAX_TILES));
     }
     expect(max(costs, "calls"), "calls in the dearest frame").toBeLessThanOrEqual(calls);
     expect(max(costs, "elements"), "elements changed in one frame").toBeLessThanOrEqual(elements);
