@@ -117,6 +117,9 @@ pub struct BrokerView {
     pub rack: Option<String>,
     /// Whether the broker is registered and not fenced.
     pub unfenced: bool,
+    /// Whether the broker's process has yet to be unfenced for the first time. `unfenced` can still be set by the
+    /// session of its previous process.
+    pub is_starting: bool,
     /// The state of the broker's process.
     pub process: ProcessState,
     /// Time of the last change of `process`.

@@ -75,20 +75,16 @@ fn cluster_down(view: &ClusterView, waiting: u64) -> Option<Symptom> {
 
 fn of_broker(observed: &Observed, broker: &BrokerView) -> Option<Symptom> {
     let is_registered = || observed.world.authoritative_image().brokers.contains_key(&broker.id);
+    let is_restarting = broker.is_starting && broker.process_since_us > 0;
     let (kind, severity, state) = match process_symptom(broker.process) {
         // The broker has been removed from the cluster.
         Some((Severity::Warning, _)) if broker.process == ProcessState::Removed || !is_registered() => return None,
         Some((severity, state)) => (SymptomKind::BrokerDown, severity, state),
         None if is_cut_off(observed.view, broker.id) => (SymptomKind::BrokerCutOff, Severity::Fault, "is cut off"),
         // Every broker starts out fenced.
-        None if !broker.unfenced && observed.watch().has_served(broker.id) => {
-            let has_registered = observed
-                .world
-                .broker_of(broker.id)
-                .is_some_and(|node| node.registered_epoch().is_some());
-            let state = if has_registered { "is fenced" } else { "is starting" };
-            (SymptomKind::BrokerFenced, Severity::Warning, state)
-        }
+        None if !observed.watch().has_served(broker.id) => return None,
+        None if is_restarting => (SymptomKind::BrokerFenced, Severity::Warning, "is starting"),
+        None if !broker.unfenced => (SymptomKind::BrokerFenced, Severity::Warning, "is fenced"),
         None => return None,
     };
     let node = broker.id.into();

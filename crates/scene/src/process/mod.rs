@@ -31,7 +31,7 @@ pub enum ProcessStatus {
     Stalled,
     /// A consumer that commits what it has processed, and leaves the group.
     Leaving,
-    /// A broker that has yet to register, and to send its first heartbeat.
+    /// A broker whose process has yet to be unfenced for the first time.
     Starting,
     /// A process that is in a controlled shutdown.
     Stopping,
@@ -104,11 +104,10 @@ impl ProcessStatus {
     /// Returns a broker's status. A process that is paused or gone takes precedence over a network cut in `view`, and a
     /// cut over being fenced.
     pub fn from_broker(broker: &BrokerView, view: &ClusterView) -> Self {
-        let has_sent_heartbeat = broker.heartbeats_us.first() >= Some(&broker.process_since_us);
         match Self::from(broker.process) {
             status if !status.runs() => status,
             _ if is_cut_off(view, broker.id) => Self::CutOff,
-            Self::Running if !broker.unfenced && !has_sent_heartbeat => Self::Starting,
+            Self::Running if broker.is_starting => Self::Starting,
             _ if !broker.unfenced => Self::Fenced,
             status => status,
         }

@@ -25,6 +25,24 @@ fn a_new_broker_is_starting_until_it_registers() {
 }
 
 #[test]
+fn a_restarted_broker_is_starting_although_its_old_session_is_open() {
+    let view = open("empty-cluster;@5=crash:b2;@6=start:b2", 7_000_000)
+        .run()
+        .focus()
+        .view();
+    assert!(view.brokers[1].unfenced);
+    assert_eq!(statuses(&view)[1], ProcessStatus::Starting);
+}
+
+#[test]
+fn a_broker_that_resumes_is_never_starting() {
+    for after_us in [0, 100, 1_000, 10_000] {
+        let playback = open("empty-cluster;@5=pause:b2;@20=resume:b2", 20_000_000 + after_us);
+        assert_ne!(statuses(&playback.run().focus().view())[1], ProcessStatus::Starting);
+    }
+}
+
+#[test]
 fn the_process_state_comes_before_the_fencing() {
     let mut view = view(4);
     view.brokers[2].unfenced = false;

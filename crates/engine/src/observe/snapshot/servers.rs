@@ -59,6 +59,7 @@ impl Focus<'_> {
             disk_bytes_per_s: self.disk_of(id),
             heard_us: self.last_heartbeat_us(id),
             unfenced: image.brokers.get(&id).is_some_and(|state| !state.fenced),
+            is_starting: broker.is_starting(),
             leads: u32::try_from(leads).unwrap_or(0),
             coordinates: self.is_alive(id.into()) && broker.coordinates(&self.group().consumer.group),
             parked_produces: u32::try_from(produces).unwrap_or(u32::MAX),

@@ -42,5 +42,5 @@ fn unexplained_terms(path: &[&str]) -> BTreeSet<String> {
 #[test]
 fn the_path_shows_no_term_before_the_lesson_that_explains_it() {
     assert_eq!(unexplained_terms(&BEFORE_AN_INTERVIEW), BTreeSet::new());
-    assert!(unexplained_terms(&["what-acks-buys"]).contains("what-acks-buys:3: fenced"));
+    assert!(unexplained_terms(&["what-acks-buys"]).contains("what-acks-buys:1: follower"));
 }

@@ -85,7 +85,11 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
         shapes.extend(role_badges(cluster, broker, rect));
     }
     sheet.layer(format!("broker-{}", broker.id.0), shapes);
-    if let Some((centre, radius)) = ring.filter(|_| status != ProcessStatus::Starting) {
+    // A starting broker has no session, unless that of its previous process is still running out.
+    let has_session = status != ProcessStatus::Starting || broker.unfenced;
+    if let Some((centre, radius)) = ring
+        && has_session
+    {
         let session = Session::of(broker, view, sheet.world);
         let mut shapes = session_ring(sheet, session, centre, radius);
         let bounds = Rect::new(left, rect.y + header * 0.63, space - pad / 2.0, header * 0.25);

@@ -103,6 +103,11 @@ impl Lifecycle {
 }
 
 impl Broker {
+    /// Whether this process has never been unfenced, and so has not begun to serve.
+    pub(crate) fn is_starting(&self) -> bool {
+        !self.controller.lifecycle.has_run
+    }
+
     /// Registers or sends a heartbeat, if one is due and an active controller is known.
     pub(super) fn communicate(&mut self, ctx: &mut Ctx) {
         let lifecycle = &self.controller.lifecycle;
