@@ -24,6 +24,18 @@ pub struct Record {
 }
 
 impl Record {
+    /// Returns a record with this identity, a null key and a null value.
+    pub(crate) fn empty((subject, sequence): RecordId) -> Self {
+        Self {
+            key: None,
+            subject,
+            sequence,
+            value: Some(ValueId::NULL),
+            value_bytes: 0,
+            timestamp_delta_us: 0,
+        }
+    }
+
     /// The record's identity, which stays the same in a retry topic or the DLQ.
     #[must_use]
     pub fn id(&self) -> RecordId {

@@ -3,7 +3,6 @@
 use super::ShareStep;
 use super::recent::Recent;
 use crate::base::{Chunked, GroupId, KeyId, Micros, NodeId, Offset, PartitionId, RecordId, RecordSet, ShortMap, grown};
-use crate::log::Record;
 
 /// An event of a range of consecutive records in a share group, such as their acquisition or release.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -120,13 +119,13 @@ impl ShareCounters {
         }
     }
 
-    pub(crate) fn add_given_up(&mut self, group: &GroupId, record: &Record, is_for_dlq: bool) {
+    pub(crate) fn add_given_up(&mut self, group: &GroupId, (subject, sequence): RecordId, is_for_dlq: bool) {
         let given_up = self.given_up.or_default(group.clone());
         if is_for_dlq {
-            given_up.for_dlq.insert(record.subject, record.sequence);
-            given_up.changes.push(record.id());
+            given_up.for_dlq.insert(subject, sequence);
+            given_up.changes.push((subject, sequence));
         } else {
-            given_up.skipped.insert(record.subject, record.sequence);
+            given_up.skipped.insert(subject, sequence);
         }
     }
 

@@ -66,7 +66,7 @@ struct AcquiredRecord {
     delivery_count: u16,
     subject: KeyId,
     sequence: u32,
-    /// When `send()` took the record.
+    /// When `send()` first took the record, before any retry topic or redrive.
     sent_us: Micros,
     /// Whether this is the last acquired record of its batch.
     ends_batch: bool,
@@ -324,7 +324,7 @@ impl ShareConsumer {
                 if self.config.acknowledgement_mode == AcknowledgementMode::Implicit
                     && let Some(counters) = ctx.share_counters(record.partition)
                 {
-                    counters.add_given_up(&self.config.consumer.group, &about, false);
+                    counters.add_given_up(&self.config.consumer.group, about.id(), false);
                 }
                 self.fail(record, why, ctx);
             }

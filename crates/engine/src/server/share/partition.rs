@@ -138,9 +138,11 @@ impl SharePartition {
                 passed = offsets.end;
                 let first = offsets.start.max(self.start);
                 let end = offsets.end.min(limits.up_to);
+                let before = acquired.len();
                 let has_capacity = self.acquire_again(member, (first, end), now, max_acquired, &mut acquired)
                     && (end <= self.end()
                         || self.acquire_new(member, (first.max(self.end()), end), now, max_acquired, &mut acquired));
+                self.identify(&acquired[before..], entry);
                 if !has_capacity {
                     return self.ranges(&acquired);
                 }
@@ -149,6 +151,12 @@ impl SharePartition {
             passed = entry.end_offset();
         }
         self.ranges(&acquired)
+    }
+
+    fn identify(&mut self, offsets: &[Offset], entry: &LogEntry) {
+        for &offset in offsets {
+            self.record_mut(offset).id = entry.record_at(offset).map(|(_, record)| record.id());
+        }
     }
 
     /// Archives offsets that have no record: transaction markers, compaction gaps, and records deleted by retention
@@ -169,6 +177,7 @@ impl SharePartition {
             Some(last) => {
                 let archived = SharedRecord {
                     state: RecordState::Archived,
+                    id: None,
                     ..last
                 };
                 let length = (offsets.end.max(self.end()) - self.start) as usize;
@@ -237,6 +246,7 @@ impl SharePartition {
             delivery_count: 0,
             member,
             locked_until_us: 0,
+            id: None,
             batch: first,
             is_in_transition: false,
         };
@@ -432,6 +442,9 @@ impl SharePartition {
     /// Adds the record to the last transition of the same kind if it directly follows, or else starts a new one.
     fn note(&self, step: ShareStep, offset: Offset, transitions: &mut Vec<Transition>) {
         let record = self.record(offset);
+        let is_given_up = matches!(step, ShareStep::Rejected | ShareStep::Archived);
+        let given_up = record.id.filter(|_| is_given_up);
+
         let same = transitions.iter_mut().rev().find(|known| known.step == step);
         if let Some(known) = same
             && known.first + u64::from(known.records) == offset
@@ -439,6 +452,7 @@ impl SharePartition {
         {
             known.records += 1;
             known.delivery_count = known.delivery_count.max(record.delivery_count);
+            known.given_up.extend(given_up);
             return;
         }
         transitions.push(Transition {
@@ -447,6 +461,7 @@ impl SharePartition {
             records: 1,
             delivery_count: record.delivery_count,
             member: record.member,
+            given_up: Vec::from_iter(given_up),
         });
     }
 

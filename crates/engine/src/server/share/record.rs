@@ -1,6 +1,6 @@
 //! The delivery state of a single record in a share partition.
 
-use crate::base::{Micros, Offset};
+use crate::base::{Micros, Offset, RecordId};
 use crate::trace::ShareStep;
 use crate::wire::ShareMember;
 
@@ -29,6 +29,8 @@ pub struct SharedRecord {
     pub member: ShareMember,
     /// When the lock expires, while the record is acquired.
     pub locked_until_us: Micros,
+    /// The record's identity, because it can leave the log while it is acquired. `None` if it was never acquired.
+    pub(crate) id: Option<RecordId>,
     /// First offset of the batch in which the record was first acquired (`InFlightBatch`).
     pub(super) batch: Offset,
     /// Whether the record was released, and that change has not been written yet.
@@ -48,7 +50,7 @@ impl SharedRecord {
 }
 
 /// One change of state of some consecutive records.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Transition {
     /// The kind of state change.
     pub step: ShareStep,
@@ -60,4 +62,6 @@ pub struct Transition {
     pub delivery_count: u16,
     /// The member that held the records.
     pub member: ShareMember,
+    /// The identities of the records, if the group has given them up. The log may no longer have them.
+    pub(crate) given_up: Vec<RecordId>,
 }

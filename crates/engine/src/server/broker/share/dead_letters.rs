@@ -4,7 +4,7 @@
 //! archives the record, whether or not the write succeeded. So a dead letter can be lost, or written twice.
 
 use super::fetch::record_transitions;
-use crate::base::{BrokerId, ErrorCode, GroupId, LeaderEpoch, Micros, Offset, PartitionId, ShortMap, ValueId};
+use crate::base::{BrokerId, ErrorCode, GroupId, LeaderEpoch, Micros, Offset, PartitionId, ShortMap};
 use crate::client::common::{Backoff, ClientKind};
 use crate::log::{BatchBuilder, Codec, DeadLetterHeaders, DeadLetterReason, LogEntry, PayloadRecord, Record};
 use crate::node::Ctx;
@@ -23,8 +23,8 @@ const PRODUCE_TIMEOUT_US: Micros = 30_000_000;
 #[derive(Debug, Clone)]
 pub(super) struct PendingLetter {
     headers: DeadLetterHeaders,
-    /// The record to write. `None` if the original is no longer in the log.
-    record: Option<Record>,
+    /// The record to write.
+    record: Record,
     /// The member that held the original last.
     member: ShareMember,
     /// The epoch in which this broker led the original's partition.
@@ -74,9 +74,8 @@ impl Broker {
             let offsets = transition.first..transition.first + u64::from(transition.records);
 
             if let Some(counters) = ctx.share_counters(partition) {
-                let record_at = |offset| self.entry_at(partition, offset)?.record_at(offset);
-                for (_, record) in offsets.clone().filter_map(record_at) {
-                    counters.add_given_up(group, record, has_dead_letters);
+                for &id in &transition.given_up {
+                    counters.add_given_up(group, id, has_dead_letters);
                 }
             }
             self.queue_dead_letters(
@@ -115,7 +114,9 @@ impl Broker {
             return;
         };
         for (offset, record) in shared.records().filter(|(_, own)| own.state == RecordState::Archiving) {
-            let Some(why) = reason(offset, record) else { continue };
+            let (Some(why), Some(id)) = (reason(offset, record), record.id) else {
+                continue;
+            };
             let mut headers = DeadLetterHeaders {
                 topic: topic.name.clone(),
                 partition,
@@ -126,7 +127,7 @@ impl Broker {
                 copied_from: None,
             };
             let letter = PendingLetter {
-                record: self.copy_original(&mut headers),
+                record: self.copy_original(&mut headers).unwrap_or(Record::empty(id)),
                 headers,
                 member: record.member,
                 leader_epoch: shared.leader_epoch(),
@@ -143,9 +144,9 @@ impl Broker {
         self.replicas.get(partition)?.log.entries_from(offset).next()
     }
 
-    /// Returns the record for a dead letter, and notes in `headers` where a real client's bytes are. The key and the
-    /// value are null unless the group copies records, and the original can be read within the dead-letter topic's
-    /// `max.message.bytes` (`ShareGroupDLQRecordFetcher`).
+    /// Returns the original for its dead letter, and notes in `headers` where a real client's bytes are. `None` unless
+    /// the group copies records, and the original can be read within the dead-letter topic's `max.message.bytes`
+    /// (`ShareGroupDLQRecordFetcher`).
     fn copy_original(&self, headers: &mut DeadLetterHeaders) -> Option<Record> {
         let entry = self.entry_at(headers.partition, headers.offset)?;
         let (index, original) = entry.record_at(headers.offset)?;
@@ -162,12 +163,7 @@ impl Broker {
             });
             return Some(*original);
         }
-        Some(Record {
-            key: None,
-            value: Some(ValueId::NULL),
-            value_bytes: 0,
-            ..*original
-        })
+        None
     }
 
     fn max_message_bytes(&self, partition: PartitionId) -> u32 {
@@ -200,7 +196,7 @@ impl Broker {
             if !matches!(letter.state, LetterState::Waiting { until_us } if until_us <= ctx.now()) {
                 continue;
             }
-            let (Some(to), Some(_)) = (self.destination(&letter.headers), letter.record) else {
+            let Some(to) = self.destination(&letter.headers) else {
                 letter.state = LetterState::Failed;
                 continue;
             };
@@ -246,10 +242,7 @@ impl Broker {
         let mut batches = Vec::new();
         for (to, letters) in by_partition.iter_mut() {
             let mut builder = BatchBuilder::new(ctx.now(), self.max_message_bytes(*to));
-            letters.retain(|letter| {
-                let add = |record| builder.try_add_dead_letter(record, &letter.headers, ctx.dictionary());
-                letter.record.is_some_and(add)
-            });
+            letters.retain(|letter| builder.try_add_dead_letter(letter.record, &letter.headers, ctx.dictionary()));
             batches.push((*to, builder.build(ctx.me(), 0, None)));
         }
 
@@ -311,6 +304,7 @@ impl Broker {
             records: 1,
             delivery_count: letter.headers.delivery_count,
             member: letter.member,
+            given_up: Vec::new(),
         });
         record_transitions(partition, &transitions.collect::<Vec<_>>(), ctx);
 

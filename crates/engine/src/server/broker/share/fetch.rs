@@ -142,6 +142,7 @@ impl Broker {
                     records: u32::try_from(batch.last.saturating_sub(batch.first) + 1).unwrap_or(u32::MAX),
                     delivery_count: 0,
                     member,
+                    given_up: Vec::new(),
                 });
                 record_transitions(partition, &refused.collect::<Vec<_>>(), ctx);
                 Err(error)
@@ -303,6 +304,7 @@ impl Broker {
                 records: u32::try_from(range.last - range.first + 1).unwrap_or(u32::MAX),
                 delivery_count: range.delivery_count,
                 member,
+                given_up: Vec::new(),
             };
             record_transitions(partition, &[transition], ctx);
         }
