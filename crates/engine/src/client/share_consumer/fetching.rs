@@ -139,6 +139,8 @@ impl ShareConsumer {
             for entry in entries.filter(|entry| entry.base_offset <= range.last && entry.end_offset() > range.first) {
                 for (offset, record) in entry.records() {
                     if (range.first..=range.last).contains(&offset) {
+                        let index = entry.index_of(offset);
+                        let headers = entry.batch.headers().get(index);
                         records += 1;
                         self.buffer.push_back(AcquiredRecord {
                             partition: part.partition,
@@ -146,7 +148,7 @@ impl ShareConsumer {
                             delivery_count: range.delivery_count,
                             subject: record.subject,
                             sequence: record.sequence,
-                            sent_us: entry.batch.sent_us(entry.index_of(offset)),
+                            sent_us: headers.map_or_else(|| entry.batch.sent_us(index), |headers| headers.sent_us),
                             ends_batch: offset + 1 == entry.end_offset() || offset == range.last,
                         });
                     }
