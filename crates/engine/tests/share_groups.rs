@@ -343,3 +343,41 @@ fn records_that_retention_removes_are_counted() {
     assert!(balance.processed > 0, "{balance:?}");
     assert_eq!(balance.processed + balance.removed, observe(&world, "acknowledged"));
 }
+
+/// Retention overtakes the members, which are too slow and reject each record about ben.
+const OVERTAKEN: [(&str, &str); 8] = [
+    ("share.acknowledgement.mode", "explicit"),
+    ("poison", "key:ben"),
+    ("processing.ms", "400"),
+    ("max.poll.records", "5"),
+    ("retention.ms", "5000"),
+    ("segment.ms", "2000"),
+    ("log.retention.check.interval.ms", "1000"),
+    ("log.initial.task.delay.ms", "1000"),
+];
+
+#[test]
+fn a_rejected_record_that_has_left_the_log_is_still_accounted_for() {
+    for (dlq, measure) in [("dlq.orders", "share_dead_lettered"), ("", "share_skipped")] {
+        let mut world = world(&[&OVERTAKEN[..], &[("errors.deadletterqueue.topic.name", dlq)]].concat());
+        world.run_until(30 * SECOND);
+        finish(&mut world);
+        assert!(observe(&world, "share_rejected") > 20);
+        assert_eq!(observe(&world, measure), observe(&world, "share_rejected"));
+    }
+}
+
+#[test]
+fn the_page_counts_the_same_unread_records_as_the_report() {
+    let cases: [&[(&str, &str)]; 2] = [&OVERTAKEN, &[("share.auto.offset.reset", "latest")]];
+    for settings in cases {
+        let mut world = world(settings);
+        for second in 1..=30 {
+            world.run_until(second * SECOND);
+            let by_partition = world.first().share_outcome(0).never_read;
+            let in_report: u64 = by_partition.iter().map(|missed| missed.records).sum();
+            assert_eq!(observe(&world, "share_never_read"), in_report, "at {second} s");
+        }
+        assert!(observe(&world, "share_never_read") > 100);
+    }
+}

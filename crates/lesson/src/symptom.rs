@@ -55,6 +55,7 @@ impl IntendedSymptom {
                     Measure::LOST_IN_RETRY,
                     Measure::SKIPPED_BY_RESET,
                     Measure::DELETED_UNREAD,
+                    Measure::SHARE_NEVER_READ,
                 ],
             ),
             Self::Repeated => (

@@ -11,11 +11,27 @@ use std::collections::BTreeSet;
 /// Describes the first count of a share group that is wrong, once the cluster has recovered. `None` if all are correct.
 pub(super) fn miscounted_share_group(focus: Focus, checker: &Checker) -> Option<String> {
     let groups = focus.share_groups();
+    if let Err(wrong) = compare_never_read(focus, &groups) {
+        return Some(format!("a share group {wrong}"));
+    }
     groups.iter().enumerate().find_map(|(index, group)| {
         let balance = focus.share_outcome(index).balance;
         let wrong = compare(focus, group, balance, checker).err()?;
         Some(format!("the share group {} {wrong}: {balance:?}", group.id))
     })
+}
+
+/// Compares the page's incremental count with the report's, which reads the whole topic.
+fn compare_never_read(focus: Focus, groups: &[ShareGroupView]) -> Result<(), String> {
+    let outcomes: Vec<_> = (0..groups.len()).map(|index| focus.share_outcome(index)).collect();
+    // The page also counts a record whose duplicate is still waiting.
+    if outcomes.iter().any(|outcome| outcome.balance.waiting > 0) {
+        return Ok(());
+    }
+    let partitions = outcomes.iter().flat_map(|outcome| &outcome.never_read);
+    let in_report: u64 = partitions.map(|missed| missed.records).sum();
+    let on_page = Measure::SHARE_NEVER_READ.read(focus, None, None);
+    expect("never read, on the page", on_page, in_report as usize)
 }
 
 fn compare(focus: Focus, group: &ShareGroupView, shown: Balance, checker: &Checker) -> Result<(), String> {

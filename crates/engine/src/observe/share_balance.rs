@@ -6,6 +6,7 @@ use crate::apps::application::{ConsumerRole, NeverRead};
 use crate::base::{GroupId, RecordId, RecordSet, grown};
 use crate::server::share::{AcknowledgementMode, ShareGroupSetup};
 use crate::sim::Focus;
+use crate::sim::unread::PassedRange;
 use crate::wire::IsolationLevel;
 
 /// What has become of a topic's records in one share group.
@@ -31,7 +32,7 @@ struct StoredRecords {
     finished: Vec<RecordSet>,
 }
 
-impl Focus<'_> {
+impl<'w> Focus<'w> {
     /// Counts the topic's records by their outcome in a share group. `group` is an index into the topic's
     /// `share.groups`.
     ///
@@ -113,6 +114,60 @@ impl Focus<'_> {
             .enumerate()
             .filter_map(skipped_by)
             .sum()
+    }
+
+    /// Counts the records that share groups will never read, summed over the groups. Unlike [`Self::share_outcome`],
+    /// this is fast enough for every frame, but it also counts a record whose duplicate the group has yet to read.
+    #[must_use]
+    pub fn never_read_by_share_groups(self) -> NeverRead {
+        let groups = 0..self.topic().share_groups.len();
+        groups.map(|group| self.never_read_by(group)).sum()
+    }
+
+    fn never_read_by(self, group: usize) -> NeverRead {
+        let name: GroupId = self.topic().share_groups[group].name.as_str().into();
+        let counters = &self.writes().share;
+        let mut handled = Vec::from_iter(counters.group(group).map(|group| &group.processed));
+        if let Some(given_up) = counters.given_up.get(&name) {
+            handled.extend([&given_up.for_dlq, &given_up.skipped]);
+        }
+        let count_unhandled = |records: &RecordSet| {
+            let unhandled = handled.iter().fold(records.clone(), |left, set| left.without(set));
+            unhandled.count()
+        };
+
+        let ranges = self.passed_ranges(&name);
+        let mut index = self.world().unread.passed_by(self.topic, name);
+        index.refresh(&ranges, |(subject, sequence)| {
+            handled.iter().any(|set| set.contains(subject, sequence))
+        });
+
+        // Each replica compacts by itself, so the group may have passed a record as a gap.
+        let mut missed = index.passed.without(&self.writes().identities.removed);
+        for records in counters.deleted.iter().chain([&index.before_beginning]) {
+            missed.insert_all(records);
+        }
+        NeverRead {
+            records: count_unhandled(&missed),
+            skipped_by_reset: count_unhandled(&index.before_beginning),
+        }
+    }
+
+    fn passed_ranges(self, group: &GroupId) -> Vec<PassedRange<'w>> {
+        let world = self.world();
+        let skips_aborted = self.share_group_config(group).isolation == IsolationLevel::ReadCommitted;
+        let ranges = self.topic_partitions().filter_map(|(partition, _)| {
+            let (replica, log) = world.authoritative_replica(partition, world.image().partitions.get(&partition)?)?;
+            Some(PassedRange {
+                partition,
+                replica,
+                log,
+                began: world.share_states.began(partition, group)?,
+                start: world.share_states.start(partition, group)?,
+                skips_aborted,
+            })
+        });
+        ranges.collect()
     }
 
     /// Whether a member of the share group has processed the record, or has accepted it implicitly after a failure.

@@ -12,15 +12,24 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
     let groups = observed.world.share_groups();
     list.extend(groups.iter().filter_map(|group| behind(observed, group)));
 
+    // The counts are sums over the groups.
+    let subject = if groups.len() == 1 {
+        "a share group has"
+    } else {
+        "share groups have"
+    };
     let lost = observed.world.lost_share_dead_letters();
     if lost > 0 {
-        let sentence = format!("a share group has lost {}", counted(lost, "dead letter"));
+        let sentence = format!("{subject} lost {}", counted(lost, "dead letter"));
         list.push(Symptom::new(SymptomKind::LostAfterFailure, Severity::Fault, &sentence).with_size(lost));
     }
 
-    let skipped = observed.world.skipped_by_share_groups();
+    // Every new group starts at the end of the log by default, so that is no symptom.
+    let never_read = observed.world.never_read_by_share_groups();
+    let missed = never_read.records - never_read.skipped_by_reset;
+    let skipped = observed.world.skipped_by_share_groups() + missed;
     if skipped > 0 {
-        let sentence = format!("a share group has skipped {}", counted(skipped, "record"));
+        let sentence = format!("{subject} skipped {}", counted(skipped, "record"));
         list.push(Symptom::new(SymptomKind::RecordsSkipped, Severity::Warning, &sentence).with_size(skipped));
     }
 }

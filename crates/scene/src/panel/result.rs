@@ -66,6 +66,7 @@ lines! {
     SHARE_DEAD_LETTERED "in a share group’s DLQ" "rejected, or delivered too often" None, false;
     SHARE_DEAD_LETTERS_LOST "lost by a share group" "given up, but in no DLQ" None, true;
     SHARE_SKIPPED "skipped by a share group" "they failed, and got no dead letter" None, true;
+    SHARE_NEVER_READ "never read by a share group" "before its start offset, or deleted too early" None, true;
     ABORTED_RECORDS "aborted" "read_committed consumers do not get them" None, false;
     REMOVED "removed from the log" "by retention, compaction or DeleteRecords" None, false;
     PROCESSED_IN_BOTH "processed in both regions" "duplicates after a failover" None, true;

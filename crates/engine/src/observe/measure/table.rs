@@ -328,6 +328,8 @@ measures! { |s|
         = s.world.lost_share_dead_letters();
     share_skipped (Run) "records that share groups gave up without a DLQ, or accepted implicitly after a failure"
         = s.world.skipped_by_share_groups();
+    share_never_read (Run) "records that share groups will never read: they were skipped, or deleted too early"
+        = s.world.never_read_by_share_groups().records;
     share_processed (Run) "how often share consumers processed a record" = s.writes().share.processed;
     share_failed (Run) "how often a share consumer failed to process a record" = s.writes().share.failed;
     share_processed_again (Run) "how often share consumers processed a record again"

@@ -102,6 +102,11 @@ impl ShareStates {
         self.all.get(&(partition, group.clone()))?.began
     }
 
+    /// Returns the share-partition start offset of the last write, or `None` if the group has no state.
+    pub(crate) fn start(&self, partition: PartitionId, group: &GroupId) -> Option<Offset> {
+        Some(self.all.get(&(partition, group.clone()))?.start)
+    }
+
     /// Whether the group has finished or passed the record at this offset, so that no leader delivers it any more.
     pub(crate) fn is_finished(&self, partition: PartitionId, group: &GroupId, offset: Offset) -> bool {
         let Some(state) = self.all.get(&(partition, group.clone())) else {

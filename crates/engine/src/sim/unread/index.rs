@@ -3,9 +3,10 @@
 //! The page asks that for every frame, so a refresh reads only what has changed. The index is a cache: it has the same
 //! content whenever and however often it was refreshed, and nothing in the run depends on it.
 
+use super::passed::PassedIndex;
 use super::{AuthoritativeReplica, ShareLetterFilter, UnreadRange};
 use crate::apps::application::RedrivenOffsets;
-use crate::base::{Chunked, Offset, PartitionId, RecordId, ShortMap, TopicId};
+use crate::base::{Chunked, GroupId, Offset, PartitionId, RecordId, ShortMap, TopicId};
 use std::cell::{RefCell, RefMut};
 use std::collections::{BTreeSet, VecDeque};
 
@@ -22,7 +23,11 @@ pub(crate) enum IndexScope {
 
 /// The indexes that observers have asked for.
 #[derive(Debug, Default)]
-pub(crate) struct UnreadIndexes(RefCell<ShortMap<IndexScope, UnreadIndex>>);
+pub(crate) struct UnreadIndexes {
+    unread: RefCell<ShortMap<IndexScope, UnreadIndex>>,
+    /// By the index of a topic, and the name of a share group.
+    passed: RefCell<ShortMap<(usize, GroupId), PassedIndex>>,
+}
 
 impl Clone for UnreadIndexes {
     /// Returns empty indexes, so that a keyframe does not grow with the backlog.
@@ -33,7 +38,11 @@ impl Clone for UnreadIndexes {
 
 impl UnreadIndexes {
     pub(crate) fn get(&self, scope: IndexScope) -> RefMut<'_, UnreadIndex> {
-        RefMut::map(self.0.borrow_mut(), |indexes| indexes.or_default(scope))
+        RefMut::map(self.unread.borrow_mut(), |indexes| indexes.or_default(scope))
+    }
+
+    pub(crate) fn passed_by(&self, topic: usize, group: GroupId) -> RefMut<'_, PassedIndex> {
+        RefMut::map(self.passed.borrow_mut(), |indexes| indexes.or_default((topic, group)))
     }
 }
 

@@ -1,8 +1,10 @@
 //! Finds the part of each log that a group has yet to read: in its topic, its retry topics and its DLQ.
 
 mod index;
+mod passed;
 
 pub(crate) use index::{IndexScope, UnreadIndex, UnreadIndexes};
+pub(crate) use passed::PassedRange;
 
 use super::ledger::AuthoritativeReplica;
 use super::{Focus, World};
