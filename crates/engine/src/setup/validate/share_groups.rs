@@ -3,21 +3,31 @@
 //! None of them is an error, because an action or a real client can add the missing kind of group.
 
 use crate::server::share::AcknowledgementMode;
-use crate::setup::{Setting, Setup};
+use crate::setup::{Scope, Setting, Setup};
 use crate::trace::Command;
 
 /// The settings of an application that a share consumer ignores. It processes one record at a time, and leaves retries
 /// to the broker.
-const FOR_CONSUMER_GROUPS: [&Setting; 5] = [
-    Setting::FAILURE_POLICY,
-    Setting::RETRY_DELAYS_MS,
-    Setting::WORKERS,
-    Setting::PROCESSING_BATCH_SIZE,
-    Setting::SINK_DEDUP,
+#[rustfmt::skip]
+const FOR_CONSUMER_GROUPS: &[&Setting] = &[
+    Setting::FAILURE_POLICY, Setting::FAILURE_SCOPE, Setting::DEAD_LETTERS, Setting::REDRIVE_TO,
+    Setting::DEAD_LETTER_MAX_MESSAGE_BYTES, Setting::WORKERS, Setting::PROCESSING_BATCH_SIZE, Setting::SINK_DEDUP,
+    Setting::OUTPUT_TOPIC, Setting::COMMIT, Setting::ENABLE_AUTO_COMMIT, Setting::GROUP_PROTOCOL,
+    Setting::PARTITION_ASSIGNMENT_STRATEGY, Setting::MAX_POLL_INTERVAL_MS, Setting::SESSION_TIMEOUT_MS,
+    Setting::CONSUMER_BYTE_RATE, Setting::ISOLATION_LEVEL, Setting::AUTO_OFFSET_RESET,
 ];
+
+fn is_for_consumer_groups(setting: &'static Setting) -> bool {
+    FOR_CONSUMER_GROUPS.contains(&setting) || setting.scope() == Scope::Group && setting.name.starts_with("retry.")
+}
+
+fn is_for_share_groups(setting: &'static Setting) -> bool {
+    setting.name.starts_with("share.") || setting.name.starts_with("group.share.")
+}
 
 pub(super) fn notes(setup: &Setup) -> Vec<String> {
     let mut notes = ignored_by_share_groups(setup);
+    notes.extend(without_share_groups(setup));
     notes.extend(unused_dead_letter_topic(setup).map(str::to_owned));
     notes
 }
@@ -31,16 +41,25 @@ fn ignored_by_share_groups(setup: &Setup) -> Vec<String> {
         return Vec::new();
     }
 
-    FOR_CONSUMER_GROUPS
-        .iter()
-        .filter(|setting| setting.read(setup) != setting.default())
-        .map(|setting| {
-            format!(
-                "{} has no effect on share groups, only on consumer groups",
-                setting.name
-            )
-        })
-        .collect()
+    let note = |setting: &Setting| match Setting::find(&format!("share.{setting}")) {
+        Some(own) => format!("{setting} has no effect on share groups: they use {own}"),
+        None => format!("{setting} has no effect on share groups, only on consumer groups"),
+    };
+    changed(setup, is_for_consumer_groups).map(note).collect()
+}
+
+/// Returns a note for each setting of share groups in a run that has none.
+fn without_share_groups(setup: &Setup) -> Vec<String> {
+    if setup.share_groups().next().is_some() || setup.serves_clients {
+        return Vec::new();
+    }
+    let note = |setting: &Setting| format!("{setting} has no effect without share.groups");
+    changed(setup, is_for_share_groups).map(note).collect()
+}
+
+/// Returns those of the selected settings that do not have their default.
+fn changed(setup: &Setup, is_selected: fn(&'static Setting) -> bool) -> impl Iterator<Item = &'static Setting> {
+    Setting::all().filter(move |setting| is_selected(setting) && setting.read(setup) != setting.default())
 }
 
 /// Says why the dead-letter topic of share groups will not get the records that fail.
