@@ -150,3 +150,11 @@ test("the Retries tab is accessible, and the page cannot be scrolled sideways", 
   await expect(id(page, "journey-place")).toHaveCount(4);
   await expectAccessibleEverywhere(page);
 });
+
+test("with only a share group, the tab shows its dead letters and no policy", async ({ page }) => {
+  const share = "share.groups=workers:1;share.acknowledgement.mode=explicit;share.auto.offset.reset=earliest";
+  await view(page, `${run};consumers=0;${share};errors.deadletterqueue.topic.name=dlq.jobs;poison=offset:0:1`, 15);
+  await expect(id(page, "share-flow-dlq-waiting")).toHaveText("1");
+  await expect(id(page, "share-flow-dlq")).toContainText("dlq.jobs");
+  await expect(id(page, "retries")).not.toContainText(/Nothing has failed|spring-default/);
+});

@@ -71,7 +71,7 @@ pub(super) fn ResultPanel() -> Html {
         metrics: scene::metrics(run.focus()),
         intended: page.playback.intended(),
         is_real_group: run.focus().is_real_group(),
-        has_only_share_groups: run.focus().is_unused_group() && !run.focus().topic().share_groups.is_empty(),
+        has_only_share_groups: run.focus().has_only_share_groups(),
         has_regions: run.focus().mirrored().is_some(),
         trials: match kept.as_ref().map_or(run.plan(), |(kept, _)| &kept.plan) {
             _ if run.is_live() => Rc::default(),

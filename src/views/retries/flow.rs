@@ -11,14 +11,15 @@ use partitura_scene::views::retries::flow::{Arrow, ColumnExit, ColumnKind, Topic
 use partitura_scene::views::retries::scene::RetriesScene;
 use yew::{Callback, Html, html};
 
-/// Renders the main topic, the retry topics and the DLQ from left to right, or stacked in a narrow window.
-pub(super) fn flow(scene: &RetriesScene, on: &Callback<Msg>) -> Html {
+/// Renders the main topic, the retry topics and the DLQ from left to right, or stacked in a narrow window. `id` is the
+/// list's test id, and the prefix of those of its columns.
+pub(super) fn flow(id: &'static str, columns: &[TopicColumn], scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     html! {
-        <ol class="flow" data-testid="flow" aria-label="Topics, from the first attempt to the DLQ">
-            { for scene.columns.iter().map(|one| html! {
+        <ol class="flow" data-testid={id} aria-label="Topics, from the first attempt to the DLQ">
+            { for columns.iter().map(|one| html! {
                 <>
                     if let Some(arrow) = &one.arrow { { arrow_of(arrow) } }
-                    { column(one, scene, on) }
+                    { column(id, one, scene, on) }
                 </>
             }) }
         </ol>
@@ -36,11 +37,11 @@ fn arrow_of(arrow: &Arrow) -> Html {
     }
 }
 
-fn column(one: &TopicColumn, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
+fn column(flow_id: &str, one: &TopicColumn, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     let (id, kind, waits) = match one.of {
-        ColumnKind::Main => ("flow-main".to_owned(), "main", "waiting"),
-        ColumnKind::Tier(tier) => (format!("flow-retry-{tier}"), "tier", "waiting"),
-        ColumnKind::DeadLetters => ("flow-dlq".to_owned(), "dead", "dead"),
+        ColumnKind::Main => (format!("{flow_id}-main"), "main", "waiting"),
+        ColumnKind::Tier(tier) => (format!("{flow_id}-retry-{tier}"), "tier", "waiting"),
+        ColumnKind::DeadLetters => (format!("{flow_id}-dlq"), "dead", "dead"),
     };
     let more = one.waiting.saturating_sub(one.cells.len() as u64);
     html! {
@@ -56,7 +57,7 @@ fn column(one: &TopicColumn, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
                 />
             </p>
             if one.of == ColumnKind::Main {
-                <p class="flow-mark">{ symptom_badge(scene.mark.as_ref()) }</p>
+                <p class="flow-mark">{ symptom_badge(one.mark.as_ref()) }</p>
             } else {
                 <ul class="flow-cells" aria-label={format!("Records in {}, next due first", one.topic)}>
                     { for one.cells.iter().map(|waiting| cell(waiting, scene, on)) }
@@ -107,13 +108,13 @@ fn end(column: &str, end: &ColumnExit) -> Html {
     }
 }
 
-/// Returns the heading of a topic's column. Retry topics and the DLQ show only their suffix, because the columns are
-/// narrow.
+/// Returns the heading of a topic's column. Retry topics and the DLQ show only their suffix, if they have the usual
+/// one, because the columns are narrow.
 fn shown_name(one: &TopicColumn) -> String {
     let ending = match one.of {
-        ColumnKind::Main => return one.topic.clone(),
+        ColumnKind::Main => None,
         ColumnKind::Tier(_) => one.topic.rfind("-retry-"),
         ColumnKind::DeadLetters => one.topic.rfind("-dlq"),
     };
-    format!("…{}", ending.map_or("", |start| &one.topic[start..]))
+    ending.map_or_else(|| one.topic.clone(), |start| format!("…{}", &one.topic[start..]))
 }

@@ -7,6 +7,7 @@ mod lists;
 mod switches;
 
 use super::ViewProps;
+use crate::components::band::Band;
 use crate::components::button::Button;
 use crate::context::{Pace, RunContext, use_run, use_unless_seeking};
 use crate::panel::events::show_causes_by_id;
@@ -19,6 +20,7 @@ use partitura_scene::palette::RecordMark;
 use partitura_scene::panel::result::Trial;
 use partitura_scene::views::retries::followed;
 use partitura_scene::views::retries::scene::RetriesScene;
+use partitura_scene::views::retries::share_groups::ShareGroupFailures;
 use switches::{empty_state, head};
 use yew::{Callback, Html, Properties, html};
 
@@ -93,9 +95,18 @@ fn picture(scene: &RetriesScene, is_one: bool, on: &Callback<Msg>) -> Html {
             data-testid="retries"
             tabindex="0"
         >
-            { head(&scene.switches, is_one, on) }
-            if !scene.has_failed { { empty_state(&scene.switches, on) } }
-            { flow(scene, on) }
+            { head(scene, is_one, on) }
+            if !scene.has_failed { { empty_state(scene, on) } }
+            if !scene.has_only_share_groups { { consumer_group(scene, is_one, on) } }
+            if let Some(groups) = &scene.share_groups { { share_groups(groups, scene, on) } }
+        </section>
+    }
+}
+
+fn consumer_group(scene: &RetriesScene, is_one: bool, on: &Callback<Msg>) -> Html {
+    html! {
+        <>
+            { flow("flow", &scene.columns, scene, on) }
             { blocked_partitions(scene, on) }
             { skipped(scene, on) }
             <div class="retries-pair">
@@ -105,7 +116,16 @@ fn picture(scene: &RetriesScene, is_one: bool, on: &Callback<Msg>) -> Html {
                 </div>
                 { journey::followed(scene, on) }
             </div>
-        </section>
+        </>
+    }
+}
+
+fn share_groups(groups: &ShareGroupFailures, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
+    html! {
+        <Band plain=true class="retries-part" label={groups.title.clone()} title={Html::from(&groups.title)}>
+            <p class="retries-note">{ groups.about }</p>
+            { flow("share-flow", &groups.columns, scene, on) }
+        </Band>
     }
 }
 

@@ -5,10 +5,14 @@ use crate::components::button::{button, choice};
 use crate::components::icon::{Icon, icon_svg};
 use partitura_engine::setup::Setting;
 use partitura_run::intent::Intent;
+use partitura_scene::views::retries::scene::RetriesScene;
 use partitura_scene::views::retries::switches::{FailureControls, POLICIES};
 use yew::{Callback, Html, html};
 
-pub(super) fn head(switches: &FailureControls, is_one: bool, on: &Callback<Msg>) -> Html {
+pub(super) fn head(scene: &RetriesScene, is_one: bool, on: &Callback<Msg>) -> Html {
+    let switches = &scene.switches;
+    // The policy is that of the consumer group's application. A share group has none.
+    let has_policy = !scene.has_only_share_groups;
     let policies = POLICIES.map(|(name, ..)| {
         let set = on.reform(move |_| Msg::Intent(Intent::Set(Setting::FAILURE_POLICY, name.to_owned())));
         (name, name == switches.policy, set)
@@ -17,11 +21,11 @@ pub(super) fn head(switches: &FailureControls, is_one: bool, on: &Callback<Msg>)
         <header class="retries-head">
             <div>
                 <h2>{ "Records that cannot be processed" }</h2>
-                <p>{ switches.about }</p>
+                if has_policy { <p>{ switches.about }</p> }
             </div>
-            if is_one {
+            if has_policy && is_one {
                 { choice("Error handling (a change restarts the run)", "policy", &policies) }
-            } else {
+            } else if has_policy {
                 <p class="mono">{ switches.policy }</p>
             }
             { causes(switches, on) }
@@ -65,7 +69,8 @@ fn causes(switches: &FailureControls, on: &Callback<Msg>) -> Html {
 }
 
 /// Renders the empty state shown until something fails, with buttons that inject failures.
-pub(super) fn empty_state(switches: &FailureControls, on: &Callback<Msg>) -> Html {
+pub(super) fn empty_state(scene: &RetriesScene, on: &Callback<Msg>) -> Html {
+    let switches = &scene.switches;
     let make = |id: &'static str, text: &'static str, name: &'static Setting, value: &str| {
         let title = format!("{name} = {value}");
         let value = value.to_owned();
@@ -87,7 +92,7 @@ pub(super) fn empty_state(switches: &FailureControls, on: &Callback<Msg>) -> Htm
                     }
                     { make("make-failures", "Fail 5 % of attempts", Setting::FAILURE_PERCENT, "5") }
                     { make("make-outage", "Stop the service", Setting::DOWNSTREAM, "down") }
-                    if switches.policy != "retry-topics" {
+                    if switches.policy != "retry-topics" && !scene.has_only_share_groups {
                         <span>
                             { "The policy above decides what happens then. " }
                             <code>{ "retry-topics" }</code>{ " shows the most." }

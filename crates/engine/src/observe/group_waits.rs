@@ -42,6 +42,12 @@ impl Focus<'_> {
         has_other_groups && self.own_apps().next().is_none() && self.reads().latency.count() == 0
     }
 
+    /// Whether share groups read the topic, and the consumer group is [unused](Self::is_unused_group).
+    #[must_use]
+    pub fn has_only_share_groups(self) -> bool {
+        !self.topic().share_groups.is_empty() && self.is_unused_group()
+    }
+
     /// Summarises how well the group has kept up. Returns `None` for an [unused group](Self::is_unused_group).
     ///
     /// This reads the retry topics, so it is too slow to call on every frame.

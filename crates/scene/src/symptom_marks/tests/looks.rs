@@ -34,7 +34,7 @@ pub(super) const VIEWS: &[(&str, Alarm)] = &[
             .min()
     }),
     ("Groups", groups),
-    ("Retries", |moment| worst(&moment.retries().mark)),
+    ("Retries", |moment| worst(&moment.retries().columns[0].mark)),
     ("Queue", |moment| of_topic(&moment.queue().topic.marks)),
     ("Disks", |moment| {
         badges(&drawing(moment.playback, ViewId::Disks, (1000.0, 600.0)))

@@ -50,7 +50,10 @@ pub fn costs(run: &Run, retries: &RetriesView, stands: &[BlockingRow]) -> Vec<Co
         let about = "to retry, after an earlier record that failed".to_owned();
         ("followed", "followed their key", about, followed)
     });
-    let written = failed.sent_to_retry + failed.sent_to_dead_letters + failed.redriven;
+    let mut written = failed.sent_to_retry + failed.sent_to_dead_letters + failed.redriven;
+    if world.group().application.stream_dlq().is_some() {
+        written += world.dead_letters();
+    }
     let costs = [
         Some(("waited", "waited", longest, tally.waited() + waiting)),
         in_order,
@@ -88,7 +91,7 @@ pub fn costs(run: &Run, retries: &RetriesView, stands: &[BlockingRow]) -> Vec<Co
 
 fn again_text(repeated: u64, ignored: u64) -> String {
     match (repeated, ignored) {
-        (0, 0) => "after a crash, or a rebalance".to_owned(),
+        (0, 0) => "after a crash, a rebalance or a redrive".to_owned(),
         (0, _) => "all ignored by the database".to_owned(),
         (_, 0) => "each booked twice".to_owned(),
         (_, ignored) => format!("{} ignored by the database", grouped(ignored)),

@@ -1,6 +1,7 @@
 //! The flow of records: a column for each topic, and arrows between them.
 
 use crate::palette::{Palette, RecordMark};
+use crate::symptom_marks::SymptomMark;
 use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{ClusterView, FailedView, RetriesView, TierView};
@@ -34,6 +35,8 @@ pub struct TopicColumn {
     pub arrow: Option<Arrow>,
     /// The number of records that wait in the topic. For the main topic, this is the group's lag.
     pub waiting: u64,
+    /// The run's worst symptom. Only the first column of the view has it.
+    pub mark: Option<SymptomMark>,
     /// The first waiting records, at most `CELLS`. Those of a retry topic are sorted by due time.
     pub cells: Vec<WaitingRecord>,
     /// Label and value pairs, such as the next due time, the age of the oldest failure and the paused partitions.
@@ -77,6 +80,23 @@ pub struct ColumnExit {
     pub is_good: bool,
 }
 
+impl ColumnExit {
+    /// Returns the outcomes of a topic that consumers read. Skipped records are listed only if there are any.
+    pub(super) fn processed_and_skipped(processed: u64, skipped: u64) -> Vec<Self> {
+        let exit = |label, count, is_good| Self {
+            id: label,
+            label,
+            count,
+            is_good,
+        };
+        let mut exits = vec![exit("processed", processed, true)];
+        if skipped > 0 {
+            exits.push(exit("skipped", skipped, false));
+        }
+        exits
+    }
+}
+
 /// The maximum number of records that a column shows.
 pub const CELLS: usize = 20;
 
@@ -106,6 +126,7 @@ pub fn columns(run: &Run, view: &ClusterView, palette: &Palette, retries: &Retri
     if run.focus().group().application.has_dead_letters() {
         columns.push(facts.dead_letters());
     }
+    columns.extend(facts.stream_dead_letters());
     columns
 }
 
@@ -127,7 +148,7 @@ impl FlowFacts<'_> {
             about: "the first attempt".to_owned(),
             waiting: lag,
             facts: self.main_facts(&counts, lag),
-            ends: ends(&counts),
+            ends: ColumnExit::processed_and_skipped(counts.processed, counts.skipped),
             ..TopicColumn::default()
         }
     }
@@ -186,6 +207,7 @@ impl FlowFacts<'_> {
             topic: tier.topic.clone(),
             about,
             arrow: Some(arrow),
+            mark: None,
             waiting: tier.waiting,
             cells: waiting
                 .iter()
@@ -193,7 +215,7 @@ impl FlowFacts<'_> {
                 .map(|failed| self.retry_cell(tier, failed))
                 .collect(),
             facts,
-            ends: ends(&counts),
+            ends: ColumnExit::processed_and_skipped(counts.processed, counts.skipped),
         }
     }
 
@@ -210,6 +232,7 @@ impl FlowFacts<'_> {
                 followed: 0,
             }),
             waiting: self.retries.dead,
+            mark: None,
             cells: letters
                 .iter()
                 .take(CELLS)
@@ -223,6 +246,23 @@ impl FlowFacts<'_> {
                 is_good: true,
             }],
         }
+    }
+
+    /// Returns the column of the DLQ of Kafka Streams, if the group has one. Its records have no headers to show.
+    fn stream_dead_letters(&self) -> Option<TopicColumn> {
+        let group = self.run.focus();
+        Some(TopicColumn {
+            of: ColumnKind::DeadLetters,
+            topic: group.group().application.stream_dlq()?.to_owned(),
+            about: "written by Kafka Streams".to_owned(),
+            arrow: Some(Arrow {
+                failed: self.tally.counts(ConsumerRole::Main).failed,
+                label: "failed",
+                followed: 0,
+            }),
+            waiting: group.dead_letters(),
+            ..TopicColumn::default()
+        })
     }
 
     /// Lists up to three paused partitions of a retry topic, the first to resume first, and counts the rest.
@@ -292,18 +332,4 @@ impl FlowFacts<'_> {
             tile,
         }
     }
-}
-
-fn ends(counts: &FailureCounts) -> Vec<ColumnExit> {
-    let end = |id, label, count, is_good| ColumnExit {
-        id,
-        label,
-        count,
-        is_good,
-    };
-    let mut ends = vec![end("processed", "processed", counts.processed, true)];
-    if counts.skipped > 0 {
-        ends.push(end("skipped", "skipped", counts.skipped, false));
-    }
-    ends
 }

@@ -9,6 +9,7 @@ pub mod cost;
 pub mod flow;
 pub mod followed;
 pub mod scene;
+pub mod share_groups;
 pub mod switches;
 
 pub use scene::RetriesScene;

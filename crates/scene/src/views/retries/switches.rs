@@ -60,6 +60,9 @@ pub const POLICIES: [(&str, FailurePolicy, &str); 6] = [
 /// The description of retry topics with `retry.keep.order`.
 const ORDERED_RETRIES: &str = "The record goes to a retry topic for each backoff. Later records of its key follow it.";
 
+/// The description of skipping in a Kafka Streams application that has a DLQ.
+const STREAM_DLQ: &str = "Kafka Streams writes the record to its DLQ, and skips it.";
+
 /// Lessons about this view.
 const LESSONS: [(&str, &str); 3] = [
     ("poison-record", "The poison pill"),
@@ -77,6 +80,7 @@ impl FailureControls {
             policy: policy.map_or("", |(name, ..)| name),
             about: match policy {
                 Some((_, FailurePolicy::RetryTopics, _)) if application.keep_order => ORDERED_RETRIES,
+                Some((_, FailurePolicy::Skip, _)) if application.stream_dlq().is_some() => STREAM_DLQ,
                 Some((.., about)) => about,
                 None => "",
             },

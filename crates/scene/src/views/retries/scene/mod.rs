@@ -4,6 +4,7 @@ use super::blocked::{BlockingRow, DeadLetterRow, SkippedRow, blocking_rows, lett
 use super::cost::{Cost, costs, trials};
 use super::flow::{TopicColumn, columns};
 use super::followed::{FollowedRecord, followed};
+use super::share_groups::ShareGroupFailures;
 use super::switches::FailureControls;
 use crate::palette::Palette;
 use crate::panel::result::Trial;
@@ -17,12 +18,14 @@ use partitura_run::{RecordName, Run};
 pub struct RetriesScene {
     /// The causes of failures, and the policy.
     pub switches: FailureControls,
-    /// Whether any attempt has failed so far.
+    /// Whether any attempt has failed so far, in the shown group or in a share group.
     pub has_failed: bool,
+    /// Whether only share groups read the topic. The view then leaves out the consumer group.
+    pub has_only_share_groups: bool,
+    /// The failed records of the topic's share groups, if it has any.
+    pub share_groups: Option<ShareGroupFailures>,
     /// The columns of the topics, from left to right.
     pub columns: Vec<TopicColumn>,
-    /// The worst symptom, on the column of the main topic.
-    pub mark: Option<SymptomMark>,
     /// The records that block a partition now.
     pub blocking: Vec<BlockingRow>,
     /// The last skipped records, the newest first.
@@ -52,11 +55,23 @@ impl RetriesScene {
         let retries = run.focus().retries();
         let blocking = blocking_rows(run, view, palette);
         let chosen = chosen.map(|name| (name.clone(), followed(run, palette, name)));
+        let has_only_share_groups = run.focus().has_only_share_groups();
+        let mut columns = columns(run, view, palette, &retries);
+        let mut share_groups = ShareGroupFailures::from_topic(run.focus());
+
+        let first_shown = match &mut share_groups {
+            Some(groups) if has_only_share_groups => &mut groups.columns[0],
+            _ => &mut columns[0],
+        };
+        first_shown.mark = SymptomMark::from_worst(symptoms);
+
+        let has_failed_in_share_group = share_groups.as_ref().is_some_and(|groups| groups.has_failed);
         Self {
             switches: FailureControls::from_run(run, view),
-            has_failed: retries.counters.failed_attempts > 0,
-            columns: columns(run, view, palette, &retries),
-            mark: SymptomMark::from_worst(symptoms),
+            has_failed: retries.counters.failed_attempts > 0 || has_failed_in_share_group,
+            has_only_share_groups,
+            share_groups,
+            columns,
             skipped: skipped(run, palette),
             letters: letters(&retries, palette, run.now()),
             dead: retries.dead,

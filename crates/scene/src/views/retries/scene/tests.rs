@@ -188,3 +188,61 @@ fn each_other_policy_is_a_trial() {
     }
     assert_eq!(trials(&played.0).len(), 6);
 }
+
+/// One share consumer, which rejects three records.
+fn with_share_group(more: &[(&str, &str)]) -> Played {
+    let common = [
+        ("share.groups", "workers:1"),
+        ("share.acknowledgement.mode", "explicit"),
+        ("share.auto.offset.reset", "earliest"),
+        ("poison", "offset:0:1,offset:0:2,offset:0:3"),
+    ];
+    Played::with(&[&common, more].concat())
+}
+
+#[test]
+fn with_only_a_share_group_the_view_shows_its_dead_letters() {
+    let settings = [("consumers", "0"), ("errors.deadletterqueue.topic.name", "dlq.jobs")];
+    let scene = with_share_group(&settings).at(15);
+    assert!(scene.has_failed && scene.has_only_share_groups);
+
+    let groups = scene.share_groups.unwrap();
+    let dlq = &groups.columns[1];
+    assert_eq!(groups.title, "Share group workers");
+    assert_eq!((&*dlq.topic, dlq.waiting), ("dlq.jobs", 3));
+    assert_eq!(dlq.arrow.as_ref().map(|arrow| arrow.failed), Some(3));
+}
+
+#[test]
+fn a_share_group_loses_dead_letters_that_it_cannot_write() {
+    let scene = with_share_group(&[("errors.deadletterqueue.topic.name", "jobs-dead")]).at(15);
+    assert!(!scene.has_only_share_groups);
+
+    let dlq = &scene.share_groups.unwrap().columns[1];
+    assert_eq!((dlq.waiting, dlq.ends[0].id, dlq.ends[0].count), (0, "lost", 3));
+}
+
+#[test]
+fn a_share_group_without_a_dlq_skips_what_it_gives_up() {
+    let scene = with_share_group(&[("consumers", "0")]).at(15);
+    let [topic] = &scene.share_groups.unwrap().columns[..] else {
+        panic!("there is no DLQ")
+    };
+    assert_eq!((topic.ends[1].id, topic.ends[1].count), ("skipped", 3));
+}
+
+#[test]
+fn the_dlq_of_kafka_streams_has_a_column() {
+    let link = "empty-cluster;rate=20;more.topics=out,dead;out/producers=0;dead/producers=0;output.topic=out;\
+                stream.operation=map;errors.dead.letter.queue.topic.name=dead;failure.policy=skip;poison=key:anna;\
+                @10=rate:0";
+    let playback = crate::playing::open(link, 15 * SECOND);
+    let run = playback.run();
+    let palette = Palette::new(run.focus().dictionary(), run.focus().known_keys());
+    let scene = RetriesScene::from_run(run, &run.focus().view(), &palette, &Symptoms::from_run(run), None);
+
+    let skipped = count(&scene, 0, "skipped");
+    assert!(skipped > 0 && !scene.switches.about.contains("lost"));
+    assert_eq!((&*scene.columns[1].topic, scene.columns[1].waiting), ("dead", skipped));
+    assert_eq!(cost(&scene, "second-writes"), skipped);
+}
