@@ -202,7 +202,7 @@ fn head(metrics: &TimelineScene, tools: Html) -> Html {
             <p class="ticker mono" title={metrics.last_event.clone()}>{ metrics.last_event.clone() }</p>
             <p class="legend">
                 { curve("key area", "throughput ", grouped(metrics.per_second) + "/s") }
-                { curve("key line", "lag ", grouped(metrics.lag)) }
+                if let Some(lag) = metrics.lag { { curve("key line", "lag ", grouped(lag)) } }
                 if metrics.beside.is_some() {
                     <span class="key broken" aria-hidden="true"></span><span>{ "right" }</span>
                 }

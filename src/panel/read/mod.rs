@@ -36,6 +36,7 @@ pub(super) fn ReadPanel() -> Html {
         .unwrap_or(page.layout.read_key);
     view(&ReadPanelModel {
         is_real_group: run.focus().is_real_group(),
+        has_only_share_groups: run.focus().has_only_share_groups(),
         rows: read_rows(run, &shown.palette, about),
         drains: shown.drains.iter().copied().collect(),
         processed: run.projections().reading.processed(),
@@ -51,6 +52,8 @@ pub(super) fn ReadPanel() -> Html {
 struct ReadPanelModel {
     /// Whether the group has only real clients as consumers.
     is_real_group: bool,
+    /// Whether share groups read the topic, and the shown consumer group has never had a consumer.
+    has_only_share_groups: bool,
     /// The last records in processing order.
     rows: Rc<[ReadRow]>,
     /// The lag of each partition and its trend.
@@ -71,9 +74,12 @@ struct ReadPanelModel {
 
 /// Renders the last processed records.
 fn view(shown: &ReadPanelModel) -> Html {
+    let only = |lead: &str| html! { <div class="panel-body reading"><p class="panel-lead">{ lead }</p></div> };
     if shown.is_real_group {
-        let lead = "No broker knows what a real client has processed. Flow shows what it has fetched.";
-        return html! { <div class="panel-body reading"><p class="panel-lead">{ lead }</p></div> };
+        return only("No broker knows what a real client has processed. Flow shows what it has fetched.");
+    }
+    if shown.has_only_share_groups {
+        return only("Only share groups read this topic. Queue shows the state of each record.");
     }
     html! {
         <div class="panel-body reading" data-testid="reading" role="group" aria-label="Records read">

@@ -22,13 +22,16 @@ pub fn FlowView(&ViewProps { side }: &ViewProps) -> Html {
     });
     let page = context.read();
     let world = page.run(side).focus();
+    // Without a consumer group, the picture shows the first share group anyway, so that one needs no button.
+    let shown_anyway = usize::from(world.has_only_share_groups());
+    let share_groups = world.topic().share_groups.iter().skip(shown_anyway);
     html! {
         <div class="drawing" data-testid="flow">
             <DrawingView view={ViewId::Flow} {side} />
             // The tools only work with simulated clients.
             if page.has_picture_tools() && !has_only_real_producers(world) {
                 <FlowTools
-                    share_groups={world.share_groups().into_iter().map(|group| group.id).collect::<Vec<_>>()}
+                    share_groups={share_groups.map(|group| group.name.clone()).collect::<Vec<_>>()}
                     dead_letters={world.retries().dead}
                     has_poison={page.run(side).value(Setting::POISON) != "none"}
                 />

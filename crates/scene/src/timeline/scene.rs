@@ -9,7 +9,7 @@ use partitura_lesson::IntendedSymptom;
 use partitura_run::history::Mark;
 use partitura_run::intent::UndoDirection;
 use partitura_run::playback::{BranchLane, Playback};
-use partitura_run::{RecordName, Side};
+use partitura_run::{RecordName, Run, Side};
 use std::rc::Rc;
 use tiny_sort::stable::sort_by_key;
 
@@ -24,8 +24,8 @@ pub struct TimelineScene {
     pub digest: u64,
     /// The recent throughput, in records per second.
     pub per_second: u64,
-    /// The lag of the shown group, in records.
-    pub lag: u64,
+    /// The lag of the shown group, in records. `None` if it is unused, so that no record waits for it.
+    pub lag: Option<u64>,
     /// The latest event as a sentence.
     pub last_event: String,
     /// The virtual time at the playhead.
@@ -73,9 +73,16 @@ impl TimelineScene {
             marks.extend(retries::followed::marks(run, name));
             sort_by_key(&mut marks, |mark| mark.at_us);
         }
-        let mut curves = layout::curves(history, furthest, span_us);
+        let curves_of = |history, run: &Run| {
+            let mut curves = layout::curves(history, furthest, span_us);
+            if run.focus().is_unused_group() {
+                curves.lag.clear();
+            }
+            curves
+        };
+        let mut curves = curves_of(history, run);
         let beside = playback.history(Side::Right).map(|right| {
-            let mut beside = layout::curves(right, furthest, span_us);
+            let mut beside = curves_of(right, playback.runs().or_left(Side::Right));
             layout::to_one_scale(&mut curves, &mut beside);
             Rc::new(beside)
         });
@@ -84,7 +91,7 @@ impl TimelineScene {
             events: world.trace().count(),
             digest: world.trace().digest(),
             per_second: run.projections().history.recent_per_second(now),
-            lag: run.projections().lag(),
+            lag: (!world.is_unused_group()).then(|| run.projections().lag()),
             last_event: last_event.map(|event| event_text(event, run)).unwrap_or_default(),
             now_us: now,
             span_us,
@@ -94,5 +101,21 @@ impl TimelineScene {
             lanes: playback.lanes().into(),
             changes: [UndoDirection::Undo, UndoDirection::Redo].map(|way| playback.next_change(way).map(str::to_owned)),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::playing::open;
+
+    #[test]
+    fn an_unused_consumer_group_has_no_lag() {
+        let scene_of = |consumers| {
+            let link = format!("empty-cluster;rate=20;share.groups=workers:1;consumers={consumers}");
+            TimelineScene::from_playback(&open(&link, 10_000_000), None)
+        };
+        assert!(scene_of(0).lag.is_none() && scene_of(0).curves.lag.is_empty());
+        assert!(scene_of(1).lag.is_some() && !scene_of(1).curves.lag.is_empty());
     }
 }

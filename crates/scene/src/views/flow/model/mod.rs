@@ -119,6 +119,7 @@ impl FlowModel {
         let shared = share_groups
             .iter()
             .find(|group| Some(&group.id) == request.choices.share_group.as_ref() && !request.playback.is_lesson());
+        let needs_share_group = shown.pointed.share_groups || world.has_only_share_groups();
         let moment = ModelInputs {
             request,
             run,
@@ -128,7 +129,7 @@ impl FlowModel {
             traffic: &run.projections().traffic,
             detours: detours::detours(run),
             now: run.now(),
-            shared: shared.or(share_groups.first().filter(|_| shown.pointed.share_groups)),
+            shared: shared.or(share_groups.first().filter(|_| needs_share_group)),
         };
         let rate: f64 = moment.traffic.routes.all(moment.now).map(|route| route.per_s).sum();
         let highlights = FlowHighlights::new(&moment, rate, request.playback.speed_now().virtual_per_wall());
