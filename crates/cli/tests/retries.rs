@@ -165,7 +165,15 @@ fn a_redrive_reorders_the_records_of_the_other_groups_too() {
     let report = run("redrive-beside-other-groups.toml", &[]);
     let cause = |group: usize| &report["groups"][group]["reordered"][0]["cause"];
     assert_eq!(cause(1), "another group's redrive or duplicates");
-    assert_eq!(cause(2), "a share group, which has no ordering");
+    assert_eq!(
+        cause(2),
+        "a share group, which has no ordering, or another group's redrive"
+    );
+    let longest_wait = |group: usize| report["groups"][group]["waits"]["longest_us"].as_u64().unwrap();
+    assert!(
+        longest_wait(0).abs_diff(longest_wait(2)) < 1_000_000,
+        "each counts from the first send()"
+    );
 }
 
 #[test]
@@ -303,4 +311,22 @@ fn the_longest_wait_includes_records_in_retry_topics() {
     let waits = &run(FULL_DLQ, &["--set", "retry.delays.ms=200000"])["groups"][0]["waits"];
     let seconds = waits["longest_us"].as_f64().unwrap() / 1e6;
     assert_eq!(seconds.round(), 90.0, "the outage began at 10 s of 100");
+}
+
+#[test]
+fn the_totals_say_which_group_they_count() {
+    let (_, text) = partitura("run", "redrive-beside-other-groups.toml", &["--until", "5s"]);
+    assert!(text.contains("and lag above are those of group "), "{text}");
+
+    let (_, text) = partitura("run", "share-dead-letters.toml", &["--until", "30s"]);
+    assert!(!text.contains("consumed"), "no consumer group reads the topic: {text}");
+}
+
+#[test]
+fn a_setting_for_the_other_kind_of_group_gets_a_note() {
+    let notes = |case, setting| run(case, &["--until", "1s", "--set", setting])["notes"].to_string();
+    let share_only = |setting| notes("share-dead-letters.toml", setting);
+    assert!(share_only("isolation.level=read_committed").contains("they use share.isolation.level"));
+    assert!(share_only("retry.poison=off").contains("retry.poison has no effect on share groups"));
+    assert!(notes(FULL_DLQ, "group.share.delivery.count.limit=2").contains("no effect without share.groups"));
 }

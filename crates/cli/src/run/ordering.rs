@@ -55,11 +55,17 @@ impl Reordered {
     /// Returns the count of the topic's share group with this index, or `None` if it has kept the order.
     pub(super) fn in_share_group(topic: Focus, index: usize) -> Option<Self> {
         let records = topic.writes().share.group(index)?.out_of_order;
-        (records > 0).then(|| Self {
-            records,
-            cause: "a share group, which has no ordering".to_owned(),
-        })
+        let mut cause = "a share group, which has no ordering".to_owned();
+        if topic.groups().any(has_redriven_to_topic) {
+            cause += ", or another group's redrive";
+        }
+        (records > 0).then_some(Self { records, cause })
     }
+}
+
+/// Whether the group has sent dead letters back to the main topic, where all other groups get them, too.
+fn has_redriven_to_topic(group: Focus) -> bool {
+    group.group().application.redrives_to() == ConsumerRole::Main && group.reads().retries.redriven > 0
 }
 
 /// Names what has sent the records of one key to several partitions.
@@ -94,11 +100,7 @@ fn causes_within_a_partition(group: Focus) -> Vec<&'static str> {
         WorkerOrder::Key => !group.key_rule().spreads(),
         WorkerOrder::None => false,
     };
-    let has_redriven = |other: Focus| {
-        other.group().name() != group.group().name()
-            && other.group().application.redrives_to() == ConsumerRole::Main
-            && other.reads().retries.redriven > 0
-    };
+    let has_redriven = |other: Focus| other.group().name() != group.group().name() && has_redriven_to_topic(other);
     let candidates = [
         ("another group's redrive", group.groups().any(has_redriven)),
         ("parallel workers", application.workers > 1 && !workers_keep_order),

@@ -191,7 +191,7 @@ pub(crate) struct Group {
     pub(crate) balance: Option<Balance>,
     /// The group's failed offset commits. `None` if there were none.
     pub(super) failed_commits: Option<FailedCommits>,
-    /// The records that were processed out of order, by cause. Empty for a share group, which promises no order.
+    /// The records that were processed out of order, by cause.
     pub(super) reordered: Vec<Reordered>,
     pub(super) partitions: Vec<GroupPartition>,
 }

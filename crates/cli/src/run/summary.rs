@@ -60,6 +60,9 @@ pub(super) struct Topic {
     pub(super) written_by_applications: u64,
     #[serde(skip)]
     pub(super) stored: u64,
+    /// Whether only other groups read the topic, so that the first group's totals mean nothing.
+    #[serde(skip)]
+    pub(super) is_first_group_unused: bool,
     pub(super) partitions: Vec<Partition>,
 
     #[serde(flatten)]
@@ -153,6 +156,7 @@ impl Topic {
             lag: read(Measure::LAG),
             written_by_applications: read(Measure::WRITTEN_BY_APPLICATIONS),
             stored: read(Measure::STORED),
+            is_first_group_unused: origin.is_unused_group(),
             partitions,
 
             outcome: Outcome::of(world),

@@ -68,9 +68,10 @@ fn metrics(summary: &Summary) -> String {
     let section = |topic: &Topic, more: &str| {
         let answers = listed(&answers(&topic.outcome, &topic.partitions));
         format!(
-            "\n{}{more}\n{}\n{}{answers}",
+            "\n{}{more}\n{}{}\n{}{answers}",
             sums(topic),
             partitions(topic),
+            first_group_note(topic),
             balances(topic)
         )
     };
@@ -86,19 +87,22 @@ fn metrics(summary: &Summary) -> String {
 
 fn sums(summary: &Topic) -> String {
     let slowest = summary.outcome.slowest_acknowledgement.as_ref();
-    let sums = [
+    let mut sums = vec![
         ("records produced", summary.produced.to_string()),
         ("acknowledged", summary.acknowledged.to_string()),
         ("failed", summary.failed.to_string()),
         ("batches sent again", summary.retried.to_string()),
-        ("consumed", summary.consumed.to_string()),
-        ("out of order", summary.out_of_order.to_string()),
-        ("lag", summary.lag.to_string()),
-        (
-            "slowest ack",
-            slowest.map_or_else(|| "none".to_owned(), |ack| time_exact(ack.waited_us)),
-        ),
     ];
+    if !summary.is_first_group_unused {
+        sums.extend([
+            ("consumed", summary.consumed.to_string()),
+            ("out of order", summary.out_of_order.to_string()),
+            ("lag", summary.lag.to_string()),
+        ]);
+    }
+    let slowest = slowest.map_or_else(|| "none".to_owned(), |ack| time_exact(ack.waited_us));
+    sums.push(("slowest ack", slowest));
+
     let written = summary.written_by_applications;
     let is_shortened = summary.partitions.iter().map(|p| p.log_end).sum::<u64>() != summary.stored;
     // These explain why fewer or more records are consumed than acknowledged.
@@ -115,11 +119,25 @@ fn sums(summary: &Topic) -> String {
         )
 }
 
+/// Says which group the totals and the table are about, if the topic has several.
+fn first_group_note(summary: &Topic) -> String {
+    match &summary.outcome.groups[..] {
+        [first, _, ..] if !summary.is_first_group_unused => {
+            format!(
+                "consumed, out of order and lag above are those of group {}\n",
+                first.group
+            )
+        }
+        _ => String::new(),
+    }
+}
+
 /// Returns a line for each group that counts its records by state: processed, waiting, lost and so on. States without
 /// records are left out.
 fn balances(summary: &Topic) -> String {
     let mut text = String::new();
-    for group in &summary.outcome.groups {
+    // No record waits for a group that has never had a consumer.
+    for group in summary.outcome.groups.iter().filter(|group| group.waits.is_some()) {
         let Some(balance) = group.balance else { continue };
         let classes = [
             (balance.processed, "processed"),
@@ -147,16 +165,10 @@ fn aligned(sums: &[(&str, String)]) -> String {
 }
 
 fn partitions(summary: &Topic) -> String {
-    let head = [
-        "partition",
-        "leader",
-        "records",
-        "share",
-        "log end",
-        "high watermark",
-        "consumed",
-        "lag",
-    ];
+    let mut head = vec!["partition", "leader", "records", "share", "log end", "high watermark"];
+    if !summary.is_first_group_unused {
+        head.extend(["consumed", "lag"]);
+    }
     let rows = summary.partitions.iter().map(|p| {
         let leader = p.leader.map_or("none".to_owned(), |broker| format!("b{broker}"));
         let share = percent_exact(p.share_permille);
@@ -164,6 +176,7 @@ fn partitions(summary: &Topic) -> String {
         let counts = offsets.into_iter().chain([p.consumed, p.lag].map(|n| n.to_string()));
         let mut row = vec![p.partition.to_string(), leader, p.records.to_string(), share];
         row.extend(counts);
+        row.truncate(head.len());
         row
     });
     table::render(&head, &rows.collect::<Vec<_>>())
