@@ -1,4 +1,4 @@
-//! Each number in a step's text or question must be a setting of its lesson, or have a line in `stated_numbers.txt`
+//! Each number in a step's title, text or question must be a setting of its lesson, or have a line in `stated_numbers.txt`
 //! that ties it to the run.
 
 use partitura_engine::observe::{Measure, Unit};
@@ -19,11 +19,20 @@ const NAMED: [&str; 8] = [
     "step",
     "kafka",
 ];
+/// The numbers that texts spell out. The first three are left out, because they mostly count what the picture shows.
+#[rustfmt::skip]
+const SPELLED: [(&str, u16); 13] = [
+    ("four", 4), ("five", 5), ("six", 6), ("seven", 7), ("eight", 8), ("nine", 9), ("ten", 10), ("eleven", 11),
+    ("twelve", 12), ("fifteen", 15), ("twenty", 20), ("hundred", 100), ("thousand", 1_000),
+];
 /// How far a number marked with `~` may be from the run's.
 const ROUNDING: f64 = 0.1;
 
 fn parse_number(word: &str) -> Option<f64> {
     let word = word.trim_matches(|letter: char| !letter.is_alphanumeric());
+    if let Some((_, number)) = SPELLED.iter().find(|(spelled, _)| *spelled == word) {
+        return Some(f64::from(*number));
+    }
     word.starts_with(|letter: char| letter.is_ascii_digit())
         .then(|| word.replace(',', "").parse().ok())?
 }
@@ -49,7 +58,8 @@ fn numbers_in(text: &Text) -> Vec<f64> {
 }
 
 fn stated_in(step: &Step) -> Vec<f64> {
-    let mut texts: Vec<&Text> = step.paragraphs.iter().collect();
+    let title = Text(vec![Span::Text(step.title.clone())]);
+    let mut texts: Vec<&Text> = step.paragraphs.iter().chain([&title]).collect();
     if let Some(ask) = &step.ask {
         texts.push(&ask.question);
         match &ask.answers {
@@ -85,8 +95,11 @@ fn measure(lesson: &Scenario, words: &[&str]) -> f64 {
     if let Some(minus) = words.iter().position(|word| *word == "minus") {
         return measure(lesson, &words[..minus]) - measure(lesson, &words[minus + 1..]);
     }
-    if let ["wait", condition @ .., from] = words {
-        return wait_ms(lesson, condition, from);
+    match words {
+        ["wait", condition @ .., from] => return wait_ms(lesson, condition, from),
+        ["setting", name] => return setting_in_seconds(lesson, name),
+        ["actions", span] => return between_actions(lesson, span),
+        _ => {}
     }
     let [name, filters @ .., time] = words else {
         panic!("{words:?} needs a measure and a time")
@@ -115,6 +128,25 @@ fn measure(lesson: &Scenario, words: &[&str]) -> f64 {
     let before = read_at(from);
     let seconds = until.parse::<f64>().unwrap() - from.parse::<f64>().unwrap();
     (read_at(until) - before) / if filters.contains(&"per-second") { seconds } else { 1.0 }
+}
+
+/// Reads `setting NAME`: the first number of a setting in milliseconds, in seconds.
+fn setting_in_seconds(lesson: &Scenario, name: &str) -> f64 {
+    let value = Setting::named(name).unwrap().read(&lesson.setup);
+    value.split(',').find_map(parse_number).unwrap() / 1_000.0
+}
+
+/// Reads `actions A..B`: the seconds between two actions of the script.
+fn between_actions(lesson: &Scenario, span: &str) -> f64 {
+    let (from, until) = span.split_once("..").unwrap();
+    let [from_us, until_us] = [from, until].map(|seconds| parse_seconds(seconds).unwrap());
+    let has_action = |time_us| lesson.setup.commands.iter().any(|(at_us, _)| *at_us == time_us);
+    assert!(
+        has_action(from_us) && has_action(until_us),
+        "{}: no actions at {span}",
+        lesson.id
+    );
+    (until_us - from_us) as f64 / 1_000_000.0
 }
 
 /// Reads `wait MEASURE VALUE TIME`: the milliseconds from that time until the measure reaches the value.
