@@ -7,7 +7,7 @@ use partitura_engine::log::{Batch, LogEntry, Marker, Record};
 use partitura_engine::server::broker::Replica;
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::World;
-use partitura_engine::trace::Fact;
+use partitura_engine::trace::{Fact, PositionWhy};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -160,7 +160,7 @@ impl Patient {
         let set = Fact::PositionSet {
             partition,
             offset,
-            committed: false,
+            why: PositionWhy::Reset,
         };
         self.claim(reader, set);
     }

@@ -6,7 +6,7 @@ use partitura_engine::client::consumer::Protocol;
 use partitura_engine::observe::{GroupView, Measure};
 use partitura_engine::setup::{Setting, Setup, check_command, parse_action, write_action};
 use partitura_engine::sim::World;
-use partitura_engine::trace::{Fact, MemberActivity};
+use partitura_engine::trace::{Fact, MemberActivity, PositionWhy};
 
 /// Two consumers on four partitions. One record is sent every ten milliseconds.
 fn setup(seed: u64) -> Setup {
@@ -195,6 +195,11 @@ fn after_a_seek_committed_records_are_read_again() {
         "and committed again"
     );
     assert!(!happened(&world, |fact| matches!(fact, Fact::SeekRefused { .. })));
+    for sought in [0, 2] {
+        let is_seek =
+            |fact: &Fact| matches!(*fact, Fact::PositionSet { offset, why: PositionWhy::Seek, .. } if offset == sought);
+        assert!(happened(&world, is_seek), "the trace names the seek, and no reset");
+    }
     let refused = play(&setup(5), &[(5_000_000, "seek:c1:3:2")], 6_000_000);
     assert!(
         happened(&refused, |fact| matches!(fact, Fact::SeekRefused { partition: 3 })),

@@ -22,7 +22,7 @@ use partitura_engine::server::broker::{Broker, Replica};
 use partitura_engine::server::coordinator::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC, partition_of};
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::World;
-use partitura_engine::trace::{Election, Event, Fact};
+use partitura_engine::trace::{Election, Event, Fact, PositionWhy};
 use partitura_engine::wire::{Api, Feature, MetadataImage};
 use promise::DurabilityGuarantee;
 use shares::ShareHistory;
@@ -293,7 +293,7 @@ impl History {
                 Fact::PositionSet {
                     partition,
                     offset: 1..,
-                    committed: false,
+                    why: PositionWhy::Reset | PositionWhy::Seek,
                 },
                 _,
             ) => {

@@ -4,7 +4,7 @@ use super::commits::{Commit, Commits};
 use crate::{CheckContext, Invariant, InvariantError};
 use partitura_engine::apps::application::CommitStrategy;
 use partitura_engine::base::{EventId, GroupId, NodeId, Offset, PartitionId};
-use partitura_engine::trace::{Event, Fact};
+use partitura_engine::trace::{Event, Fact, PositionWhy};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// **A group's committed offset never goes back**, unless its application reads from an earlier offset (`seek()`,
@@ -63,7 +63,7 @@ impl Rule {
             }
             Fact::PositionSet {
                 partition,
-                committed: true,
+                why: PositionWhy::Committed,
                 ..
             } => (partition, None),
             Fact::PositionSet { partition, offset, .. } | Fact::LogTruncationDetected { partition, to: offset } => {

@@ -2,7 +2,7 @@
 
 use crate::{CheckContext, Invariant, InvariantError, PartitionHistory, Waiver};
 use partitura_engine::base::{Offset, PartitionId};
-use partitura_engine::trace::Fact;
+use partitura_engine::trace::{Fact, PositionWhy};
 use std::collections::BTreeMap;
 
 /// **No group commits an offset beyond the high watermark**, because uncommitted records cannot have been read.
@@ -21,7 +21,7 @@ impl Invariant for Rule {
             if let Fact::PositionSet {
                 partition,
                 offset,
-                committed: false,
+                why: PositionWhy::Reset | PositionWhy::Seek,
             } = event.fact
                 && let Some(group) = moment.world.group_of(event.node)
                 && moment.history.script().has_moved(group)

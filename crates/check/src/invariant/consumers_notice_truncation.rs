@@ -3,7 +3,7 @@
 use crate::{CheckContext, Invariant, InvariantError, PartitionHistory, Waiver};
 use partitura_engine::base::{KeyId, LeaderEpoch, NodeId, Offset, PartitionId};
 use partitura_engine::client::consumer::{Consumer, TruncationDetection};
-use partitura_engine::trace::{Event, Fact};
+use partitura_engine::trace::{Event, Fact, PositionWhy};
 use std::collections::BTreeMap;
 
 /// **A consumer does not silently continue after lost records**: if an unclean election has replaced records that it
@@ -68,7 +68,7 @@ impl Invariant for Rule {
                 Fact::PositionSet {
                     partition,
                     offset,
-                    committed: true,
+                    why: PositionWhy::Committed,
                 } => {
                     let reading = ReaderProgress {
                         resumed: committed_epoch(event.node, partition, offset, moment).map(|epoch| (offset, epoch)),

@@ -5,7 +5,7 @@ use crate::{CheckContext, Invariant, InvariantError, PartitionHistory, Waiver};
 use partitura_engine::apps::application::CommitStrategy;
 use partitura_engine::base::{GroupId, Intervals, KeyId, NodeId, Offset, PartitionId};
 use partitura_engine::sim::Focus;
-use partitura_engine::trace::Fact;
+use partitura_engine::trace::{Fact, PositionWhy};
 use partitura_engine::wire::OffsetSpec;
 use std::collections::BTreeMap;
 
@@ -141,7 +141,7 @@ impl Invariant for Rule {
                 Fact::PositionSet {
                     partition,
                     offset,
-                    committed: false,
+                    why: PositionWhy::Reset | PositionWhy::Seek,
                 } => self.mark(group, partition, 0, offset.min(may_skip_to(group, partition, moment))),
                 _ => {}
             }

@@ -8,7 +8,7 @@ use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::base::{Offset, PartitionId};
 use partitura_engine::log::LogEntry;
 use partitura_engine::sim::Focus;
-use partitura_engine::trace::Fact;
+use partitura_engine::trace::{Fact, PositionWhy};
 use partitura_engine::wire::OffsetSpec;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -87,7 +87,13 @@ impl Rule {
                         .map(ConsumerApp::consumer);
                     let may_skip = consumer
                         .is_some_and(|own| own.config().auto_offset_reset == Some(OffsetSpec::Latest))
-                        && matches!(event.fact, Fact::PositionSet { committed: false, .. });
+                        && matches!(
+                            event.fact,
+                            Fact::PositionSet {
+                                why: PositionWhy::Reset | PositionWhy::Seek,
+                                ..
+                            }
+                        );
                     if may_skip || moment.history.script().has_moved(group.name()) {
                         let next = self.next.entry(partition).or_default();
                         *next = offset.max(*next);

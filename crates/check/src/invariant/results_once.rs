@@ -6,7 +6,7 @@ use partitura_engine::apps::application::{ConsumerRole, Destination};
 use partitura_engine::base::{Offset, PartitionId};
 use partitura_engine::log::LogEntry;
 use partitura_engine::sim::Focus;
-use partitura_engine::trace::Fact;
+use partitura_engine::trace::{Fact, PositionWhy};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// **With `exactly_once_v2` no result is committed twice** (KIP-447), whichever member of the group or of its retry
@@ -44,7 +44,7 @@ impl Rule {
                 Fact::PositionSet {
                     partition,
                     offset,
-                    committed: false,
+                    why: PositionWhy::Reset | PositionWhy::Seek,
                 } if focus.is_of_group(event) && self.deleted.get(&partition).is_some_and(|was| offset < *was) => {
                     self.gone_back.insert(partition);
                 }

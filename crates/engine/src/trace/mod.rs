@@ -50,7 +50,7 @@ pub use readable::{Names, readable};
 pub(crate) use reads::{Reads, RetryCounters};
 pub(crate) use reason::{BatchWhy, ReconcileStep};
 pub use reason::{
-    Election, EpochWhy, FenceProducerWhy, FenceWhy, GroupStateName, PauseWhy, Reason, ShareStep, WorkStep,
+    Election, EpochWhy, FenceProducerWhy, FenceWhy, GroupStateName, PauseWhy, PositionWhy, Reason, ShareStep, WorkStep,
 };
 pub use sent::Sent;
 pub(crate) use share::ShareCounters;

@@ -92,6 +92,13 @@ reasons! {
             ["unclean.leader.election.enable"];
     }
 
+    /// Where a consumer's position comes from.
+    PositionWhy {
+        Reset: "auto.offset.reset" ["auto.offset.reset"];
+        Committed: "committed offset", "the group's committed offset";
+        Seek: "seek()", "the application called seek()";
+    }
+
     /// Why a batch left the accumulator.
     BatchWhy {
         Full: "full", "it is full" ["batch.size"];

@@ -4,7 +4,7 @@ use partitura_engine::apps::application::{ConsumerRole, Destination};
 use partitura_engine::base::{EventId, Micros, NodeId, Offset, PartitionId, RecordId};
 use partitura_engine::log::FailureWhy;
 use partitura_engine::sim::Focus;
-use partitura_engine::trace::{Event, Fact};
+use partitura_engine::trace::{Event, Fact, PositionWhy};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What has happened in the main topic, a retry topic or the DLQ.
@@ -118,7 +118,7 @@ impl EventCounts {
             Fact::PositionSet {
                 partition,
                 offset,
-                committed: false,
+                why: PositionWhy::Reset,
             } => _ = self.resets.insert(partition, offset),
             Fact::ProcessCrashed | Fact::ProcessStopped => self.writes.retain(|write| write.node != node),
             _ => {}

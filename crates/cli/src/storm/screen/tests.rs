@@ -26,6 +26,7 @@ fn seeds_that_once_failed_pass() {
         24_000_323, // A reset skips a redriven record in a retry topic.
         24_002_111, // A dead letter has a duplicate that was processed.
         25_001_691, // A reset skips the original of a deleted dead letter.
+        27_100_655, // A retry consumer seeks before its first commit.
     ];
     for seed in seeds {
         assert_eq!(play(&Storm::with_failures(seed)).violation, None, "seed {seed}");

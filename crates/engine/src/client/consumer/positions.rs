@@ -6,7 +6,7 @@ use super::{Consumer, ConsumerEvent};
 use crate::base::{BrokerId, ErrorCode, PartitionId};
 use crate::client::common::InFlightRequest;
 use crate::node::Ctx;
-use crate::trace::Fact;
+use crate::trace::{Fact, PositionWhy};
 use crate::wire::{
     AclOperation, Api, ListOffsetsRequest, ListOffsetsResponse, OffsetFetchResponse, OffsetSpec, RequestBody,
     UNKNOWN_OFFSET,
@@ -79,7 +79,7 @@ impl Consumer {
                     ctx.record(Fact::PositionSet {
                         partition: owned.id,
                         offset: committed.offset,
-                        committed: true,
+                        why: PositionWhy::Committed,
                     });
                 }
                 None => owned.position_state = PositionState::Reset,
@@ -157,15 +157,18 @@ impl Consumer {
             } else if listed.error == ErrorCode::None {
                 let offset = listed.offset;
                 // Report only a reset by `auto.offset.reset`, not one that the application has requested (`seekToEnd`).
-                if owned.reset.is_none() {
+                let why = if owned.reset.is_none() {
                     self.events
                         .push_back(ConsumerEvent::PositionReset(listed.partition, offset));
-                }
+                    PositionWhy::Reset
+                } else {
+                    PositionWhy::Seek
+                };
                 owned.seek(offset);
                 ctx.record(Fact::PositionSet {
                     partition: listed.partition,
                     offset,
-                    committed: false,
+                    why,
                 });
             } else {
                 self.fetcher.back_off(slot, self.config.retry_backoff_us, ctx);

@@ -5,7 +5,7 @@ use super::Consumer;
 use super::owned::PositionState;
 use crate::base::{Micros, Offset, PartitionId, TopicId};
 use crate::node::Ctx;
-use crate::trace::Fact;
+use crate::trace::{Fact, PositionWhy};
 use crate::wire::{OffsetSpec, SeekTo};
 
 impl Consumer {
@@ -35,7 +35,7 @@ impl Consumer {
                     ctx.record(Fact::PositionSet {
                         partition,
                         offset,
-                        committed: false,
+                        why: PositionWhy::Seek,
                     });
                 }
             }

@@ -91,20 +91,11 @@ macro_rules! groups { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next
     78 NothingAssigned { generation: u32 } is OF_GROUP =>
         trace "gets nothing more generation {generation}",
         page "got no new partitions in generation {generation}",
-    /// Consumer: set its position to `offset`, which is the group's committed offset if `committed`, and otherwise
-    /// comes from `auto.offset.reset`.
-    62 PositionSet { partition: PartitionId, offset: Offset, committed: bool } =>
-        trace if committed {
-            "reads {partition} from {offset} by committed offset"
-        } else {
-            "reads {partition} from {offset} by auto.offset.reset"
-        },
-        page if committed {
-            "reads {partition} from offset {offset}: the group's committed offset"
-        } else {
-            "reads {partition} from offset {offset}: auto.offset.reset"
-        },
-        settings if committed { &[] } else { &["auto.offset.reset"] },
+    /// Consumer: set its position to `offset`.
+    62 PositionSet { partition: PartitionId, offset: Offset, why: PositionWhy } =>
+        trace "reads {partition} from {offset} by {why}",
+        page "reads {partition} from offset {offset}: {why}",
+        settings why.settings(),
         event "starts reading" "a consumer sets its position in a partition",
     /// Consumer: the leader's log ends before its position, or differs from what it has read (KIP-320). It continues at
     /// `to`.

@@ -31,8 +31,8 @@ mod transactions;
 mod writes;
 
 use super::reason::{
-    BatchWhy, Election, EpochWhy, FenceProducerWhy, FenceWhy, GroupStateName, PauseWhy, ReconcileStep, ShareStep,
-    WorkStep,
+    BatchWhy, Election, EpochWhy, FenceProducerWhy, FenceWhy, GroupStateName, PauseWhy, PositionWhy, ReconcileStep,
+    ShareStep, WorkStep,
 };
 use super::text::{Field, FieldValue};
 use super::{CommandFact, Permission, Sent, ShareFact, WorkFact};

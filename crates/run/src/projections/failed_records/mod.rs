@@ -5,7 +5,7 @@
 use partitura_engine::apps::application::{ConsumerRole, Destination, WorkerOrder};
 use partitura_engine::base::{KeyId, Micros, NodeId, Offset, PartitionId, ShortMap};
 use partitura_engine::log::FailureWhy;
-use partitura_engine::trace::{Event, Fact, PauseWhy};
+use partitura_engine::trace::{Event, Fact, PauseWhy, PositionWhy};
 use std::collections::VecDeque;
 
 /// The counts of processing outcomes for the records of one topic.
@@ -206,7 +206,7 @@ impl FailedRecords {
             Fact::PositionSet {
                 partition,
                 offset,
-                committed: false,
+                why: PositionWhy::Reset | PositionWhy::Seek,
             } if !reader.has_workers() => {
                 self.blocking
                     .retain(|record| record.partition != partition || record.offset == offset);
