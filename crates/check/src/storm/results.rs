@@ -2,11 +2,12 @@
 
 use super::balance::may_reset_after_abort;
 use super::converge::catch_up_waiver;
+use super::retried::refuses_redrives;
 use super::settled::has_consumer;
 use crate::history::History;
 use crate::invariant::exactly_once::{RecordId, is_input, results_of, waiver};
 use crate::{Checker, Waiver};
-use partitura_engine::apps::application::{FailurePolicy, StreamOperation};
+use partitura_engine::apps::application::{ConsumerRole, FailurePolicy, StreamOperation};
 use partitura_engine::apps::consumer_app::Windows;
 use partitura_engine::base::{KeyId, NodeId, Offset};
 use partitura_engine::log::{LogEntry, Timestamp};
@@ -46,7 +47,12 @@ pub(super) fn unwritten(focus: Focus, checker: &Checker) -> Option<String> {
     if !checker.applies("results-are-complete", why) {
         return None;
     }
-    let deleted = deleted_after_failure(focus, history);
+    let mut exempt = deleted_after_failure(focus, history);
+    if refuses_redrives(focus) {
+        let dlq = focus.topic_for(ConsumerRole::DeadLetter);
+        let letters = batches(&dlq, history).flat_map(|entry| entry.batch.records());
+        exempt.extend(letters.map(|record| (record.subject, record.sequence)));
+    }
     let mut first = None;
     for output in setup.outputs_of(focus.group) {
         let group = focus.group().name();
@@ -62,8 +68,7 @@ pub(super) fn unwritten(focus: Focus, checker: &Checker) -> Option<String> {
         let mut records = read
             .flat_map(|entry| entry.batch.records())
             .map(|record| (record.subject, record.sequence));
-        if let Some((subject, sequence)) =
-            records.find(|id| results.binary_search(id).is_err() && !deleted.contains(id))
+        if let Some((subject, sequence)) = records.find(|id| results.binary_search(id).is_err() && !exempt.contains(id))
         {
             let subject = focus.dictionary().key_text(subject);
             return Some(format!(

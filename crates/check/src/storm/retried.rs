@@ -22,7 +22,7 @@ pub(super) fn unretried(focus: Focus, reads_count: bool) -> Option<String> {
 }
 
 /// Whether dead letters are redriven to a topic whose `max.message.bytes` is too small for any retry record.
-fn refuses_redrives(focus: Focus) -> bool {
+pub(super) fn refuses_redrives(focus: Focus) -> bool {
     let topic = focus.topic_for(focus.group().application.redrives_to());
     let log = focus
         .authoritative_image()
