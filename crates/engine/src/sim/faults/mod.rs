@@ -10,10 +10,11 @@ use super::queue::QueuedEvent;
 use super::start::bootstrap;
 use super::{CutView, Node, ProcessState, World, post};
 use crate::base::{BrokerId, EventId, NodeId, NodeSet, System};
-use crate::node::{Input, NodeCommand};
+use crate::node::{CoordinatorTimer, Input, NodeCommand, Timer};
 use crate::trace::{Fact, ProcessFault};
 use crate::wire::{Channel, Message, RequestBody};
 use std::collections::VecDeque;
+use tiny_sort::stable::sort_by_key;
 
 impl World {
     /// Applies a fault to the process of `node`. Ignores faults that make no sense, such as starting a running process.
@@ -152,7 +153,7 @@ impl World {
         }
     }
 
-    /// SIGCONT: the process handles the inputs that arrived during the pause, in their order.
+    /// SIGCONT: the process handles the inputs that arrived during the pause.
     fn resume(&mut self, node: NodeId, cause: EventId) {
         let Some(process) = self.processes.of_mut(node) else {
             return;
@@ -165,17 +166,21 @@ impl World {
         for resident in self.residents(node) {
             self.trace.record(self.now, resident, cause, Fact::ProcessResumed);
         }
-        // A resumed process reads its sockets before it checks timeouts, so a response that has arrived is not late
-        // (`NetworkClient.poll`: completed receives come before timed-out requests).
-        let (messages, others): (VecDeque<WaitingInput>, VecDeque<WaitingInput>) = waiting
-            .into_iter()
-            .partition(|waiting| matches!(waiting.input, Input::Message { .. }));
+        let mut waiting = Vec::from(waiting);
+        sort_by_key(&mut waiting, |waiting| match waiting.input {
+            // The group coordinator's timer has a thread of its own. On Kafka 4.4.0 it beat the waiting heartbeats.
+            Input::Timer(Timer::Coordinator(CoordinatorTimer::Session { .. })) => 0,
+            // A client reads its sockets before it checks timeouts, so a response that has arrived is not late
+            // (`NetworkClient.poll`: completed receives come before timed-out requests).
+            Input::Message { .. } => 1,
+            _ => 2,
+        });
         for WaitingInput {
             node,
             incarnation,
             input,
             cause,
-        } in messages.into_iter().chain(others)
+        } in waiting
         {
             if self.processes.reach(node, incarnation, false) == Reachability::Handled {
                 self.hand_over(node, input, cause);
