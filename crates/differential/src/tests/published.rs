@@ -100,6 +100,9 @@ fn summarize(experiment: &Experiment, recording: &Recording) -> RecordedLesson {
 
 fn why_not_recorded(lesson: &Scenario) -> String {
     match Plan::new(&Experiment::new(lesson.clone())) {
+        Ok(_) if lesson.id == "no-key-at-all" => {
+            "a faster machine: 3,000 records a second overload two cores".to_owned()
+        }
         Ok(_) => "nothing: it has yet to be recorded".to_owned(),
         Err(unsupported) if unsupported.0.len() > REASONS_PER_LESSON => {
             format!("{}, and more", unsupported.0[..REASONS_PER_LESSON].join(", "))
