@@ -16,7 +16,8 @@ use std::collections::{BTreeMap, BTreeSet};
 ///
 /// An application that commits before processing has already committed the end of a poll when a record blocks it. It
 /// seeks back to that record, and the next poll may return fewer records. The same happens after a `TimeoutException`
-/// of `commitSync()`, because the coordinator may have stored the commit.
+/// of `commitSync()`, because the coordinator may have stored the commit, and when a heartbeat between two records
+/// reveals a rebalance.
 #[derive(Debug, Default)]
 pub(super) struct Rule {
     commits: Commits,
@@ -34,9 +35,8 @@ pub(super) struct Rule {
     /// The position that an application was set to before the last one, if it was higher. A commit of that position may
     /// still be in flight.
     left: BTreeMap<(GroupId, PartitionId), Offset>,
-    /// The offset from which an application continues after `commitSync()` has timed out. The commit may still be
-    /// stored later.
-    thrown: BTreeMap<(GroupId, PartitionId), Offset>,
+    /// The offset from which an application continues after it may have put back the rest of a committed poll.
+    put_back: BTreeMap<(GroupId, PartitionId), Offset>,
 }
 
 impl Rule {
@@ -45,9 +45,9 @@ impl Rule {
         let Some(group) = moment.world.group_of(event.node) else {
             return;
         };
-        if matches!(event.fact, Fact::CommitTimedOut { .. }) {
+        if may_have_put_back(event, moment) {
             for (partition, offset) in processed(group, event.node, moment) {
-                self.thrown.insert((group.clone(), partition), offset);
+                self.put_back.insert((group.clone(), partition), offset);
             }
             return;
         }
@@ -120,18 +120,30 @@ impl Rule {
         if was_cut && !is_older {
             self.truncated.remove(&key);
         }
-        let thrown = self
-            .thrown
+        let was_put_back = self
+            .put_back
             .get(&key)
             .is_some_and(|from| goes_back && *from <= commit.offset);
-        if thrown {
-            self.thrown.remove(&key);
+        if was_put_back {
+            self.put_back.remove(&key);
         }
         // After one commit from the new position, that position allows no further step back.
         if !is_older && from.is_some_and(|from| goes_back || commit.before.is_none_or(|before| before <= from)) {
             self.from.remove(&key);
         }
-        !goes_back || was_cut || thrown || commit.overtaken || from.is_some()
+        !goes_back || was_cut || was_put_back || commit.overtaken || from.is_some()
+    }
+}
+
+/// Whether the application may have sought back to its first unprocessed record, which has no event of its own.
+fn may_have_put_back(event: &Event, moment: &CheckContext) -> bool {
+    match event.fact {
+        Fact::CommitTimedOut { .. } => true,
+        Fact::Polled { .. } => {
+            let consumer = moment.world.consumer(event.node.number());
+            consumer.is_some_and(|consumer| consumer.config().heartbeats_between_records)
+        }
+        _ => false,
     }
 }
 
