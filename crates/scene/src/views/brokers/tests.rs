@@ -196,3 +196,18 @@ fn in_a_rolling_restart_the_crown_leaves_first_and_the_next_broker_waits_for_the
     go_to(&mut playback, 32 * SECOND);
     assert!(!lacks(&playback));
 }
+
+#[test]
+fn no_records_travel_to_a_broker_that_is_still_starting() {
+    let reaches_broker_3 = |at_us| {
+        let link = "empty-cluster;partitions=1;replica.assignment=1:2:3;consumers=0;rate=100;@5=crash:b3;@20=start:b3";
+        let playback = open(link, at_us);
+        let picture = picture(&playback);
+        let mut under_way = MovingShapes::default();
+        picture.add_under_way(playback.run(), &mut under_way);
+        let left = picture.hotspot("broker-B3").rect.x;
+        under_way.dots.iter().any(|dot| dot.centre.x > left)
+    };
+    assert!(!reaches_broker_3(22 * SECOND));
+    assert!(reaches_broker_3(30 * SECOND));
+}

@@ -135,9 +135,8 @@ fn routes(sheet: &Sheet, cluster: &Cluster, row: &GridRow, readers: &[ConsumerSl
             .find(|replica| (replica.partition, replica.broker) == (partition, id))
     };
     let runs = |id| {
-        cluster
-            .column(id)
-            .is_some_and(|index| ProcessStatus::from(view.brokers[index].process).runs())
+        let broker = cluster.column(id).map(|index| &view.brokers[index]);
+        broker.is_some_and(|broker| ProcessStatus::from(broker.process).runs() && !broker.is_starting)
     };
     let newest = |id| {
         replica(id)?
