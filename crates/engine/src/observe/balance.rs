@@ -206,13 +206,16 @@ impl<'w> Focus<'w> {
     }
 
     /// Returns the records in the topic's logs that the group can get, and those that it cannot, because they are
-    /// aborted.
+    /// aborted or past the last stable offset.
     fn stored_and_aborted(self) -> (RecordSet, RecordSet) {
         let mut stored = Vec::new();
         let mut aborted = Vec::new();
         for (_, log) in self.logs_for(ConsumerRole::Main) {
+            // A log that loses an abort marker has an open transaction again, which the group has passed.
+            let stable_end = log.last_stable(log.end());
             for entry in log.entries_from(log.start()) {
-                let is_hidden = self.group().reads_committed() && log.is_aborted(entry);
+                let is_uncommitted = log.is_aborted(entry) || entry.base_offset >= stable_end;
+                let is_hidden = self.group().reads_committed() && is_uncommitted;
                 let ids = if is_hidden { &mut aborted } else { &mut stored };
                 let records = entry.records().filter(|(offset, _)| *offset >= log.start());
                 ids.extend(records.map(|(_, record)| record.id()));

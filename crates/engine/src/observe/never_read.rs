@@ -169,7 +169,13 @@ impl Search<'_> {
         }
         // A group beyond the end of the log will be reset.
         for reused in handled.reused(id, log).filter(|_| next <= log.end()) {
-            let from = reused.start.max(log.start());
+            // The group may have passed these records as aborted. Without their marker, the next commit includes them.
+            let from = if focus.group().reads_committed() {
+                start_of_unfinished_transactions(log, reused.start)
+            } else {
+                reused.start
+            };
+            let from = from.max(log.start());
             parts.push(self.read(
                 focus,
                 (role, id),
@@ -215,6 +221,13 @@ impl Search<'_> {
         }
         never
     }
+}
+
+/// Returns the first offset of the transactional records that come right before `end`, or `end` if there are none.
+fn start_of_unfinished_transactions(log: &Log, end: Offset) -> Offset {
+    let before = log.entries_backwards().skip_while(|entry| entry.base_offset >= end);
+    let unfinished = before.take_while(|entry| entry.batch.transaction().is_some() && entry.records().next().is_some());
+    unfinished.last().map_or(end, |entry| entry.base_offset)
 }
 
 fn length(offsets: &Range<Offset>) -> u64 {

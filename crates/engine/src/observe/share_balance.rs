@@ -199,6 +199,9 @@ impl<'w> Focus<'w> {
                         &mut stored.unfinished
                     } else if offset < began {
                         grown(&mut stored.before_start, id.index.into())
+                    } else if skips_aborted && offset >= log.last_stable(log.end()) {
+                        // The log has lost the abort marker.
+                        &mut stored.aborted
                     } else {
                         grown(&mut stored.finished, id.index.into())
                     };

@@ -50,6 +50,12 @@ struct Basis {
 
 impl PassedRange<'_> {
     fn cursor_at_end(&self) -> Cursor {
+        // Records from the last stable offset on may still be aborted.
+        let readable_end = if self.skips_aborted {
+            self.log.last_stable(self.log.end())
+        } else {
+            self.log.end()
+        };
         Cursor {
             basis: Basis {
                 replica: self.replica,
@@ -59,8 +65,7 @@ impl PassedRange<'_> {
                 skips_aborted: self.skips_aborted,
             },
             log_end: self.log.end(),
-            // Later records may still be aborted.
-            read_until: self.start.min(self.log.last_stable(self.log.end())),
+            read_until: self.start.min(readable_end),
         }
     }
 
