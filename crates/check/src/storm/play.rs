@@ -12,6 +12,8 @@ const MAX_INPUTS: u64 = 6_000_000;
 const KEPT_EVENTS: usize = 200_000;
 /// How often the run is checked for recovery.
 const LOOK_EVERY_US: Micros = 500_000;
+/// When groups with an unowned partition get another rebalance, from the end of the faults.
+const SECOND_REBALANCE_AFTER_US: Micros = Storm::FORCED_ELECTION_AFTER_US + 20 * LOOK_EVERY_US;
 
 /// After [`Storm::until_us`] a run continues as long as any work was done within this time.
 const AT_WORK_FOR_US: Micros = 5_000_000;
@@ -112,6 +114,11 @@ fn play_out(storm: &Storm, world: &mut World, checker: &mut Checker) -> Result<(
                 throttled_until = throttled_until.max(look_at + queue_us);
             }
             seen = world.trace().count();
+            if look_at == storm.calm_us + SECOND_REBALANCE_AFTER_US {
+                for (at, command) in unowned_partitions::second_rebalance_commands(world, look_at) {
+                    world.schedule(at, command);
+                }
+            }
             let done = converge::work_done(world);
             if done != work.0 {
                 work = (done, look_at);

@@ -64,7 +64,19 @@ pub(super) fn rebalance_commands(storm: &Storm, world: &World, now: Micros) -> V
             );
         }
     }
-    for group in stuck {
+    commands.extend(rebalance(stuck, world, now));
+    commands
+}
+
+/// Returns timed commands for the groups that [`rebalance_commands`] itself has left with an unowned partition. A late
+/// `crash-after` can kill a static member in the middle of that rebalance.
+pub(super) fn second_rebalance_commands(world: &World, now: Micros) -> Vec<(Micros, Command)> {
+    rebalance(groups_with_unowned_partitions(world), world, now)
+}
+
+fn rebalance(groups: Vec<String>, world: &World, now: Micros) -> Vec<(Micros, Command)> {
+    let mut commands = Vec::new();
+    for group in groups {
         let beside = world
             .consumer_apps_of(&group)
             .find(|(_, app)| app.role() != ConsumerRole::Main);
