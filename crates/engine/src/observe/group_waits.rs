@@ -39,7 +39,8 @@ impl Focus<'_> {
     #[must_use]
     pub fn is_unused_group(self) -> bool {
         let has_other_groups = self.setup().groups.len() > 1 || !self.topic().share_groups.is_empty();
-        has_other_groups && self.own_apps().next().is_none() && self.reads().latency.count() == 0
+        let has_had_records = self.reads().latency.count() > 0 || self.reads().retries.failed_attempts > 0;
+        has_other_groups && self.own_apps().next().is_none() && !has_had_records
     }
 
     /// Whether share groups read the topic, and the consumer group is [unused](Self::is_unused_group).
