@@ -14,6 +14,7 @@ mod no_effect;
 mod other_brokers;
 mod played;
 mod prefetch;
+mod redeployments;
 mod scenario_files;
 mod scenario_mistakes;
 mod scenario_mutations;

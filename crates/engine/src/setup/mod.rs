@@ -32,8 +32,8 @@ pub use loose_part::{LoosePart, PartKind};
 pub(crate) use network::{LinkConfig, NetworkConfig, link_settings};
 pub use permissions::RequiredAcl;
 pub use setting::{
-    Area, MAX_KEY_BYTES, MAX_KEYS, OF_CLASSIC_GROUPS, ScopedSetting, Setting, SettingKind, apply_all, check_key,
-    settings_without_effect,
+    Area, MAX_KEY_BYTES, MAX_KEYS, OF_CLASSIC_GROUPS, Redeployment, ScopedSetting, Setting, SettingKind, apply_all,
+    check_key, settings_without_effect,
 };
 pub use suggest::{did_you_mean, nearest, suggestion_suffix};
 pub(crate) use tool_fields::checked_fields;

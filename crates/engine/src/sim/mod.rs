@@ -54,6 +54,7 @@ use apps::operations::Operations;
 use apps::source::Source;
 use availability::Availability;
 use control::not_done::FailedCommandLog;
+use control::redeploy::PendingRedeployment;
 use external::Externals;
 use ledger::Audit;
 use network::link::Parcel;
@@ -88,8 +89,9 @@ pub struct World {
     topic_names: Vec<Arc<str>>,
     /// The numbers of the consumers that should run, by group index.
     pub(crate) members: Vec<Vec<u8>>,
-    /// Consumers that were closed because their group was made smaller.
+    /// Consumers that were closed because their group was made smaller, or no longer has their retry topic.
     retired: Vec<u8>,
+    redeployments: Vec<PendingRedeployment>,
     /// The brokers to unregister as soon as they have stopped, each with the event of the command that removes it.
     leaving: Vec<(crate::base::BrokerId, EventId)>,
     /// The time from which the scenario's remaining actions are skipped.
@@ -122,7 +124,8 @@ impl World {
         self.now
     }
 
-    /// The setup that the run started from, with the topics and groups that were created since.
+    /// The setup that the run started from, with the topics and groups that were created since, and the settings of
+    /// redeployed clients.
     #[must_use]
     pub fn setup(&self) -> &Setup {
         &self.setup

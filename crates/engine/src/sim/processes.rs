@@ -173,6 +173,20 @@ impl Processes {
         self.all.push(Process::new(residents));
     }
 
+    /// Sets whether the process of a stopped consumer has a relay when it starts again.
+    pub(super) fn set_relay(&mut self, consumer: u8, has_relay: bool) {
+        let Some(process) = self.of_mut(NodeId::Consumer(consumer)) else {
+            return;
+        };
+        process.residents.truncate(1);
+        if has_relay {
+            process.residents.push(Resident {
+                node: NodeId::Relay(consumer),
+                ..process.residents[0]
+            });
+        }
+    }
+
     /// Adds the process of the next broker.
     pub(super) fn add_broker(&mut self, now: Micros) {
         let mut process = Process::new(vec![NodeId::Broker(self.brokers + 1)]);

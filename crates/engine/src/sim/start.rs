@@ -72,6 +72,7 @@ impl World {
             topic_names: Vec::new(),
             members: Vec::new(),
             retired: Vec::new(),
+            redeployments: Vec::new(),
             leaving: Vec::new(),
             script_held_us: None,
             script_start_us: None,

@@ -112,6 +112,12 @@ impl NetworkClient {
         self.config.login = Some(login);
     }
 
+    /// Takes the place of a closed client. Late responses to that client match no request of this one.
+    pub(crate) fn continue_from(&mut self, closed: &Self) {
+        self.last_correlation = closed.last_correlation;
+        self.config.login.clone_from(&closed.config.login);
+    }
+
     /// Sets the `client.id` that requests carry. An empty id is left out.
     pub(crate) fn with_client_id(mut self, id: &Arc<str>) -> Self {
         self.client_id = if id.is_empty() { None } else { Some(id.clone()) };

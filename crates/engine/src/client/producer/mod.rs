@@ -23,6 +23,7 @@ mod outcome;
 mod partitioner;
 pub mod partitioner_class;
 mod queued_batch;
+mod redeploy;
 mod refusal;
 mod relay;
 mod requests;
@@ -60,6 +61,8 @@ pub use transaction::ProducerTransactionState;
 #[derive(Debug, Clone)]
 pub struct Producer {
     config: Arc<ProducerConfig>,
+    /// The settings of the producer that replaces this one, while this one is closing.
+    next_config: Option<Arc<ProducerConfig>>,
     blocked: BlockedSends,
     last_sent: Option<LastSent>,
     metadata: ProducerMetadata,
@@ -85,6 +88,7 @@ impl Producer {
     pub fn new(number: u8, config: Arc<ProducerConfig>, bootstrap: Arc<[BrokerId]>) -> Self {
         let id = &config.transactional_id;
         Self {
+            next_config: None,
             blocked: BlockedSends::default(),
             last_sent: None,
             metadata: ProducerMetadata::new(bootstrap, config.metadata_max_age_us),
@@ -136,6 +140,9 @@ impl Producer {
         }
         self.wake_blocked(caller, ctx);
         self.check_flush(ctx);
+        if self.next_config.is_some() {
+            self.finish_redeployment(caller, ctx);
+        }
     }
 
     fn on_timer(&mut self, timer: ClientTimer, caller: &mut dyn Caller, ctx: &mut Ctx) {
@@ -182,6 +189,10 @@ impl Producer {
             }
             _ => {}
         }
+    }
+
+    pub(crate) fn config(&self) -> &Arc<ProducerConfig> {
+        &self.config
     }
 
     /// The credentials that the producer currently presents to brokers, if any.

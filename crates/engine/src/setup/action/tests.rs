@@ -136,7 +136,11 @@ fn commands_keep_their_digest() {
         }
         format!("{:016x}", trace.digest())
     };
-    let digest_of = |is_wanted: &dyn Fn(&Command) -> bool| digest_of_any(&|one| is_wanted(one) && !is_newest(one));
+    let is_redeployment =
+        |command: &Command| matches!(command, Command::RedeployProducers(_) | Command::RedeployConsumers(_));
+    let digest_of = |is_wanted: &dyn Fn(&Command) -> bool| {
+        digest_of_any(&|one| is_wanted(one) && !is_newest(one) && !is_redeployment(one))
+    };
     let came_later = |command: &Command| {
         matches!(
             command,
@@ -201,6 +205,7 @@ fn commands_keep_their_digest() {
     assert_eq!(digest_of(&is_for_machines_or_client_ids), "902ef8e95b6c2c01");
     assert_eq!(digest_of(&came_later), "0c088569d2e209c2");
     assert_eq!(digest_of_any(&is_newest), "37cca0cb39f48026");
+    assert_eq!(digest_of_any(&is_redeployment), "d82acdc7d5e909fe");
 }
 
 #[test]

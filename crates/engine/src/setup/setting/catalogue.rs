@@ -129,6 +129,14 @@ catalogue! {
     other_brokers_settings [Run systems others],
 }
 
+/// The settings of Kafka's clients, and of the application around a consumer.
+pub(super) static OF_CLIENTS: &[&[&Setting]] = &[
+    producer_settings!(),
+    consumer_settings!(),
+    application_settings!(),
+    retry_record_settings!(),
+];
+
 /// All settings, sorted by `place`.
 pub(super) fn all() -> &'static [&'static Setting] {
     static ALL: OnceLock<Vec<&Setting>> = OnceLock::new();

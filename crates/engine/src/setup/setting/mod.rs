@@ -13,6 +13,7 @@ mod lists;
 mod log_forms;
 mod needs;
 mod other_brokers;
+mod redeployment;
 mod retry_record_forms;
 mod scoped;
 mod share_group;
@@ -24,6 +25,7 @@ pub use forms::{MAX_KEY_BYTES, MAX_KEYS, check_key};
 pub(super) use kind::is_group_name;
 pub use kind::{Area, SettingKind};
 pub use needs::settings_without_effect;
+pub use redeployment::Redeployment;
 pub use scoped::{ScopedSetting, apply_all};
 
 use super::{nearest, suggestion_suffix};

@@ -3,7 +3,7 @@
 use super::{SetupProblem, find_in, problem};
 use crate::apps::work_queue::WorkQueueConfig;
 use crate::base::{BrokerIds, NodeId, NodeSet, System};
-use crate::setup::setting::{self, Setting};
+use crate::setup::setting::{self, Redeployment, Setting};
 use crate::setup::{Limits, Scope, Setup, checked_fields, decimal, write_action, write_action_for};
 use crate::trace::{AdminCall, Command, ProcessFault};
 use crate::wire::UpgradeType;
@@ -55,6 +55,11 @@ pub fn check_command(command: &Command) -> Result<(), SetupProblem> {
                 let bytes = value.len();
                 let message = format!("a record sent by hand must be at most {MAX_SENT_BYTES} bytes, not {bytes}");
                 return problem(["value.bytes"], message);
+            }
+        }
+        Command::RedeployProducers(fields) | Command::RedeployConsumers(fields) => {
+            if let Err(message) = Redeployment::from_fields(command.fact().scope(), fields) {
+                return wrong(message);
             }
         }
         Command::Admin { call, resource, value } => {

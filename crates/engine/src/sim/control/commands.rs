@@ -5,7 +5,7 @@ use crate::base::{BrokerId, ErrorCode, EventId, KeyId, Micros, NodeId, System};
 use crate::client::admin::GroupOperation;
 use crate::local_call::ProducerCall;
 use crate::node::NodeCommand;
-use crate::setup::{Limits, Scope};
+use crate::setup::{Limits, Redeployment, Scope};
 use crate::sim::network::Impairment;
 use crate::sim::{Command, World};
 use crate::trace::{CommandFact, Fact};
@@ -107,6 +107,16 @@ impl World {
             }
             Command::TransactionalId { producer, id } => {
                 return self.set_transactional_id(*producer, id, command, cause);
+            }
+            Command::RedeployProducers(fields) => {
+                return self
+                    .redeploy_producers(topic, fields, cause)
+                    .unwrap_or_else(|why| self.had_no_effect(command, why));
+            }
+            Command::RedeployConsumers(fields) => {
+                return self
+                    .redeploy_consumers(group, fields, cause)
+                    .unwrap_or_else(|why| self.had_no_effect(command, why));
             }
             Command::ClientRack(rack) => return self.set_client_rack(group, rack, command),
             Command::Slow {
@@ -370,6 +380,13 @@ impl World {
             | (Command::Send { key: Some(text), .. }, CommandFact::Send { key: id, .. }) => *id = self.key(text),
             (Command::TransactionalId { id: text, .. }, CommandFact::TransactionalId { id, .. }) => {
                 *id = self.key(text);
+            }
+            (Command::RedeployProducers(fields), CommandFact::RedeployProducers(id))
+            | (Command::RedeployConsumers(fields), CommandFact::RedeployConsumers(id)) => {
+                let redeployment = Redeployment::from_fields(command.fact().scope(), fields);
+                *id = redeployment
+                    .ok()
+                    .and_then(|redeployment| self.key(&redeployment.label()));
             }
             (Command::ClientRack(text), CommandFact::ClientRack(id)) if !text.is_empty() => *id = self.key(text),
             (Command::Admin { resource, .. }, CommandFact::Admin { resource: id, .. }) => *id = self.key(&resource.0),

@@ -69,7 +69,7 @@ impl World {
 
     /// Starts the next consumer, and a producer in its process (its relay) if its application sends records to other
     /// topics. Returns `None` if the consumer numbers are used up.
-    fn add_consumer(&mut self, group: usize, role: ConsumerRole, cause: EventId) -> Option<()> {
+    pub(super) fn add_consumer(&mut self, group: usize, role: ConsumerRole, cause: EventId) -> Option<()> {
         let number = u8::try_from(self.nodes.consumers.len() + 1).ok()?;
         let app = new_application(&self.setup, group, role, number);
         let key = self.key(app.consumer().group())?;
@@ -138,6 +138,12 @@ impl World {
             return;
         };
         self.retired.remove(index);
+        if self
+            .consumer_app(number)
+            .is_some_and(|app| app.role() != ConsumerRole::Main)
+        {
+            return;
+        }
         let Some(group) = self.application_of(node) else { return };
         let members = &mut self.members[group];
         if let Err(index) = members.binary_search(&number) {

@@ -11,6 +11,7 @@ pub(super) mod created_topics;
 pub(super) mod groups;
 pub(super) mod not_done;
 mod perf_test;
+pub(super) mod redeploy;
 pub(super) mod share_by_hand;
 mod stored_configs;
 mod versions;

@@ -90,6 +90,9 @@ impl World {
         let is_paused = process.state == ProcessState::Paused;
         match fault {
             ProcessFault::Start if is_up => Some("it runs already"),
+            ProcessFault::Start if self.is_being_redeployed(node) => {
+                Some("it starts when the other consumers have stopped")
+            }
             ProcessFault::Resume if !is_paused => Some("it is not paused"),
             ProcessFault::LoseDisk if process.state == ProcessState::DiskLost => Some("its disk is lost already"),
             ProcessFault::PowerCut if process.state == ProcessState::PoweredOff => Some("it has no power already"),

@@ -42,6 +42,7 @@ impl World {
             _ => {}
         }
         self.finish_removals();
+        self.finish_redeployments();
         self.account_for_availability();
     }
 
@@ -134,6 +135,7 @@ impl World {
             self.stop(node, stopped);
         }
         self.finish_removals();
+        self.finish_redeployments();
         self.account_for_availability();
     }
 

@@ -30,6 +30,7 @@ use crate::sim::{Focus, World};
 use crate::trace::{LedgerColumn, LedgerLine, LedgerMetrics, OutcomeCounts};
 use crate::wire::{Acks, Message, RequestBody};
 use std::borrow::Cow;
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BinaryHeap};
 use std::ops::Range;
 
@@ -58,7 +59,7 @@ impl Focus<'_> {
             .extend(writes.identities.acknowledged.iter().flat_map(RecordSet::iter));
 
         for (producer, partition, _) in writes.ledger.lanes() {
-            let arriving = self.on_their_way(producer, partition);
+            let arriving = LazyCell::new(|| self.on_their_way(producer, partition));
             for ordinal in self.absent_ordinals(&audit, producer, partition).into_iter().flatten() {
                 match writes.ledger.line(producer, partition, ordinal) {
                     _ if arriving.iter().any(|ordinals| ordinals.contains(&ordinal)) => absent.in_flight += 1,
@@ -214,6 +215,9 @@ impl Focus<'_> {
             return Vec::new();
         }
         let mut missing = self.absent_ordinals(audit, producer, partition);
+        if missing.is_empty() {
+            return missing;
+        }
         for arriving in self.on_their_way(producer, partition) {
             missing = missing.into_iter().flat_map(|range| cut(range, &arriving)).collect();
         }
@@ -238,16 +242,13 @@ impl Focus<'_> {
 
     /// Returns the ordinals that are in flight although they count as acknowledged, which needs `acks=0`.
     fn on_their_way(&self, producer: NodeId, partition: u16) -> Vec<Range<u32>> {
-        if self.topic().producer.acks != Acks::None {
-            return Vec::new();
-        }
         let messages = self.queue.iter().filter_map(|(_, due)| match due {
             QueuedEvent::Message(parcel) if parcel.from == producer => Some(&parcel.message),
             _ => None,
         });
         let batches = messages.filter_map(|message| match message {
             Message::Request(request) => match &request.body {
-                RequestBody::Produce(produce) => Some(&produce.batches),
+                RequestBody::Produce(produce) if produce.acks == Acks::None => Some(&produce.batches),
                 _ => None,
             },
             _ => None,

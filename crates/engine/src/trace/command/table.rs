@@ -757,6 +757,26 @@ commands! {
             page "gave producer {producer} the transactional id {id}"
             mark "another transactional id";
 
+    /// Replaces the producers of a topic by producers with other settings.
+    107 RedeployProducers(value: Fields => Option<KeyId>) for Topic
+        | (value) [value]
+            file "redeploy-producers:{value}" "redeploy-producers:acks=1,linger.ms=20"
+                "closes the producers, which first send what they have buffered, and starts new ones with these \
+                settings"
+            trace "redeploy the producers with {value}"
+            page "redeployed the producers with {value}"
+            mark "{value}";
+
+    /// Restarts the consumers of a group with other settings.
+    108 RedeployConsumers(value: Fields => Option<KeyId>) for Group
+        | (value) [value]
+            file "redeploy-consumers:{value}" "redeploy-consumers:failure.policy=retry-topics"
+                "stops all consumers of the group, and then starts them with these settings, also those that had \
+                crashed. Missing retry topics and the DLQ are created. `%2C` stands for a comma in a value"
+            trace "redeploy the consumers with {value}"
+            page "redeployed the consumers with {value}"
+            mark "redeploy the consumers";
+
     /// Sets `client.rack` of a group's consumers.
     67 ClientRack(rack: Arc<str> => Option<KeyId>) for Group
         | (None) [] trace "no client.rack" page "removed client.rack" mark "no client.rack"

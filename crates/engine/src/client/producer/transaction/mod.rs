@@ -251,9 +251,8 @@ impl Producer {
     /// Whether batches are sent without waiting for `linger.ms`.
     #[inline]
     pub(super) fn is_flushing(&self) -> bool {
-        self.calling
-            .as_ref()
-            .is_some_and(|calling| matches!(calling.call, ProducerCall::Flush | ProducerCall::Commit))
+        let flushes = |calling: &PendingCall| matches!(calling.call, ProducerCall::Flush | ProducerCall::Commit);
+        self.next_config.is_some() || self.calling.as_ref().is_some_and(flushes)
     }
 
     /// Whether any record has no outcome yet (`RecordAccumulator.hasIncomplete`).

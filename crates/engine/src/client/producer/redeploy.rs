@@ -1,0 +1,43 @@
+//! Replaces a producer by one with other settings, as a redeployment of its application does.
+
+use super::{Caller, Producer, ProducerConfig};
+use crate::node::Ctx;
+use std::mem::replace;
+use std::sync::Arc;
+
+impl Producer {
+    /// Closes the producer, which sends its buffered records without waiting for `linger.ms`. Once each has a result,
+    /// a producer with `config` takes over. New records wait for that one.
+    pub(crate) fn redeploy(&mut self, config: Arc<ProducerConfig>, caller: &mut dyn Caller, ctx: &mut Ctx) {
+        debug_assert!(
+            self.transactions.is_none(),
+            "a transactional producer is not redeployed"
+        );
+        self.next_config = Some(config);
+        self.source.is_calling = true;
+        self.run_sender(ctx);
+        self.finish_redeployment(caller, ctx);
+    }
+
+    /// Starts the new producer if the old one has nothing left to send.
+    #[cold]
+    pub(super) fn finish_redeployment(&mut self, caller: &mut dyn Caller, ctx: &mut Ctx) {
+        let is_closed = self.waiting() == 0 && self.in_flight() == 0;
+        let Some(config) = self.next_config.take_if(|_| is_closed) else {
+            return;
+        };
+        let new = Self::new(ctx.me().number(), config, self.metadata.bootstrap().into());
+        let mut old = replace(self, new);
+
+        // The ledger identifies a record by its ordinal in the accumulator, so the count must continue.
+        old.accumulator.format = self.accumulator.format;
+        self.accumulator = old.accumulator;
+        self.requests.continue_from(&old.requests);
+        self.last_sent = old.last_sent;
+        self.blocked = old.blocked;
+        self.source.has_queued = self.is_blocked();
+
+        self.send_blocked(caller, ctx);
+        self.run_sender(ctx);
+    }
+}
