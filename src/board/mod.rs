@@ -13,6 +13,7 @@ pub use tools::BoardTools;
 use crate::context::{PageState, RunContext};
 use partitura_board::{Board, ConnectionCandidate, Direction, Edit, PartId};
 use partitura_lesson::ViewId;
+use partitura_run::Run;
 use partitura_run::intent::Intent;
 use std::rc::Rc;
 use yew::Callback;
@@ -82,20 +83,8 @@ fn close_card(context: &RunContext) {
 
 /// Applies an edit, or shows in the open card why it is refused. Returns whether it was applied.
 fn apply(context: &RunContext, edit: &Edit) -> bool {
-    let command = edit.to_command(context.read().playback.run());
-    if let (Some(command), Edit::Choose(part, _)) = (command, edit) {
-        change_card(context, |card| card.problem = None);
-        context.change(|page| {
-            let run = page.playback.run();
-            if let Some(selection) = card::selection_of(part.as_ref(), run, &Board::from_run(run)) {
-                page.execute(Intent::Show(selection));
-                page.execute(Intent::Act(command));
-            }
-        });
-        return true;
-    }
-    let intent = edit.to_intent(context.read().playback.run().plan());
-    let problem = intent.as_ref().err().cloned();
+    let intents = intents_for(edit, context.read().playback.run());
+    let problem = intents.as_ref().err().cloned();
     let is_possible = problem.is_none();
     change_card(context, |card| {
         (card.problem, card.offers) = (problem, None);
@@ -103,8 +92,20 @@ fn apply(context: &RunContext, edit: &Edit) -> bool {
             part.name.clone_from(name);
         }
     });
-    if let Ok(intent) = intent {
-        context.execute(intent);
+    if let Ok(intents) = intents {
+        context.change(|page| intents.into_iter().for_each(|intent| page.execute(intent)));
     }
     is_possible
+}
+
+/// Returns the intents of an edit: actions on the running system if it can take them, or else a new run.
+fn intents_for(edit: &Edit, run: &Run) -> Result<Vec<Intent>, String> {
+    if let Edit::Choose(part, _) = edit
+        && let Some(selection) = card::selection_of(part.as_ref(), run, &Board::from_run(run))
+        && let Some(commands) = edit.to_commands(run, &selection)?
+    {
+        let actions = commands.into_iter().map(Intent::Act);
+        return Ok([Intent::Show(selection)].into_iter().chain(actions).collect());
+    }
+    Ok(vec![edit.to_intent(run.plan())?])
 }

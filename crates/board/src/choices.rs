@@ -17,7 +17,7 @@ impl Choice {
         let Some(home) = home else { return Vec::new() };
         let chooser = Chooser {
             run,
-            setup: run.setup(),
+            setup: run.world().setup(),
             challenge: run.scenario().challenge.as_deref(),
             home,
         };

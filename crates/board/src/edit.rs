@@ -3,10 +3,11 @@
 use super::settings::Changes;
 use super::{Board, Connection, PartId, PartKind};
 use partitura_engine::setup::{Scope, Setting, Setup};
-use partitura_engine::sim::Command;
+use partitura_engine::sim::{Command, Selection};
 use partitura_format::capitalised;
 use partitura_lesson::Scenario;
 use partitura_run::intent::Intent;
+use partitura_run::live_change::live_commands;
 use partitura_run::{Plan, Run};
 use std::rc::Rc;
 
@@ -58,29 +59,36 @@ impl Edit {
         let setup = plan.setup()?;
         let mut board = Board::new(&setup, plan.scenario.challenge.as_deref());
         let changes = board.apply(self, &setup)?;
-        let plan = board.plan(plan, &setup, &changes);
+        let mut plan = plan.clone();
+        if let Self::Choose(Some(part), values) = self
+            && values.iter().any(|(setting, _)| *setting == Setting::PARTITIONS)
+            && let Some(topic) = setup.find_topic(&part.name)
+        {
+            plan.forget_changes_of(Setting::PARTITIONS, &setup, topic);
+        }
+        let plan = board.plan(&plan, &setup, &changes);
         plan.map_err(|problem| format!("{}.", capitalised(&problem)))
     }
 
-    /// Returns the command that applies this edit to the running system: a new number of consumers, or more partitions.
-    /// `None` if the run has to restart, as it does for every edit in a challenge.
-    #[must_use]
-    pub fn to_command(&self, run: &Run) -> Option<Command> {
-        let Self::Choose(Some(part), values) = self else {
-            return None;
+    /// Returns the commands that apply this edit to the running system, where `selection` has the part's topic and
+    /// group. `None` if the edit needs a new run, as each does in a challenge. A lesson only grows or shrinks.
+    ///
+    /// # Errors
+    /// A sentence that says why the running system refuses the values.
+    pub fn to_commands(&self, run: &Run, selection: &Selection) -> Result<Option<Vec<Command>>, String> {
+        let (Self::Choose(Some(_), values), None) = (self, &run.scenario().challenge) else {
+            return Ok(None);
         };
-        let ([(setting, value)], None) = (&values[..], &run.scenario().challenge) else {
-            return None;
-        };
-        let before = || {
-            let topic = run.world().topics().find(|focus| focus.topic().name == part.name);
-            topic.map(|topic| topic.partition_count())
-        };
-        match value.parse() {
-            _ if *setting == Setting::CONSUMERS => setting.command(value).ok(),
-            Ok(count) if *setting == Setting::PARTITIONS && count > before()? => Some(Command::AddPartitions(count)),
-            _ => None,
+        let values: Vec<_> = values
+            .iter()
+            .map(|(setting, value)| (*setting, value.as_str()))
+            .collect();
+        let is_resize =
+            matches!(values[..], [(setting, _)] if [Setting::CONSUMERS, Setting::PARTITIONS].contains(&setting));
+        if !is_resize && !run.is_continuous() {
+            return Ok(None);
         }
+        live_commands(run.world().focus(selection), &values).map_err(|problem| format!("{}.", capitalised(&problem)))
     }
 
     /// Returns the `Intent` that applies this edit to the run of `plan`.

@@ -28,6 +28,7 @@ pub mod lag;
 pub mod landmark;
 pub mod link;
 pub mod live;
+pub mod live_change;
 pub mod measure_change;
 pub mod outlook;
 pub mod pair;
@@ -304,6 +305,10 @@ impl Run {
             self.plan.clone()
         };
         self.set_in(&mut plan, setting, value)?;
+        if self.is_continuous() {
+            let index = live_change::index(self.focus(), setting.scope());
+            plan.forget_changes_of(setting, self.world.setup(), index);
+        }
         plan.check_effect(setting)?;
         plan.hold_script(self.done, self.now())?;
         self.replace(plan)
@@ -349,6 +354,18 @@ impl Run {
 
     /// The value of a setting of any topic or group at this moment, after all commands.
     pub fn value_of(&self, setting: &ScopedSetting) -> String {
+        let current = self.world.setup();
+        if let Ok(index) = setting.index(current) {
+            let index = index.unwrap_or(0);
+            if setting.setting.is_redeployable() {
+                return setting.setting.read_of(Some(index), current);
+            }
+            if setting.setting == Setting::PARTITIONS && self.is_continuous() {
+                let count = self.world.on_topic(index).partition_count();
+                return count.max(current.topics[index].partitions).to_string();
+            }
+        }
+
         let yours = self
             .plan
             .actions

@@ -141,6 +141,28 @@ impl Plan {
         });
     }
 
+    /// Drops the added partitions or the redeployed values of `setting`, for the topic or group at `index` of `setup`.
+    /// In a new run they would override the value that was chosen for it.
+    pub fn forget_changes_of(&mut self, setting: &Setting, setup: &Setup, index: usize) {
+        self.actions.retain_mut(|action| {
+            if setup.addressee(setting.scope(), action.command.split().0) != Some(index) {
+                return true;
+            }
+            let command = match &mut action.command {
+                Command::For { command, .. } => &mut **command,
+                command => command,
+            };
+            match command {
+                Command::AddPartitions(_) => setting != Setting::PARTITIONS,
+                Command::RedeployProducers(fields) | Command::RedeployConsumers(fields) => {
+                    fields.0.retain(|(name, _)| name != setting.name);
+                    !fields.0.is_empty()
+                }
+                _ => true,
+            }
+        });
+    }
+
     /// Drops the group's settings that its newly chosen protocol does not accept.
     fn leave_other_protocol(&mut self, chosen: &ScopedSetting) {
         if let Ok(setup) = self.configured()

@@ -154,7 +154,7 @@ fn after_a_restart_the_playback_goes_back_to_the_same_moment() {
     let answer = playback.execute(Intent::Set(Setting::PARTITIONS, "5".into()));
     assert_eq!(
         answer,
-        IntentOutcome::Said("Replayed from 00:00 with partitions 5.".into())
+        IntentOutcome::Said("This is a new run, replayed from 00:00 with partitions 5.".into())
     );
     watch(&mut playback);
     assert_eq!(playback.run().now(), 5 * SECOND);

@@ -199,6 +199,7 @@ mod tests {
         "design",
         "scripted",
         "topics",
+        "live_change",
         "journal",
         "live",
         "real_client",

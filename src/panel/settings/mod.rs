@@ -19,6 +19,7 @@ use partitura_lesson::ViewId;
 use partitura_lesson::challenge::Challenge;
 use partitura_run::Side;
 use partitura_run::intent::Intent;
+use partitura_run::live_change::ChangeEffect;
 use partitura_run::plan::SEED;
 use partitura_scene::compare::differs::Difference;
 use partitura_scene::panel::lesson_settings::LessonSettings;
@@ -79,7 +80,10 @@ pub(super) fn SettingsPanel() -> Html {
     });
     let page = context.read();
     // With the same values and the same callback, the long list is not drawn again.
-    let values = use_memo(Values::from_run(page.run(page.playback.on().shown())), Values::clone);
+    let values = use_memo(
+        Values::from_run(page.run(page.playback.on().shown()), page.playback.is_comparing()),
+        Values::clone,
+    );
     let run = page.run(page.playback.on().shown());
     let lesson = use_memo((page.counts.intents, values.clone()), |_| LessonSettings::from_run(run));
     let on_variant = use_callback(context.clone(), |trial, context| {
@@ -388,7 +392,7 @@ fn seed(props: &SettingsListProps) -> Html {
             </div>
             <p class="setting-note">{ "The same seed gives the same run." }</p>
             <p class="setting-facts">
-                <span class="when">{ icon_svg(Icon::Replay) }{ "replays up to now" }</span>
+                <span class="when">{ icon_svg(Icon::Replay) }{ ChangeEffect::NewRun.name() }</span>
                 <button type="button" onclick={set_to(next)}>{ "try another" }</button>
                 if values.seed != values.original_seed {
                     <button type="button" onclick={set_to(values.original_seed)}>

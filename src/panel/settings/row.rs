@@ -6,6 +6,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::setup::{Setting, SettingKind};
 use partitura_format::shortened;
 use partitura_run::Side;
+use partitura_run::live_change::ChangeEffect;
 use partitura_scene::compare::differs::Difference;
 use partitura_scene::panel::scale::{MAX_POSITION, Scale};
 use partitura_scene::panel::setting_forms::{Forms, example_of, forms_of, index_of};
@@ -415,16 +416,21 @@ pub(super) fn sides(differs: Option<&Difference>, on_alike: &Callback<(&'static 
 
 fn facts(props: &SettingRowProps) -> Html {
     let setting = props.setting;
-    let (icon, when) = if setting.is_live() {
-        (Icon::Check, "applies at once")
-    } else {
-        (Icon::Replay, "replays up to now")
+    let effect = props
+        .values
+        .effects
+        .get(setting.name)
+        .copied()
+        .unwrap_or(ChangeEffect::NewRun);
+    let (class, icon) = match effect {
+        ChangeEffect::Immediate | ChangeEffect::Redeployment => ("when live", Icon::Check),
+        ChangeEffect::OnlyUpwards | ChangeEffect::NewRun => ("when", Icon::Replay),
     };
     let original = props.original.clone();
     let reset = props.on_set.reform(move |_| (setting, original.clone()));
     html! {
         <p class="setting-facts">
-            <span class={if setting.is_live() { "when live" } else { "when" }}>{ icon_svg(icon) }{ when }</span>
+            <span {class}>{ icon_svg(icon) }{ effect.name() }</span>
             if matches!(setting.kind, SettingKind::Number { .. } | SettingKind::Millis { .. }) {
                 <span>{ setting.kind.allowed().replace(" to ", "–") }</span>
             }

@@ -37,7 +37,9 @@ impl Playback {
         let is_playing = self.is_playing();
         let is_challenge = plan.scenario.challenge.is_some();
         match self.continue_with(plan, if is_uneventful { now.min(ready_us) } else { now }, is_playing) {
-            IntentOutcome::Done if !is_challenge => IntentOutcome::Said(format!("Replayed from 00:00 with {what}.")),
+            IntentOutcome::Done if !is_challenge => {
+                IntentOutcome::Said(format!("This is a new run, replayed from 00:00 with {what}."))
+            }
             answer => answer,
         }
     }

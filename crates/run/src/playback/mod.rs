@@ -1,6 +1,7 @@
 //! The playback: one or two runs on the screen, the player, and the position in the lesson. The playback carries out
 //! every [`Intent`].
 
+mod acting;
 mod board;
 mod branch;
 mod control;
@@ -24,7 +25,7 @@ use crate::intent::Intent;
 use crate::link::{Link, LinkedPage};
 use crate::outlook::Outlook;
 use crate::player::Player;
-use crate::{Run, RunChange, Sides, TargetSides, pair};
+use crate::{Run, Sides, TargetSides, pair};
 use partitura_engine::base::{Micros, ShortMap};
 use partitura_lesson::{Speed, Step, ViewId};
 use std::rc::Rc;
@@ -341,25 +342,9 @@ impl Playback {
             Intent::NextStep => self.turn_to(self.step + 1),
             Intent::PreviousStep => self.turn_to(self.step.saturating_sub(1)),
             Intent::GoToStep(step) => self.turn_to(step),
-            Intent::Set(setting, value) => {
-                let answer = self.set(Some(setting), &value, self.on());
-                if let (IntentOutcome::Done, Ok(command)) = (&answer, setting.command(&value)) {
-                    self.await_result(&command);
-                }
-                return answer;
-            }
+            Intent::Set(setting, value) => return self.change_setting(setting, &value),
             Intent::SetSeed(value) => return self.set(None, &value, self.on()),
-            Intent::Act(command) => {
-                // The new action replaces the later actions that the user has already seen play. Unseen ones, as from a
-                // link, stay.
-                let seen_us = self.furthest();
-                let act = |run: &mut Run| run.act_instead(command.clone(), seen_us).map(|()| RunChange::Live);
-                let answer = self.change(TargetSides::Both, act, "");
-                if !matches!(answer, IntentOutcome::Refused(_)) {
-                    self.await_result(&command);
-                }
-                return answer;
-            }
+            Intent::Act(command) => return self.act(&[command]),
             Intent::Show(selection) => {
                 self.show(&selection);
                 self.arrive_soon();

@@ -69,7 +69,7 @@ impl Playback {
             None if restarted && comparing => {
                 IntentOutcome::Said(format!("Both replayed from 00:00, {}{said}.", where_of(on)))
             }
-            None if restarted => IntentOutcome::Said(format!("Replayed from 00:00 {said}.")),
+            None if restarted => IntentOutcome::Said(format!("This is a new run, replayed from 00:00 {said}.")),
             None => IntentOutcome::Done,
         }
     }

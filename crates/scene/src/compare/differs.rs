@@ -35,6 +35,8 @@ pub fn differences(left: &Run, right: &Run) -> Vec<Difference> {
     let mut changed: Vec<ScopedSetting> = set.collect();
     // Equal actions on both sides make no difference.
     if plans[0].actions != plans[1].actions {
+        let of_clients = Setting::all().filter(|setting| setting.is_redeployable() && left.is_continuous());
+        changed.extend(of_clients.map(|setting| left.scoped(setting)));
         let done = plans.iter().flat_map(|plan| &plan.actions);
         changed.extend(done.filter_map(|action| {
             let (of, command) = action.command.split();

@@ -3,6 +3,7 @@
 use partitura_engine::base::ShortMap;
 use partitura_engine::setup::{Scope, Setting, notes_with_actions};
 use partitura_run::Run;
+use partitura_run::live_change::ChangeEffect;
 
 /// The values of a run's settings, as text for the panel *Settings*.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -11,6 +12,8 @@ pub struct Values {
     pub now: ShortMap<&'static str, String>,
     /// The value by setting name without the user's changes.
     pub original: ShortMap<&'static str, String>,
+    /// What a change does to the run, by setting name.
+    pub effects: ShortMap<&'static str, ChangeEffect>,
     /// The current seed.
     pub seed: u64,
     /// The scenario's seed.
@@ -28,9 +31,9 @@ pub struct Values {
 }
 
 impl Values {
-    /// The current values of a run.
+    /// The current values of a run. `is_compared` says whether another run is beside it.
     #[must_use]
-    pub fn from_run(run: &Run) -> Self {
+    pub fn from_run(run: &Run, is_compared: bool) -> Self {
         let unchanged = run.plan().unchanged();
         let original = |setting: &'static Setting| {
             let kept = unchanged.settings.iter().find(|(scoped, _)| scoped.setting == setting);
@@ -42,6 +45,9 @@ impl Values {
                 .collect(),
             original: Setting::all()
                 .map(|setting| (setting.name, original(setting)))
+                .collect(),
+            effects: Setting::all()
+                .map(|setting| (setting.name, run.change_effect(setting, is_compared)))
                 .collect(),
             seed: run.plan().seed,
             original_seed: run.scenario().setup.seed,

@@ -1,0 +1,95 @@
+//! Changes settings from now on, without a replay, so that the past of a run stays as it was.
+
+use crate::Run;
+use partitura_engine::setup::{Redeployment, Scope, Setting};
+use partitura_engine::sim::{Command, Focus};
+use partitura_lesson::EMPTY;
+
+partitura_format::table! {
+    /// What changing a setting does to a run, with its label in the panel.
+    pub enum ChangeEffect {
+        /// The running system takes the new value.
+        Immediate = "applies at once",
+        /// The clients restart with the new value.
+        Redeployment = "redeploys the clients",
+        /// A higher value applies at once, and a lower one needs a new run.
+        OnlyUpwards = "fewer start a new run",
+        /// The run is played again from its start.
+        NewRun = "starts a new run",
+    }
+}
+
+impl ChangeEffect {
+    /// Returns the least that it takes to change `setting` for the topic or group of `focus`.
+    fn of(setting: &Setting, focus: Focus) -> Self {
+        let scope = setting.scope();
+        if setting.is_live() {
+            Self::Immediate
+        } else if setting == Setting::PARTITIONS {
+            Self::OnlyUpwards
+        } else if setting.is_redeployable() && focus.setup().why_not_redeployable(scope, index(focus, scope)).is_none()
+        {
+            Self::Redeployment
+        } else {
+            Self::NewRun
+        }
+    }
+}
+
+impl Run {
+    /// Whether changes apply from now on wherever a running system allows it. That is so in the free mode. In a
+    /// lesson, a change asks "what if?" of the same story, and so replays it.
+    pub fn is_continuous(&self) -> bool {
+        self.scenario().id == EMPTY && !self.is_live()
+    }
+
+    /// Returns what changing `setting` does to this run. A comparison asks "what if?", too.
+    pub fn change_effect(&self, setting: &Setting, is_compared: bool) -> ChangeEffect {
+        if setting.is_live() || self.is_continuous() && !is_compared {
+            ChangeEffect::of(setting, self.focus())
+        } else {
+            ChangeEffect::NewRun
+        }
+    }
+}
+
+/// Returns the commands that give the topic or group of `focus` these values from now on. They are not addressed yet.
+/// Returns `None` if one of the values needs a new run.
+///
+/// # Errors
+/// Returns a message if a value is invalid, or contradicts another setting.
+pub fn live_commands(focus: Focus, values: &[(&'static Setting, &str)]) -> Result<Option<Vec<Command>>, String> {
+    let mut commands = Vec::new();
+    for &(setting, value) in values {
+        match ChangeEffect::of(setting, focus) {
+            ChangeEffect::Immediate => commands.push(setting.command(value)?),
+            ChangeEffect::OnlyUpwards => match setting.canonical(value)?.parse::<u16>() {
+                Ok(count) if count > focus.partition_count() => commands.push(Command::AddPartitions(count)),
+                _ => return Ok(None),
+            },
+            ChangeEffect::Redeployment => {}
+            ChangeEffect::NewRun => return Ok(None),
+        }
+    }
+
+    // The same clients restart only once, for all their new values.
+    for scope in [Scope::Topic, Scope::Group] {
+        let mut of_clients = values.to_vec();
+        of_clients.retain(|(setting, _)| setting.is_redeployable() && setting.scope() == scope);
+        if !of_clients.is_empty() {
+            let redeployment = Redeployment::new(scope, &of_clients)?;
+            redeployment.applied_to(focus.setup(), index(focus, scope))?;
+            commands.push(redeployment.command());
+        }
+    }
+    Ok(Some(commands))
+}
+
+/// The index in the setup of the group or the topic of `focus`.
+pub(crate) fn index(focus: Focus, scope: Scope) -> usize {
+    if scope == Scope::Group {
+        focus.group
+    } else {
+        focus.topic
+    }
+}

@@ -1,0 +1,64 @@
+//! Acts on the running system, at the moment on the screen.
+
+use super::{IntentOutcome, Playback};
+use crate::live_change::live_commands;
+use crate::{Run, RunChange, TargetSides};
+use partitura_engine::setup::Setting;
+use partitura_engine::sim::Command;
+
+impl Playback {
+    /// Executes commands now, in both runs if two are compared. Stops at the first one that is refused.
+    pub(super) fn act(&mut self, commands: &[Command]) -> IntentOutcome {
+        self.reach_moment();
+        // A new action replaces the later actions that the user has already seen play. Unseen ones, as from a link,
+        // stay.
+        let seen_us = self.furthest();
+        let act = |run: &mut Run| {
+            for command in commands {
+                run.act_instead(command.clone(), seen_us)?;
+            }
+            Ok(RunChange::Live)
+        };
+        let outcome = self.change(TargetSides::Both, act, "");
+        if let (IntentOutcome::Done | IntentOutcome::Said(_), Some(last)) = (&outcome, commands.last()) {
+            self.await_result(last);
+        }
+        outcome
+    }
+
+    /// Changes a setting: from now on if the run is continuous and can take it, or else as [`Run::set`] does.
+    pub(super) fn change_setting(&mut self, setting: &'static Setting, value: &str) -> IntentOutcome {
+        self.reach_moment();
+        let has_past = self.now() > 0;
+        if has_past && self.run().is_continuous() && !self.is_comparing() && !setting.is_live() {
+            self.problems.remove(setting.name);
+            if setting.canonical(value) == Ok(self.run().value(setting)) {
+                return IntentOutcome::Done;
+            }
+            match live_commands(self.run().focus(), &[(setting, value)]) {
+                Ok(Some(commands)) => return self.act(&commands),
+                Ok(None) => {}
+                Err(problem) => {
+                    self.problems.insert(setting.name, problem.clone());
+                    return IntentOutcome::Refused(problem);
+                }
+            }
+        }
+
+        let outcome = self.set(Some(setting), value, self.on());
+        if let (IntentOutcome::Done, Ok(command)) = (&outcome, setting.command(value)) {
+            self.await_result(&command);
+        }
+        outcome
+    }
+
+    /// Finishes the seek of a continuous run. An action on the way there would change what the user has seen.
+    pub(super) fn reach_moment(&mut self) {
+        if let Some(seek) = self.seek
+            && self.run().is_continuous()
+        {
+            self.advance_to(seek.to, || true);
+            self.arrive(seek);
+        }
+    }
+}
