@@ -9,8 +9,8 @@ import {
   frames,
   id,
   open,
+  openMore,
   pause,
-  phone,
   playUntil,
   set,
   test,
@@ -53,6 +53,7 @@ test("a broker is added in the map, and cut from one other broker in its menu", 
   await expect(id(page, "part-broker 4")).toBeVisible();
   await id(page, "view-brokers").click();
   await id(page, "broker-B2").press("Shift+Enter");
+  await openMore(page);
   await choose(page, /^Cut it only from/);
   await arrive(page);
   await choose(page, /^Broker 3/);
@@ -97,60 +98,66 @@ test("a design is exported as files, each of which can be downloaded", smoke, as
   await expect(dialog).toHaveCount(0);
 });
 
-for (const viewport of [{ width: 1280, height: 720 }, phone]) {
-  test(`each of five buttons shows its effect within five seconds, ${viewport.width} px wide`, async ({ page }) => {
+for (const viewport of [
+  { width: 1280, height: 720 },
+  { width: 390, height: 664 },
+]) {
+  test(`six clicks add up to one run, which its link replays, ${viewport.width} px wide`, async ({ page }) => {
     await page.setViewportSize(viewport);
     await visit(page, "./");
     await page.getByRole("link", { name: /^Free mode/ }).click();
     await expect(page.locator(".presets")).toBeVisible();
     await frames(page, 5);
     await expect(id(page, "settings")).toHaveCount(0);
-    const press = async (name) => {
-      await expect(page.getByRole("button", { name })).toBeInViewport({ ratio: 1 });
-      await page.getByRole("button", { name }).click();
-      await frames(page, 50);
+    const press = async (name, seconds = 5) => {
+      const button = page.locator(".presets").getByRole("button", { name });
+      await expect(button).toBeInViewport({ ratio: 1 });
+      await button.click();
+      await frames(page, 10 * seconds);
     };
     const longestPile = async () =>
       Math.max(...(await Promise.all([0, 1, 2].map((lane) => value(id(page, `lane-${lane}`))))));
+
     await press("Make a key hot");
     const pile = await longestPile();
     expect(pile).toBeGreaterThan(200);
     await press("Salt it");
     expect(await longestPile()).toBeLessThan(pile / 2);
-    await press("Crash a leader at the worst moment");
-    await expect(id(page, "caption")).toContainText("lost");
+    await press("Crash the leader", 12);
+    await press("Add a consumer");
     await press("Send a poison pill");
-    await expect(id(page, "dead-letters")).toHaveAttribute("data-value", "1");
-    await expect(id(page, "dead-letters")).toBeInViewport({ ratio: 0.99 });
-    await press("Compare acks");
-    expect(await value(id(page, "left-lost"))).toBeGreaterThan(0);
-    expect(await value(id(page, "right-lost"))).toBe(0);
-    await expect(id(page, "side-right")).toContainText("No acknowledged record is lost");
-    await expectAccessibleEverywhere(page);
-    await page.keyboard.press("Control+z");
-    await expect(id(page, "pair")).toHaveCount(0);
+    await playUntil(page, (expect) => expect(id(page, "dead-letters")).toHaveAttribute("data-value", "1"));
+    await press("Redrive");
+    await playUntil(page, (expect) => expect(id(page, "dead-letters")).toHaveAttribute("data-value", "0"));
+
+    await pause(page);
+    await expect(page).toHaveURL(/keys:hot.*key:salt.*crash:b.*consumers:4.*poison:key.*redrive:all/);
+    const before = [await id(page, "clock").textContent(), await longestPile()];
+    const link = page.url();
+    await page.goto("about:blank");
+    await visit(page, link);
+    expect([await id(page, "clock").textContent(), await longestPile()]).toEqual(before);
   });
 }
 
-test("the crash says that it has set acks=1, and offers itself again with acks=all", async ({ page }) => {
+test("Compare acks starts a new run, and Undo returns to the old one", async ({ page }) => {
   await visit(page, FREE);
-  await page.getByRole("button", { name: "Crash a leader at the worst moment" }).click();
-  await frames(page, 50);
-  await expect(id(page, "tried")).toContainText("Changed: acks=1");
-  await expect(id(page, "caption")).toContainText(/With acks=1, \d+ acknowledged records are lost/);
-  await id(page, "crash-again").click();
-  await frames(page, 50);
-  await expect(id(page, "tried")).toHaveText("Changed: acks=all.");
-  await expect(id(page, "caption")).toContainText("No acknowledged record is lost");
+  await page.getByRole("button", { name: "Compare acks (new run)" }).click();
+  await playUntil(page, async (expect) => expect(await value(id(page, "left-lost"))).toBeGreaterThan(0));
+  expect(await value(id(page, "right-lost"))).toBe(0);
+  await expect(id(page, "side-right")).toContainText("No acknowledged record is lost");
+  await expectAccessibleEverywhere(page);
+  await page.keyboard.press("Control+z");
+  await expect(id(page, "pair")).toHaveCount(0);
 });
 
-test("consumers and partitions join the running system, and another change says that it restarts", async ({ page }) => {
+test("consumers and partitions join the running system, and a new policy is a redeployment", async ({ page }) => {
   await visit(page, "./#v1;scenario=empty-cluster;rate=20;at=10.000;room=system");
   await openCard(page, "app");
   await id(page, "more-consumers").click();
   await expect(page).toHaveURL(/;@10\.000=consumers:4$/);
   await chooseOnCard(page, "failure.policy", "retry topics, then the DLQ");
-  await expect(page.getByText(/^Replayed from 00:00 with/)).toBeVisible();
+  await expect(page).toHaveURL(/=redeploy-consumers:/);
 
   await openCard(page, "events");
   await id(page, "more-partitions").click();

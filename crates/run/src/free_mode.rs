@@ -4,15 +4,17 @@ use crate::Plan;
 use crate::intent::Intent;
 use crate::link::Link;
 use crate::playback::Playback;
-use crate::preset::READY_US;
+use crate::preset::{PROCESSING_MS, READY_US};
 use partitura_engine::setup::{ScopedSetting, Setting};
 use partitura_lesson::{EMPTY, Speed};
 
-/// The link to the free mode that the start page and the menus use, without its `#`. The link sets the rate, because
+/// The link to the free mode that the start page and the menus use, without its `#`. The link sets the load, because
 /// the scenario is also the base of the console, the editor and other links, and so has no traffic itself.
-pub const FREE_MODE: &str = "v1;scenario=empty-cluster;rate=20;room=system";
+pub const FREE_MODE: &str = "v1;scenario=empty-cluster;rate=20;processing.ms=8;room=system";
 /// The `rate` in the link to the free mode, in records per second.
 pub const FREE_RATE: &str = "20";
+/// The settings in the link to the free mode.
+const LOAD: [(&Setting, &str); 2] = [(Setting::RATE, FREE_RATE), (Setting::PROCESSING_MS, PROCESSING_MS)];
 
 impl Link {
     /// Whether the link opens the free mode, rather than another scenario, a file or a task.
@@ -33,12 +35,12 @@ impl Playback {
 }
 
 impl Plan {
-    /// Returns the plan without the user's changes. The initial rate of the free mode is kept, because it is not such a
+    /// Returns the plan without the user's changes. The initial load of the free mode is kept, because it is not such a
     /// change.
     #[must_use]
     pub fn unchanged(&self) -> Self {
         let is_traffic = |(scoped, value): &&(ScopedSetting, String)| {
-            self.scenario.id == EMPTY && scoped.setting == Setting::RATE && scoped.of.is_none() && value == FREE_RATE
+            self.scenario.id == EMPTY && scoped.of.is_none() && LOAD.contains(&(scoped.setting, value.as_str()))
         };
         Self {
             settings: self.settings.iter().filter(is_traffic).cloned().collect(),

@@ -55,11 +55,11 @@ pub enum Intent {
     /// Plays another run of the same design in real time, starting at the given time. The text says what happens in
     /// that run.
     Watch(Box<Plan>, Micros, String),
-    /// Sets up one of the five presets, and plays it.
+    /// Presses a button of the free mode.
     Try(Preset),
-    /// Plays the crash of the last preset again, with `acks=all`.
-    CrashAgainWithAcksAll,
-    /// Cuts a broker off from the others, and kills it a second later. No setting changes.
+    /// Starts a new run, twice: the same crash with `acks=1` and with `acks=all`.
+    CompareAcks,
+    /// Cuts a broker off from the others, and kills it a moment later. No setting changes.
     CrashAtWorstMoment(BrokerId),
     /// Pauses at that moment.
     GoTo(Micros),

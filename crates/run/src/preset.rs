@@ -1,239 +1,242 @@
-//! The five one-click demonstrations of the free mode. A preset consists only of settings and actions, so a link can
-//! hold it.
+//! The buttons of the free mode. Each is a few actions on the running system, so they add up, and a link can hold them.
 
+use crate::live_change::live_commands;
 use crate::{Action, Plan, Run};
+use partitura_engine::apps::application::FailurePolicy;
 use partitura_engine::base::{BrokerId, Micros};
+use partitura_engine::observe::Measure;
 use partitura_engine::setup::{Setting, parse_action};
-use partitura_engine::sim::{Command, ProcessState};
-use partitura_lesson::{Speed, ViewId};
+use partitura_engine::sim::{Command, Focus, ProcessState};
+use partitura_engine::trace::ProcessFault;
+use partitura_lesson::ViewId;
 
-const SECOND: Micros = 1_000_000;
 /// The time by which the brokers have started, the topic exists, and the group has assigned its partitions.
-pub(crate) const READY_US: Micros = 4 * SECOND;
-/// An upper bound on the time for an election and a catch-up, after a broker's session has timed out.
-const SETTLED_US: Micros = 6 * SECOND;
-/// How long the backlog of a hot key grows before the key is salted. Only the last second of that is shown.
-const HEATED_US: Micros = 4 * SECOND;
+pub(crate) const READY_US: Micros = 4_000_000;
+/// How long a leader is cut off from its followers before it crashes at the worst moment.
+const CUT_OFF_US: Micros = 1_500_000;
 
-/// Settings under which one partition gets more than its consumer can process, although three consumers could handle
-/// the total.
-const HOT: [(&Setting, &str); 4] = [
-    (Setting::PROCESSING_MS, "8"),
+/// The time that a consumer of the free mode needs for a record, in milliseconds.
+pub(crate) const PROCESSING_MS: &str = "8";
+/// A load that is too much for the consumer of one partition, although three consumers could handle the total.
+const HOT: [(&Setting, &str); 3] = [
     (Setting::RATE, "220"),
     (Setting::KEYS, "hot:80"),
     (Setting::KEY, "subject"),
 ];
-/// Settings with a light, even load, under which no backlog builds up.
-const CALM: [(&Setting, &str); 4] = [
-    (Setting::PROCESSING_MS, "0"),
-    (Setting::RATE, "20"),
-    (Setting::KEYS, "uniform"),
-    (Setting::KEY, "subject"),
-];
-const RETRIES: [(&Setting, &str); 4] = [
+const RETRY_TOPICS: [(&Setting, &str); 3] = [
     (Setting::FAILURE_POLICY, "retry-topics"),
     (Setting::RETRY_DELAYS_MS, "1000,2000"),
     (Setting::DEAD_LETTERS, "on"),
-    (Setting::POISON, "key:x"),
 ];
+/// A key outside the hot partition, so that the poison pill does not wait behind the backlog.
+const POISON_KEY: &str = "pill";
 
 partitura_format::table! {
-    /// A one-click demonstration of the free mode, with its button label and a sentence about what it sets up.
-    pub enum Preset: [&'static str; 2] {
+    /// A button of the free mode, with its label.
+    pub enum Preset {
         /// A hot key builds up a backlog in one partition.
-        HotKey = ["Make a key hot", "One key now has 80 % of all records. Its consumer cannot keep up."],
+        HotKey = "Make a key hot",
         /// Salting the hot key drains its backlog.
-        Salt = ["Salt it", "The hot key gets a random suffix, so its records go to several partitions."],
-        /// Acknowledged records are lost.
-        Crash = [
-            "Crash a leader at the worst moment",
-            "With acks=1, the leader acknowledges records while it is cut off from its followers. Then it dies."
-        ],
-        /// A poison pill passes through two retry topics, and ends in the DLQ.
-        BadRecord = ["Send a poison pill",
-            "This record always fails. It passes two retry topics, and ends in the DLQ."],
-        /// The same crash with `acks=1` and with `acks=all`.
-        CompareAcks = ["Compare acks",
-            "The same crash twice. With acks=1 the leader acknowledges at once. With acks=all it waits for \
-             its followers."],
+        Salt = "Salt it",
+        /// The leader of the first partition crashes.
+        CrashLeader = "Crash the leader",
+        /// The brokers that are down start again.
+        RestartBroker = "Restart the broker",
+        /// One more consumer joins the group.
+        AddConsumer = "Add a consumer",
+        /// A record fails in each attempt.
+        PoisonPill = "Send a poison pill",
+        /// The bug is fixed, and the dead letters go back to their topic.
+        Redrive = "Redrive",
     }
 }
 
-/// The plans of a preset, with the time span and speed at which they are played.
-#[derive(Clone)]
-pub(crate) struct PresetPlans {
-    pub(crate) left: Plan,
-    pub(crate) right: Option<Plan>,
-    pub(crate) from_us: Micros,
-    pub(crate) speed: Speed,
-    /// The time at which a fast-playing preset pauses to show its effect; `None` if it plays on.
-    pub(crate) until_us: Option<Micros>,
-    /// Labels of the settings that the preset has changed, such as `acks=1`.
-    pub(crate) changes: Vec<String>,
+/// What a preset does at one moment of a run.
+pub(crate) struct PresetActions {
+    /// The commands, for the shown topic and group. The page announces the result of the last one.
+    pub(crate) commands: Vec<Command>,
+    /// What has changed, in sentences.
+    pub(crate) notice: String,
 }
 
 impl Preset {
     /// The view that shows the preset's effect.
     pub fn view(self) -> ViewId {
         match self {
-            Self::HotKey | Self::Salt | Self::BadRecord => ViewId::Flow,
-            Self::Crash | Self::CompareAcks => ViewId::Brokers,
+            Self::CrashLeader | Self::RestartBroker => ViewId::Brokers,
+            _ => ViewId::Flow,
         }
     }
 
-    /// Builds the plans that continue the run from `now` with this preset, for its first topic and group. Fails if one
-    /// of the user's settings conflicts with the preset.
-    pub(crate) fn plans(self, run: &Run, now: Micros) -> Result<PresetPlans, String> {
-        let mut script = Script::with_whole_cluster(run, now)?;
-        let mut from_us = script.at_us;
-        let mut until_us = None;
-        let crashes = matches!(self, Self::Crash | Self::CompareAcks);
-        script.set(&[(Setting::ACKS, if crashes { "1" } else { "all" })])?;
+    /// Whether the page has this button now. It offers no second crash, which would end the controllers' majority.
+    pub fn is_offered(self, run: &Run) -> bool {
         match self {
-            Self::HotKey => script.set(&HOT)?,
-            Self::Salt => {
-                if !HOT.iter().all(|(setting, value)| script.has(setting, value)) {
-                    script.set(&HOT)?;
-                    script.at_us += HEATED_US;
-                    from_us = script.at_us - SECOND;
-                }
-                let hottest = run.setup().topics[0].workload.keys.first();
-                let salt = hottest.map_or_else(|| "salt:6".to_owned(), |key| format!("salt:6:{key}"));
-                script.set(&[(Setting::KEY, &salt)])?;
-            }
-            Self::Crash | Self::CompareAcks => {
-                script.set(&CALM)?;
-                until_us = Some(script.crash_after_cut("leader:isolate", "leader:crash")?);
-            }
-            Self::BadRecord => {
-                script.set(&CALM)?;
-                script.set(&RETRIES)?;
-                script.at_us += SECOND / 2;
-                script.act(Command::Send {
-                    key: Some("x".to_owned()),
-                    value: "bad record".to_owned(),
-                    partition: None,
-                })?;
-            }
-        }
-        let mut right = (self == Self::CompareAcks).then(|| script.plan.clone());
-        right
-            .iter_mut()
-            .try_for_each(|plan| run.set_in(plan, Setting::ACKS, "all"))?;
-        Ok(PresetPlans {
-            right,
-            ..script.played(from_us, until_us)
-        })
-    }
-}
-
-impl PresetPlans {
-    /// Builds the plan that cuts `broker` off from the other brokers and crashes it a second later, without changing
-    /// any setting.
-    pub(crate) fn for_crash(run: &Run, now: Micros, broker: BrokerId) -> Result<Self, String> {
-        let mut script = Script::new(run, now);
-        let id = run.world().names().brokers.of(broker);
-        let from_us = script.at_us;
-        let until_us = script.crash_after_cut(&format!("cut:b{id}:b"), &format!("crash:b{id}"))?;
-        Ok(script.played(from_us, Some(until_us)))
-    }
-}
-
-fn failover_us(run: &Run) -> Micros {
-    run.setup().controller.broker_session_timeout_us + SETTLED_US
-}
-
-/// A builder that appends settings and actions to a run's plan.
-struct Script<'r> {
-    run: &'r Run,
-    plan: Plan,
-    at_us: Micros,
-    changes: Vec<String>,
-}
-
-impl<'r> Script<'r> {
-    fn new(run: &'r Run, now: Micros) -> Self {
-        let mut plan = run.plan().clone();
-        plan.actions.retain(|action| action.at_us <= now);
-        Self {
-            run,
-            plan,
-            at_us: now.max(READY_US),
-            changes: Vec::new(),
+            Self::CrashLeader => stopped_brokers(run.focus()).is_empty(),
+            Self::RestartBroker => !stopped_brokers(run.focus()).is_empty(),
+            Self::Redrive => Measure::DEAD_LETTERS.read(run.focus(), None, None) > 0,
+            _ => true,
         }
     }
 
-    /// Starts a script that first ensures at least three brokers, replicas, partitions and consumers, and recovers
-    /// whatever is down or cut off.
-    fn with_whole_cluster(run: &'r Run, now: Micros) -> Result<Self, String> {
-        let mut script = Self::new(run, now);
-        for setting in [
-            Setting::BROKERS,
-            Setting::REPLICATION_FACTOR,
-            Setting::PARTITIONS,
-            Setting::CONSUMERS,
+    /// Returns what the preset does to `run` now, or a sentence that says why it cannot.
+    pub(crate) fn actions(self, run: &Run) -> Result<PresetActions, String> {
+        match self {
+            Self::HotKey => make_hot(run),
+            Self::Salt => salt(run),
+            Self::CrashLeader => crash_leader(run.focus()),
+            Self::RestartBroker => Ok(restart_brokers(run.focus())),
+            Self::AddConsumer => Ok(add_consumer(run)),
+            Self::PoisonPill => send_poison_pill(run),
+            Self::Redrive => redrive(run),
+        }
+    }
+}
+
+fn make_hot(run: &Run) -> Result<PresetActions, String> {
+    let key = first_key(run)?;
+    let mut commands = changes(run, &HOT)?;
+    if commands.is_empty() {
+        return Err(format!("The key {key} is already hot."));
+    }
+
+    let mut notice = format!("220 records arrive each second, and 80 % have the key {key}.");
+    if run.value(Setting::KEY).starts_with("salt") {
+        notice += " The salt is gone.";
+    }
+    // A consumer that takes no time would never fall behind.
+    if run.focus().group().application.processing_us == 0 {
+        commands.extend(changes(run, &[(Setting::PROCESSING_MS, PROCESSING_MS)])?);
+        notice += &format!(" The consumers restart, and now need {PROCESSING_MS} ms per record.");
+    }
+    Ok(PresetActions { commands, notice })
+}
+
+fn salt(run: &Run) -> Result<PresetActions, String> {
+    let key = first_key(run)?;
+    let commands = changes(run, &[(Setting::KEY, &format!("salt:6:{key}"))])?;
+    if commands.is_empty() {
+        return Err(format!("The key {key} is already salted."));
+    }
+    let notice = format!("The key {key} gets a random suffix, which spreads its new records.");
+    Ok(PresetActions { commands, notice })
+}
+
+fn crash_leader(focus: Focus) -> Result<PresetActions, String> {
+    let leader = first_leader(focus).ok_or("P0 has no leader right now.")?;
+    Ok(PresetActions {
+        commands: vec![fault(leader, ProcessFault::Crash)],
+        notice: format!(
+            "Broker {}, the leader of P0, has crashed.",
+            focus.names().brokers.of(leader)
+        ),
+    })
+}
+
+fn restart_brokers(focus: Focus) -> PresetActions {
+    let stopped = stopped_brokers(focus);
+    let notice = match stopped[..] {
+        [broker] => format!("Broker {} is starting.", focus.names().brokers.of(broker)),
+        _ => "The brokers are starting.".to_owned(),
+    };
+    let commands = stopped
+        .iter()
+        .map(|broker| fault(*broker, ProcessFault::Start))
+        .collect();
+    PresetActions { commands, notice }
+}
+
+fn add_consumer(run: &Run) -> PresetActions {
+    let focus = run.focus();
+    let count = focus.desired_consumers().saturating_add(1);
+    let mut notice = "A consumer joins, and the group rebalances.".to_owned();
+    if u16::from(count) > focus.partition_count() {
+        notice += " With more consumers than partitions, not all get work.";
+    }
+    PresetActions {
+        commands: vec![Command::Consumers(count)],
+        notice,
+    }
+}
+
+fn send_poison_pill(run: &Run) -> Result<PresetActions, String> {
+    let mut commands = Vec::new();
+    let mut notice = "This record always fails.".to_owned();
+    // A policy that the user has chosen stays.
+    if run.focus().group().application.policy == FailurePolicy::Stop {
+        commands = changes(run, &RETRY_TOPICS)?;
+        notice += " The consumers restart with two retry topics and a DLQ.";
+    }
+
+    commands.push(Command::Send {
+        key: Some(POISON_KEY.to_owned()),
+        value: "poison pill".to_owned(),
+        partition: None,
+    });
+    let rule = format!("key:{POISON_KEY}");
+    let before = run.value(Setting::POISON);
+    let others = before
+        .split_terminator(',')
+        .filter(|other| *other != rule && *other != "none");
+    let rules: Vec<&str> = others.chain([rule.as_str()]).collect();
+    commands.push(Setting::POISON.command(&rules.join(","))?);
+    Ok(PresetActions { commands, notice })
+}
+
+fn redrive(run: &Run) -> Result<PresetActions, String> {
+    let mut commands = changes(run, &[(Setting::POISON, "none")])?;
+    let fix = if commands.is_empty() { "" } else { "The bug is fixed. " };
+    commands.push(Command::Redrive(None));
+    Ok(PresetActions {
+        commands,
+        notice: format!("{fix}The dead letters are sent back."),
+    })
+}
+
+/// Returns the commands for those `values` that the run does not have yet.
+fn changes(run: &Run, values: &[(&'static Setting, &str)]) -> Result<Vec<Command>, String> {
+    let mut new = values.to_vec();
+    new.retain(|(setting, value)| setting.canonical(value) != Ok(run.value(setting)));
+    live_commands(run.focus(), &new)?.ok_or_else(|| {
+        "These consumers cannot be redeployed. Change them in Settings, which starts a new run.".to_owned()
+    })
+}
+
+/// The key that gets the most records if the load is skewed.
+fn first_key(run: &Run) -> Result<String, String> {
+    let key = run.focus().keys().first().copied().ok_or("This topic has no keys.")?;
+    Ok(run.world().dictionary().key_text(key).to_string())
+}
+
+pub(crate) fn first_leader(focus: Focus) -> Option<BrokerId> {
+    focus.view().partitions.first()?.leader
+}
+
+fn stopped_brokers(focus: Focus) -> Vec<BrokerId> {
+    let is_stopped = |broker: &BrokerId| {
+        !focus.is_alive((*broker).into()) && focus.process_state((*broker).into()) != ProcessState::Removed
+    };
+    (1..=focus.setup().brokers).map(BrokerId).filter(is_stopped).collect()
+}
+
+pub(crate) fn fault(broker: BrokerId, fault: ProcessFault) -> Command {
+    Command::Process {
+        node: broker.into(),
+        fault,
+    }
+}
+
+impl Plan {
+    /// Cuts `broker` off from the other brokers at `at_us`, and crashes it a little later. Without the cut, its
+    /// followers would have a record as soon as the producer has the response. Later actions are dropped.
+    pub(crate) fn crash_at_worst_moment(&mut self, broker: BrokerId, at_us: Micros) -> Result<(), String> {
+        self.actions.retain(|action| action.at_us <= at_us);
+        for (at_us, command) in [
+            (at_us, parse_action(&format!("cut:{broker}:b"))?),
+            (at_us + CUT_OFF_US, fault(broker, ProcessFault::Crash)),
+            (at_us + CUT_OFF_US, Command::Heal),
         ] {
-            if run.value(setting).parse().is_ok_and(|count: u64| count < 3) {
-                script.set(&[(setting, "3")])?;
-            }
-        }
-        let view = run.focus().view();
-        if view
-            .brokers
-            .iter()
-            .any(|broker| broker.process != ProcessState::Running)
-            || !view.cuts.is_empty()
-        {
-            script.act(parse_action("recover")?)?;
-            script.at_us += failover_us(run);
-        }
-        Ok(script)
-    }
-
-    fn has(&self, setting: &'static Setting, value: &str) -> bool {
-        self.run.value(setting) == value
-    }
-
-    fn set(&mut self, settings: &[(&'static Setting, &str)]) -> Result<(), String> {
-        for (setting, value) in settings {
-            if !self.has(setting, value) {
-                self.changes.push(setting.label_with(value));
-            }
-            if setting.is_live() {
-                self.act(setting.command(value)?)?;
-            } else {
-                self.run.set_in(&mut self.plan, setting, value)?;
-            }
+            self.insert(self.actions.len(), Action { at_us, command })?;
         }
         Ok(())
-    }
-
-    /// Adds the action `cut`, and a second later `crash` and a heal of the network. Returns the time by which the
-    /// failover is over.
-    fn crash_after_cut(&mut self, cut: &str, crash: &str) -> Result<Micros, String> {
-        // Without the cut, the followers would get a record as soon as its producer gets the response.
-        self.act(parse_action(cut)?)?;
-        self.at_us += SECOND;
-        self.act(parse_action(crash)?)?;
-        self.act(parse_action("heal")?)?;
-        Ok(self.at_us + failover_us(self.run))
-    }
-
-    /// Converts the script to a single run that plays from `from_us`: fast if it stops at `until_us`, else in real
-    /// time.
-    fn played(self, from_us: Micros, until_us: Option<Micros>) -> PresetPlans {
-        PresetPlans {
-            left: self.plan,
-            right: None,
-            from_us,
-            speed: Speed::Permille(if until_us.is_some() { 5_000 } else { 1_000 }),
-            until_us,
-            changes: self.changes,
-        }
-    }
-
-    fn act(&mut self, command: Command) -> Result<(), String> {
-        let at_us = self.at_us;
-        self.plan.insert(self.plan.actions.len(), Action { at_us, command })
     }
 }

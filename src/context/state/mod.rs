@@ -76,7 +76,7 @@ impl PageState {
         let is_answer = matches!(intent, Intent::Answer(_));
         let is_revert = matches!(
             intent,
-            Intent::Revert(_) | Intent::Return(_) | Intent::Edit(..) | Intent::Watch(..) | Intent::Try(_)
+            Intent::Revert(_) | Intent::Return(_) | Intent::Edit(..) | Intent::Watch(..) | Intent::CompareAcks
         );
         // A problem with a setting is shown beside it.
         let is_setting = matches!(intent, Intent::Set(..) | Intent::SetSeed(_));

@@ -17,7 +17,6 @@ mod verdict;
 
 pub use branch::BranchLane;
 pub use lesson::{DraftedStep, SkippedWait};
-pub use preset::PlayedPreset;
 
 use crate::guess::Guess;
 use crate::headline::Headline;
@@ -82,8 +81,6 @@ pub struct Playback {
     /// The wall-clock time of the first frame after the last intent.
     touched_us: Option<u64>,
     following: live::Following,
-    /// The last preset that was played. It applies only while the run is still the one that it set up.
-    tried: Option<PlayedPreset>,
 }
 
 /// A seek in progress: the run advances to a target time as fast as it can, over several frames.
@@ -174,7 +171,6 @@ impl Playback {
             scouts: true,
             touched_us: None,
             following: live::Following::default(),
-            tried: None,
         }
     }
 
@@ -353,8 +349,12 @@ impl Playback {
             Intent::Edit(plan, what) => return self.edit(*plan, &what),
             Intent::Watch(plan, from_us, _) => return self.watch(*plan, from_us),
             Intent::Try(preset) => return self.try_out(preset),
-            Intent::CrashAgainWithAcksAll => return self.crash_again_with_acks_all(),
-            Intent::CrashAtWorstMoment(broker) => return self.crash_at_worst_moment(broker),
+            Intent::CompareAcks => return self.compare_acks().unwrap_or_else(IntentOutcome::Refused),
+            Intent::CrashAtWorstMoment(broker) => {
+                return self
+                    .crash_at_worst_moment(broker)
+                    .unwrap_or_else(IntentOutcome::Refused);
+            }
             Intent::GoToPresent => {}
             Intent::GoTo(at_us) => self.jump(at_us),
             Intent::GoToMark(at_us) => self.scrub(at_us),

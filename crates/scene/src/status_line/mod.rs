@@ -6,8 +6,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::sim::Command;
 use partitura_lesson::{IntendedSymptom, ViewId};
 use partitura_run::headline::{Headline, HeadlineTone};
-use partitura_run::playback::{Playback, PlayedPreset};
-use partitura_run::preset::Preset;
+use partitura_run::playback::Playback;
 use partitura_run::symptom::{BottleneckCause, Symptom, SymptomArea, SymptomKind, Symptoms};
 use partitura_run::{Action, Side};
 
@@ -90,13 +89,7 @@ impl StatusLine {
         let beside = news.filter(|news| news.tone == HeadlineTone::Good && is_within(news, BESIDE_US));
         // A group that was ready a moment ago would contradict a symptom of its consumers.
         let beside = beside.filter(|_| symptom.kind.area() != SymptomArea::Reading);
-        let line = Self::from_symptom(symptom, symptoms, beside);
-        // The point of the crash preset with `acks=all` is that nothing is lost, so the line says so.
-        let is_safe_crash = |tried: &PlayedPreset| tried.preset == Preset::Crash && !tried.can_be_made_safe(playback);
-        match playback.tried().is_some_and(is_safe_crash) && !has_lost(symptoms) {
-            true => Some(line.without_loss()),
-            false => Some(line),
-        }
+        Some(Self::from_symptom(symptom, symptoms, beside))
     }
 
     /// Says why the user's last action had no effect, for a few seconds.

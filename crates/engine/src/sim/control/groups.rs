@@ -13,9 +13,17 @@ use crate::server::coordinator::Group;
 use crate::setup::Limits;
 use crate::sim::apps::applications::new_application;
 use crate::sim::queue::QueuedEvent;
-use crate::sim::{Command, World};
+use crate::sim::{Command, Focus, World};
 use crate::trace::ProcessFault;
 use std::sync::Arc;
+
+impl Focus<'_> {
+    /// The number of consumers that the group should have. One that has crashed still counts.
+    #[must_use]
+    pub fn desired_consumers(&self) -> u8 {
+        u8::try_from(self.world().members[self.group].len()).unwrap_or(u8::MAX)
+    }
+}
 
 impl World {
     /// Sets up the statistics and the downstream service of the setup's next group.

@@ -1,0 +1,83 @@
+//! Plays the buttons of the free mode, and the crash at the worst moment.
+
+#[cfg(test)]
+mod tests;
+
+use super::{IntentOutcome, Playback};
+use crate::preset::{Preset, READY_US, fault, first_leader};
+use crate::{Plan, Run, Sides, TargetSides};
+use partitura_engine::base::{BrokerId, Micros};
+use partitura_engine::setup::Setting;
+use partitura_engine::trace::ProcessFault;
+use partitura_lesson::Speed;
+
+/// The rate of the runs that compare `acks`, in records per second.
+const COMPARED_RATE: &str = "20";
+
+impl Playback {
+    /// Carries out a preset now, and plays on.
+    pub(super) fn try_out(&mut self, preset: Preset) -> IntentOutcome {
+        self.reach_moment();
+        let actions = match preset.actions(self.run()) {
+            Ok(actions) => actions,
+            Err(reason) => return IntentOutcome::Refused(reason),
+        };
+        match self.act(&actions.commands) {
+            IntentOutcome::Done => {
+                self.pause_at = None;
+                self.set_playing(true);
+                IntentOutcome::Said(actions.notice)
+            }
+            other => other,
+        }
+    }
+
+    /// Starts two new runs that differ only in `acks`, and crashes the same leader in both.
+    pub(super) fn compare_acks(&mut self) -> Result<IntentOutcome, String> {
+        let mut plan = self.run().plan().unchanged();
+        plan.set(Setting::RATE, COMPARED_RATE)?;
+        let mut healthy = Run::open(plan.clone())?;
+        healthy.advance_to(READY_US, || true);
+        let leader = first_leader(healthy.focus()).ok_or("P0 has no leader.")?;
+        plan.crash_at_worst_moment(leader, READY_US)?;
+
+        let [mut left, mut right] = [plan.clone(), plan];
+        left.set(Setting::ACKS, "1")?;
+        right.set(Setting::ACKS, "all")?;
+        self.watch_crash(
+            &Sides {
+                left,
+                right: Some(right),
+            },
+            leader,
+            READY_US,
+        );
+        self.on = TargetSides::Right;
+        let notice = "This is a new run: the same crash with acks=1 and with acks=all. Undo brings yours back.";
+        Ok(IntentOutcome::Said(notice.to_owned()))
+    }
+
+    pub(super) fn crash_at_worst_moment(&mut self, broker: BrokerId) -> Result<IntentOutcome, String> {
+        let now = self.moment();
+        let mut plans = self.plans();
+        for (_, plan) in plans.iter_mut() {
+            plan.crash_at_worst_moment(broker, now)?;
+            plan.setup()?;
+        }
+        self.watch_crash(&plans, broker, now);
+        let notice = "The broker takes writes while it is cut off from its followers. Then it dies.";
+        Ok(IntentOutcome::Said(notice.to_owned()))
+    }
+
+    /// Plays `plans` in real time from `from_us`, and announces the failover.
+    fn watch_crash(&mut self, plans: &Sides<Plan>, broker: BrokerId, from_us: Micros) {
+        self.load(plans);
+        self.seen = None;
+        self.player.set_speed(Speed::Permille(1_000));
+        self.go_to(from_us, true);
+        self.arrive_soon();
+        if self.seek.is_none() {
+            self.await_result(&fault(broker, ProcessFault::Crash));
+        }
+    }
+}
