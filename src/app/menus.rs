@@ -41,19 +41,20 @@ pub(super) fn Menus() -> Html {
 fn entries(context: &RunContext, of: MenuKind) -> Option<Menu> {
     let page = context.read();
     let shown = context.shown(page.layout.side);
+    let focus = page.panel_run().focus();
+    // A slide has no panel that could show these.
+    let needs_panel = |entry: &Entry| match &entry.does {
+        MenuAction::OpenView(destination) => !destination.view().is_of_the_run(),
+        does => matches!(does, MenuAction::Events(_) | MenuAction::WhyLeader(_)),
+    };
+    let usable = |mut menu: Menu| {
+        menu.entries
+            .retain(|entry| !page.layout.is_presenting || !needs_panel(entry));
+        Some(menu).filter(|menu| !menu.entries.is_empty())
+    };
     match of {
-        MenuKind::Thing(target) => {
-            let mut menu = menu::menu_of(target, &shown.view, page.panel_run().focus())?;
-            // A slide has no panel that could show these.
-            let needs_panel = |entry: &Entry| match &entry.does {
-                MenuAction::OpenView(destination) => !destination.view().is_of_the_run(),
-                does => matches!(does, MenuAction::Events(_) | MenuAction::WhyLeader(_)),
-            };
-            menu.entries
-                .retain(|entry| !page.layout.is_presenting || !needs_panel(entry));
-            Some(menu).filter(|menu| !menu.entries.is_empty())
-        }
-        MenuKind::Submenu(submenu) => menu::more(submenu, &shown.view),
+        MenuKind::Thing(target) => Some(usable(menu::menu_of(target, &shown.view, focus)?)?.shortened(target)),
+        MenuKind::Submenu(submenu) => usable(menu::more(submenu, &shown.view, focus)?),
         MenuKind::Compare => Some(compare::menu::menu(&trials(context))),
         MenuKind::More => Some(menu::more::menu(page.layout.view)),
         MenuKind::Lessons => {

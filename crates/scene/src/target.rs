@@ -33,6 +33,8 @@ pub enum Target {
     Consumer(u8),
     /// The shown group.
     Group,
+    /// A retry topic or the DLQ of the group.
+    FailedRecords,
     /// A key.
     Key(KeyId),
     /// A record, wherever it is.
@@ -93,6 +95,7 @@ impl Target {
             | Self::System(..)
             | Self::Permission(_)
             | Self::Cause(_)
+            | Self::FailedRecords
             | Self::HashSteps
             | Self::MorePartitions => {
                 return None;

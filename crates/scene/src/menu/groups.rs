@@ -6,7 +6,7 @@ use crate::real_clients::{LONG_NAME, client_name};
 use crate::target::Target;
 use partitura_engine::base::NodeId;
 use partitura_engine::client::consumer::Protocol;
-use partitura_engine::observe::{ClusterView, ConsumerView, GroupView, PartitionView};
+use partitura_engine::observe::{ClusterView, ConsumerView, GroupView, Measure, PartitionView};
 use partitura_engine::setup::{Limits, Setup};
 use partitura_engine::sim::{Command, Focus, ProcessState};
 use partitura_engine::trace::ProcessFault;
@@ -80,17 +80,19 @@ pub(super) fn consumer_menu(wanted: u8, view: &ClusterView, world: Focus) -> Opt
         unable(act(Command::Stall {
             consumer: wanted,
             stalled: !consumer.stalled,
-        })),
+        }))
+        .rare(),
         unable(slow(wanted, consumer.slow_us, world)),
     ];
     let note = "seek(): it continues at another offset. Its next commit stores that.";
     let nothing = consumer.owned.is_empty();
     entries.push(
         unable(entry("Seek…", note, MenuAction::More(Submenu::Seek(wanted))))
-            .unless(nothing && !status.is_gone(), "No partitions."),
+            .unless(nothing && !status.is_gone(), "No partitions.")
+            .rare(),
     );
     let events = MenuAction::Events(Target::Consumer(wanted));
-    entries.push(entry("Show events", "What happened at this consumer.", events));
+    entries.push(entry("Show events", "What happened at this consumer.", events).rare());
     Some(Menu {
         title: format!("Consumer {wanted}"),
         entries,
@@ -201,17 +203,37 @@ pub(super) fn group_menu(view: &ClusterView, world: Focus) -> Menu {
         act(Command::DeleteGroup {
             group: group.id.clone(),
         })
-        .unless(group.state != "Empty", NOT_EMPTY),
+        .unless(group.state != "Empty", NOT_EMPTY)
+        .rare(),
         entry(
             "Show events",
             "What happened in the group.",
             MenuAction::Events(Target::Group),
-        ),
+        )
+        .rare(),
     ]);
-    entries.extend(details());
+    entries.extend(details().map(Entry::rare));
     Menu {
         title: format!("Group {}", group.id),
         entries,
+    }
+}
+
+/// The menu of a retry topic or a DLQ.
+pub(super) fn failed_records_menu(world: Focus) -> Menu {
+    let is_empty = Measure::DEAD_LETTERS.read(world, None, None) == 0;
+    let redrive = entry(
+        "Redrive",
+        "Sends all dead letters back.",
+        MenuAction::Act(Command::Redrive(None)),
+    );
+    let open = MenuAction::OpenView(ViewId::Retries.into());
+    Menu {
+        title: "Failed records".to_owned(),
+        entries: vec![
+            entry("List them", "With their attempts. Opens the view Retries.", open),
+            redrive.unless(is_empty, "There are no dead letters."),
+        ],
     }
 }
 
@@ -306,7 +328,7 @@ fn reset(view: &ClusterView, title: &str, note: String, to: ResetTo) -> Entry {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::menu::{menu_of, more};
+    use crate::menu::menu_of;
     use partitura_engine::setup::Setup;
     use partitura_engine::sim::World;
 
@@ -362,11 +384,11 @@ mod tests {
     fn offsets_can_be_reset_only_while_the_group_is_empty() {
         let world = world();
         let mut view = world.first().view();
-        let menu = more(Submenu::Reset, &view).expect("a menu");
+        let menu = reset_menu(&view);
         assert_eq!(menu.entries[0].refused, Some(HAS_MEMBERS));
         assert!(menu.entries.iter().all(|entry| entry.refused.is_some()));
         view.group.members = 0;
-        let menu = more(Submenu::Reset, &view).expect("a menu");
+        let menu = reset_menu(&view);
         assert_eq!(labels(&menu)[..2], [("To earliest", true), ("To latest", true)]);
         let MenuAction::Act(Command::ResetOffsets { group, to }) = &menu.entries[2].does else {
             panic!("a reset")

@@ -11,7 +11,7 @@ use crate::destination::Destination;
 use crate::process::ProcessStatus;
 use crate::target::Target;
 use partitura_engine::base::{BrokerId, NodeId, NodeSet};
-use partitura_engine::observe::{ClusterView, PartitionView};
+use partitura_engine::observe::{BrokerView, ClusterView, PartitionView};
 use partitura_engine::sim::{Command, Focus, ProcessState};
 use partitura_engine::trace::ProcessFault;
 use partitura_format::{grouped, shortened};
@@ -39,6 +39,8 @@ pub struct Entry {
     pub refused: Option<&'static str>,
     /// Whether the entry stands for the item that is open now.
     pub current: bool,
+    /// Whether the entry is under *More…* in the menu of a picture's element.
+    pub is_rare: bool,
     /// The heading above the entry, if it starts a section.
     pub heading: Option<&'static str>,
     /// The action that the page carries out.
@@ -50,7 +52,7 @@ pub struct Entry {
 pub enum MenuAction {
     /// Applies a command to the run.
     Act(Command),
-    /// Cuts a broker off from its followers, and kills it a second later.
+    /// Cuts a broker off from its followers, and kills it a moment later.
     CrashAtWorstMoment(BrokerId),
     /// Shows the events that concern an element.
     Events(Target),
@@ -91,6 +93,8 @@ pub enum Submenu {
     Reset,
     /// The nodes from which a broker can be cut.
     Cut(BrokerId),
+    /// The rare entries of an element's menu.
+    Rare(Target),
 }
 
 /// An entry that is enabled, and has no heading.
@@ -100,6 +104,7 @@ pub fn entry(label: impl Into<String>, note: impl Into<String>, does: MenuAction
         note: note.into(),
         refused: None,
         current: false,
+        is_rare: false,
         heading: None,
         does,
     }
@@ -111,7 +116,25 @@ pub(super) fn act(command: Command) -> Entry {
     entry(label, hint, MenuAction::Act(command))
 }
 
+impl Menu {
+    /// Replaces the rare entries by *More…*, which leads to them. `target` is the element that has this menu.
+    #[must_use]
+    pub fn shortened(mut self, target: Target) -> Self {
+        if self.entries.iter().any(|entry| entry.is_rare) {
+            self.entries.retain(|entry| !entry.is_rare);
+            self.entries
+                .push(entry("More…", "", MenuAction::More(Submenu::Rare(target))));
+        }
+        self
+    }
+}
+
 impl Entry {
+    /// Moves the entry under *More…*.
+    pub(super) fn rare(self) -> Self {
+        Self { is_rare: true, ..self }
+    }
+
     /// Appends a sentence to the entry's note.
     pub(super) fn also(mut self, sentence: &str) -> Self {
         self.note = format!("{} {sentence}", self.note).trim_end().to_owned();
@@ -153,6 +176,7 @@ pub fn menu_of(target: Target, view: &ClusterView, world: Focus) -> Option<Menu>
         Target::Replica(index, broker) => replica_menu(index, broker, view),
         Target::Consumer(number) => groups::consumer_menu(number, view, world),
         Target::Group => Some(groups::group_menu(view, world)),
+        Target::FailedRecords => Some(groups::failed_records_menu(world)),
         Target::Producers => Some(producers_menu()),
         Target::System(part, inside) => Some(parts::menu(part, inside, world.world())),
         Target::Permission(place) => permissions::menu(place, world.world()),
@@ -178,11 +202,16 @@ fn producers_menu() -> Menu {
 
 /// Builds the submenu `sub`. `None` if it is for a consumer that is not in `view`.
 #[must_use]
-pub fn more(sub: Submenu, view: &ClusterView) -> Option<Menu> {
+pub fn more(sub: Submenu, view: &ClusterView, world: Focus) -> Option<Menu> {
     match sub {
         Submenu::Seek(consumer) => groups::seek_menu(consumer, view),
         Submenu::Reset => Some(groups::reset_menu(view)),
         Submenu::Cut(broker) => Some(brokers::cut_menu(broker, view)),
+        Submenu::Rare(target) => {
+            let mut menu = menu_of(target, view, world)?;
+            menu.entries.retain(|entry| entry.is_rare);
+            Some(menu)
+        }
     }
 }
 
@@ -228,7 +257,6 @@ fn cut_entry(node: NodeId, is_cut: bool) -> Entry {
 }
 
 fn broker_menu(id: BrokerId, view: &ClusterView, world: Focus) -> Option<Menu> {
-    let slow = slow_disk(world);
     let broker = view.brokers.iter().find(|broker| broker.id == id)?;
     let node = NodeId::from(id);
     let what = match broker.controller {
@@ -239,11 +267,24 @@ fn broker_menu(id: BrokerId, view: &ClusterView, world: Focus) -> Option<Menu> {
     entries.extend(brokers::worst_moment_entry(broker, view, world));
     entries.push(cut_entry(node, is_cut_off(view, id)));
     let cut = MenuAction::More(Submenu::Cut(id));
-    entries.push(entry("Cut it only from…", "The clients, or one other broker.", cut));
+    entries.push(entry("Cut it only from…", "The clients, or one other broker.", cut).rare());
     if world.setup().serves_clients {
         let note = "The next write of each real client is stored, but its connection breaks before the answer.";
         entries.push(entry("Lose an answer", note, MenuAction::Act(Command::LoseAnswer)));
     }
+    entries.extend(rare_broker_entries(broker, view, world).into_iter().map(Entry::rare));
+    Some(Menu {
+        title: format!("Broker {}", view.broker_ids.of(id)),
+        entries,
+    })
+}
+
+/// Returns the entries for a broker's disk and machine, and for the cluster as a whole.
+fn rare_broker_entries(broker: &BrokerView, view: &ClusterView, world: Focus) -> Vec<Entry> {
+    let id = broker.id;
+    let node = NodeId::from(id);
+    let slow = slow_disk(world);
+    let mut entries = Vec::new();
     let disk = |bytes_per_s| Command::SlowDisk {
         broker: id,
         bytes_per_s,
@@ -276,10 +317,7 @@ fn broker_menu(id: BrokerId, view: &ClusterView, world: Focus) -> Option<Menu> {
         "What happened at this broker.",
         MenuAction::Events(Target::Broker(id)),
     ));
-    Some(Menu {
-        title: format!("Broker {}", view.broker_ids.of(id)),
-        entries,
-    })
+    entries
 }
 
 fn controller_menu(number: u8, view: &ClusterView, world: Focus) -> Option<Menu> {
@@ -334,6 +372,11 @@ fn partition_menu(index: u16, view: &ClusterView, world: Focus) -> Option<Menu> 
     let offline = view.partitions.iter().any(|p| p.leader.is_none());
     let mut entries = vec![
         entry(
+            "Open its log",
+            "Its records, one by one. Opens the view Log.",
+            MenuAction::OpenView(Destination::PartitionLog(index)),
+        ),
+        entry(
             match partition.leader {
                 Some(leader) => format!("Why does broker {} lead it?", view.broker_ids.of(leader)),
                 None => "Why does it have no leader?".to_owned(),
@@ -341,10 +384,22 @@ fn partition_menu(index: u16, view: &ClusterView, world: Focus) -> Option<Menu> 
             "Shows the chain of causes.",
             MenuAction::WhyLeader(index),
         ),
-        act(Command::ElectLeaders { unclean: false }).unless(preferred, "They lead already."),
-        act(Command::ElectLeaders { unclean: true }).unless(!offline, "All partitions have a leader."),
+        act(Command::ElectLeaders { unclean: false })
+            .unless(preferred, "They lead already.")
+            .rare(),
+        act(Command::ElectLeaders { unclean: true })
+            .unless(!offline, "All partitions have a leader.")
+            .rare(),
     ];
-    entries.extend(move_replica_entry(partition, view));
+    entries.extend(move_replica_entry(partition, view).map(Entry::rare));
+    if let Some(leader) = view.brokers.iter().find(|broker| Some(broker.id) == partition.leader) {
+        let crash = MenuAction::Act(Command::Process {
+            node: leader.id.into(),
+            fault: ProcessFault::Crash,
+        });
+        let note = format!("Kills broker {}.", view.broker_ids.of(leader.id));
+        entries.push(entry("Crash its leader", note, crash).if_it_is_there(leader.process.into()));
+    }
     if let Some((key, _)) = partition.top.first() {
         let key = world.dictionary().key_text(*key);
         entries.push(entry(
@@ -354,7 +409,7 @@ fn partition_menu(index: u16, view: &ClusterView, world: Focus) -> Option<Menu> 
         ));
     }
     let events = MenuAction::Events(Target::Partition(index));
-    entries.push(entry("Show events", "What happened to this partition.", events));
+    entries.push(entry("Show events", "What happened to this partition.", events).rare());
     Some(Menu {
         title: format!("P{index}"),
         entries,
@@ -506,9 +561,30 @@ mod tests {
     }
 
     #[test]
+    fn a_menu_is_short_and_has_its_other_entries_under_more() {
+        let world = world();
+        let view = world.first().view();
+        for target in [
+            Target::Broker(BrokerId(3)),
+            Target::Partition(0),
+            Target::Consumer(1),
+            Target::Group,
+        ] {
+            let all = menu_of(target, &view, world.first()).unwrap();
+            let mut short = all.clone().shortened(target).entries;
+            assert_eq!(short.pop().unwrap().does, MenuAction::More(Submenu::Rare(target)));
+            let rare = more(Submenu::Rare(target), &view, world.first()).unwrap().entries;
+            assert!(
+                short.len() <= 5 && short.len() + rare.len() == all.entries.len(),
+                "{target:?}"
+            );
+        }
+    }
+
+    #[test]
     fn a_broker_is_cut_from_the_clients_or_from_one_other_broker() {
         let mut world = world();
-        let menu = |world: &World| more(Submenu::Cut(BrokerId(3)), &world.first().view()).unwrap();
+        let menu = |world: &World| more(Submenu::Cut(BrokerId(3)), &world.first().view(), world.first()).unwrap();
         for index in [0, 2] {
             let MenuAction::Act(cut) = &menu(&world).entries[index].does else {
                 panic!("a cut")

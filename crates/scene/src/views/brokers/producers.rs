@@ -67,7 +67,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
     }
     sheet.target(Target::Producers, rect);
     let description = descriptions::of_producers(sheet, cluster);
-    let click = Click::inside(Target::Producers, ViewId::Keys.into());
+    let click = Click::on(Target::Producers);
     sheet.hotspot("producers".to_owned(), rect, description, click).value = Some(stuck);
 }
 

@@ -3,7 +3,6 @@
 use super::role::Role;
 use super::rows::GridRow;
 use super::{Cluster, descriptions, duplicate};
-use crate::destination::Destination;
 use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
 use crate::target::Target;
@@ -199,7 +198,7 @@ impl Cell<'_> {
         if self.role.has_crown() {
             sheet.target(Target::Leader(index), rect);
         }
-        let click = Click::inside(Target::Replica(index, broker), Destination::ReplicaLog(index, broker));
+        let click = Click::on(Target::Replica(index, broker));
         let description = descriptions::of_replica(cluster.view, row.partition, self.replica, self.role);
         sheet
             .hotspot(format!("cell-{}", self.id()), rect, description, click)

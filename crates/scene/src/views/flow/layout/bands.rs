@@ -2,7 +2,6 @@
 
 use super::FlowScene;
 use super::suffixes::pill;
-use crate::destination::Destination;
 use crate::drawing::Click;
 use crate::rates::rate_text;
 use crate::symptom_marks::severity_ink;
@@ -12,8 +11,6 @@ use crate::views::flow::model::{FlowSource, TypedKey};
 use crate::views::flow::mover::FlowPartId;
 use crate::views::flow::record::{BandId, PlacedRecord};
 use partitura_draw::{Ink, Motion, PathData, Point, Rect, Shape, around, between, on_curve, symbols, text_at};
-
-use partitura_lesson::ViewId;
 use partitura_run::projections::traffic::RouteKey;
 
 /// How long the band of a key takes to split, in wall-clock time. It is slow because salting is the main event of its
@@ -308,7 +305,7 @@ impl FlowScene {
         };
         let (id, target) = match source.subject {
             Some(key) => (format!("key-{}", source.name), Click::on(Target::Key(key))),
-            None => ("producers".to_owned(), Click::to(Destination::View(ViewId::Keys))),
+            None => ("producers".to_owned(), Click::on(Target::Producers)),
         };
         self.add_hotspot(id, target, rect, format!("{}: {rate}{to}", source.name), None);
         shapes

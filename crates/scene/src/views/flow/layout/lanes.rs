@@ -137,7 +137,7 @@ impl FlowScene {
             let target = lane
                 .partition
                 .map_or(Click::to(Destination::View(ViewId::Brokers)), |index| {
-                    Click::inside(Target::Partition(index), Destination::PartitionLog(index))
+                    Click::on(Target::Partition(index))
                 });
             let description = lane_text(lane, placed.inflow / self.width_per_rate);
             self.add_hotspot(id, target, placed.rect, description, Some(lane.waiting));

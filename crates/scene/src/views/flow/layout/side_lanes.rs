@@ -3,12 +3,12 @@
 
 use super::{FlowScene, PlacedCard};
 use crate::drawing::Click;
+use crate::target::Target;
 use crate::views::flow::describe::side_lane_text;
 use crate::views::flow::model::SideLane;
 use crate::views::flow::record::{FlowRecordId, PlacedRecord, Station};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, between, symbols, text_at};
 use partitura_format::{grouped, time_exact};
-use partitura_lesson::ViewId;
 
 /// The lane of a retry topic or the dead-letter topic, with its position on screen.
 #[derive(Debug, Clone, PartialEq)]
@@ -89,7 +89,7 @@ impl FlowScene {
             self.add_layer(format!("{id}-records"), records);
             self.add_hotspot(
                 id,
-                Click::to(ViewId::Retries.into()),
+                Click::on(Target::FailedRecords),
                 rect,
                 side_lane_text(lane),
                 Some(lane.waiting),
