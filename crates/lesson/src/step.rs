@@ -23,6 +23,9 @@ pub struct Step {
     pub intended: IntendedSymptoms,
     /// Question that is asked before the rest of the step is shown.
     pub ask: Option<Ask>,
+    /// The label of the button that plays the clip, which names its event: `Kill broker 3`. A step with a question has
+    /// none, because the answer plays its clip.
+    pub button: Option<String>,
     /// Explanation, as paragraphs.
     pub paragraphs: Vec<Text>,
     /// Further explanation for interested readers.
@@ -47,6 +50,18 @@ pub struct Step {
     pub highlight: Vec<Pointer>,
     /// Conditions that must hold when the run arrives at the step.
     pub checkpoints: Vec<Checkpoint>,
+}
+
+impl Step {
+    /// Maximum length of [`Step::button`], in characters: one line on a phone.
+    pub const LONGEST_BUTTON: usize = 26;
+
+    /// The label of the button that the step waits for. `None` if it has a question, or no clip.
+    #[must_use]
+    pub fn button_label(&self) -> Option<&str> {
+        let waits = self.ask.is_none() && self.run_us.is_some();
+        waits.then(|| self.button.as_deref().unwrap_or("Play"))
+    }
 }
 
 /// A highlight on the page, with an optional label.

@@ -80,6 +80,12 @@ fn every_lesson_is_short_and_has_a_question_a_picture_and_a_summary() {
             if step.shows.is_empty() || step.say.is_none() || step.checkpoints.is_empty() {
                 wrong.push(format!("{id}, \"{}\": shows, say and expect are needed", step.title));
             }
+            if step.button.is_some() == step.ask.is_some() {
+                wrong.push(format!(
+                    "{id}, \"{}\": a step has either a button or a question",
+                    step.title
+                ));
+            }
             // After a guess, the lesson shows the number that decides the question.
             let decides = |ask: &Ask, metric: &Metric| match &ask.answers {
                 Answers::Number(number) => number.observe.observe == metric.observe.observe,

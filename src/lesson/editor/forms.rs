@@ -60,6 +60,7 @@ impl Fields<'_> {
         let more = html! {
             <>
                 { self.lines("Behind “Why?”", &step.key("why"), 3) }
+                { self.line("Its button, if it has no question", &step.key("button")) }
                 { self.lines("One sentence to say", &step.key("say"), 2) }
             </>
         };

@@ -14,12 +14,13 @@ use partitura_engine::base::Micros;
 use partitura_engine::setup::decimal::format_seconds;
 use std::ops::Range;
 
-const FIELDS: [&str; 21] = [
+const FIELDS: [&str; 22] = [
     "at",
     "topic",
     "group",
     "ask",
     "title",
+    "button",
     "text",
     "why",
     "say",
@@ -86,6 +87,14 @@ fn read_clip_moment(moment: &Value, name: &str, clip: &Range<Micros>) -> FieldRe
     }
 }
 
+fn read_button(button: &Value) -> FieldResult<String> {
+    let label = button.line()?;
+    if label.chars().count() > Step::LONGEST_BUTTON {
+        return Err(button.error(format!("a button has at most {} characters", Step::LONGEST_BUTTON)));
+    }
+    Ok(label.to_owned())
+}
+
 fn read_step(
     table: &mut Table,
     number: usize,
@@ -96,6 +105,7 @@ fn read_step(
     table.only(&FIELDS, faults);
     let known = context.known.within(table, faults).at(at_us.unwrap_or(Micros::MAX));
     let title = table.read("title", faults, |title| title.line().map(str::to_owned));
+    let button = table.read_if_there("button", faults, read_button);
     let text = table.need("text", faults);
     let paragraphs = text.and_then(|text| context.glossary.paragraphs(&text, faults));
     let why = table.get("why").map(|why| context.glossary.paragraphs(&why, faults));
@@ -141,6 +151,7 @@ fn read_step(
         intended: intended?.unwrap_or_default().union(context.intended),
         ask: ask.transpose()?,
         title: title?,
+        button: button?,
         paragraphs: paragraphs?,
         why: why.transpose()?.unwrap_or_default(),
         say: say.transpose()?,
