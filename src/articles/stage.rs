@@ -50,6 +50,7 @@ pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
     let class = classes!(
         "stage-area",
         playback.is_asking().then_some("is-asking"),
+        playback.awaited_button().map(|_| "is-waiting"),
         has_panel.then_some("has-panel")
     );
     Ok(html! {

@@ -1,5 +1,5 @@
-//! Renders a step of a lesson in its article. A guess is a checkbox, and `static/css/article.css` shows the reply once
-//! it is ticked.
+//! Renders a step of a lesson in its article. A guess or the step's button is a checkbox, and
+//! `static/css/article.css` shows the result once it is ticked.
 
 use super::stage::stage;
 use crate::lesson::text::{self, asked, number_field, position, prose, step_explanation};
@@ -12,18 +12,17 @@ use partitura_scene::lesson::order::next_after;
 use partitura_scene::lesson::still::StepPictures;
 use yew::{Html, html};
 
-/// Renders `step`, which must be the open step of `pictures`. If it asks for a guess, its clip is played, and the
-/// pictures before and after are both rendered.
+/// Renders `step`, which must be the open step of `pictures`. Its clip is played, and the pictures before and after
+/// are both rendered.
 pub(super) fn played(step: &Step, pictures: &mut StepPictures) -> Result<Html, String> {
     let lesson = pictures.playback().run().scenario().clone();
-    let Some(ask) = &step.ask else {
-        return Ok(section(
-            pictures.playback(),
-            stage(pictures)?,
-            step_explanation(step, &lesson, None),
-        ));
-    };
     let before = stage(pictures)?;
+    let Some(ask) = &step.ask else {
+        pictures.execute(Intent::PlayClip);
+        let after = step.button_label().map(|_| stage(pictures)).transpose()?;
+        let text = step_explanation(step, &lesson, None);
+        return Ok(section(pictures.playback(), html! { <>{ before }{ after }</> }, text));
+    };
     pictures.execute(Intent::Answer(GivenAnswer::Pass));
     let playback = pictures.playback();
     let reply = |given| {
@@ -109,7 +108,13 @@ fn navigation(playback: &Playback, number: usize) -> Html {
         <div class="lesson-foot">
             <div class="lesson-nav">
                 <button type="button" class="quiet" value={(number - 1).to_string()} disabled={number == 1}>{ "Back" }</button>
-                if playback.guess().is_some() && !playback.is_at_summary() { { guess("strong", "pass", "Show me".into()) } }
+                if !playback.is_at_summary() {
+                    if playback.guess().is_some() {
+                        { guess("strong", "pass", "Show me".into()) }
+                    } else if let Some(label) = playback.step().and_then(Step::button_label) {
+                        { guess("strong play-clip", "pass", label.to_owned().into()) }
+                    }
+                }
                 if let Some(next) = &next {
                     <a class="strong" href={lesson_address(next.id, None)}>{ "Next question" }</a>
                 } else if is_last {

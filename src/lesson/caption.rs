@@ -50,15 +50,13 @@ pub fn metric(playback: &Playback) -> Html {
 
 /// Renders the status line of the left run, or a default text if there is nothing to report.
 pub fn line(playback: &Playback, symptoms: &Symptoms) -> Html {
-    let line = StatusLine::from_playback(playback, Side::Left, symptoms).unwrap_or_else(|| {
-        StatusLine::plain(if playback.is_asking() {
-            "What happens next?"
-        } else if playback.is_lesson() {
-            &playback.run().scenario().title
-        } else {
-            "Producers write, consumers read"
-        })
-    });
+    let line = match StatusLine::from_playback(playback, Side::Left, symptoms) {
+        Some(line) => line,
+        None if playback.is_asking() => StatusLine::plain("What happens next?"),
+        // A title such as "A broker dies" would read as an event that has happened.
+        None if playback.is_lesson() => StatusLine::plain(""),
+        None => StatusLine::plain("Producers write, consumers read"),
+    };
     status_line(&line, true)
 }
 

@@ -34,7 +34,7 @@ pub fn StepControl() -> Html {
     let glossary = &playback.run().scenario().glossary;
     html! {
         <section class="control" key={playback.step_number()} aria-label="Try it" data-screen-only="" data-testid="control">
-            { handle }
+            <div class="control-handle">{ handle }</div>
             if let Some(hint) = &control.hint { <p class="control-hint">{ prose(hint, glossary) }</p> }
         </section>
     }
@@ -160,20 +160,4 @@ pub fn back_to_lesson_button(class: &'static str, on_intent: &Callback<Intent>) 
     let back = button(class, "back-to-story").screen_only();
     back.on(on_intent.reform(|_| Intent::BackToLesson))
         .text("Back to the lesson")
-}
-
-/// On a phone, scrolls to the step's control if its end is below the text that is in view. Returns whether it has
-/// scrolled. Otherwise *Next*, which is always in view, would lead past a control that the reader has never seen.
-pub(super) fn reveal_control() -> bool {
-    let find = |selector| gloo::utils::document().query_selector(selector).ok().flatten();
-    let parts = find(".lesson-body").zip(find(".lesson-body .control"));
-    let Some((body, control)) = parts.filter(|_| crate::browser::is_phone()) else {
-        return false;
-    };
-    let hidden_px = control.get_bounding_client_rect().bottom() - body.get_bounding_client_rect().bottom();
-    let before = body.scroll_top();
-    if hidden_px > 1.0 {
-        body.set_scroll_top(before + hidden_px.ceil() as i32);
-    }
-    body.scroll_top() > before
 }

@@ -57,6 +57,8 @@ fn follow_reader(page: &mut PageState, article: &Element) {
         if let Some(guess) = guess.filter(|_| page.playback.is_asking()) {
             page.execute(Intent::Answer(guess));
             page.execute(Intent::FinishClip);
+        } else if guess.is_some() && page.playback.awaited_button().is_some() {
+            page.execute(Intent::FinishClip);
         }
     }
     if open == count && page.playback.has_summary_next() {

@@ -1,6 +1,6 @@
 //! The text of a lesson: the question or the explanation of the open step, and the navigation buttons.
 
-use super::control::{StepControl, live_text, reveal_control};
+use super::control::{StepControl, live_text};
 use crate::components::button::button;
 use crate::components::icon::Icon;
 use crate::components::term::Term;
@@ -212,6 +212,9 @@ fn navigation(shown: &LessonTextModel, is_last: bool) -> Html {
     let on = if shown.playback.is_asking() && !shown.playback.is_at_summary() {
         let show = shown.on_intent.reform(|_| Intent::Answer(GivenAnswer::Pass));
         button("strong", "show-me").on(show).text("Show me")
+    } else if let Some(label) = shown.playback.awaited_button() {
+        let play = shown.on_intent.reform(|_| Intent::PlayClip);
+        button("strong play-clip", "play-clip").on(play).text(label.to_owned())
     } else if awaits_answer {
         let finish = shown.on_intent.reform(|_| Intent::FinishClip);
         button("strong", "finish-clip").on(finish).text("Show the answer")
@@ -228,14 +231,8 @@ fn navigation(shown: &LessonTextModel, is_last: bool) -> Html {
     } else if is_last {
         html! { <a class="strong" href="#" data-testid="all-questions">{ "All questions" }</a> }
     } else {
-        let on_intent = shown.on_intent.clone();
-        let go_on = Callback::from(move |_| {
-            if !reveal_control() {
-                on_intent.emit(Intent::NextStep);
-            }
-        });
         button("strong", "next")
-            .on(go_on)
+            .on(shown.on_intent.reform(|_| Intent::NextStep))
             .text(if shown.playback.has_summary_next() {
                 "Summary"
             } else {

@@ -22,14 +22,19 @@ pub(super) fn open_question(playback: &Playback) -> Option<&Ask> {
     ask.filter(|_| playback.is_lesson() && playback.is_asking())
 }
 
-/// Renders the slide's caption: the outcome of using the step's control, or else the run's headline.
-pub(super) fn caption(playback: &Playback, symptoms: &Symptoms) -> Html {
+/// Renders the slide's caption: the outcome of using the step's control, the button that the step waits for, or else
+/// the run's headline.
+pub(super) fn caption(playback: &Playback, symptoms: &Symptoms, on: &Callback<Msg>) -> Html {
     if let Some(outcome) = control::outcome(playback).filter(|_| playback.own_record().is_none()) {
         return html! {
             <p class="caption-text plain" role="status" data-testid="caption">
                 <i aria-hidden="true"></i><strong>{ outcome }</strong>
             </p>
         };
+    }
+    if let Some(label) = playback.awaited_button() {
+        let play = on.reform(|_| Msg::Intent(Intent::PlayClip));
+        return button("strong play-clip", "play-clip").on(play).text(label.to_owned());
     }
     status_line(&StatusLine::for_slide(playback, symptoms), true)
 }

@@ -44,7 +44,7 @@ pub fn Slide() -> Html {
             },
             None => html! {
                 <>
-                    { parts::caption(playback, &shown.symptoms) }
+                    { parts::caption(playback, &shown.symptoms, &on) }
                     if let Some(metric) = playback.metric() {
                         { parts::number(metric, true, &on) }
                     } else if lag_matters {

@@ -132,7 +132,7 @@ export async function holdWasm(page) {
 /** Opens a run with all its settings. If its step asks a question, the question is skipped. */
 export async function open(page, address = "./#v1;scenario=world-cup") {
   await visit(page, address);
-  for (const name of ["show-me", "lab"]) await clickIfThere(page, name);
+  for (const name of ["show-me", "play-clip", "lab"]) await clickIfThere(page, name);
   // The free mode opens without its settings, also in a wide window.
   const closed = page.locator(".page:has(.presets) .rail").getByTestId("fold-panel");
   if (page.viewportSize().width >= 1100 && (await closed.isVisible())) await closed.dispatchEvent("click");
@@ -150,18 +150,25 @@ async function clickIfThere(page, name) {
   if (await id(page, name).isVisible()) await id(page, name).click();
 }
 
-/** Opens the next step, and skips its question. */
+/** Opens the next step, and plays its clip without a guess. */
 export async function goOn(page) {
-  await clickIfThere(page, "finish-clip");
+  for (const name of ["play-clip", "finish-clip"]) await clickIfThere(page, name);
   await id(page, "next").click();
-  await clickIfThere(page, "show-me");
+  for (const name of ["show-me", "play-clip"]) await clickIfThere(page, name);
   await arrive(page);
+}
+
+/** Replaces the open menu by its rare entries. */
+export async function openMore(page) {
+  await page.getByRole("menuitem", { name: "More…" }).press("Enter");
+  await pass(page, 0);
 }
 
 /** Opens the view Groups, Retries or Queue from the menu of the group in the view Brokers. */
 export async function openDetail(page, name) {
   await id(page, "view-brokers").click();
   await id(page, "group").press("Shift+Enter");
+  await openMore(page);
   await page.getByRole("menuitem", { name: new RegExp(`^${name}`) }).press("Enter");
 }
 

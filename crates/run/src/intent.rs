@@ -22,12 +22,14 @@ pub enum Intent {
     Restart,
     /// Sets how fast virtual time passes. The run itself does not change.
     Speed(Speed),
-    /// Opens the next step of the lesson, and plays its clip. After the last step, it shows the summary.
+    /// Opens the next step of the lesson. After the last step, it shows the summary.
     NextStep,
     /// Opens the step before. At the first step, it plays that clip again.
     PreviousStep,
     /// Opens the lesson step with this index, or replays its clip if it is already open.
     GoToStep(usize),
+    /// Plays the clip of a step that waits for the reader. Does nothing otherwise.
+    PlayClip,
     /// Answers the question of the open step, and plays its clip. Does nothing if no question is open.
     Answer(GivenAnswer),
     /// Skips the rest of the open step's clip, and gives the verdict on its question.

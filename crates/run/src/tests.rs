@@ -134,6 +134,9 @@ fn an_invalid_change_is_refused_and_changes_nothing() {
 fn a_step_goes_to_its_moment_plays_its_clip_and_pauses() {
     let mut playback = Playback::new(run());
     watch(&mut playback);
+    assert_eq!(playback.run().now(), 4 * SECOND, "it waits for the reader");
+    playback.execute(Intent::PlayClip);
+    watch(&mut playback);
     assert_eq!(playback.run().now(), 5 * SECOND, "from 4 s, for one second");
     playback.execute(Intent::NextStep);
     watch(&mut playback);
@@ -143,13 +146,14 @@ fn a_step_goes_to_its_moment_plays_its_clip_and_pauses() {
     let runs = playback.run_number();
     playback.execute(Intent::PreviousStep);
     watch(&mut playback);
-    assert_eq!((playback.step_number(), playback.run().now()), (0, 5 * SECOND));
+    assert_eq!((playback.step_number(), playback.run().now()), (0, 4 * SECOND));
     assert_eq!(playback.run_number(), runs + 1, "only a restart goes back in time");
 }
 
 #[test]
 fn after_a_restart_the_playback_goes_back_to_the_same_moment() {
     let mut playback = Playback::new(run());
+    playback.execute(Intent::PlayClip);
     watch(&mut playback);
     let answer = playback.execute(Intent::Set(Setting::PARTITIONS, "5".into()));
     assert_eq!(

@@ -58,6 +58,7 @@ impl PageState {
             }
         } else {
             self.playback.execute(Intent::Answer(GivenAnswer::Pass));
+            self.playback.execute(Intent::PlayClip);
             self.playback.forget_versions();
             self.follow_step();
             self.follow_to_view();

@@ -51,10 +51,12 @@ pub struct ChangeCounts {
 impl PageState {
     /// Executes an intent on the playback, and updates the layout of the page to match.
     pub fn execute(&mut self, intent: Intent) {
-        // *Next* first reveals the answer to a pending guess. Slides have their own stages for that.
+        // *Next* first reveals the answer to a pending guess, or plays a waiting clip. Slides
+        // have their own stages for that.
         let owes_answer = self.playback.awaits_verdict() && !self.layout.is_presenting;
         let intent = match intent {
             Intent::NextStep if owes_answer && !self.playback.has_left_lesson() => Intent::FinishClip,
+            Intent::NextStep if self.playback.awaited_button().is_some() => Intent::PlayClip,
             other => other,
         };
         self.is_touched = true;

@@ -1,4 +1,4 @@
-//! Plays a lesson: each step asks its question, plays its clip, and pauses.
+//! Plays a lesson: each step waits for an answer or for its button, plays its clip, and pauses.
 
 use super::{IntentOutcome, Playback, Seek};
 use crate::guess::{GivenAnswer, Guess};
@@ -149,6 +149,25 @@ impl Playback {
     /// Whether the open step waits for an answer.
     pub fn is_asking(&self) -> bool {
         self.step().is_some_and(|step| step.ask.is_some()) && self.guess().is_none()
+    }
+
+    /// The label of the button that the open step waits for, such as `Kill broker 3`. `None` once its clip has begun.
+    pub fn awaited_button(&self) -> Option<&str> {
+        let step = self.step()?;
+        let is_at_start = !self.is_playing() && self.moment() == step.at_us;
+        let is_as_written = !self.has_left_lesson() && self.control_use().is_none();
+        if is_at_start && is_as_written && !self.is_at_summary {
+            step.button_label()
+        } else {
+            None
+        }
+    }
+
+    pub(super) fn play_clip(&mut self) {
+        if self.awaited_button().is_some() {
+            self.pause_at = self.step().map(Step::until_us);
+            self.set_playing(true);
+        }
     }
 
     /// Whether a step can be revealed without spoiling an answer: it has no question, or the user has responded to it.

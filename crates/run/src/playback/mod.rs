@@ -326,6 +326,7 @@ impl Playback {
                 return IntentOutcome::Said("You changed the run. Press Back to the lesson to continue.".to_owned());
             }
             Intent::Answer(given) => self.answer(given),
+            Intent::PlayClip => self.play_clip(),
             Intent::FinishClip => self.finish_clip(),
             Intent::Control(input) => return self.operate(input),
             Intent::BackToLesson => return self.back_to_lesson(),
@@ -392,18 +393,19 @@ impl Playback {
         self.arrive_soon();
     }
 
-    /// Opens a step: goes to its moment, and plays its clip. Does nothing beyond the last step.
+    /// Opens a step: goes to its moment, and waits there for an answer or for its button. A clip that the reader has
+    /// already started plays again. Does nothing beyond the last step.
     fn go_to_step(&mut self, step: usize) {
         let Some((at, run)) = self.run().scenario().steps.get(step).map(|s| (s.at_us, s.run_us)) else {
             return;
         };
+        let is_replay = step == self.step && self.now() > at;
         // The speed that the person has chosen stays when a clip is played again.
-        let speed = Some(self.speed()).filter(|_| step == self.step && self.now() > at);
+        let speed = is_replay.then(|| self.speed());
         self.announce_skip(at);
         self.enter_step(step);
         speed.into_iter().for_each(|speed| self.player.set_speed(speed));
-        // Nothing is shown before the question is answered.
-        let plays = run.is_some() && !self.is_asking();
+        let plays = run.is_some() && !self.is_asking() && (is_replay || self.guess().is_some());
         self.pause_at = run.filter(|_| plays).map(|run| at + run);
         self.go_to(at, plays);
     }

@@ -51,6 +51,7 @@ pub fn playback(lesson: &Scenario, is_still: bool) -> Result<Playback, String> {
     let still_us = is_still.then_some(salted_us + STILL_US);
     let mut playback = Playback::at(Run::open(Plan::new(Rc::new(scenario)))?, None, still_us).without_scouts();
     playback.set_lesson(true);
+    playback.execute(partitura_run::intent::Intent::PlayClip);
     Ok(playback)
 }
 

@@ -43,6 +43,7 @@ impl StepPictures {
             self.play_frames(&mut |_| {});
             self.playback.execute(Intent::Answer(GivenAnswer::Pass));
         }
+        self.playback.execute(Intent::PlayClip);
         self.play_frames(&mut on_frame);
     }
 

@@ -1,4 +1,4 @@
-//! Steps through a lesson with the two keys of a presenter's remote. Each step asks its question, plays its clip, and
+//! Steps through a lesson with the two keys of a presenter's remote. Each step waits for a press, plays its clip, and
 //! shows its takeaway.
 
 use partitura_engine::base::Micros;
@@ -46,6 +46,7 @@ impl Beat {
         };
         match beat {
             _ if playback.is_asking() => Move::Do(Intent::Answer(GivenAnswer::Pass)),
+            _ if playback.awaited_button().is_some() => Move::Do(Intent::PlayClip),
             // The answer is counted from the start of the clip, so the run has to get there first.
             Self::Watch if playback.seek().is_some_and(|seek| seek.to == step.at_us) => Move::Show(self),
             Self::Watch if !playback.is_clip_over() => Move::Finish(step.until_us()),
