@@ -99,16 +99,15 @@ fn run_fragment() -> String {
 /// in this module.
 pub fn scenario() -> &'static str {
     if is_start() {
-        live::LESSON
+        EMPTY
     } else {
         Link::scenario_of(&run_fragment())
     }
 }
 
 /// The run on the start page.
-pub(super) fn live() -> Playback {
-    live::playback(&built_in(live::LESSON), prefers_reduced_motion())
-        .expect("invariant start-page-plays: a test plays it")
+pub fn live() -> Playback {
+    live::playback(built_in(EMPTY), prefers_reduced_motion()).expect("invariant start-page-plays: a test plays it")
 }
 
 /// The playback of a lesson, unchanged. The lesson's file must be loaded.

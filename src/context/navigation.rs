@@ -5,7 +5,6 @@ use partitura_lesson::BEFORE_AN_INTERVIEW;
 use partitura_lesson::practice::PathId;
 use partitura_run::link::LinkedPage;
 use partitura_run::playback::Playback;
-use partitura_scene::lesson::live;
 use web_sys::Element;
 use yew::platform::spawn_local;
 
@@ -40,9 +39,9 @@ impl RunContext {
     fn lesson_is_missing(&self) {
         self.take_address();
         self.change(|page| {
-            // The start page plays only a part of its lesson.
+            // The run of the start page has no timeline.
             if page.layout.is_at_start {
-                page.open_link(Some(address::plain(live::LESSON)), LinkedPage::default());
+                page.open_link(Some(address::plain(partitura_lesson::EMPTY)), LinkedPage::default());
             }
             page.is_touched = true;
         });

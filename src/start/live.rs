@@ -1,19 +1,17 @@
 //! The animated picture on the start page, which replaces the static picture in `index.html`.
 
 use crate::browser::prefers_reduced_motion;
+use crate::components::button::button;
 use crate::components::size::use_size;
-use crate::context::{Pace, PageState, use_run};
+use crate::context::{Pace, address, use_run};
 use crate::dialogs::your_cluster;
 use crate::views::drawing::DrawnPicture;
-use gloo::timers::callback::Timeout;
 use partitura_lesson::ViewId;
 use partitura_run::Side;
 use partitura_run::intent::Intent;
+use partitura_run::preset::Preset;
 use partitura_scene::lesson::live;
 use yew::prelude::*;
-
-/// The pause before the clip is played again.
-const PAUSE_MS: u32 = 2_000;
 
 #[partitura_component::component]
 pub(super) fn Live() -> Html {
@@ -21,9 +19,8 @@ pub(super) fn Live() -> Html {
     let container = use_node_ref();
     let size = use_size(container.clone());
     let page = context.read();
-    let shown = context.shown(Side::Left);
     let playback = &page.playback;
-    // The still picture stays until the run has reached the clip.
+    // The still picture stays until the run has reached its moment.
     let has_begun = use_mut_ref(|| false);
     *has_begun.borrow_mut() |= !playback.is_seeking();
     let size = size.filter(|_| *has_begun.borrow());
@@ -33,21 +30,29 @@ pub(super) fn Live() -> Html {
         }
     });
     // Pause behind *Your cluster*, where the animation would only slow down the results.
-    let is_covered = your_cluster::use_is_open();
-    let pause = context.callback(|context, ()| context.execute(Intent::TogglePlay));
-    use_effect_with(is_covered && playback.is_playing(), move |must_pause| {
-        if *must_pause {
-            pause.emit(());
+    let should_play = !your_cluster::use_is_open() && !prefers_reduced_motion();
+    let toggle = context.on_change(|page, ()| _ = page.playback.execute(Intent::TogglePlay));
+    use_effect_with(
+        page.layout.is_at_start && playback.is_playing() != should_play,
+        move |must_toggle| {
+            if *must_toggle {
+                toggle.emit(());
+            }
+        },
+    );
+    let start_over = context.on_change(|page, ()| page.playback = address::live().after(&page.playback));
+    use_effect_with(page.layout.is_at_start && live::is_idle(playback), move |is_idle| {
+        if *is_idle {
+            start_over.emit(());
         }
     });
-    let is_at_rest = !is_covered && !playback.is_playing() && playback.seek().is_none();
-    let play_again = context.on_change(|page, ()| play_again(page));
-    use_effect_with((is_at_rest, page.counts.subjects), move |(is_at_rest, _)| {
-        let may_move = *is_at_rest && !prefers_reduced_motion();
-        let timer = may_move.then(|| Timeout::new(PAUSE_MS, move || play_again.emit(())));
-        move || drop(timer)
-    });
-    let caption = live::caption(playback, &shown);
+
+    let next = live::next_button(playback.run());
+    let preset_button = |preset: Preset| {
+        let press = context.on_change(move |page, _| live::press(&mut page.playback, preset, prefers_reduced_motion()));
+        button("", "").disabled(preset != next).on(press).text(preset.name())
+    };
+    let caption = live::caption(playback.run());
     html! {
         <>
             <div class="live-picture moving" ref={container} style={size.map(|(width, _)| format!("--scale:{:.4}", live::scale(width)))}>
@@ -56,15 +61,11 @@ pub(super) fn Live() -> Html {
                 }
             </div>
             if size.is_some() {
+                <p class="live-buttons moving">{ for live::BUTTONS.map(preset_button) }</p>
                 <figcaption class={classes!("live-caption", "moving", caption.tone.name())}>
                     <span>{ caption.text }</span>
                 </figcaption>
             }
         </>
     }
-}
-
-fn play_again(PageState { playback, .. }: &mut PageState) {
-    playback.execute(Intent::GoToStep(0));
-    playback.forget_versions();
 }

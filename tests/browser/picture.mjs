@@ -9,8 +9,9 @@ import { serve } from "./server.mjs";
 import { pass, stopTime, visit } from "./support.mjs";
 
 const FILE = process.argv[2] ?? fileURLToPath(new URL("../../docs/images/partitura.webp", import.meta.url));
-/** The clip of the start page, and half of the pause after it. */
-const FILMED_MS = 12_000;
+const FILMED_MS = 14_000;
+/** The buttons that are pressed, by the number of the frame. */
+const PRESSES = { 15: "Make a key hot", 80: "Salt it" };
 const FRAME_MS = 80;
 
 const site = await serve();
@@ -27,6 +28,8 @@ await page.locator("#live").evaluate((figure) => (figure.style.borderRadius = "0
 const frames = [];
 const clip = await page.locator("#live").boundingBox();
 while (frames.length * FRAME_MS < FILMED_MS) {
+  const name = PRESSES[frames.length];
+  if (name) await page.getByRole("button", { name }).click();
   // The parts of the page take turns, so each needs a frame of its own.
   for (let half = 0; half < 2; half++) await pass(page, FRAME_MS / 2);
   frames.push(await page.screenshot({ clip }));

@@ -65,21 +65,21 @@ test("the page can be read before the app arrives, after less than 80 KB", async
   await page.route(late, () => {});
   await page.goto("./", { waitUntil: "commit" });
   await expect(question(page, "What happens when a leader dies?")).toBeVisible();
-  await expect(page.locator("#live")).toContainText("ad-1");
+  await expect(page.locator("#live")).toContainText("anna");
   const bytes = Buffer.concat(await Promise.all(bodies)).length;
   expect(bytes).toBeLessThan(80_000);
   expect(bytes).toBeGreaterThan(5_000);
 });
 
-test("the picture shows a hot key being salted, again and again", async ({ page }) => {
+test("a visitor makes a key hot in the picture, and salts it", async ({ page }) => {
   await visit(page);
   const [picture, caption] = [".live-picture.moving", ".live-caption.moving"].map((part) => page.locator(part));
-  for (let round = 0; round < 2; round++) {
-    await playUntil(page, (expect) => expect(caption).toHaveClass(/bad|warn/));
-    await expect(picture).not.toContainText("#0");
-    await playUntil(page, (expect) => expect(caption).toHaveText("P3 has caught up"));
-    await expect(picture).toContainText("#0");
-  }
+  await page.getByRole("button", { name: "Make a key hot" }).click();
+  await playUntil(page, (expect) => expect(caption).toHaveClass(/bad/));
+  await expect(picture).not.toContainText("#0");
+  await page.getByRole("button", { name: "Salt it" }).click();
+  await playUntil(page, (expect) => expect(picture).toContainText("#0"));
+  await playUntil(page, (expect) => expect(caption).toHaveClass(/good/));
   await expect(page.locator("svg.live-picture")).toBeHidden();
 });
 

@@ -2,9 +2,10 @@
 //! scenarios. `UPDATE=1` rewrites it.
 
 use partitura_draw::{Motion, escaped, svg_elements};
-use partitura_lesson::{BEFORE_AN_INTERVIEW, ListedLesson, MovedLesson, SUBJECTS, Scenario, ViewId};
+use partitura_lesson::{BEFORE_AN_INTERVIEW, EMPTY, ListedLesson, MovedLesson, SUBJECTS, Scenario, ViewId};
 use partitura_run::Side;
 use partitura_run::link::{Link, MovedLink};
+use partitura_run::preset::Preset;
 use partitura_scene::choices::Choices;
 use partitura_scene::drawing::DrawingRequest;
 use partitura_scene::lesson::live;
@@ -69,7 +70,7 @@ fn path() -> String {
 
 /// The picture of `src/start/live.rs` at one moment.
 fn live() -> String {
-    let mut playback = live::playback(&Scenario::built_in(live::LESSON).unwrap(), true).unwrap();
+    let mut playback = live::playback(Scenario::built_in(EMPTY).unwrap(), true).unwrap();
     playback.frame(0, || true);
     let shown = ShownRun::from_playback(&playback, Side::Left, true, &ShownRun::default());
     let request = DrawingRequest {
@@ -93,16 +94,19 @@ fn live() -> String {
         .filter(|layer| !layer.id.ends_with("-records"))
         .map(|layer| svg_elements(&layer.shapes, None))
         .collect();
-    let caption = live::caption(&playback, &shown);
+    let caption = live::caption(playback.run());
     let (width, height) = drawing.size;
     let tone = caption.tone.name();
     let text = escaped(&caption.text);
-    let about =
-        "A hot key is salted. Its records now go to several partitions, and the pile in front of one consumer drains.";
+    let about = "The records of six keys go to three partitions. Each partition has its own consumer.";
+    // Until the app is there, the buttons lead to the lesson.
+    let lesson = live::LESSON;
+    let [hot, salt] = live::BUTTONS.map(Preset::name);
     format!(
-        r#"          <svg class="live-picture" viewBox="0 0 {width} {height}" role="img" aria-label="{about}">{elements}</svg>
+        r##"          <svg class="live-picture" viewBox="0 0 {width} {height}" role="img" aria-label="{about}">{elements}</svg>
+          <p class="live-buttons"><a href="#v1;scenario={lesson}">{hot}</a><a href="#v1;scenario={lesson};step=3">{salt}</a></p>
           <figcaption class="live-caption {tone}"><span>{text}</span></figcaption>
-"#
+"##
     )
 }
 

@@ -102,6 +102,8 @@ impl PageState {
             self.layout.is_at_start = false;
             // A slide has no space for the editor.
             self.set_presenting(false);
+            // An author builds the cluster in the settings, which the run of the start page has collapsed.
+            self.layout.is_panel_folded &= self.layout.is_editing || is_narrower(TWO_PANELS_PX);
         } else {
             self.playback.set_drafted_step(None);
         }

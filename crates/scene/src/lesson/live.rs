@@ -1,58 +1,77 @@
-//! The small picture on the start page: the pile of a hot key grows, the key is salted, and the pile drains.
+//! The small picture on the start page. It plays the free mode, in which a visitor makes a key hot, and salts it.
 
-use crate::shown::ShownRun;
 use crate::status_line::StatusLine;
 use partitura_engine::base::Micros;
-use partitura_lesson::{Scenario, Speed, Step};
+use partitura_engine::observe::Measure;
+use partitura_engine::setup::Setting;
+use partitura_lesson::{Scenario, Speed};
+use partitura_run::Run;
+use partitura_run::free_mode::FREE_MODE;
+use partitura_run::headline::HeadlineTone;
+use partitura_run::intent::Intent;
+use partitura_run::link::Link;
 use partitura_run::playback::Playback;
-use partitura_run::{Plan, Run, Side};
+use partitura_run::preset::Preset;
 use std::rc::Rc;
 
-/// The id of the lesson whose run is played. The first command of its script salts the key.
+/// The id of the lesson that explains the picture. Previews of the site show it.
 pub const LESSON: &str = "celebrity-ad";
+/// The buttons below the picture.
+pub const BUTTONS: [Preset; 2] = [Preset::HotKey, Preset::Salt];
 
-/// The virtual time that is played before the key is salted (`BEFORE_US`) and after it (`AFTER_US`).
-const BEFORE_US: Micros = 13_000_000;
-const AFTER_US: Micros = 9_000_000;
-/// The time from the salting to the still picture. By then the key's bands have split, but the backlog is still there.
-const STILL_US: Micros = 2_000_000;
+/// The moment at which the picture begins. The rates of the keys have settled by then.
+const START_US: Micros = 12_000_000;
+/// How long the run goes on after the last press. Then it starts over, so that an open page does not fill the memory.
+const IDLE_US: Micros = 90_000_000;
+/// How far a still picture jumps after a press, to show its effect.
+const EFFECT_US: Micros = 8_000_000;
+/// The number of waiting records from which the caption speaks of a backlog.
+const BACKLOG: u64 = 30;
 
 /// The minimum picture width, in CSS pixels, at which keys show their names. A narrower container of at least
 /// [`SCALED_WIDTH`] gets a picture of this width, scaled down.
 const FULL_WIDTH: f64 = 660.0;
 const SCALED_WIDTH: f64 = 460.0;
 
-/// Returns a playback of the whole animation as one clip, which starts at once. With `is_still`, it is paused shortly
-/// after the key is salted instead.
+/// Returns the playback of the picture. `scenario` is that of the free mode. With `is_still`, it is paused.
 ///
 /// # Errors
-/// If `lesson` cannot be played, or has no step in which a command of its script is carried out.
-pub fn playback(lesson: &Scenario, is_still: bool) -> Result<Playback, String> {
-    let salted_us = lesson.setup.commands.iter().map(|(at_us, _)| *at_us);
-    let salted_us = salted_us.filter(|at_us| *at_us >= BEFORE_US).min();
-    let step_of = |at_us| Some((at_us, lesson.steps.iter().rfind(|step| step.at_us <= at_us)?));
-    let (salted_us, step) = salted_us.and_then(step_of).ok_or("no step salts a key")?;
-    let clip = Step {
-        at_us: salted_us - BEFORE_US,
-        run_us: Some(BEFORE_US + AFTER_US),
-        speed: Some(Speed::Permille(2_000)),
-        ask: None,
-        control: None,
-        metric: None,
-        skips: Vec::new(),
-        fast: Vec::new(),
-        highlight: Vec::new(),
-        ..step.clone()
-    };
-    let scenario = Scenario {
-        steps: vec![clip],
-        ..lesson.clone()
-    };
-    let still_us = is_still.then_some(salted_us + STILL_US);
-    let mut playback = Playback::at(Run::open(Plan::new(Rc::new(scenario)))?, None, still_us).without_scouts();
-    playback.set_lesson(true);
-    playback.execute(partitura_run::intent::Intent::PlayClip);
+/// If `scenario` cannot be played.
+pub fn playback(scenario: Scenario, is_still: bool) -> Result<Playback, String> {
+    let plan = Link::parse(FREE_MODE).0.plan(Rc::new(scenario));
+    let mut playback = Playback::new(Run::open(plan)?).without_scouts();
+    playback.execute(Intent::Speed(Speed::Permille(1_000)));
+    playback.go_to(START_US, !is_still);
     Ok(playback)
+}
+
+/// The one of [`BUTTONS`] that can be pressed now.
+pub fn next_button(run: &Run) -> Preset {
+    let is_hot = run.value(Setting::KEYS) != run.original_value(Setting::KEYS);
+    if is_hot && !is_salted(run) {
+        Preset::Salt
+    } else {
+        Preset::HotKey
+    }
+}
+
+fn is_salted(run: &Run) -> bool {
+    run.value(Setting::KEY) != run.original_value(Setting::KEY)
+}
+
+/// Presses a button. With `is_still`, the picture jumps to the effect instead of playing.
+pub fn press(playback: &mut Playback, button: Preset, is_still: bool) {
+    playback.execute(Intent::Try(button));
+    if is_still {
+        playback.execute(Intent::GoTo(playback.moment() + EFFECT_US));
+    }
+    playback.forget_versions();
+}
+
+/// Whether the picture has played for long without a press, and should start over.
+pub fn is_idle(playback: &Playback) -> bool {
+    let last = playback.run().plan().actions.last();
+    playback.moment() > last.map_or(START_US, |action| action.at_us) + IDLE_US
 }
 
 /// Returns the factor that scales the picture down to a container that is `width` CSS pixels wide.
@@ -72,33 +91,37 @@ pub fn size((width, height): (f64, f64)) -> (f64, f64) {
 }
 
 /// The line below the picture.
-pub fn caption(playback: &Playback, shown: &ShownRun) -> StatusLine {
-    let line = StatusLine::from_playback(playback, Side::Left, &shown.symptoms);
-    line.unwrap_or_else(|| StatusLine::plain("One key gets most of the records"))
+pub fn caption(run: &Run) -> StatusLine {
+    let has_backlog = Measure::UNPROCESSED.read(run.focus(), None, None) >= BACKLOG;
+    let (tone, text) = match next_button(run) {
+        Preset::Salt if has_backlog => (HeadlineTone::Bad, "anna is hot: one consumer falls behind"),
+        Preset::Salt => (HeadlineTone::Plain, "Most records now have the key anna"),
+        _ if !is_salted(run) => (HeadlineTone::Plain, "Each key goes to one partition"),
+        _ if has_backlog => (HeadlineTone::Plain, "A random suffix spreads anna's records"),
+        _ => (HeadlineTone::Good, "With the salt, all consumers keep up"),
+    };
+    StatusLine {
+        tone,
+        ..StatusLine::plain(text)
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use partitura_lesson::EMPTY;
 
     #[test]
-    fn the_pile_grows_and_has_drained_when_the_clip_ends() {
-        let mut playback = playback(&Scenario::built_in(LESSON).unwrap(), false).unwrap();
-        let mut lags = Vec::new();
-        for frame in 0..200 {
-            playback.frame(frame * 100_000, || true);
-            lags.push(playback.run().projections().lag());
+    fn the_hot_key_builds_a_backlog_and_the_salt_drains_it() {
+        let mut playback = playback(Scenario::built_in(EMPTY).unwrap(), true).unwrap();
+        for (button, tone) in BUTTONS.into_iter().zip([HeadlineTone::Bad, HeadlineTone::Good]) {
+            assert_eq!(next_button(playback.run()), button);
+            press(&mut playback, button, true);
+            playback.frame(0, || true);
+            assert_eq!(caption(playback.run()).tone, tone);
+            assert!(!playback.is_playing() && !is_idle(&playback));
         }
-        let most = *lags.iter().max().unwrap();
-        assert!(!playback.is_playing(), "it takes less than 20 seconds");
-        assert!(most > 2 * lags[0] && most > 1_500, "{lags:?}");
-        assert!(lags[199] < most / 4, "{lags:?}");
-    }
-
-    #[test]
-    fn a_lesson_without_a_script_is_refused() {
-        let mut lesson = Scenario::built_in(LESSON).unwrap();
-        lesson.setup.commands.clear();
-        assert_eq!(playback(&lesson, false).err().as_deref(), Some("no step salts a key"));
+        playback.go_to(playback.moment() + IDLE_US, false);
+        assert!(is_idle(&playback));
     }
 }
