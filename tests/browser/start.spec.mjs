@@ -54,6 +54,15 @@ for (const [width, height] of sizes) {
   });
 }
 
+test("it is at most four phone screens long, and says that Kafka is simulated", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await visit(page);
+  expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThanOrEqual(4 * 664);
+  await expect(page.getByText(/^A simulated Kafka 4\.4 cluster/)).toBeInViewport();
+  await question(page, "checked against real Kafka").click();
+  await expect(page.getByRole("heading", { name: /real Kafka/ }).first()).toBeVisible();
+});
+
 test("the page can be read before the app arrives, after less than 80 KB", async ({ page }) => {
   const bodies = [];
   page.on("response", (response) => {
@@ -118,7 +127,7 @@ test("an open lesson can be continued, and a finished one has a mark", async ({ 
 
 test("lessons and practice have the same subjects", async ({ page }) => {
   await visit(page);
-  const ofLessons = await page.locator(".subjects section:has([data-lesson]) h3").allTextContents();
+  const ofLessons = await page.locator(".subjects details:has([data-lesson]) h3").allTextContents();
   await question(page, /^Flashcards/).click();
   const ofPractice = page.getByLabel("Subject").locator("option");
   await expect(ofPractice).toHaveText(["All subjects", ...ofLessons, "True or false?"]);

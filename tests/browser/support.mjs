@@ -118,6 +118,12 @@ export async function visit(page, address = "./") {
   await arrive(page);
 }
 
+/** Opens the folded sections of the start page. */
+export const unfold = (page) =>
+  page.locator("#start details").evaluateAll((sections) => {
+    for (const section of sections) section.open = true;
+  });
+
 /** Delays the wasm until the returned function is called. */
 export async function holdWasm(page) {
   let release;

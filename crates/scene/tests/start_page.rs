@@ -20,17 +20,18 @@ fn minutes(id: &str) -> u64 {
     Scenario::built_in(id).unwrap().minutes()
 }
 
-/// The list of questions by subject.
+/// The list of questions by subject. Only the first subject is unfolded.
 fn questions() -> String {
     let mut html = String::new();
-    for subject in SUBJECTS {
+    for (index, subject) in SUBJECTS.iter().enumerate() {
+        let open = if index == 0 { " open" } else { "" };
         let title = subject.title;
         let lessons = subject.lessons.iter().map(question).collect::<String>();
         let _ = write!(
             html,
-            "          <section>\n            <h3>{title}</h3>\n            <ul>\n{lessons}"
+            "          <details{open}>\n            <summary><h3>{title}</h3></summary>\n            <ul>\n{lessons}"
         );
-        html += "            </ul>\n          </section>\n";
+        html += "            </ul>\n          </details>\n";
     }
     html
 }
