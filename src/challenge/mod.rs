@@ -19,7 +19,6 @@ use crate::context::{Pace, use_run};
 use crate::lesson::text::prose;
 use interview::use_clarifications;
 use partitura_design::judge::{Design, Examination, RequirementState, dollars, given_terms, requirement_terms};
-use partitura_exam::brief;
 use partitura_format::grouped;
 use partitura_lesson::challenge::{CHALLENGES, Requirement, RequirementTest};
 use partitura_scene::menu::more::MoreEntry;
@@ -78,9 +77,10 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
     };
     let task = match clarifications {
         Some(_) => format!(
-            "{} Usually {} come each second.",
-            brief(challenge),
-            grouped(design.usual_rate())
+            "{} Expect {} {}s a second.",
+            challenge.interviewer.opening,
+            grouped(design.usual_rate()),
+            challenge.record
         )
         .into(),
         None => prose(&scenario.summary, &scenario.glossary),

@@ -26,7 +26,7 @@ pub use homework::{AssignmentWork, Homework};
 pub use marking::{FORGERY, Marking};
 pub use mock::{
     Clarification, Criterion, Estimate, MockInterview, MockReport, MockRuns, MockStage, MockSubmission, RUBRIC,
-    ReportLine, brief,
+    ReportLine,
 };
 pub use packing::{pack, unpack};
 pub use sheet::{ColumnKind, Mark, MarkColumn, MarkRow, MarkSheet};

@@ -4,7 +4,7 @@ use super::changing;
 use crate::components::button::button;
 use crate::context::RunContext;
 use crate::site::heading;
-use partitura_exam::{Clarification, MockInterview, MockStage, brief, title_of};
+use partitura_exam::{Clarification, MockInterview, MockStage, title_of};
 use partitura_format::counted;
 use partitura_lesson::challenge::Challenge;
 use yew::prelude::*;
@@ -17,12 +17,11 @@ pub(super) fn view(context: &RunContext, interview: &MockInterview, challenge: &
             .pressed(is_asked)
             .disabled(!is_asked && left == 0)
             .on(changing(context, move |one, _| one.ask(question)));
-        let answer = is_asked.then(|| question.answer(&interview.challenge));
         html! {
             <li>
                 { ask.text(question.question(challenge)) }
                 <div aria-live="polite">
-                    for (statement, details) in answer.into_iter().flatten() { <p><b>{ statement }</b>{ details }</p> }
+                    if is_asked { <p>{ question.answer(challenge) }</p> }
                 </div>
             </li>
         }
@@ -31,7 +30,7 @@ pub(super) fn view(context: &RunContext, interview: &MockInterview, challenge: &
     html! {
         <>
             { heading(title_of(&interview.challenge)) }
-            <p>{ brief(challenge) }</p>
+            <p>{ &challenge.interviewer.opening }</p>
             <p class="practice-lead">
                 { "An interviewer tells you the requirements only if you ask. Choose the questions that can change your design." }
             </p>

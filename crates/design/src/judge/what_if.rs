@@ -88,7 +88,11 @@ impl Design {
             explanation: match effect {
                 Effect::None => why_it_survives(fault_scenario).to_owned(),
                 Effect::Lost => format!("{} What only those disks had is lost for good.", verdict.sentence()),
-                Effect::Refused => format!("{} That costs availability, and not durability.", verdict.sentence()),
+                Effect::Refused => format!(
+                    "{} Nothing is lost, because a write is only acknowledged once all in-sync replicas have it, and one \
+                     of them has survived. So this costs availability, and not durability.",
+                    verdict.sentence()
+                ),
                 _ => verdict.sentence(),
             },
             lesson: verdict.hint.map(|hint| hint.lesson().to_owned()),

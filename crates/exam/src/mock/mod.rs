@@ -11,7 +11,7 @@ mod tests;
 
 pub use estimate::Estimate;
 pub use report::{MockReport, ReportLine};
-pub use requirements::{Clarification, brief};
+pub use requirements::Clarification;
 pub use rubric::{Criterion, RUBRIC};
 pub use runs::{MockRuns, MockSubmission};
 

@@ -1,41 +1,38 @@
 //! The first part of a mock interview. The task starts short, and the candidate's questions uncover its requirements.
 
-use crate::plan_of;
-use partitura_design::judge::{Design, requirement_terms};
 use partitura_engine::setup::Setting;
-use partitura_format::{grouped, joined};
 use partitura_lesson::challenge::{Challenge, FaultAction, FaultScenario, Requirement, RequirementTest, ViolationKind};
 use serde::{Deserialize, Serialize};
 
 partitura_format::table! {
-    /// A clarifying question, with the interviewer's answer if no requirement is about it. `{}` is a placeholder for
-    /// the challenge's word for a record. Browsers and links store the names of the variants.
+    /// A clarifying question. `{}` is a placeholder for the challenge's word for a record. Browsers and links store
+    /// the names of the variants.
     #[derive(Serialize, Deserialize)]
-    pub enum Clarification: [&'static str; 2] {
+    pub enum Clarification {
         /// The question uncovers the requirements that are tested under increased load.
-        Traffic = ["How much traffic is there, and how does it peak?", "The traffic is steady."],
+        Traffic = "How much traffic is there, and how does it peak?",
         /// The question uncovers nothing.
-        Version = ["Which version of Kafka do you run?", "A current one. It does not change the design."],
+        Version = "Which version of Kafka do you run?",
         /// The question uncovers the limits on latency.
-        Latency = ["How soon must each {} arrive?", "There is no limit on latency."],
+        Latency = "How soon must each {} arrive?",
         /// The question uncovers the requirements that are tested with a broker or a consumer that dies.
-        Durability = ["May we lose {}s when a machine dies?", "No requirement is about that."],
+        Durability = "May we lose {}s when a machine dies?",
         /// The question uncovers nothing.
-        Partitions = ["How many partitions should I use?", "That is for you to decide."],
+        Partitions = "How many partitions should I use?",
         /// The question uncovers the limits on duplicates.
-        Duplicates = ["Do duplicates matter?", "No, a duplicate does no harm here."],
+        Duplicates = "Do duplicates matter?",
         /// The question uncovers the ordering requirements.
-        Ordering = ["Does the ordering matter?", "No, any order will do."],
+        Ordering = "Does the ordering matter?",
         /// The question uncovers nothing.
-        Language = ["Which language are the services written in?", "Any that you like. It does not change the design."],
+        Language = "Which language are the services written in?",
         /// The question uncovers the requirements that are tested with a sink that fails.
-        Outage = ["Can the sink fail, or be down?", "You need not plan for that."],
+        Outage = "Can the sink fail, or be down?",
         /// The question uncovers the requirements that are tested with a poison pill.
-        PoisonPill = ["Can there be malformed {}s?", "You need not plan for that."],
+        PoisonPill = "Can there be malformed {}s?",
         /// The question uncovers nothing.
-        Dashboards = ["Which tool do you use for dashboards?", "That does not matter for this design."],
+        Dashboards = "Which tool do you use for dashboards?",
         /// The question uncovers the limit on the cost.
-        Budget = ["What may it cost?", "There is no fixed budget."],
+        Budget = "What may it cost?",
     }
 }
 
@@ -47,7 +44,7 @@ impl Clarification {
     /// Returns the text of the question, using the challenge's word for a record.
     #[must_use]
     pub fn question(self, challenge: &Challenge) -> String {
-        self.row()[0].replace("{}", &challenge.record)
+        self.name().replace("{}", &challenge.record)
     }
 
     /// Whether the answer to this question reveals the requirement.
@@ -89,50 +86,23 @@ impl Clarification {
         }
     }
 
-    /// Returns the interviewer's answer for the challenge `id`, as pairs of a statement and its details, which may be
-    /// empty. Empty for an unknown id.
+    /// Returns the interviewer's spoken answer.
     #[must_use]
-    pub fn answer(self, id: &str) -> Vec<(String, String)> {
-        let Ok(design) = plan_of(id, "").and_then(|plan| Design::new(&plan)) else {
-            return Vec::new();
-        };
-        let challenge = &design.challenge;
-        let requirements = challenge
-            .requirements
-            .iter()
-            .filter(|requirement| self.uncovers(requirement, challenge));
-        let mut answer: Vec<_> = requirements
-            .map(|requirement| (requirement.title.clone(), requirement_terms(challenge, requirement)))
-            .collect();
-        if answer.is_empty() {
-            answer.push((self.row()[1].to_owned(), String::new()));
+    pub fn answer(self, challenge: &Challenge) -> &str {
+        let interviewer = &challenge.interviewer;
+        match self {
+            Self::Traffic => &interviewer.traffic,
+            Self::Latency => &interviewer.latency,
+            Self::Durability => &interviewer.durability,
+            Self::Duplicates => &interviewer.duplicates,
+            Self::Ordering => &interviewer.ordering,
+            Self::Outage => &interviewer.outage,
+            Self::PoisonPill => &interviewer.poison_pill,
+            Self::Budget => &interviewer.budget,
+            Self::Version => "A recent one. It shouldn't change your design.",
+            Self::Partitions => "That's up to you.",
+            Self::Language => "Whatever you like. It shouldn't change your design.",
+            Self::Dashboards => "Let's not worry about that today.",
         }
-        if self == Self::Traffic {
-            let usual = format!(
-                "Usually {} {}s come each second.",
-                grouped(design.usual_rate()),
-                challenge.record
-            );
-            answer.insert(0, (usual, String::new()));
-        }
-        answer
     }
-}
-
-/// Returns the task as the interviewer first states it: what each database needs, without any requirement.
-#[must_use]
-pub fn brief(challenge: &Challenge) -> String {
-    let needs = challenge.databases.iter();
-    let needs = needs.map(|database| {
-        format!(
-            "The sink “{}” needs {}.",
-            database.name,
-            database.needs.description(challenge)
-        )
-    });
-    format!(
-        "Design a Kafka pipeline for {}s. {}",
-        challenge.record,
-        joined(needs, " ")
-    )
 }

@@ -4,6 +4,7 @@ use crate::{best_design, pack, unpack};
 use partitura_design::judge::FollowUp;
 use partitura_engine::base::Random;
 use partitura_lesson::ListedLesson;
+use partitura_lesson::challenge::{RequirementTest, ViolationKind};
 
 const GOOD: &str = include_str!("../../../design/tests/designs/payments/pass-retry-in-place.toml");
 const RETRY_TOPICS: &str = include_str!("../../../design/tests/designs/notifications/pass-retry-topics.toml");
@@ -46,8 +47,22 @@ fn the_questions_that_a_candidate_has_time_for_can_uncover_each_demand() {
         let challenge = Scenario::built_in(id).unwrap().challenge.unwrap();
         for requirement in &challenge.requirements {
             let uncovers = |question: &Clarification| question.uncovers(requirement, &challenge);
-            let question = Clarification::ALL.into_iter().find(uncovers).expect(&requirement.title);
-            assert!(question.answer(id).iter().any(|(title, _)| *title == requirement.title));
+            let questions = Clarification::ALL.into_iter().filter(uncovers);
+            let answers: Vec<&str> = questions.map(|question| question.answer(&challenge)).collect();
+            assert!(!answers.is_empty() && !answers.contains(&""), "{}", requirement.title);
+            // The answers are written by hand, so a changed limit could leave them behind.
+            let limit = match &requirement.test {
+                RequirementTest::Cost(dollars) => Some(*dollars),
+                RequirementTest::Played { limits, .. } => limits.get(&ViolationKind::Late).map(|us| us / 1_000_000),
+            };
+            let mut numbers = answers
+                .iter()
+                .flat_map(|answer| answer.split(|c: char| !c.is_ascii_digit()));
+            assert!(
+                limit.is_none_or(|limit| numbers.any(|number| number.parse() == Ok(limit))),
+                "{}",
+                requirement.title
+            );
             useful.extend(Clarification::ALL.into_iter().filter(uncovers));
         }
     }

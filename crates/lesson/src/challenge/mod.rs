@@ -8,6 +8,7 @@ mod built_in;
 mod design_file;
 mod fault_scenario;
 mod given;
+mod interviewer;
 mod read;
 mod requirement;
 #[cfg(test)]
@@ -17,6 +18,7 @@ pub use built_in::CHALLENGES;
 pub(crate) use built_in::built_in;
 pub use design_file::challenge_of_design;
 pub use fault_scenario::{BROKEN_KEY, FaultAction, FaultRole, FaultScenario, FaultStep};
+pub use interviewer::Interviewer;
 pub(crate) use read::read;
 pub use requirement::{Requirement, RequirementTest, ViolationKind, ViolationLimits};
 
@@ -29,6 +31,8 @@ use partitura_engine::setup::TopicSetup;
 pub struct Challenge {
     /// The seniority level that the challenge is meant for.
     pub level: Level,
+    /// The texts for a mock interview, which only uses the built-in challenges.
+    pub interviewer: Interviewer,
     /// The noun for a record in this challenge, such as `click`. Its plural is formed by adding an s.
     pub record: String,
     /// The noun for a record's subject in this challenge, such as `ad`.

@@ -1,7 +1,7 @@
 //! Reads the table `[challenge]`.
 
 use super::requirement::{self, Names};
-use super::{Challenge, ChallengeDatabase, DatabaseNeed, Prices, fault_scenario};
+use super::{Challenge, ChallengeDatabase, DatabaseNeed, Prices, fault_scenario, interviewer};
 use crate::Glossary;
 use crate::file::error::FieldResult;
 use crate::file::error_collector::{ErrorCollector, ErrorReported};
@@ -11,8 +11,19 @@ use partitura_engine::base::Micros;
 use partitura_engine::setup::{Setting, Setup, decimal};
 use std::ops::RangeInclusive;
 
-const FIELDS: [&str; 11] = [
-    "level", "record", "subject", "step_ms", "prices", "best", "seeds", "healthy", "database", "trouble", "demand",
+const FIELDS: [&str; 12] = [
+    "level",
+    "interviewer",
+    "record",
+    "subject",
+    "step_ms",
+    "prices",
+    "best",
+    "seeds",
+    "healthy",
+    "database",
+    "trouble",
+    "demand",
 ];
 const USUAL_PRICES: Prices = Prices {
     broker: 100,
@@ -40,6 +51,7 @@ pub(crate) fn read(
     }
     let source = faults.take(source_of(setup).map_err(|message| value.name_error(message.to_owned())));
     let level = table.read("level", faults, read_level);
+    let interviewer = interviewer::read(&table, faults);
     let [record, subject] = ["record", "subject"].map(|name| table.read(name, faults, |v| v.line().map(str::to_owned)));
     let step_us = table.read("step_ms", faults, read_millis);
     let prices = read_prices(&table, faults);
@@ -72,6 +84,7 @@ pub(crate) fn read(
     });
     let challenge = Challenge {
         level: level?,
+        interviewer: interviewer?,
         record: record?,
         subject: subject?,
         step_us: step_us?,
