@@ -148,7 +148,7 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
                 <h3 class="eyebrow" aria-live="polite" data-testid="verdict">{ heading }</h3>
                 <ol class="requirements">{ for requirements }</ol>
                 if let Some(test) = examination.filter(|_| is_judged && !has_passed) {
-                    { test.objections.as_deref().map(objections::view) }
+                    { test.objections.as_deref().map(|all| objections::view(&context, all)) }
                 }
                 <details class="challenge-given">
                     <summary>{ "What is given" }</summary>

@@ -48,7 +48,7 @@ pub(super) fn view(
                 </b>
                 { format!("It costs {} for {}{beside}.", dollars(cost.total), cost.parts()) }
             </p>
-            { examination.objections.as_deref().map(super::objections::view) }
+            { examination.objections.as_deref().map(|all| super::objections::view(context, all)) }
             // In a mock interview these statements would answer the follow-up questions, so they appear in its report
             // instead.
             if let Some(sentences) = examination.sentences().filter(|_| !context.read().is_interview()) {

@@ -52,6 +52,9 @@ pub struct MockInterview {
     /// The indexes of the requirements whose hints were opened, each once.
     #[serde(default)]
     pub hints: Vec<usize>,
+    /// The titles of the objections whose fixes were opened, each once. They count as hints.
+    #[serde(default)]
+    pub opened_objections: Vec<String>,
     /// The index of the chosen answer, for each answered follow-up question.
     pub choices: Vec<usize>,
     /// The ids of the closing questions.
@@ -117,6 +120,7 @@ impl MockInterview {
             first_design: None,
             tests: 0,
             hints: Vec::new(),
+            opened_objections: Vec::new(),
             choices: Vec::new(),
             questions,
             points: Vec::new(),
@@ -151,6 +155,17 @@ impl MockInterview {
         if !self.hints.contains(&requirement) {
             self.hints.push(requirement);
         }
+    }
+
+    /// Records that the fix for the objection with this title was opened. Opening it again does not count.
+    pub fn note_objection(&mut self, title: &str) {
+        if self.opened_objections.iter().all(|opened| opened != title) {
+            self.opened_objections.push(title.to_owned());
+        }
+    }
+
+    fn hint_count(&self) -> usize {
+        self.hints.len() + self.opened_objections.len()
     }
 
     /// Records the points ticked for the current closing question. The last question ends the interview.

@@ -48,12 +48,13 @@ impl MockReport {
         let score = |lines: &[ReportLine]| format!("{} of {}", right(lines), lines.len());
         let all = challenge.requirements.len();
         let performance = Performance {
+            task: challenge.level,
             unasked: unasked.len(),
             is_estimate_right: right(&estimate) > 0,
             first_failures: runs.first_test.iter().filter(|is_met| !**is_met).count(),
             last_failures: all - right(&requirements),
             objections: runs.marks.objections.len(),
-            hints: interview.hints.len(),
+            hints: interview.hint_count(),
             right_follow_ups: right(&follow_ups),
         };
         let design = (
@@ -175,13 +176,21 @@ fn effort(interview: &MockInterview, challenge: &Challenge, runs: &MockRuns) -> 
             .map(|titles| format!("It failed {titles}.")),
         lesson: None,
     };
+    let objections = interview
+        .opened_objections
+        .iter()
+        .map(|title| format!("the objection “{title}”"));
+    let helped = listed(
+        titles(&|index| interview.hints.contains(&index))
+            .into_iter()
+            .chain(objections),
+    );
     let hints = ReportLine {
-        title: match interview.hints.len() {
+        title: match interview.hint_count() {
             0 => "You used no hint".to_owned(),
             hints => format!("You used {}", counted(hints as u64, "hint")),
         },
-        mistake: titles(&|index| interview.hints.contains(&index))
-            .map(|titles| format!("You needed help with {titles}.")),
+        mistake: (!helped.is_empty()).then(|| format!("You needed help with {helped}.")),
         lesson: None,
     };
     match interview.seed {

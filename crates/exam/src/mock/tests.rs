@@ -165,6 +165,13 @@ fn the_report_ranks_candidates_by_their_first_test_and_their_hints() {
     assert_eq!(report.level, Some(Level::Senior));
     assert_eq!(report.sections[0].1[0].title, "Books no payment twice");
 
+    let mut copied = strong.clone();
+    copied.note_objection("One replica");
+    copied.note_objection("One replica");
+    let report = MockReport::new(&copied, &runs, &bank).unwrap();
+    assert_eq!(report.sections[2].1[1].title, "You used 1 hint");
+    assert_eq!(report.level, Some(Level::Senior));
+
     // The same final design, found by trial and error.
     let mut lucky = strong.clone();
     lucky.note_test(String::new());
