@@ -54,7 +54,9 @@ impl Chooser<'_> {
     }
 
     fn on_workers(&self) -> Option<String> {
-        let price = self.challenge.map_or("", |_| " Each costs as much as a consumer.");
+        let price = self.challenge.map_or(String::new(), |challenge| {
+            format!(" Each extra thread costs ${} a month.", challenge.prices.worker)
+        });
         (self.setup.groups[self.home].application.workers > 1)
             .then(|| format!("They need no partition of their own.{price}"))
     }

@@ -10,9 +10,10 @@ use partitura_format::{counted, grouped};
 pub struct Cost {
     /// Number of brokers.
     pub brokers: u64,
-    /// The number of consumers: the processes of all applications and retry topics, and the Kafka Connect worker. Each
-    /// worker behind a consumer needs its own machine, so it counts as one too.
+    /// The number of consumers: the processes of all applications and retry topics, and the Kafka Connect worker.
     pub consumers: u64,
+    /// The number of worker threads, without the first of each consumer.
+    pub extra_workers: u64,
     /// The number of replicas of all partitions, including those of retry topics and dead-letter topics.
     pub replicas: u64,
     /// The number of replicas that belong to retry topics and DLQs.
@@ -27,7 +28,10 @@ impl Cost {
     #[must_use]
     pub fn parts(&self) -> String {
         let brokers = counted(self.brokers, "broker");
-        let consumers = counted(self.consumers, "consumer");
+        let mut consumers = counted(self.consumers, "consumer");
+        if self.extra_workers > 0 {
+            consumers += &format!(", {}", counted(self.extra_workers, "extra worker thread"));
+        }
         let replica_noun = if self.replicas == 1 {
             "replica of a partition"
         } else {
@@ -60,6 +64,7 @@ impl Design {
             u64::from(setup.topics[topic].partitions) * u64::from(setup.topics[topic].replication_factor)
         };
         let mut side_replicas = 0;
+        let mut extra_workers = 0;
         let mut consumers = u64::from(setup.has_system(System::Connect));
         for (index, group) in setup.groups.iter().enumerate() {
             let roles = group.side_roles();
@@ -69,7 +74,7 @@ impl Design {
                 .into_iter()
                 .chain([ConsumerRole::Main])
                 .filter(|role| *role != ConsumerRole::DeadLetter);
-            consumers += u64::from(group.consumers) * u64::from(group.application.workers - 1);
+            extra_workers += u64::from(group.consumers) * u64::from(group.application.workers - 1);
             consumers += working.map(|role| u64::from(group.consumers_for(role))).sum::<u64>();
         }
         let brokers = u64::from(setup.brokers);
@@ -77,9 +82,13 @@ impl Design {
         Cost {
             brokers,
             consumers,
+            extra_workers,
             replicas,
             side_replicas,
-            total: brokers * prices.broker + consumers * prices.consumer + replicas * prices.replica,
+            total: brokers * prices.broker
+                + consumers * prices.consumer
+                + extra_workers * prices.worker
+                + replicas * prices.replica,
         }
     }
 }

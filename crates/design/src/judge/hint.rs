@@ -207,7 +207,7 @@ hints! {
         "Each [commit] is a request. Commit once for all records of a [poll].";
     MoreBrokers, "how-big", [BROKERS],
         "Each [replica] of each record is work for a broker. Add brokers, or pass the records through fewer topics.";
-    Cheaper, "how-big", [BROKERS, CONSUMERS, RETRY_DELAYS_MS, RETRY_CONSUMERS],
-        "Look for low [utilization] among the brokers, the consumers and the `partitions`. Each [retry topic] has \
-         partitions and consumers of its own, too.";
+    Cheaper, "how-big", [BROKERS, CONSUMERS, WORKERS, RETRY_DELAYS_MS, RETRY_CONSUMERS],
+        "Look for low [utilization] among the brokers, the consumers, their workers and the `partitions`. Each \
+         [retry topic] has partitions and consumers of its own, too.";
 }

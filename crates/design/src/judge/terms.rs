@@ -15,8 +15,12 @@ pub fn requirement_terms(challenge: &Challenge, requirement: &Requirement) -> St
     } = &requirement.test
     else {
         let prices = challenge.prices;
-        let [broker, consumer, replica] = [prices.broker, prices.consumer, prices.replica].map(dollars);
-        return format!("A broker costs {broker}, a consumer {consumer}, and a replica of a partition {replica}.");
+        let [broker, consumer, worker, replica] =
+            [prices.broker, prices.consumer, prices.worker, prices.replica].map(dollars);
+        return format!(
+            "A broker costs {broker}, a consumer {consumer}, an extra worker thread {worker}, and a replica of a \
+             partition {replica}."
+        );
     };
     let has_broken = fault_scenarios
         .iter()

@@ -66,6 +66,8 @@ pub struct Prices {
     pub broker: u64,
     /// The price of one application process or Kafka Connect worker.
     pub consumer: u64,
+    /// The price of each worker thread of a consumer, after its first.
+    pub worker: u64,
     /// The price of one partition replica.
     pub replica: u64,
 }

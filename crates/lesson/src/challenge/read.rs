@@ -28,6 +28,7 @@ const FIELDS: [&str; 12] = [
 const USUAL_PRICES: Prices = Prices {
     broker: 100,
     consumer: 20,
+    worker: 1,
     replica: 1,
 };
 
@@ -178,13 +179,14 @@ fn read_prices(table: &Table, faults: &mut ErrorCollector) -> Result<Prices, Err
     let Some(mut prices) = table.read_if_there("prices", faults, |prices| prices.table("prices"))? else {
         return Ok(USUAL_PRICES);
     };
-    let names = ["broker", "consumer", "replica"];
+    let names = ["broker", "consumer", "worker", "replica"];
     prices.only(&names, faults);
-    let [broker, consumer, replica] =
+    let [broker, consumer, worker, replica] =
         names.map(|name| prices.read_if_there(name, faults, |price| price.integer(0..=1_000_000)));
     Ok(Prices {
         broker: broker?.unwrap_or(USUAL_PRICES.broker),
         consumer: consumer?.unwrap_or(USUAL_PRICES.consumer),
+        worker: worker?.unwrap_or(USUAL_PRICES.worker),
         replica: replica?.unwrap_or(USUAL_PRICES.replica),
     })
 }
