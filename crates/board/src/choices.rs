@@ -193,6 +193,14 @@ impl Chooser<'_> {
         choices.extend((!is_slow).then_some(poll));
         choices.extend(is_endless.then_some(waits));
         choices.extend(self.workers());
+        if self.challenge.is_some() && application.workers == 1 && !application.has_output() {
+            let sizes = [
+                ("one", "1"),
+                ("a batch of up to 10", "10"),
+                ("a batch of up to 100", "100"),
+            ];
+            choices.push(self.list("Records in one write", Setting::PROCESSING_BATCH_SIZE, &sizes));
+        }
         choices.extend(
             (application.tiers() > 0)
                 .then(|| self.number("Consumers of each retry topic", Setting::RETRY_CONSUMERS, 3)),

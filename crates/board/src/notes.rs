@@ -40,7 +40,7 @@ impl Chooser<'_> {
         } else {
             "Each"
         };
-        let pace = pace(group.application.processing_us).map(|pace| format!("{each} handles {pace}. "));
+        let pace = pace(group.record_us()).map(|pace| format!("{each} handles {pace}. "));
         let idle = match u64::from(group.consumers).saturating_sub(partitions) {
             0 => ".".to_owned(),
             1 => ", so one has no work.".to_owned(),

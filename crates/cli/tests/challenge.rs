@@ -100,7 +100,7 @@ fn a_file_with_a_link_gets_the_verdict_of_the_same_design_in_a_file() {
 #[test]
 fn a_link_with_an_easier_copy_of_the_challenge_gains_nothing() {
     let easier = ORDERS
-        .replace("write_ms = 20", "write_ms = 1")
+        .replace("write_ms = 20", "write_ms = 15")
         .replace("late = 3,", "late = 100,");
     let origin = Rc::new(Origin::from_file(&easier).unwrap());
     let (design, _) = Link::parse(&format!(

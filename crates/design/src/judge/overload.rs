@@ -42,7 +42,7 @@ impl OverloadTracker {
         for &focus in &way.groups {
             let rates = self.rates_of(focus);
             let backlogs = focus.view().partitions.into_iter().map(|row| row.unprocessed);
-            let work_us = backlogs.max().unwrap_or(0) * focus.group().application.processing_us.max(1);
+            let work_us = backlogs.max().unwrap_or(0) * focus.group().record_us().max(1);
             match of_group(&way, focus, &rates) {
                 Some((true, cause)) => keep_worst(&mut self.of_group, work_us, cause),
                 Some((false, cause)) => keep_worst(&mut self.of_backlog, work_us, cause),
@@ -140,7 +140,7 @@ fn stored_records(world: &World) -> StoredRecords {
 fn of_group(way: &DeliveryPath, focus: Focus, rates: &[f64]) -> Option<(bool, Cause)> {
     let setup = focus.group();
     let rows = focus.view().partitions;
-    let each_us = setup.application.processing_us.max(1);
+    let each_us = setup.record_us().max(1);
     let row = rows.iter().max_by_key(|row| row.unprocessed)?;
     let bottleneck = Bottleneck::from_focus(focus).filter(|bottleneck| bottleneck.cause != BottleneckCause::Brokers);
     // A few records are a backlog, too, if each takes long.
@@ -186,7 +186,7 @@ fn excess(way: &DeliveryPath, focus: Focus, partition: u16, rates: &[f64]) -> Op
         partition,
         consumer,
         consumers: setup.consumers.into(),
-        capacity: 1e6 / setup.application.processing_us.max(1) as f64,
+        capacity: 1e6 / setup.record_us().max(1) as f64,
         of_partition: rate_of(partition),
         of_consumer: consumer.owned.iter().map(|own| rate_of(own.partition)).sum(),
         of_group: rates.iter().sum(),

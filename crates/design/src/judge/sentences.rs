@@ -108,6 +108,11 @@ impl Design {
         let size = format!("I give its consumer group {consumers}{workers}");
         match write_us {
             0 => format!("For {sink}, {size}."),
+            _ if group.application.call_us > 0 => format!(
+                "A write to {sink} takes {write}. In batches of up to {}, one thread handles about {} a second. {size}.",
+                group.application.batch_size,
+                grouped(1_000_000 / group.record_us())
+            ),
             1..SLOW_WRITE_US => format!(
                 "A write to {sink} takes {write}, so one thread handles about {} a second. {size}.",
                 grouped(1_000_000 / write_us)

@@ -60,7 +60,14 @@ pub fn given_terms(challenge: &Challenge) -> Vec<String> {
             0 => String::new(),
             dedup_us => format!(", and {} more if it looks for duplicates", time_exact(dedup_us)),
         };
-        format!("{name} needs {needs}. A write takes a consumer {write}{dedup}.")
+        let batch = match database.round_trip_us {
+            0 => "A batch saves no time.".to_owned(),
+            round_trip_us => format!(
+                "{} of that are the round trip, which a batch shares.",
+                time_exact(round_trip_us)
+            ),
+        };
+        format!("{name} needs {needs}. A write takes a consumer {write}{dedup}. {batch}")
     });
     let restart = "A consumer that crashes starts again after 2 s. An outage can last half as long again.".to_owned();
     databases.chain(capacity_terms(challenge)).chain([restart]).collect()

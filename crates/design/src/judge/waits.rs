@@ -114,7 +114,7 @@ fn of_members(focus: Focus, has_crashed: bool) -> Option<Cause> {
     let group = the_group(focus);
     let consumer = &focus.group().consumer;
     let (members, consumers) = members_and_consumers(focus);
-    let poll_us = focus.group().application.processing_us * u64::from(consumer.max_poll_records);
+    let poll_us = focus.group().record_us() * u64::from(consumer.max_poll_records);
     let is_stable = read(focus, Measure::GROUP_STABLE) > 0;
     if read(focus, Measure::UNPROCESSED) == 0 {
         None

@@ -51,6 +51,12 @@ impl GroupSetup {
                 && application.guarantee == crate::apps::application::Guarantee::ExactlyOnce
     }
 
+    /// The time that one thread of a busy consumer needs per record, with the record's share of its call.
+    #[must_use]
+    pub fn record_us(&self) -> Micros {
+        self.application.processing_us + self.application.call_us_per_record(self.consumer.max_poll_records)
+    }
+
     /// `group.id`.
     #[must_use]
     pub fn name(&self) -> &str {

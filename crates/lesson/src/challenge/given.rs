@@ -52,6 +52,7 @@ const CHOSEN: &[&Setting] = &[
     Setting::CONSUMERS,
     Setting::WORKERS,
     Setting::WORKER_ORDER,
+    Setting::PROCESSING_BATCH_SIZE,
     Setting::COMMIT,
     Setting::ENABLE_AUTO_COMMIT,
     Setting::AUTO_COMMIT_INTERVAL_MS,
@@ -169,6 +170,11 @@ impl Challenge {
             application.processing_us = self.database(&sink.name).map_or(self.step_us, |database| {
                 database.write_us + if sink.dedup { database.dedup_us } else { 0 }
             });
+            application.call_us = match self.database(&sink.name) {
+                Some(database) if application.batch_size > 1 => database.round_trip_us,
+                _ => 0,
+            };
+            application.processing_us -= application.call_us;
             if application.stream.has_counts() {
                 application.stream.window_us = self.window_us();
             }

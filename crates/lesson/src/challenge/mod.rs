@@ -81,6 +81,8 @@ pub struct ChallengeDatabase {
     pub needs: DatabaseNeed,
     /// The time that a consumer takes for one write.
     pub write_us: Micros,
+    /// The part of `write_us` that a batch of records takes only once.
+    pub round_trip_us: Micros,
     /// The additional time per write with `sink.dedup`.
     pub dedup_us: Micros,
 }

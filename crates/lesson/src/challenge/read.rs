@@ -192,13 +192,22 @@ fn read_prices(table: &Table, faults: &mut ErrorCollector) -> Result<Prices, Err
 }
 
 fn read_database(mut table: Table, faults: &mut ErrorCollector) -> Result<ChallengeDatabase, ErrorReported> {
-    table.only(&["name", "needs", "window_ms", "write_ms", "dedup_ms"], faults);
+    table.only(
+        &["name", "needs", "window_ms", "write_ms", "round_trip_ms", "dedup_ms"],
+        faults,
+    );
     let name = table.read("name", faults, |value| {
         let text = value.line()?;
         let name = Setting::SINK_NAME.canonical(text);
         name.map_err(|message| value.error(message))
     });
     let write_us = table.read("write_ms", faults, read_millis);
+    let round_trip_us = table.read_if_there("round_trip_ms", faults, |value| match read_millis(value)? {
+        us if write_us.is_ok_and(|write_us| us > write_us) => {
+            Err(value.error("round_trip_ms is a part of write_ms, so it cannot be longer".to_owned()))
+        }
+        us => Ok(us),
+    });
     let dedup_us = table.read_if_there("dedup_ms", faults, read_millis);
     let window_us = table.read_if_there("window_ms", faults, read_millis)?;
     let needs = table.read("needs", faults, |needs| match (needs.line()?, window_us) {
@@ -211,6 +220,7 @@ fn read_database(mut table: Table, faults: &mut ErrorCollector) -> Result<Challe
         name: name?,
         needs: needs?,
         write_us: write_us?,
+        round_trip_us: round_trip_us?.unwrap_or(0),
         dedup_us: dedup_us?.unwrap_or(0),
     })
 }

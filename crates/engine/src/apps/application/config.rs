@@ -227,6 +227,12 @@ config! {
 }
 
 impl ApplicationConfig {
+    /// One record's share of the fixed time of a call, if the batch is as full as `max.poll.records` allows.
+    pub(crate) fn call_us_per_record(&self, max_poll_records: u32) -> Micros {
+        self.call_us
+            .div_ceil(self.batch_size.min(max_poll_records).max(1).into())
+    }
+
     /// The maximum number of retry topics.
     pub(crate) const MAX_TIERS: u8 = 6;
 

@@ -31,10 +31,10 @@ impl ConsumerApp {
     #[must_use]
     pub fn processing_us(&self) -> Micros {
         let application = &self.config.application;
-        let full_batch = application.batch_size.min(self.consumer.config().max_poll_records);
+        let call_us = application.call_us_per_record(self.consumer.config().max_poll_records);
         let pace = &self.state.pace;
         let extra_us = pace.recent_extra_us.checked_div(pace.recent_records).unwrap_or(0);
-        self.usual_record_us() + extra_us + application.call_us.div_ceil(full_batch.max(1).into())
+        self.usual_record_us() + extra_us + call_us
     }
 
     /// The duration of the next call to the downstream service, including all of its records.
