@@ -24,7 +24,7 @@ pub(super) fn PathSay() -> Html {
         <main class="path">
             <h1 ref={heading} tabindex="-1">{ "Say it aloud" }</h1>
             <p class="practice-lead">
-                { "An interviewer listens for these terms. Read each answer aloud, then say it without looking." }
+                { "An interviewer listens for these terms. Answer each question aloud. Then open it, and compare." }
             </p>
             <ol class="path-answers" aria-label="Answers">{ for lessons.iter().filter_map(answer) }</ol>
             <div class="practice-buttons practice-grade">
@@ -36,12 +36,14 @@ pub(super) fn PathSay() -> Html {
 }
 
 fn answer(lesson: &Scenario) -> Option<Html> {
-    let term = ListedLesson::find(&lesson.id)?.term;
+    let listed = ListedLesson::find(&lesson.id)?;
     let sentences = lesson.steps.iter().filter_map(|step| step.say.as_ref());
     Some(html! {
         <li>
-            <h2>{ term }</h2>
-            <p>{ for sentences.map(|say| html! { <>{ prose(say, &lesson.glossary) }{ " " }</> }) }</p>
+            <details>
+                <summary><h2>{ listed.question }</h2>{ " " }<small>{ listed.term }</small></summary>
+                <p>{ for sentences.map(|say| html! { <>{ prose(say, &lesson.glossary) }{ " " }</> }) }</p>
+            </details>
         </li>
     })
 }

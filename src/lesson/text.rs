@@ -145,7 +145,7 @@ fn score(shown: &LessonTextModel) -> Html {
                 <h3>{ format!("You guessed {right} of {} right.", judged.len()) }</h3>
                 if right < judged.len() && !shown.is_file {
                     <p>
-                        { "Tomorrow the " }<a class="path-position" href="#practice">{ "flashcards" }</a>{ " ask what you missed." }
+                        <a class="path-position" href="#practice">{ "Try the missed ones again" }</a>
                     </p>
                 }
             </section>

@@ -1,4 +1,4 @@
-//! The lesson questions that the user got wrong on an earlier day. Each is asked again in its lesson, with its picture.
+//! The lesson questions that the user got wrong. Each is asked again in its lesson, with its picture.
 
 use crate::browser::today;
 use crate::context::Kept;

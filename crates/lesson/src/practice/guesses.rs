@@ -49,11 +49,12 @@ impl JudgedGuesses {
         self.0.iter().filter(move |guess| guess.lesson == lesson)
     }
 
-    /// Returns the guesses to ask again: those missed before `today`, which is in days since 1970.
+    /// Returns the guesses to ask again: the wrong ones at once, because the interview may be tomorrow, and once more
+    /// on a later day. `today` is in days since 1970.
     pub fn due(&self, today: u32) -> impl Iterator<Item = &JudgedGuess> {
         self.0
             .iter()
-            .filter(move |guess| guess.missed_on.is_some_and(|day| day < today))
+            .filter(move |guess| !guess.is_right || guess.missed_on.is_some_and(|day| day < today))
     }
 }
 
@@ -62,7 +63,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_missed_guess_is_due_from_the_next_day_until_it_is_known_on_a_later_one() {
+    fn a_missed_guess_is_due_at_once_and_again_until_it_is_known_on_a_later_day() {
         let mut guesses = JudgedGuesses::default();
         let turns = [(1, true), (1, false), (1, true), (2, false), (5, true)];
         let due = turns.map(|(day, is_right)| {
@@ -76,7 +77,7 @@ mod tests {
             assert!(guesses.of("").map(|guess| guess.is_right).eq([is_right]));
             [day, day + 1].map(|day| guesses.due(day).count())
         });
-        assert_eq!(due, [[0, 0], [0, 1], [0, 1], [0, 1], [0, 0]]);
+        assert_eq!(due, [[0, 0], [1, 1], [0, 1], [1, 1], [0, 0]]);
     }
 
     #[test]
