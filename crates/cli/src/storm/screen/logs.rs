@@ -68,14 +68,15 @@ impl TopicBacklog {
             {
                 return None;
             }
-            [] => None,
-            [position] if position <= log.end() => Some(position),
+            [] | [None] => None,
+            [Some(position)] if position <= log.end() => Some(position),
             // Two consumers claim the partition, or its owner has not noticed a truncation yet.
             _ => return None,
         };
-        let first_waiting = position.or(committed).unwrap_or(0);
-        let reset = events.resets.get(&id).copied();
-        let first_uncommitted = first_waiting.min(committed.or(reset).unwrap_or(0));
+        let reset = events.resets.get(&id).copied().filter(|reset| *reset <= log.end());
+        let resumes_at = committed.or(reset).unwrap_or(0);
+        let first_waiting = position.unwrap_or(resumes_at);
+        let first_uncommitted = first_waiting.min(resumes_at);
 
         let waiting_before = self.waiting;
         for entry in log.entries_from(log.start()) {
@@ -113,14 +114,14 @@ fn resume_offset(commit: &OffsetAndMetadata, log: &Log) -> Offset {
     }
 }
 
-/// Returns the next offset to process of each live consumer that believes it owns the partition.
-fn positions(focus: Focus, group: &str, id: PartitionId) -> Vec<Offset> {
+/// Returns the next offset to process of each live consumer that believes it owns the partition. A new owner has none.
+fn positions(focus: Focus, group: &str, id: PartitionId) -> Vec<Option<Offset>> {
     focus
         .consumers_of(group)
         .filter(|(number, _)| focus.is_alive(NodeId::Consumer(*number)))
         .flat_map(|(_, consumer)| consumer.owned())
-        .filter(|owned| owned.partition == id && owned.has_position)
-        .map(|owned| owned.processed)
+        .filter(|owned| owned.partition == id)
+        .map(|owned| owned.has_position.then_some(owned.processed))
         .collect()
 }
 

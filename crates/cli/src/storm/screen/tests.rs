@@ -27,6 +27,8 @@ fn seeds_that_once_failed_pass() {
         24_002_111, // A dead letter has a duplicate that was processed.
         25_001_691, // A reset skips the original of a deleted dead letter.
         27_100_655, // A retry consumer seeks before its first commit.
+        28_100_880, // A blocked consumer still claims a partition whose new owner has no position yet.
+        28_101_060, // A partition has lost its commit, was reset to its end, and is between two owners.
         28_101_605, // Beside share groups, a group loses all its consumers after every record has failed.
     ];
     for seed in seeds {
