@@ -56,7 +56,8 @@ details! {
     Bytes = "bytes", "In Log: the size of each log, and the bytes of a record as its width.";
     PageCache = "page-cache", "In Disks: the memory of each machine, with the records that are not on its disk yet.";
     ZooKeeper = "zookeeper", "In Controllers: a sketch of a cluster with ZooKeeper, which is not played.";
-    Hash = "hash", "How a key finds its partition.";
+    Keys = "keys", "In Flow: the keys, each with a band to its partition.";
+    Hash = "hash", "The keys, and the calculation that gives each its partition.";
     Sum = "sum", "How the consumers' counts of a key add up to one total.";
     Effects = "effects", "The database that the consumers write to, and what it gets twice.";
     Service = "service", "In Flow: the service that the consumers call, also while it is up.";

@@ -11,7 +11,6 @@ mod heads;
 mod lanes;
 mod links;
 mod marks;
-mod newest_end;
 mod piles;
 mod read;
 mod senders;
@@ -112,7 +111,6 @@ impl FlowScene {
         scene.add_records();
         scene.draw_heads();
         scene.draw_hash();
-        scene.draw_newest_ends();
         if model.lanes.is_empty() {
             motion.forget();
         }

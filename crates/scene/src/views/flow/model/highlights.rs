@@ -4,7 +4,7 @@ use super::ModelInputs;
 
 use crate::palette::Palette;
 use crate::views::flow::record::{FlowRecord, FlowRecordId, Station};
-use partitura_draw::{RecordLook, RecordTitle};
+use partitura_draw::{KeyMark, RecordLook, RecordTitle};
 use partitura_engine::base::{KeyId, Micros};
 use partitura_lesson::Detail;
 use partitura_run::RecordName;
@@ -23,6 +23,8 @@ pub(in crate::views::flow) struct FlowHighlights {
     pub(in crate::views::flow) keys: Vec<KeyId>,
     /// Whether records that are read out of order are marked.
     pub(super) shows_order: bool,
+    /// Whether tiles have the letters of their keys. They would distract in a step that is not about keys.
+    has_letters: bool,
     /// The records that are shown with a name, in the order in which they were sent.
     pub(in crate::views::flow) named: Vec<NamedRecord>,
     titles: Vec<(RecordId, RecordTitle)>,
@@ -113,7 +115,7 @@ impl FlowHighlights {
             }
         }
 
-        let has_keys = moment.draws(Detail::Hash);
+        let has_keys = moment.draws_keys();
         let typed = request
             .choices
             .key
@@ -137,6 +139,7 @@ impl FlowHighlights {
             palette: palette.clone(),
             keys,
             shows_order: moment.draws(Detail::Order),
+            has_letters: has_keys || moment.draws(Detail::Order) || moment.draws(Detail::Effects),
             named,
             titles,
             now: moment.now,
@@ -159,12 +162,21 @@ impl FlowHighlights {
         self.now.saturating_sub(at_us) as f64 / self.speed / 1_000.0
     }
 
+    /// Returns the colour of a record's tile, and its letters if they are shown.
+    pub(super) fn mark(&self, id: RecordId) -> KeyMark {
+        let mut mark = self.palette.record_mark(id);
+        if !self.has_letters {
+            mark.letters.clear();
+        }
+        mark
+    }
+
     /// Builds a record with the plain look at `station`, which left its source at `sent_us`.
     pub(super) fn record(&self, id: RecordId, partition: u16, station: Station, sent_us: Micros) -> FlowRecord {
         let title = self.titles.iter().find(|(other, _)| *other == id);
         FlowRecord {
             id: FlowRecordId::Record(id),
-            mark: self.palette.record_mark(id),
+            mark: self.mark(id),
             offset: None,
             is_quiet: title.is_none() && self.is_quiet(id.0),
             look: RecordLook::Plain,

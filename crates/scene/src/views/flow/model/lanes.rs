@@ -35,8 +35,6 @@ pub(in crate::views::flow) struct FlowLane {
     pub(in crate::views::flow) stripes: Vec<(u64, Colour, bool)>,
     /// The last records that the group has consumed, newest first. They are still in the log.
     pub(in crate::views::flow) read: Vec<(KeyMark, Option<Offset>)>,
-    /// The offset of the newest record in the partition's log.
-    pub(in crate::views::flow) newest: Option<Offset>,
     /// The number of records at the front of the backlog that were processed before.
     pub(in crate::views::flow) again: u64,
     /// Records on their way into the lane, the oldest first.
@@ -191,7 +189,6 @@ fn lane(moment: &ModelInputs, highlights: &FlowHighlights, partition: &Partition
     let Some(log) = best_log(moment, index) else {
         return lane;
     };
-    lane.newest = (log.start()..log.end()).last();
     if moment.shared.is_some() {
         share(moment, highlights, log, index, &mut lane);
         return lane;
@@ -269,7 +266,7 @@ fn read(moment: &ModelInputs, highlights: &FlowHighlights, log: &Log, end: Offse
     };
     let end = (end - end % stride).max(end.min(log.start() + MAX));
     let record = |offset| {
-        let mark = highlights.palette.record_mark(record_at(log, offset)?.0);
+        let mark = highlights.mark(record_at(log, offset)?.0);
         Some((mark, (stride == 1).then_some(offset)))
     };
     (end.saturating_sub(MAX)..end).rev().filter_map(record).collect()

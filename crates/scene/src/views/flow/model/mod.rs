@@ -102,6 +102,10 @@ impl ModelInputs<'_> {
         self.request.shown.details.has(detail)
     }
 
+    fn draws_keys(&self) -> bool {
+        self.draws(Detail::Keys) || self.draws(Detail::Hash)
+    }
+
     fn is_lesson(&self) -> bool {
         self.request.playback.is_lesson()
     }
@@ -136,7 +140,7 @@ impl FlowModel {
         let tail = FlowOutput::new(&moment, &highlights);
         let side_lanes = retries::side_lanes(&moment, &highlights, tail.as_ref());
         // A share group hides the keys, because its members need the space for their many links.
-        let keys = moment.draws(Detail::Hash) && moment.shared.is_none();
+        let keys = moment.draws_keys() && moment.shared.is_none();
         let extras = Extras {
             keys,
             senders: keys && senders::are_drawn(&moment),
@@ -157,7 +161,10 @@ impl FlowModel {
         };
         // The height does not depend on the key, so that the picture does not jump when the key changes.
         let hash_height = match (
-            extras.keys && !request.playback.is_comparing() && !request.choices.is_preview,
+            extras.keys
+                && moment.draws(Detail::Hash)
+                && !request.playback.is_comparing()
+                && !request.choices.is_preview,
             request.size.1,
         ) {
             (false, _) => 0.0,
