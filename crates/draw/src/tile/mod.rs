@@ -212,7 +212,8 @@ impl Tile {
     pub fn along(mut self, route: impl IntoIterator<Item = Point>) -> Self {
         let route: Vec<Point> = route.into_iter().collect();
         self.travel = Some(Travel {
-            stop: route.len(),
+            // An existing tile has left its origin, even if the last picture did not know one.
+            stop: route.len().max(1),
             route,
             ..Travel::default()
         });

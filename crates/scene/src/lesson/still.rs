@@ -1,7 +1,7 @@
 //! Renders the picture of a lesson step without a browser, as the frame on which its clip stops.
 
 use crate::choices::Choices;
-use crate::drawing::DrawingRequest;
+use crate::drawing::{Drawing, DrawingRequest};
 use crate::shown::ShownRun;
 use crate::views::DrawnView;
 use partitura_draw::{Motion, StaticPicture};
@@ -75,6 +75,11 @@ impl StepPictures {
     /// # Errors
     /// Returns the step's view if it is a table, which has no picture.
     pub fn picture(&self, size: (f64, f64)) -> Result<StaticPicture, ViewId> {
+        let drawing = self.drawing(size, Motion::default().at(0.0, true, false))?;
+        Ok(drawing.still(self.playback.run()))
+    }
+
+    pub(super) fn drawing(&self, size: (f64, f64), motion: &mut Motion) -> Result<Drawing, ViewId> {
         let playback = &self.playback;
         let view = DrawnView::of(playback.step_view()).ok_or(playback.step_view())?;
         let control = playback
@@ -96,7 +101,6 @@ impl StepPictures {
             choices: &choices,
             wants_description: true,
         };
-        let drawing = view.draw(request, Motion::default().at(0.0, true, false));
-        Ok(drawing.still(playback.run()))
+        Ok(view.draw(request, motion))
     }
 }

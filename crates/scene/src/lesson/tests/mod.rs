@@ -1,5 +1,6 @@
 //! Tests of what a reader sees while the lessons play.
 
+mod motion;
 mod one_story;
 mod terms;
 

@@ -98,13 +98,14 @@ impl FlowScene {
             let mut split = centre - apart / 2.0;
             let mover = FlowPartId::Source(source.subject);
             let first = self.bands.len();
-            // A new band grows out of its source's previous band.
-            let before = motion.last(mover, "end");
             for (band, width) in source.bands.iter().zip(widths) {
                 let own = FlowPartId::Band(band.id);
                 let slot = slot(source, *width, pitch);
                 let end = filled[band.lane] + width / 2.0;
-                let sender_y = self.sender_y(model.lanes[band.lane].partition);
+                let lane = &self.lanes[band.lane];
+                let at_lane = FlowPartId::BandEnd(band.id, lane.partition);
+                let end_y = lane.rect.centre().y + motion.ease(at_lane, "offset", end - lane.goal_y);
+                let sender_y = self.sender_y(lane.partition);
                 let start_y = sender_y.unwrap_or(start + width / 2.0);
                 let split_y = motion.ease_in_time(
                     own,
@@ -116,15 +117,12 @@ impl FlowScene {
                     Point::new(columns.source, motion.ease(own, "start", start_y)),
                     Point::new(columns.source + 0.55 * (columns.gate.0 - columns.source), split_y),
                     Point::new(columns.gate.1, split_y),
-                    Point::new(
-                        columns.lane.0,
-                        motion.ease_in_time(own, "end", (before.unwrap_or(end), end), SPLIT_MS),
-                    ),
+                    Point::new(columns.lane.0, end_y),
                 ];
                 self.bands.push(PlacedBand {
                     id: Some(band.id),
                     lane: band.lane,
-                    width: motion.ease(own, "width", *width),
+                    width: motion.ease_from(at_lane, "width", 0.0, *width),
                     points: if model.has_keys {
                         points
                     } else {
@@ -133,10 +131,6 @@ impl FlowScene {
                 });
                 (start, split) = (start + width, split + slot);
                 filled[band.lane] += width + self.lanes[band.lane].gap();
-            }
-            if let Some(widest) = self.bands[first..].iter().max_by(|a, b| a.width.total_cmp(&b.width)) {
-                let end = self.lanes[widest.lane].goal_y;
-                motion.ease(mover, "end", end);
             }
             let y = motion.ease(mover, "y", *centre);
             let height = motion.ease(mover, "width", whole);

@@ -113,3 +113,16 @@ fn each_dot_is_on_a_way_that_records_take() {
     let is_in = |dot: &Dot, lane: usize| scene.lanes[lane].rect.overlaps(&around(dot.centre, 1.0, 1.0));
     assert!(!found.iter().any(|dot| is_in(dot, 0) || is_in(dot, 4)));
 }
+
+#[test]
+fn a_band_ends_at_its_own_partition_while_the_keys_change() {
+    let link =
+        "empty-cluster;partitions=4;rate=40;keys=hot:60;@4=key:none;@6=key:subject;@8=key:salt:8;@10=add-partitions:6";
+    watch(&mut open(link, 3_000_000), 12_000_000, 100_000, |scene, _| {
+        for band in &scene.bands {
+            let lane = scene.lanes[band.lane].rect.inset(-8.0);
+            let end = band.at(1.0);
+            assert!((lane.y..=lane.bottom()).contains(&end.y), "{end:?} is outside {lane:?}");
+        }
+    });
+}

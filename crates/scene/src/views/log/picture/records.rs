@@ -71,7 +71,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             // The records of a busy log move too often for the eye to follow.
             (_, Some(tile)) if is_busy && !tile.is_named() => tiles.push(tile),
             (_, Some(tile)) if replica.is_leader => sheet.record(tile.along([log.inlet().centre()])),
-            (_, Some(tile)) => sheet.record(tile.without_name()),
+            (_, Some(tile)) => sheet.record(tile.without_name().along(None)),
             (ColumnContent::Marker { commit: true }, _) => shapes.extend(symbols::tick_symbol(centre, radius)),
             (ColumnContent::Marker { .. }, _) => {
                 shapes.extend(symbols::cross_symbol(
