@@ -79,6 +79,7 @@ test("each client is listed with its partition for the key, and can be searched 
   await open(page, view);
   await id(page, "keys-key").fill("user-2");
   await partitions(page, 6);
+  await id(page, "keys-all-clients").locator("summary").first().click();
   const locations = id(page, "keys-places").locator("details");
   await expect(locations.first()).toContainText("P2");
   await expect(locations.first()).toContainText("where Java’s client puts it");

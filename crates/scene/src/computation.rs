@@ -136,7 +136,7 @@ impl Sent<'_> {
         };
         let sign = match rule.sign {
             // `Utils.toPositive` clears the sign bit, which is visible for negative hashes only.
-            Sign::Dropped if is_negative => "& 0x7fffffff = ",
+            Sign::Dropped if is_negative => "made positive: ",
             Sign::Absolute if is_negative => "without its sign ",
             _ => "",
         };
@@ -185,10 +185,10 @@ mod tests {
         let negative = said("default", "match-4", at("match-4"));
         assert_eq!(negative[0], "murmur2(\"match-4\") = −1 533 637 136");
         assert!(
-            negative[1].starts_with("& 0x7fffffff = 613 846 512 mod 6"),
+            negative[1].starts_with("made positive: 613 846 512 mod 6"),
             "{negative:?}"
         );
-        assert!(!said("default", "match-7", at("match-7"))[1].starts_with('&'));
+        assert!(!said("default", "match-7", at("match-7"))[1].starts_with("made"));
     }
 
     #[test]

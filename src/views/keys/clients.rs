@@ -24,19 +24,22 @@ impl Explorer {
                     <span>{ verdict }</span>
                 </p>
                 if let Some(apart) = &self.apart { <p class="keys-said">{ apart }</p> }
-                <input
-                    class="field"
-                    type="search"
-                    autocomplete="off"
-                    spellcheck="false"
-                    aria-label="Find a client"
-                    placeholder="Find yours: python, sarama, …"
-                    data-testid="keys-find-client"
-                    value={self.wanted_client.clone()}
-                    oninput={ctx.link().callback(find)}
-                />
-                if rows.is_empty() { <p class="empty">{ "No client found." }</p> }
-                <div data-testid="keys-places">{ for rows.iter().map(|row| partition_row(row, is_open)) }</div>
+                <details class="keys-agree" data-testid="keys-all-clients">
+                    <summary>{ icon_svg(Icon::Chevron) }{ "The partition in each client" }</summary>
+                    <input
+                        class="field"
+                        type="search"
+                        autocomplete="off"
+                        spellcheck="false"
+                        aria-label="Find a client"
+                        placeholder="Find yours: python, sarama, …"
+                        data-testid="keys-find-client"
+                        value={self.wanted_client.clone()}
+                        oninput={ctx.link().callback(find)}
+                    />
+                    if rows.is_empty() { <p class="empty">{ "No client found." }</p> }
+                    <div data-testid="keys-places">{ for rows.iter().map(|row| partition_row(row, is_open)) }</div>
+                </details>
                 { one_topic_part(n) }
                 { one_group_part() }
             </section>

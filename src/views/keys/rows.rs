@@ -199,7 +199,6 @@ impl Explorer {
             <>
                 <dl class="totals keys-totals">
                     <Metric name="Max ÷ mean" value={metrics.skew.clone()} mono=true {warns} value_id="keys-skew" />
-                    <Metric name="Gini" value={metrics.gini.clone()} mono=true value_id="keys-gini" />
                 </dl>
                 if let Some(busiest) = &metrics.busiest {
                     <p class="keys-said">{ busiest }{ " A fair share is " }{ &metrics.fair }{ "." }</p>

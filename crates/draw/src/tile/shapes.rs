@@ -169,14 +169,18 @@ impl Tile {
         }
         if let Some(rank) = self.title.as_ref().and_then(|title| title.rank) {
             // The rank is a flag beside the tile, because a number on the tile would be read as an offset.
-            let flag = Rect::new(rect.x - 9.0, rect.y - 9.0, 24.0, 13.0);
-            let label = text_at(flag.centre().x, flag.centre().y, MIN_SIZE, ordinal(rank));
+            let flag = Rect::new(rect.x - 9.0, rect.y - 9.0, 54.0, 13.0);
+            let label = text_at(
+                flag.centre().x,
+                flag.centre().y,
+                MIN_SIZE,
+                format!("sent {}", ordinal(rank)),
+            );
             shapes.extend([
                 Ink::Text.fill().rect(flag, 4.0),
                 Ink::Paper.text(label.strong().middle()),
             ]);
-        }
-        if rect.h >= 13.0 {
+        } else if rect.h >= 13.0 {
             self.badge(&mut shapes);
         }
         shapes

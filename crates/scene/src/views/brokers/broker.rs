@@ -164,13 +164,13 @@ fn load_gauge(permille: u32, line: &Label, space: f64) -> Vec<Shape> {
     shapes
 }
 
-/// Draws badges for a broker's other roles, coordinator and controller, on the upper edge of its column. The labels are
+/// Draws badges for a broker's other roles, coordinator and active controller, on the upper edge of its column. The labels are
 /// abbreviated if they do not fit.
 fn role_badges(cluster: &Cluster, broker: &BrokerView, column: Rect) -> Vec<Shape> {
     let is_active = broker.controller.is_some() && broker.controller == cluster.view.active_controller;
     let held = [
         (broker.coordinates, ["coordinator", "coord."], false),
-        (broker.controller.is_some(), ["controller", "ctrl"], is_active),
+        (is_active, ["controller", "ctrl"], true),
     ];
     let badges = |length: usize| {
         let own = held.iter().filter(|(is_held, ..)| *is_held);

@@ -179,6 +179,8 @@ impl Cell<'_> {
         let broker = self.replica.broker;
         let mut shapes = symbols::lane(rect, None);
         let edge = match self.role {
+            // The ISR has an outline already, and the crown marks its leader.
+            Role::Leader if sheet.shown.details.has(Detail::Sync) => None,
             Role::Leader => Some(Ink::Crown.stroke(2.0)),
             Role::Absent | Role::Deposed => Some(Ink::Bad.stroke(1.5).dashed()),
             Role::Eligible | Role::OutOfSync => Some(Ink::Warn.stroke(1.5).dashed()),

@@ -53,8 +53,6 @@ pub struct LoadMetrics {
     pub keys: u64,
     /// The largest partition's share divided by the mean share, formatted.
     pub skew: String,
-    /// The Gini coefficient of the partitions' shares, formatted: 0 is even, and near 1 one partition has all.
-    pub gini: String,
     /// How hot the busiest partition is.
     pub heat: Heat,
     /// A sentence about the hottest key.
@@ -86,8 +84,7 @@ pub fn metrics(
         None => vec![keys.partition(at, partitions)],
     };
     let Skew {
-        max_over_mean_permille,
-        gini_permille,
+        max_over_mean_permille, ..
     } = shares.skew;
     let partitions_of = shares.partitions.iter();
     let total = partitions_of
@@ -127,7 +124,6 @@ pub fn metrics(
         top: top.iter().take(LISTED).enumerate().map(top_key).collect(),
         keys: keys.len() as u64,
         skew: ratio_rounded(max_over_mean_permille),
-        gini: ratio_rounded(gini_permille),
         heat: Heat::from_fair_shares(max_over_mean_permille, partitions.into()),
         hottest: shares
             .hottest
@@ -187,7 +183,7 @@ mod tests {
             (metrics.rows[0].heat, metrics.rows[0].bar, metrics.fair_at),
             (Heat::Cool, 50, 50)
         );
-        assert_eq!((metrics.skew.as_str(), metrics.gini.as_str()), ("1.00", "0.00"));
+        assert_eq!(metrics.skew, "1.00");
     }
 
     #[test]
