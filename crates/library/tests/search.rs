@@ -123,3 +123,10 @@ fn a_correction_is_named_and_nonsense_finds_nothing() {
         assert_eq!(INDEX.find(query), SearchResults::default(), "{query}");
     }
 }
+
+#[test]
+fn the_best_match_comes_first_whatever_its_kind() {
+    let best = |query| INDEX.find(query).hits.swap_remove(0);
+    assert_eq!(best("why is kafka fast").title, "Why it is fast");
+    assert_eq!(best("hot partition").address, lesson_address("celebrity-ad", None));
+}

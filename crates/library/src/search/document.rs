@@ -31,7 +31,7 @@ pub enum HitKind {
 }
 
 impl HitKind {
-    /// All kinds, in the order in which their results are listed.
+    /// All kinds, in the order in which equally good results are listed.
     pub const ALL: [Self; 4] = [Self::Lesson, Self::Term, Self::Question, Self::Section];
 
     /// Returns the heading above the results of this kind.

@@ -19,7 +19,7 @@ const MAX_LETTERS: usize = 170;
 pub struct SearchResults {
     /// The corrected query that was searched instead, if the typed one has a typo.
     pub corrected: Option<String>,
-    /// The results, grouped by kind, with the best of each kind first.
+    /// The results, grouped by kind. The best result and its kind come first.
     pub hits: Vec<Hit>,
 }
 
@@ -73,7 +73,11 @@ impl SearchIndex {
             let found = found.filter(move |(document, _)| document.kind == kind);
             found.take(kind.max_hits())
         };
-        let found = HitKind::ALL.into_iter().flat_map(of_kind);
+        let mut kinds = HitKind::ALL;
+        sort_by_key(&mut kinds, |kind| {
+            Reverse(of_kind(*kind).next().map(|(_, points)| points))
+        });
+        let found = kinds.into_iter().flat_map(of_kind);
         let hits: Vec<Hit> = found
             .map(|(document, points)| self.hit(document, points, &stems))
             .collect();
