@@ -48,7 +48,8 @@ details! {
     Countdown = "countdown", "The seconds that are left of the session of a silent broker, in its ring.";
     Acks = "acks", "Records without an acknowledgement.";
     Buffer = "buffer", "The records that wait in the producers, by partition.";
-    CloseUp = "close-up", "Only brokers and replicas, drawn large. If the step marks partitions, only those are drawn.";
+    CloseUp = "close-up", "Only brokers and replicas, drawn large. If the step marks partitions, only those are drawn. \
+                           In Log: the records without their broker.";
     Lost = "lost", "In a close-up: the length of each log, and a pile of the lost records.";
     Segments = "segments", "In Log: the segments of each log.";
     Timestamps = "timestamps", "In Log: a bar on each record for the time that retention leaves it, and wrong \

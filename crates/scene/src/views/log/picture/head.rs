@@ -6,6 +6,7 @@ use crate::target::Target;
 use partitura_draw::symbols::{self, Badge, CrownState};
 use partitura_draw::{Ink, Point, Rect, text_at};
 use partitura_format::counted;
+use partitura_lesson::Detail;
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     let topic = log.topic;
@@ -24,18 +25,20 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         return super::store::draw_head(sheet, log, store.symptom.as_deref());
     }
     shapes.extend(policy);
-    let name = text_at(
-        log.head.x,
-        y,
-        font + 2.0,
-        format!("{} P{}", topic.name, partition.index),
-    )
-    .strong()
-    .fit(0.6 * log.head.w);
+    let is_close_up = sheet
+        .shown
+        .details
+        .chosen()
+        .is_some_and(|details| details.has(Detail::CloseUp));
+    let name = match is_close_up && topic.replicas.len() + topic.hidden == 1 {
+        true => topic.name.clone(),
+        false => format!("{} P{}", topic.name, partition.index),
+    };
+    let name = text_at(log.head.x, y, font + 2.0, name).strong().fit(0.6 * log.head.w);
     let mut left = name.bounds().right() + 4.0;
     let mut right = log.head.right();
     shapes.push(Ink::Text.text(name));
-    if replica.is_leader {
+    if replica.is_leader && !is_close_up {
         shapes.push(symbols::crown(
             Point::new(left + 0.6 * font, y),
             1.15 * font,
@@ -62,12 +65,13 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         .get(&partition.index)
         .filter(|_| replica.is_read)
         .or(title);
-    if let Some(mark) = symptom {
+    if let Some(mark) = symptom.filter(|_| !is_close_up) {
         let badge = mark.badge_within(right - left);
         right -= badge.width() + 6.0;
         shapes.extend(badge.shapes(Point::new(right + 6.0, y)));
     }
     let location = match replica.is_leader {
+        _ if is_close_up => String::new(),
         true => replica.broker.clone(),
         false => format!("{} · {}", replica.broker, replica.role),
     };

@@ -173,7 +173,7 @@ fn stack(scene: &LogScene, bounds: Rect, scale: Scale, is_free: bool) -> (Vec<Pl
     for topic in &scene.topics {
         let has_policy = scale.has_notes && !topic.policy.is_empty() && (is_free || !topic.is_usual);
         let inlet = if topic.has_producers {
-            (0.07 * bounds.w).min(64.0)
+            (0.5 * bounds.w / slots(topic) as f64).max(0.07 * bounds.w).min(64.0)
         } else {
             pad
         };

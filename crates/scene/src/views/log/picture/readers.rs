@@ -48,6 +48,9 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             sheet.font,
         );
         let whole = labels.iter().fold(symbol, |all, label| all.union(&label.bounds()));
+        // A step's outline includes the group's name if that is right below the consumer.
+        let name = labels.first().map(Label::bounds).filter(|name| name.right() > symbol.x);
+        let marked = name.map_or(symbol, |name| symbol.union(&name));
         shapes.extend(labels.into_iter().map(Shape::Text));
         sheet.layer(format!("reader-{}-{}", reader.group, log.id), shapes);
         sheet.keep_clear(Rect {
@@ -56,7 +59,10 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         });
         let is_shown = log.topic.is_shown && reader.group == sheet.world.group().name();
         if is_shown && log.replica.id.0.index == 0 {
-            sheet.target(Target::Group, symbol);
+            sheet.target(Target::Group, marked);
+        }
+        if let Some(number) = reader.owner {
+            sheet.target(Target::Consumer(number), marked);
         }
         let click = reader.owner.map(Target::Consumer).or(is_shown.then_some(Target::Group));
         sheet.say(said.clone());

@@ -37,7 +37,7 @@ pub(super) fn tile(sheet: &Sheet, log: &PlacedLog, index: usize, rect: Rect) -> 
         .with_look(look);
     let tile = if replica.is_down { tile.quiet_if(true) } else { tile };
     Some(match value {
-        Some(value) if key.letters.is_empty() => tile.with_text(value),
+        Some(value) if key.letters.is_empty() || **value == *sheet.shown.palette.text(id.0) => tile.with_text(value),
         Some(value) => tile.with_text(&format!("{}: {value}", key.letters)),
         None => tile,
     })

@@ -2,8 +2,9 @@
 
 use super::layout::PlacedLog;
 use crate::drawing::Sheet;
+use crate::target::Target;
 use crate::views::log::cleanup::SegmentState;
-use partitura_draw::{Ink, Point, Rect, Shape, symbols, text_at};
+use partitura_draw::{Ink, Point, Rect, Shape, around, symbols, text_at};
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
     let replica = log.replica;
@@ -43,11 +44,11 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
     }
     if log.topic.has_producers && replica.is_leader {
         let inlet = log.inlet();
-        shapes.extend(symbols::producer(
-            inlet.centre(),
-            -(0.3 * inlet.w).min(0.5 * inlet.h),
-            Ink::Soft,
-        ));
+        let radius = (0.3 * inlet.w).min(0.5 * inlet.h);
+        shapes.extend(symbols::producer(inlet.centre(), -radius, Ink::Soft));
+        if log.topic.is_shown && replica.id.0.index == 0 {
+            sheet.target(Target::Producers, around(inlet.centre(), 2.4 * radius, 2.4 * radius));
+        }
     }
     sheet.layer(format!("lane-{}", log.id), shapes);
 }
