@@ -64,10 +64,13 @@ impl Partials {
         *count += 1;
         if *count == 1 {
             let sum = grown(&mut self.subjects, subject.index());
-            sum.partials += 1;
-            if !std::mem::replace(grown(&mut self.listed, key.index()), true) {
+            let is_new_key = !std::mem::replace(grown(&mut self.listed, key.index()), true);
+            if is_new_key {
                 sum.keys.push(key);
             }
+            // The backlog from before a salt adds to the count that the subject already has.
+            let continues_count = is_new_key && key == subject && sum.before > 0;
+            sum.partials += u32::from(!continues_count);
         }
     }
 
@@ -120,9 +123,9 @@ mod tests {
         for (consumer, key) in [(c1, Some(salted)), (c1, Some(salted)), (c2, Some(other)), (c2, None)] {
             partials.add(consumer, key, ad);
         }
-        assert_eq!(partials.total(ad), (11, 4));
+        assert_eq!(partials.total(ad), (11, 3));
         assert_eq!(partials.total(salted), (0, 0), "a key is no subject");
-        assert_eq!(partials.max_partials(), 4);
+        assert_eq!(partials.max_partials(), 3);
         let counts: Vec<_> = partials
             .counts(ad)
             .map(|one| (one.consumer, one.key, one.count))
