@@ -163,7 +163,10 @@ fn without_keys_the_goal_is_read_before_the_kick_off_and_with_keys_order_is_kept
     let processed = processed_at(&scenario);
     let at = |start: &str| *processed.iter().find(|(text, _)| text.starts_with(start)).unwrap().1;
     assert!(at("23' GOAL Messi") < at("Kick-off"), "without keys");
-    assert!(at("Kick-off") < scenario.steps[1].at_us, "the second step shows both");
+    assert!(
+        at("Kick-off") < scenario.steps[0].until_us(),
+        "the first step shows both"
+    );
 
     let keyed = |at_us: u64| at_us >= 2_800_000;
     let listed = scenario.setup.topics[0]

@@ -12,7 +12,7 @@ use partitura_engine::observe::{ClusterView, Drain};
 use partitura_engine::sim::Focus;
 use partitura_lesson::{IntendedSymptom, IntendedSymptoms};
 use partitura_run::playback::Playback;
-use partitura_run::symptom::Symptoms;
+use partitura_run::symptom::{SymptomKind, Symptoms};
 use partitura_run::{Run, Side};
 use std::borrow::Cow;
 use std::cell::RefCell;
@@ -57,7 +57,10 @@ impl ShownRun {
         let world = run.focus();
         let mut view = world.view();
         let intended = playback.intended();
-        let symptoms = Symptoms::from_view(run, world, &view).with_intended(intended);
+        let mut symptoms = Symptoms::from_view(run, world, &view).with_intended(intended);
+        if playback.has_only_earlier_losses() {
+            symptoms.remove(SymptomKind::RecordsLost);
+        }
         hold_back_new_leaders(&mut view, run, playback.beat_us());
         let selection = playback.run().selection();
         show_group(&mut view, selection.group.as_deref().unwrap_or_default());

@@ -7,6 +7,7 @@ use crate::outlook::Outlook;
 use crate::units::natural_text;
 use crate::{Run, TargetSides};
 use partitura_engine::base::Micros;
+use partitura_engine::observe::Measure;
 use partitura_engine::sim::Command;
 use partitura_format::counted;
 use partitura_lesson::{Ask, Details, IntendedSymptoms, Pointer, Speed, Step, ViewId};
@@ -232,6 +233,18 @@ impl Playback {
             return Some((&metric.name, "none".to_owned()));
         }
         Some((&metric.name, natural_text(value, metric.observe.observe.unit)))
+    }
+
+    /// Whether the open step counts its own losses, and has none. Its picture then leaves out those of earlier steps.
+    pub fn has_only_earlier_losses(&self) -> bool {
+        let counted = self
+            .step()
+            .and_then(|step| step.metric.as_ref())
+            .map(|metric| &metric.observe);
+        let counts_own_losses = counted.is_some_and(|counted| {
+            counted.since.is_some() && [Measure::LOST, Measure::LOST_BY_GROUP].contains(&counted.observe)
+        });
+        counts_own_losses && self.metric().is_some_and(|(_, value)| value == "0")
     }
 
     /// Whether the summary of the lesson is shown in place of its last step.

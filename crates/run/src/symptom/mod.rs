@@ -138,6 +138,11 @@ impl Symptoms {
         self.sorted()
     }
 
+    /// Removes the symptoms of one kind.
+    pub fn remove(&mut self, kind: SymptomKind) {
+        self.list.retain(|symptom| symptom.kind != kind);
+    }
+
     fn sorted(mut self) -> Self {
         // Sizes change all the time. An order by size would make equal symptoms swap places.
         sort_by_key(&mut self.list, |symptom| (symptom.severity, symptom.kind));

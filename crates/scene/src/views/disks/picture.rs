@@ -108,8 +108,13 @@ fn draw_receipts(sheet: &mut Sheet, receipts: &Receipts) {
     let lost = text_at(rect.right() - 10.0, y, 12.0, format!("{} lost", grouped(receipts.lost)))
         .strong()
         .end();
-    shapes.extend((receipts.lost > 0).then(|| Ink::Bad.text(lost)));
-    let tiles = Vec::from_iter(receipts.blocks.iter().map(|block| tile(block, 0, colour(Some(0)))));
+    let shows_losses = !sheet.playback.has_only_earlier_losses();
+    shapes.extend((shows_losses && receipts.lost > 0).then(|| Ink::Bad.text(lost)));
+    let blocks = receipts
+        .blocks
+        .iter()
+        .filter(|block| shows_losses || block.state != BlockState::Lost);
+    let tiles = Vec::from_iter(blocks.map(|block| tile(block, 0, colour(Some(0)))));
     shapes.extend(draw_tiles(tiles.iter()));
     sheet.layer("receipts", shapes);
     sheet.target(Target::Producers, rect);

@@ -41,6 +41,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow) {
         all if all > partitions.len() => {
             format!("{} of {all} partitions · {} to do", partitions.len(), grouped(waiting))
         }
+        _ if view.groups.len() > 1 => format!("group {} · {} to do", view.group.id, grouped(waiting)),
         _ => format!("keeps all jobs · {} to do", grouped(waiting)),
     };
     row.draw_panel(sheet, "Kafka", &note);

@@ -56,6 +56,7 @@ impl FlowScene {
         let entrance = band.map(|band| band.points[3].x).next().unwrap_or(placed.rect.x);
         for (index, record) in lane.arriving.iter().enumerate().rev() {
             let x = entrance - placed.tile.0 / 2.0 - 3.0 - (0.6 * placed.tile.0) * index.min(5) as f64;
+            let x = x.max(placed.tile.0 / 2.0 + 1.0);
             tiles.push(PlacedRecord::new(record, Point::new(x, y), placed.tile));
         }
         let pile_range = (placed.pile_range.0, front);

@@ -68,14 +68,16 @@ impl FlowScene {
         let pitch = (columns.rows.1 - columns.rows.0) / self.cards.len().max(1) as f64;
         for (card, counts) in counts {
             let whole = [(String::new(), counts.whole)];
-            let has_space = !columns.is_narrow && counts.parts.len() as f64 * COUNT_PITCH <= pitch;
+            // A lesson speaks of one count for each consumer.
+            let has_space =
+                !columns.is_narrow && !self.model.is_lesson && counts.parts.len() as f64 * COUNT_PITCH <= pitch;
             let parts = if has_space { &counts.parts[..] } else { &whole };
             for (row, (salt, count)) in parts.iter().enumerate() {
                 let width = full * *count as f64 / sum.total.max(*count) as f64;
                 let y = card.centre().y + COUNT_PITCH * (row as f64 - (parts.len() as f64 - 1.0) / 2.0);
                 let text = |text: &str| text_at(card.right() + 9.0, y, 11.0, text.trim_start_matches(": ")).strong();
                 let space = left - card.right() - 30.0;
-                let label = text(&format!("{salt}: {}", grouped(*count))).or(text(&grouped(*count)), space);
+                let mut label = text(&format!("{salt}: {}", grouped(*count))).or(text(&grouped(*count)), space);
                 let from = Point::new(
                     if columns.is_narrow {
                         card.right()
@@ -97,9 +99,16 @@ impl FlowScene {
                     (Point::new(left, filled + width / 2.0), (width - 1.0).max(1.3)),
                 ]);
                 filled += width;
-                if !columns.is_narrow {
-                    let frame = Rect::new(card.right() + 4.0, y - 8.0, label.width() + 8.0, 16.0);
-                    shapes.extend([ink.fill().rect(frame, 5.0), Ink::OnKey.text(label)]);
+                let pill_y = if columns.is_narrow { card.y } else { y };
+                if columns.is_narrow {
+                    // There is no space beside the card, so the count lies on its upper edge.
+                    label = text(&grouped(*count));
+                    label.at = Point::new(card.centre().x - label.width() / 2.0, label.at.y + pill_y - y);
+                }
+                if !columns.is_narrow || card.h >= 2.0 * COUNT_PITCH {
+                    let frame = Rect::new(label.at.x - 5.0, pill_y - 8.0, label.width() + 8.0, 16.0);
+                    self.labels
+                        .extend([ink.fill().rect(frame, 5.0), Ink::OnKey.text(label)]);
                 }
             }
         }

@@ -36,6 +36,9 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
     if sheet.playback.is_asking() {
         scene = scene.without_answers();
     }
+    if sheet.playback.has_only_earlier_losses() {
+        scene = scene.without_losses();
+    }
     if scene.topics.iter().all(|topic| topic.replicas.is_empty()) {
         return sheet.nothing_to_show("The topic does not exist.");
     }

@@ -23,7 +23,7 @@ use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_engine::server::broker::Replica;
 use partitura_engine::sim::Focus;
 use partitura_format::{bytes_down, counted, grouped};
-use partitura_lesson::{Detail, IntendedSymptoms};
+use partitura_lesson::{Detail, IntendedSymptom, IntendedSymptoms};
 use partitura_run::symptom::Symptoms;
 use std::rc::Rc;
 
@@ -165,6 +165,17 @@ impl LogScene {
             .flat_map(|reader| &mut reader.counts)
         {
             count.fault = count.fault.filter(|symptom| !intended.has(*symptom));
+        }
+        self
+    }
+
+    /// Removes the counts of records that a group has never read.
+    pub(crate) fn without_losses(mut self) -> Self {
+        let replicas = self.topics.iter_mut().flat_map(|topic| &mut topic.replicas);
+        for reader in replicas.flat_map(|replica| &mut replica.readers) {
+            reader
+                .counts
+                .retain(|count| count.fault != Some(IntendedSymptom::Skipped));
         }
         self
     }
