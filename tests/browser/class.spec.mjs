@@ -12,7 +12,7 @@ test("the ready class is on the first screen, with a worksheet and its answers",
   await visit(page);
   await expect(link(page, /^Teach a class/)).toBeInViewport({ ratio: 1 });
   await link(page, /^Teach a class/).click();
-  await expect(page.locator("pre")).toContainText("#assignment;where-does-my-key-go,");
+  await expect(page.locator("pre")).toContainText("#assignment;kafka-in-one-picture,where-does-my-key-go,");
   await expectAccessible(page);
   const failover = page.getByRole("listitem").filter({ hasText: "When can producers write to P0 again?" });
   await link(page, "Worksheet").click();
@@ -40,7 +40,7 @@ test("the remote control leads from the QR code through the lessons to the homew
     if (lesson) lessons.add(lesson);
     for (const counter of await id(page, "slide-place").allTextContents()) counters.add(counter.slice(0, 6));
   }
-  expect([...lessons]).toEqual(["where-does-my-key-go", "celebrity-ad", "broker-dies", "retry-topics"]);
+  expect([...lessons]).toEqual(["kafka-in-one-picture", "where-does-my-key-go", "celebrity-ad", "broker-dies", "retry-topics"]);
   expect([...counters].filter((counter) => counter.endsWith("of 6"))).toEqual([]);
   await expect(slide.getByRole("heading")).toHaveText("Homework");
   await page.keyboard.press("PageUp");

@@ -43,7 +43,7 @@ const fn lesson(title: &'static str, minutes: u32, id: &'static str, notes: &'st
 }
 
 /// The parts of the ready-made class, in order.
-pub const PARTS: [ClassPart; 7] = [
+pub const PARTS: [ClassPart; 8] = [
     ClassPart {
         title: "Kafka in 45 minutes",
         minutes: 2,
@@ -51,14 +51,20 @@ pub const PARTS: [ClassPart; 7] = [
         steps: None,
         slide: "Scan the code, or type the address. At each question, guess on your own screen. A wrong guess costs \
                 nothing.",
-        notes: "Say: producers write records to a topic, a topic has partitions, and each partition has one consumer \
-                in a group. At each question, wait until all have guessed. The next press shows the answer.",
+        notes: "At each question, wait until all have guessed. The next press shows the answer.",
     },
+    lesson(
+        "What Kafka is for",
+        4,
+        "kafka-in-one-picture",
+        "Ask what happens to an order if the shop calls billing while it is down. Before each later step, name the \
+         problem, and let the room suggest a fix.",
+    ),
     ClassPart {
         steps: Some(4),
         ..lesson(
             "Keys and partitions",
-            7,
+            6,
             "where-does-my-key-go",
             "Type a student’s name as the key in step 1. Many expect that a hash spreads a few keys evenly. The point: \
              a producer sends the same key to the same partition, and ordering holds only within a partition. The \
@@ -67,7 +73,7 @@ pub const PARTS: [ClassPart; 7] = [
     },
     lesson(
         "A hot partition, and salting",
-        8,
+        7,
         "celebrity-ad",
         "Let neighbours argue at step 3. More consumers and more partitions sound right, but one key has one consumer. \
          Then ask what the salt costs: the ordering, and a second step for the total.",
@@ -89,7 +95,7 @@ pub const PARTS: [ClassPart; 7] = [
     ),
     ClassPart {
         title: "A design, in pairs",
-        minutes: 12,
+        minutes: 11,
         id: Some("comments"),
         steps: None,
         slide: "Open the last part of your assignment. Give each sink its own consumers, and press Test my design. \
@@ -99,11 +105,11 @@ pub const PARTS: [ClassPart; 7] = [
     },
     ClassPart {
         title: "Homework",
-        minutes: 3,
+        minutes: 2,
         id: None,
         steps: None,
-        slide: "Finish your design, and steps 5 and 6 of the first lesson. Then type your name under Hand in, and send \
-                your teacher the link.",
+        slide: "Finish your design, and steps 5 and 6 of Keys and partitions. Then type your name under Hand in, and \
+                send your teacher the link.",
         notes: "Paste the links into Mark a class, for example the whole chat of the class. Begin the next class with \
                 one failed design: click its ✗, and let the room name the cause.",
     },

@@ -60,6 +60,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
     let version = version.filter(|_| sheet.world.uses_versions()).map(KafkaVersion::name);
     if let Some(word) = state {
         let is_fenced = !broker.unfenced
+            && (sheet.shown.details.has(Detail::Sync) || sheet.shown.details.has(Detail::Heartbeats))
             && !matches!(
                 status,
                 ProcessStatus::Starting | ProcessStatus::Fenced | ProcessStatus::Removed
