@@ -33,7 +33,7 @@ pub(crate) fn bench(other: Option<&Path>) -> Outcome {
             "120 partitions, of which 114 are idle",
             &[IDLE_PARTITIONS, "--until=30"],
         ),
-        ("the lesson celebrity-ad", &["celebrity-ad"]),
+        ("a hot key, 1,000 records a second", &["benches/hot-key.toml"]),
     ];
     if find("valgrind").is_some() {
         for (name, arguments) in runs {
