@@ -119,7 +119,7 @@ test("type has 1/40 of the height in each view, and with two runs side by side",
   for (const [link, picture] of [
     ["twelve-instead-of-six;at=30;room=brokers", '[data-layer^="records-P0"]'],
     ["stop-the-world;at=30;room=groups", '[data-layer="lane-P0"]'],
-    ["retry-topics;at=25;room=retries;room.record=order-9:14", ".journey"],
+    ["retry-topics;at=25;room=retries;room.record=ben:4", ".journey"],
     ["empty-cluster;rate=5;queue.workers=3;at=10;room=queue", ".q-work"],
     ["queue-or-stream;step=4;room=queue", ".q-share"],
   ]) {

@@ -74,7 +74,7 @@ test("a step opens the journey of its record, and on a phone the text comes befo
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, "./#v1;scenario=retry-topics;step=4");
   await id(page, "to-retries").click();
-  await expect(id(page, "journey")).toContainText("order-9 #14");
+  await expect(id(page, "journey")).toContainText("ben #4");
   await playUntil(page, (expect) => expect(id(page, "journey-state")).toContainText("processed at 01:02"));
   await expect(id(page, "journey-place")).toHaveCount(6);
   const top = async (name) => (await id(page, name).boundingBox()).y;

@@ -20,14 +20,15 @@ export function millionRows() {
   return text;
 }
 
-/** A step whose clip begins after 34 seconds with 1,000 records each. */
-export const lateStep = "#v1;scenario=celebrity-ad;step=4";
+/** The last step of the lesson on a hot key. */
+export const lateStep = "#v1;scenario=celebrity-ad;step=5";
 
-/** The lesson on a hot key, in the lab. */
-export const hotKey = "#v1;scenario=celebrity-ad;at=12";
+/** A hot key at 1,000 records a second, in the lab. */
+export const hotKey =
+  "#v1;scenario=celebrity-ad;partitions=6;consumers=6;rate=1000;processing.ms=2;max.poll.records=500;at=12";
 
 /** A leader that has just died, in the lab. */
-export const failover = "#v1;scenario=broker-dies;at=7";
+export const failover = "#v1;scenario=broker-dies;rate=240;at=7";
 
 /** The most brokers, partitions and consumers that a run can have. */
 export const limits = "#v1;scenario=empty-cluster;brokers=12;partitions=128;consumers=64;rate=5000;at=5";

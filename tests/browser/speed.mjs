@@ -33,15 +33,15 @@ async function arrive(page, link) {
   await page.getByTestId("clock").filter({ hasText: clock }).waitFor({ timeout: 120_000 });
 }
 
-/** Runs in the page. `sought` gets the time from the lesson's text until the timeline has reached that moment. */
-function watchSeek(moment) {
+/** Runs in the page. `sought` gets the time from the app's first render until the step's picture is there. */
+function watchSeek() {
   globalThis.sought = new Promise((done) => {
     let began;
     new MutationObserver(() => {
-      if (document.querySelector("[data-testid=step-title]")) began ??= performance.now();
-      const shown = document.querySelector("[data-testid=scrubber]")?.getAttribute("aria-valuetext");
-      if (shown >= moment) done(performance.now() - began);
-    }).observe(document, { subtree: true, childList: true, attributeFilter: ["aria-valuetext"] });
+      if (document.querySelector("#app .page")) began ??= performance.now();
+      const hasPicture = document.querySelector("#app [data-layer=sum]") && !document.querySelector(".seeking");
+      if (hasPicture) done(performance.now() - began);
+    }).observe(document, { subtree: true, childList: true });
   });
 }
 
@@ -49,7 +49,7 @@ function watchSeek(moment) {
 async function seekTime(browser, url) {
   const { page, devtools } = await newPage(browser);
   await devtools.send("Emulation.setCPUThrottlingRate", { rate: 4 });
-  await page.addInitScript(watchSeek, "00:34.340");
+  await page.addInitScript(watchSeek);
   await page.goto(url + lateStep);
   const time = await page.evaluate(() => sought);
   await page.close();
@@ -119,7 +119,7 @@ async function pasteTime(browser, url) {
 
 const whilePlaying = ["ms in script, style and layout", "ms in all tasks", "frames a second"];
 const MEASURES = [
-  { what: "the run of A hot key to 34.34 s, four times slower", units: ["ms"], measure: seekTime },
+  { what: "opening the last step of A hot key, four times slower", units: ["ms"], measure: seekTime },
   { what: "a hot key, playing for 5 s", units: whilePlaying, measure: (...at) => playTime(...at, hotKey) },
   { what: "the limits, playing for 5 s", units: whilePlaying, measure: (...at) => playTime(...at, limits) },
   { what: "a paused page, in 2 s", units: ["frames, calls, changes and animations"], measure: pausedDrawing },

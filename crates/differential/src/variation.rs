@@ -14,7 +14,7 @@ type Script = &'static [(u64, &'static str)];
 #[rustfmt::skip]
 const LESSONS: [(&str, Script); 5] = [
     ("where-does-my-key-go", &[(12, "key:none"), (16, "key:subject")]),
-    ("celebrity-ad", &[(14, "key:salt:8:ad-1")]),
+    ("celebrity-ad", &[(14, "key:salt:8:tacos")]),
     ("compound-keys", &[(12, "key:compound:region:6:zipf:2")]),
     ("broker-dies", &[(6, "crash:b3"), (20, "start:b3")]),
     ("retry-topics", &[(7, "downstream:down"), (10, "downstream:up"), (27, "poison:none"), (28, "redrive:all")]),

@@ -14,6 +14,7 @@ fn records_that_retention_has_deleted_are_not_lost() {
 #[test]
 fn a_new_coordinator_finds_the_offsets_in_a_compacted_log() {
     let settings = [
+        ("rate", "240"),
         ("offsets.topic.segment.bytes", "10000"),
         ("offsets.topic.num.partitions", "1"),
         ("log.cleaner.backoff.ms", "1000"),

@@ -10,10 +10,11 @@ use partitura_lesson::Scenario;
 /// Returns whether acknowledged records are lost if broker 3 is killed at a given time.
 fn loses(scenario: &Scenario, acks: &str, crash_us: Micros) -> bool {
     let mut setup = scenario.setup.clone();
-    for (name, value) in [("acks", acks), ("network.latency.ms", "20")] {
+    for (name, value) in [("acks", acks), ("rate", "240"), ("network.latency.ms", "20")] {
         Setting::named(name).unwrap().apply(value, &mut setup).unwrap();
     }
-    setup.commands[0].0 = crash_us;
+    let crash = setup.commands.iter_mut().find(|(at_us, _)| *at_us == 6_000_000);
+    crash.unwrap().0 = crash_us;
     let mut world = World::new(&setup);
     world.run_until(20_000_000);
     assert_eq!(

@@ -36,8 +36,8 @@ fn a_change_of_the_number_of_consumers_becomes_starts_and_stops() {
         let matching = steps.filter(|step| step["at_us"] == at_s * 1_000_000 && step["action"]["type"] == kind);
         matching.map(|step| step["action"]["consumer"].clone()).collect()
     };
-    assert_eq!(consumers("StopConsumer", 32), json!([1, 2, 3]));
-    assert_eq!(consumers("StartConsumer", 40), json!([4, 5, 6]));
+    assert_eq!(consumers("StopConsumer", 32), json!([1]));
+    assert_eq!(consumers("StartConsumer", 40), json!([2]));
 }
 
 #[test]

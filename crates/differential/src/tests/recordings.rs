@@ -58,7 +58,7 @@ fn the_core_lessons_agree_with_kafka() {
 #[test]
 fn one_lost_record_or_misplaced_key_is_a_difference() {
     let (experiment, mut recording) = load("kafka-in-one-picture").unwrap();
-    recording.metrics.insert("clicks: lost".to_owned(), vec![Some(1)]);
+    recording.metrics.insert("orders: lost".to_owned(), vec![Some(1)]);
     *recording.placement.values_mut().next().unwrap() = [9].into();
     let found = differences(&experiment, &recording);
     assert_eq!(found.len(), 2, "{found:?}");

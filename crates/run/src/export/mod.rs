@@ -152,6 +152,7 @@ mod tests {
     fn changed_run(now_us: Micros) -> Run {
         let mut run = Run::open(Plan::new(Rc::new(Scenario::built_in("broker-dies").unwrap()))).unwrap();
         run.advance_to(4_000_000, || true);
+        run.act(parse_action("rate:240").unwrap()).unwrap();
         run.act(parse_action("crash:b2").unwrap()).unwrap();
         run.advance_to(now_us, || true);
         run

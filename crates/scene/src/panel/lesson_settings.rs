@@ -209,7 +209,7 @@ mod tests {
             .filter(|(_, is_played)| *is_played);
         assert_eq!(
             played.map(|(trial, _)| trial.title).collect::<Vec<_>>(),
-            ["24 partitions"]
+            ["12 partitions"]
         );
     }
 }

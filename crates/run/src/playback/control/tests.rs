@@ -167,6 +167,8 @@ fn more_partitions_are_added_and_fewer_replay_the_run_to_this_moment() {
 #[test]
 fn the_old_run_is_shown_until_a_long_replay_has_arrived() {
     let mut scenario = Scenario::built_in("celebrity-ad").unwrap();
+    Setting::RATE.apply("1000", &mut scenario.setup).unwrap();
+    Setting::PROCESSING_MS.apply("1", &mut scenario.setup).unwrap();
     let acks = Page::with_control("name = 'N'\nchoice = ['all', 1]\ndo = 'acks:{}'");
     scenario.steps[1].control = acks.playback.control().cloned();
     let mut page = Page::new(Rc::new(scenario), 1);

@@ -17,24 +17,24 @@ fn routes_of(run: &Run, subject: &str) -> Vec<Route> {
 }
 
 #[test]
-fn a_salt_splits_one_route_into_eight_with_the_same_rate() {
+fn a_salt_splits_one_route_into_three_with_the_same_rate() {
     let mut run = lesson_at("celebrity-ad", 19_000_000);
-    let before = routes_of(&run, "ad-1");
-    assert_eq!((before.len(), before[0].partition), (1, 3));
-    assert!((before[0].per_s - 600.0).abs() < 40.0, "{before:?}");
+    let before = routes_of(&run, "tacos");
+    assert_eq!((before.len(), before[0].partition), (1, 1));
+    assert!((before[0].per_s - 18.0).abs() < 4.0, "{before:?}");
 
-    run.advance_to(20_300_000, || true);
-    let after = routes_of(&run, "ad-1");
-    assert_eq!(after.len(), 8, "{after:?}");
+    run.advance_to(23_000_000, || true);
+    let after = routes_of(&run, "tacos");
+    assert_eq!(after.len(), 3, "{after:?}");
     assert!(after.iter().all(|route| matches!(route.key, RouteKey::Part(_))));
-    assert!((after.iter().map(|route| route.per_s).sum::<f64>() - 600.0).abs() < 90.0);
+    assert!((after.iter().map(|route| route.per_s).sum::<f64>() - 18.0).abs() < 5.0);
 }
 
 #[test]
 fn the_first_record_without_a_key_ends_the_route_of_the_key() {
-    let routes = routes_of(&lesson_at("where-does-my-key-go", 12_180_000), "cart-7");
+    let routes = routes_of(&lesson_at("where-does-my-key-go", 12_180_000), "anna");
     assert_eq!(routes.len(), 1, "{routes:?}");
-    assert_eq!((routes[0].key, routes[0].partition), (RouteKey::None, 0));
+    assert_eq!((routes[0].key, routes[0].partition), (RouteKey::None, 2));
 }
 
 #[test]
@@ -46,13 +46,13 @@ fn a_key_that_moves_leaves_its_old_partition() {
 
 #[test]
 fn the_counts_of_the_consumers_make_the_total() {
-    let run = lesson_at("celebrity-ad", 71_000_000);
+    let run = lesson_at("celebrity-ad", 49_000_000);
     let traffic = &run.projections().traffic;
     let ad = run.focus().keys()[0];
     let index = traffic.routes.index_of(ad).unwrap();
     let count = |number| traffic.work.count(Handler::Node(NodeId::Consumer(number)), index);
-    assert_eq!((1..=6).map(count).sum::<u64>(), run.focus().reads().total_about(ad).0);
-    assert!(routes_of(&run, "ad-1").iter().all(|route| route.per_s == 0.0));
+    assert_eq!((1..=3).map(count).sum::<u64>(), run.focus().reads().total_about(ad).0);
+    assert!(routes_of(&run, "tacos").iter().all(|route| route.per_s == 0.0));
 }
 
 #[test]

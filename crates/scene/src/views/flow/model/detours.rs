@@ -89,7 +89,7 @@ mod tests {
     fn a_poison_pill_passes_each_retry_topic_and_comes_back() {
         use Station::{Dead, Lane, Retry};
         let mut run = Run::open(Plan::new(Rc::new(Scenario::built_in("retry-topics").unwrap()))).unwrap();
-        let id = (run.world().dictionary().find_key("order-9").unwrap(), 14);
+        let id = (run.world().dictionary().find_key("ben").unwrap(), 4);
         let mut moves = Vec::new();
         for at_us in (0..62_200_000).step_by(4_000) {
             run.advance_to(at_us, || true);

@@ -95,7 +95,7 @@ fn the_same_holds_in_runs_of_any_shape() {
 fn what_the_text_names_is_drawn() {
     for (lesson, step, at_us, names) in [
         ("where-does-my-key-go", 5, 23_250_000, ["Java", "Python"]),
-        ("compound-keys", 2, 18_000_000, ["region-0", "region-5"]),
+        ("compound-keys", 2, 18_000_000, ["region-0", "region-2"]),
         ("retry-topics", 2, 17_000_000, ["Service", "down"]),
         ("retry-topics", 2, 19_000_000, ["Service", "up"]),
     ] {

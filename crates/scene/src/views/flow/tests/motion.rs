@@ -35,7 +35,7 @@ fn watch(playback: &mut Playback, until_us: Micros, frame_us: Micros, mut look: 
 #[test]
 fn a_failed_record_travels_through_each_retry_topic_to_the_dead_letters_and_back() {
     let mut playback = open("retry-topics", 5_000_000);
-    let id = (playback.run().world().dictionary().find_key("order-9").unwrap(), 14);
+    let id = (playback.run().world().dictionary().find_key("ben").unwrap(), 4);
     let mut lanes = Vec::new();
     let mut last = None;
     watch(&mut playback, 25_500_000, 100_000, |scene, tiles| {
@@ -91,17 +91,17 @@ fn in_a_rebalance_the_links_let_go_and_connect_again() {
 
 #[test]
 fn a_steady_run_has_a_steady_picture() {
-    let mut playback = open("celebrity-ad", 12_000_000);
+    let mut playback = open("celebrity-ad;rate=1000", 12_000_000);
     let mut positions = Vec::new();
     watch(&mut playback, 17_000_000, 100_000, |scene, _| {
-        positions.push(scene.lanes[3].rect.centre().y);
+        positions.push(scene.lanes[1].rect.centre().y);
     });
     assert!(positions.iter().all(|y| (y - positions[0]).abs() < 2.5));
 }
 
 #[test]
 fn each_dot_is_on_a_way_that_records_take() {
-    let playback = open_step("celebrity-ad", 2, 12_000_000);
+    let playback = open_step("celebrity-ad;rate=1000;processing.ms=2;partitions=4", 2, 12_000_000);
     let scene = scene(&playback);
     let run = playback.run();
     let mut found = Vec::new();
@@ -109,9 +109,9 @@ fn each_dot_is_on_a_way_that_records_take() {
     assert!((30..200).contains(&found.len()), "{}", found.len());
     let hot = found.iter().filter(|dot| !dot.is_quiet).count();
     assert!(hot * 10 > found.len() * 4, "{hot} of {}", found.len());
-    // No key goes to P0 or to P4.
+    // No key goes to P0 or to P3.
     let is_in = |dot: &Dot, lane: usize| scene.lanes[lane].rect.overlaps(&around(dot.centre, 1.0, 1.0));
-    assert!(!found.iter().any(|dot| is_in(dot, 0) || is_in(dot, 4)));
+    assert!(!found.iter().any(|dot| is_in(dot, 0) || is_in(dot, 3)));
 }
 
 #[test]

@@ -35,15 +35,15 @@ fn a_longer_lag_is_a_longer_pile() {
     piles.sort_by_key(|(lag, _)| *lag);
     piles.dedup_by_key(|(lag, _)| *lag);
     assert!(
-        piles.len() > 6 && piles.windows(2).all(|two| two[0].1 < two[1].1),
+        piles.len() > 4 && piles.windows(2).all(|two| two[0].1 < two[1].1),
         "{piles:?}"
     );
 
     let scene = scene(&open_step("celebrity-ad", 2, 17_000_000));
-    let hot = &scene.lanes[3];
+    let hot = &scene.lanes[1];
     let cold = &scene.lanes[2];
     assert!(
-        hot.pile > 0.6 * (hot.back() + hot.pile - hot.rect.x) && hot.pile > 2.5 * cold.pile,
+        hot.pile > 0.4 * (hot.back() + hot.pile - hot.rect.x) && hot.pile > 2.5 * cold.pile,
         "{} and {}",
         hot.pile,
         cold.pile
@@ -66,7 +66,7 @@ fn widths_add_up_before_and_after_a_salt() {
     let after = scene(&open("celebrity-ad", 30_000_000));
     for scene in [&before, &after] {
         let all: Vec<&PlacedBand> = scene.bands.iter().collect();
-        assert!((width(&bands_of(scene, "ad-1")) / width(&all) - 0.6).abs() < 0.04);
+        assert!((width(&bands_of(scene, "tacos")) / width(&all) - 0.6).abs() < 0.1);
         for (index, lane) in scene.lanes.iter().enumerate() {
             let mut own: Vec<&PlacedBand> = all.iter().copied().filter(|band| band.lane == index).collect();
             assert!((width(&own) - lane.inflow).abs() < 1e-9);
@@ -82,15 +82,15 @@ fn widths_add_up_before_and_after_a_salt() {
             assert!(edge <= lane.rect.bottom());
         }
     }
-    let wide = bands_of(&before, "ad-1");
-    let thin = bands_of(&after, "ad-1");
-    assert_eq!((wide.len(), thin.len()), (1, 8));
-    assert!((width(&thin) / width(&wide) - 1.0).abs() < 0.08);
+    let wide = bands_of(&before, "tacos");
+    let thin = bands_of(&after, "tacos");
+    assert_eq!((wide.len(), thin.len()), (1, 3));
+    assert!((width(&thin) / width(&wide) - 1.0).abs() < 0.25);
 }
 
 #[test]
 fn the_counts_of_the_consumers_flow_into_the_total() {
-    let scene = scene(&open("celebrity-ad", 71_000_000));
+    let scene = scene(&open("celebrity-ad", 49_000_000));
     let Some(FlowOutput::Sum(sum)) = &scene.model.tail else {
         panic!("there is no sum")
     };
@@ -99,19 +99,19 @@ fn the_counts_of_the_consumers_flow_into_the_total() {
         .iter()
         .flat_map(|counts| &counts.parts)
         .map(|(_, count)| *count);
-    assert_eq!((sum.counts.len(), counts.clone().count(), counts.sum()), (5, 9, 40_143));
-    assert!(texts(&scene).contains(&"40 143".to_owned()));
+    assert_eq!((sum.counts.len(), counts.clone().count(), counts.sum()), (3, 4, 767));
+    assert!(texts(&scene).contains(&"767".to_owned()));
 }
 
 #[test]
 fn the_hash_is_that_of_the_salted_key() {
-    let playback = open_step("celebrity-ad", 4, 34_769_000);
+    let playback = open_step("celebrity-ad", 4, 39_450_000);
     let model = model_with(&playback, WIDE, None);
     assert_eq!(model.hash.len(), 2);
     for (chain, record) in model.hash.iter().zip(&model.highlights.named) {
         let key = chain.boxes[0].result.trim_matches('"');
-        assert!(key.starts_with("ad-1#"), "{key}");
-        assert_eq!(partition_of(key, 6), record.partition);
+        assert!(key.starts_with("tacos#"), "{key}");
+        assert_eq!(partition_of(key, 3), record.partition);
         assert_eq!(chain.boxes.last().unwrap().result, format!("P{}", record.partition));
     }
     let Some(FlowOutput::Order(read)) = &model.tail else {
@@ -127,11 +127,11 @@ fn the_hash_is_that_of_the_salted_key() {
 #[test]
 fn a_typed_key_falls_into_the_lane_of_its_hash() {
     let playback = open("where-does-my-key-go", 9_000_000);
-    for key in ["cart-7", "Ada", "ü", &"long ".repeat(40)] {
+    for key in ["anna", "Ada", "ü", &"long ".repeat(40)] {
         let model = model_with(&playback, WIDE, Some(key));
         let scene = laid_out(&model);
         let tile = scene.tiles.iter().find(|tile| tile.look == RecordLook::Typed).unwrap();
-        let partition = partition_of(key, 6);
+        let partition = partition_of(key, 4);
         assert!(scene.lane(partition).unwrap().rect.contains(&tile.rect), "{key}");
         assert_eq!(model.hash[0].boxes.last().unwrap().result, format!("P{partition}"));
     }
