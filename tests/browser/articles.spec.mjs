@@ -15,6 +15,7 @@ import {
   phone,
   playUntil,
   test,
+  unfold,
   visit,
 } from "./support.mjs";
 
@@ -96,6 +97,7 @@ for (const size of [phone, { width: 1280, height: 720 }]) {
 
 test("a reader can go on while the app loads, and finds each guess again", async ({ page }) => {
   const takeOver = await read(page, HOT_KEY);
+  await tick(page, "Send the clicks");
   await press(page, "Next");
   await tick(page, "No, all consumers fall behind");
   await press(page, "Next");
@@ -105,7 +107,7 @@ test("a reader can go on while the app loads, and finds each guess again", async
   await takeOver();
   await expect(id(page, "step-number")).toHaveText("Step 4 of 5");
   await expect(id(page, "step-why")).toHaveAttribute("open");
-  await expect(id(page, "play")).toHaveAttribute("data-playing", "true");
+  await expect(id(page, "play-clip")).toHaveText("Send two clicks");
   for (const verdict of ["That is right", "You said “No, all consumers fall behind”"]) {
     await press(page, "Back");
     await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText(verdict));
@@ -140,7 +142,7 @@ test("Share leads to the article at the same step, unless the run was changed", 
   expect(await shared("./#v1;scenario=celebrity-ad;partitions=7")).toContain(`${site.url}#v1;`);
   for (const [moment, task, title] of [
     ["", "", /Which change helps/],
-    [";at=22", "", /Eight keys instead of one/],
+    [";at=22", "", /Three keys instead of one/],
     ["", "Find the hot key. ".repeat(9), /Which change helps/],
   ]) {
     const link = await shared(`./#v1;scenario=celebrity-ad;step=3${moment}`, task);
@@ -165,6 +167,7 @@ test("the folder follows the lesson, and Back and the logo lead where they shoul
   await expect(id(page, "write")).toBeVisible();
 
   await page.evaluate(() => (globalThis.isSamePage = true));
+  await unfold(page);
   await page.locator("[data-lesson=broker-dies]").click();
   await expect(title).toContainText("What happens when a leader dies?");
   await expect(page).toHaveURL(/lessons\/broker-dies\/#/);
@@ -215,8 +218,8 @@ test.describe("without scripts", () => {
     await expect(step.getByRole("heading")).toHaveText([/Which change helps/]);
     await expect(step.getByRole("heading")).toBeInViewport();
     await tick(step, "More consumers");
-    await expect(step.getByRole("heading")).toHaveText([/Which change/, /Eight keys/, /The answer: Several keys/]);
-    await expect(seen(step, ".caption")).toContainText("Clicks that wait in P3");
+    await expect(step.getByRole("heading")).toHaveText([/Which change/, /Three keys/, /The answer: Several keys/]);
+    await expect(seen(step, ".caption")).toContainText("Clicks that wait in P1");
     await page.goto("./lessons/queue-or-stream/");
     await expect(page.getByRole("img", { name: /SQS hides a job/ }).first()).toBeVisible();
   });

@@ -36,7 +36,7 @@ test("a pipeline with retries is built in the map, carries records, and is in th
   await page.keyboard.press("Escape");
   await press(page, "play");
   await expect(page).toHaveURL(
-    /more\.groups=shipper:1.*app\/failure\.policy=retry-topics.*shipper\/sink\.name=parcels.*=shipper\/consumers:2/,
+    /more\.groups=shipper:1.*shipper\/sink\.name=parcels.*=shipper\/consumers:2.*redeploy-consumers:.*retry-topics/,
   );
   await page.reload();
   await visit(page, page.url());

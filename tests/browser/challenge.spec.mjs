@@ -3,7 +3,18 @@
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { add, choose, connect, openCard, press } from "./board.mjs";
-import { arrive, expect, expectAccessibleEverywhere, id, phone, playFast, playUntil, test, visit } from "./support.mjs";
+import {
+  arrive,
+  expect,
+  expectAccessibleEverywhere,
+  id,
+  phone,
+  playFast,
+  playUntil,
+  test,
+  unfold,
+  visit,
+} from "./support.mjs";
 
 const file = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 
@@ -21,6 +32,7 @@ async function saved(page, button) {
 test("a click counter goes from failing to passing without All settings", async ({ page }) => {
   test.slow();
   await visit(page);
+  await unfold(page);
   await page.getByRole("link", { name: /^Count the clicks on ads/ }).click();
   await arrive(page);
   await expect(id(page, "add-producers")).toHaveCount(0);

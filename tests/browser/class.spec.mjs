@@ -7,10 +7,9 @@ import { arrive, expect, expectAccessible, expectAccessibleEverywhere, id, phone
 
 const link = (page, name) => page.getByRole("link", { name });
 
-test("the ready class is on the first screen, with a worksheet and its answers", async ({ page }) => {
+test("the ready class is on the start page, with a worksheet and its answers", async ({ page }) => {
   await page.setViewportSize(phone);
   await visit(page);
-  await expect(link(page, /^Teach a class/)).toBeInViewport({ ratio: 1 });
   await link(page, /^Teach a class/).click();
   await expect(page.locator("pre")).toContainText("#assignment;kafka-in-one-picture,where-does-my-key-go,");
   await expectAccessible(page);
@@ -32,15 +31,21 @@ test("the remote control leads from the QR code through the lessons to the homew
   await expectAccessible(page);
   const address = await id(page, "address").textContent();
   const [lessons, counters] = [new Set(), new Set()];
-  for (let presses = 0; !page.url().endsWith("slide=7"); presses++) {
-    expect(presses).toBeLessThan(100);
+  for (let presses = 0; !page.url().endsWith("slide=8"); presses++) {
+    expect(presses).toBeLessThan(120);
     await page.keyboard.press("PageDown");
     await arrive(page);
     const lesson = page.url().match(/scenario=([^;]+)/)?.[1];
     if (lesson) lessons.add(lesson);
     for (const counter of await id(page, "slide-place").allTextContents()) counters.add(counter.slice(0, 6));
   }
-  expect([...lessons]).toEqual(["kafka-in-one-picture", "where-does-my-key-go", "celebrity-ad", "broker-dies", "retry-topics"]);
+  expect([...lessons]).toEqual([
+    "kafka-in-one-picture",
+    "where-does-my-key-go",
+    "celebrity-ad",
+    "broker-dies",
+    "retry-topics",
+  ]);
   expect([...counters].filter((counter) => counter.endsWith("of 6"))).toEqual([]);
   await expect(slide.getByRole("heading")).toHaveText("Homework");
   await page.keyboard.press("PageUp");
@@ -64,7 +69,7 @@ test("homework goes from the teacher's link to the CSV", async ({ page }) => {
   await link(page, "Open it").click();
 
   await link(page, /leader dies/).click();
-  for (const button of ["next", "answer-1"]) await id(page, button).click();
+  for (const button of ["play-clip", "next", "answer-1"]) await id(page, button).click();
   await page.keyboard.press("Control+z");
   await id(page, "answer-2").click();
   await link(page, "Your assignment").click();

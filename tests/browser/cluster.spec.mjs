@@ -4,7 +4,7 @@ import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { press, saved } from "./handouts.mjs";
-import { arrive, expect, expectAccessibleEverywhere, id, open, pass, test, visit } from "./support.mjs";
+import { arrive, expect, expectAccessibleEverywhere, id, open, pass, test, unfold, visit } from "./support.mjs";
 import { smoke, sweep } from "./tags.mjs";
 
 const inProject = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
@@ -18,6 +18,7 @@ const dialog = (page) => page.getByRole("dialog", { name: "Your cluster" });
 
 async function start(page) {
   await visit(page);
+  await unfold(page);
   await page.getByRole("button", { name: "Your cluster" }).click();
   await expect(page.getByLabel("Paste here")).toBeFocused();
 }
@@ -141,6 +142,7 @@ test("a click before the app has arrived opens the dialog afterwards", async ({ 
   const isClicked = new Promise((done) => (resolve = done));
   await page.route(/partitura-app.*\.wasm$/, (route) => isClicked.then(() => route.continue()), { times: 1 });
   await page.goto("./", { waitUntil: "domcontentloaded" });
+  await unfold(page);
   await page.getByRole("button", { name: /^Your cluster/ }).click();
   resolve();
   await expect(dialog(page)).toBeVisible();

@@ -1,6 +1,6 @@
 // The console on the page. `crates/console/tests/console` compares the output of its tools with that of the real ones.
 
-import { expect, expectAccessibleEverywhere, id, open, playUntil, test, visit } from "./support.mjs";
+import { expect, expectAccessibleEverywhere, id, open, playUntil, test, unfold, visit } from "./support.mjs";
 import { smoke } from "./tags.mjs";
 
 const SERVER = "--bootstrap-server $BOOTSTRAP";
@@ -20,6 +20,7 @@ async function openFromMenu(page) {
 
 test("a topic is created, written and read, and the link has all of it", smoke, async ({ page, context }) => {
   await visit(page);
+  await unfold(page);
   await page.getByRole("link", { name: "Console" }).click();
   await type(page, `kafka-topics ${SERVER} --create --topic shop --partitions 2`);
   await prints(page, "Created topic shop.");
@@ -52,6 +53,7 @@ test("a click on Console before the app is there opens it, and Back leads to the
   });
   await page.route(/\.wasm$/, (route) => held.then(() => route.continue()));
   await page.goto("./", { waitUntil: "domcontentloaded" });
+  await unfold(page);
   await page.getByRole("link", { name: "Console" }).click();
   await expect(page.locator("#loading")).toBeVisible();
   release();
@@ -117,6 +119,7 @@ test("Tab completes, the arrows recall, Ctrl-C ends a consumer, and an old comma
 
 test("a command that ends because its run is left says so", async ({ page }) => {
   await visit(page);
+  await unfold(page);
   await page.getByRole("link", { name: "Console" }).click();
   await type(page, `kafka-console-consumer ${SERVER} --topic events`);
   await playUntil(page, (expect) => expect(page).toHaveURL(/console-/));
@@ -128,6 +131,7 @@ test("a command that ends because its run is left says so", async ({ page }) => 
 
 test("a tutorial's performance test runs behind docker exec, and exit leaves only the container", async ({ page }) => {
   await visit(page);
+  await unfold(page);
   await page.getByRole("link", { name: "Console" }).click();
   await type(page, "$ docker exec -it kafka1 bash");
   await prints(page, "You are in the container already.");

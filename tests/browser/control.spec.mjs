@@ -17,7 +17,7 @@ import {
 async function openControl(page, lesson, kind) {
   for (let step = 1; step <= 8; step++) {
     await visit(page, `./#v1;scenario=${lesson};step=${step}`);
-    for (const name of ["show-me", "finish-clip"]) {
+    for (const name of ["show-me", "play-clip", "finish-clip"]) {
       if (await id(page, name).isVisible()) await id(page, name).click();
     }
     await arrive(page);

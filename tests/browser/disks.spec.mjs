@@ -1,6 +1,6 @@
 // The view Disks: a power cut, and a broker that is added by its menu.
 
-import { expect, expectAccessibleInBothThemes, id, open, test } from "./support.mjs";
+import { expect, expectAccessibleInBothThemes, id, open, openMore, test } from "./support.mjs";
 
 const RUN = "./#v1;scenario=empty-cluster;partitions=1;rate=1;room=disks";
 
@@ -15,6 +15,7 @@ test("a power cut strikes out the records that were only in memory", async ({ pa
 test("the keyboard adds a broker, which is empty and in the link", async ({ page }) => {
   await open(page, `${RUN};at=10`);
   await id(page, "machine-1").press("Enter");
+  await openMore(page);
   await page.getByRole("menuitem", { name: "Add a broker" }).press("Enter");
   await expect(id(page, "stage-summary")).toContainText(/Broker 4 \(.*\) has no replica of the topic/);
   await expect(page).toHaveURL(/=add-broker/);

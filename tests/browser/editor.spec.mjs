@@ -108,6 +108,7 @@ test("the author chooses the view, the details and the control, and sees what th
   await expect(id(page, "step-title")).toHaveText("Two");
   await expect.poll(shown).toEqual(["flow", "lag load hash"]);
   await id(page, "back").click();
+  await id(page, "play-clip").click();
   await expect(id(page, "control-slider")).toHaveAttribute("max", "3");
 });
 

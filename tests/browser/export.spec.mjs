@@ -135,7 +135,7 @@ test("picture, step and metrics print on one page, dark on white", async ({ page
   await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
   await page.emulateMedia({ media: "print" });
   const paper = page.locator(".paper");
-  for (const part of [layer(page, "consumer-6"), id(paper, "step-title"), id(paper, "left-lag")])
+  for (const part of [layer(page, "consumer-3"), id(paper, "step-title"), id(paper, "left-lag")])
     await expect(part).toBeInViewport({ ratio: 0.99 });
   await expect(layer(page, "rows").getByText("P0")).toHaveCSS("fill", "rgb(27, 31, 36)");
   await expect(page.locator(".panel.right")).toBeHidden();

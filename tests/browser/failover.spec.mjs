@@ -30,7 +30,7 @@ test("the wait is played: the ring runs down, the buffer fills, and the crown mo
   const ring = layer(page, "session-3");
   await playUntil(page, (expect) => expect(ring).toHaveText(/^[45]\.\d\ss$/));
   await expect(id(page, "fast-forward")).toBeVisible();
-  expect(await value(id(page, "producers"))).toBeGreaterThan(99);
+  expect(await value(id(page, "producers"))).toBeGreaterThan(9);
   expect(await isAbove(layer(page, "crown-P0").locator("path").last(), id(page, "cell-P0-B3"))).toBe(true);
   const withThree = (await layer(page, "isr-P0").boundingBox()).width;
 
@@ -45,7 +45,7 @@ test("the wait is played: the ring runs down, the buffer fills, and the crown mo
   await frames(page, 12);
   await expect(id(page, "caption")).toContainText("Broker 1 becomes the leader");
   expect(await isAbove(crown, id(page, "cell-P0-B1"))).toBe(true);
-  await expect(layer(page, "labels").locator("rect[fill=none]")).toHaveCount(2);
+  await expect(layer(page, "labels").locator("rect[fill=none]")).toHaveCount(1);
   await playUntil(page, (expect) => expect(id(page, "caption")).toContainText("Writes resume"));
   await expectAccessibleInBothThemes(page);
 });

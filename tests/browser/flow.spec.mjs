@@ -133,6 +133,7 @@ test.describe("ways to other views", () => {
   test("a lane leads to its log", async ({ page }) => {
     await openFlow(page, `${CALM};at=4`);
     await id(page, "lane-2").click({ position: { x: 20, y: 12 } });
+    await page.getByRole("menuitem", { name: /^Open its log/ }).click();
     await expectView(page, "log");
     await arrive(page);
     await expect(page.locator("[data-testid^='log-events-2-']").first()).toBeInViewport();
@@ -320,6 +321,7 @@ test("the picture is one stop of Tab, the arrows move in it, and Enter opens a t
   await expect(id(page, "menu")).toContainText("P1");
   await press("Escape", "lane-1");
   await page.keyboard.press("Enter");
+  await page.getByRole("menuitem", { name: /^Open its log/ }).press("Enter");
   await expectView(page, "log");
   await arrive(page);
   await expect(page.locator("body")).not.toBeFocused();

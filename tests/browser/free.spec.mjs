@@ -143,7 +143,7 @@ for (const viewport of [
 test("Compare acks starts a new run, and Undo returns to the old one", async ({ page }) => {
   await visit(page, FREE);
   await page.getByRole("button", { name: "Compare acks (new run)" }).click();
-  await playUntil(page, async (expect) => expect(await value(id(page, "left-lost"))).toBeGreaterThan(0));
+  await playUntil(page, (expect) => expect(id(page, "left-lost")).toHaveAttribute("data-value", /^[1-9]/));
   expect(await value(id(page, "right-lost"))).toBe(0);
   await expect(id(page, "side-right")).toContainText("No acknowledged record is lost");
   await expectAccessibleEverywhere(page);

@@ -48,10 +48,12 @@ test("a member can be added, and an application can be stalled and resumed", asy
   await playUntil(page, (expect) => expect(id(page, "consumer-4")).toHaveAccessibleName(/P\d/));
   await pause(page);
   await id(page, "consumer-2").click(name);
+  await choose(page, /^More…/);
   await choose(page, /^Stall/);
   await expect(id(page, "consumer-2")).toHaveAccessibleName(/no poll\(\)/);
   await expect(id(page, "consumer-2")).toHaveAccessibleName(/heartbeats until max\.poll\.interval\.ms/);
   await id(page, "consumer-2").click(name);
+  await choose(page, /^More…/);
   await choose(page, /^Resume the application/);
   await expect(id(page, "consumer-2")).not.toHaveAccessibleName(/no poll\(\)/);
 });

@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import decodeQR from "qr/decode.js";
 import { field, partitura, press, saved } from "./handouts.mjs";
-import { arrive, expect, expectAccessible, id, open, openKeys, set, test, visit } from "./support.mjs";
+import { arrive, expect, expectAccessible, id, open, openKeys, pressNext, set, test, visit } from "./support.mjs";
 import { smoke } from "./tags.mjs";
 
 const mine = readFileSync(new URL("../../scenarios/broker-dies.toml", import.meta.url), "utf8").replace(
@@ -98,7 +98,7 @@ test("an opened file is in the link and stays in the list", async ({ page }) => 
   };
   await visit(page);
   await give(page, mine);
-  await id(page, "next").click();
+  await pressNext(page);
   await arrive(page);
   const link = page.url();
   expect(partitura("run", link)).toContain("choice 2: After about 9 seconds");

@@ -1,6 +1,16 @@
 // The path before an interview.
 
-import { arrive, expect, expectAccessibleEverywhere, id, phone, playUntil, test, visit } from "./support.mjs";
+import {
+  arrive,
+  expect,
+  expectAccessibleEverywhere,
+  id,
+  phone,
+  playUntil,
+  pressNext,
+  test,
+  visit,
+} from "./support.mjs";
 
 const link = (page, name) => page.getByRole("link", { name });
 const lessons = (page) => page.locator(".path-lessons a");
@@ -23,7 +33,7 @@ test("it shows its lessons beforehand, and their minutes add up to its length", 
 async function finishLesson(page, last) {
   await expect(id(page, "step-number")).toBeVisible();
   while (!(await id(page, last).isVisible())) {
-    await id(page, "show-me").or(id(page, "finish-clip")).or(id(page, "next")).click();
+    await pressNext(page);
     await arrive(page);
   }
 }
@@ -68,13 +78,11 @@ test("each lesson leads to the next one, and the last one to the wrong guesses, 
   await expect(page.getByRole("button", { name: "Test my design" })).toBeVisible();
 });
 
-test("on a phone, Next first shows a control that is cut off", async ({ page }) => {
-  await page.setViewportSize(phone);
+test("on a phone, a control is in sight at once, and Next needs one tap", async ({ page }) => {
+  await page.setViewportSize({ ...phone, height: 664 });
   await visit(page, "./#v1;scenario=world-cup;step=4;path=interview");
-  await expect(id(page, "control")).not.toBeInViewport({ ratio: 0.99 });
-  await id(page, "next").click();
-  await expect(id(page, "control")).toBeInViewport({ ratio: 0.99 });
-  await expect(id(page, "step-number")).toContainText("Step 4 of");
+  await id(page, "play-clip").click();
+  await expect(page.locator(".control-handle")).toBeInViewport({ ratio: 0.99 });
   await id(page, "next").click();
   await expect(id(page, "step-number")).toContainText("Step 5 of");
 });

@@ -9,6 +9,7 @@ import {
   frames,
   id,
   playUntil,
+  pressNext,
   test,
   visit,
 } from "./support.mjs";
@@ -92,6 +93,16 @@ async function atEachSize(page, check) {
   }
 }
 
+test("a step without a question waits until the reader causes its event", async ({ page }) => {
+  await visit(page, LEADER_DIES);
+  await frames(page, 50);
+  await expect(id(page, "broker-B3")).not.toHaveAccessibleName(/crashed/);
+  await expect(id(page, "next")).toHaveCount(0);
+  await page.getByRole("button", { name: "Kill broker 3" }).click();
+  await playUntil(page, (expect) => expect(id(page, "broker-B3")).toHaveAccessibleName(/crashed/));
+  await expect(id(page, "next")).toBeFocused();
+});
+
 test("the subject of the text has a label on the stage", async ({ page }) => {
   await visit(page, LEADER_DIES);
   const label = id(page, "tags").getByText("leads P0");
@@ -137,8 +148,8 @@ test("the stage of a lesson shows only the details that its step draws", async (
 });
 
 test("the stage calculates the partition of the key in the text", async ({ page }) => {
-  await visit(page, "./#v1;scenario=world-cup;step=4;room=brokers");
-  await expect(layer(page, "computation")).toContainText('murmur2("match-7")');
+  await visit(page, "./#v1;scenario=where-does-my-key-go;step=1;room=brokers");
+  await expect(layer(page, "computation")).toContainText('murmur2("anna")');
 });
 
 test("a record that newer records have moved out of view keeps its label", async ({ page }) => {
@@ -182,6 +193,7 @@ test("a link opens the view of its step or its moment, unless it names another",
 test("Space pauses the clip while it plays, and replays it at its end", async ({ page }) => {
   await visit(page, LEADER_DIES);
   const playing = (is) => (expect) => expect(id(page, "play")).toHaveAttribute("data-playing", String(is));
+  await id(page, "play-clip").click();
   await playUntil(page, playing(false));
   await page.keyboard.press("Space");
   await playUntil(page, playing(true));
@@ -191,7 +203,7 @@ test("Space pauses the clip while it plays, and replays it at its end", async ({
 
 test("a summary of three sentences follows the last step, and leads to the next question", async ({ page }) => {
   await visit(page, `${LEADER_DIES};step=4`);
-  await id(page, "next").click();
+  await pressNext(page);
   await atEachSize(page, async () => {
     await expect(id(page, "remember").getByRole("listitem")).toHaveCount(3);
     await expect(id(page, "remember")).toBeInViewport({ ratio: 1 });
@@ -235,7 +247,7 @@ test("the last picture stays while the run is on its way to a step", async ({ pa
   const picture = page.locator(".drawing-picture");
   const before = await picture.innerHTML();
   await page
-    .getByRole("button", { name: /^Step 5/ })
+    .getByRole("button", { name: /^Step 4/ })
     .last()
     .click();
   await expect(page.locator(".seeking")).toBeVisible();

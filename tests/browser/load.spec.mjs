@@ -3,7 +3,7 @@
 import { readdir, readFile } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { dist } from "./server.mjs";
-import { expect, expectAccessible, holdWasm, id, open, playUntil, test } from "./support.mjs";
+import { expect, expectAccessible, holdWasm, id, open, playUntil, test, unfold } from "./support.mjs";
 import { production, smoke } from "./tags.mjs";
 
 const loading = (page) => page.locator("#loading");
@@ -87,13 +87,14 @@ test("only the opened lesson is loaded, and a failed download is explained", asy
 test("a question can be chosen before the first lesson has arrived", async ({ page }) => {
   let release;
   const released = new Promise((resolve) => (release = resolve));
-  await page.route("**/celebrity-ad.toml", async (route) => {
+  await page.route("**/empty-cluster.toml", async (route) => {
     await released;
     await route.continue();
   });
-  const wanted = page.waitForRequest("**/celebrity-ad.toml");
+  const wanted = page.waitForRequest("**/empty-cluster.toml");
   await page.goto("./");
   await wanted;
+  await unfold(page);
   await page.getByRole("link", { name: /Do more consumers make a group faster/ }).click();
   release();
   await expect(id(page, "step-title").or(id(page, "question"))).toBeVisible();
@@ -119,7 +120,7 @@ test.describe("without scripts", () => {
   test("the page explains that it needs JavaScript", async ({ page }) => {
     await page.goto("./");
     await expect(page.locator(".loading-noscript")).toBeVisible(); // `getByText` does not look into <noscript>.
-    await expect(page.getByRole("link", { name: /What happens when a leader dies/ })).toBeVisible();
+    await expect(page.getByRole("link", { name: /New to Kafka/ })).toBeVisible();
   });
 });
 

@@ -7,8 +7,9 @@ import { arrive, expect, expectAccessibleEverywhere, id, open, playFast, playUnt
 const entries = (page, log) => things(page, `entry-${log}`).evaluateAll((all) => all.map((one) => one.ariaLabel));
 
 test("a cell opens into its log, with the files of that replica", async ({ page }) => {
-  await open(page, "./#v1;scenario=broker-dies;at=5.500");
+  await open(page, "./#v1;scenario=broker-dies;rate=240;at=5.500");
   await id(page, "cell-P1-B2").click({ position: { x: 20, y: 20 } });
+  await page.getByRole("menuitem", { name: /^Open its log/ }).click();
   await arrive(page);
   const replica = id(page, "log-match-events-1-B2");
   await expect(replica).toHaveAccessibleName(/on broker 2: follower/);

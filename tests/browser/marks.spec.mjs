@@ -10,7 +10,7 @@ const sizes = { laptop: { width: 1280, height: 720 }, phone };
 /** Moves forward to that step, and skips its question. */
 async function goToStep(page, number) {
   for (;;) {
-    await press(page, "show-me");
+    await press(page, "show-me", "play-clip");
     if ((await id(page, "step-number").textContent()).includes(`Step ${number} of`)) return;
     await press(page, "finish-clip", "next");
     await frames(page);

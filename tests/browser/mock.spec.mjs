@@ -20,9 +20,9 @@ test("a candidate on a phone goes from one button to a report, which prints and 
   await press(page, "Continue");
   await expect(timer).toHaveText("29:00");
 
-  await expect(page.locator(".practice main")).not.toContainText("Costs at most");
+  await expect(page.locator(".practice main")).not.toContainText("$");
   for (const question of ["What may it cost?", "How many partitions should I use?"]) await press(page, question);
-  await expect(page.locator(".clarifications")).toContainText("Costs at most");
+  await expect(page.locator(".clarifications")).toContainText(/\$\d+/);
   await expect(id(page, "questions-left")).toHaveText("6 questions left");
   await expectAccessible(page);
   await press(page, "I know enough");

@@ -8,7 +8,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { test as base } from "@playwright/test";
 import { exported } from "./handouts.mjs";
 import { dist, serve } from "./server.mjs";
-import { Complaints, expect, expectAccessible, id, stopTime, visit } from "./support.mjs";
+import { Complaints, expect, expectAccessible, id, stopTime, unfold, visit } from "./support.mjs";
 
 const test = base.extend({
   tab: async ({ browser }, use) => {
@@ -197,6 +197,7 @@ test("the single file opens from a disk without any request, and saves itself ag
   tab.on("request", (request) => asked.push(request.url()));
   await visit(tab, address);
   await expectSearchAndHandbook(tab);
+  await unfold(tab);
   await tab.getByRole("link", { name: /Do more consumers/ }).click();
   await expectLesson(tab);
   await expectAllFiles(tab);

@@ -8,6 +8,7 @@ import {
   frames,
   id,
   open,
+  openMore,
   pause,
   phone,
   playFast,
@@ -21,6 +22,7 @@ test("the menu of a broker upgrades all brokers", async ({ page }) => {
   await open(page, "./#v1;scenario=empty-cluster;room=brokers;at=5.000");
   await expect(layer(page, "rolling")).toHaveCount(0);
   await id(page, "broker-B2").press("Shift+Enter");
+  await openMore(page);
   await page.getByRole("menuitem", { name: /^Upgrade/ }).click();
   await expect(page).toHaveURL(/=upgrade/);
   await playFast(page);

@@ -2,7 +2,7 @@
 
 import { add } from "./board.mjs";
 import { lessonsWith, tagsOf } from "./lessons.mjs";
-import { arrive, expect, expectAccessible, frames, id, phone, playUntil, test, visit } from "./support.mjs";
+import { arrive, expect, expectAccessible, frames, id, phone, playUntil, pressNext, test, visit } from "./support.mjs";
 import { smoke } from "./tags.mjs";
 
 /** Makes the browser refuse new nodes, and draws the page again. Yew then panics. */
@@ -27,7 +27,7 @@ async function choose(page, name) {
 test("a panic shows its message, and the reload restores the step", smoke, async ({ page, complaints }) => {
   await page.setViewportSize(phone);
   await visit(page, "./#v1;scenario=broker-dies;path=interview");
-  await id(page, "next").click();
+  await pressNext(page);
   await id(page, "show-me").click();
   await frames(page, 20);
   await plantPanic(page, complaints);
@@ -69,7 +69,7 @@ for (const [lesson, steps] of lessonsWith(/^fast = /m)) {
   test(`Page Down ends a fast part of ${lesson} without an error`, tagsOf(lesson), async ({ page }) => {
     await visit(page, `./#v1;scenario=${lesson};step=${steps[0]}`);
     await page.keyboard.press("p");
-    if (await id(page, "question").isVisible()) await page.keyboard.press("PageDown");
+    await page.keyboard.press("PageDown");
     // A wait that is slower than real time has no sign.
     for (let frame = 0; frame < 12 && !(await id(page, "fast-forward").count()); frame++) await frames(page, 2);
     await page.keyboard.press("PageDown");

@@ -11,6 +11,7 @@ import {
   id,
   pass,
   playUntil,
+  pressNext,
   test,
   visit,
 } from "./support.mjs";
@@ -200,17 +201,16 @@ test("a missing file, an unknown question and damaged answers do not stop the pr
   expect(await asked(page)).toBe("acks");
 });
 
-test("a lesson ends with its score, a missed guess comes back on the next day, and a file keeps it", async ({
-  page,
-}) => {
+test("a lesson ends with its score, a missed guess comes back at once, and a file keeps it", async ({ page }) => {
   await visit(page, "./#v1;scenario=broker-dies;step=2");
   const question = await id(page, "question").textContent();
   // No frame is drawn, so the clip never shows its answer.
-  for (const name of ["answer-1", "finish-clip", "next", "next", "next"]) await id(page, name).click();
+  await id(page, "answer-1").click();
+  for (let step = 2; step <= 4; step++) await pressNext(page);
   await expect(id(page, "score")).toContainText("You guessed 0 of 1 right");
   await id(page, "score").getByRole("link").click();
   await expect(title(page)).toContainText("Flashcards");
-  await expect(id(page, "missed-guesses")).toHaveCount(0);
+  await expect(id(page, "missed-guesses")).toContainText(question);
 
   const file = await saved(page, "Save progress as a file");
   await page.evaluate(() => localStorage.clear());
@@ -218,12 +218,6 @@ test("a lesson ends with its score, a missed guess comes back on the next day, a
     .getByLabel("Load progress")
     .setInputFiles({ name: "a.txt", mimeType: "text/plain", buffer: Buffer.from("A") });
   await expect(page.getByText("a.txt is no file of progress.")).toBeVisible();
-  await page.addInitScript(() => {
-    const { getTime } = Date.prototype;
-    Date.prototype.getTime = function () {
-      return getTime.call(this) + 24 * 3_600_000;
-    };
-  });
   await page.getByLabel("Load progress").setInputFiles(file);
   await link(page, question).click();
   for (const name of ["answer-2", "finish-clip"]) await id(page, name).click();

@@ -17,7 +17,7 @@ import {
 test.use({ viewport: { width: 1280, height: 720 } });
 
 const CONSUMERS = '[data-layer^="consumer-"]';
-const PAIR = "./#v1;scenario=celebrity-ad;at=18.000;vs.key=none;room=brokers";
+const PAIR = "./#v1;scenario=celebrity-ad;partitions=6;consumers=6;at=18.000;vs.key=none;room=brokers";
 
 async function present(page, address) {
   await visit(page, address);
@@ -43,6 +43,8 @@ const expectReadable = (page, texts = 20) =>
 
 test("one key of a remote control leads through a lesson, and the answer waits for it", async ({ page }) => {
   await present(page, "./#v1;scenario=broker-dies");
+  await expect(id(page, "play-clip")).toHaveText("Kill broker 3");
+  await press(page, "PageDown");
   await press(page, "PageDown");
   await expect(id(page, "slide-point")).toContainText("Producers write to the leader");
   await press(page, "PageDown");
@@ -59,7 +61,7 @@ test("one key of a remote control leads through a lesson, and the answer waits f
   await expect(id(page, "verdict")).toContainText("After about 9 seconds");
   await press(page, "PageUp");
   await expect(id(page, "play")).toHaveAttribute("data-playing", "true");
-  for (let presses = 0; presses < 8 && !(await id(page, "slide-summary").count()); presses++) {
+  for (let presses = 0; presses < 10 && !(await id(page, "slide-summary").count()); presses++) {
     await expectReadable(page);
     await press(page, "PageDown");
   }
@@ -109,7 +111,7 @@ test("type has 1/40 of the height in each view, and with two runs side by side",
     await visit(page, `./#v1;scenario=${step}`);
     await expect(id(page, "slide-place")).toContainText(`${step.at(-1)} of`);
     await arrive(page);
-    if (await id(page, "question").count()) await press(page, "PageDown");
+    await press(page, "PageDown");
     await press(page, "PageDown");
     await expect(id(page, "slide-point")).toBeVisible();
     await expect(page.locator(picture).first()).toBeVisible();
@@ -185,11 +187,10 @@ test("small windows keep the picture readable and in view", async ({ page }) => 
   await page.setViewportSize({ width: 853, height: 480 });
   await visit(page, "./#v1;scenario=celebrity-ad;step=2");
   const inFlow = page.locator('.drawing-things [data-testid^="consumer-"]');
-  await expect(inFlow).toHaveCount(6);
+  await expect(inFlow).toHaveCount(3);
   await id(page, "lab").click();
   await id(page, "view-brokers").click();
-  // Those that do not fit are summed up, and the one that falls behind is not among them.
-  const behind = page.locator('[data-layer="consumer-4"]').getByText("156");
+  const behind = page.locator('[data-layer="consumer-2"]').getByText(/\b1\d$/);
   await expect(behind).toBeInViewport();
   await id(page, "fold-reader").click();
   await expect(behind).toBeInViewport();

@@ -80,6 +80,7 @@ test("a step opens the journey of its record, and on a phone the text comes befo
   const top = async (name) => (await id(page, name).boundingBox()).y;
   expect(await top("step-title")).toBeLessThan(await top("retries"));
   await id(page, "back").click();
+  await id(page, "play-clip").click();
   await id(page, "view-flow").click();
   await id(page, "to-retries").click();
   await playUntil(page, (expect) => expect(id(page, "journey-state")).toContainText("in the DLQ"));

@@ -20,8 +20,9 @@ test("the texts are fetched on first use, and the keyboard leads from a typo to 
   await expect(page.locator(".subjects")).toBeHidden();
   await expectAccessibleEverywhere(page);
   await page.keyboard.press("ArrowDown");
-  await expect(hits(page, "Lessons").first()).toBeFocused();
-  await expect(hits(page, "Lessons").first()).toBeInViewport();
+  const best = page.locator(".search-groups").getByRole("link").first();
+  await expect(best).toBeFocused();
+  await expect(best).toBeInViewport();
   await page.keyboard.press("ArrowUp");
   await page.keyboard.press("Enter");
   await expect(page).toHaveURL(/scenario=retry-topics/);
@@ -51,6 +52,7 @@ test("in a lesson it is a dialog, from the menu or by its key", smoke, async ({ 
   await expectAccessibleEverywhere(page);
   await page.keyboard.press("Escape");
   await expect(id(page, "lessons")).toBeFocused();
+  await expect(id(page, "search")).toHaveCount(0);
 
   await page.keyboard.press("/");
   await id(page, "search").fill("compaction");
@@ -67,7 +69,7 @@ test("in the practice, what is typed into it answers no question", async ({ page
   await page.keyboard.type("offset");
   await expect(id(page, "search")).toHaveValue("offset");
   await page.keyboard.press("Enter");
-  await expect(page).toHaveURL(/scenario=before-or-after/);
+  await expect(page).toHaveURL(/scenario=kafka-in-one-picture;step=2/);
 });
 
 test("what was typed before the app is searched, also if some texts do not arrive", async ({ page, complaints }) => {

@@ -10,7 +10,9 @@ import {
   frames,
   id,
   playUntil,
+  pressNext,
   test,
+  unfold,
   visit,
 } from "./support.mjs";
 import { smoke } from "./tags.mjs";
@@ -42,6 +44,7 @@ for (const [width, height] of sizes) {
       ])
         await expect(part).toBeInViewport({ ratio: 0.99 });
       await expect(page.locator(".subjects h3").first()).toHaveText("The basics");
+      await unfold(page);
       const failover = question(page, "What happens when a leader dies?");
       await expect(failover).toContainText(/Leader failover · junior · \d min/);
       await expectNothingSticksOut(page);
@@ -73,7 +76,7 @@ test("the page can be read before the app arrives, after less than 80 KB", async
   const late = /\/(?!boot-)[\w-]+\.(wasm|js|css)$/;
   await page.route(late, () => {});
   await page.goto("./", { waitUntil: "commit" });
-  await expect(question(page, "What happens when a leader dies?")).toBeVisible();
+  await expect(question(page, "New to Kafka?")).toBeVisible();
   await expect(page.locator("#live")).toContainText("anna");
   const bytes = Buffer.concat(await Promise.all(bodies)).length;
   expect(bytes).toBeLessThan(80_000);
@@ -105,6 +108,7 @@ test("with reduced motion the picture stands at the moment of the still one", as
 
 test("an open lesson can be continued, and a finished one has a mark", async ({ page }) => {
   await visit(page);
+  await unfold(page);
   await expect(page.locator("#continue")).toBeHidden();
   await question(page, "What happens when a leader dies?").click();
   await expect(id(page, "step-title")).toHaveText("Broker 3 is killed");
@@ -114,11 +118,7 @@ test("an open lesson can be continued, and a finished one has a mark", async ({ 
   await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
   await expect(page.locator("#continue")).toHaveText("Continue: What happens when a leader dies?");
   await page.locator("#continue").click();
-  for (let step = 2; step <= 4; step++) {
-    await id(page, "next").click();
-    for (const name of ["show-me", "finish-clip"]) if (await id(page, name).isVisible()) await id(page, name).click();
-  }
-  await id(page, "next").click();
+  for (let step = 1; step <= 4; step++) await pressNext(page);
   await expect(id(page, "remember").getByRole("listitem")).toHaveCount(3);
   await id(page, "home").click();
   await expect(question(page, "What happens when a leader dies?")).toHaveAttribute("data-done", "");
@@ -135,6 +135,7 @@ test("lessons and practice have the same subjects", async ({ page }) => {
 
 test("the calculator opens from the start page, more than once", async ({ page }) => {
   await visit(page);
+  await unfold(page);
   for (let time = 0; time < 2; time++) {
     await question(page, "Size a cluster").click();
     await expect(page.getByRole("dialog", { name: "How big a cluster?" })).toBeVisible();
@@ -175,6 +176,7 @@ test("a file can be opened from the start page and shared, and an invalid one is
 
 test("no dialog blocks the start page unseen", async ({ page }) => {
   await visit(page);
+  await unfold(page);
   await page.keyboard.press("?");
   await expect(page.getByRole("dialog", { name: "Legend" })).toBeVisible();
   await page.keyboard.press("Escape");

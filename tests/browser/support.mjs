@@ -156,10 +156,16 @@ async function clickIfThere(page, name) {
   if (await id(page, name).isVisible()) await id(page, name).click();
 }
 
+/** Presses the main button of a step until it is Next, and then once more. */
+export async function pressNext(page) {
+  await expect(id(page, "step-number")).toBeVisible();
+  for (const name of ["show-me", "play-clip", "finish-clip"]) await clickIfThere(page, name);
+  await id(page, "next").click();
+}
+
 /** Opens the next step, and plays its clip without a guess. */
 export async function goOn(page) {
-  for (const name of ["play-clip", "finish-clip"]) await clickIfThere(page, name);
-  await id(page, "next").click();
+  await pressNext(page);
   for (const name of ["show-me", "play-clip"]) await clickIfThere(page, name);
   await arrive(page);
 }

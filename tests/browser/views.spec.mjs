@@ -1,6 +1,6 @@
 // The four views of the header, their details, and the ways from one to another.
 
-import { arrive, expect, expectAccessible, id, open, test, visit } from "./support.mjs";
+import { arrive, expect, expectAccessible, id, open, pressNext, test, visit } from "./support.mjs";
 
 const marked = (page) => page.getByRole("group", { name: "Views" }).getByRole("button", { pressed: true });
 const expectView = (page, name) => expect(page.locator(".page")).toHaveAttribute("data-view", name);
@@ -40,7 +40,7 @@ test("another view does not end a lesson, and the next step returns to the lesso
   await expect(id(page, "back-bar")).toHaveText("BrokersGroups");
   await arrive(page);
   await expectAccessible(page);
-  await id(page, "next").click();
+  await pressNext(page);
   await expectView(page, "brokers");
   await expect(id(page, "back-bar")).toHaveCount(0);
 });
@@ -56,16 +56,14 @@ test("in System a topic leads to its flow, and a broker to the brokers", async (
   await expectView(page, "brokers");
 });
 
-test("in Brokers Enter leads inside a replica or the producers, and Shift+Enter opens their menu", async ({ page }) => {
+test("in Brokers the menu of a replica or the producers leads inside", async ({ page }) => {
   await open(page, "./#v1;scenario=broker-dies;at=4");
   for (const [thing, view] of [
     ["cell-P1-B2", "log"],
     ["producers", "keys"],
   ]) {
-    await id(page, thing).press("Shift+Enter");
-    await expect(id(page, "menu")).toContainText("Show events");
-    await page.keyboard.press("Escape");
     await id(page, thing).press("Enter");
+    await page.getByRole("menuitem", { name: `Opens the view ${view}` }).press("Enter");
     await expectView(page, view);
     // The thing is gone, so the keyboard continues in the new view.
     await arrive(page);
