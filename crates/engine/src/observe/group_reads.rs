@@ -1,7 +1,7 @@
 //! Records that each group will never read, and records that it has processed again.
 
 use crate::apps::application::NeverRead;
-use crate::base::{Offset, PartitionId};
+use crate::base::{Offset, PartitionId, RecordId};
 use crate::sim::Focus;
 
 /// Totals of what a group has processed, repeated and missed, over the run so far. A record counts by its
@@ -56,6 +56,14 @@ impl Focus<'_> {
     #[must_use]
     pub fn has_handled(&self, partition: PartitionId, offset: Offset) -> bool {
         self.downstreams[self.group].handled.has(partition, offset)
+    }
+
+    /// Whether the group's failure policy has skipped this record, and no replay has processed it since.
+    #[must_use]
+    pub fn has_skipped(&self, (subject, sequence): RecordId) -> bool {
+        let mut skipped = self.downstreams[self.group].handled.all_skipped();
+        skipped.any(|(_, records)| records.contains(subject, sequence))
+            && !self.applied().is_some_and(|sink| sink.has(subject, sequence))
     }
 
     /// How often `commitSync()` has thrown in the group or in its retry groups, because the user was not authorized or

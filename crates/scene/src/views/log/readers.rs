@@ -29,6 +29,8 @@ pub(crate) struct GroupReadProgress {
     pub(crate) reach: usize,
     /// The columns whose records the group's application has processed.
     pub(crate) got: Vec<usize>,
+    /// The columns of the records that the failure policy has skipped.
+    pub(crate) skipped: Vec<usize>,
     /// The group's committed offset and its lag, as text.
     pub(crate) metrics: String,
     /// The counts of records that the group has missed, processed twice or ignored. Counts of 0 are left out.
@@ -78,11 +80,13 @@ impl GroupReadProgress {
             .find(|owned| owned.partition == id.index);
         let position = owned.map(|owned| owned.processed).max(own.committed).unwrap_or(0);
         let hides = focus.group().consumer.isolation == IsolationLevel::ReadCommitted;
+        let is_skipped = |index: &usize| matches!(strip.columns[*index].content, ColumnContent::Record { id, .. } if focus.has_skipped(id));
         let has_got = |index: &usize| {
             let column = &strip.columns[*index];
             let offset = column.offsets.start;
             let is_aborted = |producer| BracketOutcome::at(log, producer, offset) == BracketOutcome::Aborted;
             matches!(column.content, ColumnContent::Record { .. })
+                && !is_skipped(index)
                 && focus.has_handled(id, offset)
                 && !(hides && column.transaction.is_some_and(is_aborted))
         };
@@ -103,6 +107,7 @@ impl GroupReadProgress {
             }),
             reach: strip.border(position),
             got: (0..strip.columns.len()).filter(has_got).collect(),
+            skipped: (0..strip.columns.len()).filter(is_skipped).collect(),
             metrics: format!("{committed} · lag {}", grouped(own.lag)),
             // The counts cover the whole topic, so only partition 0 shows them.
             counts: if id.index == 0 { counts(focus) } else { Vec::new() },

@@ -98,7 +98,9 @@ fn got(sheet: &Sheet, log: &PlacedLog, reader: &GroupReadProgress, way: Rect) ->
                 ..tile.with_look(RecordLook::Plain)
             };
             tiles.extend(tile(sheet, log, index, rect).map(plain));
-        } else if has_skipped && matches!(column.content, ColumnContent::Record { .. }) {
+        } else if reader.skipped.contains(&index)
+            || has_skipped && matches!(column.content, ColumnContent::Record { .. })
+        {
             shapes.extend(symbols::cross_symbol(rect.centre(), 0.45 * side, Ink::Bad));
         }
     }

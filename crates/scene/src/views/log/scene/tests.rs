@@ -351,3 +351,13 @@ fn compaction_does_not_change_the_newest_record_of_a_key() {
     assert!(said(1).contains("anna at offset 4, ben at offset 5"), "{}", said(1));
     assert!(said(2).contains("anna at offset 4, ben at offset 5"), "{}", said(2));
 }
+
+#[test]
+fn a_skipped_record_counts_as_processed_only_after_the_replay() {
+    let mut run = run("rewind-the-group", &[]);
+    for (at_ms, processed, skipped) in [(20_000, 4, 2), (48_000, 6, 0)] {
+        let scene = at(&mut run, at_ms, None);
+        let reader = &scene.topics[0].replicas[0].readers[0];
+        assert_eq!((reader.got.len(), reader.skipped.len()), (processed, skipped));
+    }
+}
