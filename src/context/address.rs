@@ -142,11 +142,11 @@ pub(super) fn open(is_first: bool) -> OpenedLink {
     }
     match playback_of(&link, link.lesson()) {
         Ok(playback) => OpenedLink {
-            playback: Some(playback),
             problems: match problems.is_empty() {
-                true => moved_lesson_notice(&fragment),
+                true => moved_lesson_notice(&fragment).or_else(|| stale_changes_notice(playback.run().plan())),
                 false => Some(link_problems(&problems, "The rest is open.")),
             },
+            playback: Some(playback),
             link_state: LinkedPage {
                 view_id: link
                     .view_id
@@ -191,6 +191,16 @@ fn moved_lesson_notice(fragment: &str) -> Option<Problems> {
         title: MovedLink::TITLE.to_owned(),
         outcome: MovedLink::parse(fragment)?.notice()?,
         lines: Vec::new(),
+    })
+}
+
+/// Returns the notice for a link whose changes name keys or partitions that its lesson no longer has.
+fn stale_changes_notice(plan: &Plan) -> Option<Problems> {
+    let lines = plan.unknown_targets();
+    (!lines.is_empty() && !plan.scenario.steps.is_empty()).then(|| Problems {
+        title: "Some changes in this link do not apply.".to_owned(),
+        outcome: "The lesson may have changed since the link was made. The rest is open.".to_owned(),
+        lines,
     })
 }
 

@@ -24,3 +24,17 @@ test("a lesson is partly done if one of its old parts was done", async ({ page }
   await expect(page.locator(`[data-lesson="${lesson}"]`)).toHaveAttribute("data-begun", "");
   await expect(page.locator("[data-done]")).toHaveAttribute("data-lesson", "world-cup");
 });
+
+test("a link from before a lesson was rebuilt opens it, and names the changes that no longer apply", async ({
+  page,
+}) => {
+  for (const [link, problem] of [
+    ["celebrity-ad;step=3;@19=key:salt:4:ad-1", "the salt for ad-1 has no effect"],
+    ["kafka-in-one-picture;step=2;@5=crash:b3", /b3|broker 3/],
+  ]) {
+    await page.goto("about:blank");
+    await visit(page, `./#v1;scenario=${link}`);
+    await expect(id(page, "problems")).toContainText(problem);
+    await expect(page.locator(".drawing-picture")).toBeVisible();
+  }
+});

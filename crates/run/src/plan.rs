@@ -1,7 +1,7 @@
 //! What a run is made from. It fits in a link, and always gives the same run.
 
 use partitura_engine::base::Micros;
-use partitura_engine::setup::{ScopedSetting, Setting, Setup, apply_all, check_nodes, validate};
+use partitura_engine::setup::{ScopedSetting, Setting, Setup, apply_all, check_nodes, unknown_targets, validate};
 use partitura_engine::sim::Command;
 use partitura_lesson::Scenario;
 use partitura_lesson::challenge::Challenge;
@@ -77,6 +77,17 @@ impl Plan {
             check_nodes(&action.command, &known).map_err(|problem| problem.message)?;
         }
         Ok(setup)
+    }
+
+    /// Returns a sentence for each change that names a key or a partition which the run does not have.
+    pub fn unknown_targets(&self) -> Vec<String> {
+        let Ok(mut setup) = self.configured() else {
+            return Vec::new();
+        };
+        setup
+            .commands
+            .extend(self.actions.iter().map(|action| (action.at_us, action.command.clone())));
+        unknown_targets(&setup)
     }
 
     /// Sets a value. The scenario's own value counts as no change, unless the script or a preset would

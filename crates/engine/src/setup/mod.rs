@@ -42,7 +42,7 @@ pub use topic::TopicSetup;
 pub(crate) use topic::topic_settings;
 pub use validate::{
     SetupProblem, all_groups, check_command, check_group, check_group_count, check_nodes, find_named, notes,
-    notes_with_actions, problems, validate,
+    notes_with_actions, problems, unknown_targets, validate,
 };
 
 use crate::apps::systems::SystemsConfig;

@@ -22,6 +22,7 @@ pub use command::{check_command, check_nodes};
 pub(super) use lists::find_in;
 pub use lists::{all_groups, check_group, check_group_count, find_named};
 pub use notes::{notes, notes_with_actions};
+pub use unknown_targets::unknown_targets;
 
 use super::decimal;
 use super::setting::{OF_CLASSIC_GROUPS, Setting, SettingKind};

@@ -27,7 +27,7 @@ pub fn notes(setup: &Setup) -> Vec<String> {
     notes.extend(jitter_without_backoff(setup));
     notes.extend(slow_records_without_effect(setup));
     notes.extend(super::share_groups::notes(setup));
-    notes.extend(super::unknown_targets::notes(setup));
+    notes.extend(super::unknown_targets(setup));
     notes.extend(super::zones::rack_without_selector(setup));
     notes.extend(super::other_brokers::ignored_priority(setup));
     let ids = setup.broker_ids.0.len();

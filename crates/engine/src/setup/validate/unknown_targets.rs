@@ -6,7 +6,8 @@ use crate::setup::{Scope, Setup};
 use crate::trace::{AdminCall, Command};
 
 /// Returns a note for each key or partition that a salt or a poison pill names, but that no record of the scenario has.
-pub(super) fn notes(setup: &Setup) -> Vec<String> {
+#[must_use]
+pub fn unknown_targets(setup: &Setup) -> Vec<String> {
     let mut notes = Vec::new();
     for (index, topic) in setup.topics.iter().enumerate() {
         let later = setup.commands_for(index).filter_map(|(_, command)| match command {
