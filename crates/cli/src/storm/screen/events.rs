@@ -4,7 +4,7 @@ use partitura_engine::apps::application::{ConsumerRole, Destination};
 use partitura_engine::base::{EventId, Micros, NodeId, Offset, PartitionId, RecordId};
 use partitura_engine::log::FailureWhy;
 use partitura_engine::sim::Focus;
-use partitura_engine::trace::{Event, Fact, PositionWhy};
+use partitura_engine::trace::{CommandFact, Event, Fact, PositionWhy, ProcessFault};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What has happened in the main topic, a retry topic or the DLQ.
@@ -70,6 +70,14 @@ impl EventCounts {
         for event in focus.trace().since(self.seen) {
             assert_eq!(event.id, self.seen + 1, "invariant trace-is-complete");
             self.seen = event.id;
+            // A closing consumer gives up its records at once, although its last commit can take long.
+            if let Fact::Commanded(CommandFact::Process {
+                node,
+                fault: ProcessFault::Stop,
+            }) = event.fact
+            {
+                self.failing.retain(|record| record.node != node);
+            }
             if let NodeId::Consumer(number) = event.node
                 && focus.is_of_group(event)
                 && let Some(app) = focus.consumer_app(number)

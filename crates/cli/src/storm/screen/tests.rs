@@ -30,6 +30,7 @@ fn seeds_that_once_failed_pass() {
         28_100_880, // A blocked consumer still claims a partition whose new owner has no position yet.
         28_101_060, // A partition has lost its commit, was reset to its end, and is between two owners.
         28_101_605, // Beside share groups, a group loses all its consumers after every record has failed.
+        29_000_777, // A consumer with a failing record is stopped, and waits for its last commit.
     ];
     for seed in seeds {
         assert_eq!(play(&Storm::with_failures(seed)).violation, None, "seed {seed}");
