@@ -134,7 +134,7 @@ fn Seeking() -> Html {
     let on_intent = context.on_intent();
     let Some(seek) = playback
         .seek()
-        .filter(|seek| seek.to.saturating_sub(seek.from) > SHORT_US)
+        .filter(|seek| playback.is_seeking() && seek.to.saturating_sub(seek.from) > SHORT_US)
     else {
         return Html::default();
     };

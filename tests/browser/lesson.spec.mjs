@@ -243,11 +243,11 @@ test.describe("on a phone", () => {
 });
 
 test("the last picture stays while the run is on its way to a step", async ({ page }) => {
-  await visit(page, "./#v1;scenario=celebrity-ad;step=1");
+  await visit(page, "./#v1;scenario=no-key-at-all;step=1");
   const picture = page.locator(".drawing-picture");
   const before = await picture.innerHTML();
   await page
-    .getByRole("button", { name: /^Step 4/ })
+    .getByRole("button", { name: /^Step 3/ })
     .last()
     .click();
   await expect(page.locator(".seeking")).toBeVisible();
