@@ -208,6 +208,7 @@ test("a metric and a question take their number from what changes in the step", 
   await press(page, "Preview");
   await expect(id(page, "step-title")).toHaveText("One key is hot");
   await page.keyboard.press("p");
+  await id(page, "play-clip").click();
   await frames(page, 30);
   await expect(id(page, "slide").getByTestId("figure")).toContainText(/Waiting[1-9]/);
   await expect(id(page, "caption").locator("strong")).toHaveText("One key is hot");

@@ -81,6 +81,7 @@ test("an empty group can be deleted, and its state is then Dead", async ({ page 
   await open(page, "./#v1;scenario=world-cup;at=6;room=groups;@1=consumers:0");
   await id(page, "groups-menu").click();
   await id(page, "menu").getByText("More…").click();
+  await arrive(page);
   await id(page, "menu").getByText("Delete the group").click();
   await id(page, "play").click();
   await playUntil(page, (expect) => expect(id(page, "groups-state")).toContainText("Dead"));
