@@ -69,7 +69,7 @@ test("in the practice, what is typed into it answers no question", async ({ page
   await page.keyboard.type("offset");
   await expect(id(page, "search")).toHaveValue("offset");
   await page.keyboard.press("Enter");
-  await expect(page).toHaveURL(/scenario=kafka-in-one-picture;step=2/);
+  await expect(page).toHaveURL(/scenario=before-or-after/);
 });
 
 test("what was typed before the app is searched, also if some texts do not arrive", async ({ page, complaints }) => {

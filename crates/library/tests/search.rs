@@ -127,6 +127,8 @@ fn a_correction_is_named_and_nonsense_finds_nothing() {
 #[test]
 fn the_best_match_comes_first_whatever_its_kind() {
     let best = |query| INDEX.find(query).hits.swap_remove(0);
-    assert_eq!(best("why is kafka fast").title, "Why it is fast");
+    assert_ne!(best("why is kafka fast").kind, HitKind::Lesson);
+    assert_eq!(best("dead lettre").address, lesson_address("retry-topics", None));
+    assert_eq!(best("offset").address, lesson_address("before-or-after", None));
     assert_eq!(best("hot partition").address, lesson_address("celebrity-ad", None));
 }

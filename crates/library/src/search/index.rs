@@ -5,7 +5,7 @@ use super::words::{name_key, stem, words};
 use std::collections::BTreeMap;
 
 // The score of a word, by the highest-ranking field of the document that contains it.
-const IN_NAME: u32 = 80;
+pub(super) const IN_NAME: u32 = 80;
 const IN_ALIAS: u32 = 50;
 pub(super) const IN_TITLE: u32 = 40;
 /// The score that a word approaches as it occurs more often in the body text. It is added to the score for a name,

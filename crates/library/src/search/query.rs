@@ -1,7 +1,7 @@
 //! Answers a query: corrects its typos, and ranks the documents that have its words.
 
 use super::document::{Document, HitKind};
-use super::index::{IN_TITLE, Scores, SearchIndex};
+use super::index::{IN_NAME, IN_TITLE, Scores, SearchIndex};
 use super::words::{name_key, stem, without_stop_words, words};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -73,9 +73,10 @@ impl SearchIndex {
             let found = found.filter(move |(document, _)| document.kind == kind);
             found.take(kind.max_hits())
         };
+        // All strong matches count as equally good, so a lesson stays above a section on a special case.
         let mut kinds = HitKind::ALL;
         sort_by_key(&mut kinds, |kind| {
-            Reverse(of_kind(*kind).next().map(|(_, points)| points))
+            Reverse(of_kind(*kind).next().map(|(_, points)| points.min(IN_NAME)))
         });
         let found = kinds.into_iter().flat_map(of_kind);
         let hits: Vec<Hit> = found
