@@ -49,6 +49,23 @@ export const test = base.extend({
 export async function stopTime(context) {
   await context.addInitScript(installClock);
   await context.addInitScript(endAnimations);
+  await context.addInitScript(countLessonRequests);
+}
+
+/** Keeps `pendingLessons` up to date. A lesson arrives in real time, so frames that pass before that do not move its run. */
+function countLessonRequests() {
+  globalThis.pendingLessons = 0;
+  const counted = (url, promise) => {
+    if (!url?.endsWith(".toml")) return promise;
+    pendingLessons++;
+    return promise.finally(() => realSetTimeout(() => pendingLessons--));
+  };
+  const { fetch } = globalThis;
+  const { arrayBuffer } = Response.prototype;
+  globalThis.fetch = (request, options) => counted(request.url, fetch(request, options));
+  Response.prototype.arrayBuffer = function () {
+    return counted(this.url, arrayBuffer.call(this));
+  };
 }
 
 /**
@@ -113,8 +130,12 @@ export const paintedPixels = (page) =>
 export async function visit(page, address = "./") {
   await page.goto(address);
   await expect(page.locator("#loading")).toHaveCount(0);
-  // If only the part behind the # has changed, the open page gets the new link in its next turn.
-  await page.evaluate(() => new Promise((done) => realSetTimeout(done)));
+  // If only the part behind the # has changed, the open page gets the new link in its next turn, and may then
+  // have to fetch the lesson.
+  await page.evaluate(async () => {
+    do await new Promise((done) => realSetTimeout(done));
+    while (globalThis.pendingLessons > 0);
+  });
   await arrive(page);
 }
 
