@@ -12,6 +12,14 @@ use partitura_format::{grouped, shortened, signed};
 /// The maximum length of a displayed key, in characters. Longer keys are shortened.
 const MAX_LETTERS: usize = 24;
 
+/// Returns the partition count that keys are hashed with. New partitions count only once a producer has refreshed its
+/// metadata, which takes up to `metadata.max.age.ms`.
+pub(crate) fn known_partitions(view: &ClusterView) -> u16 {
+    let actual = view.partitions.len() as u16;
+    let known = view.producers.iter().filter_map(|producer| producer.known_partitions);
+    known.max().map_or(actual, |known| known.min(actual))
+}
+
 /// Returns the lines that explain the partition of the last record that any producer sent; empty before the first
 /// record. If that record has a key, the key of the subject `about` is explained instead.
 #[must_use]
@@ -31,7 +39,7 @@ pub(crate) fn lines(world: Focus, view: &ClusterView, about: Option<KeyId>) -> V
     let ignores = class.is_built_in() && setup.partitioner_ignore_keys;
     let sent = Sent {
         last,
-        partitions: u32::try_from(view.partitions.len()).unwrap_or(u32::MAX),
+        partitions: known_partitions(view).into(),
         texts: world.dictionary(),
     };
     match last.key.filter(|_| !ignores) {

@@ -245,6 +245,8 @@ pub struct ProducerView {
     pub backlog: u64,
     /// The last record that was sent.
     pub last: Option<LastSentView>,
+    /// The partition count in the producer's metadata. `None` before it has any, and for a real client.
+    pub known_partitions: Option<u16>,
     /// Bytes used of `buffer.memory`.
     pub buffered_bytes: u64,
     /// The time until which the producer is throttled for exceeding its quota. `None` if it is not throttled.

@@ -232,6 +232,11 @@ impl Producer {
         self.sender.in_flight()
     }
 
+    /// The partition count in the producer's metadata. 0 before the first response.
+    pub(crate) fn known_partitions(&self) -> u32 {
+        self.metadata.partitions()
+    }
+
     /// The last record that was sent.
     #[must_use]
     pub fn last_sent(&self) -> Option<LastSent> {

@@ -29,6 +29,9 @@ impl Focus<'_> {
                 subject: last.subject,
                 partition: u16::try_from(last.partition).unwrap_or(u16::MAX),
             }),
+            known_partitions: u16::try_from(producer.known_partitions())
+                .ok()
+                .filter(|count| *count > 0),
             buffered_bytes: producer.buffered_bytes(),
             throttled_until_us: producer.throttled_until(self.now),
         });
@@ -40,6 +43,7 @@ impl Focus<'_> {
             blocked: false,
             backlog: 0,
             last: None,
+            known_partitions: None,
             buffered_bytes: 0,
             throttled_until_us: None,
         });

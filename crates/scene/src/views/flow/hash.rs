@@ -112,14 +112,20 @@ pub(super) fn chains(
     classes.retain(|class| !(ignores_keys && class.is_built_in()));
     classes.truncate(if keys.len() == 1 { 2 } else { 1 });
     let is_alone = keys.len() * classes.len() == 1;
+    let partitions = computation::known_partitions(view);
     let mut chains = Vec::new();
     for (subject, key) in keys {
         let colour = subject.map_or(Colour::NONE, |subject| highlights.palette.colour(subject));
         let name = subject.map(|subject| palette.text(subject)).filter(|name| *name != key);
         let all = classes
             .iter()
-            .filter_map(|class| boxes(class, name, key, view.partitions.len() as u32, is_alone));
+            .filter_map(|class| boxes(class, name, key, partitions.into(), is_alone));
         chains.extend(all.map(|boxes| HashChain { colour, boxes }));
+    }
+    if usize::from(partitions) < view.partitions.len() {
+        for modulo in chains.iter_mut().filter_map(|chain| chain.boxes.last_mut()) {
+            modulo.step += ", stale metadata";
+        }
     }
     if chains.is_empty()
         && let [rule, result] = &computation::lines(world, view, None)[..]

@@ -20,6 +20,7 @@ pub(super) use tail::{FlowDatabase, FlowOutput, FlowSum};
 
 use super::columns::{Columns, Extras};
 use super::hash::{self, HashChain};
+use crate::computation::known_partitions;
 use crate::drawing::DrawingRequest;
 use crate::marks::Highlights;
 use crate::rates::usual_rate;
@@ -43,6 +44,8 @@ pub(in crate::views::flow) struct FlowModel {
     pub(super) highlights: FlowHighlights,
     pub(super) topic: String,
     pub(super) partitions: u16,
+    /// The partition count in the producers' metadata.
+    known_partitions: u16,
     /// The name of the group, and its state unless that is stable.
     pub(super) group: (String, Option<&'static str>),
     pub(super) is_shared: bool,
@@ -199,6 +202,7 @@ impl FlowModel {
             columns,
             topic: world.topic().name.clone(),
             partitions: view.partitions.len() as u16,
+            known_partitions: known_partitions(&view),
             group: match moment.shared {
                 Some(group) => (group.id.clone(), None),
                 None => (view.group.id.clone(), consumers::group_notice(&moment)),
@@ -246,7 +250,7 @@ impl FlowModel {
         match self.is_keyless {
             true => "no key".to_owned(),
             false if self.has_real_records => "partitioner".to_owned(),
-            false => format!("hash mod {}", self.partitions),
+            false => format!("hash mod {}", self.known_partitions),
         }
     }
 

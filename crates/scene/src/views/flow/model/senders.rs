@@ -2,6 +2,7 @@
 
 use super::sources::partition_by;
 use super::{FlowSource, ModelInputs};
+use crate::computation::known_partitions;
 use crate::views::flow::hash::partitioners;
 use partitura_lesson::Target;
 
@@ -39,7 +40,7 @@ pub(super) fn senders(moment: &ModelInputs, sources: &[FlowSource]) -> Option<Ve
         Some(FlowSender {
             name: label.unwrap_or_else(|| format!("producer {number}")),
             hash: class.by_key().hash()?.algorithm.name(),
-            partition: partition_by(&class, &source.name, moment.view.partitions.len() as u16)?,
+            partition: partition_by(&class, &source.name, known_partitions(moment.view))?,
         })
     };
     let producers = moment.view.producers.iter();

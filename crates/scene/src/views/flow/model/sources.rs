@@ -1,6 +1,7 @@
 //! The keys on the left, and the bands that lead from them to the lanes.
 
 use super::{FlowHighlights, FlowLane, ModelInputs};
+use crate::computation::known_partitions;
 use crate::real_clients::producer_names;
 use crate::views::flow::columns::Columns;
 use crate::views::flow::hash::partitioners;
@@ -58,7 +59,7 @@ pub(super) fn typed_keys(moment: &ModelInputs) -> Vec<TypedKey> {
     let classes = partitioners(moment.world, moment.view);
     let partitions = classes
         .iter()
-        .filter_map(|class| partition_by(class, key, moment.view.partitions.len() as u16));
+        .filter_map(|class| partition_by(class, key, known_partitions(moment.view)));
     let typed = |partition| TypedKey {
         text: key.to_owned(),
         subject: moment.world.dictionary().find_key(key),

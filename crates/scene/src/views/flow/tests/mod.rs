@@ -92,3 +92,17 @@ fn the_arrow_of_a_redrive_leads_where_the_dead_letters_go() {
     assert_eq!(goals("topic"), (None, 3));
     assert_eq!(goals("retry-topic"), (Some(record::Station::Retry(1)), 1));
 }
+
+#[test]
+fn keys_are_hashed_with_the_partition_count_that_the_producers_know() {
+    let link = "empty-cluster;rate=20;metadata.max.age.ms=20000;@5=add-partitions:4";
+    for (at_us, count, ending) in [
+        (10_000_000, 3, "mod 3, stale metadata: P1."),
+        (30_000_000, 4, "mod 4: P3."),
+    ] {
+        let model = model_with(&open(link, at_us), WIDE, Some("anna"));
+        assert_eq!(model.partitioner(), format!("hash mod {count}"));
+        let chain = model.hash[0].description();
+        assert!(chain.ends_with(ending), "{chain}");
+    }
+}
