@@ -180,7 +180,7 @@ commands! {
 
     /// Sets the key distribution of the workload.
     1 Distribution(distribution: KeyDistribution => ()) for Topic
-        | (_) [] trace "other keys" page "changed the keys" mark "new keys";
+        | (_) [] trace "other keys" page "changed the key distribution" mark "new key distribution";
 
     /// Sets the keys for which the workload generates records.
     1 Keys(keys: Vec<String> => ()) for Topic
