@@ -24,7 +24,9 @@ impl<const SHORT_MS: u64> Meter<SHORT_MS> {
     /// The shortest pause that can count as stopped traffic. Shorter pauses are normal, because records come in
     /// batches.
     const PAUSE_US: Micros = 600_000;
-    /// The minimum window length while there are few records, because a single record does not define a rate.
+    /// After a pause of this length, the earlier records say nothing about the rate.
+    const EXPIRY_US: Micros = 5_000_000;
+    /// The minimum window length while there are few records, because a single record or burst does not define a rate.
     const MIN_SPAN_US: Micros = 1_000_000;
 
     /// Counts a record. Returns the factor by which the weight of the earlier records was scaled, which is usually 1.
@@ -34,6 +36,8 @@ impl<const SHORT_MS: u64> Meter<SHORT_MS> {
         let factor = if self.records == 0.0 {
             self.since_us = at_us;
             1.0
+        } else if self.is_silent(at_us) && at_us - self.last_us > Self::EXPIRY_US {
+            self.shorten(0.0, at_us)
         } else if self.is_silent(at_us) {
             // Exclude the pause from the new rate.
             self.since_us += at_us - self.last_us;
@@ -67,7 +71,12 @@ impl<const SHORT_MS: u64> Meter<SHORT_MS> {
     }
 
     fn span_us(&self, now: Micros) -> Micros {
-        let min_us = if self.records < 4.0 { Self::MIN_SPAN_US } else { 1 };
+        let is_one_burst = self.last_us == self.since_us;
+        let min_us = if self.records < 4.0 || is_one_burst {
+            Self::MIN_SPAN_US
+        } else {
+            1
+        };
         now.saturating_sub(self.since_us).max(min_us)
     }
 
@@ -104,6 +113,14 @@ mod tests {
         meter.forget(now);
         let now = count(&mut meter, now, 400, 2_000);
         assert!((meter.per_s(now) - 500.0).abs() < 35.0, "{}", meter.per_s(now));
+    }
+
+    #[test]
+    fn a_burst_after_a_long_pause_does_not_revive_the_old_rate() {
+        let mut meter = Meter::default();
+        let now = count(&mut meter, 0, 500, 10_000);
+        let now = count(&mut meter, now + 60_000_000, 5, 0);
+        assert_eq!(meter.per_s(now), 5.0);
     }
 
     #[test]
