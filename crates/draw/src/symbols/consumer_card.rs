@@ -83,13 +83,7 @@ impl ConsumerCard {
         let mut shapes = self.frame(rect);
         let card = CardLayout(rect);
         let ink = self.symbol.ink();
-        let percent = self.symbol.busy.map(|busy| {
-            if busy < 0.005 {
-                "idle".to_owned()
-            } else {
-                percent_rounded((1_000.0 * busy) as u64)
-            }
-        });
+        let percent = self.symbol.busy.map(|busy| percent_rounded((1_000.0 * busy) as u64));
         let timeout = self.timeout.clone().filter(|_| card.has_two_rows());
         let state = timeout.or_else(|| self.notice.clone()).or(percent);
         let (left, right) = card.content_span();
