@@ -13,6 +13,8 @@ use partitura_lesson::Speed;
 
 /// The rate of the runs that compare `acks`, in records per second.
 const COMPARED_RATE: &str = "20";
+/// The compared producers start once the topic exists. Otherwise `send()` blocks for a different time in each run.
+const COMPARED_START_MS: &str = "2500";
 
 impl Playback {
     /// Carries out a preset now, and plays on.
@@ -36,6 +38,7 @@ impl Playback {
     pub(super) fn compare_acks(&mut self) -> Result<IntentOutcome, String> {
         let mut plan = self.run().plan().unchanged();
         plan.set(Setting::RATE, COMPARED_RATE)?;
+        plan.set(Setting::START_PRODUCERS_MS, COMPARED_START_MS)?;
         let mut healthy = Run::open(plan.clone())?;
         healthy.advance_to(READY_US, || true);
         let leader = first_leader(healthy.focus()).ok_or("P0 has no leader.")?;
