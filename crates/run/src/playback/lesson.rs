@@ -10,7 +10,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::observe::Measure;
 use partitura_engine::sim::Command;
 use partitura_format::counted;
-use partitura_lesson::{Ask, Details, IntendedSymptoms, Pointer, Speed, Step, ViewId};
+use partitura_lesson::{Ask, Details, IntendedSymptoms, Metric, Pointer, Speed, Step, ViewId};
 use std::ops::Range;
 
 /// A wait that the playback skips, and announces as `8 seconds later`.
@@ -221,6 +221,14 @@ impl Playback {
 
     /// Name and value of the metric of the open step. It is hidden until the question is answered.
     pub fn metric(&self) -> Option<(&str, String)> {
+        let (metric, value) = self.metric_value()?;
+        if metric.observe.is_vacant(self.run().world()) {
+            return Some((&metric.name, "none".to_owned()));
+        }
+        Some((&metric.name, natural_text(value, metric.observe.observe.unit)))
+    }
+
+    fn metric_value(&self) -> Option<(&Metric, u64)> {
         let is_told = self.is_lesson && !self.is_asking() && !self.has_left_lesson();
         let step = self.step().filter(|_| is_told)?;
         let of_control = step.control.as_ref().and_then(|control| control.metric.as_ref());
@@ -228,23 +236,15 @@ impl Playback {
             Some((metric, (_, counts))) => (metric, counts.as_ref().and_then(|counts| counts.metric)),
             None => (step.metric.as_ref()?, self.counted),
         };
-        let value = metric.value(counted, self.run().world())?;
-        if metric.observe.is_vacant(self.run().world()) {
-            return Some((&metric.name, "none".to_owned()));
-        }
-        Some((&metric.name, natural_text(value, metric.observe.observe.unit)))
+        Some((metric, metric.value(counted, self.run().world())?))
     }
 
     /// Whether the open step counts its own losses, and has none. Its picture then leaves out those of earlier steps.
     pub fn has_only_earlier_losses(&self) -> bool {
-        let counted = self
-            .step()
-            .and_then(|step| step.metric.as_ref())
-            .map(|metric| &metric.observe);
-        let counts_own_losses = counted.is_some_and(|counted| {
-            counted.since.is_some() && [Measure::LOST, Measure::LOST_BY_GROUP].contains(&counted.observe)
-        });
-        counts_own_losses && self.metric().is_some_and(|(_, value)| value == "0")
+        let Some((metric, 0)) = self.metric_value() else {
+            return false;
+        };
+        metric.observe.since.is_some() && [Measure::LOST, Measure::LOST_BY_GROUP].contains(&metric.observe.observe)
     }
 
     /// Whether the summary of the lesson is shown in place of its last step.
