@@ -34,7 +34,7 @@ impl FlowScene {
             let right = left + 0.93 * label.width();
             if let Some((destination, about)) = leads {
                 self.hints
-                    .push(Ink::Faint.text(text_on_baseline(right + 3.0, 16.0, 12.0, "›")));
+                    .push(Ink::Faint.text(text_on_baseline(right + 7.0, 16.0, 12.0, "›")));
                 let rect = Rect::new(left - 3.0, 0.0, (right + 14.0 - left).max(24.0), Columns::HEAD);
                 let said = format!("{}: {about}", label.text);
                 self.add_hotspot(format!("head-{}", head.name), Click::to(destination), rect, said, None);

@@ -62,7 +62,7 @@ impl FlowScene {
             lane.has_position,
         ));
         if lane.skipped > 0 {
-            let length = 0.5 * (rect.right() - position) * lane.skipped as f64 / (lane.skipped as f64 + 20.0);
+            let length = 0.5 * (rect.right() - position) * lane.skipped as f64 / (lane.skipped as f64 + 1.0);
             shapes.extend(striped(
                 Rect::new(rect.right() - 6.0 - length, stretch.y, length, stretch.h),
                 skipped,

@@ -35,6 +35,15 @@ pub(in crate::views::flow) struct FlowHighlights {
     pub(in crate::views::flow) is_slow: bool,
 }
 
+/// Whether the group has passed a record without processing it. Such a record is only counted, and has no tile.
+fn is_skipped(moment: &ModelInputs, record: &NamedRecord) -> bool {
+    let partition = moment.view.partitions.get(usize::from(record.partition));
+    let (Some(offset), Some(position)) = (record.offset, partition.and_then(|partition| partition.position)) else {
+        return false;
+    };
+    record.handled.is_none() && offset < position && moment.traffic.work.skipped(record.partition) > 0
+}
+
 impl FlowHighlights {
     pub(super) fn new(moment: &ModelInputs, rate: f64, speed: f64) -> Self {
         let request = moment.request;
@@ -102,6 +111,7 @@ impl FlowHighlights {
                 .iter()
                 .rev()
                 .filter(is_new)
+                .filter(|record| !is_skipped(moment, record))
                 .filter(|record| titles.iter().all(|(id, _)| *id != record.id));
             let with_text = with_text.filter_map(|record| Some((record.id, title(text(record.id)?, false))));
             let with_text: Vec<_> = with_text.take(MAX_NAMED).collect();

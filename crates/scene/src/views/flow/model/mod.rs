@@ -179,7 +179,9 @@ impl FlowModel {
         let columns = Columns::new(space, view.partitions.len(), extras);
         let usual_rate = usual_rate(world);
         // Less than a second's worth of records; at a low rate, several seconds' worth.
-        let half_lag = (0.7 * usual_rate).max((5.0 * usual_rate).clamp(20.0, 200.0));
+        // A lesson's lag builds up within a short clip, so its piles must grow sooner.
+        let half_lag_s = if moment.is_lesson() { 1.0 } else { 5.0 };
+        let half_lag = (0.7 * usual_rate).max((half_lag_s * usual_rate).clamp(20.0, 200.0));
         let mut lanes = lanes::lanes(&moment, &highlights, &columns);
         let (consumers, links) = consumers::consumers(&moment, &highlights, &lanes, &columns, tail.as_ref());
         lanes::add_travellers(&moment, &highlights, &mut lanes, &consumers);
