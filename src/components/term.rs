@@ -101,7 +101,7 @@ impl Component for Term {
                     onfocus={link.callback(|_: FocusEvent| TermMsg::Show)}
                     onkeydown={on_key}
                 >
-                    { for props.word.split_inclusive('.').map(|part| html! { <>{ part.to_owned() }<wbr /></> }) }
+                    { for props.word.split_inclusive('.').map(|part| html! { <>{ part.to_owned() }if part.ends_with('.') { <wbr /> }</> }) }
                 </span>
                 if let Some(position) = self.tooltip_position {
                     <span class={if props.moment.is_some() { "meaning leads" } else { "meaning" }} role="tooltip" id={self.id.clone()} style={position.style()}>
