@@ -94,11 +94,13 @@ fn section(section: &Section, files: &ChapterFiles) -> Html {
     let address = HandbookAddress::new(&files.chapter.id, &section.anchor);
     let moments = files.moments.iter().filter(|moment| moment.heading == section.anchor);
     let moments: Vec<Html> = moments.filter_map(|one| moment(one, files)).collect();
+    let figures = files.figures.iter().filter(|(heading, _)| *heading == section.anchor);
     html! {
         <section>
             <@{format!("h{}", section.level)} id={element_id(&address)} tabindex="-1">
                 <a href={address.to_string()}>{ &section.title }</a>
             </@>
+            { for figures.map(|(_, figure)| figure.clone()) }
             if !moments.is_empty() { <ul class="handbook-moments" aria-label="See it happen">{ for moments }</ul> }
             <div class="handbook-text">{ Html::from_html_unchecked(section.html.clone().into()) }</div>
         </section>

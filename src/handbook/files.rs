@@ -1,10 +1,12 @@
 //! Fetches what one page of the handbook shows.
 
+use super::figure::figure;
 use crate::context::library;
 use futures::future::{try_join, try_join_all};
 use partitura_lesson::Scenario;
 use partitura_library::handbook::{Chapter, HandbookStep};
 use std::collections::BTreeSet;
+use yew::Html;
 
 #[derive(PartialEq)]
 pub struct ChapterFiles {
@@ -15,6 +17,8 @@ pub struct ChapterFiles {
     pub moments: Vec<HandbookStep>,
     /// The lessons that `moments` link to.
     pub lessons: Vec<Scenario>,
+    /// The pictures, each with the anchor of its heading.
+    pub figures: Vec<(String, Html)>,
 }
 
 pub async fn load(id: String) -> Result<ChapterFiles, String> {
@@ -26,7 +30,11 @@ pub async fn load(id: String) -> Result<ChapterFiles, String> {
     let chapters = try_join_all(wanted.map(|id| library::chapter(id)));
     let (chapters, lessons) = try_join(chapters, library::lessons(lessons)).await?;
     let mut chapters = chapters.into_iter();
+    let figures = moments
+        .iter()
+        .filter_map(|step| Some((step.heading.clone(), figure(step, &lessons)?)));
     Ok(ChapterFiles {
+        figures: figures.collect(),
         chapter: chapters.next().unwrap_or(contents),
         next: chapters.next(),
         moments,

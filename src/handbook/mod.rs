@@ -1,6 +1,7 @@
 //! The handbook in the page. `partitura_library::handbook` turns its Markdown into HTML.
 
 pub mod chapter;
+mod figure;
 pub mod files;
 
 use crate::context::library::{Loaded, use_loaded};
