@@ -17,17 +17,19 @@ fn routes_of(run: &Run, subject: &str) -> Vec<Route> {
 }
 
 #[test]
-fn a_salt_splits_one_route_into_three_with_the_same_rate() {
-    let mut run = lesson_at("celebrity-ad", 19_000_000);
-    let before = routes_of(&run, "tacos");
-    assert_eq!((before.len(), before[0].partition), (1, 1));
-    assert!((before[0].per_s - 18.0).abs() < 4.0, "{before:?}");
+fn a_salt_splits_one_route_into_eight_with_the_same_rate() {
+    let busy = Scenario::parse(include_str!("../../../../../benches/hot-key.toml")).unwrap();
+    let mut run = Run::open(Plan::new(Rc::new(busy))).unwrap();
+    run.advance_to(19_000_000, || true);
+    let before = routes_of(&run, "ad-1");
+    assert_eq!((before.len(), before[0].partition), (1, 3));
+    assert!((before[0].per_s - 600.0).abs() < 40.0, "{before:?}");
 
-    run.advance_to(23_000_000, || true);
-    let after = routes_of(&run, "tacos");
-    assert_eq!(after.len(), 3, "{after:?}");
+    run.advance_to(20_300_000, || true);
+    let after = routes_of(&run, "ad-1");
+    assert_eq!(after.len(), 8, "{after:?}");
     assert!(after.iter().all(|route| matches!(route.key, RouteKey::Part(_))));
-    assert!((after.iter().map(|route| route.per_s).sum::<f64>() - 18.0).abs() < 5.0);
+    assert!((after.iter().map(|route| route.per_s).sum::<f64>() - 600.0).abs() < 90.0);
 }
 
 #[test]

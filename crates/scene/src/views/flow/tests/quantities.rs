@@ -7,6 +7,9 @@ use partitura_draw::RecordLook;
 use partitura_engine::base::murmur2::partition_of;
 use proptest::prelude::*;
 
+/// The hot key at a rate so high that chance hardly changes its share.
+const BUSY: &str = "celebrity-ad;rate=1000;processing.ms=2";
+
 fn bands_of<'s>(scene: &'s FlowScene, key: &str) -> Vec<&'s PlacedBand> {
     let source = scene.model.sources.iter().find(|source| source.name == key).unwrap();
     let is_own = |band: &&PlacedBand| band.id.is_some_and(|id| id.source == source.subject);
@@ -19,7 +22,7 @@ fn width(bands: &[&PlacedBand]) -> f64 {
 
 #[test]
 fn a_longer_lag_is_a_longer_pile() {
-    let mut playback = open("celebrity-ad", 0);
+    let mut playback = open(BUSY, 0);
     let mut piles: Vec<(u64, f64)> = Vec::new();
     for seconds in [5, 8, 12, 19] {
         go_to(&mut playback, seconds * 1_000_000);
@@ -35,15 +38,15 @@ fn a_longer_lag_is_a_longer_pile() {
     piles.sort_by_key(|(lag, _)| *lag);
     piles.dedup_by_key(|(lag, _)| *lag);
     assert!(
-        piles.len() > 4 && piles.windows(2).all(|two| two[0].1 < two[1].1),
+        piles.len() > 6 && piles.windows(2).all(|two| two[0].1 < two[1].1),
         "{piles:?}"
     );
 
-    let scene = scene(&open_step("celebrity-ad", 2, 17_000_000));
+    let scene = scene(&open_step(BUSY, 2, 17_000_000));
     let hot = &scene.lanes[1];
     let cold = &scene.lanes[2];
     assert!(
-        hot.pile > 0.4 * (hot.back() + hot.pile - hot.rect.x) && hot.pile > 2.5 * cold.pile,
+        hot.pile > 0.6 * (hot.back() + hot.pile - hot.rect.x) && hot.pile > 2.5 * cold.pile,
         "{} and {}",
         hot.pile,
         cold.pile
@@ -62,11 +65,11 @@ fn a_pile_grows_with_each_record_and_stays_in_its_lane() {
 
 #[test]
 fn widths_add_up_before_and_after_a_salt() {
-    let before = scene(&open("celebrity-ad", 19_000_000));
-    let after = scene(&open("celebrity-ad", 30_000_000));
+    let before = scene(&open(BUSY, 19_000_000));
+    let after = scene(&open(BUSY, 30_000_000));
     for scene in [&before, &after] {
         let all: Vec<&PlacedBand> = scene.bands.iter().collect();
-        assert!((width(&bands_of(scene, "tacos")) / width(&all) - 0.6).abs() < 0.1);
+        assert!((width(&bands_of(scene, "tacos")) / width(&all) - 0.6).abs() < 0.04);
         for (index, lane) in scene.lanes.iter().enumerate() {
             let mut own: Vec<&PlacedBand> = all.iter().copied().filter(|band| band.lane == index).collect();
             assert!((width(&own) - lane.inflow).abs() < 1e-9);
@@ -85,7 +88,7 @@ fn widths_add_up_before_and_after_a_salt() {
     let wide = bands_of(&before, "tacos");
     let thin = bands_of(&after, "tacos");
     assert_eq!((wide.len(), thin.len()), (1, 3));
-    assert!((width(&thin) / width(&wide) - 1.0).abs() < 0.25);
+    assert!((width(&thin) / width(&wide) - 1.0).abs() < 0.08);
 }
 
 #[test]
