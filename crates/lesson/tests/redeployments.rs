@@ -85,6 +85,24 @@ fn a_dlq_is_dropped_only_when_it_is_empty() {
 }
 
 #[test]
+fn redeployed_clients_resume_after_retention_has_deleted_old_records() {
+    let settings = [
+        ("rate", "10"),
+        ("retention.ms", "10000"),
+        ("segment.ms", "5000"),
+        ("log.retention.check.interval.ms", "5000"),
+    ];
+    let actions = [
+        (400_000, RETRY_TOPICS),
+        (410_000, "redeploy-producers:linger.ms=50"),
+        (420_000, "rate:0"),
+    ];
+    let played = Played::new("empty-cluster", &settings, &actions).until(425);
+    assert_eq!(read(&played, ["lost_by_group", "redelivered", "failed", "lag"]), [0; 4]);
+    assert_eq!(played.read("app", "effects"), played.read("app", "sent"));
+}
+
+#[test]
 fn a_wrong_field_is_named() {
     for (action, message) in [
         (
