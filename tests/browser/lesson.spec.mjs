@@ -39,13 +39,13 @@ for (const [width, height] of sizes) {
       await expect(page.locator("body")).not.toContainText("A new leader after nine seconds");
       await expect(id(page, "guess")).toContainText("At once");
 
-      await playUntil(page, (expect) => expect(id(page, "figure")).toHaveText(/Records acknowledged\s*0$/));
+      await playUntil(page, (expect) => expect(id(page, "figure")).toHaveText(/Acknowledged since the crash\s*0$/));
       await playUntil(page, (expect) => expect(id(page, "fast-forward")).toBeVisible());
       await playUntil(page, (expect) => expect(id(page, "caption")).toContainText("Broker 1 becomes the leader"));
       await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText("You said “At once”"));
       await expect(id(page, "step-title")).toHaveText("A new leader after nine seconds");
       await expect(id(page, "verdict")).toContainText("After about 9 seconds");
-      await expect(id(page, "figure")).toHaveText(/Records acknowledged\s*[1-9]/);
+      await expect(id(page, "figure")).toHaveText(/Acknowledged since the crash\s*[1-9]/);
       await expectAccessible(page);
       await expectNothingSticksOut(page);
 

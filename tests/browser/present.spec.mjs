@@ -55,7 +55,7 @@ test("one key of a remote control leads through a lesson, and the answer waits f
   await press(page, "PageDown");
   await playUntil(page, (expect) => expect(id(page, "play")).toHaveAttribute("data-playing", "false"));
   await expect(id(page, "caption")).toHaveText("Writes resume");
-  await expect(id(page, "figure")).toContainText(/Records acknowledged[1-9]/);
+  await expect(id(page, "figure")).toContainText(/Acknowledged since the crash[1-9]/);
   await expect(id(page, "verdict")).toHaveCount(0);
   await press(page, "PageDown");
   await expect(id(page, "verdict")).toContainText("After about 9 seconds");
