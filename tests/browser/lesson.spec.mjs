@@ -154,7 +154,7 @@ test("the stage calculates the partition of the key in the text", async ({ page 
 
 test("a record that newer records have moved out of view keeps its label", async ({ page }) => {
   await visit(page, "./#v1;scenario=world-cup;at=1.900;room=brokers");
-  await expect(id(page, "tags")).toContainText(/← kick-off/i);
+  await expect(id(page, "tags")).toContainText(/← GOAL Messi/);
 });
 
 test("a question can be answered with a number key, and a right answer is confirmed", async ({ page }) => {

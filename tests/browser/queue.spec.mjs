@@ -18,7 +18,7 @@ const metric = (page, name) => value(id(page, name));
 /** One record per second with two seconds of work each, so that at least one worker always has a message. */
 const slow =
   "./#v1;scenario=broker-dies;rate=1;processing.ms=2000;queue.workers=3;queue.visibility.timeout.ms=5000;room=queue";
-const busy = "./#v1;scenario=world-cup;queue.workers=3;share.groups=workers:3;room=queue";
+const busy = "./#v1;scenario=world-cup;processing.ms=60;queue.workers=3;share.groups=workers:3;room=queue";
 
 test("messages are deleted after processing, while the topic keeps its records", async ({ page }) => {
   await open(page, `${busy};at=5.000`);

@@ -1,11 +1,12 @@
 // The largest workloads of the page: three scenes and a file. The specs count their work, and `bench.mjs` measures their
 // time.
 
+const MATCHES = Array.from({ length: 11 }, (_, index) => `match-${index + 1}`).join(",");
+
 /**
  * 12 partitions on 3 brokers, 10 ms network latency, and 10 000 records per second: about 300 records are in flight.
  */
-export const oneRun =
-  "./#v1;scenario=world-cup;partitions=12;rate=10000;key=subject;network.latency.ms=10;linger.ms=5;processing.ms=0;at=3.000;room=brokers";
+export const oneRun = `./#v1;scenario=world-cup;seed=2022;own.keys=finale,${MATCHES};value.bytes=100;max.poll.records=20;partitions=12;rate=10000;key=subject;network.latency.ms=10;linger.ms=5;processing.ms=0;at=3.000;room=brokers`;
 
 /** The same scene twice, side by side, with about 400 records in flight on each side. */
 export const twoRuns = `${oneRun.replace("rate=10000", "rate=13000")};vs.key=none`;

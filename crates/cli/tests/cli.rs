@@ -164,7 +164,7 @@ fn a_run_has_a_summary_as_text() {
 }
 
 /// A leader crashes, partitions are added, and an administrator makes an invalid request.
-const INCIDENT: [&str; 20] = [
+const INCIDENT: [&str; 22] = [
     "run",
     WORLD_CUP,
     "--until",
@@ -177,6 +177,8 @@ const INCIDENT: [&str; 20] = [
     "start.consumers.ms=4s",
     "--set",
     "acks=-1",
+    "--set",
+    "own.keys=anna,bob,carla,dan,eve,finn",
     "--do",
     "10=crash:b1",
     "--do",
@@ -219,6 +221,7 @@ fn a_run_ends_with_the_main_results_and_marks_problems() {
         "! without an owner",
         "! rebalances",
         "! lag grows",
+        "! failed commits",
         "! could not be written",
         "  in the DLQ",
         "! refused requests",
@@ -231,7 +234,7 @@ fn a_run_ends_with_the_main_results_and_marks_problems() {
         assert!(answer.starts_with(expected), "{answer:?} is not {expected:?}");
     }
     assert!(answers[3].contains("skipped by auto.offset.reset"), "{}", answers[3]);
-    assert!(answers[10].contains("from 10 s to"), "{}", answers[10]);
+    assert!(answers[11].contains("from 10 s to"), "{}", answers[11]);
     assert!(!text.contains('\u{1b}'), "no colours where nobody sees them");
 }
 

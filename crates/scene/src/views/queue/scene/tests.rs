@@ -134,7 +134,11 @@ fn the_records_of_all_partitions_count_as_not_done() {
 
 #[test]
 fn each_record_of_a_share_group_shows_its_state() {
-    let mut played = Played::with(&[("share.groups", "workers:3"), ("processing.ms", "50")]);
+    let mut played = Played::with(&[
+        ("share.groups", "workers:3"),
+        ("processing.ms", "50"),
+        ("own.keys", "anna,bob,carla"),
+    ]);
     let scene = played.at_ms(8_000);
     let band = &scene.shares[0];
     assert_eq!(
