@@ -5,6 +5,17 @@ use crate::palette::record_of;
 use crate::views::flow::record::Station;
 use partitura_draw::{Dot, Motion, Sprites, Tile, around};
 
+/// Lays out the picture in the middle of its transitions.
+fn animated_scene(playback: &Playback, motion: &mut Motion, wall_ms: f64) -> FlowScene {
+    let model = model_with(playback, WIDE, None);
+    motion
+        .at(wall_ms, false, true)
+        .begin(WIDE, model.highlights.now, model.highlights.speed);
+    let scene = FlowScene::new(&model, motion);
+    motion.end();
+    scene
+}
+
 /// Plays at that speed, and calls `look` with each layout and its travellers, ten times a second.
 fn watch(playback: &mut Playback, until_us: Micros, frame_us: Micros, mut look: impl FnMut(&FlowScene, &[Tile])) {
     let mut motion = Motion::default();
@@ -13,12 +24,7 @@ fn watch(playback: &mut Playback, until_us: Micros, frame_us: Micros, mut look: 
     while playback.run().now() < until_us {
         go_to(playback, playback.run().now() + frame_us);
         wall_ms += 100.0;
-        let model = model_with(playback, WIDE, None);
-        motion
-            .at(wall_ms, false, true)
-            .begin(WIDE, model.highlights.now, model.highlights.speed);
-        let scene = FlowScene::new(&model, &mut motion);
-        motion.end();
+        let scene = animated_scene(playback, &mut motion, wall_ms);
         sprites.follow_tiles(WIDE, &scene.tiles, true, |from, tile| scene.path_from(from, tile));
         for _ in 0..5 {
             sprites.advance(20.0);
@@ -85,8 +91,8 @@ fn in_a_rebalance_the_links_let_go_and_connect_again() {
         connected.push(scene.links.len());
     });
     connected.dedup();
-    assert_eq!((connected.first(), connected.last()), (Some(&8), Some(&8)));
-    assert!(connected.iter().any(|links| *links <= 2), "{connected:?}");
+    assert_eq!((connected.first(), connected.last()), (Some(&4), Some(&4)));
+    assert!(connected.iter().any(|links| *links <= 1), "{connected:?}");
 }
 
 #[test]
@@ -119,10 +125,69 @@ fn a_band_ends_at_its_own_partition_while_the_keys_change() {
     let link =
         "empty-cluster;partitions=4;rate=40;keys=hot:60;@4=key:none;@6=key:subject;@8=key:salt:8;@10=add-partitions:6";
     watch(&mut open(link, 3_000_000), 12_000_000, 100_000, |scene, _| {
-        for band in &scene.bands {
-            let lane = scene.lanes[band.lane].rect.inset(-8.0);
-            let end = band.at(1.0);
-            assert!((lane.y..=lane.bottom()).contains(&end.y), "{end:?} is outside {lane:?}");
-        }
+        assert_eq!(wrong_destination(scene), None);
     });
+}
+
+/// Describes the first band that misses its partition, or the first record whose path enters another partition.
+fn wrong_destination(scene: &FlowScene) -> Option<String> {
+    for band in &scene.bands {
+        let lane = scene.lanes[band.lane].rect.inset(-8.0);
+        let end = band.at(1.0);
+        if !(lane.y..=lane.bottom()).contains(&end.y) {
+            return Some(format!("a band ends at {end:?}, outside {lane:?}"));
+        }
+    }
+    scene.tiles.iter().find_map(|tile| {
+        let partition = scene.record(tile)?.partition;
+        let mut path = scene.path_from(Station::Source.stop(), tile);
+        // Lanes overlap for a moment when they move aside for new partitions.
+        let own = scene.lane(partition)?.rect;
+        path.retain(|point| !own.overlaps(&around(*point, 1.0, 1.0)));
+        let other = scene.lanes.iter().find(|lane| {
+            let is_entered = path.iter().any(|point| lane.rect.overlaps(&around(*point, 1.0, 1.0)));
+            is_entered && lane.partition.is_some_and(|other| other != partition)
+        })?;
+        Some(format!("a record of P{partition} enters {:?}", other.partition))
+    })
+}
+
+mod sweep {
+    use super::*;
+    use crate::lesson::still::StepPictures;
+    use partitura_lesson::{BUILT_IN, Scenario};
+
+    /// Drawing is slow in a test build, so only every third frame is drawn.
+    const STRIDE: u32 = 3;
+
+    fn first_wrong_frame(pictures: &mut StepPictures, step: usize) -> Option<String> {
+        let mut motion = Motion::default();
+        let mut frame = 0;
+        let mut wrong = None;
+        pictures.watch(step, |pictures| {
+            frame += 1;
+            if frame % STRIDE == 1 && wrong.is_none() {
+                let scene = animated_scene(pictures.playback(), &mut motion, f64::from(frame) * 100.0);
+                wrong = wrong_destination(&scene);
+            }
+        });
+        assert!(frame > 0);
+        wrong
+    }
+
+    #[test]
+    fn in_each_clip_records_head_only_for_their_own_partition() {
+        let mut wrong = Vec::new();
+        for (id, _) in BUILT_IN {
+            let lesson = Scenario::built_in(id).unwrap();
+            let mut pictures = StepPictures::new(lesson.clone()).unwrap();
+            for (index, step) in lesson.steps.iter().enumerate() {
+                if step.view == Some("flow") {
+                    let found = first_wrong_frame(&mut pictures, index);
+                    wrong.extend(found.map(|found| format!("{id} {}: {found}", index + 1)));
+                }
+            }
+        }
+        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    }
 }
