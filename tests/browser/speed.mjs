@@ -10,6 +10,7 @@ import { launchOptions } from "./chromium.mjs";
 import { countDrawing } from "./drawing.mjs";
 import { hotKey, lateStep, limits } from "./scenes.mjs";
 import { serve } from "./server.mjs";
+import { unfold } from "./support.mjs";
 
 const PLAYED_MS = 5_000;
 /** The time that a page gets to come to rest after it has reached its moment. */
@@ -102,6 +103,7 @@ async function pasteTime(browser, url) {
   const { page } = await newPage(browser);
   await page.goto(url);
   await page.locator("#loading").waitFor({ state: "detached" });
+  await unfold(page);
   await page.getByRole("button", { name: "Your cluster" }).click();
   const time = await page.getByLabel("Paste here").evaluate(async (box) => {
     const line = (_, n, replicas = [0, 1, 2].map((next) => (n + next) % 30)) =>
