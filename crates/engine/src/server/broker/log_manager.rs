@@ -19,6 +19,10 @@ pub(super) struct LogTasks {
     pub(super) remote_log: Alarm,
 }
 
+/// Internal topics roll sooner than in Kafka, so that they are compacted sooner. A full segment of 100 MiB would keep
+/// almost a million superseded commits in memory.
+const MAX_INTERNAL_SEGMENT_BYTES: u32 = 1 << 20;
+
 impl Broker {
     pub(super) fn start_log_tasks(&mut self, ctx: &mut Ctx) {
         let config = &self.config;
@@ -45,9 +49,10 @@ impl Broker {
         let node_id = Some(self.throttle.node_id);
         match self.image.topics.get(&topic) {
             Some(state) if is_internal_topic(&state.name) => {
+                let segment_bytes = self.config.groups.offsets_topic_segment_bytes;
                 let own = Arc::new(LogConfig {
                     cleanup: CleanupPolicy::COMPACT,
-                    internal_segment_bytes: self.config.groups.offsets_topic_segment_bytes,
+                    internal_segment_bytes: segment_bytes.min(MAX_INTERNAL_SEGMENT_BYTES),
                     ..LogConfig::default()
                 });
                 let mut config = configs.with_broker_defaults(own, &state.name, node_id);
