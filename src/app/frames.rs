@@ -5,7 +5,7 @@
 //! The loop sleeps while the run is paused, until [`crate::browser::wake_frames`] is called. The run's background work
 //! continues on a timer, which draws nothing.
 
-use crate::browser::{now_ms, set_frame_waker, wake_frames};
+use crate::browser::{media, now_ms, set_frame_waker, wake_frames};
 use crate::components::transport::ClockNodes;
 use crate::context::RunContext;
 use crate::timeline::Playhead;
@@ -13,6 +13,7 @@ use gloo::render::{AnimationFrame, request_animation_frame};
 use gloo::timers::callback::Timeout;
 use partitura_engine::base::Micros;
 use partitura_format::clock_us;
+use partitura_run::heap;
 use partitura_run::playback::Playback;
 use partitura_run::redraw::{FrameTimes, Motion, RedrawSchedule};
 use std::cell::{Cell, RefCell};
@@ -32,6 +33,9 @@ const AWAKE_MS: f64 = 700.0;
 const SPARE_PAUSE_MS: u32 = 8;
 /// How often the frame time and the keyframe metrics are published.
 const SUMMED_EVERY_MS: f64 = 1_000.0;
+/// The heap size at which a run pauses on a phone or a tablet, in bytes. The wasm memory is somewhat larger.
+const MOBILE_MEMORY_BYTES: usize = 180_000_000;
+const DESKTOP_MEMORY_BYTES: usize = 1_000_000_000;
 
 /// The elements that the frame loop updates directly, without Yew.
 struct Targets {
@@ -54,6 +58,23 @@ struct State {
     awake_until_ms: Cell<Option<f64>>,
     drawn: RefCell<Drawn>,
     times: Rc<RefCell<FrameTimes>>,
+    memory_budget_bytes: usize,
+}
+
+impl State {
+    /// Plays until the wall clock reaches `deadline_ms`, or the memory runs out. Returns whether the run may have moved.
+    fn play(&self, playback: &mut Playback, wall_ms: f64, deadline_ms: f64) -> bool {
+        // A server's run cannot be restarted from the page.
+        let has_budget = !playback.run().is_live();
+        let is_over_budget = || has_budget && heap::allocated() > self.memory_budget_bytes;
+        // A paused run may still have to replay its last events, which takes memory only for a moment.
+        let is_moving = playback.is_playing() || playback.seek().is_some();
+        let may_go_on = || now_ms() < deadline_ms && !(is_moving && is_over_budget());
+
+        let has_moved = playback.frame((wall_ms * 1000.0) as u64, may_go_on);
+        playback.enforce_memory_budget(is_over_budget);
+        has_moved
+    }
 }
 
 /// What was drawn last, and when.
@@ -68,6 +89,7 @@ struct Drawn {
 
 impl Frames {
     pub(super) fn start(context: &RunContext) -> Self {
+        let is_mobile = media("(pointer: coarse)").is_some_and(|query| query.matches());
         let state = State {
             context: context.clone(),
             targets: Targets {
@@ -79,6 +101,11 @@ impl Frames {
             awake_until_ms: Cell::default(),
             drawn: RefCell::default(),
             times: Rc::default(),
+            memory_budget_bytes: if is_mobile {
+                MOBILE_MEMORY_BYTES
+            } else {
+                DESKTOP_MEMORY_BYTES
+            },
         };
         let state = Rc::new(state);
         let weak = Rc::downgrade(&state);
@@ -132,10 +159,9 @@ fn sleep(state: &Rc<State>) {
 
 fn spare_work(state: &Rc<State>) {
     let started = now_ms();
-    let has_news = state.context.advance(|page| {
-        let may_go_on = || now_ms() - started < BUDGET_MS;
-        (page.playback.frame((started * 1000.0) as u64, may_go_on), None)
-    });
+    let has_news = state
+        .context
+        .advance(|page| (state.play(&mut page.playback, started, started + BUDGET_MS), None));
     if has_news {
         state.context.redraw();
     } else {
@@ -151,7 +177,7 @@ fn frame(state: &Rc<State>, wall_ms: f64) {
         let playback = &mut page.playback;
         let leaps = playback.seek().is_some();
         let budget_ms = if leaps { SEEKING_BUDGET_MS } else { BUDGET_MS };
-        let motion = match playback.frame((wall_ms * 1000.0) as u64, || now_ms() - started < budget_ms) {
+        let motion = match state.play(playback, wall_ms, started + budget_ms) {
             false => Motion::Resting,
             true if playback.is_seeking() => Motion::Seeking,
             true => Motion::Playing,

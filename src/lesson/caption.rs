@@ -78,7 +78,12 @@ pub fn view(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
     html! {
         <div class="caption">
             <LineAndMetric />
-            if let Some(ahead) = ahead {
+            if playback.is_out_of_memory() {
+                <p class="ahead" data-screen-only="" data-testid="out-of-memory">
+                    { "This run has used up its memory." }
+                    { button("quiet", "").on(on_intent.reform(|_| Intent::Restart)).text("Restart") }
+                </p>
+            } else if let Some(ahead) = ahead {
                 <p class="ahead" data-screen-only="" data-testid="ahead">
                     { ahead }
                     { button("quiet", "go-there").on(on_intent.reform(|_| Intent::GoToOutlook)).text("Skip ahead") }

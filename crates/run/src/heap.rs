@@ -6,6 +6,14 @@
 static HEAP: cap::Cap<talc::wasm::WasmDynamicTalc> =
     cap::Cap::new(talc::wasm::new_wasm_dynamic_allocator(), usize::MAX);
 
+/// The bytes that the page has allocated now. Natively they are not counted, and this is 0.
+pub fn allocated() -> usize {
+    #[cfg(target_arch = "wasm32")]
+    return HEAP.allocated();
+    #[cfg(not(target_arch = "wasm32"))]
+    0
+}
+
 /// Calls `make`, and returns its result with the number of bytes by which the heap grew.
 #[cfg(target_arch = "wasm32")]
 pub(super) fn weigh<T>(make: impl FnOnce() -> T) -> (T, usize) {

@@ -19,7 +19,7 @@ pub mod free_mode;
 pub mod guess;
 pub mod handout;
 pub mod headline;
-mod heap;
+pub mod heap;
 pub mod history;
 pub mod intent;
 pub mod journal;

@@ -23,8 +23,14 @@ pub(super) struct SeekCache {
 impl SeekCache {
     /// Drops the keyframes from `at_us` on, where a changed run diverges, and discards the background clones.
     pub(super) fn forget_from(&mut self, at_us: Micros) {
+        self.forget_keyframes_from(at_us);
+        self.recall = None;
+    }
+
+    /// Frees the keyframes from `at_us` on, and the scout. A replay of earlier events continues.
+    pub(super) fn forget_keyframes_from(&mut self, at_us: Micros) {
         self.keyframes.forget_from(at_us);
-        (self.scout, self.recall, self.scouted_us) = (None, None, 0);
+        (self.scout, self.scouted_us) = (None, 0);
     }
 }
 

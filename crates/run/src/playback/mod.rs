@@ -2,6 +2,7 @@
 //! every [`Intent`].
 
 mod acting;
+mod auto_pause;
 mod board;
 mod branch;
 mod control;
@@ -80,6 +81,7 @@ pub struct Playback {
     scouts: bool,
     /// The wall-clock time of the first frame after the last intent.
     touched_us: Option<u64>,
+    auto_pause: Option<auto_pause::AutoPause>,
     following: live::Following,
 }
 
@@ -170,6 +172,7 @@ impl Playback {
             news: None,
             scouts: true,
             touched_us: None,
+            auto_pause: None,
             following: live::Following::default(),
         }
     }
@@ -273,6 +276,7 @@ impl Playback {
             self.look_ahead(&mut may_go_on);
             self.prepare(wall_us, &mut may_go_on);
             self.follow_busiest_topic();
+            self.pause_if_idle(wall_us);
         }
         true
     }
@@ -280,6 +284,7 @@ impl Playback {
     /// Carries out an intent, or refuses it with a reason.
     pub fn execute(&mut self, intent: Intent) -> IntentOutcome {
         self.touched_us = None;
+        self.resume_for(&intent);
         if !matches!(intent, Intent::Speed(_) | Intent::On(_)) && self.search.take().is_some() {
             self.seek = None;
         }

@@ -467,3 +467,37 @@ fn a_link_names_the_view_unless_it_is_that_of_the_step() {
     assert!(!written(ViewId::Log).contains("room="));
     assert!(written(ViewId::Brokers).ends_with(";room=brokers"));
 }
+
+#[test]
+fn a_seek_stops_at_the_memory_budget_and_a_restart_keeps_the_plan() {
+    let mut playback = open("v1;scenario=empty-cluster;rate=100;@1=consumers:4");
+    let plan = playback.run().plan().clone();
+    playback.go_to(3_000 * SECOND, true);
+    playback.frame(0, || false);
+
+    let mut is_over = [true, false].into_iter();
+    playback.enforce_memory_budget(|| is_over.next().unwrap());
+    assert!(playback.seek().is_some(), "freeing the keyframes was enough");
+
+    playback.enforce_memory_budget(|| true);
+    assert!(playback.is_out_of_memory() && playback.seek().is_none() && !playback.is_playing());
+    assert!(playback.take_news().unwrap().contains("memory"));
+
+    playback.execute(Intent::Restart);
+    assert!(!playback.is_out_of_memory());
+    assert_eq!(playback.run().plan(), &plan);
+}
+
+#[test]
+fn only_a_challenge_pauses_when_it_is_left_alone() {
+    for (scenario, pauses) in [("ad-clicks", true), ("empty-cluster", false)] {
+        let mut playback = open(&format!("v1;scenario={scenario}"));
+        playback.execute(Intent::TogglePlay);
+        for (seconds, is_playing) in [(1, true), (170, true), (190, !pauses)] {
+            playback.frame(seconds * SECOND, || true);
+            assert_eq!(playback.is_playing(), is_playing, "{scenario} after {seconds} s");
+        }
+        playback.execute(Intent::Act(parse_action("crash:b1").unwrap()));
+        assert!(playback.is_playing());
+    }
+}
