@@ -210,8 +210,8 @@ fn key_of(event: &KeyboardEvent, is_clicked: bool) -> Option<Key> {
         Key::Revert(_) | Key::Skip(_) if within("select, [type=range], [type=checkbox]") && !within("dialog") => false,
         _ if within("input, textarea, select, dialog, [contenteditable]") => true,
         Key::TogglePlay => !is_clicked && within("button, summary, [role=button], a"),
-        // These keys scroll the panel and the lesson text.
-        Key::Faster | Key::Slower => within(".panel-body, .lesson-body"),
+        // These keys scroll the panel and the lesson text. Its heading gets the focus without the user asking.
+        Key::Faster | Key::Slower => within(".panel-body, .lesson-body") && !within("h2"),
         _ => false,
     };
     // A key that is held down repeats steps, but not play and pause.

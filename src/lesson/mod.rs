@@ -1,5 +1,6 @@
 //! A lesson on the page: its questions and texts, the line above the picture, and the editor.
 
+mod announcement;
 pub mod caption;
 pub mod control;
 pub mod editor;
@@ -47,6 +48,7 @@ pub fn TextPanel() -> Html {
         <aside class="panel left" aria-label="The lesson">
             if page.layout.is_editing { <Editor /> } else { <Task /> }
             <LessonText />
+            if !page.layout.is_editing { <announcement::Announcement /> }
         </aside>
     }
 }

@@ -62,7 +62,7 @@ fn view(shown: &LessonTextModel) -> Html {
                 { position(playback, shown.path) }
                 { fold.on(shown.on_fold.clone()).icon(Icon::FoldLeft) }
             </div>
-            <div class="lesson-body" key={number} tabindex="0" role="group" aria-label="Text" aria-live="polite">
+            <div class="lesson-body" key={number} tabindex="0" role="group" aria-label="Text">
                 if playback.has_left_lesson() { { changed(shown) } }
                 if is_summary {
                     { score(shown) }
@@ -119,7 +119,7 @@ fn watching(ask: &Ask, shown: &LessonTextModel) -> Html {
     let guess_text = playback.guess().and_then(|guess| guess.answer_text(ask));
     html! {
         <>
-            <h2 data-testid="watch">{ "Watch the picture" }</h2>
+            <h2 tabindex="-1" data-testid="watch">{ "Watch the picture" }</h2>
             <p>{ prose(&ask.question, &playback.run().scenario().glossary) }</p>
             if let Some(guess_text) = guess_text {
                 <p class="guess" data-testid="guess">{ "You said: " }<strong>{ guess_text }</strong></p>
@@ -158,7 +158,7 @@ pub fn summary(scenario: &Scenario) -> Html {
     let sentence = |text: &Text| html! { <li>{ prose(text, &scenario.glossary) }</li> };
     html! {
         <section class="remember" data-testid="remember">
-            <h2>{ "Remember" }</h2>
+            <h2 tabindex="-1">{ "Remember" }</h2>
             <ol>{ for scenario.remember.iter().map(sentence) }</ol>
         </section>
     }
@@ -172,9 +172,9 @@ pub fn step_explanation(step: &Step, scenario: &Scenario, guess: Option<&Guess>)
     let verdict = guess.and_then(|(guess, ask)| guess.verdict(ask));
     html! {
         <div class="told">
-            <h2 data-testid="step-title">{ unbroken(&step.title) }</h2>
+            <h2 tabindex="-1" data-testid="step-title">{ unbroken(&step.title) }</h2>
             if let Some(verdict) = &verdict {
-                { super::verdict::view(verdict, verdict.right == Some(false), glossary) }
+                { super::verdict::view(verdict, verdict.right == Some(false), None, glossary) }
             } else if let Some(guess_text) = guess.and_then(|(guess, ask)| guess.answer_text(ask)) {
                 <p class="guess" data-testid="guess">{ "You said: " }<strong>{ guess_text }</strong></p>
             }
@@ -300,7 +300,7 @@ pub fn asked(ask: &Ask, glossary: &Glossary) -> Html {
     html! {
         <>
             <p class="eyebrow">{ "Your guess" }</p>
-            <h2 data-testid="question">{ prose(&ask.question, glossary) }</h2>
+            <h2 tabindex="-1" data-testid="question">{ prose(&ask.question, glossary) }</h2>
             if let Some(hint) = &ask.hint { <p>{ prose(hint, glossary) }</p> }
         </>
     }

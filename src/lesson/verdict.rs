@@ -5,19 +5,21 @@ use partitura_lesson::Glossary;
 use partitura_run::guess::Verdict;
 use yew::{Html, classes, html};
 
+const NO_SOLUTION: &str = "You changed the run, so none of the answers is right.";
+
 /// Renders the right answer. With `has_reply`, also says why the guessed choice is wrong, or else why the answer is
-/// right.
-pub fn view(verdict: &Verdict, has_reply: bool, glossary: &Glossary) -> Html {
-    let (class, lead) = match verdict.right {
-        Some(true) => ("right", "That is right"),
-        Some(false) => ("wrong", "The answer"),
-        None => ("shown", "The answer"),
+/// right. `role` is its ARIA role.
+pub fn view(verdict: &Verdict, has_reply: bool, role: Option<&'static str>, glossary: &Glossary) -> Html {
+    let class = match verdict.right {
+        Some(true) => "right",
+        Some(false) => "wrong",
+        None => "shown",
     };
     let wrong = verdict.given.as_ref().filter(|_| verdict.right == Some(false));
     html! {
-        <section class={classes!("verdict", class)} role="status" data-testid="verdict">
+        <section class={classes!("verdict", class)} {role} data-testid="verdict">
             if let Some((answer, why)) = &verdict.solution {
-                <h3>{ format!("{lead}: {answer}.") }</h3>
+                <h3>{ heading(verdict, answer) }</h3>
                 if has_reply {
                     <p>
                         if let Some(given) = wrong { <strong>{ format!("You said “{given}”. ") }</strong> }
@@ -25,8 +27,27 @@ pub fn view(verdict: &Verdict, has_reply: bool, glossary: &Glossary) -> Html {
                     </p>
                 }
             } else {
-                <p>{ "You changed the run, so none of the answers is right." }</p>
+                <p>{ NO_SOLUTION }</p>
             }
         </section>
+    }
+}
+
+/// Returns the verdict for a screen reader, which cannot tell a wrong guess by its colour.
+pub(super) fn plain_text(verdict: &Verdict) -> String {
+    let Some((answer, why)) = &verdict.solution else {
+        return NO_SOLUTION.to_owned();
+    };
+    let heading = heading(verdict, answer);
+    match verdict.right {
+        Some(false) => format!("Not quite. {} {heading}", verdict.why_not.as_ref().unwrap_or(why)),
+        _ => heading,
+    }
+}
+
+fn heading(verdict: &Verdict, answer: &str) -> String {
+    match verdict.right {
+        Some(true) => format!("That is right: {answer}."),
+        _ => format!("The answer: {answer}."),
     }
 }

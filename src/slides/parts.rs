@@ -65,7 +65,10 @@ pub(super) fn card(playback: &Playback, beat: Beat, on: &Callback<Msg>) -> Html 
             "slide-summary",
             html! { <><h2>{ "Remember" }</h2>{ for scenario.remember.iter().map(paragraph) }</> },
         ),
-        (_, Beat::Point, Some(verdict)) => ("slide-point", crate::lesson::verdict::view(&verdict, true, glossary)),
+        (_, Beat::Point, Some(verdict)) => (
+            "slide-point",
+            crate::lesson::verdict::view(&verdict, true, Some("status"), glossary),
+        ),
         (_, Beat::Point, None) if !playback.is_playing() => {
             let point = step.say.as_ref().or(step.paragraphs.first());
             ("slide-point", point.map(paragraph).unwrap_or_default())
