@@ -145,7 +145,8 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
                     </details>
                     if let Some(task) = page.task().filter(|task| !task.text.is_empty()) { <p>{ &task.text }</p> }
                 }
-                <h3 class="eyebrow" aria-live="polite" data-testid="verdict">{ heading }</h3>
+                <h3 class="eyebrow" data-testid="verdict">{ &heading }</h3>
+                <p class="visually-hidden" role="status">{ if is_testing { "Testing your design" } else { &heading } }</p>
                 <ol class="requirements">{ for requirements }</ol>
                 if let Some(test) = examination.filter(|_| is_judged && !has_passed) {
                     { test.objections.as_deref().map(|all| objections::view(&context, all)) }

@@ -221,7 +221,10 @@ impl StatusLine {
             .any(|symptom| is_worse(symptom) && !is_explained(symptom));
         (!has_worse && !playback.intended().has(explained)).then(|| Self {
             tone: HeadlineTone::Bad,
-            announcement: "Problem: this design falls behind.".to_owned(),
+            announcement: match symptoms.of_kind(SymptomKind::LagGrows) {
+                Some(lag) => format!("Problem: {}.", symptoms.without_count(lag)),
+                None => "Problem: this design falls behind.".to_owned(),
+            },
             ..Self::plain(&bottleneck.headline(run))
         })
     }
@@ -245,7 +248,7 @@ impl StatusLine {
             },
             text: symptoms.summed_up(symptom),
             at_us: None,
-            announcement: [format!("Problem: {}.", symptom.kind.label())]
+            announcement: [format!("Problem: {}.", symptoms.without_count(symptom))]
                 .into_iter()
                 .chain(news)
                 .collect(),

@@ -39,7 +39,19 @@ fn a_new_leader_is_no_good_news_while_its_partition_stores_nothing() {
     assert_eq!(line.tone, HeadlineTone::Bad);
     assert!(line.text.ends_with(" records wait for broker 1"), "{line:?}");
     assert_eq!(line.beside.as_deref(), Some("Broker 2 now leads P1"));
-    assert_eq!(line.announcement, "Problem: writes wait. Broker 2 now leads P1.");
+    assert_eq!(line.announcement, "Problem: Writes wait. Broker 2 now leads P1.");
+}
+
+#[test]
+fn an_announcement_names_its_subject_and_stays_the_same() {
+    for (parts, expected) in [
+        ("rate=220;processing.ms=8;keys=hot:80", "Problem: P1 falls behind."),
+        ("rate=20;@5=crash:b2", "Problem: Broker 2 is down."),
+    ] {
+        for seconds in [30, 35] {
+            assert_eq!(free(parts, seconds).announcement, expected);
+        }
+    }
 }
 
 #[test]
