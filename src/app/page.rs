@@ -9,6 +9,7 @@ use crate::compare::Pair;
 use crate::components::button::button;
 use crate::components::focus::{focus_stage, recover_focus};
 use crate::components::topics;
+use crate::context::title::use_title;
 use crate::context::{Pace, files, use_run};
 use crate::lesson::{Task, TextPanel, caption};
 use crate::live::{LiveBar, awaits_picture};
@@ -38,6 +39,12 @@ pub(super) fn Page() -> Html {
         files::read(context, files::dropped(&event));
     });
     use_focus_in_view(layout.view);
+    let scenario = page.playback.run().scenario();
+    use_title(if page.is_free_mode() {
+        "Free mode"
+    } else {
+        &scenario.title
+    });
     let is_challenge = page.is_challenge() && !layout.is_presenting && layout.view.is_of_the_run();
     let clock = is_interview.then(|| html! { <MockClock /> });
     let folded = |is_folded: bool| if is_folded { "folded" } else { "open" };

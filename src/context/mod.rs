@@ -16,6 +16,7 @@ mod pace;
 mod proof;
 pub mod recent_files;
 mod state;
+pub mod title;
 
 pub use kept::{Keep, Kept};
 pub use layout::{MenuKind, PageLayout, Pane, PanelTab, SitePage};

@@ -2,9 +2,9 @@
 
 use crate::components::button::button;
 use crate::components::icon::{Icon, icon_svg};
-use crate::context::{Pace, article, use_run};
+use crate::context::title::use_title;
+use crate::context::{Pace, use_run};
 use crate::search;
-use gloo::utils::document;
 use partitura_lesson::practice::PracticeSection;
 use yew::prelude::*;
 
@@ -37,15 +37,8 @@ pub struct SiteFrameProps {
 
 #[partitura_component::component]
 pub fn SiteFrame(props: &SiteFrameProps) -> Html {
-    use_effect_with(props.section, |section| {
-        let [.., title] = section.row();
-        let usual = document().title();
-        // An article already has a better title.
-        if article::element().is_none() {
-            document().set_title(&format!("{title} · Partitura"));
-        }
-        move || document().set_title(&usual)
-    });
+    let [.., title] = props.section.row();
+    use_title(title);
     let search = button("ghost", "open-search").label("Search").title("Search (/)");
     let search = search.on(use_run(Pace::Still).callback(|context, _| search::open(context)));
     frame(props.section, search.icon(Icon::Search), props.children.clone())
