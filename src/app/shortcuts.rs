@@ -90,6 +90,10 @@ fn handle(context: &RunContext, event: &KeyboardEvent, origin: &FocusOrigin, is_
     if event.key() == "Tab" || is_in_menu {
         origin.is_picture_clicked.set(false);
     }
+    // The slides and the flashcards have listeners of their own. Typing is a default action, and still works.
+    if is_character(event) && !context.dispatch::<legend::CharacterKeys>().get().are_on {
+        return event.stop_immediate_propagation();
+    }
     let Some(key) = key_of(event, origin.is_clicked.get()) else {
         return;
     };
@@ -112,6 +116,12 @@ fn handle(context: &RunContext, event: &KeyboardEvent, origin: &FocusOrigin, is_
         _ => {}
     }
     press(context, key);
+}
+
+/// Whether the key is a letter, a digit or a punctuation mark, without Ctrl, Alt or Meta.
+fn is_character(event: &KeyboardEvent) -> bool {
+    let has_modifier = event.ctrl_key() || event.alt_key() || event.meta_key();
+    !has_modifier && event.key().trim().chars().count() == 1
 }
 
 /// Whether the target of the event is in an element with that selector.

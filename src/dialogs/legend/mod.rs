@@ -1,5 +1,9 @@
 //! The dialog *Legend*: the symbols in the picture, and the keyboard shortcuts.
 
+mod character_keys;
+
+pub use character_keys::CharacterKeys;
+
 use crate::components::dialog::Dialog;
 use crate::components::shapes::Shapes;
 use crate::components::svg::px;
@@ -70,6 +74,7 @@ pub fn Legend() -> Html {
         <Dialog title="Legend" id="help-dialog" on_close={dispatch.reduce_mut_callback(|state| state.is_open = false)}>
             <dl class="marks-explained">{ for marks }</dl>
             <h3>{ "Keyboard" }</h3>
+            <character_keys::CharacterKeysSwitch />
             <dl>{ for keys }</dl>
             <p>{ "Keys do not work while you type in a field." }</p>
         </Dialog>

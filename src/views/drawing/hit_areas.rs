@@ -1,6 +1,7 @@
 //! The hit areas of a picture, for mouse and keyboard, and their tooltips.
 
 use crate::components::svg::px;
+use gloo::events::EventListener;
 use partitura_draw::{ArrowKey, Rect};
 use partitura_scene::drawing::{Click, Drawing, Hotspot};
 use partitura_scene::target::Target;
@@ -47,6 +48,19 @@ impl PartialEq for HitAreasProps {
 pub fn HitAreas(props: &HitAreasProps) -> Html {
     let focused = use_state_eq(String::new);
     let hovered = use_state_eq(|| None::<String>);
+    // A tooltip under the mouse has no focus, so Escape is caught at the window.
+    use_effect_with(hovered.setter(), |hovered| {
+        let hovered = hovered.clone();
+        let listener = EventListener::new(&gloo::utils::window(), "keydown", move |event| {
+            if event
+                .dyn_ref::<KeyboardEvent>()
+                .is_some_and(|event| event.key() == "Escape")
+            {
+                hovered.set(None);
+            }
+        });
+        move || drop(listener)
+    });
     let host = use_node_ref();
     let hotspots = &props.drawing.hotspots;
     let (width, height) = props.drawing.size;
