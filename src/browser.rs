@@ -56,6 +56,11 @@ pub fn is_local_file() -> bool {
     window().location().protocol().is_ok_and(|protocol| protocol == "file:")
 }
 
+/// Whether the page can go full screen. It cannot on an iPhone, or in an iframe without permission.
+pub fn has_full_screen() -> bool {
+    gloo::utils::document().fullscreen_enabled()
+}
+
 pub fn media(query: &str) -> Option<MediaQueryList> {
     window().match_media(query).ok().flatten()
 }

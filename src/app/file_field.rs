@@ -10,7 +10,6 @@ pub(super) fn FileField() -> Html {
         <input
             id={files::FIELD}
             type="file"
-            accept=".toml"
             hidden=true
             aria-label="A scenario file"
             data-testid="file"

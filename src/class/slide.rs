@@ -1,5 +1,6 @@
 //! A slide between the lessons of the ready-made class: a task, with the QR code and the URL of the assignment.
 
+use crate::browser::has_full_screen;
 use crate::context::{address, article};
 use crate::dialogs::share::qr::{code, local_address_warning};
 use crate::slides::toggle_full_screen;
@@ -44,7 +45,9 @@ pub(super) fn ClassSlide(&ClassSlideProps { index }: &ClassSlideProps) -> Html {
                 if index > 0 { <a class="ghost" href={address_of(index - 1)}>{ "Back" }</a> }
                 if index + 1 < PARTS.len() { <a class="ghost" href={address_of(index + 1)}>{ "Next (Page Down)" }</a> }
                 <p>{ format!("Part {} of {}", index + 1, PARTS.len()) }</p>
-                <button type="button" class="ghost" onclick={|_| toggle_full_screen()}>{ "Full screen (F)" }</button>
+                if has_full_screen() {
+                    <button type="button" class="ghost" onclick={|_| toggle_full_screen()}>{ "Full screen (F)" }</button>
+                }
                 <a class="ghost" href={ClassPage::Ready.to_string()}>{ "Leave (Esc)" }</a>
             </footer>
         </main>

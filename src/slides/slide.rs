@@ -1,6 +1,7 @@
 //! One slide: the picture, one caption and one metric.
 
 use super::{Msg, SlidesState, parts, steps, update};
+use crate::browser::has_full_screen;
 use crate::browser::home;
 use crate::challenge::WatchedMetric;
 use crate::compare::SideStatus;
@@ -79,7 +80,7 @@ fn way_out(page: &PageState, on: &Callback<Msg>) -> Html {
     if !page.layout.is_embedded {
         let full_screen = button("ghost full-screen", "").on(on.reform(|_| Msg::FullScreen));
         let leave = button("ghost leave", "leave").on(on.reform(|_| Msg::Leave));
-        return html! { <>{ full_screen.text("Full screen (F)") }{ leave.text("Leave (P)") }</> };
+        return html! { <>if has_full_screen() { { full_screen.text("Full screen (F)") } }{ leave.text("Leave (P)") }</> };
     }
     // Link to the same moment of the run, without `?embed`.
     let moved = page.is_touched.then(|| page.link().to_fragment().ok()).flatten();

@@ -18,7 +18,9 @@ use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use web_sys::js_sys::Array;
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlInputElement};
-use yew::{Callback, Component, Context, Html, InputEvent, MouseEvent, NodeRef, Properties, TargetCast, html};
+use yew::{
+    Callback, Component, Context, Html, InputEvent, MouseEvent, NodeRef, PointerEvent, Properties, TargetCast, html,
+};
 
 #[derive(PartialEq, Properties)]
 pub struct AxisProps {
@@ -172,6 +174,16 @@ fn scrubber(props: &AxisProps) -> Html {
     let on_input = props.on_intent.reform(|event: InputEvent| {
         Intent::Scrub(event.target_unchecked_into::<HtmlInputElement>().value_as_number() / 100.0)
     });
+    // iOS starts a drag only on the thumb, which is one pixel wide here.
+    let on_touch = props.on_intent.filter_reform(|event: PointerEvent| {
+        if event.pointer_type() != "touch" {
+            return None;
+        }
+        let track = event.target_unchecked_into::<Element>().get_bounding_client_rect();
+        let fraction = (f64::from(event.client_x()) - track.left()) / track.width();
+        Some(Intent::Scrub(fraction.clamp(0.0, 1.0)))
+    });
+    let on_touch = Callback::from(move |event| _ = on_touch.emit(event));
     html! {
         <input
             class="scrubber"
@@ -182,6 +194,8 @@ fn scrubber(props: &AxisProps) -> Html {
             aria-valuetext={clock_ms(props.shown.now_us)}
             data-testid="scrubber"
             oninput={on_input}
+            onpointermove={on_touch.clone()}
+            onpointerup={on_touch}
         />
     }
 }

@@ -75,7 +75,7 @@ pub(super) fn DraftsForm() -> Html {
                 { button("quiet", "").on(ask_for_file).text("Edit a file…") }
                 { button("ghost", "").on(editor.on(EditorHandle::discard)).text("Delete this draft") }
             </div>
-            <input ref={field} type="file" accept=".toml" hidden=true onchange={on_file} />
+            <input ref={field} type="file" hidden=true onchange={on_file} />
         </>
     };
     let fields = Fields {

@@ -82,6 +82,7 @@ impl Component for OwnKeys {
                         class="field mono"
                         rows="4"
                         spellcheck="false"
+                        autocapitalize="off"
                         data-testid="own-keys"
                         aria-invalid={problem.is_some().then_some("true")}
                         aria-describedby="own-keys-problem"

@@ -86,6 +86,7 @@ impl Component for SendForm {
                             placeholder="no key"
                             autocomplete="off"
                             spellcheck="false"
+                            autocapitalize="off"
                             data-testid="send-key"
                             value={self.key.clone()}
                             oninput={link.callback(move |event| SendMsg::Key(text(event)))}

@@ -36,6 +36,7 @@ impl Explorer {
                             type="text"
                             autocomplete="off"
                             spellcheck="false"
+                            autocapitalize="off"
                             data-testid="keys-key"
                             placeholder="the empty key"
                             value={self.key.clone()}

@@ -67,7 +67,6 @@ impl Explorer {
                         <input
                             type="file"
                             class="visually-hidden"
-                            accept=".csv,.tsv,.txt,.json,.jsonl,.ndjson,.log,.out,text/*"
                             data-testid="keys-file"
                             onchange={chosen}
                         />
@@ -154,6 +153,7 @@ impl Explorer {
                             class="field mono"
                             type="text"
                             spellcheck="false"
+                            autocapitalize="off"
                             autocomplete="off"
                             title="As in kcat -f: %k key, %s value, %p partition, %o offset, %T time"
                             data-testid="keys-pattern"
@@ -274,6 +274,7 @@ fn pasting(ctx: &Context<Explorer>, text: &str) -> Html {
                 class="field mono"
                 rows="5"
                 spellcheck="false"
+                autocapitalize="off"
                 data-testid="keys-paste"
                 placeholder={"ad-1\nad-2\nad-1"}
                 value={text.to_owned()}
