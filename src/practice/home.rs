@@ -5,6 +5,7 @@ use super::missed_guesses::MissedGuesses;
 use super::parts::{ChoiceList, go_to, subject_options};
 use super::progress::{ProgressHandle, ProgressMsg};
 use super::progress_file::ProgressFile;
+use crate::browser::storage;
 use crate::site::use_first_focus;
 use partitura_format::counted;
 use partitura_lesson::practice::{Level, PracticeMemory, PracticePage, QuestionStatus, QuestionSubject, RoundOptions};
@@ -181,6 +182,7 @@ fn ForgetAnswers(ForgetProps { progress }: &ForgetProps) -> Html {
     let forgotten = use_state(|| None::<PracticeMemory>);
     let (text, button) = match *forgotten {
         Some(_) => ("Your answers are forgotten.", Some("Undo")),
+        None if storage().is_none() => ("This browser blocks storage, so your answers are not saved.", None),
         None => (
             "Only this browser remembers your answers.",
             progress.memory.has_answers().then_some("Forget my answers"),

@@ -62,7 +62,7 @@ impl PageState {
         self.is_touched = true;
         self.is_dragged = matches!(
             intent,
-            Intent::Control(_) | Intent::Scrub(_) | Intent::Skip { .. } | Intent::StepBack
+            Intent::Control(_) | Intent::Scrub(_) | Intent::Skip { .. } | Intent::StepBack | Intent::StepEvent
         );
         self.counts.intents += 1;
         let is_change = matches!(
