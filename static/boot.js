@@ -178,12 +178,18 @@ async function arrived(parts) {
   }
 }
 
+const TOO_OLD =
+  "This browser is too old: the simulation needs Safari 17, Firefox 125 or Chrome 120. You can still read the lessons.";
+
 function explain(error) {
   console.error(error);
   const loading = document.getElementById("loading");
   if (!loading) return; // The app is on the screen, and speaks for itself.
+  // A damaged download fails to compile, too. So the browser must also lack a feature of the supported versions.
+  const isTooOld = error.name === "CompileError" && !("popover" in HTMLElement.prototype);
   for (const notice of document.querySelectorAll(".loading-error")) {
-    notice.querySelector("p").textContent = `Partitura could not start. ${error.message}`;
+    notice.querySelector("p").textContent = `Partitura could not start. ${isTooOld ? TOO_OLD : error.message}`;
+    notice.querySelector("button").hidden = isTooOld;
     notice.querySelector("button").onclick = () => location.reload();
     notice.hidden = false;
   }
