@@ -211,3 +211,10 @@ fn no_records_travel_to_a_broker_that_is_still_starting() {
     assert!(!reaches_broker_3(22 * SECOND));
     assert!(reaches_broker_3(30 * SECOND));
 }
+
+#[test]
+fn writes_to_a_deposed_leader_have_a_live_route() {
+    let picture = picture(&open_step("network-cut", 2, 17_550_000));
+    let start = x_of(layer(&picture, "ways-P0"));
+    assert!(start < picture.hotspot("cell-P0-B1").rect.x, "{start}");
+}

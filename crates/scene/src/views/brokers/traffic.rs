@@ -169,6 +169,18 @@ fn routes(sheet: &Sheet, cluster: &Cluster, row: &GridRow, readers: &[ConsumerSl
         let Some(other) = cluster.cell(row, *follower) else {
             continue;
         };
+        // A deposed leader takes writes until it hears of its successor, and replicates nothing.
+        if replica(*follower).is_some_and(|own| own.is_leader) && runs(*follower) {
+            let [corner, inlet] = port(other, 0.25, outer);
+            let courses = through(&[start, corner, inlet]);
+            routes.push(route(
+                FlightKind::Produce,
+                (*follower).into(),
+                courses,
+                newest(*follower),
+            ));
+            continue;
+        }
         let [down, outlet] = port(cell, 0.45, inner);
         let [corner, inlet] = port(other, 0.45, inner);
         // A follower that catches up gets old records.
