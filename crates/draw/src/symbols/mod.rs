@@ -31,7 +31,7 @@ pub use disc::{again_symbol, cross_symbol, no_entry_symbol, tick_symbol};
 pub use lane::{commit_mark, lane, position_mark, watermark};
 pub use lock::{door_key, padlock};
 pub use machines::machines;
-pub use pile::{Pile, striped};
+pub use pile::{Pile, striped, striped_records};
 pub use producer::{producer, producers};
 pub use session::{SessionState, heart, ring, session};
 pub use stack::Stack;

@@ -3,7 +3,7 @@
 use super::FlowScene;
 use crate::symptom_marks::intended_symptom_ink;
 use crate::views::flow::model::FlowDatabase;
-use partitura_draw::symbols::{cylinder_paths, striped};
+use partitura_draw::symbols::{cylinder_paths, striped_records};
 use partitura_draw::{Ink, PathData, Point, Rect, text_at};
 use partitura_format::grouped;
 use partitura_lesson::IntendedSymptom;
@@ -45,7 +45,11 @@ impl FlowScene {
             let width = length(effects.repeated);
             let top = body.y - bow - 16.0;
             let ink = intended_symptom_ink(IntendedSymptom::Repeated, self.model.intended);
-            shapes.extend(striped(Rect::new(x - width / 2.0, top, width, 16.0), ink));
+            shapes.extend(striped_records(
+                Rect::new(x - width / 2.0, top, width, 16.0),
+                effects.repeated,
+                ink,
+            ));
             let count = grouped(effects.repeated);
             let label = text_at(x, top - 11.0, 12.0, format!("{count} stored twice"))
                 .strong()
@@ -60,7 +64,11 @@ impl FlowScene {
             let mut away = PathData::rounded(&[Point::new(from.x, y + 6.0), from, tip], 10.0);
             away.add_arrow(from, tip, 4.0);
             shapes.push(Ink::Warn.stroke(1.5).path(away));
-            shapes.extend(striped(Rect::new(x - width / 2.0, top, width, 16.0), Ink::Warn));
+            shapes.extend(striped_records(
+                Rect::new(x - width / 2.0, top, width, 16.0),
+                effects.ignored,
+                Ink::Warn,
+            ));
             let count = grouped(effects.ignored);
             let label = text_at(x, top + 28.0, 12.0, format!("{count} duplicates ignored"))
                 .strong()

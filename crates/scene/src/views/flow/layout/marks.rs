@@ -3,7 +3,7 @@
 use super::{FlowScene, PlacedLane};
 use crate::symptom_marks::intended_symptom_ink;
 use crate::views::flow::model::FlowLane;
-use partitura_draw::symbols::striped;
+use partitura_draw::symbols::striped_records;
 use partitura_draw::{Ink, Rect, Shape, symbols, text_at};
 use partitura_format::grouped;
 use partitura_lesson::IntendedSymptom;
@@ -44,7 +44,7 @@ impl FlowScene {
             placed.tile.1,
         );
         let mut shapes = match (uncommitted > 0, is_stake) {
-            (true, true) => striped(stretch, Ink::Warn),
+            (true, true) => striped_records(stretch, records, Ink::Warn),
             (true, false) => vec![Ink::Warn.fill().faded(0.3).rect(stretch, 0.0)],
             _ if records == 0 => Vec::new(),
             (false, _) => vec![
@@ -63,8 +63,9 @@ impl FlowScene {
         ));
         if lane.skipped > 0 {
             let length = 0.5 * (rect.right() - position) * lane.skipped as f64 / (lane.skipped as f64 + 1.0);
-            shapes.extend(striped(
+            shapes.extend(striped_records(
                 Rect::new(rect.right() - 6.0 - length, stretch.y, length, stretch.h),
+                lane.skipped,
                 skipped,
             ));
         }
