@@ -287,9 +287,16 @@ fn waiting(lane: &SideLane, rect: Rect, is_narrow: bool) -> Vec<PlacedRecord> {
             ),
             _ => (right - SMALL - (SMALL + 3.0) * (index / rows) as f64, index),
         };
-        let y = rect.centre().y + (SMALL + 2.0) * ((row % rows) as f64 - (rows as f64 - 1.0) / 2.0);
+        let in_row = |row: usize| {
+            let y = rect.centre().y + (SMALL + 2.0) * ((row % rows) as f64 - (rows as f64 - 1.0) / 2.0);
+            PlacedRecord::new(record, Point::new(x + SMALL / 2.0, y), (SMALL, SMALL))
+        };
         if x >= left {
-            let mut tile = PlacedRecord::new(record, Point::new(x + SMALL / 2.0, y), (SMALL, SMALL));
+            let mut tile = in_row(row);
+            // Two records that failed at almost the same time would look like one.
+            if tiles.last().is_some_and(|before| before.rect.overlaps(&tile.rect)) {
+                tile = in_row(row + 1);
+            }
             tile.record.timer = None;
             tiles.push(tile);
         }

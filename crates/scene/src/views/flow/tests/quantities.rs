@@ -230,3 +230,12 @@ fn a_record_that_is_read_stays_in_its_lane_until_it_is_deleted() {
     // The letters of the keys come first, and then the offsets.
     assert_eq!([4, 14, 16].map(&mut read_at), ["", "DA10", "D1"]);
 }
+
+#[test]
+fn a_few_waiting_retries_can_be_counted() {
+    let scene = scene_in(&open_step("retries-in-order", 2, 15_739_000), (934.0, 576.0));
+    let lane = scene.side_lanes[0].rect;
+    let tiles = Vec::from_iter(scene.tiles.iter().filter(|tile| lane.contains(&tile.rect)));
+    assert_eq!(tiles.len(), 8);
+    assert!(tiles.windows(2).all(|pair| !pair[0].rect.overlaps(&pair[1].rect)));
+}
