@@ -164,7 +164,11 @@ test("Compare asks what should differ", async ({ page }) => {
 });
 
 test("a suggested setting can be tried side by side", async ({ page }) => {
-  await arrived(page, `${plan};processing.ms=10;own.keys=anna,bob,carla,dan,eve,finn,gus,hana,ida,jo,kim,leo;at=4.500`, "00:04.500");
+  await arrived(
+    page,
+    `${plan};processing.ms=10;own.keys=anna,bob,carla,dan,eve,finn,gus,hana,ida,jo,kim,leo;at=4.500`,
+    "00:04.500",
+  );
   if ((await id(page, "panel-tab-3").count()) === 0) await id(page, "fold-panel").click();
   await id(page, "panel-tab-3").click();
   await id(page, "trial").selectOption({ label: "consumers=6" });

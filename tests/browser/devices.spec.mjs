@@ -1,0 +1,102 @@
+// Low windows, forced colours, touch screens, and what a screen reader gets.
+
+import { expect, frames, id, open, playUntil, test, visit } from "./support.mjs";
+
+const FREE = "./#v1;scenario=empty-cluster;rate=20;at=5;room=flow";
+
+test("a low window keeps its picture, and a question its first answer", async ({ page }) => {
+  await visit(page, FREE);
+  for (const [width, height, minPicture] of [
+    [1280, 590, 295],
+    [844, 340, 160],
+  ]) {
+    await page.setViewportSize({ width, height });
+    await frames(page, 4);
+    expect((await id(page, "flights").boundingBox()).height).toBeGreaterThanOrEqual(minPicture);
+  }
+  await visit(page, "./#v1;scenario=broker-dies;step=2");
+  await expect(id(page, "answer-1")).toBeInViewport({ ratio: 1 });
+});
+
+test("at 400 % zoom, a lesson fits the width and the header scrolls away", async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 256 });
+  await visit(page, "./#v1;scenario=broker-dies");
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+  await visit(page, FREE);
+  await page.evaluate(() => scrollTo(0, 300));
+  await expect(page.locator("#app .top")).not.toBeInViewport();
+});
+
+test("with forced colours, the chosen value has an outline", async ({ page }) => {
+  await page.emulateMedia({ forcedColors: "active" });
+  await visit(page, FREE);
+  await expect(id(page, "view-flow")).toHaveCSS("outline-style", "solid");
+  await expect(id(page, "view-log")).toHaveCSS("outline-style", "none");
+});
+
+test("a screen reader gets the question, then the verdict and the explanation in whole sentences", async ({ page }) => {
+  const expectAnnounced = (text) => playUntil(page, (expect) => expect(id(page, "announcement")).toHaveText(text));
+  await visit(page, "./#v1;scenario=broker-dies");
+  await expect(page).toHaveTitle("A broker dies · Partitura");
+  await id(page, "play-clip").press("Enter");
+  await id(page, "next").press("Enter");
+  await expectAnnounced(/Answer 1: At once\. Answer 2: /);
+  await page.keyboard.press("Enter");
+  await expect(id(page, "question")).toBeFocused();
+
+  await id(page, "answer-1").press("Enter");
+  await expectAnnounced(/^Not quite\. .* The answer: .* Then broker 3 is fenced: the controller/);
+  await expect(id(page, "step-title")).toBeFocused();
+});
+
+test("character shortcuts can be turned off, and typing still works", async ({ page }) => {
+  await visit(page, FREE);
+  await page.keyboard.press("?");
+  await page.getByLabel("Single-character shortcuts").uncheck();
+  await page.reload();
+  await visit(page, FREE);
+  await page.keyboard.press("p");
+  const field = page.getByPlaceholder("Type a key");
+  await field.pressSequentially("pia");
+  await expect(field).toHaveValue("pia");
+  await expect(id(page, "slide")).toHaveCount(0);
+});
+
+test("Escape closes a tooltip under the mouse", async ({ page }) => {
+  await open(page, FREE);
+  await id(page, "head-keys").hover();
+  await expect(page.locator(".stage-tip")).toBeVisible();
+  await page.keyboard.press("Escape");
+  await expect(page.locator(".stage-tip")).toHaveCount(0);
+});
+
+test("a browser that is too old is told which versions work", async ({ page, complaints }) => {
+  complaints.allow(/CompileError/);
+  await page.addInitScript(() => {
+    delete HTMLElement.prototype.popover;
+    WebAssembly.instantiateStreaming = () => Promise.reject(new WebAssembly.CompileError("no SIMD"));
+  });
+  await page.goto("./");
+  await expect(page.getByRole("alert")).toContainText("too old: the simulation needs Safari 17");
+});
+
+test.describe("on a phone", () => {
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true });
+
+  test("a touch beside the thumb moves the playhead", async ({ page }) => {
+    await visit(page, FREE);
+    const { x, width } = await id(page, "scrubber").boundingBox();
+    await id(page, "scrubber").dispatchEvent("pointermove", { pointerType: "touch", clientX: x + width / 2 });
+    await playUntil(page, (expect) => expect(id(page, "clock")).toHaveText(/^00:(29|30)/));
+  });
+
+  test("a link to a late moment stops at the memory budget, and a restart plays again", async ({ page }) => {
+    await visit(page, "./#v1;scenario=empty-cluster;rate=5000;partitions=6;at=3000");
+    await id(page, "out-of-memory").getByRole("button", { name: "Restart" }).click();
+    await frames(page, 4);
+    await id(page, "play").click();
+    await playUntil(page, (expect) => expect(id(page, "clock")).toHaveText(/^00:02/));
+    await expect(id(page, "out-of-memory")).toHaveCount(0);
+    await expect(page).toHaveURL(/partitions=6/);
+  });
+});
