@@ -190,7 +190,7 @@ test("small windows keep the picture readable and in view", async ({ page }) => 
   await expect(inFlow).toHaveCount(3);
   await id(page, "lab").click();
   await id(page, "view-brokers").click();
-  const behind = page.locator('[data-layer="consumer-2"]').getByText(/\b1\d$/);
+  const behind = page.locator('[data-layer="consumer-2"]').getByText(/\b2\d$/);
   await expect(behind).toBeInViewport();
   await id(page, "fold-reader").click();
   await expect(behind).toBeInViewport();

@@ -18,7 +18,7 @@ const metric = (page, name) => value(id(page, name));
 /** One record per second with two seconds of work each, so that at least one worker always has a message. */
 const slow =
   "./#v1;scenario=broker-dies;rate=1;processing.ms=2000;queue.workers=3;queue.visibility.timeout.ms=5000;room=queue";
-const busy = "./#v1;scenario=world-cup;processing.ms=60;queue.workers=3;share.groups=workers:3;room=queue";
+const busy = "./#v1;scenario=world-cup;queue.workers=3;share.groups=workers:3;room=queue";
 
 test("messages are deleted after processing, while the topic keeps its records", async ({ page }) => {
   await open(page, `${busy};at=5.000`);
@@ -73,7 +73,7 @@ test("a second group reads from the beginning, and is in the link", async ({ pag
 });
 
 test("a share group shows the state of its records, and delivers those of a crashed member again", async ({ page }) => {
-  await open(page, `${busy};at=8.000`);
+  await open(page, `${busy};processing.ms=10;max.poll.records=20;at=8.000;@5=rate:600;@5=keys:uniform`);
   await expect(id(page, "share-P0")).toBeVisible();
   const band = id(page, "band-share");
   await expect(band.locator(".q-cell.acquired").first()).toHaveAttribute(
