@@ -1,6 +1,6 @@
 // Low windows, forced colours, touch screens, and what a screen reader gets.
 
-import { expect, frames, id, open, playUntil, test, visit } from "./support.mjs";
+import { expect, expectAccessible, frames, id, open, playUntil, test, visit } from "./support.mjs";
 
 const FREE = "./#v1;scenario=empty-cluster;rate=20;at=5;room=flow";
 
@@ -32,6 +32,12 @@ test("with forced colours, the chosen value has an outline", async ({ page }) =>
   await visit(page, FREE);
   await expect(id(page, "view-flow")).toHaveCSS("outline-style", "solid");
   await expect(id(page, "view-log")).toHaveCSS("outline-style", "none");
+});
+
+test("axe-core sees the colours, although the tests paint nothing", async ({ page }) => {
+  await visit(page, "./#v1;scenario=broker-dies");
+  await id(page, "step-title").evaluate((title) => title.style.setProperty("color", "#ccc"));
+  await expect(expectAccessible(page, ["color-contrast"])).rejects.toThrow(/color-contrast/);
 });
 
 test("a screen reader gets the question, then the verdict and the explanation in whole sentences", async ({ page }) => {

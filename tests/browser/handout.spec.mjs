@@ -4,7 +4,19 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import decodeQR from "qr/decode.js";
 import { field, partitura, press, saved } from "./handouts.mjs";
-import { arrive, expect, expectAccessible, id, open, openKeys, pressNext, set, test, visit } from "./support.mjs";
+import {
+  arrive,
+  expect,
+  expectAccessible,
+  id,
+  open,
+  openKeys,
+  pressNext,
+  set,
+  test,
+  visit,
+  whilePainted,
+} from "./support.mjs";
 import { smoke } from "./tags.mjs";
 
 const mine = readFileSync(new URL("../../scenarios/broker-dies.toml", import.meta.url), "utf8").replace(
@@ -26,7 +38,8 @@ async function scan(page, height) {
     pen.drawImage(picture, 0, 0);
     return { width: picture.width, height, data: new Uint8Array(pen.getImageData(0, 0, picture.width, height).data) };
   };
-  const picture = await page.evaluate(shrink, [(await page.screenshot()).toString("base64"), height]);
+  const screenshot = await whilePainted(page, () => page.screenshot());
+  const picture = await page.evaluate(shrink, [screenshot.toString("base64"), height]);
   await page.keyboard.press("Escape");
   return decodeQR(picture);
 }

@@ -27,6 +27,5 @@ export default defineConfig({
     viewport: { width: 1440, height: 900 },
     locale: "en-GB",
     timezoneId: "UTC",
-    screenshot: "only-on-failure",
   },
 });

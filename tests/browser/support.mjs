@@ -35,15 +35,46 @@ export const test = base.extend({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads from the pattern which fixtures this one needs.
   complaints: async ({}, use) => use(new Complaints()),
 
-  context: async ({ context, site, complaints }, use) => {
+  context: async ({ context, site, complaints, trace }, use, testInfo) => {
     // A service worker would hide requests from the tests, and stay for the next one. offline.spec.mjs has one.
     await context.addInitScript(() => delete Navigator.prototype.serviceWorker);
     await stopTime(context);
+    if (trace === "off") await context.addInitScript(skipPainting);
     complaints.listen(context, site.origin);
     await use(context);
+    if (testInfo.status === "failed") await attachScreenshots(context, testInfo);
     expect(complaints.list, "complaints of the page").toEqual([]);
   },
 });
+
+/**
+ * Makes the page transparent, so that the browser lays it out but paints nothing. Without a GPU, painting takes almost
+ * half of the time of a test that plays a run. Sizes, clicks and the pixels of a canvas stay the same.
+ */
+function skipPainting() {
+  globalThis.transparency = new CSSStyleSheet({ media: "screen" });
+  transparency.replaceSync("body { opacity: 0 }");
+  document.adoptedStyleSheets.push(transparency);
+}
+
+/** Paints the page while `look` runs, and returns its result. Screenshots and checks of colours need this. */
+export async function whilePainted(page, look) {
+  const setPainted = (isPainted) => {
+    if (globalThis.transparency) transparency.disabled = isPainted;
+  };
+  await page.evaluate(setPainted, true);
+  const result = await look();
+  await page.evaluate(setPainted, false);
+  return result;
+}
+
+async function attachScreenshots(context, testInfo) {
+  for (const [index, page] of context.pages().entries()) {
+    const path = testInfo.outputPath(`page-${index + 1}.png`);
+    await whilePainted(page, () => page.screenshot({ path }));
+    await testInfo.attach("screenshot", { path });
+  }
+}
 
 /** Stops the clock and the animations in all pages of a browser context. */
 export async function stopTime(context) {
@@ -77,7 +108,7 @@ function endAnimations() {
   const ended = rules.map((rule) => `${rule} !important;`).join(" ");
   const style = new CSSStyleSheet();
   style.replaceSync(`*, ::before, ::after { ${ended} }`);
-  document.adoptedStyleSheets = [style];
+  document.adoptedStyleSheets.push(style);
 }
 
 /** Console errors, violations of the policy, exceptions, failed requests, and requests to other hosts. */
@@ -269,16 +300,21 @@ export const playFast = (page) => playAt(page, 9, "10 times real time");
 
 const axeCore = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
+/** Runs in the page. Returns a line for each violation. */
+async function findViolations(runOnly) {
+  // This rule (WCAG 2.5.3) is off by default.
+  const rules = runOnly ? {} : { "label-content-name-mismatch": { enabled: true } };
+  // Only the rules for audio and for a locked orientation need a second download of the page's files.
+  const options = { resultTypes: ["violations"], preload: false, rules, ...(runOnly && { runOnly }) };
+  const { violations } = await axe.run(document, options);
+  return violations.flatMap(({ id, help, nodes }) => nodes.map((node) => `${id}: ${help}: ${node.target.join(" ")}`));
+}
+
 /** Fails if axe-core finds a violation of any rule, or of one of `rules`. */
 export async function expectAccessible(page, rules) {
   // axe-core waits for timers, but the page's clock stands still. So axe-core gets the real `setTimeout`.
-  await page.evaluate(`if (!globalThis.axe) ((setTimeout) => { ${axeCore} })(realSetTimeout)`);
-  const lines = await page.evaluate(async (runOnly) => {
-    // This rule (WCAG 2.5.3) is off by default.
-    const rules = runOnly ? {} : { "label-content-name-mismatch": { enabled: true } };
-    const { violations } = await axe.run(document, { resultTypes: ["violations"], rules, ...(runOnly && { runOnly }) });
-    return violations.flatMap(({ id, help, nodes }) => nodes.map((node) => `${id}: ${help}: ${node.target.join(" ")}`));
-  }, rules);
+  if (await page.evaluate("!globalThis.axe")) await page.evaluate(`((setTimeout) => { ${axeCore} })(realSetTimeout)`);
+  const lines = await whilePainted(page, () => page.evaluate(findViolations, rules));
   expect(lines, "violations found by axe-core").toEqual([]);
 }
 
