@@ -19,7 +19,7 @@ fn replaced_commits_do_not_pile_up() {
     let coordinator = run.0.metadata().leader(topic.partition_at(0)).unwrap();
     let log = run.0.replica_at(coordinator, topic.partition_at(0)).unwrap().log();
     assert!(
-        log.end() > 45_000 && log.records() < 20_000,
+        log.end() > 45_000 && log.records() < 2_000,
         "{} of {}",
         log.records(),
         log.end()
@@ -34,7 +34,17 @@ fn a_new_coordinator_finds_the_offsets_in_a_compacted_log() {
         ("offsets.topic.num.partitions", "1"),
         ("log.cleaner.backoff.ms", "1000"),
     ];
-    let mut run = Played::new("broker-dies", &settings, &[(15_000, "rate:0")]).until(20);
+    assert_commits_survive_failover(Played::new("broker-dies", &settings, &[(15_000, "rate:0")]).until(20));
+}
+
+#[test]
+fn a_new_coordinator_finds_the_offsets_after_early_compaction() {
+    let settings = [("rate", "1000"), ("offsets.topic.num.partitions", "1")];
+    assert_commits_survive_failover(Played::new("empty-cluster", &settings, &[(50_000, "rate:0")]).until(55));
+}
+
+/// Checks that the commits are compacted, crashes the coordinator, and compares the offsets that the next one loads.
+fn assert_commits_survive_failover(mut run: Played) {
     let (topic, _) = run.0.metadata().topic("__consumer_offsets").unwrap();
     let coordinator = run.0.metadata().leader(topic.partition_at(0)).unwrap();
     let log = run.0.replica_at(coordinator, topic.partition_at(0)).unwrap().log();
@@ -55,7 +65,8 @@ fn a_new_coordinator_finds_the_offsets_in_a_compacted_log() {
     let before = committed(&run);
     run.0
         .command(&partitura_engine::setup::parse_action(&format!("crash:b{}", coordinator.0)).unwrap());
-    let run = run.until(45);
+    let end_s = run.0.now() / 1_000_000 + 25;
+    let run = run.until(end_s);
     assert_ne!(run.0.first().view().group.coordinator, Some(coordinator));
     assert_eq!((committed(&run), run.read("page", "redelivered")), (before, 0));
 }

@@ -104,6 +104,7 @@ impl Log {
     /// Removes the `count` oldest segments, whose files stay for `file.delete.delay.ms`. Does not touch their batches.
     pub(super) fn remove_segments(&mut self, count: usize, now: Micros) {
         let until_us = now + self.config.file_delete_delay_us;
+        self.deleted.retain(|deleted| deleted.until_us > now);
         let gone = self.segments.drain(..count);
         self.deleted
             .extend(gone.map(|segment| DeletedSegment { segment, until_us }));

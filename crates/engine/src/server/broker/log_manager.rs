@@ -3,7 +3,7 @@
 
 use super::{Broker, Replica};
 use crate::base::{ErrorCode, Offset, PartitionId, TopicId};
-use crate::log::{Breach, CleanupPolicy, LogConfig};
+use crate::log::{Breach, Cleanable, CleanupPolicy, LogConfig};
 use crate::node::{Alarm, BrokerTimer, Bug, CoordinatorTimer, Ctx};
 use crate::server::coordinator::{CoordinatorEvent, is_internal_topic};
 use crate::trace::Fact;
@@ -14,14 +14,11 @@ use std::sync::Arc;
 pub(super) struct LogTasks {
     retention: Alarm,
     cleaner: Alarm,
+    pub(super) early_compaction: Alarm,
     offsets_retention: Alarm,
     pub(super) flusher: Alarm,
     pub(super) remote_log: Alarm,
 }
-
-/// Internal topics roll sooner than in Kafka, so that they are compacted sooner. A full segment of 100 MiB would keep
-/// almost a million superseded commits in memory.
-const MAX_INTERNAL_SEGMENT_BYTES: u32 = 1 << 20;
 
 impl Broker {
     pub(super) fn start_log_tasks(&mut self, ctx: &mut Ctx) {
@@ -49,10 +46,9 @@ impl Broker {
         let node_id = Some(self.throttle.node_id);
         match self.image.topics.get(&topic) {
             Some(state) if is_internal_topic(&state.name) => {
-                let segment_bytes = self.config.groups.offsets_topic_segment_bytes;
                 let own = Arc::new(LogConfig {
                     cleanup: CleanupPolicy::COMPACT,
-                    internal_segment_bytes: segment_bytes.min(MAX_INTERNAL_SEGMENT_BYTES),
+                    internal_segment_bytes: self.config.groups.offsets_topic_segment_bytes,
                     ..LogConfig::default()
                 });
                 let mut config = configs.with_broker_defaults(own, &state.name, node_id);
@@ -129,6 +125,7 @@ impl Broker {
         let now = ctx.now();
         let at = now + self.config.log_cleaner_backoff_us;
         self.log_tasks.cleaner.arm(at, BrokerTimer::LogCleaner, ctx);
+        self.maybe_start_early_compaction(ctx);
         let has_closed_segments = |(partition, replica): (_, &Replica)| {
             (self.has_caught_up && replica.log.segments().len() > 1).then_some(partition)
         };
@@ -150,16 +147,7 @@ impl Broker {
             if !cleanable.is_due {
                 continue;
             }
-            let mut records = 0;
-            let dictionary = ctx.dictionary();
-            replica.log.clean(&cleanable, now, dictionary, &mut |(batch, index)| {
-                records += 1;
-                ctx.expired(
-                    partition,
-                    batch,
-                    batch.offset_delta(index)..batch.offset_delta(index) + 1,
-                );
-            });
+            let records = replica.clean(partition, &cleanable, ctx);
             ctx.record(Fact::LogCleaned {
                 partition,
                 records,
@@ -214,6 +202,18 @@ impl Broker {
 }
 
 impl Replica {
+    /// Compacts the log, and returns the number of removed records. They do not count as lost.
+    pub(super) fn clean(&mut self, partition: PartitionId, cleanable: &Cleanable, ctx: &mut Ctx) -> u32 {
+        let mut records = 0;
+        let (now, dictionary) = (ctx.now(), ctx.dictionary());
+        self.log.clean(cleanable, now, dictionary, &mut |(batch, index)| {
+            records += 1;
+            let delta = batch.offset_delta(index);
+            ctx.expired(partition, batch, delta..delta + 1);
+        });
+        records
+    }
+
     /// Reports the records below `before` as deleted by retention or an administrator, so that they do not count as
     /// lost.
     pub(super) fn report_deleted(&self, partition: PartitionId, before: Offset, ctx: &mut Ctx) {
