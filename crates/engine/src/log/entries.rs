@@ -1,4 +1,4 @@
-//! The batches of a log, in chunks that the clones of a world share.
+//! The batches of a log, in chunks that the replicas of a partition and the clones of a world share.
 
 use super::LogEntry;
 use crate::base::Offset;
@@ -61,6 +61,27 @@ impl Entries {
         self.chunks.extend(rest);
     }
 
+    /// Replaces the newest full chunks by the equal chunks of `other`, which frees their memory. The entries stay the
+    /// same.
+    pub(super) fn deduplicate(&mut self, other: &Self) {
+        let is_same = |(own, theirs): (&LogEntry, &LogEntry)| {
+            (own.base_offset, own.leader_epoch) == (theirs.base_offset, theirs.leader_epoch)
+                && Rc::ptr_eq(&own.batch, &theirs.batch)
+        };
+        let first_offset = |chunk: &Rc<Vec<LogEntry>>| chunk[0].base_offset;
+        // The last chunk can still grow.
+        for own in self.chunks.iter_mut().rev().skip(1) {
+            let Ok(index) = other.chunks.binary_search_by_key(&first_offset(own), first_offset) else {
+                return;
+            };
+            let theirs = &other.chunks[index];
+            if Rc::ptr_eq(own, theirs) || own.len() != theirs.len() || !own.iter().zip(theirs.iter()).all(is_same) {
+                return;
+            }
+            *own = Rc::clone(theirs);
+        }
+    }
+
     /// The batches that end after `offset`.
     pub(super) fn from(&self, offset: Offset) -> impl Iterator<Item = &LogEntry> {
         // Most reads are near the end. The search compares only base offsets, because a batch's length is behind a
@@ -91,6 +112,23 @@ impl Entries {
 mod tests {
     use super::*;
     use crate::log::Log;
+
+    #[test]
+    fn a_follower_shares_only_the_chunks_that_equal_the_leaders() {
+        let leader = Log::sample(&[1; 2 * CHUNK + 1]).entries;
+        let mut follower = Entries::default();
+        leader.from(0).for_each(|entry| follower.push(entry.clone()));
+        let mut diverged = Log::sample(&[1; 2 * CHUNK + 1]).entries;
+        let shared = |own: &Entries| [0, 1, 2].map(|index| Rc::ptr_eq(&own.chunks[index], &leader.chunks[index]));
+
+        follower.deduplicate(&leader);
+        diverged.deduplicate(&leader);
+        assert_eq!(shared(&follower), [true, true, false]);
+        assert_eq!(shared(&diverged), [false; 3]);
+
+        follower.truncate(10);
+        assert_eq!(leader.from(0).count(), 2 * CHUNK + 1);
+    }
 
     #[test]
     fn clones_share_full_chunks_until_these_change() {

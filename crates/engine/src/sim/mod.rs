@@ -9,6 +9,7 @@ mod authority;
 mod availability;
 mod control;
 mod corrupt;
+mod deduplication;
 mod external;
 mod faults;
 mod focus;
@@ -96,6 +97,7 @@ pub struct World {
     leaving: Vec<(crate::base::BrokerId, EventId)>,
     /// The time from which the scenario's remaining actions are skipped.
     script_held_us: Option<Micros>,
+    next_deduplication_us: Micros,
     /// The time to which the script's times are relative. `None` while the script waits for the first write.
     script_start_us: Option<Micros>,
     /// Whether the producers have stopped at the record limit.
@@ -182,6 +184,9 @@ impl World {
             self.setup.seed
         );
         self.now = at;
+        if at >= self.next_deduplication_us {
+            self.deduplicate_logs();
+        }
         self.touched = NodeSet::default();
         match due {
             QueuedEvent::Message(parcel) => self.arrive(parcel),

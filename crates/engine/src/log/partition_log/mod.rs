@@ -262,6 +262,11 @@ impl Log {
         u32::try_from(self.end - before).unwrap_or(u32::MAX)
     }
 
+    /// Shares memory with the log of another replica, where the two are equal. The content does not change.
+    pub(crate) fn deduplicate(&mut self, other: &Self) {
+        self.entries.deduplicate(&other.entries);
+    }
+
     #[inline]
     fn maybe_roll(&mut self, bytes: u32, timestamp: Timestamp, base: Offset) {
         let is_due = |active: &Segment| active.should_roll(bytes, timestamp, &self.config);

@@ -443,6 +443,11 @@ impl Broker {
         self.replicas.iter()
     }
 
+    /// Lets this broker's logs share memory with those that `other` leads.
+    pub(crate) fn deduplicate_logs(&mut self, other: &Self) {
+        self.replicas.deduplicate(&other.replicas);
+    }
+
     /// Returns the bytes used on the broker's disk: all logs, plus deleted segments and replicas whose files still
     /// exist.
     pub fn stored_bytes(&self, now: Micros) -> u64 {

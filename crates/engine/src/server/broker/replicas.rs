@@ -42,6 +42,16 @@ impl Replicas {
         replicas.map(|replica| activated(replica, &mut self.sessions))
     }
 
+    /// Shares the memory of each log with its leader, if that is among `others`. No replica changes, so the sessions
+    /// stay as they are.
+    pub(super) fn deduplicate(&mut self, others: &Self) {
+        for (partition, leader) in others.iter().filter(|(_, replica)| replica.is_leader()) {
+            if let Some(replica) = self.by_partition.get_mut(partition) {
+                replica.log.deduplicate(&leader.log);
+            }
+        }
+    }
+
     pub(super) fn remove(&mut self, partition: PartitionId) -> Option<Replica> {
         self.get_mut(partition)?;
         self.by_partition.remove(partition)
