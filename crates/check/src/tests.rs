@@ -76,7 +76,7 @@ impl Patient {
 
     /// Commits a marker for that transaction, whose epoch is higher by `bump`.
     pub(crate) fn end_transaction(&mut self, bump: u16, commit: bool) {
-        let open = self.batches(self.leader())[0].batch.sequence.unwrap();
+        let open = self.batches(self.leader())[0].batch.sequence().unwrap();
         let marker = Marker {
             producer_id: open.producer_id,
             epoch: open.epoch + bump,

@@ -202,7 +202,7 @@ impl SequenceTracker {
     }
 
     fn follows(&mut self, partition: PartitionId, entry: &LogEntry) -> Follows {
-        let Some(sequence) = entry.batch.sequence else {
+        let Some(sequence) = entry.batch.sequence() else {
             return Follows::Directly;
         };
         let known = self.producers.entry((partition, entry.batch.producer)).or_default();

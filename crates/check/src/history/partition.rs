@@ -376,7 +376,7 @@ pub(crate) fn is_same(a: &LogEntry, b: &LogEntry) -> bool {
         (
             batch.producer,
             batch.ordinal,
-            batch.sequence,
+            batch.sequence(),
             batch.base_timestamp_us,
             batch.offsets(),
         )

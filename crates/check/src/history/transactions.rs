@@ -27,7 +27,7 @@ impl TransactionPart {
         let epochs = self
             .batches
             .iter()
-            .filter_map(|entry| Some(entry.batch.sequence?.epoch));
+            .filter_map(|entry| Some(entry.batch.sequence()?.epoch));
         epochs.min().unwrap_or(0)
     }
 }

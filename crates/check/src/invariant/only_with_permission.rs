@@ -99,7 +99,7 @@ impl Rule {
                     .batch;
                 Some(Access {
                     operation: AclOperation::Write,
-                    ..read((broker, batch.max_timestamp_us), batch.producer, partition)
+                    ..read((broker, batch.last_sent_us()), batch.producer, partition)
                 })
             }
             Fact::Sent(sent) if matches!(sent.api, Api::Fetch | Api::ShareFetch) => match (event.node, sent.to) {

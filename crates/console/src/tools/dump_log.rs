@@ -202,7 +202,7 @@ fn batch_line(entry: &LogEntry, position: i64, kind: &str) -> String {
     let batch = &entry.batch;
     let first = entry.base_offset;
     let last = entry.end_offset() - 1;
-    let (producer, epoch) = batch.sequence.map_or(("-1".to_owned(), "-1".to_owned()), |own| {
+    let (producer, epoch) = batch.sequence().map_or(("-1".to_owned(), "-1".to_owned()), |own| {
         (own.producer_id.to_string(), own.epoch.to_string())
     });
     let horizon = batch
@@ -229,7 +229,7 @@ fn batch_line(entry: &LogEntry, position: i64, kind: &str) -> String {
 }
 
 fn sequence(entry: &LogEntry, offset_delta: u32) -> i64 {
-    let own = entry.batch.sequence.filter(|_| !entry.batch.is_control());
+    let own = entry.batch.sequence().filter(|_| !entry.batch.is_control());
     own.map_or(-1, |own| i64::from(own.base) + i64::from(offset_delta))
 }
 

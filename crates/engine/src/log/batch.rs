@@ -12,6 +12,8 @@ use std::rc::Rc;
 
 /// An immutable batch of records. The replicas of a partition, the retries of a producer and the clones of a `World`
 /// share one instance.
+///
+/// Ordinary traffic has one or two records per batch, so the size of this struct decides the memory of a run.
 #[derive(Debug, Clone)]
 pub struct Batch {
     /// The producer, or the broker for a coordinator's records and a share group's dead letters.
@@ -19,14 +21,14 @@ pub struct Batch {
     /// The number of records that the producer sent to this partition before this batch. Identifies the records,
     /// whatever happens to them. Not part of Kafka's format.
     pub ordinal: u32,
-    /// The producer id, epoch and first sequence number. `None` if the producer is not idempotent.
-    pub sequence: Option<BatchSequence>,
+    // An `Option<BatchSequence>` would take ten bytes more.
+    pub(super) has_sequence: bool,
+    pub(super) producer_id: ProducerId,
+    pub(super) producer_epoch: ProducerEpoch,
+    pub(super) base_sequence: Sequence,
     /// The time of the first record's `send()`. Also that record's timestamp, unless the application has set one.
     pub base_timestamp_us: Micros,
-    /// When `send()` took the last record.
-    pub max_timestamp_us: Micros,
     pub(super) records: Records,
-    pub(super) offsets: u32,
     pub(super) size_bytes: u32,
     pub(super) plain_bytes: u32,
     pub(super) codec: Codec,
@@ -35,6 +37,8 @@ pub struct Batch {
     pub(super) extras: Option<Box<Extras>>,
 }
 
+const _: () = assert!(size_of::<Batch>() <= 64, "a rarely used field belongs in `Extras`");
+
 /// The rarely used fields of a batch, kept separately. Each list is empty or has one item per record.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Extras {
@@ -42,6 +46,10 @@ pub(super) struct Extras {
     pub(super) headers: Vec<RetryHeaders>,
     pub(super) dead_letter_headers: Vec<DeadLetterHeaders>,
     pub(super) timestamps: Vec<Timestamp>,
+    /// The number of offsets, if it is not the number of records: for a marker, and after compaction.
+    offsets: Option<u32>,
+    /// When `send()` took the last record, if that record is packed or may be gone.
+    pub(super) last_sent_us: Option<Micros>,
     /// Offsets relative to the batch, after compaction.
     offset_deltas: Vec<u32>,
     /// The largest timestamp, if it does not follow from the records: `LogAppendTime`, or all records are gone.
@@ -64,32 +72,69 @@ pub struct BatchSequence {
 }
 
 impl Batch {
+    /// Creates an uncompressed batch without records.
+    #[inline]
+    pub(super) fn empty(producer: NodeId, sequence: Option<BatchSequence>, now: Micros) -> Self {
+        let mut batch = Self {
+            producer,
+            ordinal: 0,
+            has_sequence: false,
+            producer_id: 0,
+            producer_epoch: 0,
+            base_sequence: 0,
+            base_timestamp_us: now,
+            records: Records::Plain(Box::default()),
+            size_bytes: RECORD_BATCH_OVERHEAD,
+            plain_bytes: RECORD_BATCH_OVERHEAD,
+            codec: Codec::None,
+            content: Content::default(),
+            is_transactional: false,
+            extras: None,
+        };
+        batch.set_sequence(sequence);
+        batch
+    }
+
     /// Creates the control batch with a transaction marker, as written by the broker `by`.
     pub fn of_marker(marker: Marker, by: NodeId, now: Micros) -> Rc<Self> {
+        let sequence = BatchSequence {
+            producer_id: marker.producer_id,
+            epoch: marker.epoch,
+            base: 0,
+        };
         let extras = Extras {
             is_control: true,
             marker: Some(marker),
+            offsets: Some(1),
             ..Extras::default()
         };
         Rc::new(Self {
-            producer: by,
-            ordinal: 0,
-            sequence: Some(BatchSequence {
-                producer_id: marker.producer_id,
-                epoch: marker.epoch,
-                base: 0,
-            }),
-            base_timestamp_us: now,
-            max_timestamp_us: now,
-            records: Records::Plain(Box::default()),
-            offsets: 1,
             size_bytes: Marker::BYTES,
             plain_bytes: Marker::BYTES,
-            codec: Codec::None,
-            content: Content::default(),
             is_transactional: true,
             extras: Some(Box::new(extras)),
+            ..Self::empty(by, Some(sequence), now)
         })
+    }
+
+    /// The producer id, epoch and first sequence number. `None` if the producer is not idempotent.
+    #[inline]
+    pub fn sequence(&self) -> Option<BatchSequence> {
+        self.has_sequence.then_some(BatchSequence {
+            producer_id: self.producer_id,
+            epoch: self.producer_epoch,
+            base: self.base_sequence,
+        })
+    }
+
+    #[inline]
+    fn set_sequence(&mut self, sequence: Option<BatchSequence>) {
+        self.has_sequence = sequence.is_some();
+        if let Some(sequence) = sequence {
+            self.producer_id = sequence.producer_id;
+            self.producer_epoch = sequence.epoch;
+            self.base_sequence = sequence.base;
+        }
     }
 
     /// The records, in order. A control batch has none, and neither has a batch that compaction has emptied.
@@ -156,7 +201,8 @@ impl Batch {
     /// The number of offsets that the batch spans: its record count before compaction, or 1 for a marker.
     #[inline]
     pub fn offsets(&self) -> u32 {
-        self.offsets
+        let stored = self.extras.as_ref().and_then(|extras| extras.offsets);
+        stored.unwrap_or_else(|| self.len())
     }
 
     /// Returns the offset of the record at `index`, relative to the batch. Differs from `index` only after compaction.
@@ -181,6 +227,16 @@ impl Batch {
     /// When `send()` took the record at that index.
     pub fn sent_us(&self, index: usize) -> Micros {
         self.base_timestamp_us + u64::from(self.records[index].timestamp_delta_us)
+    }
+
+    /// When `send()` took the last record, even if compaction has removed it since.
+    #[inline]
+    pub fn last_sent_us(&self) -> Micros {
+        let stored = self.extras.as_ref().and_then(|extras| extras.last_sent_us);
+        stored.unwrap_or_else(|| {
+            let delta_us = self.records.last().map_or(0, |record| record.timestamp_delta_us);
+            self.base_timestamp_us + u64::from(delta_us)
+        })
     }
 
     /// The timestamp of the record at that index.
@@ -212,7 +268,7 @@ impl Batch {
         self.extras
             .as_deref()
             .and_then(own)
-            .unwrap_or(self.max_timestamp_us.cast_signed())
+            .unwrap_or_else(|| self.last_sent_us().cast_signed())
     }
 
     /// Whether the application has set timestamps.
@@ -223,7 +279,7 @@ impl Batch {
     /// The producer id, if the batch is a part of a transaction or ends one.
     #[inline]
     pub fn transaction(&self) -> Option<ProducerId> {
-        self.sequence
+        self.sequence()
             .filter(|_| self.is_transactional)
             .map(|sequence| sequence.producer_id)
     }
@@ -290,6 +346,8 @@ impl Batch {
         dictionary: &Dictionary,
     ) -> Rc<Self> {
         let mut extras = Extras {
+            offsets: Some(self.offsets()),
+            last_sent_us: Some(self.last_sent_us()),
             timestamp: indexes.is_empty().then(|| self.max_timestamp()),
             is_control: self.is_control(),
             marker: self.marker().filter(|_| has_marker),
@@ -339,8 +397,9 @@ impl Batch {
     /// Returns a clone of the batch with another sequence number, for an idempotent producer that has bumped its epoch
     /// (`MemoryRecordsBuilder.reopenAndRewriteProducerState`).
     pub(crate) fn renumbered(&self, sequence: Option<BatchSequence>) -> Rc<Batch> {
-        let same = self.clone();
-        Rc::new(Batch { sequence, ..same })
+        let mut batch = self.clone();
+        batch.set_sequence(sequence);
+        Rc::new(batch)
     }
 
     /// Size in Kafka's message format v2, as it is sent and stored.

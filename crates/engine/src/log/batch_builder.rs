@@ -189,7 +189,8 @@ impl BatchBuilder {
 
     /// Sets the contents of a coordinator's records, one per record.
     #[must_use]
-    pub(crate) fn with_coordinator_records(mut self, records: Vec<CoordinatorRecord>) -> Self {
+    pub(crate) fn with_coordinator_records(mut self, mut records: Vec<CoordinatorRecord>) -> Self {
+        records.shrink_to_fit();
         self.extras.get_or_insert_default().coordinator_records = records;
         self
     }
@@ -220,20 +221,16 @@ impl BatchBuilder {
     #[must_use]
     pub fn build(self, producer: NodeId, ordinal: u32, sequence: Option<BatchSequence>) -> Rc<Batch> {
         Rc::new(Batch {
-            producer,
             ordinal,
-            sequence,
-            base_timestamp_us: self.base_timestamp_us,
-            max_timestamp_us: self.max_timestamp_us,
             // Copies the records, because shrinking the list in place would fragment the heap.
             records: Records::Plain(self.records.as_slice().into()),
-            offsets: self.count(),
             size_bytes: self.compressed_bytes(),
             plain_bytes: self.size_bytes,
             codec: self.format.codec,
             content: self.format.content,
             is_transactional: self.format.is_transactional,
             extras: self.extras,
+            ..Batch::empty(producer, sequence, self.base_timestamp_us)
         })
     }
 }

@@ -253,7 +253,7 @@ impl Pass<'_> {
     /// Whether an emptied batch is kept as a header. A producer's last batch preserves its sequence number or epoch,
     /// and the last batch of the pass shows readers where the log continues.
     fn keeps_header(&self, entry: &LogEntry) -> bool {
-        let is_last_of_producer = entry.batch.sequence.is_some_and(|sequence| {
+        let is_last_of_producer = entry.batch.sequence().is_some_and(|sequence| {
             let state = self.log.producers.get(sequence.producer_id);
             state.is_some_and(|state| match state.last() {
                 Some(last) => last.last_offset + 1 == entry.end_offset(),

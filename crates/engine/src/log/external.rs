@@ -2,7 +2,7 @@
 
 use super::batch::Extras;
 use super::records::Records;
-use super::{Batch, BatchSequence, Codec, Content, Record, Timestamp};
+use super::{Batch, BatchSequence, Codec, Record, Timestamp};
 use crate::base::murmur2::murmur2;
 use crate::base::{KeyId, Micros, NodeId, ValueId};
 use serde::{Deserialize, Serialize};
@@ -189,24 +189,19 @@ impl ExternalBatch {
             other_keys: other_keys.into(),
         };
         let mut extras = Box::<Extras>::default();
+        extras.last_sent_us = Some(last_us);
         extras.payload = Some(Rc::new(payload));
         if sent_us.is_none() {
             extras.timestamps = timestamps;
         }
         Rc::new(Batch {
-            producer: arrival.client,
-            ordinal: 0,
-            sequence: self.sequence,
-            base_timestamp_us: first_us,
-            max_timestamp_us: last_us,
-            offsets: records.len() as u32,
             records: Records::pack(&records),
             size_bytes: self.size_bytes,
             plain_bytes: self.plain_bytes,
             codec: self.codec,
-            content: Content::default(),
             is_transactional: self.is_transactional,
             extras: Some(extras),
+            ..Batch::empty(arrival.client, self.sequence, first_us)
         })
     }
 

@@ -262,7 +262,7 @@ impl ProducerStates {
     #[inline]
     pub fn note(&mut self, batch: &Batch, base_offset: Offset) {
         self.update_first_unstable();
-        let Some(sequence) = batch.sequence else { return };
+        let Some(sequence) = batch.sequence() else { return };
         let timestamp_us = batch.max_timestamp().max(0).cast_unsigned();
         // A group coordinator writes the offsets of a transaction without sequence numbers.
         if !batch.is_control() && batch.coordinator_records().is_empty() {

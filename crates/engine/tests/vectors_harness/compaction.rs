@@ -99,7 +99,7 @@ fn clean(log: &mut Log, high_watermark: u64, now: Micros, dictionary: &Dictionar
 fn described(entry: &LogEntry, dictionary: &Dictionary) -> Value {
     let batch = &entry.batch;
     let mut fields = json!({ "base": entry.base_offset, "last": entry.end_offset() - 1 });
-    if let Some(sequence) = batch.sequence {
+    if let Some(sequence) = batch.sequence() {
         let numbers = [sequence.base, sequence_after(sequence.base, batch.offsets() - 1)];
         let [first, last] = if batch.is_control() {
             [-1; 2]

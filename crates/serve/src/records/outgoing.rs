@@ -118,7 +118,7 @@ fn simulated(
         write_record((0, 0), (Some(&key), Some(&value)), &[], &mut records);
     }
     let flag = |is_set: bool, attribute: u16| if is_set { attribute } else { 0 };
-    let numbered = batch.sequence.filter(|_| !batch.is_control());
+    let numbered = batch.sequence().filter(|_| !batch.is_control());
     let header = BatchHeader {
         base_offset: 0,
         leader_epoch: 0,
@@ -127,8 +127,10 @@ fn simulated(
         last_offset_delta: batch.offsets().cast_signed() - 1,
         base_timestamp_ms,
         max_timestamp_ms: millis(batch.max_timestamp()),
-        producer_id: batch.sequence.map_or(-1, |sequence| sequence.producer_id.cast_signed()),
-        producer_epoch: batch.sequence.map_or(-1, |sequence| sequence.epoch.cast_signed()),
+        producer_id: batch
+            .sequence()
+            .map_or(-1, |sequence| sequence.producer_id.cast_signed()),
+        producer_epoch: batch.sequence().map_or(-1, |sequence| sequence.epoch.cast_signed()),
         base_sequence: numbered.map_or(-1, |sequence| sequence.base.cast_signed()),
         records: record_count as i32 + i32::from(batch.marker().is_some()),
     };

@@ -64,7 +64,7 @@ impl FormattedRecord {
             .get(index)
             .filter(|_| batch.coordinator_records().is_empty())
         else {
-            shown.timestamp = format!("CreateTime:{}", millis(batch.max_timestamp_us));
+            shown.timestamp = format!("CreateTime:{}", millis(batch.last_sent_us()));
             shown.json = batch
                 .coordinator_records()
                 .get(index)

@@ -105,7 +105,7 @@ impl QueuedBatch {
     /// Producer id, epoch and sequence number of the last attempt.
     pub(super) fn sequence(&self) -> Option<BatchSequence> {
         match &self.state {
-            BatchState::Built(batch) => batch.sequence,
+            BatchState::Built(batch) => batch.sequence(),
             BatchState::Open(_) | BatchState::Closed(_) => None,
         }
     }
@@ -121,7 +121,7 @@ impl QueuedBatch {
     pub(super) fn build(&mut self, producer: NodeId, sequence: Option<BatchSequence>) -> Rc<Batch> {
         let batch = match std::mem::replace(&mut self.state, BatchState::Open(BatchBuilder::new(0, 0))) {
             BatchState::Open(builder) | BatchState::Closed(builder) => builder.build(producer, self.ordinal, sequence),
-            BatchState::Built(batch) if batch.sequence == sequence => batch,
+            BatchState::Built(batch) if batch.sequence() == sequence => batch,
             BatchState::Built(batch) => batch.renumbered(sequence),
         };
         self.state = BatchState::Built(batch.clone());

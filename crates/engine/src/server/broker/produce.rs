@@ -21,7 +21,7 @@ impl Broker {
         let mut record_errors = Vec::new();
         for (index, (partition, batch)) in request.batches.into_iter().enumerate() {
             let records = u64::from(batch.len());
-            let verified = match (guards.get(index), batch.sequence) {
+            let verified = match (guards.get(index), batch.sequence()) {
                 (Some(guard), Some(sequence)) if !ctx.has_bug(Bug::ProducerNotFenced) => {
                     self.check_verified(partition, sequence, *guard)
                 }
@@ -296,12 +296,12 @@ impl Replica {
                     self.log
                         .producers()
                         .get(id)
-                        .is_some_and(|known| Some(known.epoch) > batch.sequence.map(|own| own.epoch))
+                        .is_some_and(|known| Some(known.epoch) > batch.sequence().map(|own| own.epoch))
                 }));
         if is_unchecked {
             return Ok(None);
         }
-        let Some(sequence) = batch.sequence else {
+        let Some(sequence) = batch.sequence() else {
             return Ok(None);
         };
         if self

@@ -45,7 +45,7 @@ impl Broker {
                 let writes = request
                     .batches
                     .iter()
-                    .map(|(partition, batch)| (*partition, sequence(batch.sequence)));
+                    .map(|(partition, batch)| (*partition, sequence(batch.sequence())));
                 ((**producer).clone(), writes.collect())
             }
             RequestBody::TxnOffsetCommit(request) => {

@@ -78,7 +78,7 @@ impl RecentRecords {
         let Some(fingerprints) = self.uncommitted.iter_mut().find_map(|map| map.remove(&id)) else {
             return;
         };
-        let write = match entry.batch.sequence.filter(|_| entry.batch.transaction().is_some()) {
+        let write = match entry.batch.sequence().filter(|_| entry.batch.transaction().is_some()) {
             Some(own) => hash(own.producer_id, own.epoch.into()),
             None => hash(entry.base_offset, !u64::from(partition.index)),
         };

@@ -31,7 +31,7 @@ impl RealWrite {
 
     /// The producer id and epoch of the write; `None` if the producer is not idempotent.
     pub(super) fn producer(&self) -> Option<(ProducerId, ProducerEpoch)> {
-        self.batch.sequence.map(|own| (own.producer_id, own.epoch))
+        self.batch.sequence().map(|own| (own.producer_id, own.epoch))
     }
 }
 

@@ -142,7 +142,10 @@ impl Player<'_> {
 
     fn lines_of(&mut self, entry: &LogEntry, keyed: &[u64]) -> Vec<Value> {
         let batch = &entry.batch;
-        let Some(sequence) = batch.sequence.filter(|_| batch.marker().is_some() || !batch.is_empty()) else {
+        let Some(sequence) = batch
+            .sequence()
+            .filter(|_| batch.marker().is_some() || !batch.is_empty())
+        else {
             return Vec::new();
         };
         let producer = self.producer_name(sequence.producer_id);

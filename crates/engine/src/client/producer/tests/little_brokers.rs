@@ -369,7 +369,7 @@ impl LittleBrokers {
         }
         let epoch = self.image.partitions[&partition].leader_epoch;
         let log = self.logs.get_mut(&partition).unwrap();
-        if let Some(sequence) = batch.sequence
+        if let Some(sequence) = batch.sequence()
             && let Some(duplicate) = log.producers().check(sequence, batch.len(), false)?
         {
             return Ok(duplicate.base_offset);

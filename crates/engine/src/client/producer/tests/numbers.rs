@@ -19,7 +19,7 @@ fn ready(settings: impl Fn(&mut ProducerConfig)) -> LittleBrokers {
 
 fn numbers(brokers: &LittleBrokers) -> Vec<(u16, u32)> {
     let entries = brokers.logs[&partition(0)].entries_from(0);
-    let numbers = entries.filter_map(|entry| entry.batch.sequence);
+    let numbers = entries.filter_map(|entry| entry.batch.sequence());
     numbers.map(|BatchSequence { epoch, base, .. }| (epoch, base)).collect()
 }
 

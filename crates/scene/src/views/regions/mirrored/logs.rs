@@ -90,7 +90,7 @@ fn draw_tiles(sheet: &mut Sheet, layout: &Layout, column: &Column) {
     let producer = layout.client(origin, Client::Producer);
     let last_sent = pair.source.log.entries_backwards().next();
     let recent_from = sheet.now.saturating_sub((RECENT_US * sheet.speed) as Micros);
-    let is_written = last_sent.is_some_and(|entry| entry.batch.max_timestamp_us >= recent_from);
+    let is_written = last_sent.is_some_and(|entry| entry.batch.last_sent_us() >= recent_from);
     for (offset, record) in records_from(pair.source.log, column.scale.tiles().start) {
         let id = (record.subject, record.sequence);
         let rect = column.scale.tile(column.source_lane, offset);
