@@ -1,8 +1,13 @@
 //! The line above a picture: what is wrong now, or what has just happened.
 
+use gloo::timers::callback::Timeout;
 use partitura_format::clock_s;
 use partitura_scene::status_line::StatusLine;
-use yew::{Html, classes, html};
+use yew::prelude::*;
+
+/// One action often causes several events in a row. A screen reader gets only the state that lasts this long.
+/// A lesson's caption can last just one second, and must not be dropped.
+const DEBOUNCE_MS: u32 = 700;
 
 /// Renders the status line. With `has_time`, it also shows the time of its event, or the latest event beside a symptom.
 pub fn status_line(line: &StatusLine, has_time: bool) -> Html {
@@ -13,7 +18,24 @@ pub fn status_line(line: &StatusLine, has_time: bool) -> Html {
                 if let Some(news) = line.beside.as_ref().filter(|_| has_time) { <small class="beside">{ news }</small> }
                 if let Some(at_us) = line.at_us.filter(|_| has_time) { <small class="mono">{ clock_s(at_us) }</small> }
             </p>
-            <p class="visually-hidden" role="status">{ &line.announcement }</p>
+            <LiveRegion text={line.announcement.clone()} />
         </>
     }
+}
+
+#[derive(PartialEq, Properties)]
+struct LiveRegionProps {
+    text: AttrValue,
+}
+
+#[partitura_component::component]
+fn LiveRegion(props: &LiveRegionProps) -> Html {
+    let announced = use_state_eq(|| props.text.clone());
+    let setter = announced.setter();
+    use_effect_with(props.text.clone(), move |text| {
+        let text = text.clone();
+        let timer = Timeout::new(DEBOUNCE_MS, move || setter.set(text));
+        move || drop(timer)
+    });
+    html! { <p class="visually-hidden" role="status" data-testid="spoken-status">{ &*announced }</p> }
 }

@@ -35,9 +35,10 @@ pub fn view(playback: &Playback, clock: &ClockNodes, on_intent: &Callback<Intent
             { play(playback.is_playing(), on_intent) }
             { step.on(on_intent.reform(|_| Intent::StepEvent)).icon(Icon::Step) }
             { speed_slider(playback.speed(), on_intent) }
-            <p class="clock mono" role="timer" aria-label="Virtual time" title="Virtual time of the run">
+            // An update in each frame floods a screen reader. The timeline's slider tells it the time.
+            <p class="clock mono" aria-hidden="true" title="Virtual time of the run">
                 <span data-testid="clock" ref={clock.moment.clone()}></span>
-                <small ref={clock.micros.clone()} aria-hidden="true"></small>
+                <small ref={clock.micros.clone()}></small>
             </p>
         </div>
     }

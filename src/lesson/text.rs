@@ -125,7 +125,7 @@ fn watching(ask: &Ask, shown: &LessonTextModel) -> Html {
                 <p class="guess" data-testid="guess">{ "You said: " }<strong>{ guess_text }</strong></p>
             }
             <div class="watching">
-                <progress max="1000" value={playback.clip_permille().to_string()} aria-label="The clip"></progress>
+                <progress max="1000" value={playback.clip_permille().to_string()} aria-hidden="true"></progress>
             </div>
         </>
     }

@@ -219,11 +219,15 @@ impl StatusLine {
         let has_worse = symptoms
             .iter()
             .any(|symptom| is_worse(symptom) && !is_explained(symptom));
+        let problem = match symptoms.of_kind(SymptomKind::LagGrows) {
+            Some(lag) => symptoms.without_count(lag),
+            None => "this design falls behind".to_owned(),
+        };
         (!has_worse && !playback.intended().has(explained)).then(|| Self {
             tone: HeadlineTone::Bad,
-            announcement: match symptoms.of_kind(SymptomKind::LagGrows) {
-                Some(lag) => format!("Problem: {}.", symptoms.without_count(lag)),
-                None => "Problem: this design falls behind.".to_owned(),
+            announcement: match bottleneck.hot_key() {
+                Some(key) => format!("Problem: {problem}. The key {key} is hot."),
+                None => format!("Problem: {problem}."),
             },
             ..Self::plain(&bottleneck.headline(run))
         })
@@ -240,6 +244,11 @@ impl StatusLine {
     fn from_symptom(symptom: &Symptom, symptoms: &Symptoms, beside: Option<&Headline>) -> Self {
         let beside = beside.map(|news| news.text.clone());
         let news = beside.iter().map(|text| format!(" {text}."));
+        let problem = match symptom.kind {
+            // This count stays the same once the new leader is elected.
+            SymptomKind::RecordsLost => symptoms.summed_up(symptom),
+            _ => symptoms.without_count(symptom),
+        };
         Self {
             tone: if symptom.is_fault() {
                 HeadlineTone::Bad
@@ -248,10 +257,7 @@ impl StatusLine {
             },
             text: symptoms.summed_up(symptom),
             at_us: None,
-            announcement: [format!("Problem: {}.", symptoms.without_count(symptom))]
-                .into_iter()
-                .chain(news)
-                .collect(),
+            announcement: [format!("Problem: {problem}.")].into_iter().chain(news).collect(),
             beside,
         }
     }

@@ -45,7 +45,10 @@ fn a_new_leader_is_no_good_news_while_its_partition_stores_nothing() {
 #[test]
 fn an_announcement_names_its_subject_and_stays_the_same() {
     for (parts, expected) in [
-        ("rate=220;processing.ms=8;keys=hot:80", "Problem: P1 falls behind."),
+        (
+            "rate=220;processing.ms=8;keys=hot:80",
+            "Problem: P1 falls behind. The key anna is hot.",
+        ),
         ("rate=20;@5=crash:b2", "Problem: Broker 2 is down."),
     ] {
         for seconds in [30, 35] {

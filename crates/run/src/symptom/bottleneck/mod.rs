@@ -36,6 +36,12 @@ pub struct Bottleneck {
 type Finding = (BottleneckCause, String);
 
 impl Bottleneck {
+    /// Returns the key that the sentence names, if a hot key is the cause.
+    pub fn hot_key(&self) -> Option<&str> {
+        let (key, _) = self.sentence.rsplit_once(" sends ")?;
+        (self.cause == BottleneckCause::HotKey).then_some(key)
+    }
+
     /// Returns the cause of the largest backlog of the topic and group in `focus`, or `None` if no records are piling
     /// up.
     pub fn from_focus(focus: Focus) -> Option<Self> {
