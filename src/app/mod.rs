@@ -99,6 +99,13 @@ fn App() -> Html {
     use_effect_with(layout.is_at_start, |is_at_start| {
         let screen = if *is_at_start { "start" } else { "run" };
         let _ = gloo::utils::document_element().set_attribute("data-place", screen);
+        let was_at_start = *is_at_start;
+        move || {
+            if was_at_start {
+                // The lesson is on the page only after this update.
+                gloo::timers::callback::Timeout::new(0, crate::lesson::announcement::focus_heading).forget();
+            }
+        }
     });
     html! {
         <>

@@ -36,12 +36,12 @@ pub(super) fn Announcement() -> Html {
     html! { <p class="visually-hidden" role="status" data-testid="announcement">{ announced.as_str() }</p> }
 }
 
-/// Moves the focus from the lesson's buttons, or from an answer that has gone, to the heading. Otherwise a second Enter
-/// would skip a question that the reader has not heard.
-fn focus_heading() {
+/// Moves the focus from the lesson's buttons, or from a link or an answer that has gone, to the heading. Otherwise a
+/// second Enter would skip a question that the reader has not heard.
+pub fn focus_heading() {
     let is_in_lesson = document()
         .active_element()
-        .is_some_and(|focused| focused.matches("body, .lesson-nav *") == Ok(true));
+        .is_some_and(|focused| focused.matches("body, .lesson-nav *, #start *") == Ok(true));
     // An embedded lesson must not take the focus from the page around it.
     if is_in_lesson
         && document().has_focus() == Ok(true)

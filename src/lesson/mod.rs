@@ -1,6 +1,6 @@
 //! A lesson on the page: its questions and texts, the line above the picture, and the editor.
 
-mod announcement;
+pub mod announcement;
 pub mod caption;
 pub mod control;
 pub mod editor;
