@@ -33,6 +33,7 @@ test("Try it yourself begins with the variants and the settings of the lesson", 
   await variant.click();
   await arrive(page);
   await expect(variant).toHaveAttribute("aria-pressed", "true");
+  await expect(id(lesson, "variant-about")).toHaveText(await variant.getAttribute("title"));
   await id(page, "forget").click();
   await expect(variant).toHaveAttribute("aria-pressed", "false");
 });

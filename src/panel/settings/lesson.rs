@@ -42,6 +42,10 @@ pub(super) fn section(
                 <div class="lesson-buttons" role="group" aria-label="Play it again with">
                     <span>{ "Play it again with" }</span>
                     { for lesson.variants.iter().map(variant) }
+                    // A touch screen has no tooltips.
+                    if let Some((trial, _)) = lesson.variants.iter().find(|(_, is_played)| *is_played) {
+                        <span data-testid="variant-about">{ &trial.about }</span>
+                    }
                 </div>
             }
             <div>{ for lesson.shown.iter().copied().map(row) }</div>
