@@ -143,7 +143,8 @@ impl Axis {
 
     /// Renders the lesson's steps as numbered buttons on the axis. Buttons that would overlap move to the right.
     fn steps(&self, props: &AxisProps) -> Html {
-        const STATION_PX: f64 = 20.0;
+        /// Small targets must be 24 px apart (WCAG 2.5.8).
+        const STATION_PX: f64 = 25.0;
         if props.steps.is_empty() || self.width <= 0.0 {
             return Html::default();
         }

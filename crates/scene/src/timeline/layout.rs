@@ -128,7 +128,7 @@ pub struct PlacedMark {
 }
 
 /// Width of a symbol, and of a letter of a label.
-const SYMBOL_PX: f64 = 22.0;
+const SYMBOL_PX: f64 = 25.0;
 const LETTER_PX: f64 = 6.4;
 /// The minimum width of a cut label. A label that would be narrower is omitted.
 const SHORTEST_LABEL_PX: f64 = 44.0;
