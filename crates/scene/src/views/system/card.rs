@@ -13,6 +13,9 @@ use partitura_run::projections::traffic::RecordId;
 use partitura_run::symptom::Symptoms;
 use std::rc::Rc;
 
+/// The smallest font size of a title.
+const MIN_TITLE_PX: f64 = 10.0;
+
 /// The partition, retry topic or consumer that a row of a card shows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum RowKind {
@@ -177,10 +180,20 @@ impl<'c, 'w> Card<'c, 'w> {
         let title = text_at(body.x, y, font + if has_note { 1.0 } else { 0.0 }, &heading.title).strong();
         let smaller = title
             .clone()
-            .size((font - 1.0).max(10.0))
+            .size((font - 1.0).max(MIN_TITLE_PX))
             .text(heading.short_title.unwrap_or(&heading.title));
-        let smaller = smaller.fit_among(body.w, self.alike);
-        self.shapes.push(Ink::Text.text(title.or(smaller, body.w)));
+        // The second line of a long name takes the place of the note, but not that of a symptom.
+        let may_wrap = smaller.width() > body.w && !(has_note && heading.mark.is_some());
+        let bounds = Rect::new(body.x, top, body.w, body.y - top);
+        let lines = may_wrap.then(|| in_two_lines(&heading.title, bounds)).flatten();
+        let has_note = has_note && lines.is_none();
+        match lines {
+            Some(lines) => self.shapes.extend(lines.map(|line| Ink::Text.text(line))),
+            None => {
+                let smaller = smaller.fit_among(body.w, self.alike);
+                self.shapes.push(Ink::Text.text(title.or(smaller, body.w)));
+            }
+        }
         if has_note {
             let note = |text: String| text_at(body.x, y + 1.3 * font, font - 1.0, text);
             self.shapes.push(match &heading.mark {
@@ -260,5 +273,33 @@ impl<'c, 'w> Card<'c, 'w> {
     pub(super) fn finish(mut self) -> (Vec<Shape>, Ports) {
         self.shapes.extend(draw_tiles(self.tiles.iter()));
         (self.shapes, self.ports)
+    }
+}
+
+/// Breaks a name after a hyphen, a dot or an underscore. Returns `None` if no two lines fit into `bounds`.
+fn in_two_lines(name: &str, bounds: Rect) -> Option<[Label; 2]> {
+    const LINE_PX: f64 = 1.1 * MIN_TITLE_PX;
+    if bounds.h < 2.0 * LINE_PX {
+        return None;
+    }
+    let first_y = bounds.y + (bounds.h - LINE_PX) / 2.0 + 1.0;
+    let line = |y, text: &str| text_at(bounds.x, y, MIN_TITLE_PX, text).strong();
+    name.rmatch_indices(['-', '.', '_'])
+        .map(|(index, _)| name.split_at(index + 1))
+        .map(|(first, second)| [line(first_y, first), line(first_y + LINE_PX, second)])
+        .find(|lines| lines.iter().all(|line| line.width() <= bounds.w))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_long_name_breaks_where_both_lines_fit() {
+        let lines = |name, height| in_two_lines(name, Rect::new(0.0, 0.0, 70.0, height));
+        let texts = lines("partial-counts-dlq", 30.0).unwrap().map(|line| line.text);
+        assert_eq!(texts, ["partial-", "counts-dlq"]);
+        assert!(lines("partial-counts-dlq", 20.0).is_none());
+        assert!(lines("notifications", 30.0).is_none());
     }
 }
