@@ -5,12 +5,12 @@
 import { existsSync } from "node:fs";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { chromium } from "@playwright/test";
 import { launchOptions } from "./chromium.mjs";
 import { measureFirstVisit } from "./first-visit.mjs";
 import { measureFrames } from "./frame-cost.mjs";
-import { lastStep, randomJumps } from "./jumps.mjs";
+import { lastStep, longChallenge, randomJumps } from "./jumps.mjs";
 import { flowAtLimits, millionRows, oneRun, twelveTopics, twoRuns } from "./scenes.mjs";
 import { serve } from "./server.mjs";
 import { measureSpeed, printMedians } from "./speed.mjs";
@@ -151,6 +151,14 @@ try {
   await printMedians(browser, engines, million, ROUNDS);
   await measureFrames(browser, other);
   await measureSpeed(browser, site.url, other);
+  const earlier = other && (await serve({ root: resolve(other) }));
+  await printMedians(
+    browser,
+    [site, earlier].flatMap((build) => build?.url ?? []),
+    longChallenge,
+    1,
+  );
+  await earlier?.stop();
   await measureAll();
   await measureVerdict(browser, site.url);
   await measureMarking(browser, site.url);

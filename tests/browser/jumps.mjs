@@ -5,6 +5,7 @@
 
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { chromium } from "@playwright/test";
 import { launchOptions } from "./chromium.mjs";
 import { tenMinutes } from "./scenes.mjs";
@@ -83,6 +84,27 @@ async function wholeRun(browser, url) {
   await page.close();
   return results;
 }
+
+/** The wasm memory after 45 minutes of a challenge, for `printMedians`. A desktop's memory budget is not reached. */
+export const longChallenge = {
+  what: "45 minutes of a click counter that salts and merges",
+  units: ["MB of wasm memory"],
+  async measure(browser, url) {
+    const design = new URL("../../crates/design/tests/designs/ad-clicks/pass-salt-and-merge.toml", import.meta.url);
+    const board = await open(browser, `${url}#v1;scenario=empty-cluster`);
+    await board.getByTestId("file").setInputFiles(fileURLToPath(design));
+    await board.waitForURL(/#v1z;/);
+    const parts = inflateRawSync(Buffer.from(board.url().split("#v1z;")[1], "base64url")).toString();
+    await board.close();
+
+    const later = `${parts.replace(/;at=[\d.]+$/, "")};at=2700`;
+    const page = await open(browser, `${url}#v1z;${deflateRawSync(later).toString("base64url")}`);
+    await page.getByTestId("clock").filter({ hasText: /^45:/ }).waitFor({ timeout: 900_000 });
+    const memory = await page.evaluate(() => megabytes());
+    await page.close();
+    return [memory];
+  },
+};
 
 /** Returns the time from a click on the last step of *Compound keys* to its picture, in milliseconds. */
 export async function lastStep(browser, url) {

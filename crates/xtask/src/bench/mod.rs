@@ -1,6 +1,7 @@
 //! `bench`: runs the native benchmarks, and those of the `partitura` binary, the wasm engine in Chromium, and the built
 //! page.
 
+mod memory;
 pub(crate) mod program;
 
 use crate::run::{cargo, run, say};

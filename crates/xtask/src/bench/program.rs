@@ -52,11 +52,11 @@ pub(crate) fn bench(other: Option<&Path>) -> Outcome {
         }
     }
     print_row("`partitura check` on all lessons", "s of processor time", &best);
-    Ok(())
+    super::memory::bench(&programs)
 }
 
 /// Prints the metric of this commit, and the metric of the other one with the ratio.
-fn print_row(name: &str, unit: &str, metrics: &[f64]) {
+pub(super) fn print_row(name: &str, unit: &str, metrics: &[f64]) {
     match metrics {
         [own, other] => println!(
             "  {name}: {own:.1} {unit}; the other: {other:.1}; ratio {:.2}",
