@@ -9,7 +9,7 @@ const names = readdirSync(folder).flatMap((file) => file.match(/^(.+)\.toml$/)?.
 const sourceOf = (lesson) => readFileSync(new URL(`${lesson}.toml`, folder), "utf8");
 
 /** The sample of each sweep over the lessons. */
-const CORE_LESSONS = ["where-does-my-key-go", "celebrity-ad", "compound-keys", "broker-dies", "retry-topics"];
+export const CORE_LESSONS = ["where-does-my-key-go", "celebrity-ad", "compound-keys", "broker-dies", "retry-topics"];
 
 /** The lessons with a step whose source matches, each as its id and the numbers of those steps. */
 export function lessonsWith(pattern) {

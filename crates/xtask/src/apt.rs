@@ -20,7 +20,9 @@ pub(crate) fn install(packages: &[&str]) -> Outcome {
     // The update may fail for a single package source. If that matters, the installation fails and reports it.
     let _ = run(apt_get()?.arg("update"), "apt-get update failed.");
     let mut install = apt_get()?;
-    install.args(["install", "--yes", "--no-install-recommends"]).args(packages);
+    install
+        .args(["install", "--yes", "--no-install-recommends"])
+        .args(packages);
     run(&mut install, "apt-get install failed: its message above says why.")
 }
 

@@ -53,6 +53,8 @@ cargo xtask test all | rest
                      everything, with the browser tests on the production build; or only what `test` leaves out
 cargo xtask test native | page
                      all native tests; or all browser tests, on the production build
+cargo xtask test browsers
+                     the smoke test in Firefox and WebKit, which `all` includes and `rest` does not
 cargo xtask test clients [NAME…]
                      `partitura serve` with Java, Kafka's tools, librdkafka, Go and Spring
 cargo xtask test suites [--all] [NAME…]

@@ -38,6 +38,15 @@ pub(crate) const WASM_BINDGEN: Tool = Tool {
     hot_crates: &["walrus", "wasm-bindgen-cli-support", "wasm-encoder", "wasmparser"],
 };
 
+/// The WebDriver of Firefox.
+pub(crate) const GECKODRIVER: Tool = Tool {
+    program: "geckodriver",
+    package: "geckodriver",
+    version: "0.37.1",
+    build_time: "a few minutes",
+    hot_crates: &[],
+};
+
 pub(crate) const CARGO_MUTANTS: Tool = Tool {
     program: "cargo-mutants",
     package: "cargo-mutants",

@@ -174,6 +174,7 @@ impl<'w> Affected<'w> {
         Selection {
             native: Some(native),
             browser: (!self.patterns.is_empty()).then_some(browser),
+            other_browsers: false,
             clients: self.has_clients.then(Vec::new),
             left_out: Some(left_out.to_owned()),
         }

@@ -4,6 +4,7 @@ mod affected;
 mod changed;
 mod clients;
 mod native;
+mod other_browsers;
 mod selection;
 
 use crate::browser::{self, BrowserTests};
@@ -23,6 +24,7 @@ pub(crate) fn test(arguments: &[&str]) -> Outcome<bool> {
         ["all"] => Selection::all(&workspace),
         ["native"] => Selection::native(&workspace),
         ["page"] => Selection::page(),
+        ["browsers"] => Selection::other_browsers(),
         ["clients", names @ ..] => Selection::clients(names),
         ["suites", arguments @ ..] => return clients::run_suites(arguments).map(|()| true),
         ["kafka", arguments @ ..] => return clients::run_on_kafka(arguments).map(|()| true),
@@ -59,6 +61,9 @@ fn run(selection: &Selection) -> bool {
         }
     });
     parts.append(page);
+    if selection.other_browsers && (selection.browser.is_some() || PageBuild::Production.run_parts(&mut parts)) {
+        parts.run("smoke test in Firefox and WebKit", other_browsers::run);
+    }
     if let Some(left_out) = &selection.left_out {
         parts.note(left_out);
     }

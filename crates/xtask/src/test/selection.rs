@@ -12,6 +12,8 @@ use std::env;
 pub(super) struct Selection {
     pub(super) native: Option<NativeTests>,
     pub(super) browser: Option<BrowserTests>,
+    /// Whether the smoke test runs in Firefox and WebKit.
+    pub(super) other_browsers: bool,
     /// The tests of the server with real clients: parts of their names, or an empty list for all.
     pub(super) clients: Option<Vec<String>>,
     /// Sentences for the end of the run: what was left out, and which command runs it.
@@ -23,20 +25,20 @@ impl Selection {
     pub(super) fn smoke(workspace: &Workspace) -> Self {
         let left_out = "Left out: most of the long sweeps (hundreds of storms, all lessons at all sizes, all pastes),\n\
                         the browser tests beyond the smoke tests, and the server with Java, Python and Go clients.\n\
-                        `cargo xtask test rest` runs these, and `cargo xtask test all` runs everything.";
+                        `cargo xtask test rest` runs these, and `cargo xtask test all` adds Firefox and WebKit.";
         Self {
             native: Some(NativeTests::all(workspace).without_sweeps()),
             browser: Some(BrowserTests {
                 build: build_for_smoke_tests(),
                 pattern: Some(SMOKE_TAG.to_owned()),
             }),
-            clients: None,
             left_out: Some(left_out.to_owned()),
+            ..Self::default()
         }
     }
 
-    /// All that [`Selection::smoke`] leaves out. That includes the smoke tests on the production build, unless it has
-    /// run them there.
+    /// All that [`Selection::smoke`] leaves out, except Firefox and WebKit. That includes the smoke tests on the
+    /// production build, unless it has run them there.
     pub(super) fn rest(workspace: &Workspace) -> Self {
         let has_run_there = build_for_smoke_tests() == PageBuild::Production;
         Self {
@@ -45,6 +47,7 @@ impl Selection {
                 build: PageBuild::Production,
                 pattern: has_run_there.then(|| format!("^(?!.*{SMOKE_TAG})")),
             }),
+            other_browsers: false,
             ..Self::all(workspace)
         }
     }
@@ -54,7 +57,16 @@ impl Selection {
         Self {
             native: Some(NativeTests::all(workspace)),
             clients: Some(Vec::new()),
+            other_browsers: true,
             ..Self::page()
+        }
+    }
+
+    /// The smoke test in Firefox and WebKit.
+    pub(super) fn other_browsers() -> Self {
+        Self {
+            other_browsers: true,
+            ..Self::default()
         }
     }
 
