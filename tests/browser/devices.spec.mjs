@@ -1,6 +1,6 @@
 // Low windows, forced colours, touch screens, and what a screen reader gets.
 
-import { expect, expectAccessible, frames, id, open, playUntil, test, visit } from "./support.mjs";
+import { expect, expectAccessible, frames, id, open, phone, playUntil, test, visit } from "./support.mjs";
 
 const FREE = "./#v1;scenario=empty-cluster;rate=20;at=5;room=flow";
 
@@ -55,6 +55,31 @@ test("a screen reader gets the question, then the verdict and the explanation in
   await expect(id(page, "step-title")).toBeFocused();
 });
 
+test("a lesson that opens from the start page takes the focus", async ({ page }) => {
+  await visit(page);
+  await page.getByRole("link", { name: /^New to Kafka/ }).press("Enter");
+  await playUntil(page, (expect) => expect(id(page, "step-title")).toBeFocused());
+});
+
+test("a screen reader hears which key is hot", async ({ page }) => {
+  await visit(page, FREE);
+  await page.getByRole("button", { name: "Make a key hot" }).click();
+  await playUntil(page, (expect) =>
+    expect(id(page, "spoken-status")).toHaveText(/P\d falls behind\. The key \S+ is hot/),
+  );
+});
+
+test("the three cards of Queue fit a slide", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await open(page, "./#v1;scenario=queue-or-stream;room=queue;at=20");
+  await page.keyboard.press("p");
+  await frames(page, 4);
+  const cards = page.locator(".slide .band-card:visible");
+  await expect(cards).toHaveCount(3);
+  for (const card of await cards.all()) await expect(card).toBeInViewport({ ratio: 0.99 });
+  expect(await page.locator(".slide .q-topic").evaluate((card) => card.scrollWidth - card.clientWidth)).toBe(0);
+});
+
 test("character shortcuts can be turned off, and typing still works", async ({ page }) => {
   await visit(page, FREE);
   await page.keyboard.press("?");
@@ -87,7 +112,16 @@ test("a browser that is too old is told which versions work", async ({ page, com
 });
 
 test.describe("on a phone", () => {
-  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true });
+  test.use({ viewport: phone, hasTouch: true });
+
+  test("the console leaves 160 px of the picture in sight", async ({ page }) => {
+    await visit(page, FREE);
+    await id(page, "more").click();
+    await page.getByRole("menuitem", { name: /^Console/ }).click();
+    await frames(page, 4);
+    const [picture, console] = [await id(page, "flights").boundingBox(), await page.locator(".console").boundingBox()];
+    expect(console.y - picture.y).toBeGreaterThanOrEqual(160);
+  });
 
   test("a touch beside the thumb moves the playhead", async ({ page }) => {
     await visit(page, FREE);

@@ -11,6 +11,7 @@ import {
   open,
   openInBrokers,
   pause,
+  phone,
   playFast,
   playUntil,
   test,
@@ -199,7 +200,7 @@ test("menus, the chain of causes and the ledger are accessible in both themes", 
 });
 
 test.describe("by touch, in a narrow window", () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+  test.use({ viewport: phone, hasTouch: true, isMobile: true });
   test("a broker can be paused, and the causes can be opened", async ({ page }) => {
     await openInBrokers(page, KEYED);
     await id(page, "broker-B1").tap(header);
@@ -215,6 +216,6 @@ test.describe("by touch, in a narrow window", () => {
 test("an open menu stays inside a window that gets smaller", async ({ page }) => {
   await open(page);
   await id(page, "more").click();
-  await page.setViewportSize({ width: 844, height: 390 });
+  await page.setViewportSize({ width: 844, height: 340 });
   await expect(id(page, "menu")).toBeInViewport({ ratio: 1 });
 });

@@ -11,6 +11,7 @@ import {
   open,
   openMore,
   pause,
+  phone,
   playUntil,
   set,
   test,
@@ -98,10 +99,7 @@ test("a design is exported as files, each of which can be downloaded", smoke, as
   await expect(dialog).toHaveCount(0);
 });
 
-for (const viewport of [
-  { width: 1280, height: 720 },
-  { width: 390, height: 664 },
-]) {
+for (const viewport of [{ width: 1280, height: 720 }, phone]) {
   test(`six clicks add up to one run, which its link replays, ${viewport.width} px wide`, async ({ page }) => {
     await page.setViewportSize(viewport);
     await visit(page, "./");

@@ -8,6 +8,7 @@ import {
   expectNothingSticksOut,
   frames,
   id,
+  phone,
   playUntil,
   pressNext,
   test,
@@ -18,7 +19,7 @@ const LEADER_DIES = "./#v1;scenario=broker-dies";
 const sizes = [
   [1440, 900],
   [1280, 720],
-  [390, 844],
+  [390, 664],
 ];
 
 for (const [width, height] of sizes) {
@@ -231,7 +232,7 @@ test("a change of the run holds back the lesson's own events, and the lesson can
 });
 
 test.describe("on a phone", () => {
-  test.use({ viewport: { width: 390, height: 844 } });
+  test.use({ viewport: phone });
   test("the stage stays visible while the text scrolls", async ({ page }) => {
     await visit(page, `${LEADER_DIES};step=4`);
     await id(page, "step-why").locator("summary").click();

@@ -44,9 +44,9 @@ const SIZES = [
   [1920, 1080],
   [1024, 768],
   [800, 450],
-  [390, 844],
+  [390, 664],
   [360, 640],
-  [844, 390],
+  [844, 340],
 ];
 const KEYS =
   "Space ArrowRight ArrowLeft PageDown PageUp Shift+ArrowLeft Shift+ArrowRight , . 1 2 3 g n p v ? Escape Escape Tab Enter ArrowDown".split(

@@ -10,6 +10,7 @@ import {
   frames,
   id,
   pass,
+  phone,
   playUntil,
   pressNext,
   test,
@@ -147,7 +148,7 @@ test("answers count in another tab, and the keys of a run do nothing here", asyn
 });
 
 test.describe("on a phone", () => {
-  test.use({ viewport: { width: 390, height: 844 }, colorScheme: "dark" });
+  test.use({ viewport: phone, colorScheme: "dark" });
 
   test("each line of the cheat sheet has a link, and the sheet prints in black", async ({ page }) => {
     await visit(page);

@@ -9,6 +9,7 @@ import {
   frames,
   id,
   open,
+  phone,
   playUntil,
   test,
   visit,
@@ -197,7 +198,7 @@ test("small windows keep the picture readable and in view", async ({ page }) => 
   await page.keyboard.press("g");
   await expect(page.locator(".drawing-things :focus")).toHaveCount(1);
 
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize(phone);
   await expectNothingSticksOut(page);
   if (await page.locator(".right.rail").count()) await id(page, "fold-panel").click();
   await id(page, "setting-consumers").click();

@@ -7,6 +7,7 @@ import {
   expectNothingSticksOut,
   id,
   open,
+  phone,
   playFast,
   playInRealTime,
   playUntil,
@@ -109,7 +110,7 @@ test("a missing queue or share group can be added to the run, and the open tab i
 });
 
 test("a narrow window shows the three parts below each other, without scrolling sideways", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize(phone);
   await open(page, `${busy};at=8.000`);
   await expect(id(page, "share-P0")).toBeVisible();
   await expectNothingSticksOut(page);

@@ -7,6 +7,7 @@ import {
   id,
   open,
   openDetail,
+  phone,
   playUntil,
   test,
   value,
@@ -71,7 +72,7 @@ test("a poison record becomes a dead letter, and is processed after the bug is f
 });
 
 test("a step opens the journey of its record, and on a phone the text comes before the tab", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize(phone);
   await open(page, "./#v1;scenario=retry-topics;step=4");
   await id(page, "to-retries").click();
   await expect(id(page, "journey")).toContainText("ben #4");

@@ -18,7 +18,7 @@ import { Complaints } from "./support.mjs";
 const sizes = [
   [1440, 900],
   [1280, 720],
-  [390, 844],
+  [390, 664],
 ];
 const themes = ["dark", "light"];
 const folder = fileURLToPath(new URL("../../target/screenshots", import.meta.url));

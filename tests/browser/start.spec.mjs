@@ -9,6 +9,7 @@ import {
   expectNothingSticksOut,
   frames,
   id,
+  phone,
   playUntil,
   pressNext,
   test,
@@ -21,7 +22,7 @@ const question = (page, name) => page.getByRole("link", { name });
 const sizes = [
   [1440, 900],
   [1280, 720],
-  [390, 844],
+  [390, 664],
 ];
 
 for (const [width, height] of sizes) {
@@ -36,7 +37,9 @@ for (const [width, height] of sizes) {
       await expect(page.getByRole("heading", { level: 1 })).toBeInViewport();
       const diagrams = page.getByRole("region", { name: "Five diagrams" }).locator("a svg");
       await expect(diagrams).toHaveCount(5);
-      for (const diagram of await diagrams.all()) await expect(diagram).toBeInViewport({ ratio: 0.9 });
+      // A phone has two rows of them, and shows the first.
+      for (const diagram of (await diagrams.all()).slice(0, width > 760 ? 5 : 3))
+        await expect(diagram).toBeInViewport({ ratio: 0.9 });
       for (const part of [
         page.locator("#live"),
         page.getByLabel("Search").first(),
@@ -58,7 +61,7 @@ for (const [width, height] of sizes) {
 }
 
 test("it is at most four phone screens long, and says that Kafka is simulated", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 664 });
+  await page.setViewportSize(phone);
   await visit(page);
   expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThanOrEqual(4 * 664);
   await expect(page.getByText(/^A simulated Kafka 4\.4 cluster/)).toBeInViewport();

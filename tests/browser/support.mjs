@@ -302,8 +302,8 @@ const axeCore = readFileSync(createRequire(import.meta.url).resolve("axe-core/ax
 
 /** Runs in the page. Returns a line for each violation. */
 async function findViolations(runOnly) {
-  // This rule (WCAG 2.5.3) is off by default.
-  const rules = runOnly ? {} : { "label-content-name-mismatch": { enabled: true } };
+  // These rules (WCAG 2.5.3 and 2.5.8) are off by default.
+  const rules = runOnly ? {} : { "label-content-name-mismatch": { enabled: true }, "target-size": { enabled: true } };
   // Only the rules for audio and for a locked orientation need a second download of the page's files.
   const options = { resultTypes: ["violations"], preload: false, rules, ...(runOnly && { runOnly }) };
   const { violations } = await axe.run(document, options);
@@ -331,7 +331,8 @@ async function setTheme(page, colorScheme) {
   await expect(page.locator("html")).toHaveAttribute("data-theme", colorScheme);
 }
 
-export const phone = { width: 390, height: 844 };
+/** What a phone's browser leaves for the page, between its bars. */
+export const phone = { width: 390, height: 664 };
 
 /** Checks both themes, and that nothing sticks out: first on a large screen, and then on a phone. */
 export async function expectAccessibleEverywhere(page) {

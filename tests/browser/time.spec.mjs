@@ -1,6 +1,17 @@
 // Jumps on the timeline, searches, branches, undo and redo. `cargo xtask bench` measures how long a jump takes.
 
-import { arrive, expect, expectAccessible, expectNothingSticksOut, frames, id, open, test, visit } from "./support.mjs";
+import {
+  arrive,
+  expect,
+  expectAccessible,
+  expectNothingSticksOut,
+  frames,
+  id,
+  open,
+  phone,
+  test,
+  visit,
+} from "./support.mjs";
 
 const digest = (page) => id(page, "digest").innerText();
 const clock = (page) => id(page, "clock");
@@ -108,7 +119,7 @@ test("an action in the past starts a branch, and each change can be undone and r
   await expect(id(page, "digest")).toHaveText(branched);
   expect(page.url()).toContain("crash");
 
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize(phone);
   await id(page, "go-to").click();
   await expect(id(page, "next-commit")).toBeInViewport({ ratio: 1 });
   await expectNothingSticksOut(page);

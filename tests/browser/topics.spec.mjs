@@ -10,6 +10,7 @@ import {
   goOn,
   id,
   open,
+  phone,
   set,
   test,
 } from "./support.mjs";
@@ -51,7 +52,7 @@ test("a second topic can be changed by itself, shared in a link, and removed", a
 });
 
 test("each step of a lesson shows its topic, and the bar says how the others are doing", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize(phone);
   await open(page);
   await id(page, "file").setInputFiles(fileURLToPath(new URL("../../docs/examples/shop.toml", import.meta.url)));
   await expect(id(page, "topic-orders")).toHaveAttribute("aria-pressed", "true");
