@@ -1,14 +1,18 @@
 import { defineConfig } from "@playwright/test";
 import { launchOptions } from "./chromium.mjs";
 import { isProduction } from "./server.mjs";
-import { production } from "./tags.mjs";
+import { production, sweep } from "./tags.mjs";
+
+const skipped = [];
+if (!isProduction) skipped.push(production);
+if (process.env.PARTITURA_BROWSER_SWEEPS === "sample") skipped.push(sweep);
 
 export default defineConfig({
   testDir: ".",
   testMatch: "*.spec.mjs",
   // The development build has no articles, no offline copy and no single file.
   testIgnore: isProduction ? [] : ["articles.spec.mjs", "offline.spec.mjs"],
-  grepInvert: isProduction ? [] : new RegExp(production.tag),
+  grepInvert: skipped.map(({ tag }) => new RegExp(tag)),
   outputDir: "../../target/browser/results",
   reporter: [["list"], ["json", { outputFile: "../../target/browser/report.json" }]],
   fullyParallel: true,
