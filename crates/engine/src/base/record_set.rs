@@ -15,7 +15,7 @@ pub(crate) struct RecordSet {
 }
 
 impl RecordSet {
-    /// Builds a set from records in any order. Inserting them one by one takes quadratic time if their sequence numbers
+    /// Builds a set from records in any order. Inserting them one by one is slow if their sequence numbers
     /// interleave, as those of a salted key do across partitions.
     pub(crate) fn from_unsorted(records: Vec<RecordId>) -> Self {
         let mut by_subject = BTreeMap::<KeyId, Vec<u32>>::new();
