@@ -36,7 +36,11 @@ impl ValueId {
     /// The null value, which is not the same as an empty one. Its text is `null`.
     pub const NULL: Self = Self(NonZeroU32::MAX);
 
-    fn index(self) -> usize {
+    pub(crate) fn from_index(index: u32) -> Option<Self> {
+        NonZeroU32::MIN.checked_add(index).map(Self)
+    }
+
+    pub(crate) fn index(self) -> usize {
         self.0.get() as usize - 1
     }
 }

@@ -61,6 +61,31 @@ pub(super) struct Extras {
     pub(super) payload: Option<Rc<Payload>>,
 }
 
+impl Extras {
+    /// Whether all fields but `timestamps` are empty.
+    pub(super) fn has_only_timestamps(&self) -> bool {
+        // The pattern names each field, so a new one cannot be forgotten here.
+        matches!(self, Self {
+            coordinator_records,
+            headers,
+            dead_letter_headers,
+            timestamps: _,
+            offsets: None,
+            last_sent_us: None,
+            offset_deltas,
+            timestamp: None,
+            is_log_append_time: false,
+            is_control: false,
+            marker: None,
+            delete_horizon: None,
+            payload: None,
+        } if coordinator_records.is_empty()
+            && headers.is_empty()
+            && dead_letter_headers.is_empty()
+            && offset_deltas.is_empty())
+    }
+}
+
 /// The producer id and sequence number of a batch (KIP-98).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[allow(missing_docs)] // Plain data.

@@ -104,7 +104,7 @@ impl Log {
             let from = kept.len();
             let entries = self.entries_between(base, self.segment_end(last));
             kept.extend(entries.filter_map(|entry| pass.filter(entry, removed)));
-            let (mut segment, _) = Segment::from_entries(base, &mut kept[from..].iter(), true, &self.config);
+            let (mut segment, _) = Segment::from_entries(base, &mut kept[from..].iter().cloned(), true, &self.config);
             segment.modified = self.segments[last].largest_timestamp();
             segments.push(segment);
             first = last + 1;

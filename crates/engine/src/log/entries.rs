@@ -1,16 +1,27 @@
 //! The batches of a log, in chunks that the replicas of a partition and the clones of a world share.
 
 use super::LogEntry;
+use super::chunk::Chunk;
 use crate::base::Offset;
-use std::rc::Rc;
 
 /// The number of entries per chunk. A clone of the log copies only the last chunk.
 const CHUNK: usize = 256;
+/// A log with fewer chunks is not packed: it is small, and some views read all of it.
+const MIN_CHUNKS_TO_PACK: usize = 8;
 
-/// Batches with ascending offsets. No chunk is empty.
+/// Which batches of a long log to pack.
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum Pack {
+    /// All but the newest, which followers and consumers are about to read.
+    Old,
+    /// Also the newest, for a log that is not in use.
+    All,
+}
+
+/// Batches with ascending offsets.
 #[derive(Debug, Default)]
 pub(super) struct Entries {
-    chunks: Vec<Rc<Vec<LogEntry>>>,
+    chunks: Vec<Chunk>,
 }
 
 /// Copies the last chunk at once, and not at the next append, so that a keyframe's memory can be measured when it is
@@ -19,7 +30,7 @@ impl Clone for Entries {
     fn clone(&self) -> Self {
         let mut chunks = self.chunks.clone();
         if let Some(last) = chunks.last_mut() {
-            Rc::make_mut(last);
+            last.entries_mut();
         }
         Self { chunks }
     }
@@ -29,89 +40,171 @@ impl Entries {
     #[inline]
     pub(super) fn push(&mut self, entry: LogEntry) {
         match self.chunks.last_mut() {
-            Some(last) if last.len() < CHUNK => Rc::make_mut(last).push(entry),
+            Some(last) if last.entries().len() < CHUNK => last.entries_mut().push(entry),
             _ => {
-                let mut chunk = Vec::with_capacity(CHUNK);
-                chunk.push(entry);
-                self.chunks.push(Rc::new(chunk));
+                let mut entries = Vec::with_capacity(CHUNK);
+                entries.push(entry);
+                self.chunks.push(Chunk::new(entries));
             }
         }
     }
 
     /// Removes the batches that end after `offset`.
     pub(super) fn truncate(&mut self, offset: Offset) {
-        let goes = |entry: &LogEntry| entry.end_offset() > offset;
-        while self.chunks.pop_if(|chunk| chunk.first().is_none_or(goes)).is_some() {}
-        if let Some(last) = self.chunks.last_mut()
-            && last.last().is_some_and(goes)
-        {
-            let kept = last.partition_point(|entry| !goes(entry));
-            Rc::make_mut(last).truncate(kept);
+        self.chunks.truncate(self.chunks_before(offset));
+        let Some(last) = self.chunks.last_mut() else { return };
+        match last.entries().partition_point(|entry| entry.end_offset() <= offset) {
+            0 => _ = self.chunks.pop(),
+            kept => last.entries_mut().truncate(kept),
         }
     }
 
     /// Replaces the batches that begin before `offset`.
     pub(super) fn replace_before(&mut self, offset: Offset, mut entries: Vec<LogEntry>) {
-        let touched = self.chunks.partition_point(|chunk| chunk[0].base_offset < offset);
-        if let Some(last) = self.chunks[..touched].last() {
+        let rest = self.chunks.split_off(self.chunks_before(offset));
+        if let Some(last) = self.chunks.last().map(Chunk::entries) {
             entries.extend_from_slice(&last[last.partition_point(|entry| entry.base_offset < offset)..]);
         }
-        let rest = self.chunks.split_off(touched);
-        self.chunks = entries.chunks(CHUNK).map(|chunk| Rc::new(chunk.to_vec())).collect();
+        self.chunks = entries.chunks(CHUNK).map(|part| Chunk::new(part.to_vec())).collect();
         self.chunks.extend(rest);
+    }
+
+    /// The number of chunks that begin before `offset`.
+    fn chunks_before(&self, offset: Offset) -> usize {
+        self.chunks.partition_point(|chunk| chunk.base_offset < offset)
     }
 
     /// Replaces the newest full chunks by the equal chunks of `other`, which frees their memory. The entries stay the
     /// same.
     pub(super) fn deduplicate(&mut self, other: &Self) {
-        let is_same = |(own, theirs): (&LogEntry, &LogEntry)| {
-            (own.base_offset, own.leader_epoch) == (theirs.base_offset, theirs.leader_epoch)
-                && Rc::ptr_eq(&own.batch, &theirs.batch)
-        };
-        let first_offset = |chunk: &Rc<Vec<LogEntry>>| chunk[0].base_offset;
         // The last chunk can still grow.
-        for own in self.chunks.iter_mut().rev().skip(1) {
-            let Ok(index) = other.chunks.binary_search_by_key(&first_offset(own), first_offset) else {
-                return;
-            };
-            let theirs = &other.chunks[index];
-            if Rc::ptr_eq(own, theirs) || own.len() != theirs.len() || !own.iter().zip(theirs.iter()).all(is_same) {
-                return;
+        for ours in self.chunks.iter_mut().rev().skip(1) {
+            match other.chunks.get(other.chunks_before(ours.base_offset)) {
+                Some(theirs) if ours.is_copy_of(theirs) => *ours = theirs.clone(),
+                _ => return,
             }
-            *own = Rc::clone(theirs);
         }
+    }
+
+    /// Packs chunks of a long log. The entries stay the same.
+    pub(super) fn pack(&mut self, which: Pack) {
+        let plain_chunks = match which {
+            Pack::Old => 2,
+            Pack::All => 0,
+        };
+        if self.chunks.len() >= MIN_CHUNKS_TO_PACK {
+            self.chunks.iter_mut().rev().skip(plain_chunks).for_each(Chunk::pack);
+        }
+    }
+
+    /// The chunks, starting with the last one that begins at or before `offset`.
+    #[inline]
+    fn chunks_from(&self, offset: Offset) -> &[Chunk] {
+        // Most reads are near the end.
+        let index = self.chunks.iter().rposition(|chunk| chunk.base_offset <= offset);
+        &self.chunks[index.unwrap_or(0)..]
     }
 
     /// The batches that end after `offset`.
     pub(super) fn from(&self, offset: Offset) -> impl Iterator<Item = &LogEntry> {
-        // Most reads are near the end. The search compares only base offsets, because a batch's length is behind a
-        // pointer.
-        let begins_before = |chunk: &Rc<Vec<LogEntry>>| chunk.first().is_some_and(|e| e.base_offset <= offset);
-        let index = self.chunks.iter().rposition(begins_before).unwrap_or(0);
-        let (first, later) = match self.chunks[index..].split_first() {
-            Some((chunk, later)) => {
-                let near_end = chunk.len().saturating_sub(4);
-                let is_near = chunk.get(near_end).is_some_and(|e| e.base_offset <= offset);
-                let skipped = if is_near { near_end } else { 0 };
-                let after = skipped + chunk[skipped..].partition_point(|e| e.base_offset <= offset);
-                let is_in_last = after > 0 && chunk[after - 1].end_offset() > offset;
-                (&chunk[after - usize::from(is_in_last)..], later)
-            }
+        let (first, later) = match self.chunks_from(offset).split_first() {
+            Some((chunk, later)) => (chunk.entries(), later),
             None => Default::default(),
         };
-        first.iter().chain(later.iter().flat_map(|chunk| chunk.iter()))
+        first[count_before(first, offset)..]
+            .iter()
+            .chain(later.iter().flat_map(Chunk::entries))
+    }
+
+    /// Like [`Entries::from`], but holds only one unpacked chunk at a time.
+    pub(super) fn scan_from(&self, offset: Offset) -> impl Iterator<Item = LogEntry> {
+        self.chunks_from(offset).iter().flat_map(move |chunk| {
+            let entries = chunk.peek();
+            (count_before(&entries, offset)..entries.len()).map(move |index| entries[index].clone())
+        })
+    }
+
+    /// The number of records in the batches that end after `offset`.
+    pub(super) fn record_count_from(&self, offset: Offset) -> u64 {
+        let chunks = self.chunks_from(offset);
+        let first = chunks.first().map_or(&[][..], Chunk::entries);
+        let before = first[..count_before(first, offset)]
+            .iter()
+            .map(|entry| u64::from(entry.batch.len()));
+        chunks.iter().map(Chunk::record_count).sum::<u64>() - before.sum::<u64>()
     }
 
     /// The batches, newest first.
     pub(super) fn backwards(&self) -> impl Iterator<Item = &LogEntry> {
-        self.chunks.iter().rev().flat_map(|chunk| chunk.iter().rev())
+        self.chunks.iter().rev().flat_map(|chunk| chunk.entries().iter().rev())
     }
+}
+
+/// The number of entries that end at or before `offset`.
+#[inline]
+fn count_before(entries: &[LogEntry], offset: Offset) -> usize {
+    // Most reads are near the end. The search compares only base offsets, because a batch's length is behind a pointer.
+    let has_begun = |entry: &LogEntry| entry.base_offset <= offset;
+    let near_end = entries.len().saturating_sub(4);
+    let skipped = if entries.get(near_end).is_some_and(has_begun) {
+        near_end
+    } else {
+        0
+    };
+    let begun = skipped + entries[skipped..].partition_point(has_begun);
+    let is_in_last = begun > 0 && entries[begun - 1].end_offset() > offset;
+    begun - usize::from(is_in_last)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::log::Log;
+    use proptest::prelude::*;
+    use std::rc::Rc;
+
+    const LONG: usize = MIN_CHUNKS_TO_PACK * CHUNK;
+
+    proptest! {
+        #![proptest_config(ProptestConfig::with_cases(64))]
+
+        #[test]
+        fn packing_changes_no_result(offsets in prop::array::uniform3((0..9_u64, 0..5_u64))) {
+            // Offsets around the borders of chunks.
+            let [end, start, from] = offsets.map(|(chunk, by)| (chunk * 2 * CHUNK as u64 + by).saturating_sub(2));
+            let mut entries = Log::sample(&[2; LONG]).entries;
+            let mut expected: Vec<LogEntry> = entries.from(0).cloned().collect();
+
+            entries.pack(Pack::All);
+            entries.truncate(end);
+            entries.replace_before(start, Vec::new());
+
+            expected.retain(|entry| entry.base_offset >= start && (from + 1..=end).contains(&entry.end_offset()));
+            let identity = |entry: &LogEntry| (entry.base_offset, entry.batch.ordinal);
+            prop_assert!(entries.from(from).map(identity).eq(expected.iter().map(identity)));
+            prop_assert!(entries.scan_from(from).map(|entry| identity(&entry)).eq(expected.iter().map(identity)));
+            prop_assert_eq!(entries.record_count_from(from), 2 * expected.len() as u64);
+        }
+    }
+
+    #[test]
+    fn packing_frees_old_batches_once_nothing_reads_them() {
+        let old_batch = |entries: &Entries| Rc::downgrade(&entries.from(5).next().unwrap().batch);
+        let mut leader = Log::sample(&[1; LONG]).entries;
+        let mut follower = leader.clone();
+        let original = old_batch(&leader);
+
+        leader.pack(Pack::Old);
+        follower.pack(Pack::Old);
+        assert_eq!(original.strong_count(), 0);
+        assert!(leader.chunks[0].is_shared_with(&follower.chunks[0]));
+
+        let cached = old_batch(&leader);
+        leader.pack(Pack::Old);
+        assert_eq!(cached.strong_count(), 1);
+        leader.pack(Pack::Old);
+        assert_eq!(cached.strong_count(), 0);
+    }
 
     #[test]
     fn a_follower_shares_only_the_chunks_that_equal_the_leaders() {
@@ -119,7 +212,7 @@ mod tests {
         let mut follower = Entries::default();
         leader.from(0).for_each(|entry| follower.push(entry.clone()));
         let mut diverged = Log::sample(&[1; 2 * CHUNK + 1]).entries;
-        let shared = |own: &Entries| [0, 1, 2].map(|index| Rc::ptr_eq(&own.chunks[index], &leader.chunks[index]));
+        let shared = |own: &Entries| [0, 1, 2].map(|index| own.chunks[index].is_shared_with(&leader.chunks[index]));
 
         follower.deduplicate(&leader);
         diverged.deduplicate(&leader);
@@ -136,7 +229,7 @@ mod tests {
         let mut clone = entries.clone();
         clone.truncate(1_100);
         clone.replace_before(10, Vec::new());
-        assert!(Rc::ptr_eq(&entries.chunks[1], &clone.chunks[1]));
+        assert!(entries.chunks[1].is_shared_with(&clone.chunks[1]));
         assert!(clone.from(0).map(|entry| entry.base_offset).eq((10..1_100).step_by(2)));
         assert_eq!(entries.from(0).count(), 3 * CHUNK);
     }

@@ -42,6 +42,36 @@ impl Record {
         (self.subject, self.sequence)
     }
 
+    /// Returns the record's fields as numbers, for delta encoding.
+    #[inline]
+    pub(super) fn to_row(self) -> [u64; 6] {
+        let subject = self.subject.index() as u64;
+        [
+            subject,
+            // The key is usually the subject, and then this field never changes.
+            self.key.map_or(0, |key| (key.index() as u64 ^ subject) + 1),
+            self.sequence.into(),
+            self.value.map_or(0, |value| value.index() as u64 + 1),
+            self.value_bytes.into(),
+            self.timestamp_delta_us.into(),
+        ]
+    }
+
+    /// The inverse of [`Record::to_row`].
+    #[inline]
+    pub(super) fn from_row([subject, key, sequence, value, value_bytes, timestamp_delta_us]: [u64; 6]) -> Self {
+        Self {
+            key: key
+                .checked_sub(1)
+                .and_then(|key| KeyId::from_index((key ^ subject) as u32)),
+            subject: KeyId::from_index(subject as u32).unwrap_or(KeyId::FIRST),
+            sequence: sequence as u32,
+            value: value.checked_sub(1).and_then(|index| ValueId::from_index(index as u32)),
+            value_bytes: value_bytes as u32,
+            timestamp_delta_us: timestamp_delta_us as u32,
+        }
+    }
+
     /// Whether the value is null. In a compacted topic such a record deletes its key.
     pub fn is_tombstone(&self) -> bool {
         self.value == Some(ValueId::NULL)

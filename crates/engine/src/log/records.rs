@@ -3,7 +3,7 @@
 //! A server keeps millions of such records and reads few, because a consumer gets the producer's original bytes.
 
 use super::Record;
-use crate::base::{KeyId, ValueId};
+use super::delta::DeltaCodec;
 use std::borrow::Cow;
 use std::cell::OnceCell;
 use std::ops::Deref;
@@ -16,8 +16,7 @@ pub(super) enum Records {
     Packed(Rc<Packed>),
 }
 
-/// Delta-encoded records: each field is a varint of its XOR with the same field of the previous record. A record takes
-/// 4 to 8 bytes instead of 24.
+/// Delta-encoded records. A record takes up to about 8 bytes instead of 24.
 #[derive(Debug)]
 pub(super) struct Packed {
     len: usize,
@@ -26,29 +25,11 @@ pub(super) struct Packed {
 }
 
 impl Records {
-    /// Packs a real client's records. Assumes that a record's key, if any, equals its `subject`, and that its value has
-    /// no text.
     pub(super) fn pack(records: &[Record]) -> Self {
         let mut bytes = Vec::with_capacity(8 * records.len());
-        let mut before = [0; 4];
+        let mut codec = DeltaCodec::new();
         for record in records {
-            let fields = [
-                (record.subject.index() as u64) << 2
-                    | u64::from(record.key.is_some()) << 1
-                    | u64::from(record.is_tombstone()),
-                record.sequence.into(),
-                record.value_bytes.into(),
-                record.timestamp_delta_us.into(),
-            ];
-            for (field, before) in fields.iter().zip(before) {
-                let mut bits = field ^ before;
-                while bits >= 0x80 {
-                    bytes.push(bits as u8 | 0x80);
-                    bits >>= 7;
-                }
-                bytes.push(bits as u8);
-            }
-            before = fields;
+            codec.write(record.to_row(), &mut bytes);
         }
         Self::Packed(Rc::new(Packed {
             len: records.len(),
@@ -94,44 +75,28 @@ impl Packed {
     }
 
     fn unpack(&self) -> Vec<Record> {
-        let mut bytes = self.bytes.iter();
-        let mut fields = [0_u64; 4];
-        let next = |_| {
-            for field in &mut fields {
-                for (byte, index) in bytes.by_ref().zip(0..) {
-                    *field ^= u64::from(byte & 0x7f) << (7 * index);
-                    if *byte < 0x80 {
-                        break;
-                    }
-                }
-            }
-            let subject = KeyId::from_index((fields[0] >> 2) as u32).unwrap_or(KeyId::FIRST);
-            Record {
-                key: (fields[0] & 2 != 0).then_some(subject),
-                subject,
-                sequence: fields[1] as u32,
-                value: (fields[0] & 1 != 0).then_some(ValueId::NULL),
-                value_bytes: fields[2] as u32,
-                timestamp_delta_us: fields[3] as u32,
-            }
-        };
-        (0..self.len).map(next).collect()
+        let mut codec = DeltaCodec::new();
+        let mut unread = &*self.bytes;
+        (0..self.len)
+            .map(|_| Record::from_row(codec.read(&mut unread)))
+            .collect()
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::base::{KeyId, ValueId};
     use proptest::prelude::*;
 
     proptest! {
         #[test]
-        fn packed_records_come_back(all in prop::collection::vec((0..u32::MAX, any::<([bool; 2], [u32; 3])>()), 0..5)) {
+        fn packed_records_come_back(all in prop::collection::vec((0..u32::MAX, any::<([bool; 2], [u32; 5])>()), 0..5)) {
             let records = Vec::from_iter(all.into_iter().map(|(index, ([has_key, is_null], numbers))| Record {
-                key: KeyId::from_index(index).filter(|_| has_key),
+                key: KeyId::from_index(numbers[3]).filter(|_| has_key),
                 subject: KeyId::from_index(index).unwrap(),
                 sequence: numbers[0],
-                value: is_null.then_some(ValueId::NULL),
+                value: is_null.then_some(ValueId::NULL).or(ValueId::from_index(numbers[4]).filter(|_| has_key)),
                 value_bytes: numbers[1],
                 timestamp_delta_us: numbers[2],
             }));

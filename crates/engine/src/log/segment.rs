@@ -51,7 +51,7 @@ impl Segment {
     /// Builds a segment and its indexes from these batches. `is_closed` says that it is no longer the active segment.
     pub(super) fn from_entries(
         base: Offset,
-        entries: &mut dyn Iterator<Item = &LogEntry>,
+        entries: &mut dyn Iterator<Item = LogEntry>,
         is_closed: bool,
         config: &LogConfig,
     ) -> (Self, Indexes) {
@@ -59,7 +59,7 @@ impl Segment {
         let mut indexes = Indexes::default();
         for entry in entries {
             let position = segment.bytes;
-            segment.add(entry, config);
+            segment.add(&entry, config);
             if indexes.offsets.len() < segment.offset_entries as usize {
                 indexes.offsets.push((entry.end_offset() - 1, position));
             }

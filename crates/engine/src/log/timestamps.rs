@@ -42,7 +42,7 @@ impl Log {
     }
 
     fn search(&self, offsets: Range<Offset>, from: Timestamp, start: Offset) -> Option<(Offset, Timestamp)> {
-        let entries = self.entries_between(offsets.start, offsets.end);
+        let entries = self.scan_between(offsets.start, offsets.end);
         for entry in entries.filter(|entry| entry.batch.max_timestamp() >= from) {
             if entry.batch.marker().is_some() {
                 return Some((entry.base_offset, entry.batch.max_timestamp()));

@@ -5,7 +5,7 @@
 
 use crate::apps::application::{ConsumerRole, Sink};
 use crate::base::{PartitionId, RecordId, RecordSet};
-use crate::log::{Log, LogEntry};
+use crate::log::Log;
 use crate::sim::Focus;
 use serde::Serialize;
 
@@ -213,8 +213,8 @@ impl<'w> Focus<'w> {
         for (_, log) in self.logs_for(ConsumerRole::Main) {
             // A log that loses an abort marker has an open transaction again, which the group has passed.
             let stable_end = log.last_stable(log.end());
-            for entry in log.entries_from(log.start()) {
-                let is_uncommitted = log.is_aborted(entry) || entry.base_offset >= stable_end;
+            for entry in log.scan_from(log.start()) {
+                let is_uncommitted = log.is_aborted(&entry) || entry.base_offset >= stable_end;
                 let is_hidden = self.group().reads_committed() && is_uncommitted;
                 let ids = if is_hidden { &mut aborted } else { &mut stored };
                 let records = entry.records().filter(|(offset, _)| *offset >= log.start());
@@ -252,11 +252,12 @@ impl<'w> Focus<'w> {
         for (_, log) in self.logs_for(ConsumerRole::Main) {
             let first_offsets = log.producers().aborted().iter().map(|aborted| aborted.first_offset);
             let Some(first) = first_offsets.min() else { continue };
-            let entries = log.entries_from(first.max(log.start()));
-            let aborted = entries
+            for entry in log
+                .scan_from(first.max(log.start()))
                 .filter(|entry| log.is_aborted(entry))
-                .flat_map(LogEntry::records);
-            records += aborted.filter(|(offset, _)| *offset >= log.start()).count() as u64;
+            {
+                records += entry.records().filter(|(offset, _)| *offset >= log.start()).count() as u64;
+            }
         }
         records
     }

@@ -191,9 +191,9 @@ impl<'w> Focus<'w> {
         let mut stored = StoredRecords::default();
         for (id, log) in self.logs_for(ConsumerRole::Main) {
             let began = self.share_states.began(id, group).unwrap_or(0);
-            for entry in log.entries_from(log.start()) {
+            for entry in log.scan_from(log.start()) {
                 for (offset, record) in entry.records().filter(|(offset, _)| *offset >= log.start()) {
-                    let records = if skips_aborted && log.is_aborted(entry) {
+                    let records = if skips_aborted && log.is_aborted(&entry) {
                         &mut stored.aborted
                     } else if !self.share_states.is_finished(id, group, offset) {
                         &mut stored.unfinished

@@ -3,6 +3,7 @@
 //! Trace events take up most of a world's own memory, so a keyframe leaves them out. A replay can restore them.
 
 use super::World;
+use crate::log::Pack;
 
 /// The number of recent events that a keyframe keeps: enough to hold the causes of the next events.
 const EVENTS: usize = 256;
@@ -13,7 +14,9 @@ impl World {
     #[must_use]
     pub fn keyframe(&mut self) -> Self {
         let events = self.trace.take_events(EVENTS);
-        let keyframe = self.clone();
+        let mut keyframe = self.clone();
+        // Otherwise the keyframe would keep the newest batches in memory after this world has packed them.
+        keyframe.pack_logs(Pack::All);
         self.trace.put_events(events);
         keyframe
     }

@@ -9,13 +9,13 @@ mod authority;
 mod availability;
 mod control;
 mod corrupt;
-mod deduplication;
 mod external;
 mod faults;
 mod focus;
 mod inspect;
 mod keyframe;
 mod ledger;
+mod log_memory;
 mod network;
 mod nodes;
 mod power;
@@ -97,7 +97,7 @@ pub struct World {
     leaving: Vec<(crate::base::BrokerId, EventId)>,
     /// The time from which the scenario's remaining actions are skipped.
     script_held_us: Option<Micros>,
-    next_deduplication_us: Micros,
+    next_log_shrink_us: Micros,
     /// The time to which the script's times are relative. `None` while the script waits for the first write.
     script_start_us: Option<Micros>,
     /// Whether the producers have stopped at the record limit.
@@ -184,8 +184,8 @@ impl World {
             self.setup.seed
         );
         self.now = at;
-        if at >= self.next_deduplication_us {
-            self.deduplicate_logs();
+        if at >= self.next_log_shrink_us {
+            self.shrink_logs();
         }
         self.touched = NodeSet::default();
         match due {

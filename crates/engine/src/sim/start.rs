@@ -75,7 +75,7 @@ impl World {
             redeployments: Vec::new(),
             leaving: Vec::new(),
             script_held_us: None,
-            next_deduplication_us: 0,
+            next_log_shrink_us: 0,
             script_start_us: None,
             is_stopped: false,
             unread: Default::default(),

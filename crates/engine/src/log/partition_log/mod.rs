@@ -1,6 +1,6 @@
 //! The log of one replica.
 
-use super::entries::Entries;
+use super::entries::{Entries, Pack};
 use super::page_cache::PageCache;
 use super::{Batch, DeletedSegment, Indexes, LeaderEpochs, LogConfig, LogEntry, ProducerStates, Segment, Timestamp};
 use crate::base::{LeaderEpoch, Micros, Offset};
@@ -113,7 +113,7 @@ impl Log {
     fn reread_segment(&self, index: usize) -> (Segment, Indexes) {
         let base = self.segments[index].base;
         let is_closed = index + 1 < self.segments.len();
-        let mut entries = self.entries_between(base, self.segment_end(index));
+        let mut entries = self.scan_between(base, self.segment_end(index));
         Segment::from_entries(base, &mut entries, is_closed, &self.config)
     }
 
@@ -128,9 +128,7 @@ impl Log {
         if self.gaps_before == 0 && self.producers.is_without_transactions() {
             return self.end - self.start;
         }
-        self.entries_from(self.start)
-            .map(|entry| u64::from(entry.batch.len()))
-            .sum()
+        self.entries.record_count_from(self.start)
     }
 
     /// How often retention or compaction has changed the log.
@@ -267,6 +265,11 @@ impl Log {
         self.entries.deduplicate(&other.entries);
     }
 
+    /// Stores batches in less memory. The log's contents stay the same.
+    pub(crate) fn pack(&mut self, which: Pack) {
+        self.entries.pack(which);
+    }
+
     #[inline]
     fn maybe_roll(&mut self, bytes: u32, timestamp: Timestamp, base: Offset) {
         let is_due = |active: &Segment| active.should_roll(bytes, timestamp, &self.config);
@@ -318,11 +321,11 @@ impl Log {
             .last()
             .map_or(rolled, |offset| rolled.max(*offset));
         let mut producers = self.snapshot.clone();
-        for entry in self.entries_between(0, latest) {
+        for entry in self.scan_between(0, latest) {
             producers.note(&entry.batch, entry.base_offset);
         }
         producers.keep_last_batches();
-        for entry in self.entries.from(latest) {
+        for entry in self.scan_from(latest) {
             producers.note(&entry.batch, entry.base_offset);
         }
         producers.first_unstable = self.producers.first_unstable;
@@ -472,6 +475,17 @@ impl Log {
     /// The batches that overlap the offsets `from..to`.
     pub fn entries_between(&self, from: Offset, to: Offset) -> impl Iterator<Item = &LogEntry> {
         self.entries.from(from).take_while(move |entry| entry.base_offset < to)
+    }
+
+    /// Like [`Log::entries_from`], for a single pass over much of the log. Old batches are stored packed, and this does
+    /// not keep them in memory unpacked.
+    pub fn scan_from(&self, offset: Offset) -> impl Iterator<Item = LogEntry> {
+        self.entries.scan_from(offset)
+    }
+
+    /// Like [`Log::entries_between`], for a single pass over much of the log.
+    pub(crate) fn scan_between(&self, from: Offset, to: Offset) -> impl Iterator<Item = LogEntry> {
+        self.scan_from(from).take_while(move |entry| entry.base_offset < to)
     }
 
     /// Whether an entry of this log belongs to a transaction that was aborted.

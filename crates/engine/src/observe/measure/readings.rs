@@ -4,7 +4,7 @@ use super::{Measure, MeasureScope};
 use crate::apps::application::NeverRead;
 use crate::apps::systems::{OtherBroker, OtherBrokerMetrics};
 use crate::base::{BrokerId, KeyId, Micros, System};
-use crate::log::{LogEntry, Record};
+use crate::log::Record;
 use crate::observe::{
     ClusterView, Drain, DrainTime, EffectMetrics, GroupPartitionView, PartitionView, ReplicaView, SharePartitionView,
 };
@@ -214,10 +214,9 @@ impl Readings<'_> {
                 let is_asked = !matches!(key, MeasureSubject::Key(key) if key != Some(record.subject));
                 is_asked && *offset >= log.start() && record.is_tombstone() == tombstones
             };
-            log.entries_from(log.start())
-                .flat_map(LogEntry::records)
-                .filter(counts)
-                .count() as u64
+            log.scan_from(log.start())
+                .map(|entry| entry.records().filter(counts).count() as u64)
+                .sum()
         })
     }
 

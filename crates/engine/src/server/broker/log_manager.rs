@@ -217,9 +217,9 @@ impl Replica {
     /// Reports the records below `before` as deleted by retention or an administrator, so that they do not count as
     /// lost.
     pub(super) fn report_deleted(&self, partition: PartitionId, before: Offset, ctx: &mut Ctx) {
-        for entry in self.log.entries_between(self.log.start(), before) {
+        for entry in self.log.scan_between(self.log.start(), before) {
             let offsets = entry.end_offset().min(before) - entry.base_offset;
-            ctx.deleted(partition, &entry.batch, 0..offsets as u32, self.log.is_aborted(entry));
+            ctx.deleted(partition, &entry.batch, 0..offsets as u32, self.log.is_aborted(&entry));
         }
     }
 }

@@ -67,6 +67,7 @@ pub(crate) use replica::Truncation;
 pub use replica::{Readable, Replica, ReplicaContext};
 
 use crate::base::{BrokerEpoch, BrokerId, ErrorCode, EventId, Micros, NodeId, PartitionId, ShortMap, TopicId};
+use crate::log::Pack;
 use crate::node::{Alarm, Ctx, Input, NodeCommand, ReplyTo};
 use crate::server::coordinator::{Coordinator, CoordinatorEvent};
 use crate::wire::{Channel, Message, MetadataImage, Request, RequestBody, Response, ResponseBody};
@@ -446,6 +447,11 @@ impl Broker {
     /// Lets this broker's logs share memory with those that `other` leads.
     pub(crate) fn deduplicate_logs(&mut self, other: &Self) {
         self.replicas.deduplicate(&other.replicas);
+    }
+
+    /// Stores batches of each log in less memory.
+    pub(crate) fn pack_logs(&mut self, which: Pack) {
+        self.replicas.pack(which);
     }
 
     /// Returns the bytes used on the broker's disk: all logs, plus deleted segments and replicas whose files still

@@ -6,6 +6,7 @@
 use super::fetch_session::FetchSession;
 use super::replica::{Replica, ReplicaRole};
 use crate::base::{BrokerId, PartitionId, PartitionMap, ShortMap};
+use crate::log::Pack;
 use crate::node::{Ctx, ReplyTo};
 use crate::wire::{FetchPartition, FetchRequest};
 
@@ -50,6 +51,12 @@ impl Replicas {
                 replica.log.deduplicate(&leader.log);
             }
         }
+    }
+
+    pub(super) fn pack(&mut self, which: Pack) {
+        self.by_partition
+            .values_mut()
+            .for_each(|replica| replica.log.pack(which));
     }
 
     pub(super) fn remove(&mut self, partition: PartitionId) -> Option<Replica> {

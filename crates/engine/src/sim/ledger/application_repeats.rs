@@ -31,10 +31,10 @@ impl ApplicationDuplicates {
     pub(super) fn read(&mut self, partition: u16, log: &Log) {
         let (read_to, twice) = grown(&mut self.partitions, partition.into());
         let end = log.last_stable(log.end());
-        for entry in log.entries_between(*read_to, end) {
+        for entry in log.scan_between(*read_to, end) {
             // A redriven dead letter has headers, and is stored again on purpose.
             let is_other = matches!(entry.batch.producer, NodeId::Producer(_)) || !entry.batch.headers().is_empty();
-            if is_other || log.is_aborted(entry) {
+            if is_other || log.is_aborted(&entry) {
                 continue;
             }
             for record in entry.batch.records() {

@@ -140,7 +140,7 @@ impl PartitionAudit {
         }
         // Real clients have a ledger of their own.
         for entry in log
-            .entries_from(self.read_to)
+            .scan_from(self.read_to)
             .filter(|entry| entry.batch.payload().is_none())
         {
             let NodeId::Producer(number) = entry.batch.producer else {

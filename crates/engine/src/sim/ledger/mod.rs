@@ -304,7 +304,7 @@ impl Focus<'_> {
             let Some((_, log)) = self.authoritative_replica(id, state) else {
                 continue;
             };
-            for entry in log.entries_from(log.start()) {
+            for entry in log.scan_from(log.start()) {
                 let first = entry.batch.ordinal;
                 let from = (id.index, entry.batch.producer, first);
                 let to = (

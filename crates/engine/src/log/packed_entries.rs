@@ -1,0 +1,236 @@
+//! Log entries in a compact form. A batch with one record takes about 15 bytes instead of 130.
+
+use super::batch::Extras;
+use super::delta::DeltaCodec;
+use super::records::Records;
+use super::{Batch, LogEntry, Record};
+use std::rc::Rc;
+
+/// Larger batches have little overhead per record, so packing them is not worth the time.
+const MAX_RECORDS: u32 = 64;
+
+/// Delta-encoded log entries.
+///
+/// Each entry refers to one of the `batches`. It either is that batch, or uses it as a template and stores only its
+/// own numbers and records.
+#[derive(Debug)]
+pub(super) struct PackedEntries {
+    bytes: Box<[u8]>,
+    /// The templates, and the batches that cannot be packed.
+    batches: Box<[Rc<Batch>]>,
+    entry_count: usize,
+    pub(super) record_count: u64,
+}
+
+impl PackedEntries {
+    pub(super) fn pack(entries: &[LogEntry]) -> Self {
+        let mut codec = EntryCodec::new();
+        let mut bytes = Vec::new();
+        let mut batches: Vec<Rc<Batch>> = Vec::new();
+        let mut templates: Vec<usize> = Vec::new();
+
+        for entry in entries {
+            let batch = &entry.batch;
+            if !is_packable(batch) {
+                codec.write_position(entry, batches.len(), 0, &mut bytes);
+                batches.push(Rc::clone(batch));
+                continue;
+            }
+            let known = templates
+                .iter()
+                .copied()
+                .find(|index| is_alike(&batches[*index], batch));
+            let template = known.unwrap_or_else(|| {
+                templates.push(batches.len());
+                batches.push(template_of(batch));
+                batches.len() - 1
+            });
+            codec.write_position(entry, template, batch.len(), &mut bytes);
+            codec.write_batch(batch, &mut bytes);
+        }
+
+        Self {
+            // Copies both lists, because shrinking them in place would fragment the heap.
+            bytes: bytes.as_slice().into(),
+            batches: batches.as_slice().into(),
+            entry_count: entries.len(),
+            record_count: entries.iter().map(|entry| u64::from(entry.batch.len())).sum(),
+        }
+    }
+
+    #[cold]
+    pub(super) fn unpack(&self) -> Vec<LogEntry> {
+        let mut codec = EntryCodec::new();
+        let mut unread = &*self.bytes;
+        (0..self.entry_count)
+            .map(|_| codec.read_entry(&self.batches, &mut unread))
+            .collect()
+    }
+}
+
+fn is_packable(batch: &Batch) -> bool {
+    (1..=MAX_RECORDS).contains(&batch.len()) && batch.extras.as_deref().is_none_or(Extras::has_only_timestamps)
+}
+
+fn template_of(batch: &Batch) -> Rc<Batch> {
+    Rc::new(Batch {
+        records: Records::Plain(Box::default()),
+        extras: None,
+        ..*batch
+    })
+}
+
+/// Whether two batches agree in all fields that are not encoded.
+fn is_alike(template: &Batch, batch: &Batch) -> bool {
+    template.producer == batch.producer
+        && template.has_sequence == batch.has_sequence
+        && template.producer_id == batch.producer_id
+        && template.format() == batch.format()
+}
+
+struct EntryCodec {
+    positions: DeltaCodec<4>,
+    batches: DeltaCodec<7>,
+    records: DeltaCodec<6>,
+    timestamps: DeltaCodec<1>,
+}
+
+impl EntryCodec {
+    fn new() -> Self {
+        Self {
+            positions: DeltaCodec::new(),
+            batches: DeltaCodec::new(),
+            records: DeltaCodec::new(),
+            timestamps: DeltaCodec::new(),
+        }
+    }
+
+    /// Starts an entry. With `packed_records` 0, its batch is the one at `index`, unchanged.
+    fn write_position(&mut self, entry: &LogEntry, index: usize, packed_records: u32, bytes: &mut Vec<u8>) {
+        let row = [
+            entry.base_offset,
+            entry.leader_epoch.into(),
+            index as u64,
+            packed_records.into(),
+        ];
+        self.positions.write(row, bytes);
+    }
+
+    fn write_batch(&mut self, batch: &Batch, bytes: &mut Vec<u8>) {
+        // Fields that usually change together are stored as their difference, which then takes no space.
+        let row = [
+            batch.base_timestamp_us,
+            batch.producer_epoch.into(),
+            batch.ordinal.into(),
+            batch.ordinal.wrapping_sub(batch.base_sequence).into(),
+            batch.plain_bytes.into(),
+            batch.plain_bytes.wrapping_sub(batch.size_bytes).into(),
+            batch.has_own_timestamps().into(),
+        ];
+        self.batches.write(row, bytes);
+
+        for record in batch.records() {
+            self.records.write(record.to_row(), bytes);
+        }
+        for timestamp in batch.extras.iter().flat_map(|extras| &extras.timestamps) {
+            self.timestamps.write([timestamp.cast_unsigned()], bytes);
+        }
+    }
+
+    fn read_entry(&mut self, batches: &[Rc<Batch>], bytes: &mut &[u8]) -> LogEntry {
+        let [base_offset, leader_epoch, index, packed_records] = self.positions.read(bytes);
+        let stored = &batches[index as usize];
+        LogEntry {
+            base_offset,
+            leader_epoch: leader_epoch as _,
+            batch: match packed_records {
+                0 => Rc::clone(stored),
+                count => Rc::new(self.read_batch(stored, count as usize, bytes)),
+            },
+        }
+    }
+
+    fn read_batch(&mut self, template: &Batch, count: usize, bytes: &mut &[u8]) -> Batch {
+        let [
+            sent_us,
+            epoch,
+            ordinal,
+            sequence_lag,
+            plain_bytes,
+            saved_bytes,
+            has_timestamps,
+        ] = self.batches.read(bytes);
+        let records = (0..count).map(|_| Record::from_row(self.records.read(bytes))).collect();
+        let extras = (has_timestamps != 0).then(|| {
+            let mut extras = Box::<Extras>::default();
+            extras.timestamps = (0..count)
+                .map(|_| self.timestamps.read(bytes)[0].cast_signed())
+                .collect();
+            extras
+        });
+
+        Batch {
+            base_timestamp_us: sent_us,
+            producer_epoch: epoch as _,
+            ordinal: ordinal as u32,
+            base_sequence: ordinal.wrapping_sub(sequence_lag) as u32,
+            plain_bytes: plain_bytes as u32,
+            size_bytes: plain_bytes.wrapping_sub(saved_bytes) as u32,
+            records: Records::Plain(records),
+            extras,
+            ..*template
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::NodeId;
+    use crate::log::{Codec, Log};
+    use proptest::prelude::*;
+
+    prop_compose! {
+        fn any_entry()(
+            records in 0..4_u32,
+            flags in prop::array::uniform7(prop::bool::weighted(0.2)),
+            numbers in any::<[u32; 5]>(),
+            (base_offset, sent_us, epoch) in any::<(u64, u64, u16)>(),
+            timestamps in any::<[i64; 3]>(),
+        ) -> LogEntry {
+            let mut batch = Batch {
+                producer: NodeId::Producer(flags[0].into()),
+                producer_id: flags[1].into(),
+                has_sequence: flags[2],
+                is_transactional: flags[3],
+                codec: if flags[4] { Codec::Gzip } else { Codec::None },
+                base_sequence: numbers[0],
+                plain_bytes: numbers[1],
+                size_bytes: numbers[2],
+                base_timestamp_us: sent_us,
+                producer_epoch: epoch,
+                ..Rc::unwrap_or_clone(Batch::sample(numbers[3], records))
+            };
+            if flags[5] {
+                batch.extras.get_or_insert_default().timestamps = timestamps[..records as usize].to_vec();
+            }
+            let batch = if flags[6] { batch.appended_at(timestamps[0]) } else { Rc::new(batch) };
+            LogEntry { base_offset, leader_epoch: numbers[4], batch }
+        }
+    }
+
+    proptest! {
+        #[test]
+        fn entries_round_trip(entries in prop::collection::vec(any_entry(), 0..30)) {
+            prop_assert_eq!(format!("{:?}", PackedEntries::pack(&entries).unpack()), format!("{entries:?}"));
+        }
+    }
+
+    #[test]
+    fn similar_batches_take_a_few_bytes_each() {
+        let entries: Vec<_> = Log::sample(&[1; 100]).entries_from(0).cloned().collect();
+        let packed = PackedEntries::pack(&entries);
+        assert_eq!(packed.batches.len(), 1);
+        assert!(packed.bytes.len() < 1_000, "{}", packed.bytes.len());
+    }
+}

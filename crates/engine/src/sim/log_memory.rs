@@ -1,0 +1,37 @@
+//! Saves memory in the logs: replicas share their equal parts, and old batches are packed. No node can notice that.
+
+use super::World;
+use crate::base::Micros;
+use crate::log::Pack;
+
+/// The virtual time between two passes.
+const INTERVAL_US: Micros = 2_000_000;
+/// Packing can take a tenth of the time of a busy run. That pays off only in a long one, so it starts at this time.
+const PACK_FROM_US: Micros = 30_000_000;
+
+impl World {
+    #[cold]
+    pub(super) fn shrink_logs(&mut self) {
+        self.next_log_shrink_us = self.now + INTERVAL_US;
+        let mut brokers = self.nodes.brokers.as_mut_slice();
+        while let [(first, _), others @ ..] = brokers {
+            for (other, _) in others.iter_mut() {
+                first.deduplicate_logs(other);
+                other.deduplicate_logs(first);
+            }
+            brokers = others;
+        }
+
+        // Packing comes second, so that a shared chunk is packed only once.
+        self.pack_logs(Pack::Old);
+    }
+
+    pub(super) fn pack_logs(&mut self, which: Pack) {
+        if self.now < PACK_FROM_US {
+            return;
+        }
+        for (broker, _) in &mut self.nodes.brokers {
+            broker.pack_logs(which);
+        }
+    }
+}
