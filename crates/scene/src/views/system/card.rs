@@ -15,6 +15,8 @@ use std::rc::Rc;
 
 /// The smallest font size of a title.
 const MIN_TITLE_PX: f64 = 10.0;
+/// The largest padding on each side of a card, as a share of its width.
+const PADDING_SHARE: f64 = 0.05;
 
 /// The partition, retry topic or consumer that a row of a card shows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -112,7 +114,7 @@ impl<'c, 'w> Card<'c, 'w> {
         max_rows: usize,
         alike: &'c [&'c str],
     ) -> Self {
-        let padding = (0.05 * rect.w).min(0.07 * rect.h).clamp(3.0, 12.0);
+        let padding = (PADDING_SHARE * rect.w).min(0.07 * rect.h).clamp(3.0, 12.0);
         let lines = if rect.h >= 5.0 * sheet.font + 12.0 { 2.0 } else { 1.0 };
         let head = 1.3 * lines * sheet.font + 1.5 * padding;
         let body = Rect::new(
@@ -182,6 +184,10 @@ impl<'c, 'w> Card<'c, 'w> {
             .clone()
             .size((font - 1.0).max(MIN_TITLE_PX))
             .text(heading.short_title.unwrap_or(&heading.title));
+        let smallest = smaller.clone().size(MIN_TITLE_PX);
+        let must_shrink = smaller.width() > body.w && smallest.width() <= body.w;
+        let smaller = if must_shrink { smallest } else { smaller };
+
         // The second line of a long name takes the place of the note, but not that of a symptom.
         let may_wrap = smaller.width() > body.w && !(has_note && heading.mark.is_some());
         let bounds = Rect::new(body.x, top, body.w, body.y - top);
@@ -274,6 +280,14 @@ impl<'c, 'w> Card<'c, 'w> {
         self.shapes.extend(draw_tiles(self.tiles.iter()));
         (self.shapes, self.ports)
     }
+}
+
+/// Returns the width in pixels of a card that shows `name` on one line. A very long name has to wrap.
+pub(super) fn min_width_for(name: &str) -> f64 {
+    const MAX_PX: f64 = 200.0;
+    const ROUNDING_PX: f64 = 3.0;
+    let title = text_at(0.0, 0.0, MIN_TITLE_PX, name).strong();
+    (title.width() / (1.0 - 2.0 * PADDING_SHARE) + ROUNDING_PX).min(MAX_PX)
 }
 
 /// Breaks a name after a hyphen, a dot or an underscore. Returns `None` if no two lines fit into `bounds`.

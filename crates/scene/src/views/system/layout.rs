@@ -4,6 +4,7 @@
 //! tall, the nodes get fewer rows.
 
 use super::band::Band;
+use super::card::min_width_for;
 use super::graph::{Graph, Node, Part};
 use partitura_draw::Rect;
 use partitura_engine::base::System;
@@ -29,6 +30,8 @@ const MARGIN: f64 = 10.0;
 struct Footprint {
     /// The width in layout units, as for [`GAP`].
     width: f64,
+    /// The width in pixels that the node's name needs; 0 if the name may be shortened.
+    min_width_px: f64,
     /// The preferred number of rows; `None` for a node of a fixed height.
     rows: Option<usize>,
     has_store: bool,
@@ -36,7 +39,7 @@ struct Footprint {
 }
 
 impl Footprint {
-    fn new(node: &Node) -> Self {
+    fn new(node: &Node, min_width_px: f64) -> Self {
         let (width, has_rows) = match node.part {
             Part::Topic => (12.0, true),
             Part::Group | Part::ShareGroup(..) | Part::ConsumersOf(_) => (11.0, true),
@@ -47,6 +50,7 @@ impl Footprint {
         };
         Self {
             width,
+            min_width_px,
             rows: has_rows.then(|| node.rows()),
             has_store: node.has_counts(),
             region: node.region,
@@ -96,8 +100,13 @@ impl MapLayout {
     pub(super) fn of(graph: &Graph, available: (f64, f64)) -> Rc<Self> {
         const KEPT: usize = 8;
         thread_local!(static LAST: RefCell<Vec<(LayoutInput, Rc<MapLayout>)>> = const { RefCell::new(Vec::new()) });
+        // The user has named the parts of the board, and must be able to tell them apart.
+        let footprint = |(index, node): (usize, &Node)| {
+            let part = graph.part_ids.get(index).and_then(Option::as_ref);
+            Footprint::new(node, part.map_or(0.0, |part| min_width_for(&part.name)))
+        };
         let request = LayoutInput {
-            nodes: graph.nodes.iter().map(Footprint::new).collect(),
+            nodes: graph.nodes.iter().enumerate().map(footprint).collect(),
             edges: [&graph.edges[..], &graph.neighbours].concat(),
             available,
         };
@@ -172,10 +181,9 @@ impl LayoutInput {
             .collect();
         let height_of = |block: &[Band]| block.iter().map(|band| band.height + between).sum::<f64>() - between;
         let height = blocks.iter().map(|block| height_of(block)).fold(1.0, f64::max);
-        let columns: Vec<Vec<f64>> = blocks.iter().map(|block| self.columns(block)).collect();
-        let width = columns.iter().flatten().map(|width| width + GAP).sum::<f64>() - GAP;
         let edge = if has_regions { 16.0 } else { 0.0 };
-        let unit = ((self.available.0 - 2.0 * margin) / width).clamp(UNIT.0, UNIT.1);
+        let unit = self.unit_for(&blocks, self.available.0 - 2.0 * margin);
+        let width = self.width(&blocks, unit);
         let max = STRETCH.1.min(0.16 * unit).max(1.4);
         let stretch = ((self.available.1 - 2.0 * margin - edge) / height).clamp(STRETCH.0, max);
         let size = (
@@ -190,7 +198,8 @@ impl LayoutInput {
             size,
         };
         let mut left = (size.0 - unit * width) / 2.0;
-        for (block, columns) in blocks.iter().zip(columns) {
+        for block in &blocks {
+            let columns = self.columns(block, unit);
             let x_of = |column: usize| left + unit * columns[..column].iter().map(|width| width + GAP).sum::<f64>();
             let mut top = (size.1 + edge - stretch * height) / 2.0;
             for band in *block {
@@ -217,12 +226,32 @@ impl LayoutInput {
         layout
     }
 
-    /// Returns the width of each column of a block, which is the width of its widest node.
-    fn columns(&self, block: &[Band]) -> Vec<f64> {
+    /// Returns the pixels per layout unit with which the blocks fill `available_px`, within the limits of [`UNIT`].
+    fn unit_for(&self, blocks: &[&[Band]], available_px: f64) -> f64 {
+        const STEP: f64 = 0.05;
+        let mut unit = (available_px / self.width(blocks, UNIT.1)).min(UNIT.1);
+        // A column with a long name cannot shrink, so the others must shrink more.
+        while unit > UNIT.0 && unit > available_px / self.width(blocks, unit) {
+            unit -= STEP;
+        }
+        unit.max(UNIT.0)
+    }
+
+    /// Returns the width of the blocks, side by side, in layout units.
+    fn width(&self, blocks: &[&[Band]], unit: f64) -> f64 {
+        let columns = blocks.iter().flat_map(|block| self.columns(block, unit));
+        columns.map(|width| width + GAP).sum::<f64>() - GAP
+    }
+
+    /// Returns the width of each column of a block, which is that of its widest node, in layout units.
+    fn columns(&self, block: &[Band], unit: f64) -> Vec<f64> {
         let mut columns: Vec<f64> = Vec::new();
         for node in block.iter().flat_map(|band| &band.nodes) {
             columns.resize(columns.len().max(node.column + 1), 0.0);
-            columns[node.column] = columns[node.column].max(self.nodes[node.index].width);
+            let Footprint {
+                width, min_width_px, ..
+            } = self.nodes[node.index];
+            columns[node.column] = columns[node.column].max(width).max(min_width_px / unit);
         }
         columns
     }
