@@ -191,9 +191,10 @@ fn excess(way: &DeliveryPath, focus: Focus, partition: u16, rates: &[f64]) -> Op
         of_consumer: consumer.owned.iter().map(|own| rate_of(own.partition)).sum(),
         of_group: rates.iter().sum(),
     };
-    let (narrowest, clause) = load.overload()?;
+    let narrowest = load.overload()?;
+    let clause = narrowest.sentence;
     let has_free_partitions = u16::from(setup.consumers) < focus.topic().partitions;
-    Some(match (load.shortage(), narrowest) {
+    Some(match (load.shortage(), narrowest.cause) {
         (Some(clause), _) if has_free_partitions => (Hint::MoreConsumers, clause),
         (Some(clause), _) => (Hint::MorePartitions, clause),
         (None, BottleneckCause::HotKey) if way.needs_order() => (Hint::LessWork, clause),

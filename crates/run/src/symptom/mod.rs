@@ -19,7 +19,9 @@ mod share_groups;
 mod systems;
 
 pub use blockage::Blockage;
-pub use bottleneck::{BROKER_LIMIT_PERMILLE, Bottleneck, BottleneckCause, ConsumerLoad, Remedy, capacity_factor};
+pub use bottleneck::{
+    BROKER_LIMIT_PERMILLE, Bottleneck, BottleneckCause, ConsumerLoad, Finding, Remedy, capacity_factor,
+};
 pub use cluster::is_cut_off;
 pub use heat::Heat;
 pub use kind::{Severity, SymptomArea, SymptomKind};

@@ -225,7 +225,7 @@ impl StatusLine {
         };
         (!has_worse && !playback.intended().has(explained)).then(|| Self {
             tone: HeadlineTone::Bad,
-            announcement: match bottleneck.hot_key() {
+            announcement: match &bottleneck.hot_key {
                 Some(key) => format!("Problem: {problem}. The key {key} is hot."),
                 None => format!("Problem: {problem}."),
             },
@@ -249,6 +249,11 @@ impl StatusLine {
             SymptomKind::RecordsLost => symptoms.summed_up(symptom),
             _ => symptoms.without_count(symptom),
         };
+        let prefix = if symptom.kind == SymptomKind::LagDrains {
+            ""
+        } else {
+            "Problem: "
+        };
         Self {
             tone: if symptom.is_fault() {
                 HeadlineTone::Bad
@@ -257,7 +262,7 @@ impl StatusLine {
             },
             text: symptoms.summed_up(symptom),
             at_us: None,
-            announcement: [format!("Problem: {problem}.")].into_iter().chain(news).collect(),
+            announcement: [format!("{prefix}{problem}.")].into_iter().chain(news).collect(),
             beside,
         }
     }

@@ -58,6 +58,22 @@ fn an_announcement_names_its_subject_and_stays_the_same() {
 }
 
 #[test]
+fn an_announcement_counts_the_lost_records() {
+    let line = free("rate=20;acks=1;@5=cut:b1:b2,b3;@8=crash:b1", 22);
+    assert!(
+        line.text.contains("lost") && line.text.contains(char::is_numeric),
+        "{line:?}"
+    );
+    assert!(line.announcement.contains(&line.text), "{line:?}");
+}
+
+#[test]
+fn catching_up_is_not_announced_as_a_problem() {
+    let line = free("rate=220;processing.ms=8;keys=hot:80;@30=rate:100", 42);
+    assert_eq!(line.announcement, "P1 catches up.");
+}
+
+#[test]
 fn it_says_that_the_cluster_is_down_or_that_a_design_falls_behind() {
     let down = free("rate=20;@10=crash:b1;@10=crash:b2;@10=crash:b3", 40);
     assert!(down.text.starts_with("The cluster is down"), "{down:?}");

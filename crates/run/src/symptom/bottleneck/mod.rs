@@ -31,27 +31,45 @@ pub struct Bottleneck {
     /// The cause with its numbers, as a clause for use inside a sentence: `ad-1 sends 6 000 a second to a consumer that
     /// handles 1 000`.
     pub sentence: String,
+    /// The key that the sentence names, if a hot key is the cause.
+    pub hot_key: Option<String>,
 }
 
-type Finding = (BottleneckCause, String);
+/// The cause of a backlog.
+pub struct Finding {
+    /// The kind of cause.
+    pub cause: BottleneckCause,
+    /// See [`Bottleneck::sentence`].
+    pub sentence: String,
+    hot_key: Option<String>,
+}
+
+impl Finding {
+    fn new(cause: BottleneckCause, sentence: String) -> Self {
+        Self {
+            cause,
+            sentence,
+            hot_key: None,
+        }
+    }
+}
 
 impl Bottleneck {
-    /// Returns the key that the sentence names, if a hot key is the cause.
-    pub fn hot_key(&self) -> Option<&str> {
-        let (key, _) = self.sentence.rsplit_once(" sends ")?;
-        (self.cause == BottleneckCause::HotKey).then_some(key)
-    }
-
     /// Returns the cause of the largest backlog of the topic and group in `focus`, or `None` if no records are piling
     /// up.
     pub fn from_focus(focus: Focus) -> Option<Self> {
         let view = write_rates::view_with_all_writers(focus);
-        let (cause, sentence) = of_brokers(&view).or_else(|| of_readers(focus, &view))?;
+        let Finding {
+            cause,
+            sentence,
+            hot_key,
+        } = of_brokers(&view).or_else(|| of_readers(focus, &view))?;
         Some(Self {
             topic: focus.topic,
             group: focus.group,
             cause,
             sentence,
+            hot_key,
         })
     }
 }
@@ -76,7 +94,7 @@ fn of_brokers(view: &ClusterView) -> Option<Finding> {
             ),
             _ => format!("broker {id} is at its limit, and {}", records_wait(waiting)),
         };
-        (BottleneckCause::Brokers, sentence)
+        Finding::new(BottleneckCause::Brokers, sentence)
     })
 }
 
@@ -87,7 +105,10 @@ fn of_readers(focus: Focus, view: &ClusterView) -> Option<Finding> {
     let partition = behind.max_by_key(|row| row.unprocessed)?;
     let index = partition.index;
     if partition.leader.is_none() {
-        return Some((BottleneckCause::NoLeader, format!("P{index} has no leader")));
+        return Some(Finding::new(
+            BottleneckCause::NoLeader,
+            format!("P{index} has no leader"),
+        ));
     }
     let members = view.consumers.iter().filter(|one| *one.group == *view.group.id);
     let members: Vec<&ConsumerView> = members.collect();
@@ -97,7 +118,10 @@ fn of_readers(focus: Focus, view: &ClusterView) -> Option<Finding> {
     // A paused or hung consumer still believes that it owns its partitions.
     let owner = owners.max_by_key(|one| one.process == ProcessState::Running && !one.stalled);
     let Some((consumer, app)) = owner.and_then(|one| Some((*one, focus.consumer_app(one.node.number())?))) else {
-        return Some((BottleneckCause::NoConsumer, format!("no consumer reads P{index}")));
+        return Some(Finding::new(
+            BottleneckCause::NoConsumer,
+            format!("no consumer reads P{index}"),
+        ));
     };
     let reader = LaggingConsumer {
         focus,
@@ -141,15 +165,15 @@ impl LaggingConsumer<'_> {
         let down = process_symptom(self.consumer.process).map(|(_, state)| state);
         if let Some(state) = down.or(self.consumer.stalled.then_some("hangs")) {
             let sentence = format!("consumer {number} {state}, and P{index} waits for it");
-            return Some((BottleneckCause::NoConsumer, sentence));
+            return Some(Finding::new(BottleneckCause::NoConsumer, sentence));
         }
         if self.app.restore_progress().is_some() {
             let sentence = format!("consumer {number} restores its state");
-            return Some((BottleneckCause::Restore, sentence));
+            return Some(Finding::new(BottleneckCause::Restore, sentence));
         }
         if self.focus.is_sink_down() && self.retries_in_place() {
             let sentence = "the service that the consumers call is down".to_owned();
-            return Some((BottleneckCause::Retries, sentence));
+            return Some(Finding::new(BottleneckCause::Retries, sentence));
         }
         if let Some(write) = self.app.failed_retry_writes().next() {
             let sentence = format!(
@@ -157,7 +181,7 @@ impl LaggingConsumer<'_> {
                 write.partition.index,
                 write.error.name()
             );
-            return Some((BottleneckCause::RetryWrite, sentence));
+            return Some(Finding::new(BottleneckCause::RetryWrite, sentence));
         }
 
         let owned = self.consumer.owned.iter();
@@ -166,7 +190,7 @@ impl LaggingConsumer<'_> {
         // A busy consumer can also leave a partition untouched for seconds, while it works on another one.
         let is_idle = self.partition.out_per_s == 0 && self.capacity().is_none_or(|capacity| done < capacity / 2.0);
         let is_blocked = is_idle && self.retries_in_place();
-        is_blocked.then(|| (BottleneckCause::Blocked, format!("a failing record blocks P{index}")))
+        is_blocked.then(|| Finding::new(BottleneckCause::Blocked, format!("a failing record blocks P{index}")))
     }
 
     /// Returns the cause if more records arrive than the consumer could process at full capacity.
@@ -212,12 +236,12 @@ impl LaggingConsumer<'_> {
                 "{} in P{index} from before, {gain} fewer each second",
                 records_wait(unprocessed)
             );
-            return (BottleneckCause::CatchingUp, sentence);
+            return Finding::new(BottleneckCause::CatchingUp, sentence);
         }
         let sentence = format!("P{index} gets {arriving} a second, and its consumer finishes {done}");
         match self.retries_in_place() {
-            true => (BottleneckCause::Retries, sentence + " between its retries"),
-            false => (BottleneckCause::Slow, sentence),
+            true => Finding::new(BottleneckCause::Retries, sentence + " between its retries"),
+            false => Finding::new(BottleneckCause::Slow, sentence),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Decides whether a consumer gets more than it can handle, and why. The headline applies this rule to the rates of the
 //! last seconds, and the design judge to those of a whole test.
 
-use super::BottleneckCause;
+use super::{BottleneckCause, Finding};
 use partitura_engine::apps::application::WorkerOrder;
 use partitura_engine::base::KeyId;
 use partitura_engine::observe::ConsumerView;
@@ -40,7 +40,7 @@ impl ConsumerLoad<'_> {
     /// Returns the most specific cause of an overload (a hot key, a partition, or too few consumers), with a clause
     /// that describes it. `None` if the consumer is not overloaded.
     #[must_use]
-    pub fn overload(&self) -> Option<(BottleneckCause, String)> {
+    pub fn overload(&self) -> Option<Finding> {
         let order = self.focus.group().application.worker_order;
         let of_one_key = self.capacity_unless(order != WorkerOrder::None);
         let whole = self.total_capacity();
@@ -53,10 +53,14 @@ impl ConsumerLoad<'_> {
             let reader = if of_one_key < whole { "worker" } else { "consumer" };
             let handles = per_second(of_one_key);
             let sentence = format!("{key} sends {rate} a second to a {reader} that handles {handles}");
-            return Some((BottleneckCause::HotKey, sentence));
+            return Some(Finding {
+                cause: BottleneckCause::HotKey,
+                sentence,
+                hot_key: Some(key),
+            });
         }
         if self.of_partition > self.of_one_partition() {
-            return Some((BottleneckCause::TooFewPartitions, self.about_partition()));
+            return Some(Finding::new(BottleneckCause::TooFewPartitions, self.about_partition()));
         }
         if self.of_consumer <= whole {
             return None;
@@ -70,7 +74,7 @@ impl ConsumerLoad<'_> {
             let owned = self.consumer.owned.len() + self.consumer.owned_elsewhere;
             format!("consumer {number} gets {rate} a second from {owned} partitions, and handles {handles}")
         };
-        Some((BottleneckCause::TooFewConsumers, sentence))
+        Some(Finding::new(BottleneckCause::TooFewConsumers, sentence))
     }
 
     /// Describes an overload that would remain even if the records were spread evenly, or returns `None` if there is
