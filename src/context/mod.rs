@@ -96,8 +96,15 @@ pub fn RunProvider(props: &ChildrenProps) -> Html {
 /// plays.
 #[hook]
 pub fn use_run(pace: Pace) -> RunContext {
-    use_selector_with_deps(|revisions: &Revisions, pace| revisions.at(*pace), pace);
+    use_revision(pace);
     use_context().expect("invariant run-is-provided: each component is inside RunProvider")
+}
+
+/// Returns a number that grows after each change, and at `pace` while the run plays. The calling component is rendered
+/// again when it does.
+#[hook]
+pub fn use_revision(pace: Pace) -> u64 {
+    *use_selector_with_deps(|revisions: &Revisions, pace| revisions.at(*pace), pace)
 }
 
 /// Returns the result of `draw`. During a seek, returns the previous result instead, because the intermediate states

@@ -20,9 +20,13 @@ pub enum Pace {
     Table,
     /// Together with `Controls`, and also during a seek, when those are not rendered.
     Progress,
+    /// About every two seconds, for text that only screen readers get. If it changes more often, they fall behind and
+    /// drop announcements.
+    ScreenReader,
 }
 
 const PANEL_EVERY: u64 = 2;
+const SCREEN_READER_EVERY: u64 = 10;
 
 /// A revision counter for each part of the page, incremented when that part has to be rendered again.
 #[derive(Default, Clone, PartialEq, Store)]
@@ -51,6 +55,7 @@ impl Revisions {
             Pace::Controls => self.controls,
             Pace::Progress => self.controls + self.progress,
             Pace::Panel => self.controls / PANEL_EVERY,
+            Pace::ScreenReader => self.controls / SCREEN_READER_EVERY,
             Pace::Table => (self.controls + 1) / PANEL_EVERY,
         };
         self.all + turns

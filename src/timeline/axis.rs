@@ -1,5 +1,6 @@
 //! The axis of the timeline, with its curves, marks and steps.
 
+use super::scrubber::Scrubber;
 use super::{Playhead, RunDetailsButton, lanes, tools};
 use crate::browser::{clear, context_of, theme_values};
 use crate::components::button::button;
@@ -17,10 +18,8 @@ use partitura_scene::timeline::scene::TimelineScene;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use web_sys::js_sys::Array;
-use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlInputElement};
-use yew::{
-    Callback, Component, Context, Html, InputEvent, MouseEvent, NodeRef, PointerEvent, Properties, TargetCast, html,
-};
+use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement};
+use yew::{Callback, Component, Context, Html, MouseEvent, NodeRef, Properties, html};
 
 #[derive(PartialEq, Properties)]
 pub struct AxisProps {
@@ -106,12 +105,12 @@ impl Component for Axis {
                 if props.plain {
                     { play(props.playing, &props.on_intent) }
                 } else {
-                    { head(shown, tools::view(&shown.changes, &self.condition, &props.on_intent)) }
+                    { head(shown, props.playing, tools::view(&shown.changes, &self.condition, &props.on_intent)) }
                 }
                 <div class="timeline-box" ref={self.box_ref.clone()}>
                     <canvas class="timeline-curves" ref={self.canvas.clone()} aria-hidden="true"></canvas>
                     { self.axis(shown.span_us) }
-                    { scrubber(props) }
+                    <Scrubber />
                     <ol class="marks" aria-label="Events">
                         { for placed.iter().map(|placed| mark(placed, props)) }
                     </ol>
@@ -170,38 +169,7 @@ impl Axis {
     }
 }
 
-/// An invisible slider over the axis. The browser makes it follow a mouse, a finger and the arrow keys.
-fn scrubber(props: &AxisProps) -> Html {
-    let on_input = props.on_intent.reform(|event: InputEvent| {
-        Intent::Scrub(event.target_unchecked_into::<HtmlInputElement>().value_as_number() / 100.0)
-    });
-    // iOS starts a drag only on the thumb, which is one pixel wide here.
-    let on_touch = props.on_intent.filter_reform(|event: PointerEvent| {
-        if event.pointer_type() != "touch" {
-            return None;
-        }
-        let track = event.target_unchecked_into::<Element>().get_bounding_client_rect();
-        let fraction = (f64::from(event.client_x()) - track.left()) / track.width();
-        Some(Intent::Scrub(fraction.clamp(0.0, 1.0)))
-    });
-    let on_touch = Callback::from(move |event| _ = on_touch.emit(event));
-    html! {
-        <input
-            class="scrubber"
-            type="range"
-            step="any"
-            value={percent(props.shown.now_us, props.shown.span_us).to_string()}
-            aria-label="Moment of the run"
-            aria-valuetext={clock_ms(props.shown.now_us)}
-            data-testid="scrubber"
-            oninput={on_input}
-            onpointermove={on_touch.clone()}
-            onpointerup={on_touch}
-        />
-    }
-}
-
-fn head(metrics: &TimelineScene, tools: Html) -> Html {
+fn head(metrics: &TimelineScene, is_playing: bool, tools: Html) -> Html {
     let curve = |class: &'static str, name: &'static str, value: String| {
         html! {
             <>
@@ -215,7 +183,8 @@ fn head(metrics: &TimelineScene, tools: Html) -> Html {
             <h2>{ "Timeline" }</h2>
             { tools }
             <p class="ticker mono" title={metrics.last_event.clone()}>{ metrics.last_event.clone() }</p>
-            <p class="legend">
+            // These numbers change too often for a screen reader, which gets them during a pause.
+            <p class="legend" aria-hidden={is_playing.then_some("true")}>
                 { curve("key area", "throughput ", grouped(metrics.per_second) + "/s") }
                 if let Some(lag) = metrics.lag { { curve("key line", "lag ", grouped(lag)) } }
                 if metrics.beside.is_some() {

@@ -2,6 +2,7 @@
 
 mod axis;
 mod lanes;
+mod scrubber;
 mod tools;
 
 use crate::components::button::button;

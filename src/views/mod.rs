@@ -59,7 +59,7 @@ fn StepMarks(&ViewProps { side }: &ViewProps) -> Html {
 /// Renders the run's symptoms for screen readers. In every view, they start the picture's text description.
 #[partitura_component::component]
 fn SymptomDescription(&ViewProps { side }: &ViewProps) -> Html {
-    let symptoms = use_run(Pace::Picture(side)).shown(side).marked_symptoms();
+    let symptoms = use_run(Pace::ScreenReader).shown(side).marked_symptoms();
     html! {
         if let Some(description) = symptoms.description() {
             <p class="visually-hidden" data-testid="trouble-summary">{ description }</p>

@@ -1,6 +1,6 @@
 // Low windows, forced colours, touch screens, and what a screen reader gets.
 
-import { expect, expectAccessible, frames, id, open, phone, playUntil, test, visit } from "./support.mjs";
+import { expect, expectAccessible, frames, id, open, pause, phone, playUntil, test, visit } from "./support.mjs";
 
 const FREE = "./#v1;scenario=empty-cluster;rate=20;at=5;room=flow";
 
@@ -67,6 +67,34 @@ test("a screen reader hears which key is hot", async ({ page }) => {
   await playUntil(page, (expect) =>
     expect(id(page, "spoken-status")).toHaveText(/P\d falls behind\. The key \S+ is hot/),
   );
+});
+
+test("labels change slowly while the run plays, and are up to date in a pause", async ({ page }) => {
+  await visit(page, FREE);
+  await page.getByRole("button", { name: "Make a key hot" }).click();
+  await playUntil(page, (expect) => expect(id(page, "lane-1")).toHaveAccessibleName(/falls behind/));
+  const labels = new Set();
+  for (let look = 0; look < 20; look++) {
+    await frames(page, 4);
+    labels.add(await id(page, "lane-1").getAttribute("aria-label"));
+  }
+  expect(labels.size).toBeGreaterThan(1);
+  expect(labels.size).toBeLessThan(7);
+
+  await pause(page);
+  await expect(id(page, "scrubber")).toHaveAttribute("aria-valuetext", await id(page, "clock").textContent());
+  await id(page, "lane-1").hover();
+  await expect(page.locator(".stage-tip")).toHaveText(await id(page, "lane-1").getAttribute("aria-label"));
+});
+
+test("the board shows long names in full on a phone", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await visit(page, FREE);
+  await id(page, "file").setInputFiles("../../crates/design/tests/designs/ad-clicks/pass-salt-and-merge.toml");
+  for (const name of ["web-servers", "partial-counts", "counter-dlq"]) {
+    const title = page.locator(".drawing-picture").getByText(name, { exact: true });
+    await playUntil(page, (expect) => expect(title).toBeAttached());
+  }
 });
 
 test("the three cards of Queue fit a slide", async ({ page }) => {

@@ -34,7 +34,7 @@ test("the wait is played: the ring runs down, the buffer fills, and the crown mo
   expect(await isAbove(layer(page, "crown-P0").locator("path").last(), id(page, "cell-P0-B3"))).toBe(true);
   const withThree = (await layer(page, "isr-P0").boundingBox()).width;
 
-  await playUntil(page, (expect) => expect(id(page, "broker-B3")).toHaveAccessibleName(/fenced/));
+  await playUntil(page, (expect) => expect(id(page, "caption")).toContainText("Broker 3 leaves the ISR"));
   await frames(page, 4);
   await expect(id(page, "fast-forward")).toHaveCount(0);
   // The three beats: the ISR shrinks, the crown moves, and writes resume.
@@ -47,6 +47,7 @@ test("the wait is played: the ring runs down, the buffer fills, and the crown mo
   expect(await isAbove(crown, id(page, "cell-P0-B1"))).toBe(true);
   await expect(layer(page, "labels").locator("rect[fill=none]")).toHaveCount(1);
   await playUntil(page, (expect) => expect(id(page, "caption")).toContainText("Writes resume"));
+  await playUntil(page, (expect) => expect(id(page, "broker-B3")).toHaveAccessibleName(/fenced/));
   await expectAccessibleInBothThemes(page);
 });
 

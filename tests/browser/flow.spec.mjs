@@ -13,6 +13,7 @@ import {
   id,
   open,
   paintedPixels,
+  pause,
   phone,
   playInRealTime,
   playUntil,
@@ -197,9 +198,10 @@ test.describe("groups", () => {
 test.describe("retries", () => {
   test("a failed record passes each retry lane, and ends as a dead letter", async ({ page }) => {
     await openFlow(page, `${POISON};at=2`);
-    await playInRealTime(page);
     for (const lane of ["retry-1", "retry-2", "dead-letters"]) {
+      await playInRealTime(page);
       await playUntil(page, async (expect) => expect(await value(id(page, lane)), lane).toBe(1));
+      await pause(page);
       await expectText(things(page, "record-"), lane.startsWith("retry") ? /waits in retry topic/ : /a dead letter/);
     }
     expect([await value(id(page, "retry-1")), await value(id(page, "retry-2"))]).toEqual([0, 0]);

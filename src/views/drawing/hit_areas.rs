@@ -1,6 +1,7 @@
 //! The hit areas of a picture, for mouse and keyboard, and their tooltips.
 
 use crate::components::svg::px;
+use crate::context::{Pace, use_revision};
 use gloo::events::EventListener;
 use partitura_draw::{ArrowKey, Rect};
 use partitura_scene::drawing::{Click, Drawing, Hotspot};
@@ -143,6 +144,8 @@ pub fn HitAreas(props: &HitAreasProps) -> Html {
             .filter(|(element, _)| element.matches(":focus-visible") == Ok(true))
             .map(|(_, id)| id)
     });
+    let revision = use_revision(Pace::ScreenReader);
+    let label_revision = props.is_playing.then_some(revision);
     let area = |hotspot: &Hotspot| {
         let mut hotspot = hotspot.clone();
         if props.is_playing {
@@ -150,7 +153,7 @@ pub fn HitAreas(props: &HitAreasProps) -> Html {
         }
         let key = Key::from(&*hotspot.id);
         let is_stop = Some(&hotspot.id) == stop;
-        html! { <Area {key} {hotspot} {is_stop} /> }
+        html! { <Area {key} {hotspot} {is_stop} {label_revision} /> }
     };
     html! {
         <>
@@ -183,10 +186,15 @@ pub fn HitAreas(props: &HitAreasProps) -> Html {
 struct AreaProps {
     hotspot: Hotspot,
     is_stop: bool,
+    /// While this stays the same, so does the label. `None` during a pause, when the label is always up to date.
+    label_revision: Option<u64>,
 }
 
 #[partitura_component::component]
-fn Area(AreaProps { hotspot, is_stop }: &AreaProps) -> Html {
+fn Area(props: &AreaProps) -> Html {
+    let AreaProps { hotspot, is_stop, .. } = props;
+    let current_label = || AttrValue::from(hotspot.description.clone() + &hotspot.metrics);
+    let held_label = use_memo(props.label_revision, |revision| revision.map(|_| current_label()));
     let [x, y, width, height] = [hotspot.rect.x, hotspot.rect.y, hotspot.rect.w, hotspot.rect.h].map(px);
     html! {
         <rect
@@ -194,7 +202,7 @@ fn Area(AreaProps { hotspot, is_stop }: &AreaProps) -> Html {
             rx="9"
             role={if hotspot.click == Click::NOTHING { "img" } else { "button" }}
             tabindex={if *is_stop { "0" } else { "-1" }}
-            aria-label={hotspot.description.clone() + &hotspot.metrics}
+            aria-label={(*held_label).clone().unwrap_or_else(current_label)}
             data-testid={hotspot.id.clone()}
             data-value={hotspot.value.map(|value| value.to_string())}
         />
