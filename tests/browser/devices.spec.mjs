@@ -159,7 +159,13 @@ test.describe("on a phone", () => {
   });
 
   test("a link to a late moment stops at the memory budget, and a restart plays again", async ({ page }) => {
-    await visit(page, "./#v1;scenario=empty-cluster;rate=5000;partitions=6;at=3000");
+    await page.addInitScript(() => {
+      const { instantiateStreaming } = WebAssembly;
+      WebAssembly.instantiateStreaming = async (...given) => (globalThis.app = await instantiateStreaming(...given));
+    });
+    await visit(page, "./#v1;scenario=empty-cluster;rate=50000;linger.ms=100;partitions=6;at=3000");
+    await expect(id(page, "out-of-memory")).toBeVisible();
+    expect(await page.evaluate(() => globalThis.app.instance.exports.memory.buffer.byteLength)).toBeLessThan(220e6);
     await id(page, "out-of-memory").getByRole("button", { name: "Restart" }).click();
     await frames(page, 4);
     await id(page, "play").click();
