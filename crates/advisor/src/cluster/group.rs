@@ -23,6 +23,10 @@ pub struct Group {
     /// Whether the last two snapshots cover different partitions or topics, as when one is truncated. A topic in which
     /// they differ keeps only the fuller snapshot, and so has no rates.
     pub has_partial_reading: bool,
+    /// A hash of the UUID of each owner in the latest snapshot. A member that joins again gets a new one.
+    pub member_uuids: BTreeSet<u64>,
+    /// Whether the group was rebalancing in one of the last two snapshots, or its members have changed between them.
+    pub has_rebalanced: bool,
 }
 
 /// The state of a group.
@@ -55,11 +59,11 @@ pub struct PartitionOffsets {
 }
 
 impl Group {
-    /// Merges in another snapshot of the same group. The offsets decide which snapshot is later; on a tie, `other` is.
+    /// Merges in another snapshot of the same group. The log ends decide which snapshot is later; on a tie, `other` is.
     pub(crate) fn merge(&mut self, mut other: Self) {
         let orders = other.offsets.iter().filter_map(|(topic, tables)| {
             let known = self.offsets.get(topic)?.last()?;
-            Some(compare_progress(tables.last()?, known) as i64)
+            Some(compare_ends(tables.last()?, known) as i64)
         });
         let is_later = orders.sum::<i64>() >= 0;
         let (early, late) = if is_later { (&*self, &other) } else { (&other, &*self) };
@@ -67,8 +71,13 @@ impl Group {
         let hides_members =
             is_stable && late.lacks_rows_of(early) && !late.has_all_members && late.members < early.members;
         if !other.offsets.is_empty() {
+            let has_rebalanced = other.has_rebalanced || late.has_rebalanced_since(early);
             self.has_partial_reading =
                 other.has_partial_reading || late.lacks_rows_of(early) || early.lacks_rows_of(late);
+            self.has_rebalanced = has_rebalanced;
+            if is_later {
+                self.member_uuids = std::mem::take(&mut other.member_uuids);
+            }
         }
         if is_later != hides_members {
             self.take_members(&other);
@@ -88,6 +97,12 @@ impl Group {
         for (topic, tables) in equal {
             self.offsets.entry(topic).or_default().extend(tables);
         }
+    }
+
+    fn has_rebalanced_since(&self, earlier: &Self) -> bool {
+        let has_lost_member = !self.member_uuids.is_empty() && !earlier.member_uuids.is_subset(&self.member_uuids);
+        let has_changed = has_lost_member || self.state != earlier.state || self.state == GroupState::Rebalancing;
+        has_changed && !earlier.offsets.is_empty() && !self.lacks_rows_of(earlier)
     }
 
     /// Whether this group has offsets, but lacks some partition that `other` has.
@@ -130,10 +145,21 @@ impl Group {
 /// Adds a snapshot of offsets and keeps the latest two. A duplicate counts once, and a snapshot that lacks partitions
 /// is dropped.
 fn add_reading(tables: &mut Vec<OffsetTable>, table: OffsetTable) {
-    let index = tables.partition_point(|known| compare_progress(known, &table).is_lt());
-    match tables.get_mut(index) {
-        Some(known) if compare_progress(known, &table).is_eq() => known.extend(table),
-        _ => tables.insert(index, table),
+    let has_same_commits = |known: &OffsetTable| {
+        let commit = |row: &PartitionOffsets| row.committed.unwrap_or(0);
+        known
+            .iter()
+            .all(|(index, row)| table.get(index).is_none_or(|other| commit(row) == commit(other)))
+    };
+    match tables
+        .iter_mut()
+        .find(|known| compare_ends(known, &table).is_eq() && has_same_commits(known))
+    {
+        Some(duplicate) => duplicate.extend(table),
+        None => tables.insert(
+            tables.partition_point(|known| compare_ends(known, &table).is_le()),
+            table,
+        ),
     }
     // Otherwise the rates of only some partitions would be taken for those of the whole topic.
     if let Some(fullest) = tables.iter().max_by_key(|table| table.len()) {
@@ -143,12 +169,8 @@ fn add_reading(tables: &mut Vec<OffsetTable>, table: OffsetTable) {
     tables.drain(..tables.len().saturating_sub(2));
 }
 
-/// Orders two snapshots in time. Log end offsets decide first, because they only grow, whereas a committed offset can
-/// be reset.
-fn compare_progress(one: &OffsetTable, other: &OffsetTable) -> Ordering {
-    let compare = |offset: fn(&PartitionOffsets) -> Option<u64>| {
-        let gain = |(index, row)| Some(i128::from(offset(row)?) - i128::from(offset(other.get(index)?)?));
-        one.iter().filter_map(gain).sum::<i128>().cmp(&0)
-    };
-    compare(|row| row.end).then_with(|| compare(|row| row.committed.or(Some(0))))
+/// Orders two snapshots in time by their log end offsets. Commits cannot tell the order, because they can go back.
+fn compare_ends(one: &OffsetTable, other: &OffsetTable) -> Ordering {
+    let gain = |(index, row): (_, &PartitionOffsets)| Some(i128::from(row.end?) - i128::from(other.get(index)?.end?));
+    one.iter().filter_map(gain).sum::<i128>().cmp(&0)
 }

@@ -1,7 +1,8 @@
 //! Diagnoses a hot partition: one that gets far more records than the others. [`Heat`] has the thresholds.
 
-use super::{Cause, Diagnosis, Health, NOTABLE_LAG, partitions};
-use crate::load::{GroupLoad, Pace, Rates};
+use super::root_cause::{Explanation, RootCause};
+use super::{Cause, Diagnosis, Health, NOTABLE_LAG, partitions, slow};
+use crate::load::{GroupLoad, MemberRates, Pace, Progress, Rates};
 use crate::phrases::{per_second, rounded};
 use partitura_format::{capitalised, for_count, percent_rounded};
 use partitura_run::symptom::Heat;
@@ -9,65 +10,86 @@ use std::collections::BTreeMap;
 
 /// The minimum number of records needed to judge the skew between a topic's partitions.
 const MIN_RECORDS: f64 = 1_000.0;
-const KEYS: &str = "Offsets do not show whether that is one hot key, or many keys that meet there.";
+const KEYS: Explanation = Explanation {
+    causes: &[RootCause::HotKey, RootCause::ManyKeys],
+    check: "Offsets do not show which.",
+};
 
 /// Diagnoses hot partitions from the produce rates between two offset snapshots.
 pub(super) fn by_rates(load: &GroupLoad, rates: &Rates) -> Option<Diagnosis> {
-    let behind = rates.members_at(Pace::FallsBehind);
-    let owners_of = |hot: &[u32]| -> Vec<_> {
-        let owners = behind.clone();
-        owners
-            .filter(|member| hot.iter().any(|index| member.partitions.contains(index)))
-            .collect()
-    };
     let mut hot = at_least(Heat::Hot, &rates.written);
-    if hot.is_empty() && behind.clone().count() < rates.members.len() {
-        // If other members keep up, a smaller skew counts as hot when the partition gets more than its owner can
-        // process.
+    if hot.is_empty() {
         hot = at_least(Heat::Warm, &rates.written);
-        hot.retain(|index| {
-            owners_of(&[*index])
-                .iter()
-                .any(|owner| rates.written[index] > owner.committed)
-        });
+        hot.retain(|index| overloads_its_owner(*index, rates));
     }
-    let owners = owners_of(&hot);
+    let behind = rates.members_at(Pace::FallsBehind);
+    let owners: Vec<&MemberRates> = behind.filter(|member| member.owns_any(&hot)).collect();
     if hot.is_empty() || (owners.is_empty() && rates.total() * f64::from(load.seconds) < MIN_RECORDS) {
         return None;
     }
-    let group = load.label();
-    let rate = hot.iter().map(|index| rates.written[index]).sum();
-    let growth: f64 = owners.iter().map(|owner| owner.growth()).sum();
-    let limit = owners.iter().map(|owner| owner.committed).reduce(f64::max);
-    let (health, effect) = match limit.map(per_second) {
-        None if hot.iter().any(|index| load.stuck.contains(index)) => (Health::Warning, String::new()),
-        None => (
-            Health::Warning,
-            format!("The group {group} does not fall behind there yet."),
-        ),
-        Some(limit) if growth > 0.0 => (
-            Health::Broken,
-            format!(
-                "A member of {group} processes only {limit}, so its lag grows by {} per second.",
-                per_second(growth)
-            ),
-        ),
-        Some(limit) => (
-            Health::Broken,
-            format!("A member of {group} processes only {limit}, so it does not catch up."),
-        ),
-    };
-    let text = format!(
-        "{} of {} {} hot: {} {} of the records, {} per second. {effect}",
+
+    let mut text = format!(
+        "{} of {} {} hot: {} {} of the records, {} per second.",
         capitalised(&partitions(&hot)),
         load.topic,
         for_count(hot.len(), "is", "are"),
         for_count(hot.len(), "it gets", "they get"),
         share(&hot, &rates.written),
-        per_second(rate),
+        per_second(hot.iter().map(|index| rates.written[index]).sum()),
     );
-    let text = text.trim_end().to_owned();
-    Some(Diagnosis::new(Cause::HotPartition, health, load, hot, text, KEYS))
+    let group = load.label();
+    let growth: f64 = owners.iter().map(|owner| owner.growth()).sum();
+    let limit = owners.iter().map(|owner| owner.committed).reduce(f64::max);
+    match limit.map(per_second) {
+        Some(limit) if growth > 0.0 => {
+            let growth = per_second(growth);
+            text += &format!(" A member of {group} processes only {limit}, so its lag grows by {growth} per second.");
+        }
+        Some(limit) => text += &format!(" A member of {group} processes only {limit}, so it does not catch up."),
+        None if rates.members.iter().any(|member| member.owns_any(&hot)) => {
+            text += &format!(" The group {group} does not fall behind there yet.");
+        }
+        None => {}
+    }
+
+    let mut starved = load.partitions_at(Progress::Starved);
+    starved.retain(|index| !hot.contains(index) && owners.iter().any(|owner| owner.partitions.contains(index)));
+    if !starved.is_empty() {
+        text += &format!(
+            " {} {} behind that backlog in the same consumer. A separate consumer would end that wait, and a smaller \
+             max.partition.fetch.bytes would shorten it.",
+            capitalised(&partitions(&starved)),
+            for_count(starved.len(), "probably waits", "probably wait"),
+        );
+    }
+
+    let health = if owners.is_empty() {
+        Health::Warning
+    } else {
+        Health::Broken
+    };
+    Some(Diagnosis::new(Cause::HotPartition, health, load, hot, text).explained(&KEYS))
+}
+
+/// Whether a partition with a small skew explains a lag: it alone is too much for an owner of normal speed.
+fn overloads_its_owner(index: u32, rates: &Rates) -> bool {
+    let mut behind = rates.members_at(Pace::FallsBehind);
+    let others_keep_up = 2 * behind.clone().count() <= rates.members.len();
+    (others_keep_up || stands_out(index, rates))
+        && behind.any(|owner| {
+            owner.partitions.contains(&index)
+                && owner.committed < rates.written[&index]
+                && !slow::is_outpaced(owner.committed, rates)
+        })
+}
+
+/// Whether a partition gets more than twice as many records as any other.
+pub(super) fn stands_out(index: u32, rates: &Rates) -> bool {
+    let others = rates.written.iter().filter(|(other, _)| **other != index);
+    others
+        .map(|(_, rate)| *rate)
+        .reduce(f64::max)
+        .is_some_and(|next| rates.written[&index] > 2.0 * next)
 }
 
 /// Diagnoses hot partitions from the log end offsets of one snapshot, which count all records since each partition was
@@ -111,22 +133,16 @@ pub(super) fn by_end_offsets(load: &GroupLoad) -> Option<Diagnosis> {
     };
     if seem_older || !has_the_lag {
         let text = format!("{}.", capitalised(&fact));
-        return Some(Diagnosis::new(Cause::HotPartition, Health::Note, load, hot, text, past));
+        return Some(Diagnosis::new(Cause::HotPartition, Health::Note, load, hot, text).with_doubt(past));
     }
     let text = format!(
         "A hot partition is likely, and not a stuck consumer: {fact}. The group {} has a lag of {} there.",
         load.label(),
         rounded(lag)
     );
-    let doubt = format!("{past} {KEYS}");
-    Some(Diagnosis::new(
-        Cause::HotPartition,
-        Health::Warning,
-        load,
-        hot,
-        text,
-        &doubt,
-    ))
+    let diagnosis = Diagnosis::new(Cause::HotPartition, Health::Warning, load, hot, text).explained(&KEYS);
+    let doubt = format!("{past} {}", diagnosis.doubt);
+    Some(diagnosis.with_doubt(&doubt))
 }
 
 /// Returns the partitions whose share of `records` is rated `heat` or hotter.

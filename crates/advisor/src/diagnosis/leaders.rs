@@ -96,6 +96,7 @@ fn of_topics(topics: &[&TopicState]) -> Option<Diagnosis> {
             "Broker {broker} leads {which} {}{of}. {remedy}",
             count(all, "partition")
         ),
+        root_causes: Vec::new(),
         doubt:
             "The paste does not show how busy that broker is. With auto.leader.rebalance.enable=true, the controller \
                 holds a preferred election by itself, every 5 minutes by default."

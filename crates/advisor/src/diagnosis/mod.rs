@@ -1,19 +1,24 @@
 //! Diagnoses why a consumer group lags, and where the load is uneven. Works from one or two snapshots of the group's
 //! offsets, without a simulated run.
 
+mod commits;
 mod hot;
 mod leaders;
 mod past_the_end;
+mod rebalance;
 mod retry_delay;
+mod root_cause;
 mod slow;
 mod standstill;
 
 pub(crate) use leaders::{most_led, topics_with_leaders};
+pub use root_cause::RootCause;
 
 use crate::load::GroupLoad;
 use crate::phrases::{and_list, count};
 use crate::state::ClusterState;
 use partitura_format::for_count;
+use root_cause::Explanation;
 use serde::Serialize;
 
 /// The smallest lag, in records, that counts in a single offset snapshot. Less may just be the records since the last
@@ -35,6 +40,8 @@ pub struct Diagnosis {
     pub partitions: Vec<u32>,
     /// The diagnosis in sentences, with its numbers.
     pub text: String,
+    /// The root causes that fit the readings, the most likely first. Empty if the diagnosis names none.
+    pub root_causes: Vec<RootCause>,
     /// A caveat for the user: what the pasted text cannot show, and how to find it out.
     pub doubt: String,
 }
@@ -69,6 +76,12 @@ pub enum Cause {
     StuckPartition,
     /// The group commits nothing in the topic.
     NotReading,
+    /// The group has no committed offset in partitions that it reads.
+    NoCommits,
+    /// A committed offset is lower in the second reading.
+    CommitWentBack,
+    /// The group lags, and its members have changed between the readings.
+    Rebalances,
     /// The records of a retry topic are not due yet.
     RetryDelay,
     /// Committed offsets are past the end of the log.
@@ -90,7 +103,7 @@ impl Diagnosis {
         for load in groups {
             for mut diagnosis in of_group(load) {
                 if diagnosis.cause == Cause::HotPartition && diagnosis.health != Health::Note && !has_keys {
-                    diagnosis.doubt += " Paste the topic's keys to learn that.";
+                    diagnosis.doubt += " Paste the topic's keys to tell them apart.";
                 }
                 // Skip duplicates: idle members recur for each topic of a group, and a hot partition for each group
                 // that keeps up.
@@ -113,7 +126,7 @@ impl Diagnosis {
         all
     }
 
-    fn new(cause: Cause, health: Health, load: &GroupLoad, partitions: Vec<u32>, text: String, doubt: &str) -> Self {
+    fn new(cause: Cause, health: Health, load: &GroupLoad, partitions: Vec<u32>, text: String) -> Self {
         Self {
             cause,
             health,
@@ -121,7 +134,23 @@ impl Diagnosis {
             topic: load.topic.clone(),
             partitions,
             text,
+            root_causes: Vec::new(),
+            doubt: String::new(),
+        }
+    }
+
+    fn with_doubt(self, doubt: &str) -> Self {
+        Self {
             doubt: doubt.to_owned(),
+            ..self
+        }
+    }
+
+    fn explained(self, explanation: &Explanation) -> Self {
+        Self {
+            root_causes: explanation.causes.to_vec(),
+            doubt: explanation.text(),
+            ..self
         }
     }
 
@@ -134,7 +163,10 @@ impl Diagnosis {
             Cause::SlowMember => "A slow member",
             Cause::StuckPartition if self.health == Health::Warning => "A partition that may be stuck",
             Cause::StuckPartition => "A stuck partition",
-            Cause::NotReading => "A group that reads no more",
+            Cause::NotReading => "A group that shows no progress",
+            Cause::NoCommits => "No committed offsets",
+            Cause::CommitWentBack => "A commit that moved backwards",
+            Cause::Rebalances => "A group that rebalances",
             Cause::RetryDelay => "Retries that wait for their delay",
             Cause::NegativeLag => "A negative lag",
             Cause::IdleConsumers => "Idle consumers",
@@ -159,33 +191,35 @@ impl Diagnosis {
 }
 
 fn of_group(load: &GroupLoad) -> Vec<Diagnosis> {
-    let standstill = standstill::of(load).map(|found| retry_delay::explain(found, load));
-    let reads = standstill
-        .as_ref()
-        .is_none_or(|found| found.cause == Cause::StuckPartition);
-    let mut found = Vec::from_iter(standstill);
-    match load.rates.as_ref().filter(|rates| !rates.members.is_empty()) {
-        _ if !reads => {}
-        Some(rates) => {
-            let hot = hot::by_rates(load, rates);
-            let slow = slow::by_rates(load, rates, hot.as_ref().map_or(&[], |hot| &hot.partitions));
-            found.extend(hot.into_iter().chain(slow));
-        }
-        None if found.is_empty() => {
-            let hot = hot::by_end_offsets(load);
-            let has_the_lag = |hot: &Diagnosis| load.worst().is_some_and(|(index, _)| hot.partitions.contains(&index));
-            let lag = match &hot {
-                Some(hot) if hot.health != Health::Note => None,
-                Some(hot) if has_the_lag(hot) => slow::by_lag(load),
-                _ => standstill::suspected(load).or_else(|| slow::by_lag(load)),
-            };
-            found.extend(hot.into_iter().chain(lag));
-        }
-        None => {}
+    let mut found: Vec<Diagnosis> = standstill::of(load).into_iter().chain(commits::missing(load)).collect();
+    if let Some(rates) = &load.rates {
+        let hot = hot::by_rates(load, rates);
+        let slow = slow::by_rates(load, rates, hot.as_ref().map_or(&[], |hot| &hot.partitions));
+        found.extend(hot.into_iter().chain(slow));
     }
+    let shows_speed = load.rates.as_ref().is_some_and(|rates| !rates.members.is_empty());
+    if found.is_empty() && !shows_speed {
+        found = of_one_reading(load);
+    }
+
+    retry_delay::explain(&mut found, load);
+    rebalance::explain(&mut found, load);
+
+    found.extend(commits::backwards(load));
     found.extend(past_the_end::of(load));
     found.extend(idle(load));
     found
+}
+
+fn of_one_reading(load: &GroupLoad) -> Vec<Diagnosis> {
+    let hot = hot::by_end_offsets(load);
+    let has_the_lag = |hot: &Diagnosis| load.worst().is_some_and(|(index, _)| hot.partitions.contains(&index));
+    let lag = match &hot {
+        Some(hot) if hot.health != Health::Note => None,
+        Some(hot) if has_the_lag(hot) => slow::by_lag(load),
+        _ => standstill::suspected(load).or_else(|| slow::by_lag(load)),
+    };
+    hot.into_iter().chain(lag).collect()
 }
 
 fn idle(load: &GroupLoad) -> Option<Diagnosis> {
@@ -199,11 +233,11 @@ fn idle(load: &GroupLoad) -> Option<Diagnosis> {
         for_count(idle, "has", "have"),
     );
     let doubt = "The paste does not show whether they are meant as a reserve. If not, stop them, or add partitions.";
-    (idle > 0).then(|| Diagnosis::new(Cause::IdleConsumers, Health::Warning, load, Vec::new(), text, doubt))
+    (idle > 0).then(|| Diagnosis::new(Cause::IdleConsumers, Health::Warning, load, Vec::new(), text).with_doubt(doubt))
 }
 
 /// Formats partition indexes as `partition 3` or `partitions 1 and 3`.
-fn partitions(indexes: &[u32]) -> String {
+pub(crate) fn partitions(indexes: &[u32]) -> String {
     format!(
         "{} {}",
         for_count(indexes.len(), "partition", "partitions"),

@@ -18,12 +18,5 @@ pub(super) fn of(load: &GroupLoad) -> Option<Diagnosis> {
     let doubt = "The paste does not show why: the offsets may come from another cluster, the topic may have been \
                  created again, or an unclean leader election may have truncated the log. Stop the group, and reset \
                  its offsets with kafka-consumer-groups --reset-offsets.";
-    Some(Diagnosis::new(
-        Cause::NegativeLag,
-        Health::Broken,
-        load,
-        indexes,
-        text,
-        doubt,
-    ))
+    Some(Diagnosis::new(Cause::NegativeLag, Health::Broken, load, indexes, text).with_doubt(doubt))
 }

@@ -1,6 +1,7 @@
 //! Diagnoses group members that process records more slowly than they are produced, although none of their partitions
 //! is hot.
 
+use super::root_cause::{Explanation, RootCause};
 use super::{Cause, Diagnosis, Health, NOTABLE_LAG, partitions};
 use crate::load::{GroupLoad, MemberRates, Pace, Rates};
 use crate::phrases::{count, per_second};
@@ -9,8 +10,41 @@ use partitura_format::{grouped, time_up};
 /// The smallest lag of a partition, in records, that counts as large in a single snapshot. The lag must also be at
 /// least a thousandth of the log end offset.
 const LARGE_LAG: u64 = 10_000;
-const WHY_SLOW: &str = "The paste does not show where the time goes: to the work on a record, to a service that it \
-                        calls, or to rebalances.";
+/// How many times as fast another member must be for a member to count as slow.
+const FASTER: f64 = 1.2;
+
+const ONE_IS_SLOWER: Explanation = Explanation {
+    causes: &[RootCause::SlowMember, RootCause::SlowRecords],
+    check: "Stop that member, and look at the time per record in the member that takes over. If \
+            the time drops, it was the member. If it stays above that of other partitions, it is the records.",
+};
+const SOME_FALL_BEHIND: Explanation = Explanation {
+    causes: &[
+        RootCause::TooFewConsumers,
+        RootCause::SlowMember,
+        RootCause::SlowRecords,
+    ],
+    check: "Measure the time per record in each member. With too few consumers it is the same everywhere. A slow \
+            member needs longer for all records, and slow records stand out from the rest.",
+};
+const ALL_FALL_BEHIND: Explanation = Explanation {
+    causes: &[RootCause::TooFewConsumers, RootCause::SlowRecords],
+    check: "Measure the time per record. If the mean is far above the median, a few slow records take most of it.",
+};
+const SHRINKS: Explanation = Explanation {
+    causes: &[RootCause::EarlierBacklog],
+    check: "",
+};
+
+/// Whether a member that keeps up processes clearly more than `committed` records per second.
+pub(super) fn is_outpaced(committed: f64, rates: &Rates) -> bool {
+    fastest_healthy(rates) > FASTER * committed
+}
+
+fn fastest_healthy(rates: &Rates) -> f64 {
+    let healthy = rates.members.iter().filter(|member| member.pace != Pace::FallsBehind);
+    healthy.map(|member| member.committed).fold(0.0, f64::max)
+}
 
 /// Diagnoses slow members, or a shrinking lag, from the rates between two offset snapshots. Skips the owners of the
 /// `hot` partitions, whose lag is already explained.
@@ -18,7 +52,7 @@ pub(super) fn by_rates(load: &GroupLoad, rates: &Rates, hot: &[u32]) -> Option<D
     if rates.member_capacity().is_none() {
         return catching_up(load, rates);
     }
-    let is_explained = |member: &&MemberRates| hot.iter().any(|index| member.partitions.contains(index));
+    let is_explained = |member: &&MemberRates| member.owns_any(hot);
     // A constant lag does not show that a member is at capacity if another member processes far more.
     let max_committed = rates.members.iter().map(|member| member.committed).fold(0.0, f64::max);
     let is_at_limit = |member: &&MemberRates| member.growth() > 0.0 || member.committed > max_committed / 2.0;
@@ -53,13 +87,12 @@ pub(super) fn by_rates(load: &GroupLoad, rates: &Rates, hot: &[u32]) -> Option<D
     let gets = per_second(worst.written);
     let does = per_second(worst.committed);
     let others = rates.members.iter().filter(|member| member.pace != Pace::FallsBehind);
-    let fastest = others.clone().map(|member| member.committed).fold(0.0, f64::max);
     let fewest = others.map(|member| member.partitions.len()).min();
-    let (cause, text) = if fastest > 1.2 * limit {
+    let (cause, text) = if is_outpaced(limit, rates) {
         let text = format!(
             "A member of {group} is slower than the others: it processes {does} records per second, and another \
              one {}.",
-            per_second(fastest)
+            per_second(fastest_healthy(rates))
         );
         (Cause::SlowMember, text)
     } else if let Some(fewest) = fewest.filter(|fewest| *fewest < worst.partitions.len()) {
@@ -74,15 +107,14 @@ pub(super) fn by_rates(load: &GroupLoad, rates: &Rates, hot: &[u32]) -> Option<D
             format!("The group {group} is too slow: a member gets {gets} records per second, and processes {does}.");
         (Cause::TooSlow, text)
     };
+
+    let explanation = match cause {
+        Cause::SlowMember => &ONE_IS_SLOWER,
+        _ if fewest.is_some() => &SOME_FALL_BEHIND,
+        _ => &ALL_FALL_BEHIND,
+    };
     let cool = if hot.is_empty() { " No partition is hot." } else { "" };
-    Some(Diagnosis::new(
-        cause,
-        health,
-        load,
-        indexes,
-        format!("{text} {lag}{cool}"),
-        WHY_SLOW,
-    ))
+    Some(Diagnosis::new(cause, health, load, indexes, format!("{text} {lag}{cool}")).explained(explanation))
 }
 
 fn catching_up(load: &GroupLoad, rates: &Rates) -> Option<Diagnosis> {
@@ -96,14 +128,7 @@ fn catching_up(load: &GroupLoad, rates: &Rates) -> Option<Diagnosis> {
         per_second(members.map(|member| -member.growth()).sum()),
         time_up(seconds.ceil() as u64 * 1_000_000)
     );
-    Some(Diagnosis::new(
-        Cause::CatchingUp,
-        Health::Note,
-        load,
-        Vec::new(),
-        text,
-        "",
-    ))
+    Some(Diagnosis::new(Cause::CatchingUp, Health::Note, load, Vec::new(), text).explained(&SHRINKS))
 }
 
 /// Reports a notable lag from a single offset snapshot, which cannot show the cause.
@@ -126,5 +151,5 @@ pub(super) fn by_lag(load: &GroupLoad) -> Option<Diagnosis> {
     );
     let doubt = "One reading does not show whether the group is too slow, is stuck, or catches up. Paste it again \
                  after a minute.";
-    (!indexes.is_empty()).then(|| Diagnosis::new(Cause::UnexplainedLag, health, load, indexes, text, doubt))
+    (!indexes.is_empty()).then(|| Diagnosis::new(Cause::UnexplainedLag, health, load, indexes, text).with_doubt(doubt))
 }

@@ -1,7 +1,9 @@
 //! How a consumer group keeps up with a topic: its lag and, given two snapshots of its offsets, its rates.
 
+mod progress;
 mod rates;
 
+pub(crate) use progress::{Progress, STUCK_LAG};
 pub use rates::{MemberRates, Pace, Rates};
 
 use crate::cluster::{Cluster, Group, GroupState, OffsetTable, PartitionOffsets};
@@ -12,15 +14,6 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The default interval between two snapshots of a group's offsets, unless the pasted text or the user gives another.
 /// The suggested commands wait this long.
 pub const DEFAULT_INTERVAL_SECONDS: u32 = 60;
-
-/// The shortest interval between two offset snapshots that can show a stuck partition. Commits only come every few
-/// seconds.
-const STUCK_SECONDS: u32 = 30;
-/// The smallest lag that means records are waiting. Transaction markers leave a small lag that never goes away.
-pub(crate) const STUCK_LAG: u64 = 10;
-/// The smallest lag that marks a partition as stuck if only the second snapshot shows it. Fewer records may all have
-/// arrived since the last commit.
-const NEWLY_STUCK_LAG: u64 = 100;
 
 /// The lag and the rates of one consumer group on one topic.
 #[derive(Debug, Clone, PartialEq)]
@@ -48,9 +41,10 @@ pub struct GroupLoad {
     /// Whether the group committed anything between the two offset snapshots. Even a group without members can, if its
     /// consumers assign partitions manually.
     pub commits: bool,
-    /// The partitions in which an active group committed nothing between the two offset snapshots, although records
-    /// were waiting.
-    pub stuck: Vec<u32>,
+    /// What has happened to the commit of each partition. Empty without two offset snapshots.
+    pub(crate) progress: BTreeMap<u32, Progress>,
+    /// Whether the group has rebalanced or lost a member between the two offset snapshots.
+    pub has_rebalanced: bool,
     /// Whether one of the two offset snapshots lacks partitions, so that no rates can be computed.
     pub is_partial: bool,
     /// The produce and commit rates. `None` without two offset snapshots, or if nothing was produced or committed
@@ -68,11 +62,12 @@ impl GroupLoad {
                 .offsets
                 .iter()
                 .map(|(topic, readings)| (topic.as_str(), readings.as_slice()));
+            let backlogs = progress::backlogs(group, seconds.max(1).into());
             let none = group.offsets.is_empty().then_some(("", [].as_slice()));
             loads.extend(
                 topics
                     .chain(none)
-                    .map(|(topic, readings)| Self::new(group, topic, readings, seconds)),
+                    .map(|(topic, readings)| Self::new(group, topic, readings, &backlogs, seconds)),
             );
         }
         loads.sort_by_cached_key(|load| {
@@ -84,27 +79,16 @@ impl GroupLoad {
         loads
     }
 
-    fn new(group: &Group, topic: &str, readings: &[OffsetTable], seconds: u32) -> Self {
+    fn new(group: &Group, topic: &str, readings: &[OffsetTable], backlogs: &BTreeMap<u32, u64>, seconds: u32) -> Self {
         let lags = readings.last().into_iter().flatten();
         let uncommitted = lags
             .clone()
             .filter(|(_, offsets)| offsets.lag.is_none() && offsets.end > Some(0));
-        // For each partition that both snapshots list and that has a commit: its index, whether records were waiting,
-        // and whether the committed offset moved.
-        let mut moves = Vec::new();
-        if let [before, after] = readings {
-            let both = after
-                .iter()
-                .filter_map(|(index, now)| Some((*index, before.get(index)?, now.committed.map(|_| now)?)));
-            moves.extend(both.map(|(index, before, now)| {
-                let have_waited = before.lag >= Some(STUCK_LAG) || now.lag >= Some(NEWLY_STUCK_LAG);
-                (index, have_waited, before.committed != now.committed)
-            }));
-        }
-        let commits = moves.iter().any(|(_, _, has_moved)| *has_moved);
-        let should_move = seconds >= STUCK_SECONDS && (commits || group.state != GroupState::Empty);
-        moves.retain(|(_, have_waited, has_moved)| should_move && *have_waited && !has_moved);
-        let stuck: Vec<u32> = moves.into_iter().map(|(index, ..)| index).collect();
+        let interval = f64::from(seconds.max(1));
+        let progress = progress::by_partition(group, readings, backlogs, interval);
+        let commits = progress
+            .values()
+            .any(|one| matches!(one, Progress::Advanced | Progress::WentBack));
         let reads_others = group.state == GroupState::Stable && group.members.is_some() && group.owners() > 0;
         Self {
             uncommitted: uncommitted.map(|(index, _)| *index).collect(),
@@ -123,11 +107,17 @@ impl GroupLoad {
                 .filter_map(|(index, offsets)| Some((*index, offsets.lag?)))
                 .collect(),
             rates: match readings {
-                [before, after] => Rates::new(before, after, &stuck, f64::from(seconds.max(1))),
+                [before, after] => Rates::new(before, after, &progress, interval),
                 _ => None,
             },
-            stuck,
+            progress,
+            has_rebalanced: group.has_rebalanced && readings.len() == 2,
         }
+    }
+
+    pub(crate) fn partitions_at(&self, progress: Progress) -> Vec<u32> {
+        let matching = self.progress.iter().filter(|(_, one)| **one == progress);
+        matching.map(|(index, _)| *index).collect()
     }
 
     /// The lag of all partitions together; `None` if the group has committed nowhere.
@@ -176,7 +166,7 @@ impl GroupLoad {
 
     /// Whether the group is processing records, as far as its offset snapshots show.
     pub fn reads(&self) -> bool {
-        self.commits || (self.state != GroupState::Empty && self.stuck.is_empty())
+        self.commits || (self.state != GroupState::Empty && self.partitions_at(Progress::Stuck).is_empty())
     }
 
     /// The name of the group on the screen.

@@ -1,5 +1,6 @@
 //! The produce rate of each partition and the pace of each member, from two snapshots of a group's offsets.
 
+use super::Progress;
 use crate::cluster::{OffsetTable, PartitionOffsets};
 use std::collections::BTreeMap;
 
@@ -17,6 +18,8 @@ const MIN_GROWTH: f64 = 10.0;
 pub struct Rates {
     /// The records per second produced to each partition.
     pub written: BTreeMap<u32, f64>,
+    /// The records per second committed in each partition. Lacks those whose commit is missing or has gone back.
+    pub committed: BTreeMap<u32, f64>,
     /// The members that committed between the two snapshots. A partition without a known owner counts as a member.
     pub members: Vec<MemberRates>,
 }
@@ -51,16 +54,27 @@ pub enum Pace {
 impl Rates {
     /// Computes the rates from two offset snapshots taken `seconds` apart. Returns `None` if nothing was produced or
     /// committed.
-    pub(super) fn new(before: &OffsetTable, after: &OffsetTable, stuck: &[u32], seconds: f64) -> Option<Self> {
+    pub(super) fn new(
+        before: &OffsetTable,
+        after: &OffsetTable,
+        progress: &BTreeMap<u32, Progress>,
+        seconds: f64,
+    ) -> Option<Self> {
         // An offset that went back was reset, and gives no rate.
         let rate = |index: &u32, offset: fn(&PartitionOffsets) -> Option<u64>| {
             Some(offset(&after[index])?.checked_sub(offset(before.get(index)?)?)? as f64 / seconds)
         };
         let written = |index: &u32| (*index, rate(index, |offsets| offsets.end).unwrap_or(0.0));
         let written: BTreeMap<u32, f64> = after.keys().map(written).collect();
+        let committed = |index: &u32| Some((*index, rate(index, |offsets| offsets.committed)?));
+        let committed: BTreeMap<u32, f64> = after.keys().filter_map(committed).collect();
+
         let mut members: BTreeMap<Result<u32, u32>, MemberRates> = BTreeMap::new();
-        for (index, now) in after.iter().filter(|(index, _)| !stuck.contains(index)) {
-            if let Some(committed) = rate(index, |offsets| offsets.committed) {
+        for (index, now) in after
+            .iter()
+            .filter(|(index, _)| progress.get(index) != Some(&Progress::Stuck))
+        {
+            if let Some(committed) = committed.get(index) {
                 let member = members.entry(now.member.ok_or(*index)).or_default();
                 member.partitions.push(*index);
                 member.written += written[index];
@@ -75,6 +89,7 @@ impl Rates {
         });
         let rates = Self {
             written,
+            committed,
             members: members.collect(),
         };
         (rates.total() > 0.0 || !rates.members.is_empty()).then_some(rates)
@@ -112,9 +127,16 @@ impl MemberRates {
         self.written - self.committed
     }
 
+    pub(crate) fn owns_any(&self, partitions: &[u32]) -> bool {
+        self.partitions.iter().any(|index| partitions.contains(index))
+    }
+
     fn pace_in(&self, seconds: f64) -> Pace {
         let has_lag_of = |seconds: f64| self.lag >= MIN_BACKLOG.max(seconds * self.written);
-        if self.growth() * seconds > MIN_GROWTH.max(COMMIT_SECONDS * self.written) {
+        let exceeds_noise = self.growth() * seconds > MIN_GROWTH.max(COMMIT_SECONDS * self.written);
+        // Between close readings, a lag cannot grow by more than the noise. Its size then shows that it is real.
+        let is_large_and_grows = self.committed < 0.8 * self.written && has_lag_of(BACKLOG_SECONDS / 3.0);
+        if exceeds_noise || is_large_and_grows {
             Pace::FallsBehind
         } else if self.committed > 1.02 * self.written && has_lag_of(COMMIT_SECONDS) {
             Pace::CatchesUp

@@ -31,6 +31,9 @@ impl GroupRun<'_> {
             // If members already own the partitions, starting more consumers does not help.
             Cause::NotReading if self.load.has_no_owner => vec![self.running_consumers()],
             Cause::NotReading
+            | Cause::NoCommits
+            | Cause::CommitWentBack
+            | Cause::Rebalances
             | Cause::RetryDelay
             | Cause::NegativeLag
             | Cause::IdleConsumers

@@ -337,7 +337,7 @@ fn each_group_has_its_own_diagnosis() {
     let titles: Vec<String> = report.problems().map(Diagnosis::title).collect();
     assert_eq!(
         titles,
-        ["A hot partition: hot, t", "A group that reads no more: gone, u"]
+        ["A hot partition: hot, t", "A group that shows no progress: gone, u"]
     );
 }
 

@@ -130,7 +130,7 @@ fn a_group_that_commits_nothing_is_broken_and_is_played_without_consumers() {
     assert!(report.now.is_broken());
     assert_has(
         &report.now.findings[0].text,
-        &["reads t no more", "the lag grows by 100 per second"],
+        &["shows no progress in t", "the lag grows by 100 per second"],
     );
     let (link, _) = Link::parse(&topic_link(&report, "t").unwrap());
     assert_eq!(link.lesson().setup.groups[0].consumers, 0);

@@ -4,6 +4,7 @@
 use super::found::PasteBuilder;
 use crate::cluster::{Group, GroupState, PartitionOffsets};
 use std::collections::{BTreeMap, BTreeSet};
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 
 /// The readings of all consumer groups in a paste, one for each group and run of a tool.
 #[derive(Default)]
@@ -173,7 +174,22 @@ impl GroupReading {
                 .filter(|_| named > 0)
                 .map_or(0, |members| members.saturating_sub(busy)),
             has_all_members: counted.is_some() || self.lists_all_members,
+            member_uuids: self
+                .numbers
+                .iter()
+                .filter(|(_, number)| self.busy.contains(number))
+                .filter_map(|(id, _)| uuid_hash(id))
+                .collect(),
             ..self.group
         }
     }
+}
+
+/// Returns a hash of the UUID in the member id with which `owner` starts, or `None` if a tool has cut it off.
+fn uuid_hash(owner: &str) -> Option<u64> {
+    let member_id = owner.split(' ').next()?;
+    // A classic id ends with a UUID in hex. With KIP-848, the id is a UUID in Base64.
+    let last_group = member_id.rsplit('-').next().filter(|digits| digits.len() == 12);
+    let uuid = last_group.or((member_id.len() == 22).then_some(member_id))?;
+    Some(BuildHasherDefault::<DefaultHasher>::default().hash_one(uuid))
 }
