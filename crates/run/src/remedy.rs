@@ -3,6 +3,7 @@
 //! The page, the advisor and the judge of designs find a cause in different ways. They all take from here what a
 //! remedy costs and which settings make it, so they cannot disagree.
 
+use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::setup::Setting;
 use partitura_format::table;
 
@@ -67,14 +68,19 @@ impl RemedyKind {
     }
 }
 
-/// The key rule that salts each key.
+/// The key rule that salts each of `keys` keys.
 #[must_use]
-pub fn salt() -> SettingChange {
-    (Setting::KEY, format!("salt:{SALT_BUCKETS}"))
+pub fn salt(keys: usize) -> SettingChange {
+    (Setting::KEY, format!("salt:{}", buckets_for(keys)))
 }
 
-/// The key rule that adds a second field to each key.
+/// The key rule that adds a second field to each of `keys` keys.
 #[must_use]
-pub fn compound_key() -> SettingChange {
-    (Setting::KEY, format!("compound:field:{SALT_BUCKETS}"))
+pub fn compound_key(keys: usize) -> SettingChange {
+    (Setting::KEY, format!("compound:field:{}", buckets_for(keys)))
+}
+
+/// Returns [`SALT_BUCKETS`], or fewer if a run could not hold that many keys.
+fn buckets_for(keys: usize) -> usize {
+    (KeyRule::MAX_KEYS as usize / keys.max(1)).clamp(2, SALT_BUCKETS)
 }

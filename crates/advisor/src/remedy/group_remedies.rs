@@ -2,7 +2,7 @@
 
 use super::Remedy;
 use super::group_run::GroupRun;
-use crate::diagnosis::Cause;
+use crate::diagnosis::{Cause, RootCause};
 use crate::instructions::SERVER;
 use crate::phrases::count;
 use partitura_engine::setup::Setting;
@@ -16,17 +16,14 @@ impl GroupRun<'_> {
     /// Returns the remedies to simulate for the diagnosis. They include those that people try in vain, so that the runs
     /// can show that.
     pub(super) fn candidates(&self) -> Vec<Remedy> {
+        let likeliest = self.diagnosis.root_causes.first();
         match self.diagnosis.cause {
-            Cause::HotPartition | Cause::TooSlow | Cause::UnevenMembers | Cause::UnexplainedLag => vec![
-                self.more_consumers(),
-                self.workers(),
-                self.more_partitions(),
-                self.compound_key(),
-                self.salt(),
-                self.batches(),
-                self.faster_work(),
-            ],
-            Cause::SlowMember => vec![fix_slow_member(), self.more_consumers()],
+            Cause::HotPartition | Cause::TooSlow | Cause::UnevenMembers | Cause::UnexplainedLag => self.for_overload(),
+            // With spare consumers, chance would decide whether the slow one ends up idle.
+            Cause::SlowMember if self.consumers >= self.partitions => vec![self.repair_members()],
+            Cause::SlowMember => vec![self.repair_members(), self.more_consumers()],
+            // A DLQ is no advice where something else is more likely than a failing record.
+            Cause::StuckPartition if likeliest.is_some_and(|cause| *cause != RootCause::PoisonPill) => Vec::new(),
             Cause::StuckPartition => vec![dead_letter(), self.more_consumers()],
             // If members already own the partitions, starting more consumers does not help.
             Cause::NotReading if self.load.has_no_owner => vec![self.running_consumers()],
@@ -40,6 +37,19 @@ impl GroupRun<'_> {
             | Cause::CatchingUp
             | Cause::UnevenLeaders => Vec::new(),
         }
+    }
+
+    /// The remedies for consumers that get too many records. Those that keep the topic as it is come first.
+    fn for_overload(&self) -> Vec<Remedy> {
+        let mut remedies = vec![self.more_consumers(), self.workers()];
+        remedies.extend(self.key_remedies());
+        remedies.extend([self.batches(), self.faster_work(), self.more_partitions()]);
+        remedies.extend(
+            self.key_remedies()
+                .into_iter()
+                .filter_map(|remedy| self.with_more_consumers(remedy)),
+        );
+        remedies
     }
 
     /// Returns the factor by which the busiest consumer must get faster, at least 2.
@@ -96,35 +106,52 @@ impl GroupRun<'_> {
         format!("kafka-topics.sh {SERVER} --alter --topic {topic} --partitions {partitions}")
     }
 
-    fn compound_key(&self) -> Remedy {
-        self.other_key("a compound key", remedy::compound_key(), RemedyKind::CompoundKey)
-    }
-
-    fn salt(&self) -> Remedy {
-        self.other_key("a salt", remedy::salt(), RemedyKind::Salt)
-    }
-
-    /// Builds a remedy that changes the key rule. A new key only spreads the records, so it also adds consumers if they
-    /// would still be overloaded.
-    fn other_key(&self, name: &str, rule: SettingChange, kind: RemedyKind) -> Remedy {
-        let mut remedy = Remedy {
-            label: name.to_owned(),
+    fn key_remedies(&self) -> [Remedy; 2] {
+        let keyed = |label: &str, rule, kind| Remedy {
+            label: label.to_owned(),
             settings: vec![rule],
             ..Remedy::new(kind)
         };
+        [
+            keyed(
+                "a compound key",
+                remedy::compound_key(self.key_count()),
+                RemedyKind::CompoundKey,
+            ),
+            keyed("a salt", remedy::salt(self.key_count()), RemedyKind::Salt),
+        ]
+    }
+
+    /// A new key only spreads the records. Adds consumers to `remedy`, or returns `None` if there are enough.
+    fn with_more_consumers(&self, mut remedy: Remedy) -> Option<Remedy> {
         let of_each = self.rates.iter().sum::<f64>() / self.in_run(self.consumers) as f64;
         let load = self.limit.map(|limit| (1_000.0 * of_each / limit) as u32);
-        if self.diagnosis.cause == Cause::HotPartition && Heat::from_load(load).is_hot() {
-            let consumers = self.consumers * self.consumers_needed(of_each);
-            remedy.label += &format!(" with {consumers} consumers");
-            remedy.settings.push(self.number(Setting::CONSUMERS, consumers));
-            if consumers > self.partitions {
-                remedy.label += " and partitions";
-                remedy.settings.push(self.number(Setting::PARTITIONS, consumers));
-                remedy.command = Some(self.add_partitions(consumers));
-            }
+        if self.diagnosis.cause != Cause::HotPartition || !Heat::from_load(load).is_hot() {
+            return None;
         }
-        remedy
+
+        let consumers = self.consumers * self.consumers_needed(of_each);
+        remedy.label += &format!(" with {consumers} consumers");
+        remedy.settings.push(self.number(Setting::CONSUMERS, consumers));
+        if consumers > self.partitions {
+            remedy.label += " and partitions";
+            remedy.settings.push(self.number(Setting::PARTITIONS, consumers));
+            remedy.command = Some(self.add_partitions(consumers));
+        }
+        Some(remedy)
+    }
+
+    fn repair_members(&self) -> Remedy {
+        let actions: Vec<String> = self
+            .slow_consumers()
+            .map(|(number, _)| format!("slow:c{number}:off"))
+            .collect();
+        let members = partitura_format::for_count(actions.len(), "that member", "those members");
+        Remedy {
+            label: format!("making {members} as fast as the others"),
+            actions,
+            ..Remedy::new(RemedyKind::RepairMember)
+        }
     }
 
     fn batches(&self) -> Remedy {
@@ -157,14 +184,6 @@ impl GroupRun<'_> {
             settings: vec![self.number(Setting::CONSUMERS, consumers)],
             ..Remedy::new(RemedyKind::StartConsumers)
         }
-    }
-}
-
-fn fix_slow_member() -> Remedy {
-    Remedy {
-        label: "making that member as fast as the others".to_owned(),
-        actions: vec!["slow:c1:off".to_owned()],
-        ..Remedy::new(RemedyKind::RepairMember)
     }
 }
 

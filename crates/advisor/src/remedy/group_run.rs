@@ -1,24 +1,22 @@
 //! Simulates a pasted consumer group on its topic. The brokers are synthetic and healthy, so that no other fault hides
 //! the lag.
 
+use super::assignment::Assignment;
+use super::baseline::{Baseline, PastedPartition};
 use super::{Effect, FirstAndLastReading, Gauge, Remedies};
 use crate::cluster::KeySummary;
 use crate::diagnosis::{Cause, Diagnosis};
-use crate::load::{GroupLoad, Pace};
+use crate::load::{GroupLoad, MemberRates, Pace};
 use crate::phrases::per_second;
 use crate::report::Report;
 use crate::stage::{READY_MS, Traffic, keys_for, millionths, playable_name, start_clients};
 use partitura_engine::observe::Measure;
-use partitura_engine::setup::{Limits, Setting};
+use partitura_engine::setup::Setting;
 use partitura_format::{joined, percent_rounded};
 use partitura_lesson::ViewId;
 use partitura_run::symptom::capacity_factor;
 use partitura_run::trial::Script;
-use std::cmp::Reverse;
 
-/// The maximum number of simulated partitions, unless a single member owns more. This leaves capacity for remedies that
-/// add partitions.
-const USUAL_PARTITIONS: usize = 32;
 /// The maximum number of keys in a run, before a remedy multiplies them.
 const MAX_KEYS: usize = 2_048;
 /// The minimum simulated rate in records per second, so that random noise does not decide the result for a quiet topic.
@@ -40,8 +38,7 @@ pub(super) struct GroupRun<'r> {
     pub(super) partitions: usize,
     /// The number of real consumers that read the topic.
     pub(super) consumers: usize,
-    /// The real index of each partition of the run.
-    indexes: Vec<u32>,
+    assignment: Assignment,
     /// The write rate of each simulated partition, in real records per second.
     pub(super) rates: Vec<f64>,
     /// The throughput of one consumer, in real records per second. `None` if speed is not the problem.
@@ -60,9 +57,7 @@ impl<'r> GroupRun<'r> {
             .find(is_meant)
             .filter(|load| !load.offsets.is_empty());
         let load = load.ok_or("The paste has no offsets of the group")?;
-        let mut indexes: Vec<u32> = load.offsets.keys().copied().collect();
-        tiny_sort::stable::sort_by_key(&mut indexes, |index| Reverse(diagnosis.partitions.contains(index)));
-        let partitions = indexes.len();
+        let partitions = load.offsets.len();
         let consumers = match (diagnosis.cause, load.owners()) {
             (Cause::NotReading, _) => 0,
             (Cause::IdleConsumers, owners) => owners + load.idle_members as usize,
@@ -72,15 +67,9 @@ impl<'r> GroupRun<'r> {
                 .map_or(partitions, |all| all as usize),
             (_, owners) => owners,
         };
-        if partitions > USUAL_PARTITIONS {
-            // A member of the run is only as busy as a real one if it has as many partitions.
-            let of_each = partitions.checked_div(consumers).unwrap_or(1).max(1);
-            let whole_members = (USUAL_PARTITIONS / of_each).max(1);
-            indexes.truncate((whole_members * of_each).min(Limits::MAX_PARTITIONS.into()));
-        }
-        tiny_sort::stable::sort(&mut indexes);
+        let assignment = Assignment::new(load, &diagnosis.partitions, consumers);
         let mut run = Self {
-            traffic: Traffic::new(&indexes, Some(load), None),
+            traffic: Traffic::new(&assignment.indexes, Some(load), None),
             keys: report.cluster.keys.as_ref(),
             rates: Vec::new(),
             limit: None,
@@ -89,7 +78,7 @@ impl<'r> GroupRun<'r> {
             load,
             partitions,
             consumers,
-            indexes,
+            assignment,
         };
         run.find_rates();
         run.find_limit();
@@ -98,21 +87,15 @@ impl<'r> GroupRun<'r> {
 
     fn find_rates(&mut self) {
         let measured = self.load.rates.as_ref().filter(|rates| rates.total() > 0.0);
-        let shares = match self.diagnosis.cause {
+        let shares: Vec<f64> = match self.diagnosis.cause {
             Cause::HotPartition if measured.is_none() => {
                 let ends = self.load.end_offsets();
                 let end = |index| ends.get(index).copied().unwrap_or(0.0);
-                self.indexes.iter().map(end).collect()
+                self.assignment.indexes.iter().map(end).collect()
             }
             _ => self.traffic.weights.iter().map(|weight| *weight as f64).collect(),
         };
-        let (mut shares, total): (Vec<f64>, _) = (shares, self.traffic.total);
-        if self.diagnosis.cause == Cause::StuckPartition {
-            // A stuck partition shows only if records come to it.
-            let fair = shares.iter().sum::<f64>() / shares.len() as f64;
-            self.affected_partitions()
-                .for_each(|partition| shares[partition] = shares[partition].max(fair));
-        }
+        let total = self.traffic.total;
         let sum: f64 = shares.iter().sum();
         self.rates = shares.iter().map(|share| total * share / sum).collect();
         if measured.is_none() {
@@ -122,12 +105,16 @@ impl<'r> GroupRun<'r> {
             );
             self.notes.push(note);
         }
-        if self.indexes.len() < self.partitions {
+        if self.assignment.indexes.len() < self.partitions {
             self.notes.push(format!(
                 "The runs have {} of the {} partitions, with their consumers.",
-                self.indexes.len(),
+                self.assignment.indexes.len(),
                 self.partitions
             ));
+        }
+        if !self.assignment.indexes.is_sorted() {
+            self.notes
+                .push("The runs number the partitions member by member.".to_owned());
         }
     }
 
@@ -135,25 +122,22 @@ impl<'r> GroupRun<'r> {
         if let Cause::StuckPartition
         | Cause::NotReading
         | Cause::IdleConsumers
+        | Cause::NoCommits
+        | Cause::CommitWentBack
+        | Cause::Rebalances
         | Cause::RetryDelay
         | Cause::NegativeLag = self.diagnosis.cause
         {
             return;
         }
-        let behind = self
-            .load
-            .rates
-            .iter()
-            .flat_map(|rates| rates.members_at(Pace::FallsBehind));
-        let behind = behind.filter(|member| {
-            member
-                .partitions
-                .iter()
-                .any(|own| self.diagnosis.partitions.contains(own))
-        });
-        // A member that only just fails to catch up would show nothing in a short run.
-        let measured = behind.map(|member| member.committed.min(member.written / 1.1));
-        self.limit = measured.filter(|limit| *limit > 0.0).reduce(f64::max).or_else(|| {
+        let behind: Vec<&MemberRates> = self.members_behind().collect();
+        if behind.iter().any(|member| speed_in_run(member) < member.committed) {
+            let note =
+                "A member that only just falls behind is up to a tenth slower in the runs, so that its lag shows.";
+            self.notes.push(note.to_owned());
+        }
+        let mean = behind.iter().map(|member| speed_in_run(member)).sum::<f64>() / behind.len().max(1) as f64;
+        self.limit = Some(mean).filter(|limit| *limit > 0.0).or_else(|| {
             let note = "The speed of a consumer is not known. In the runs it processes three quarters of what the \
                         busiest one gets.";
             self.notes.push(note.to_owned());
@@ -163,21 +147,61 @@ impl<'r> GroupRun<'r> {
 
     /// Returns the simulated partition numbers of the partitions that the diagnosis is about.
     fn affected_partitions(&self) -> impl Iterator<Item = usize> {
-        (0..self.indexes.len()).filter(|partition| self.diagnosis.partitions.contains(&self.indexes[*partition]))
+        (0..self.assignment.indexes.len())
+            .filter(|partition| self.diagnosis.partitions.contains(&self.assignment.indexes[*partition]))
     }
 
     /// Scales a real number of partitions or consumers down to the part of the topic that is simulated.
     pub(super) fn in_run(&self, real: usize) -> usize {
-        ((real * self.indexes.len() + self.partitions / 2) / self.partitions).max(real.min(1))
+        ((real * self.assignment.indexes.len() + self.partitions / 2) / self.partitions).max(real.min(1))
     }
 
-    /// Returns the incoming records per second of the busiest simulated consumer, under the range assignor.
+    /// Returns the incoming records per second of the busiest simulated consumer.
     pub(super) fn busiest_consumer(&self) -> f64 {
-        let consumers = self.in_run(self.consumers);
-        let mut rates = self.rates.iter();
-        let owned = |consumer| self.rates.len() / consumers + usize::from(consumer < self.rates.len() % consumers);
-        let loads = (0..consumers).map(|consumer| rates.by_ref().take(owned(consumer)).sum());
-        loads.fold(0.0, f64::max)
+        let members = self.assignment.members.iter();
+        members
+            .map(|owned| self.rates[owned.clone()].iter().sum())
+            .fold(0.0, f64::max)
+    }
+
+    /// The real members that fall behind in the partitions of the diagnosis.
+    fn members_behind(&self) -> impl Iterator<Item = &'r MemberRates> + use<'r> {
+        let affected = &self.diagnosis.partitions;
+        let behind = self
+            .load
+            .rates
+            .iter()
+            .flat_map(|rates| rates.members_at(Pace::FallsBehind));
+        behind.filter(|member| member.owns_any(affected))
+    }
+
+    /// The number of each simulated consumer that falls behind, with its speed in real records per second.
+    pub(super) fn slow_consumers(&self) -> impl Iterator<Item = (usize, f64)> {
+        self.assignment.consumers().filter_map(|(number, owned)| {
+            let member = self.members_behind().find(|member| member.owns_any(owned))?;
+            Some((number, speed_in_run(member)))
+        })
+    }
+
+    /// Returns what the run without a remedy must reproduce, or `None` if the paste has no rates.
+    fn baseline(&self) -> Option<Baseline> {
+        let rates = self.load.rates.as_ref().filter(|rates| rates.total() > 0.0)?;
+        let pasted = |&index: &u32| PastedPartition {
+            index,
+            written: rates.written[&index],
+            lag_growth: rates.written[&index] - rates.committed.get(&index).unwrap_or(&0.0),
+        };
+        Some(Baseline {
+            partitions: self.assignment.indexes.iter().map(pasted).collect(),
+            members: self.assignment.members.clone(),
+        })
+    }
+
+    /// The number of keys in a run: enough for all workers, and for all partitions that a remedy adds.
+    pub(super) fn key_count(&self) -> usize {
+        let partitions = self.rates.len();
+        let of_each = (8 * self.consumers_needed(self.busiest_consumer())).clamp(16, 64);
+        partitions * of_each.min(1 << (MAX_KEYS / partitions).ilog2())
     }
 
     /// Returns the number of consumers needed for `rate` records per second, with headroom, as a power of two.
@@ -198,7 +222,14 @@ impl<'r> GroupRun<'r> {
         if factor > 1.05 {
             notes.push(format!("One record of a run stands for {factor:.1} of yours."));
         }
-        let remedies = self.candidates();
+        // A hot partition whose owner keeps up, or commits nothing, does not show how fast a consumer is.
+        let lacks_speed = self.limit.is_some() && self.baseline().is_some() && self.members_behind().next().is_none();
+        let remedies = if lacks_speed {
+            notes.push("No fix is judged, because these readings do not show the limit of a consumer.".to_owned());
+            Vec::new()
+        } else {
+            self.candidates()
+        };
         if !remedies.is_empty() {
             notes.push("The runs of the fixes begin without a lag.".to_owned());
         }
@@ -214,7 +245,10 @@ impl<'r> GroupRun<'r> {
             diagnosis: self.diagnosis.clone(),
             cases: cases.iter().map(case).collect(),
             seconds: (WANTED_GROWTH * factor / growth).clamp(60.0, 300.0) as u64,
-            gauge: Gauge::Lag { factor },
+            gauge: Gauge::Lag {
+                factor,
+                baseline: self.baseline(),
+            },
             notes,
             present,
             remedies,
@@ -230,17 +264,23 @@ impl<'r> GroupRun<'r> {
                 Cause::NotReading if self.load.has_no_owner => {
                     Some("In the runs, a consumer that runs is fast enough.")
                 }
+                Cause::SlowMember => Some("In the runs, the other members are fast enough for any partition."),
                 Cause::UnexplainedLag => Some("The runs take the group to be too slow."),
                 _ => None,
             };
             self.notes.extend(note.map(str::to_owned));
-            return vec![("", 0.0)];
+            let assumption = match self.diagnosis.cause {
+                Cause::StuckPartition => "If it is a poison pill",
+                Cause::SlowMember => "If it is the member",
+                _ => "",
+            };
+            return vec![(assumption, 0.0)];
         }
         let hottest = self
             .affected_partitions()
             .max_by(|one, other| self.rates[*one].total_cmp(&self.rates[*other]));
         let hottest = hottest.unwrap_or(0);
-        let index = self.indexes[hottest] as usize;
+        let index = self.assignment.indexes[hottest] as usize;
         let total = self.rates.iter().sum::<f64>();
         if let Some(keys) = self.keys {
             let of_partition = keys.shares(self.partitions).get(index).copied().unwrap_or(0.0);
@@ -275,11 +315,13 @@ impl<'r> GroupRun<'r> {
         script.set(Setting::PARTITIONS, partitions);
         start_clients(&mut script);
         traffic.set(&mut script);
-        script.set(Setting::CONSUMERS, self.in_run(self.consumers));
+        let consumers = match self.diagnosis.cause {
+            Cause::NotReading | Cause::IdleConsumers => self.in_run(self.consumers),
+            _ => self.assignment.members.len(),
+        };
+        script.set(Setting::CONSUMERS, consumers);
 
-        // Enough keys for all workers, and for all partitions that a remedy adds.
-        let keys_of_each = (8 * self.consumers_needed(self.busiest_consumer())).clamp(16, 64);
-        let keys_of_each = keys_of_each.min(1 << (MAX_KEYS / partitions).ilog2());
+        let keys_of_each = self.key_count() / partitions;
         let (total, affected): (f64, Vec<usize>) = (self.rates.iter().sum(), self.affected_partitions().collect());
         let weight = |key: usize| {
             let hot_key = if affected.contains(&(key % partitions)) {
@@ -302,7 +344,10 @@ impl<'r> GroupRun<'r> {
         match self.diagnosis.cause {
             Cause::SlowMember => {
                 traffic.set_work(&mut script, 0.0);
-                script.act(READY_MS - 500, format!("slow:c1:{}", (work_ms * traffic.factor).ceil()));
+                for (number, speed) in self.slow_consumers() {
+                    let record_ms = (1_000.0 / speed * traffic.factor).ceil();
+                    script.act(READY_MS - 500, format!("slow:c{number}:{record_ms}"));
+                }
             }
             Cause::StuckPartition => {
                 let records = affected.iter().map(|partition| format!("offset:{partition}:1"));
@@ -312,6 +357,11 @@ impl<'r> GroupRun<'r> {
         }
         (script, weights)
     }
+}
+
+/// A member that only just fails to catch up would show nothing in a short run, so it is made a little slower.
+fn speed_in_run(member: &MemberRates) -> f64 {
+    member.committed.min(member.written / 1.1)
 }
 
 /// By how many records the lag of a run has grown.

@@ -1,6 +1,8 @@
 //! Tests the remedies for a [`Diagnosis`]. The pasted state is simulated once unchanged and once with each remedy, to
 //! see which ones help.
 
+mod assignment;
+mod baseline;
 mod group_remedies;
 mod group_run;
 mod leaders;
@@ -9,6 +11,7 @@ use crate::diagnosis::{Cause, Diagnosis, Health};
 use crate::phrases::and_list;
 use crate::report::Report;
 use crate::stage::READY_MS;
+use baseline::{Baseline, TOLERANCE_PERCENT};
 use partitura_run::link::Task;
 use partitura_run::remedy::{RemedyKind, SettingChange};
 use partitura_run::trial::{Reading, Script, Trial, TrialOutcome};
@@ -47,8 +50,9 @@ struct Remedy {
 
 /// The metric by which a run with a remedy is compared with the baseline.
 enum Gauge {
-    /// The growth of the lag. One simulated record represents `factor` real ones.
-    Lag { factor: f64 },
+    /// The growth of the lag. One simulated record represents `factor` real ones. A paste without rates has no
+    /// `baseline`.
+    Lag { factor: f64, baseline: Option<Baseline> },
     /// The number of partitions that the busiest broker leads.
     Leaders,
 }
@@ -175,64 +179,106 @@ impl Remedies {
     /// # Errors
     /// A sentence if a run could not be played.
     pub fn advice(&self, outcomes: &[TrialOutcome]) -> Result<Advice, String> {
-        let played = |remedy: &Remedy| PlayedRemedy {
+        let mut advice = Advice {
+            diagnosis: self.diagnosis.clone(),
+            summary: String::new(),
+            notes: self.notes.clone(),
+            link: Some(
+                self.present
+                    .link(None, READY_MS * 1_000, &self.task(&self.diagnosis.text))?,
+            ),
+            remedies: Vec::new(),
+        };
+        if self.remedies.is_empty() {
+            return Ok(advice);
+        }
+
+        let by_case: Vec<&[TrialOutcome]> = outcomes.chunks(1 + self.remedies.len()).collect();
+        for outcomes in &by_case {
+            if let Some(mismatch) = self.mismatch(ends(outcomes.first())?) {
+                advice.summary =
+                    format!("The simulation does not reproduce your readings, so no fix is judged: {mismatch}.");
+                return Ok(advice);
+            }
+        }
+
+        for index in 0..self.remedies.len() {
+            advice.remedies.push(self.judge(index, &by_case)?);
+        }
+        // The summary starts with the first case, so that case decides the order.
+        let effects = |played: &PlayedRemedy| played.runs.iter().map(|run| run.effect).collect::<Vec<_>>();
+        tiny_sort::stable::sort_by_key(&mut advice.remedies, |played| (played.best_effect(), effects(played)));
+
+        advice.summary = self.summary(&advice.remedies);
+        match self.gauge {
+            Gauge::Lag { baseline: Some(_), .. } => advice.notes.push(format!(
+                "Without a fix, the run matches the rate of each partition and the lag growth of each member, within \
+                 {TOLERANCE_PERCENT} % of their traffic plus random noise."
+            )),
+            Gauge::Lag { baseline: None, .. } => {
+                advice.summary += " That rests on assumed rates. Paste two readings with traffic to check it.";
+            }
+            Gauge::Leaders => {}
+        }
+        Ok(advice)
+    }
+
+    /// Says how the run without a remedy differs from the paste, if it does.
+    fn mismatch(&self, run: FirstAndLastReading) -> Option<String> {
+        let Gauge::Lag { factor, baseline } = &self.gauge else {
+            return None;
+        };
+        let difference = baseline
+            .as_ref()
+            .and_then(|baseline| baseline.mismatch(run, factor / self.seconds as f64));
+        difference.or_else(|| group_run::keeps_up(run).then(|| "the run keeps up without one".to_owned()))
+    }
+
+    /// Compares the remedy at `index` with the baseline of each case.
+    fn judge(&self, index: usize, by_case: &[&[TrialOutcome]]) -> Result<PlayedRemedy, String> {
+        let remedy = &self.remedies[index];
+        let mut runs = Vec::new();
+        for ((case, script), outcomes) in self.cases.iter().zip(by_case) {
+            let as_it_is = ends(outcomes.first())?;
+            let remedied = ends(outcomes.get(1 + index))?;
+            let (effect, metrics) = match self.gauge {
+                Gauge::Lag { factor, .. } => group_run::judge(as_it_is, remedied, factor / self.seconds as f64),
+                Gauge::Leaders => leaders::judge(as_it_is, remedied),
+            };
+
+            let text = in_case(case, &format!("{}: {metrics}.", effect.label()));
+            let task = self.task(&format!(
+                "The left run is as it is. The right run has the fix: {}. {text} Press play, and compare them.",
+                remedy.label
+            ));
+            let link = script.link(Some(&remedy.applied_to(script)), READY_MS * 1_000, &task)?;
+            runs.push(RemedyRun { effect, text, link });
+        }
+        Ok(PlayedRemedy {
             label: remedy.label.clone(),
             price: remedy.kind.trade_off(),
             command: remedy.command.clone(),
-            runs: Vec::new(),
-        };
-        let mut remedies: Vec<PlayedRemedy> = self.remedies.iter().map(played).collect();
-        let mut summary = Vec::new();
-        for ((case, script), outcomes) in self.cases.iter().zip(outcomes.chunks(1 + remedies.len())) {
-            let in_case = |text: &str| match *case {
-                "" => partitura_format::capitalised(text),
-                _ => format!("{case}, {text}"),
-            };
-            let as_it_is = ends(outcomes.first())?;
-            let mut helping = Vec::new();
-            if let Gauge::Lag { .. } = self.gauge
-                && group_run::keeps_up(as_it_is)
-            {
-                summary.push(in_case(
-                    "the run keeps up without a fix. Its members share the load more evenly than yours, so look at \
-                     partition.assignment.strategy.",
-                ));
-                continue;
-            }
-            for (index, (remedy, played)) in self.remedies.iter().zip(&mut remedies).enumerate() {
-                let remedied = ends(outcomes.get(1 + index))?;
-                let (effect, metrics) = match self.gauge {
-                    Gauge::Lag { factor } => group_run::judge(as_it_is, remedied, factor / self.seconds as f64),
-                    Gauge::Leaders => leaders::judge(as_it_is, remedied),
-                };
-                let text = in_case(&format!("{}: {metrics}.", effect.label()));
-                let task = self.task(&format!(
-                    "The left run is as it is. The right run has the fix: {}. {text} Press play, and compare them.",
-                    remedy.label
-                ));
-                let link = script.link(Some(&remedy.applied_to(script)), READY_MS * 1_000, &task)?;
-                played.runs.push(RemedyRun { effect, text, link });
-                if effect == Effect::Helps {
-                    helping.push(remedy.label.as_str());
-                }
-            }
-            summary.push(in_case(&match helping.as_slice() {
+            runs,
+        })
+    }
+
+    /// Says which remedies help in each case, in the order in which they are offered.
+    fn summary(&self, remedies: &[PlayedRemedy]) -> String {
+        let sentences = self.cases.iter().enumerate().map(|(index, (case, _))| {
+            let helps = |played: &&PlayedRemedy| played.runs.get(index).is_some_and(|run| run.effect == Effect::Helps);
+            let helping: Vec<&str> = remedies
+                .iter()
+                .filter(helps)
+                .map(|played| played.label.as_str())
+                .collect();
+            let text = match helping.as_slice() {
                 [] => "none of these fixes is enough by itself.".to_owned(),
                 [only] => format!("this helps: {only}."),
                 _ => format!("each of these helps: {}.", helping.join("; ")),
-            }));
-        }
-        remedies.retain(|played| !played.runs.is_empty());
-        let worst_effect = |played: &PlayedRemedy| played.runs.iter().map(|run| run.effect).max();
-        tiny_sort::stable::sort_by_key(&mut remedies, |played| (played.best_effect(), worst_effect(played)));
-        let task = self.task(&self.diagnosis.text);
-        Ok(Advice {
-            diagnosis: self.diagnosis.clone(),
-            summary: summary.join(" "),
-            notes: self.notes.clone(),
-            link: Some(self.present.link(None, READY_MS * 1_000, &task)?),
-            remedies,
-        })
+            };
+            in_case(case, &text)
+        });
+        partitura_format::joined(sentences, " ")
     }
 
     fn task(&self, text: &str) -> Task {
@@ -240,6 +286,14 @@ impl Remedies {
             title: self.diagnosis.title(),
             text: text.to_owned(),
         }
+    }
+}
+
+/// Starts a sentence with the label of its case, if that has one.
+fn in_case(case: &str, text: &str) -> String {
+    match case {
+        "" => partitura_format::capitalised(text),
+        _ => format!("{case}, {text}"),
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::{assert_has, describe, file, plain, report, sound};
 use partitura_advisor::Report;
-use partitura_advisor::diagnosis::{Cause, Diagnosis, Health};
+use partitura_advisor::diagnosis::{Cause, Diagnosis, Health, RootCause};
 use partitura_advisor::remedy::{Advice, Effect};
 use partitura_lesson::ViewId;
 use partitura_run::link::Link;
@@ -347,4 +347,101 @@ fn a_large_topic_and_a_quiet_one_can_be_played() {
     assert!(helping(&large)[0].contains(&"4 consumers".to_owned()));
     let quiet = twice(&[("a", 90, 2, 1)]);
     assert!(helping(&quiet)[0].contains(&"4 partitions and 4 consumers".to_owned()));
+}
+
+fn pasted(name: &str) -> Report {
+    report(&[&file(&format!("readings/{name}.txt"))])
+}
+
+#[test]
+fn the_delay_of_a_retry_topic_explains_only_a_lag_of_its_size() {
+    let steady = pasted("retry-topic-steady");
+    assert_eq!(causes(&steady), []);
+    assert_has(&said(&steady), &["a delay of 10 min", "about 10 min of traffic"]);
+
+    let shorter = file("readings/retry-topic-steady.txt").replace("-600000", "-60000");
+    assert_eq!(causes(&report(&[&shorter])), [Cause::TooSlow]);
+}
+
+#[test]
+fn slow_members_with_a_little_more_traffic_are_no_hot_partition() {
+    let report = pasted("slow-records-not-hot");
+    assert_eq!(causes(&report), [Cause::SlowMember]);
+    assert_eq!(
+        report.now.diagnoses[0].root_causes,
+        [RootCause::SlowMember, RootCause::SlowRecords]
+    );
+    assert_has(&said(&report), &["by 52 per second"]);
+
+    let [repair] = advice(&report).remove(0).remedies.try_into().unwrap();
+    let text = &repair.runs[0].text;
+    let growth: u32 = text.split(' ').find_map(|word| word.parse().ok()).unwrap();
+    assert!((48..=56).contains(&growth), "{text}");
+}
+
+#[test]
+fn a_hot_tenant_is_salted_on_the_present_cluster() {
+    let advice = advice(&pasted("hot-tenant")).remove(0);
+    assert_has(&advice.summary, &["If it is one key", "a compound key; a salt;"]);
+    assert_has(
+        &advice.summary,
+        &[&format!("one key, each of these helps: {}", advice.remedies[0].label)],
+    );
+}
+
+#[test]
+fn a_group_that_never_commits_is_a_problem() {
+    let report = pasted("never-commits");
+    assert_eq!(causes(&report), [Cause::NoCommits]);
+    assert_has(&said(&report), &["1 000 records", "repeats", "skips"]);
+}
+
+/// The readings are from a real Java consumer in which nothing fails.
+#[test]
+fn cold_partitions_behind_a_hot_one_are_not_stuck() {
+    let report = pasted("cold-partitions-are-not-stuck");
+    assert_eq!(causes(&report), [Cause::HotPartition]);
+    assert_has(
+        &said(&report),
+        &["Partition 0", "Partitions 1 and 2 probably wait behind"],
+    );
+    assert!(helping(&report)[0].iter().any(|label| label.starts_with("a salt with")));
+}
+
+#[test]
+fn a_commit_can_move_backwards() {
+    let report = pasted("commit-goes-backwards");
+    assert_eq!(causes(&report), [Cause::CommitWentBack]);
+    assert_eq!(report.groups[0].lag(), Some(96));
+    assert_has(&said(&report), &["a reset", "out of order"]);
+}
+
+/// The readings are from a real Parallel Consumer, with one unfinished record.
+#[test]
+fn uncommitted_records_may_be_finished() {
+    let report = pasted("lag-of-finished-records");
+    assert_has(
+        &said(&report),
+        &["4 417 records are not committed", "workers may have finished"],
+    );
+    assert_eq!(helping(&report), [["a DLQ for the failing record"]]);
+}
+
+#[test]
+fn no_fix_is_judged_by_a_run_that_contradicts_the_paste() {
+    // The run gives both members the same speed.
+    let advice = advice(&twice(&[("a", 9_000, 100, 80), ("b", 9_000, 100, 10)])).remove(0);
+    assert_has(
+        &advice.summary,
+        &["does not reproduce", "partition 0 grows by 20 per second"],
+    );
+    assert_eq!(advice.remedies, []);
+}
+
+#[test]
+fn a_new_member_id_shows_a_rebalance() {
+    let text = file("readings/slow-records-not-hot.txt").replacen("50923ceb3ffd", "000000000000", 1);
+    let report = report(&[&text]);
+    assert_eq!(causes(&report), [Cause::Rebalances]);
+    assert_has(&said(&report), &["a rebalance loop", "max.poll.interval.ms"]);
 }

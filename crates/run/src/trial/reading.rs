@@ -32,6 +32,8 @@ pub struct PartitionReading {
     pub stopped_us: Micros,
     /// The high watermark of the partition's leader.
     pub high_watermark: u64,
+    /// The number of records that the group has not processed yet.
+    pub unprocessed: u64,
     /// The number of acknowledged records that the partition's leader does not have.
     pub lost: u64,
 }
@@ -74,6 +76,7 @@ impl Reading {
                 },
                 stopped_us: sampled_us.max(longest.map_or(0, |outage| outage.lasted_us)),
                 high_watermark: metric(Measure::HIGH_WATERMARK),
+                unprocessed: partition.unprocessed,
                 lost: metric(Measure::LOST),
             }
         };

@@ -54,6 +54,21 @@ mod tests {
     }
 
     #[test]
+    fn the_first_trial_follows_the_advice_and_keeps_the_cluster() {
+        for (parts, advice, title) in [
+            ("rate=100;processing.ms=22;keys=hot:80", "Salt", "salt"),
+            ("rate=120;processing.ms=33;consumers=6", "Add workers", "workers"),
+        ] {
+            let link = Link::parse(&format!("v1;scenario=empty-cluster;{parts}")).0;
+            let run = played(link.plan(link.lesson()));
+            let bottleneck = run.bottleneck().expect(parts);
+            let first = trials(run.plan(), &run, Some(&bottleneck)).remove(0).title;
+            assert!(bottleneck.cause.advice().starts_with(advice), "{parts}");
+            assert!(first.contains(title) && !first.contains("partitions"), "{first}");
+        }
+    }
+
+    #[test]
     fn each_trial_that_is_offered_ends_the_bottleneck() {
         for parts in [
             "processing.ms=40;@3=rate:100;@3=keys:hot:60;@3=key:subject",

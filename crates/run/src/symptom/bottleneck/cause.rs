@@ -42,7 +42,7 @@ impl BottleneckCause {
             Self::Retries => "With retry topics, later records do not wait for one that fails.",
             Self::HotKey => "Salt the key, or make the work faster. More partitions, consumers or workers cannot help.",
             Self::TooFewPartitions => {
-                "Add partitions, or workers behind the consumer. More consumers alone cannot help."
+                "Add workers behind the consumer, or partitions. More consumers alone cannot help."
             }
             Self::TooFewConsumers => "Add consumers, up to one for each partition.",
             Self::Slow => "Look at what the consumer does between records: commits, fetches, quotas and rebalances.",

@@ -29,7 +29,10 @@ impl Bottleneck {
         let focus = world.on(self.topic, self.group);
         let remedies = match self.cause {
             BottleneckCause::HotKey => [spread(focus), faster(focus)],
-            BottleneckCause::TooFewPartitions => [spread(focus), more_workers(focus).or_else(|| faster(focus))],
+            BottleneckCause::TooFewPartitions => match more_workers(focus) {
+                Some(workers) => [Some(workers), spread(focus)],
+                None => [spread(focus), faster(focus)],
+            },
             BottleneckCause::TooFewConsumers => [more_consumers(focus), faster(focus)],
             BottleneckCause::Blocked | BottleneckCause::Retries => {
                 let settings = vec![(Setting::FAILURE_POLICY, "retry-topics".to_owned())];
@@ -56,7 +59,7 @@ fn heats(focus: Focus) -> impl Iterator<Item = u64> {
     own.filter_map(|consumer| consumer.heat_permille).map(u64::from)
 }
 
-/// Returns a remedy that adds enough partitions and consumers for the load, and salts the keys to reach them all.
+/// Returns a remedy that salts the keys, and adds partitions and consumers if the load needs more.
 /// `None` if the topic has no workload of its own.
 fn spread(focus: Focus) -> Option<Remedy> {
     // The key setting has no effect on a topic that an application writes.
@@ -68,8 +71,20 @@ fn spread(focus: Focus) -> Option<Remedy> {
     if *focus.key_rule() == KeyRule::None {
         return Some(Remedy::new(RemedyKind::MorePartitions, sizes.into()));
     }
-    let settings = [remedy::salt()].into_iter().chain(sizes).collect();
+    let mut settings = vec![remedy::salt(focus.topic().workload.keys.len())];
+    if !has_capacity_for_even_load(focus) {
+        settings.extend(sizes);
+    }
     Some(Remedy::new(RemedyKind::Salt, settings))
+}
+
+/// Whether the present consumers would keep up if all partitions had the same load.
+fn has_capacity_for_even_load(focus: Focus) -> bool {
+    /// A salt does not spread the load quite evenly, so this leaves some headroom.
+    const MAX_PERMILLE: u64 = 800;
+    let partitions = u64::from(focus.partition_count()).max(1);
+    let most_owned = partitions.div_ceil(heats(focus).count().max(1) as u64);
+    heats(focus).sum::<u64>() * most_owned / partitions <= MAX_PERMILLE
 }
 
 /// One consumer for each partition of the group's largest topic.
