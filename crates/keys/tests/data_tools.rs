@@ -47,7 +47,7 @@ fn import(run: &Run) -> Import {
 #[test]
 fn the_recognised_partitioner_reproduces_the_real_load() {
     let with_rule: Vec<Run> = runs().into_iter().filter(|run| run.rule.is_some()).collect();
-    assert_eq!(with_rule.len(), 31);
+    assert_eq!(with_rule.len(), 34);
     for run in with_rule {
         let context = format!("{}: {}", run.tool, run.settings);
         let mut import = import(&run);

@@ -26,6 +26,8 @@ pub enum Algorithm {
     Times31,
     /// SHA-1 as one number of 160 bits: pykafka.
     Sha1,
+    /// Java's `String.hashCode()`, except that the smallest `int` becomes 0: Spring Cloud Stream.
+    HashCode,
 }
 
 impl Algorithm {
@@ -40,6 +42,7 @@ impl Algorithm {
             Algorithm::XxHash32 => "xxHash32",
             Algorithm::Times31 => "times 31",
             Algorithm::Sha1 => "SHA-1",
+            Algorithm::HashCode => "hashCode()",
         }
     }
 
@@ -54,6 +57,7 @@ impl Algorithm {
             Algorithm::XxHash32 => xxh32(key, 0),
             Algorithm::Times31 => times_31(key),
             Algorithm::Sha1 => sha1(key).iter().fold(0, |low, byte| low << 8 | u32::from(*byte)),
+            Algorithm::HashCode => spring_hash_code(key),
         }
     }
 }
@@ -72,13 +76,25 @@ pub fn fnv1a(data: &[u8]) -> u32 {
     })
 }
 
-/// `KeyedPartitioner.hashCode` of kafka-node. It decodes the bytes as UTF-8 first; invalid bytes become U+FFFD.
+/// Java's `String.hashCode()`. Decodes the bytes as UTF-8 first; invalid bytes become U+FFFD.
+fn string_hash_code(data: &[u8]) -> u32 {
+    String::from_utf8_lossy(data)
+        .encode_utf16()
+        .fold(0, |hash, unit| hash.wrapping_mul(31).wrapping_add(unit.into()))
+}
+
+/// `KeyedPartitioner.hashCode` of kafka-node.
 fn times_31(data: &[u8]) -> u32 {
-    let text = String::from_utf8_lossy(data);
-    let hash = text.encode_utf16().fold(0_u32, |hash, unit| {
-        hash.wrapping_mul(31).wrapping_add(unit.into()) & 0x7fff_ffff
-    });
-    hash.max(1)
+    (string_hash_code(data) & 0x7fff_ffff).max(1)
+}
+
+/// `PartitionHandler.DefaultPartitionSelector` of Spring Cloud Stream, for a key of type `String`.
+fn spring_hash_code(data: &[u8]) -> u32 {
+    match string_hash_code(data).cast_signed() {
+        // `Math.abs` would leave this one negative.
+        i32::MIN => 0,
+        hash => hash.cast_unsigned(),
+    }
 }
 
 fn sha1(data: &[u8]) -> [u8; 20] {

@@ -40,11 +40,13 @@ pub enum ClientHash {
     KafkaNode,
     /// pykafka's `HashingPartitioner`: SHA-1.
     PyKafka,
+    /// Spring Cloud Stream with a `partition-key-expression` that yields a string: its `hashCode()`, without the sign.
+    SpringCloudStream,
 }
 
 impl ClientHash {
     /// All rules. Of several that agree, the most widely used comes first.
-    pub const ALL: [ClientHash; 17] = [
+    pub const ALL: [ClientHash; 18] = [
         ClientHash::Java,
         ClientHash::ConsistentRandom,
         ClientHash::Consistent,
@@ -60,6 +62,7 @@ impl ClientHash {
         ClientHash::KafkaRust,
         ClientHash::SaramaCrc32,
         ClientHash::FranzGoFnv1a,
+        ClientHash::SpringCloudStream,
         ClientHash::KafkaNode,
         ClientHash::PyKafka,
     ];
@@ -85,6 +88,7 @@ impl ClientHash {
             ClientHash::FranzGoFnv1a => "SaramaHasher(fnv32a)",
             ClientHash::KafkaNode => "keyed (kafka-node)",
             ClientHash::PyKafka => "HashingPartitioner",
+            ClientHash::SpringCloudStream => "hashCode() (Spring Cloud Stream)",
         }
     }
 
@@ -107,6 +111,7 @@ impl ClientHash {
             ClientHash::FranzGoFnv1a => KeyHash::new(Algorithm::Fnv1a, Sign::Unsigned),
             ClientHash::KafkaNode => KeyHash::new(Algorithm::Times31, Sign::Unsigned),
             ClientHash::PyKafka => KeyHash::new(Algorithm::Sha1, Sign::Unsigned),
+            ClientHash::SpringCloudStream => KeyHash::new(Algorithm::HashCode, Sign::Absolute),
         }
     }
 
