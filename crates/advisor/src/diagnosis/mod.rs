@@ -90,7 +90,7 @@ pub enum Cause {
     IdleConsumers,
     /// The lag shrinks.
     CatchingUp,
-    /// A single offset snapshot shows a lag, but not its cause.
+    /// The readings show a lag, but not its cause.
     UnexplainedLag,
     /// One broker leads far more than its share.
     UnevenLeaders,

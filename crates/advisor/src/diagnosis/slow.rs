@@ -12,6 +12,8 @@ use partitura_format::{grouped, time_up};
 const LARGE_LAG: u64 = 10_000;
 /// How many times as fast another member must be for a member to count as slow.
 const FASTER: f64 = 1.2;
+/// The shortest time between two readings in which a small change of the lag shows a trend, in seconds.
+const TREND_SECONDS: f64 = 30.0;
 
 const ONE_IS_SLOWER: Explanation = Explanation {
     causes: &[RootCause::SlowMember, RootCause::SlowRecords],
@@ -30,6 +32,14 @@ const SOME_FALL_BEHIND: Explanation = Explanation {
 const ALL_FALL_BEHIND: Explanation = Explanation {
     causes: &[RootCause::TooFewConsumers, RootCause::SlowRecords],
     check: "Measure the time per record. If the mean is far above the median, a few slow records take most of it.",
+};
+const NO_TREND: Explanation = Explanation {
+    causes: &[
+        RootCause::TooFewConsumers,
+        RootCause::SlowMember,
+        RootCause::EarlierBacklog,
+    ],
+    check: "Take two readings a few minutes apart. An old backlog shrinks, and a slow member falls behind alone.",
 };
 const SHRINKS: Explanation = Explanation {
     causes: &[RootCause::EarlierBacklog],
@@ -50,7 +60,7 @@ fn fastest_healthy(rates: &Rates) -> f64 {
 /// `hot` partitions, whose lag is already explained.
 pub(super) fn by_rates(load: &GroupLoad, rates: &Rates, hot: &[u32]) -> Option<Diagnosis> {
     if rates.member_capacity().is_none() {
-        return catching_up(load, rates);
+        return too_close(load, rates).or_else(|| catching_up(load, rates));
     }
     let is_explained = |member: &&MemberRates| member.owns_any(hot);
     // A constant lag does not show that a member is at capacity if another member processes far more.
@@ -115,6 +125,23 @@ pub(super) fn by_rates(load: &GroupLoad, rates: &Rates, hot: &[u32]) -> Option<D
     };
     let cool = if hot.is_empty() { " No partition is hot." } else { "" };
     Some(Diagnosis::new(cause, health, load, indexes, format!("{text} {lag}{cool}")).explained(explanation))
+}
+
+/// Reports a backlog whose trend the readings cannot show, because they are too close together.
+fn too_close(load: &GroupLoad, rates: &Rates) -> Option<Diagnosis> {
+    let is_unclear = |member: &MemberRates| member.has_unclear_trend(rates.seconds);
+    if rates.seconds >= TREND_SECONDS || !rates.members.iter().any(is_unclear) {
+        return None;
+    }
+    let text = format!(
+        "The group {} has a lag of {} in {}. The readings are too close together to show whether it grows.",
+        load.label(),
+        grouped(load.lag()?),
+        load.topic
+    );
+    let unclear = rates.members.iter().filter(|member| is_unclear(member));
+    let indexes = unclear.flat_map(|member| &member.partitions).copied().collect();
+    Some(Diagnosis::new(Cause::UnexplainedLag, Health::Warning, load, indexes, text).explained(&NO_TREND))
 }
 
 fn catching_up(load: &GroupLoad, rates: &Rates) -> Option<Diagnosis> {

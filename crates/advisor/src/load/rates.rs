@@ -22,6 +22,8 @@ pub struct Rates {
     pub committed: BTreeMap<u32, f64>,
     /// The members that committed between the two snapshots. A partition without a known owner counts as a member.
     pub members: Vec<MemberRates>,
+    /// The time between the two snapshots.
+    pub seconds: f64,
 }
 
 /// The produce and commit rates of one group member in one topic, leaving out its stuck partitions.
@@ -91,6 +93,7 @@ impl Rates {
             written,
             committed,
             members: members.collect(),
+            seconds,
         };
         (rates.total() > 0.0 || !rates.members.is_empty()).then_some(rates)
     }
@@ -131,16 +134,25 @@ impl MemberRates {
         self.partitions.iter().any(|index| partitions.contains(index))
     }
 
+    /// Whether the member has a backlog, and the timing of commits alone could explain how it has changed.
+    pub(crate) fn has_unclear_trend(&self, seconds: f64) -> bool {
+        self.has_lag_of(BACKLOG_SECONDS / 3.0) && self.growth().abs() * seconds < COMMIT_SECONDS * self.written
+    }
+
+    /// Whether the lag is at least the traffic of that many seconds.
+    fn has_lag_of(&self, seconds: f64) -> bool {
+        self.lag >= MIN_BACKLOG.max(seconds * self.written)
+    }
+
     fn pace_in(&self, seconds: f64) -> Pace {
-        let has_lag_of = |seconds: f64| self.lag >= MIN_BACKLOG.max(seconds * self.written);
         let exceeds_noise = self.growth() * seconds > MIN_GROWTH.max(COMMIT_SECONDS * self.written);
         // Between close readings, a lag cannot grow by more than the noise. Its size then shows that it is real.
-        let is_large_and_grows = self.committed < 0.8 * self.written && has_lag_of(BACKLOG_SECONDS / 3.0);
+        let is_large_and_grows = self.committed < 0.8 * self.written && self.has_lag_of(BACKLOG_SECONDS / 3.0);
         if exceeds_noise || is_large_and_grows {
             Pace::FallsBehind
-        } else if self.committed > 1.02 * self.written && has_lag_of(COMMIT_SECONDS) {
+        } else if self.committed > 1.02 * self.written && self.has_lag_of(COMMIT_SECONDS) {
             Pace::CatchesUp
-        } else if has_lag_of(BACKLOG_SECONDS) {
+        } else if self.has_lag_of(BACKLOG_SECONDS) {
             Pace::FallsBehind
         } else {
             Pace::KeepsUp

@@ -138,3 +138,11 @@ fn the_advisor_finds_the_fault_from_two_readings() {
     );
     assert!(first >= 80.0 && among_three >= 95.0 && wrong <= 1.0 && false_alarms <= 5.0);
 }
+
+#[test]
+fn close_readings_do_not_clear_a_group_whose_commits_happen_to_match_its_traffic() {
+    for seed in [5217, 5362] {
+        let outcome = play(seed);
+        assert!(outcome.has_alarm && outcome.is_among_three(), "seed {seed}");
+    }
+}
