@@ -26,6 +26,9 @@ pub struct KeyPartitions {
     further: BTreeSet<(KeyIndex, u32)>,
     /// The keys and rows of each partition, up to the highest one.
     loads: Vec<PartitionShare>,
+    /// The partition of the latest row.
+    latest: Option<u32>,
+    switches: u64,
 }
 
 impl KeyPartitions {
@@ -45,6 +48,11 @@ impl KeyPartitions {
     pub fn of(&self, key: KeyIndex) -> impl Iterator<Item = u32> + '_ {
         let seen = self.seen.get(key as usize).into_iter().flatten().copied();
         seen.take_while(|partition| *partition != NONE)
+    }
+
+    /// The number of rows whose partition differs from that of the row before.
+    pub(crate) fn switches(&self) -> u64 {
+        self.switches
     }
 
     /// The number of keys that are in more than one partition.
@@ -91,6 +99,7 @@ impl KeyPartitions {
         if partition >= MAX_PARTITIONS {
             return;
         }
+        self.switches += u64::from(self.latest.replace(partition).is_some_and(|latest| latest != partition));
         let is_new_here = key.is_some_and(|key| self.add_partition(key, partition));
         if self.loads.len() <= partition as usize {
             self.loads.resize(partition as usize + 1, PartitionShare::default());

@@ -205,6 +205,11 @@ impl Keys {
         0..self.ends.len() as KeyIndex
     }
 
+    /// Returns up to `max_keys` keys, spread evenly over the file. Its first keys may all be from one partition.
+    pub(crate) fn sample(&self, max_keys: usize) -> impl Iterator<Item = KeyIndex> + use<> {
+        self.ids().step_by(self.len().div_ceil(max_keys).max(1))
+    }
+
     /// Returns up to `max_keys` keys with the largest weights, the heaviest first. Ties are in order of first
     /// appearance.
     #[must_use]

@@ -12,7 +12,7 @@ use tiny_sort::stable::sort_by_key;
 pub struct InferredPartitioning {
     /// The number of partitions that the topic seems to have.
     pub partitions: u32,
-    /// The number of keys that were compared, from the start of the file.
+    /// The number of keys that were compared.
     pub keys: usize,
     /// The inferred partitioner, or the reason why it is unknown.
     pub by: PlacedBy,
@@ -92,6 +92,9 @@ impl InferredPartitioning {
 /// The largest number of keys to compare.
 const MAX_COMPARED: usize = 300;
 
+/// The largest partition count that is tried without a sign of it in the file.
+pub(crate) const MAX_GUESSED_PARTITIONS: u32 = 128;
+
 /// Common numbers of partitions.
 const USUAL: [u32; 20] = [
     3, 4, 6, 8, 9, 10, 12, 15, 16, 18, 20, 24, 30, 32, 36, 48, 50, 60, 64, 100,
@@ -107,13 +110,19 @@ pub fn placed(keys: &Keys, key_partitions: &KeyPartitions, asked: Option<u32>) -
     let highest = key_partitions.highest()?;
     let seen = |key: KeyIndex| -> Seen<'_> { (keys.bytes(key), key_partitions.of(key).collect()) };
     let seen: Vec<Seen<'_>> = keys
-        .ids()
+        .sample(MAX_COMPARED)
         .map(seen)
         .filter(|(_, partitions)| !partitions.is_empty())
-        .take(MAX_COMPARED)
         .collect();
     let numbers = candidate_partition_counts(highest, asked);
-    let (partitions, by) = match infer_partitioner(&seen, &numbers) {
+    let smallest = infer_partitioner(&seen, &numbers);
+    let is_confirmed = asked == Some(smallest.0) && matches!(smallest.1, PlacedBy::Client(..));
+    let best = if is_confirmed {
+        smallest
+    } else {
+        with_more_partitions(&seen, smallest)
+    };
+    let (partitions, by) = match best {
         _ if seen.is_empty() => (numbers[0], PlacedBy::NoKeys),
         // With one partition every partitioner matches, which says nothing about the producer.
         (1, _) => (numbers[0], PlacedBy::OnlyPartitionZero),
@@ -169,12 +178,6 @@ fn clients() -> Vec<ClientHash> {
 
 fn infer_partitioner(seen: &[Seen<'_>], numbers: &[u32]) -> (u32, PlacedBy) {
     let clients = clients();
-    let is_alone = |(key, partitions): &&Seen<'_>, client: ClientHash, n| {
-        // With a random partition, any partition fits.
-        client
-            .partition(key, n)
-            .is_none_or(|partition| *partitions == [partition])
-    };
     // If several partitioners match the same number of keys, the first one wins.
     let mut best = None;
     let mut best_fits = 0;
@@ -182,7 +185,7 @@ fn infer_partitioner(seen: &[Seen<'_>], numbers: &[u32]) -> (u32, PlacedBy) {
     for n in numbers {
         tried += 1;
         for client in &clients {
-            let fits = seen.iter().filter(|key| is_alone(key, *client, *n)).count();
+            let fits = seen.iter().filter(|key| matches_key(key, *client, *n)).count();
             if fits > best_fits {
                 (best, best_fits) = (Some((*n, *client)), fits);
             }
@@ -202,12 +205,40 @@ fn infer_partitioner(seen: &[Seen<'_>], numbers: &[u32]) -> (u32, PlacedBy) {
         0 => {
             let could_be = clients
                 .into_iter()
-                .filter(|client| seen.iter().all(|key| is_alone(&key, *client, n)));
+                .filter(|client| seen.iter().all(|key| matches_key(key, *client, n)));
             (n, PlacedBy::TooFew(could_be.collect()))
         }
         _ if others * 10 <= seen.len() && is_significant(n, best_fits, 10 * tried) => (n, by_client),
         _ => two_rules(&seen[..seen.len().min(100)], numbers, &clients).unwrap_or((likeliest, PlacedBy::Unknown)),
     }
+}
+
+/// Prefers a higher partition count if all keys match it, too, and chance cannot explain that. Keys from the first 2 of
+/// 12 partitions also match 2 partitions, but few keys of a topic with 2 partitions match 12.
+fn with_more_partitions(seen: &[Seen<'_>], (mut partitions, mut by): (u32, PlacedBy)) -> (u32, PlacedBy) {
+    let clients = clients();
+    for more in partitions + 1..=MAX_GUESSED_PARTITIONS {
+        // A key matches by chance in one of this many cases.
+        let odds = match by {
+            PlacedBy::Client(..) | PlacedBy::TooFew(_) => more / partitions,
+            _ => more,
+        };
+        let matches_all = |client: &&ClientHash| seen.iter().all(|key| matches_key(key, **client, more));
+        if is_significant(odds, seen.len(), MAX_GUESSED_PARTITIONS as usize)
+            && let Some(client) = clients.iter().find(matches_all)
+        {
+            (partitions, by) = (more, PlacedBy::Client(*client, 0));
+        }
+    }
+    (partitions, by)
+}
+
+/// Returns whether a key was seen only where `client` puts it, given `n` partitions.
+fn matches_key((key, partitions): &Seen<'_>, client: ClientHash, n: u32) -> bool {
+    // With a random partition, any partition fits.
+    client
+        .partition(key, n)
+        .is_none_or(|partition| *partitions == [partition])
 }
 
 /// Returns whether `keys` matching keys are too many to be chance (1 in 100 at most), given `n` partitions and `tried`

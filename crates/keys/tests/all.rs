@@ -4,4 +4,5 @@ mod data_tools;
 mod files;
 mod import;
 mod reported;
+mod sample_bias;
 mod tools;

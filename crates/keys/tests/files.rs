@@ -11,7 +11,7 @@ fn file(name: &str) -> Vec<u8> {
     std::fs::read(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
-fn read(bytes: &[u8]) -> (Guess, Import) {
+pub(crate) fn read(bytes: &[u8]) -> (Guess, Import) {
     let guess = detect(&bytes[..bytes.len().min(64 << 10)]);
     let mut importer = Importer::new(guess.layout.clone());
     for chunk in bytes.chunks(777) {

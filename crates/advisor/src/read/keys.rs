@@ -8,8 +8,8 @@ use super::{Paste, Refusal, commands};
 use crate::cluster::{Cluster, KeySummary};
 use partitura_engine::setup::Setting;
 use partitura_keys::{
-    ClientHash, Field, FieldKind, Format, Guess, Import, Importer, KeyEncoding, Layout, ONE, Partitioner, detect,
-    detect_with_header, placed,
+    ClientHash, Field, FieldKind, Format, Guess, Import, Importer, KeyEncoding, Layout, ONE, Partitioner, SampleBias,
+    detect, detect_with_header, placed,
 };
 
 /// The number of leading bytes from which the layout is guessed.
@@ -163,6 +163,7 @@ fn summary(guess: &Guess, import: &Import) -> Result<Paste, Refusal> {
         1 => remarks.push("1 record without a key was left out.".to_owned()),
         rows => remarks.push(format!("{rows} records without a key were left out.")),
     }
+    let bias = SampleBias::find(import, placed.as_ref());
     if let Some(placed) = placed {
         remarks.extend(import.key_partitions.sentences());
         remarks.extend([placed.sentence(), partitioner.sentence(keys)]);
@@ -177,7 +178,10 @@ fn summary(guess: &Guess, import: &Import) -> Result<Paste, Refusal> {
             ..Cluster::default()
         },
         remarks,
-        cautions: Vec::new(),
+        cautions: bias
+            .iter()
+            .map(|bias| format!("{} {}", bias.warning(), commands::KEYS))
+            .collect(),
         unread_lines: import.bad.shown().iter().map(|row| row.line as usize).collect(),
     })
 }

@@ -78,6 +78,7 @@ The object of --json. Weights are numbers as in the file; a share_permille is a 
                         (librdkafka), …; null without partitions in the file, and when no rule is clear
   placed_partitions     with how many partitions that was found out
   placed                the same in a sentence, with what it means if no rule fits
+  sample_warning        why the file may not represent the topic, and the command for a fair sample; else null
   ask                   a question, if two readings of the file are about as likely; else null
   assumed, alternative  what was assumed about the file, and the arguments for the other reading; null if nothing was
   format, pattern, has_header, charset, key_field, key_encoding, weight_field, timestamp_field, partition_field

@@ -5,8 +5,8 @@ mod text;
 use super::reading::Reading;
 use super::{Args, DEFAULT_PARTITIONS};
 use partitura_keys::{
-    BadRow, ClientHash, Import, InferredPartitioning, KeyIndex, ONE, Partitioner, SaltWhich, Shares, Tally, Weight,
-    about_schema_id, disagreement, moved, salted, schema_ids, shares,
+    BadRow, ClientHash, DUMP_COMMAND, Import, InferredPartitioning, KeyIndex, ONE, Partitioner, SaltWhich, SampleBias,
+    Shares, Tally, Weight, about_schema_id, disagreement, moved, salted, schema_ids, shares,
 };
 use serde::{Serialize, Serializer, ser::Error as _};
 use serde_json::value::RawValue;
@@ -32,6 +32,7 @@ pub(super) struct Report {
     placed_by: Option<&'static str>,
     placed_partitions: Option<u32>,
     placed: Option<String>,
+    sample_warning: Option<String>,
     schema_ids: Vec<u32>,
     schema: Option<String>,
     now: Spread,
@@ -216,6 +217,8 @@ impl Report {
             placed_by: placed.and_then(InferredPartitioning::client).map(ClientHash::name),
             placed_partitions: of_file,
             placed: placed.map(InferredPartitioning::sentence),
+            sample_warning: SampleBias::find(import, placed)
+                .map(|bias| format!("{}\n  {DUMP_COMMAND}", bias.warning())),
             schema: schema_ids.first().map(|id| about_schema_id(*id)),
             schema_ids,
             hottest: computed.hottest.map(|hot| Hottest {

@@ -79,6 +79,9 @@ impl Report {
         for row in &self.bad_shown {
             let _ = writeln!(text, "  line {} {}: {}", row.line, row.reason, row.excerpt);
         }
+        if let Some(warning) = &self.sample_warning {
+            let _ = writeln!(text, "\nwarning: {warning}\n");
+        }
         for sentence in self.in_file.iter().chain(&self.placed).chain(&self.schema) {
             let _ = writeln!(text, "{sentence}");
         }
