@@ -1,7 +1,8 @@
 //! The partitions that a file reports for its records: the partitions of each key, and the load of each partition.
 
+use crate::byte_skew::ByteSkew;
 use crate::import::MAX_DISTINCT_KEYS;
-use crate::keys::{KeyIndex, Keys, Weight};
+use crate::keys::{KeyIndex, Keys, ONE, Weight};
 use crate::shares::{PartitionShare, Shares};
 use partitura_format::{counted, percent_exact};
 use std::collections::BTreeSet;
@@ -73,16 +74,21 @@ impl KeyPartitions {
     /// Says which partition of the file is the busiest, and how many keys are in more than one.
     #[must_use]
     pub fn sentences(&self) -> Vec<String> {
-        let Some((busiest, share)) = Shares::new(self.loads.clone(), None).busiest() else {
+        let shares = Shares::new(self.loads.clone(), None);
+        let Some((busiest, share)) = shares.busiest() else {
             return Vec::new();
         };
         let rows: u64 = self.loads.iter().map(|load| load.tally.rows).sum();
         let mut sentences = vec![if share.tally.rows == rows {
             format!("All records are in partition {busiest}.")
         } else {
+            let is_weighted = share.tally.weight != Weight::from(share.tally.rows) * ONE;
+            let whole = if is_weighted { "weight" } else { "records" };
             let share = percent_exact(share.permille.into());
-            format!("In the file, partition {busiest} is the busiest, with {share} of the load.")
+            format!("In the file, partition {busiest} is the busiest, with {share} of the {whole}.")
         }];
+        sentences
+            .extend(ByteSkew::of_partitions(&shares).map(|skew| skew.sentence(&format!("Partition {}", skew.index))));
         match self.keys_in_several() {
             0 => {}
             1 => sentences.push("1 key is in more than one partition, so its records have no ordering.".to_owned()),
@@ -107,6 +113,12 @@ impl KeyPartitions {
         let load = &mut self.loads[partition as usize];
         load.keys += u64::from(is_new_here);
         load.tally.add(weight);
+    }
+
+    pub(crate) fn add_value_bytes(&mut self, partition: u32, bytes: u64) {
+        if let Some(load) = self.loads.get_mut(partition as usize) {
+            load.value_bytes += bytes;
+        }
     }
 
     /// Adds a partition to those of a key, and returns whether the key did not have it yet.

@@ -47,6 +47,8 @@ pub struct Keys {
     hashes: Vec<u32>,
     rows: Vec<u64>,
     weights: Vec<Weight>,
+    /// The total size of each key's values. Keys beyond its end have none.
+    value_bytes: Vec<u64>,
     total: Tally,
     /// The partitioner that maps the keys to partitions. `None` means the Java client's.
     partitioner: Option<ClientHash>,
@@ -135,6 +137,17 @@ impl Keys {
             rows: self.rows.get(at).copied().unwrap_or(0),
             weight: self.weights.get(at).copied().unwrap_or(0),
         }
+    }
+
+    /// The total size of a key's values, as the file writes them; 0 if it has no values.
+    #[must_use]
+    pub fn value_bytes(&self, at: KeyIndex) -> u64 {
+        self.value_bytes.get(at as usize).copied().unwrap_or(0)
+    }
+
+    pub(crate) fn add_value_bytes(&mut self, at: KeyIndex, bytes: u64) {
+        self.value_bytes.resize(self.len(), 0);
+        self.value_bytes[at as usize] += bytes;
     }
 
     /// The number of rows of all keys, and their weight. Rows without a key are not included.

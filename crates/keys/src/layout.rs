@@ -91,6 +91,8 @@ pub struct Layout {
     /// The field that holds the record's partition. Without it, [`placed`](fn@crate::placed) cannot find out which
     /// client wrote the keys.
     pub partition: Option<Field>,
+    /// The field that holds the record's value. Only its size is used.
+    pub value: Option<Field>,
 }
 
 impl Layout {
@@ -107,6 +109,7 @@ impl Layout {
             decimal_mark: DecimalMark::Point,
             timestamp: None,
             partition: None,
+            value: None,
         }
     }
 }

@@ -9,6 +9,7 @@
 //!
 //! Weights are integers in millionths, and ratios are in thousandths, so that each platform computes the same digits.
 
+mod byte_skew;
 mod charset;
 mod clients;
 pub mod consumer_groups;
@@ -34,6 +35,7 @@ mod skew;
 mod stand_in;
 mod workload;
 
+pub use byte_skew::ByteSkew;
 pub use charset::{Charset, is_text};
 pub use clients::{ClientPlacement, Disagreement, client_placements, disagreement};
 pub use cut_key::check_binary_keys;

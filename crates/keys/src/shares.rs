@@ -10,6 +10,8 @@ pub struct PartitionShare {
     pub keys: u64,
     /// The rows and their weight.
     pub tally: Tally,
+    /// The total size of the values; 0 if the file has none.
+    pub value_bytes: u64,
     /// The weight as a part of the weight of all partitions, in thousandths.
     pub permille: u32,
 }
@@ -95,6 +97,7 @@ pub fn shares(keys: &Keys, partitions: u32) -> Shares {
         let share = &mut shares[keys.partition(at, partitions) as usize];
         let Tally { rows, weight } = keys.tally(at);
         share.keys += 1;
+        share.value_bytes += keys.value_bytes(at);
         share.tally.rows += rows;
         share.tally.weight += weight;
     }

@@ -66,9 +66,9 @@ fn layout() -> impl Strategy<Value = Layout> {
         without_quotes,
         encoding,
     });
-    let fields = (field(), optional(), optional(), optional());
+    let fields = (field(), optional(), optional(), optional(), optional());
     (charset, format, any::<bool>(), fields, form, mark).prop_map(
-        |(charset, format, has_header, (key, weight, timestamp, partition), key_form, decimal_mark)| Layout {
+        |(charset, format, has_header, (key, weight, timestamp, partition, value), key_form, decimal_mark)| Layout {
             charset,
             format,
             has_header,
@@ -78,6 +78,7 @@ fn layout() -> impl Strategy<Value = Layout> {
             decimal_mark,
             timestamp,
             partition,
+            value,
         },
     )
 }

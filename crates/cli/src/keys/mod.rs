@@ -69,6 +69,7 @@ The object of --json. Weights are numbers as in the file; a share_permille is a 
   partitions            how many partitions were computed with
   now                   the shares of the partitions: those in the file if it has partitions, and else as in computed
   in_file               what the partitions in the file show, in sentences; empty if it has none
+  large_key             a sentence about a key with far more of the bytes than of the records; else null
   keys_in_several       how many keys are in more than one partition of the file
   partitioner           the partitioner that was computed with; partitioner_source is chosen, recognised or assumed
   computed, then, salted

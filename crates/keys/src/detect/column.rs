@@ -25,6 +25,11 @@ pub(super) struct Column {
 }
 
 impl Column {
+    /// Whether the column is in a table without a header.
+    pub(super) fn is_unnamed(&self) -> bool {
+        self.name.starts_with("column ")
+    }
+
     /// The values that are not null, in the order of the rows.
     pub(super) fn texts(&self) -> impl Iterator<Item = &str> {
         self.cells.iter().flatten().map(String::as_str)

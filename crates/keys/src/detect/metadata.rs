@@ -9,7 +9,7 @@ use crate::placed::is_placed;
 /// unclear.
 pub(super) fn columns(columns: &[Column]) -> Vec<Option<FieldKind>> {
     let is_unnamed = |column: &Column| match column.kind {
-        None => column.name.starts_with("column "),
+        None => column.is_unnamed(),
         what => what == Some(FieldKind::Other),
     };
     let indices: Vec<usize> = (0..columns.len())

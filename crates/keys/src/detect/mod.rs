@@ -132,6 +132,7 @@ fn guess(start: &Start, format: Format, has_header: Option<bool>) -> Guess {
         decimal_mark: DecimalMark::Point,
         timestamp: field(roles.timestamp),
         partition: field(roles.partition),
+        value: roles.value(&columns),
     };
     let mut guess = written(&columns, layout);
     if let (None, Some(key), Some(other)) = (&guess.ambiguity, roles.key, roles.other_key) {

@@ -113,6 +113,10 @@ pub(super) fn is_offset(name: &str) -> bool {
     last_word(name) == "offset"
 }
 
+pub(super) fn is_value(name: &str) -> bool {
+    matches!(last_word(name).as_str(), "value" | "payload" | "message" | "body")
+}
+
 /// Returns whether a name means the record's value or a part of it: `value`, `payload.user.id`.
 pub(super) fn is_in_value(name: &str) -> bool {
     let words = words(name);

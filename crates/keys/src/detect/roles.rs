@@ -30,6 +30,21 @@ impl Roles {
         columns.get(column_index?).map(|column| column.field.clone())
     }
 
+    /// Returns the field with the record's value. Without names, that is the last column of text.
+    pub(super) fn value(&self, columns: &[Column]) -> Option<Field> {
+        let is_free = |index: &usize| ![self.key, self.timestamp].contains(&Some(*index));
+        (0..columns.len()).rev().filter(is_free).find_map(|index| {
+            let column = &columns[index];
+            // The columns of JSON are its leaves, such as `value.total`.
+            let name = column.name.split('.').next()?;
+            let is_value = names::is_value(name) || column.is_unnamed() && !column.is_mostly(is_number);
+            is_value.then(|| match column.field {
+                Field::Path(_) => Field::Path(name.to_owned()),
+                Field::Column(number) => Field::Column(number),
+            })
+        })
+    }
+
     fn by_pattern(columns: &[Column]) -> Self {
         let what = |wanted: FieldKind| columns.iter().position(|column| column.kind == Some(wanted));
         // A tool that did not write the key may have written the value.
@@ -131,7 +146,7 @@ fn numbers_of_keys(columns: &[Column], free: &[usize]) -> Option<usize> {
             .texts()
             .is_sorted_by(|one, next| one.len() > next.len() || one.len() == next.len() && one >= next)
     };
-    let may_be_keys = column_index < key && columns[column_index].name.starts_with("column ") && 2 * distinct <= all;
+    let may_be_keys = column_index < key && columns[column_index].is_unnamed() && 2 * distinct <= all;
     (!may_be_keys || goes_down()).then_some(column_index)
 }
 
@@ -148,7 +163,7 @@ fn key_score(column: &Column) -> usize {
     let is_text = column.texts().any(|text| !is_number(text));
     let is_json = column.is_mostly(|text| text.starts_with(['{', '[']) && text.contains('"'));
     match (is_text, is_json) {
-        _ if column.name.starts_with("column ") && !is_json && 2 * distinct <= all => TEXT + 1,
+        _ if column.is_unnamed() && !is_json && 2 * distinct <= all => TEXT + 1,
         (true, false) => TEXT,
         (true, true) => 1,
         (false, _) => 2,

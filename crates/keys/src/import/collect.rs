@@ -1,12 +1,11 @@
 //! Counts rows by key.
 
-use super::bad::{BadKind, BadRows};
+use super::bad::BadKind;
 use super::pattern_rows::{NoRecord, PatternRows};
 use super::row::{RawKey, RowFields};
 use super::{Import, Progress, TimeSpan, json};
 use crate::key_encoding::KeyEncoding;
-use crate::key_partitions::KeyPartitions;
-use crate::keys::{KeyIndex, Keys, Tally, hash_of};
+use crate::keys::{KeyIndex, Keys, hash_of};
 use crate::layout::{Format, KeyForm, Layout};
 use hashbrown::HashTable;
 use hashbrown::hash_table::Entry;
@@ -23,17 +22,12 @@ pub const MAX_ARENA_BYTES: usize = 64 << 20;
 pub(super) struct Collector {
     layout: Layout,
     pattern: Option<PatternRows>,
-    keys: Keys,
     /// Maps the hash of a key to its index. The table is never iterated, so its order has no effect.
     table: HashTable<KeyIndex>,
-    key_partitions: KeyPartitions,
-    without_key: Tally,
-    bad: BadRows,
-    rows: u64,
-    blank_lines: u64,
-    notices: u64,
-    more_lines: u64,
-    times: Option<TimeSpan>,
+    /// The key of the latest record, whose value the next line may continue.
+    latest_key: Option<KeyIndex>,
+    latest_partition: Option<u32>,
+    import: Import,
 }
 
 impl Collector {
@@ -43,17 +37,14 @@ impl Collector {
                 Format::Pattern(pattern) => Some(PatternRows::new(pattern.clone())),
                 _ => None,
             },
-            keys: Keys::with_encoding(layout.key_form.encoding),
+            import: Import {
+                keys: Keys::with_encoding(layout.key_form.encoding),
+                ..Import::default()
+            },
             layout,
             table: HashTable::new(),
-            key_partitions: KeyPartitions::default(),
-            without_key: Tally::default(),
-            bad: BadRows::default(),
-            rows: 0,
-            blank_lines: 0,
-            notices: 0,
-            more_lines: 0,
-            times: None,
+            latest_key: None,
+            latest_partition: None,
         }
     }
 
@@ -61,8 +52,18 @@ impl Collector {
     pub(super) fn line(&mut self, line: u64, row: &[u8]) {
         if let Some(pattern) = &mut self.pattern {
             let picked = match pattern.line(row) {
-                Ok(cells) => RowFields::from_columns(&self.layout, true, |column| cells.get(column).copied()),
-                Err(NoRecord::More) => return self.more_lines += 1,
+                Ok(cells) => {
+                    RowFields::from_columns(&self.layout, true, |column| cells.get(column).copied()).map(|picked| {
+                        RowFields {
+                            value_bytes: pattern.value_length(&cells).map_or(picked.value_bytes, u64::from),
+                            ..picked
+                        }
+                    })
+                }
+                Err(NoRecord::More) => {
+                    self.import.more_lines += 1;
+                    return self.count_value(row.len() as u64 + 1);
+                }
                 Err(NoRecord::Notice) => return self.notice(),
                 Err(NoRecord::Unknown) => Err(BadKind::MissingField),
             };
@@ -102,18 +103,18 @@ impl Collector {
     }
 
     pub(super) fn blank_line(&mut self) {
-        self.blank_lines += 1;
+        self.import.blank_lines += 1;
     }
 
     /// Counts a message that a tool wrote among the records.
     pub(super) fn notice(&mut self) {
-        self.notices += 1;
+        self.import.notices += 1;
     }
 
     fn row(&mut self, line: u64, row: &[u8], picked: Result<RowFields<'_>, BadKind>) {
-        self.rows += 1;
+        self.import.rows += 1;
         if let Err(kind) = picked.and_then(|picked| self.count(&picked)) {
-            self.bad.add(line, kind, row);
+            self.import.bad.add(line, kind, row);
         }
     }
 
@@ -129,14 +130,18 @@ impl Collector {
             None => None,
         };
         match key {
-            Some(at) => self.keys.count(at, weight),
-            None => self.without_key.add(weight),
+            Some(at) => self.import.keys.count(at, weight),
+            None => self.import.without_key.add(weight),
         }
-        if let Some(partition) = picked.partition() {
-            self.key_partitions.count_row(key, partition, weight);
+        (self.latest_key, self.latest_partition) = (key, picked.partition());
+        if let Some(partition) = self.latest_partition {
+            self.import.key_partitions.count_row(key, partition, weight);
+        }
+        if picked.value_bytes > 0 && picked.weight.is_none() {
+            self.count_value(picked.value_bytes);
         }
         if let Some(at_us) = at_us {
-            let times = self.times.get_or_insert(TimeSpan {
+            let times = self.import.times.get_or_insert(TimeSpan {
                 first_us: at_us,
                 last_us: at_us,
                 rows: 0,
@@ -146,6 +151,16 @@ impl Collector {
             times.rows += 1;
         }
         Ok(())
+    }
+
+    /// Adds to the size of the latest record's value.
+    fn count_value(&mut self, bytes: u64) {
+        if let Some(key) = self.latest_key {
+            self.import.keys.add_value_bytes(key, bytes);
+        }
+        if let Some(partition) = self.latest_partition {
+            self.import.key_partitions.add_value_bytes(partition, bytes);
+        }
     }
 
     /// Returns the index of a key, adding the key if it is new. Fails if the text is invalid in the key encoding, or a
@@ -172,7 +187,7 @@ impl Collector {
         text_bytes: usize,
         insert: impl FnOnce(&mut Keys, u32) -> KeyIndex,
     ) -> Result<KeyIndex, BadKind> {
-        let keys = &self.keys;
+        let keys = &self.import.keys;
         let hash = hash_of(key);
         let same = |at: &KeyIndex| keys.hash(*at) == hash && keys.is(*at, key);
         match self.table.entry(spread(hash), same, |at| spread(keys.hash(*at))) {
@@ -182,7 +197,7 @@ impl Collector {
                     return Err(BadKind::TooManyKeys);
                 }
                 entry.insert(keys.len() as KeyIndex);
-                Ok(insert(&mut self.keys, hash))
+                Ok(insert(&mut self.import.keys, hash))
             }
         }
     }
@@ -190,25 +205,14 @@ impl Collector {
     pub(super) fn progress(&self, bytes: u64) -> Progress {
         Progress {
             bytes,
-            rows: self.rows,
-            bad: self.bad.total(),
-            keys: self.keys.len(),
+            rows: self.import.rows,
+            bad: self.import.bad.total(),
+            keys: self.import.keys.len(),
         }
     }
 
     pub(super) fn finish(self, bytes: u64) -> Import {
-        Import {
-            keys: self.keys,
-            key_partitions: self.key_partitions,
-            without_key: self.without_key,
-            rows: self.rows,
-            bad: self.bad,
-            blank_lines: self.blank_lines,
-            notices: self.notices,
-            more_lines: self.more_lines,
-            times: self.times,
-            bytes,
-        }
+        Import { bytes, ..self.import }
     }
 }
 

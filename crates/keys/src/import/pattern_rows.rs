@@ -12,6 +12,8 @@ pub(crate) struct PatternRows {
     counted_key: Option<usize>,
     /// The index of the value field, if it is JSON and the last field.
     json_at_end: Option<usize>,
+    /// The index of the field with the size of the value.
+    value_length: Option<usize>,
     /// Whether there was a record, so that a line can continue its value.
     after_record: bool,
     /// Whether the last value is a JSON value that continues on the next line.
@@ -34,6 +36,7 @@ impl PatternRows {
         Self {
             counted_key: index_of(FieldKind::Count).and_then(|_| index_of(FieldKind::Key)),
             json_at_end: index_of(FieldKind::JsonValue).filter(|value| value + 1 == pattern.fields().len()),
+            value_length: index_of(FieldKind::ValueLength),
             pattern,
             after_record: false,
             unfinished_json: false,
@@ -43,6 +46,11 @@ impl PatternRows {
     /// Returns the fields of a line, if the line is a record.
     pub(crate) fn record<'a>(&mut self, line: &'a [u8]) -> Option<Cells<'a>> {
         self.line(line).ok()
+    }
+
+    /// Returns the size of the value, if the record states it.
+    pub(super) fn value_length(&self, cells: &Cells<'_>) -> Option<u32> {
+        std::str::from_utf8(cells[self.value_length?]).ok()?.parse().ok()
     }
 
     pub(super) fn line<'a>(&mut self, line: &'a [u8]) -> Result<Cells<'a>, NoRecord> {

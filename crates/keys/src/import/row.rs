@@ -19,6 +19,8 @@ pub(super) struct RowFields<'a> {
     pub(super) timestamp: Option<Cow<'a, str>>,
     /// The text of the partition, or `None` if the layout or the row has none.
     pub(super) partition: Option<Cow<'a, str>>,
+    /// The size of the value, or 0 if the layout or the row has none.
+    pub(super) value_bytes: u64,
 }
 
 /// A key as written in the file.
@@ -52,6 +54,11 @@ impl<'a> RowFields<'a> {
             weight: optional(&layout.weight)?,
             timestamp: optional(&layout.timestamp)?,
             partition: optional(&layout.partition).unwrap_or_default(),
+            value_bytes: layout
+                .value
+                .as_ref()
+                .and_then(|value| bytes(value).ok())
+                .map_or(0, |value| value.len() as u64),
         })
     }
 

@@ -5,8 +5,8 @@ mod text;
 use super::reading::Reading;
 use super::{Args, DEFAULT_PARTITIONS};
 use partitura_keys::{
-    BadRow, ClientHash, DUMP_COMMAND, Import, InferredPartitioning, KeyIndex, ONE, Partitioner, SaltWhich, SampleBias,
-    Shares, Tally, Weight, about_schema_id, disagreement, moved, salted, schema_ids, shares,
+    BadRow, ByteSkew, ClientHash, DUMP_COMMAND, Import, InferredPartitioning, KeyIndex, ONE, Partitioner, SaltWhich,
+    SampleBias, Shares, Tally, Weight, about_schema_id, disagreement, moved, salted, schema_ids, shares,
 };
 use serde::{Serialize, Serializer, ser::Error as _};
 use serde_json::value::RawValue;
@@ -37,6 +37,7 @@ pub(super) struct Report {
     schema: Option<String>,
     now: Spread,
     in_file: Vec<String>,
+    large_key: Option<String>,
     keys_in_several: u64,
     partitioner: &'static str,
     partitioner_source: &'static str,
@@ -82,6 +83,7 @@ struct Spread {
     gini_permille: u64,
     /// The smallest possible share of the busiest partition, as in `Shares::least_possible`.
     least_possible_permille: Option<u32>,
+    has_byte_skew: bool,
     partitions: Vec<Partition>,
 }
 
@@ -89,6 +91,7 @@ struct Spread {
 struct Partition {
     partition: u32,
     keys: u64,
+    value_bytes: u64,
     rows: u64,
     #[serde(serialize_with = "number")]
     weight: Option<String>,
@@ -228,6 +231,8 @@ impl Report {
             }),
             now: Spread::of(in_file.as_ref().unwrap_or(&computed)),
             in_file: import.key_partitions.sentences(),
+            large_key: ByteSkew::of_keys(keys)
+                .map(|skew| skew.sentence(&format!("The key {}", text::quoted(keys.key(skew.index))))),
             keys_in_several: import.key_partitions.keys_in_several(),
             partitioner: partitioner.hash.name(),
             partitioner_source: partitioner.source.name(),
@@ -245,6 +250,7 @@ impl Spread {
         let partitions = (0..).zip(&shares.partitions).map(|(partition, share)| Partition {
             partition,
             keys: share.keys,
+            value_bytes: share.value_bytes,
             rows: share.tally.rows,
             weight: Some(decimal(share.tally.weight)),
             share_permille: share.permille,
@@ -253,6 +259,7 @@ impl Spread {
             skew_permille: shares.skew.max_over_mean_permille,
             gini_permille: shares.skew.gini_permille,
             least_possible_permille: shares.least_possible(),
+            has_byte_skew: ByteSkew::of_partitions(shares).is_some(),
             partitions: partitions.collect(),
         }
     }

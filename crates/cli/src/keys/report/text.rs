@@ -82,7 +82,13 @@ impl Report {
         if let Some(warning) = &self.sample_warning {
             let _ = writeln!(text, "\nwarning: {warning}\n");
         }
-        for sentence in self.in_file.iter().chain(&self.placed).chain(&self.schema) {
+        for sentence in self
+            .in_file
+            .iter()
+            .chain(&self.large_key)
+            .chain(&self.placed)
+            .chain(&self.schema)
+        {
             let _ = writeln!(text, "{sentence}");
         }
         text
@@ -91,19 +97,21 @@ impl Report {
 
 impl Spread {
     fn table(&self) -> String {
-        let rows = self.partitions.iter().map(|p| {
-            let counts = [p.keys, p.rows].map(|count| count.to_string());
-            let [keys, rows] = counts;
-            vec![
-                p.partition.to_string(),
-                keys,
-                rows,
-                p.weight.clone().unwrap_or_default(),
-                percent_exact(p.share_permille.into()),
-            ]
+        let head = ["partition", "keys", "rows", "weight", "share", "share of bytes"];
+        let columns = head.len() - usize::from(!self.has_byte_skew);
+        let all_bytes: u64 = self.partitions.iter().map(|load| load.value_bytes).sum();
+        let rows = self.partitions.iter().map(|load| {
+            let row = [
+                load.partition.to_string(),
+                load.keys.to_string(),
+                load.rows.to_string(),
+                load.weight.clone().unwrap_or_default(),
+                percent_exact(load.share_permille.into()),
+                percent_exact(load.value_bytes.saturating_mul(1000) / all_bytes.max(1)),
+            ];
+            row[..columns].to_vec()
         });
-        let head = ["partition", "keys", "rows", "weight", "share"];
-        let table = table::render(&head, &rows.collect::<Vec<_>>());
+        let table = table::render(&head[..columns], &rows.collect::<Vec<_>>());
         let skew = ratio_rounded(self.skew_permille);
         let gini = ratio_rounded(self.gini_permille);
         format!("{table}skew: max ÷ mean {skew}, Gini {gini}\n")
@@ -179,7 +187,7 @@ impl Salt {
 const SHOWN: [usize; 2] = [16, 44];
 
 /// Puts a key in quotes, on one line and shortened.
-fn quoted(key: &str) -> String {
+pub(in crate::keys) fn quoted(key: &str) -> String {
     let [start, end] = SHOWN;
     let count = key.chars().count();
     let shown = if count <= start + end {

@@ -2,10 +2,10 @@
 
 use partitura_engine::client::producer::partitioner_class::NamedPartitioner;
 use partitura_engine::setup::{Setting, SettingKind};
-use partitura_format::{capitalised, counted, grouped, percent_exact};
+use partitura_format::{capitalised, counted, grouped, percent_exact, shortened};
 use partitura_keys::{
-    Ambiguity, ClientHash, Field, Format, Guess, Import, InferredPartitioning, Layout, Workload, about_schema_id,
-    schema_ids, workload,
+    Ambiguity, ByteSkew, ClientHash, Field, Format, Guess, Import, InferredPartitioning, Layout, Workload,
+    about_schema_id, schema_ids, workload,
 };
 
 /// The maximum number of keys in a workload. More would not fit into a link.
@@ -115,7 +115,14 @@ pub fn writers(import: &Import, placed: Option<&InferredPartitioning>) -> Vec<St
     let placed = placed.map(InferredPartitioning::sentence);
     let schema = schema_ids(&import.keys).first().map(|id| about_schema_id(*id));
     let in_file = import.key_partitions.sentences();
-    in_file.into_iter().chain(placed).chain(schema).collect()
+    let name = |key| format!("The key {}", shortened(import.keys.key(key), 40));
+    let large_key = ByteSkew::of_keys(&import.keys).map(|skew| skew.sentence(&name(skew.index)));
+    in_file
+        .into_iter()
+        .chain(large_key)
+        .chain(placed)
+        .chain(schema)
+        .collect()
 }
 
 /// An assumption about the layout of an imported file, and the alternative that the user can switch to.
