@@ -33,6 +33,15 @@ const ALL_FALL_BEHIND: Explanation = Explanation {
     causes: &[RootCause::TooFewConsumers, RootCause::SlowRecords],
     check: "Measure the time per record. If the mean is far above the median, a few slow records take most of it.",
 };
+const JUST_BEGAN: Explanation = Explanation {
+    causes: &[
+        RootCause::TooFewConsumers,
+        RootCause::SlowRecords,
+        RootCause::MissingCommits,
+    ],
+    check: "The first reading has almost no lag, so take a third: the commits may have stopped. If they advance, \
+            measure the time per record. A mean far above the median points to a few slow records.",
+};
 const NO_TREND: Explanation = Explanation {
     causes: &[
         RootCause::TooFewConsumers,
@@ -121,6 +130,7 @@ pub(super) fn by_rates(load: &GroupLoad, rates: &Rates, hot: &[u32]) -> Option<D
     let explanation = match cause {
         Cause::SlowMember => &ONE_IS_SLOWER,
         _ if fewest.is_some() => &SOME_FALL_BEHIND,
+        _ if !worst.lagged_before(rates.seconds) => &JUST_BEGAN,
         _ => &ALL_FALL_BEHIND,
     };
     let cool = if hot.is_empty() { " No partition is hot." } else { "" };

@@ -18,7 +18,13 @@ const LOG_THE_OFFSETS: &str = "Log the offset of each record that the member sta
     up with the log, only the commits are missing. If none comes, it hangs or waits for an open transaction.";
 const NO_OWNER: Explanation = Explanation {
     causes: &[RootCause::StoppedConsumers, RootCause::RebalanceLoop],
-    check: "Check whether the consumers run. One that exceeds max.poll.interval.ms leaves the group until its next poll.",
+    check: "Check whether the consumers run, and still subscribe to this topic. One that exceeds \
+            max.poll.interval.ms leaves the group until its next poll.",
+};
+const NOT_ASSIGNED: Explanation = Explanation {
+    causes: &[RootCause::StoppedConsumers, RootCause::PoisonPill],
+    check: "With assign(), nobody takes over a partition. Check that a running consumer has assigned it, and look for \
+            errors in its log.",
 };
 
 /// Diagnoses a stall that the offset snapshots prove: the committed offsets do not advance, or the partitions have no
@@ -52,6 +58,10 @@ pub(super) fn of(load: &GroupLoad) -> Option<Diagnosis> {
 /// Explains why partitions have no new commit, from what the rest of the group does.
 pub(super) fn why_stuck(load: &GroupLoad, stuck: &[u32]) -> Explanation {
     use RootCause::{EarlierBacklog, HotKey, MissingCommits, PoisonPill, SlowMember, SlowRecords, TooFewConsumers};
+
+    if load.state == GroupState::Empty && load.commits {
+        return NOT_ASSIGNED;
+    }
 
     let owner = |index: &u32| load.offsets[index].member;
     let working: Vec<u32> = load

@@ -213,16 +213,7 @@ impl GroupLoad {
 
     /// Returns sentences that explain the group's state, lag and rates to the user.
     pub fn sentences(&self) -> Vec<String> {
-        let mut sentences = Vec::new();
-        match self.state {
-            GroupState::Rebalancing => {
-                sentences.push("It is rebalancing, so its members may not be listed.".to_owned());
-            }
-            GroupState::Empty if self.commits => sentences.push(
-                "It has no members, but it commits. Its consumers assign their partitions themselves.".to_owned(),
-            ),
-            GroupState::Empty | GroupState::Stable => {}
-        }
+        let mut sentences = Vec::from_iter(self.about_state().map(str::to_owned));
         if let (Some((index, max)), Some(lag)) = (self.worst(), self.lag())
             && self.lags.len() > 1
             && lag >= 100
@@ -249,5 +240,16 @@ impl GroupLoad {
             sentences.push(sentence + ".");
         }
         sentences
+    }
+
+    /// Explains an unusual state of the whole group.
+    pub(crate) fn about_state(&self) -> Option<&'static str> {
+        match self.state {
+            GroupState::Rebalancing => Some("It is rebalancing, so its members may not be listed."),
+            GroupState::Empty if self.commits => {
+                Some("It has no members, but it commits. Its consumers assign their partitions themselves.")
+            }
+            GroupState::Empty | GroupState::Stable => None,
+        }
     }
 }

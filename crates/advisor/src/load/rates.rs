@@ -139,6 +139,11 @@ impl MemberRates {
         self.has_lag_of(BACKLOG_SECONDS / 3.0) && self.growth().abs() * seconds < COMMIT_SECONDS * self.written
     }
 
+    /// Whether the lag was more than noise in the first snapshot, `seconds` ago.
+    pub(crate) fn lagged_before(&self, seconds: f64) -> bool {
+        self.lag - self.growth() * seconds > COMMIT_SECONDS * self.written
+    }
+
     /// Whether the lag is at least the traffic of that many seconds.
     fn has_lag_of(&self, seconds: f64) -> bool {
         self.lag >= MIN_BACKLOG.max(seconds * self.written)

@@ -71,7 +71,11 @@ impl Report {
         let mut said = HashSet::new();
         let about = |load: &GroupLoad| {
             let mut sentences = load.sentences();
-            sentences.retain(|sentence| said.insert((load.group.clone(), sentence.clone())));
+            if let Some(about_state) = load.about_state()
+                && !said.insert((load.group.clone(), about_state))
+            {
+                sentences.retain(|sentence| sentence != about_state);
+            }
             sentences.extend(
                 load.rates
                     .is_some()

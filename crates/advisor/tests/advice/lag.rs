@@ -445,3 +445,20 @@ fn a_new_member_id_shows_a_rebalance() {
     assert_eq!(causes(&report), [Cause::Rebalances]);
     assert_has(&said(&report), &["a rebalance loop", "max.poll.interval.ms"]);
 }
+
+#[test]
+fn the_true_cause_of_real_readings_is_among_those_named() {
+    for (readings, cause) in [
+        (
+            include_str!("../readings/commits-just-stopped.txt"),
+            RootCause::MissingCommits,
+        ),
+        (
+            include_str!("../readings/assign-skips-partitions.txt"),
+            RootCause::StoppedConsumers,
+        ),
+    ] {
+        let report = crate::session(&[readings]).report();
+        assert!(report.now.diagnoses[0].root_causes.contains(&cause), "{cause:?}");
+    }
+}
