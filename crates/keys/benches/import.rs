@@ -1,7 +1,9 @@
-//! How fast a million rows are imported, and how fast shares follow. `cargo bench -p partitura-keys`.
+//! How fast a million rows are imported and checked, and how fast shares follow. `cargo bench -p partitura-keys`.
 
 use divan::{Bencher, counter::BytesCount};
-use partitura_keys::{Field, Format, Import, Importer, Layout, SaltWhich, detect, moved, salted, shares};
+use partitura_keys::{
+    Field, Format, Import, Importer, Layout, LayoutSource, SaltWhich, check, detect, moved, salted, shares,
+};
 use std::fmt::Write as _;
 
 const ROWS: u64 = 1_000_000;
@@ -85,6 +87,8 @@ fn import(text: &str, layout: &Layout) -> Import {
     }
     let import = importer.finish();
     assert_eq!((import.rows, import.bad.total()), (ROWS, 0));
+    let start = &text.as_bytes()[..CHUNK];
+    assert_eq!(check(start, layout, LayoutSource::Detected, &import), Ok(()));
     import
 }
 

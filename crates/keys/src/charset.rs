@@ -47,8 +47,7 @@ impl Charset {
 
 /// Returns whether the start of a file looks like text. Binary keys are allowed if most of the rest is text. Pictures,
 /// archives and Parquet files are not text.
-#[must_use]
-pub fn is_text(start: &[u8]) -> bool {
+pub(crate) fn is_text(start: &[u8]) -> bool {
     let text = Charset::from_start(start).decode(start);
     let odd: usize = text
         .utf8_chunks()

@@ -13,6 +13,13 @@ pub type Weight = u128;
 /// The weight of a row without a weight of its own.
 pub const ONE: Weight = 1_000_000;
 
+/// Writes a weight without trailing zeros.
+#[must_use]
+pub fn decimal(weight: Weight) -> String {
+    let text = format!("{}.{:06}", weight / ONE, weight % ONE);
+    text.trim_end_matches('0').trim_end_matches('.').to_owned()
+}
+
 /// A number of rows and their total weight.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 #[allow(missing_docs)] // Plain data.

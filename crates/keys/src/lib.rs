@@ -3,17 +3,18 @@
 //! the page and the command line can both use it.
 //!
 //! [`detect()`] guesses a [`Layout`] from the first bytes of a file. An [`Importer`] reads the file in chunks of any
-//! size and returns an [`Import`]: the [`Keys`] with their weights, and the bad rows with the reasons. From the keys
-//! follow the [`Shares`] of the partitions, the keys that would be [`Moved`] with another number of partitions, the
+//! size and returns an [`Import`]: the [`Keys`] with their weights, and the bad rows with the reasons. [`check()`]
+//! refuses it if the layout does not explain the file, and [`SampleBias`] warns if the file is no fair sample. From the
+//! keys follow the [`Shares`] of the partitions, the keys that would be [`Moved`] with another number of partitions, the
 //! effect of [`Salted`] keys, and a [`Workload`] for a run.
 //!
 //! Weights are integers in millionths, and ratios are in thousandths, so that each platform computes the same digits.
 
 mod byte_skew;
 mod charset;
+mod check;
 mod clients;
 pub mod consumer_groups;
-mod cut_key;
 mod detect;
 mod distinct;
 mod import;
@@ -36,17 +37,17 @@ mod stand_in;
 mod workload;
 
 pub use byte_skew::ByteSkew;
-pub use charset::{Charset, is_text};
+pub use charset::Charset;
+pub use check::{LayoutSource, Problem, Refusal, check};
 pub use clients::{ClientPlacement, Disagreement, client_placements, disagreement};
-pub use cut_key::check_binary_keys;
 pub use detect::{Ambiguity, FieldGuess, Guess, detect, detect_as, detect_with_header, detect_written};
 pub use import::{
     BadKind, BadRow, BadRows, Import, Importer, MAX_ARENA_BYTES, MAX_DISTINCT_KEYS, MAX_ROW_BYTES, MAX_SHOWN, Progress,
-    TimeSpan,
+    SampleRecord, SourceLine, TimeSpan,
 };
 pub use key_encoding::KeyEncoding;
 pub use key_partitions::{KeyPartitions, MAX_PARTITIONS};
-pub use keys::{KeyIndex, Keys, ONE, Tally, Weight};
+pub use keys::{KeyIndex, Keys, ONE, Tally, Weight, decimal};
 pub use layout::{DecimalMark, Field, Format, KeyForm, Layout, SEPARATORS};
 pub use moved::{Move, Moved, moved};
 pub use one_topic::{

@@ -166,6 +166,64 @@ impl Pattern {
         self.after.is_empty() && self.fields().last().is_some_and(FieldKind::is_value)
     }
 
+    /// The fixed text in front of a field; empty if there is no such field.
+    pub(crate) fn text_before(&self, index: usize) -> &str {
+        self.parts.get(index).map_or("", |part| &part.before)
+    }
+
+    /// Returns whether the fixed text between the fields contains this character.
+    pub(crate) fn has_literal(&self, char: char) -> bool {
+        self.parts.iter().any(|part| part.before.contains(char))
+    }
+
+    /// Returns whether a record begins with a label or with metadata, and not with arbitrary text.
+    pub(crate) fn begins_with_metadata(&self) -> bool {
+        // `uniq -c` puts a count in front of every line.
+        let first = self.parts.iter().find(|part| part.what != FieldKind::Count);
+        first.is_some_and(|first| {
+            !first.before.trim().is_empty() || !first.what.is_value() && first.what != FieldKind::Key
+        })
+    }
+
+    /// Returns whether a record of several lines contains the start of another one.
+    pub(crate) fn swallows_record(&self, record: &[u8]) -> bool {
+        self.end != "\n"
+            && record.split(|byte| *byte == b'\n').skip(1).any(|line| {
+                let label = self.text_before(0).trim_end();
+                !label.is_empty() && line.starts_with(label.as_bytes())
+            })
+    }
+
+    /// Returns whether a line begins like a record, so that it cannot be part of the previous value.
+    pub(crate) fn begins(&self, line: &[u8]) -> bool {
+        let (parts, line) = match &self.parts[..] {
+            [count, parts @ ..] if count.what == FieldKind::Count => {
+                let line = line.trim_ascii_start();
+                (parts, &line[number(line)..])
+            }
+            parts => (parts, line),
+        };
+        let Some(line) = parts
+            .first()
+            .and_then(|first| line.strip_prefix(first.before.as_bytes()))
+        else {
+            return false;
+        };
+        match parts {
+            [first, ..] if !first.before.trim().is_empty() => true,
+            [first, second, ..] => {
+                let length = match first.what {
+                    FieldKind::Timestamp => timestamp(line),
+                    FieldKind::Headers if line.starts_with(NO_HEADERS) => NO_HEADERS.len(),
+                    FieldKind::Partition | FieldKind::Offset => number(line),
+                    _ => 0,
+                };
+                length > 0 && line[length..].starts_with(second.before.as_bytes())
+            }
+            _ => false,
+        }
+    }
+
     /// Splits a record into its fields. `None` if the record does not match the pattern.
     pub(crate) fn cut<'a>(&self, record: &'a [u8]) -> Option<Cells<'a>> {
         // A pattern that was guessed from a long line can have more fields than any record may.
@@ -189,7 +247,10 @@ impl Pattern {
             };
             (cells[index], rest) = rest.split_at(end);
         }
-        let fits = |(part, cell): (&Part, &&[u8])| !part.what.is_number() || is_number(cell);
+        let fits = |(part, cell): (&Part, &&[u8])| match part.what {
+            FieldKind::Timestamp => !cell.is_empty(),
+            what => !what.is_number() || is_number(cell),
+        };
         self.parts.iter().zip(&cells).all(fits).then_some(cells)
     }
 
@@ -332,7 +393,10 @@ fn timestamp(rest: &[u8]) -> usize {
     } else {
         0
     };
-    name + number(&rest[name..])
+    match number(&rest[name..]) {
+        0 => 0,
+        digits => name + digits,
+    }
 }
 
 /// The console consumer's text for a record of a message format without timestamps.

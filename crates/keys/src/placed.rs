@@ -37,6 +37,13 @@ pub enum PlacedBy {
     Unknown,
 }
 
+impl PlacedBy {
+    /// Whether known hashes lead from the keys to their partitions.
+    pub(crate) fn explains_keys(&self) -> bool {
+        matches!(self, Self::Client(..) | Self::TwoClients(..) | Self::BeforeAndAfter(..))
+    }
+}
+
 impl InferredPartitioning {
     /// The partitioner, if exactly one was identified.
     #[must_use]
@@ -136,8 +143,8 @@ pub fn placed(keys: &Keys, key_partitions: &KeyPartitions, asked: Option<u32>) -
 }
 
 /// Returns whether some client's partitioner maps each key to the partition it is paired with, and the match is
-/// unlikely to be chance.
-pub(crate) fn is_placed(pairs: &[(&[u8], u32)]) -> bool {
+/// unlikely to be chance, even if the caller makes `attempts` such tests.
+pub(crate) fn is_placed(pairs: &[(&[u8], u32)], attempts: usize) -> bool {
     let mut pairs = distinct(pairs.iter().copied());
     pairs.truncate(MAX_COMPARED);
     let Some(highest) = pairs
@@ -155,7 +162,9 @@ pub(crate) fn is_placed(pairs: &[(&[u8], u32)]) -> bool {
                 .iter()
                 .all(|(key, seen)| client.partition(key, n).is_none_or(|partition| partition == *seen))
         };
-        clients.iter().any(is_there) && is_significant(n, pairs.len(), tried)
+        // A rare client needs more evidence than a common one.
+        let rank = clients.iter().position(is_there).map(|index| index + 1);
+        rank.is_some_and(|rank| is_significant(n, pairs.len(), tried * rank * rank * attempts))
     })
 }
 

@@ -18,6 +18,8 @@ pub const DUMP_COMMAND: &str = "kafka-console-consumer.sh --bootstrap-server loc
 const MIN_ROWS: u64 = 20;
 /// The largest number of partitions that a warning lists.
 const MAX_LISTED: usize = 12;
+/// The numbers of lines that people ask `head` for.
+const USUAL_TOP_LISTS: [u64; 8] = [5, 10, 15, 20, 25, 30, 50, 100];
 
 /// A sign that a file does not represent the traffic of its topic.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -140,7 +142,7 @@ fn in_counts(import: &Import) -> Option<SampleBias> {
         return Some(SampleBias::NoRepeats);
     }
     let is_ranking = weights.is_sorted_by(|one, next| one >= next) && weights.last() > Some(&ONE);
-    (is_ranking && import.rows.is_multiple_of(5)).then_some(SampleBias::TopKeysOnly(import.rows))
+    (is_ranking && USUAL_TOP_LISTS.contains(&import.rows)).then_some(SampleBias::TopKeysOnly(import.rows))
 }
 
 /// An upper bound on the probability that `keys` random keys fall into only `used` of `total` partitions.

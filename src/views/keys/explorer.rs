@@ -1,12 +1,13 @@
 //! The state of the *Keys* view: the typed key, the user's imported data, and the metrics.
 
-use super::feed::{ImportTask, ImportUpdate, LayoutChoice, RowSource};
+use super::feed::{FinishedImport, ImportTask, ImportUpdate, LayoutChoice, RowSource};
+use super::import_check::FirstRecord;
 use crate::components::never_empty;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
 use partitura_keys::{
     ClientHash, Guess, Import, InferredPartitioning, KeyEncoding, KeyIndex, KeyPartitions, Keys, Layout, Partitioner,
-    PartitionerSource, placed,
+    PartitionerSource, Refusal, SampleBias, placed,
 };
 use partitura_run::intent::Intent;
 use partitura_scene::palette::mark_of_rank;
@@ -65,8 +66,12 @@ pub enum ExplorerMsg {
 }
 
 pub(super) struct ImportedData {
+    /// Empty if the data were refused, so that no metric rests on a misreading.
     pub(super) import: Import,
     pub(super) layout: Layout,
+    pub(super) refusal: Option<Refusal>,
+    pub(super) first_records: Vec<FirstRecord>,
+    pub(super) bias: Option<SampleBias>,
     /// Sentences that explain the effects of using these keys in a run.
     pub(super) effects: Vec<String>,
     /// Sentences about which clients wrote the data.
@@ -78,9 +83,14 @@ pub(super) struct ImportedData {
 }
 
 impl ImportedData {
-    fn new(import: Import, layout: Layout, chosen: Option<ClientHash>) -> Self {
+    fn new(import: Import, layout: Layout, refusal: Option<Refusal>, chosen: Option<ClientHash>) -> Self {
+        let first_records = FirstRecord::all(&import);
+        let import = if refusal.is_some() { Import::default() } else { import };
         let placed = placed(&import.keys, &import.key_partitions, None);
         let mut own = Self {
+            refusal,
+            first_records,
+            bias: SampleBias::find(&import, placed.as_ref()),
             effects: Vec::new(),
             writers: use_own::writers(&import, placed.as_ref()),
             partitioner: Partitioner::new(chosen, placed.as_ref()),
@@ -167,8 +177,12 @@ impl Explorer {
 
     /// Returns a sentence that names the source of the load bars.
     pub(super) fn about_bars(&self, props: &ExplorerProps) -> String {
-        match self.shown_own().filter(|_| self.has_metrics()) {
+        match self.shown_own() {
             None => "The keys of this run.".to_owned(),
+            Some(_) if !self.has_metrics() => "No keys were read from your data.".to_owned(),
+            Some(own) if own.bias.is_some() && own.in_file(self.partition_count(props)).is_some() => {
+                "Your data, in the partitions that the file names. It may not be a fair sample.".to_owned()
+            }
             Some(own) if own.in_file(self.partition_count(props)).is_some() => {
                 "Your data, in the partitions that the file names.".to_owned()
             }
@@ -224,11 +238,16 @@ impl Explorer {
                 self.problem = Some(problem);
             }
             ImportUpdate::Done(done) => {
-                let (import, layout, guess) = *done;
+                let FinishedImport {
+                    import,
+                    layout,
+                    guess,
+                    refusal,
+                } = *done;
                 self.reading = None;
                 self.guess = guess.or(self.guess.take());
-                self.problem = use_own::problem(&import, &layout);
-                self.own = Some(ImportedData::new(import, layout, self.partitioner));
+                self.problem = use_own::problem(&import, &layout).filter(|_| refusal.is_none());
+                self.own = Some(ImportedData::new(import, layout, refusal, self.partitioner));
             }
         }
     }

@@ -2,8 +2,8 @@
 
 use crate::browser::now_ms as now;
 use partitura_keys::{
-    Format, Guess, Import, Importer, Layout, check_binary_keys, detect, detect_as, detect_with_header, detect_written,
-    is_text,
+    Format, Guess, Import, Importer, Layout, LayoutSource, Refusal, check, detect, detect_as, detect_with_header,
+    detect_written,
 };
 use std::cell::Cell;
 use std::rc::Rc;
@@ -30,21 +30,29 @@ pub enum LayoutChoice {
     /// Uses this format, with or without a header row.
     Header(Format, bool),
     /// Uses the fields of this layout, and detects their encoding from the file.
-    Fields(Layout),
+    Fields(Box<Layout>),
     /// Uses exactly this layout.
-    By(Layout),
+    By(Box<Layout>),
 }
 
 impl LayoutChoice {
+    /// Whether the user has said where the key is.
+    fn source(&self) -> LayoutSource {
+        match self {
+            Self::As(Format::List | Format::Pattern(_)) | Self::Fields(_) | Self::By(_) => LayoutSource::Chosen,
+            Self::Guess | Self::As(_) | Self::Header(..) => LayoutSource::Detected,
+        }
+    }
+
     /// Returns the layout for a file that begins with `start`, and the detection result unless the layout was given in
     /// full.
     fn layout(self, start: &[u8]) -> (Layout, Option<Guess>) {
         let guess = match self {
-            LayoutChoice::By(layout) => return (layout, None),
+            LayoutChoice::By(layout) => return (*layout, None),
             LayoutChoice::Guess => detect(start),
             LayoutChoice::As(format) => detect_as(start, format),
             LayoutChoice::Header(format, has_header) => detect_with_header(start, format, has_header),
-            LayoutChoice::Fields(layout) => detect_written(start, layout),
+            LayoutChoice::Fields(layout) => detect_written(start, *layout),
         };
         (guess.layout.clone(), Some(guess))
     }
@@ -54,9 +62,17 @@ impl LayoutChoice {
 pub enum ImportUpdate {
     /// The bytes read, the total bytes, and the rows read.
     Progress(u64, u64, u64),
-    /// The import has finished. The guess is `None` if the layout was given.
-    Done(Box<(Import, Layout, Option<Guess>)>),
+    Done(Box<FinishedImport>),
     Failed(String),
+}
+
+pub struct FinishedImport {
+    pub(super) import: Import,
+    pub(super) layout: Layout,
+    /// `None` if the layout was given.
+    pub(super) guess: Option<Guess>,
+    /// Why the import cannot be trusted, if so.
+    pub(super) refusal: Option<Refusal>,
 }
 
 /// A handle to an import in progress. Dropping it cancels the import.
@@ -133,12 +149,10 @@ async fn import_rows(
         return Err("The file is larger than 1 GB, which is the limit.".to_owned());
     }
     let mut chunk = origin.chunk(0).await?;
-    let start = &chunk[..chunk.len().min(START_BYTES)];
-    check_binary_keys(start)?;
-    if !is_text(start) {
-        return Err("This is not a text file. Use CSV, JSON, the output of a tool, or a list of keys.".to_owned());
-    }
-    let (layout, guess) = how.layout(start);
+    let start = chunk[..chunk.len().min(START_BYTES)].to_vec();
+    let source = how.source();
+    let (layout, guess) = how.layout(&start);
+
     let mut importer = Importer::new(layout.clone());
     let mut from = 0;
     let mut since = now();
@@ -166,5 +180,13 @@ async fn import_rows(
         chunk = origin.chunk(from).await?;
         since = now();
     }
-    Ok(ImportUpdate::Done(Box::new((importer.finish(), layout, guess))))
+
+    let import = importer.finish();
+    let refusal = check(&start, &layout, source, &import).err();
+    Ok(ImportUpdate::Done(Box::new(FinishedImport {
+        import,
+        layout,
+        guess,
+        refusal,
+    })))
 }

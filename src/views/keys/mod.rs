@@ -3,6 +3,7 @@
 mod clients;
 mod explorer;
 mod feed;
+mod import_check;
 mod one_key;
 mod own_keys;
 mod rows;

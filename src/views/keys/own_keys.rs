@@ -2,6 +2,7 @@
 
 use super::explorer::{Explorer, ExplorerMsg, ImportedData};
 use super::feed::{LayoutChoice, RowSource};
+use super::import_check::{alert, import_check};
 use crate::components::button::button;
 use crate::components::data_table::{DataTable, TableCell, TableRow};
 use crate::components::icon::{Icon, icon_svg};
@@ -22,16 +23,15 @@ impl Explorer {
             <div class="keys-source">
                 { self.source_input(ctx) }
                 if self.reading.is_some() { { self.progress(ctx) } }
-                if let Some(problem) = &self.problem {
-                    <p class="keys-verdict warns" role="alert" data-testid="keys-problem">
-                        { icon_svg(Icon::Alert) }<span>{ problem }</span>
-                    </p>
-                }
+                if let Some(problem) = &self.problem { { alert("keys-problem", problem.into()) } }
                 if let Some(own) = &self.own {
+                    { import_check(ctx, own) }
                     { self.layout(ctx, own) }
-                    { self.assumption(ctx, own) }
-                    { summary(own) }
-                    { self.workload(ctx, own) }
+                    if own.refusal.is_none() {
+                        { self.assumption(ctx, own) }
+                        { summary(own) }
+                        { self.workload(ctx, own) }
+                    }
                 }
             </div>
         }
@@ -115,7 +115,7 @@ impl Explorer {
             let encoding = KeyEncoding::ALL.get(index.max(0) as usize).copied().unwrap_or_default();
             let mut layout = written.clone();
             layout.key_form.encoding = encoding;
-            ExplorerMsg::Read(LayoutChoice::By(layout))
+            ExplorerMsg::Read(LayoutChoice::By(Box::new(layout)))
         });
         let with = |to: fn(&mut Layout, Option<Field>)| {
             let layout = layout.clone();
@@ -125,7 +125,8 @@ impl Explorer {
                 let field = value.parse::<usize>().ok().and_then(|index| fields.get(index));
                 let mut layout = layout.clone();
                 to(&mut layout, field.map(|field| field.field.clone()));
-                ExplorerMsg::Read(LayoutChoice::Fields(layout))
+                layout.value.take_if(|value| *value == layout.key);
+                ExplorerMsg::Read(LayoutChoice::Fields(Box::new(layout)))
             })
         };
         let of = layout.format.clone();
@@ -234,7 +235,7 @@ impl Explorer {
         let layout = assumption.layout;
         let other = ctx
             .link()
-            .callback(move |_| ExplorerMsg::Read(LayoutChoice::By(layout.clone())));
+            .callback(move |_| ExplorerMsg::Read(LayoutChoice::By(Box::new(layout.clone()))));
         html! {
             <p class="keys-said" data-testid="keys-assumed">
                 { assumption.text }{ " " }
@@ -294,6 +295,7 @@ fn summary(own: &ImportedData) -> Html {
     html! {
         <>
             <p class="keys-said" data-testid="keys-summary">{ use_own::summary(&own.import) }{ "." }</p>
+            if let Some(other_lines) = own.import.other_lines() { <p class="keys-said">{ other_lines }</p> }
             { for own.writers.iter().map(|line| html! {
                 <p class="keys-said" data-testid="keys-writers">{ line }</p>
             }) }

@@ -8,8 +8,8 @@ use super::{Paste, Refusal, commands};
 use crate::cluster::{Cluster, KeySummary};
 use partitura_engine::setup::Setting;
 use partitura_keys::{
-    ClientHash, Field, FieldKind, Format, Guess, Import, Importer, KeyEncoding, Layout, ONE, Partitioner, SampleBias,
-    detect, detect_with_header, placed,
+    ClientHash, Field, FieldKind, Format, Guess, Import, Importer, KeyEncoding, Layout, LayoutSource, ONE, Partitioner,
+    SampleBias, check, detect, detect_with_header, placed,
 };
 
 /// The number of leading bytes from which the layout is guessed.
@@ -30,7 +30,7 @@ pub(super) fn read_with_title(bytes: &[u8], text: &str) -> Option<Result<Paste, 
         return None;
     }
     let guess = detect_with_header(start(bytes), Format::List, true);
-    Some(summary(&guess, &import(bytes, &guess)))
+    Some(checked(bytes, &guess, LayoutSource::Chosen, &import(bytes, &guess)))
 }
 
 /// Reads a text of record keys. Returns `None` if there is too little evidence that it contains keys.
@@ -42,7 +42,8 @@ pub(super) fn read(bytes: &[u8], text: &str) -> Option<Result<Paste, Refusal>> {
     let keys = || import.keys.ids().map(|key| import.keys.key(key));
     let is_other = |key: &str| LOG_LEVELS.contains(&key) || key.contains('.') && Setting::find(key).is_some();
     let is_sound = import.bad.total() * 5 <= import.rows && !keys().take(START_LINES).any(is_other);
-    (is_sound && keys().nth(1).is_some() && has_evidence(&guess, &import, &lines)).then(|| summary(&guess, &import))
+    (is_sound && keys().nth(1).is_some() && has_evidence(&guess, &import, &lines))
+        .then(|| checked(bytes, &guess, LayoutSource::Detected, &import))
 }
 
 fn start(bytes: &[u8]) -> &[u8] {
@@ -131,6 +132,13 @@ fn is_console_record(line: &str) -> bool {
             .is_some_and(|rest: &str| rest.starts_with(char::is_numeric))
     };
     names.into_iter().any(has_number) || line.starts_with("NO_TIMESTAMP")
+}
+
+fn checked(bytes: &[u8], guess: &Guess, source: LayoutSource, import: &Import) -> Result<Paste, Refusal> {
+    match check(start(bytes), &guess.layout, source, import) {
+        Ok(()) => summary(guess, import),
+        Err(refusal) => Err(Refusal::with_command(refusal.reason(), commands::KEYS)),
+    }
 }
 
 fn summary(guess: &Guess, import: &Import) -> Result<Paste, Refusal> {

@@ -2,8 +2,8 @@
 //! file.
 
 use partitura_keys::{
-    Ambiguity, DecimalMark, Field, Format, Guess, KeyEncoding, Layout, Pattern, detect, detect_as, detect_with_header,
-    detect_written,
+    DecimalMark, Field, Format, Guess, KeyEncoding, Layout, LayoutSource, Pattern, detect, detect_as,
+    detect_with_header, detect_written,
 };
 
 /// The arguments that describe the file.
@@ -98,9 +98,18 @@ fn decimal_mark(text: &str) -> Result<DecimalMark, String> {
 }
 
 impl LayoutArgs {
+    /// Whether the arguments say where the key is.
+    pub(super) fn source(&self) -> LayoutSource {
+        if self.key.is_some() || matches!(self.format, Some(Format::List | Format::Pattern(_))) {
+            LayoutSource::Chosen
+        } else {
+            LayoutSource::Detected
+        }
+    }
+
     /// Returns the layout of a file that begins with the bytes `start`, and any ambiguity that the arguments leave
     /// open. An error message is meant to follow the file's name.
-    pub(super) fn layout(&self, start: &[u8]) -> Result<(Layout, Option<Ambiguity>), String> {
+    pub(super) fn layout(&self, start: &[u8]) -> Result<Guess, String> {
         let guess = match (&self.format, self.header) {
             (None, None) => detect(start),
             (Some(format), None) => detect_as(start, format.clone()),
@@ -111,7 +120,12 @@ impl LayoutArgs {
         if let Some(name) = &self.key {
             layout.key = field(name, &guess)?;
             // A field that was guessed to have another role is now the key.
-            for slot in [&mut layout.weight, &mut layout.timestamp, &mut layout.partition] {
+            for slot in [
+                &mut layout.weight,
+                &mut layout.timestamp,
+                &mut layout.partition,
+                &mut layout.value,
+            ] {
                 slot.take_if(|field| *field == layout.key);
             }
         }
@@ -138,6 +152,10 @@ impl LayoutArgs {
             let mut other = doubt.layout.clone();
             self.apply_overrides(&mut other);
             if self.key.is_some() {
+                // Naming the key also accepts the format.
+                if other.format != layout.format {
+                    return false;
+                }
                 other.key.clone_from(&layout.key);
             }
             if self.weight.is_some() {
@@ -145,7 +163,11 @@ impl LayoutArgs {
             }
             other != layout
         });
-        Ok((layout, doubt))
+        Ok(Guess {
+            layout,
+            fields: guess.fields,
+            ambiguity: doubt,
+        })
     }
 
     /// Overrides `layout` with the options `--as`, `--null`, `--quotes` and `--decimal`.
@@ -227,6 +249,11 @@ pub(super) fn arguments(from: &Layout, to: &Layout) -> String {
         ));
     }
     arguments.join(" ")
+}
+
+/// Returns the argument that confirms a detected layout.
+pub(super) fn confirmation(layout: &Layout) -> String {
+    format!("--key {}", field_argument(&layout.key))
 }
 
 fn field_argument(field: &Field) -> String {

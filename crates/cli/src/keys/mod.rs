@@ -2,13 +2,13 @@
 
 mod layout;
 mod reading;
+mod refusal;
 mod report;
 
 use crate::end::Failure;
 use partitura_engine::client::producer::partitioner_class::NamedPartitioner;
-use partitura_keys::{
-    Ambiguity, ClientHash, Import, Importer, Layout, MAX_PARTITIONS, Partitioner, check_binary_keys, placed,
-};
+use partitura_keys::{ClientHash, Import, Importer, MAX_PARTITIONS, Partitioner, check, placed};
+use reading::Reading;
 use std::fs::File;
 use std::io::{self, Read, Write as _};
 use std::path::PathBuf;
@@ -56,7 +56,7 @@ Examples:
   partitura keys events.jsonl --key user.id --timestamp ts --salt 8 --top 3
   partitura keys orders.txt --format 'Topic %t [%p] at offset %o: key %k: %s' --as long
 
-Rows that cannot be read are counted and shown, and left out. Exit status: 0, also with such rows; 2 when the input is wrong.";
+A few unreadable rows (one, or up to 1 %) are listed and skipped. Exit status: 0 for an answer, 2 if the file is refused.";
 
 const JSON: &str = "
 
@@ -84,6 +84,8 @@ The object of --json. Weights are numbers as in the file; a share_permille is a 
   assumed, alternative  what was assumed about the file, and the arguments for the other reading; null if nothing was
   format, pattern, has_header, charset, key_field, key_encoding, weight_field, timestamp_field, partition_field
                         how the file was read
+  unused_columns        the columns of a table that have no part in the answer
+  first_records         the first three records: line, text, and the key, partition and weight read from it
   schema_ids, schema    the ids of the schemas with which the keys were written, and what a new one does
   bad_rows, bad, bad_shown, blank_lines, notices, more_lines
                         rows that could not be read, by reason and the first of them; lines that are none: empty ones, what a
@@ -141,7 +143,7 @@ impl Args {
 }
 
 pub(crate) fn keys(args: &Args) -> Result<(), Failure> {
-    let (layout, doubt, mut import) = read(args)?;
+    let (reading, mut import) = read(args)?;
     let placed = placed(
         &import.keys,
         &import.key_partitions,
@@ -149,7 +151,6 @@ pub(crate) fn keys(args: &Args) -> Result<(), Failure> {
     );
     let partitioner = Partitioner::new(args.partitioner, placed.as_ref());
     import.keys.set_partitioner(partitioner.hash);
-    let reading = reading::Reading::of(&layout, doubt.as_ref());
     let report = report::Report::of(args, reading, &import, placed.as_ref(), partitioner);
     let text = if args.json {
         serde_json::to_string_pretty(&report).map_err(|error| Failure::stdout(error.into()))? + "\n"
@@ -159,8 +160,8 @@ pub(crate) fn keys(args: &Args) -> Result<(), Failure> {
     io::stdout().lock().write_all(text.as_bytes()).map_err(Failure::stdout)
 }
 
-/// Detects the layout from the start of the file, and reads the whole file.
-fn read(args: &Args) -> Result<(Layout, Option<Ambiguity>, Import), Failure> {
+/// Detects the layout from the start of the file, reads the whole file, and checks the result.
+fn read(args: &Args) -> Result<(Reading, Import), Failure> {
     const START_BYTES: u64 = 64 << 10;
     let name = args.file.display();
     let cannot = |error: io::Error| Failure::BadInput(format!("{name}: cannot read it: {error}"));
@@ -169,23 +170,36 @@ fn read(args: &Args) -> Result<(Layout, Option<Ambiguity>, Import), Failure> {
     } else {
         Box::new(File::open(&args.file).map_err(cannot)?)
     };
+
     let mut start = Vec::new();
     file.by_ref()
         .take(START_BYTES)
         .read_to_end(&mut start)
         .map_err(cannot)?;
-    let (layout, doubt) = check_binary_keys(&start)
-        .and_then(|()| args.choice.layout(&start))
+    let guess = args
+        .choice
+        .layout(&start)
         .map_err(|message| Failure::BadInput(format!("{name}: {message}")))?;
-    let mut importer = Importer::new(layout.clone());
+
+    let mut importer = Importer::new(guess.layout.clone());
     importer.push(&start);
     let mut chunk = vec![0; START_BYTES as usize];
     loop {
         match file.read(&mut chunk) {
-            Ok(0) => return Ok((layout, doubt, importer.finish())),
+            Ok(0) => break,
             Ok(read) => importer.push(&chunk[..read]),
             Err(error) if error.kind() == io::ErrorKind::Interrupted => continue,
             Err(error) => return Err(cannot(error)),
         };
+    }
+    let import = importer.finish();
+
+    let reading = Reading::of(&guess, &import);
+    match check(&start, &guess.layout, args.choice.source(), &import) {
+        Ok(()) => Ok((reading, import)),
+        Err(refused) => Err(Failure::BadInput(format!(
+            "{name}: {}",
+            refusal::message(&refused, &guess.layout, &reading)
+        ))),
     }
 }

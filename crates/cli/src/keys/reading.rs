@@ -1,7 +1,8 @@
 //! The part of the report that says how the key file was parsed, and what was assumed if its layout was ambiguous.
 
 use super::layout::arguments;
-use partitura_keys::{Ambiguity, Charset, Field, Format, Layout};
+use super::report::quoted;
+use partitura_keys::{Charset, Field, Format, Guess, Import, SampleRecord, decimal};
 use serde::Serialize;
 use std::fmt::Write as _;
 
@@ -16,13 +17,49 @@ pub(super) struct Reading {
     weight_field: Option<String>,
     timestamp_field: Option<String>,
     partition_field: Option<String>,
+    unused_columns: Vec<String>,
     ask: Option<&'static str>,
     assumed: Option<String>,
     alternative: Option<String>,
+    first_records: Vec<FirstRecord>,
+}
+
+/// A record from the start of the file, and what was read from it.
+#[derive(Debug, Serialize)]
+struct FirstRecord {
+    line: u64,
+    text: String,
+    key: Option<String>,
+    partition: Option<u32>,
+    weight: Option<String>,
+}
+
+impl FirstRecord {
+    fn new(record: &SampleRecord, import: &Import) -> Self {
+        Self {
+            line: record.line.number,
+            text: record.line.excerpt.clone(),
+            key: record.key.map(|key| import.keys.key(key).to_owned()),
+            partition: record.partition,
+            weight: record.weight.map(decimal),
+        }
+    }
+
+    fn describe(&self) -> String {
+        let mut fields = vec![
+            self.key
+                .as_ref()
+                .map_or("no key".to_owned(), |key| format!("key {}", quoted(key))),
+        ];
+        fields.extend(self.partition.map(|partition| format!("partition {partition}")));
+        fields.extend(self.weight.as_ref().map(|weight| format!("weight {weight}")));
+        format!("  line {}: {}\n    → {}\n", self.line, self.text, fields.join(", "))
+    }
 }
 
 impl Reading {
-    pub(super) fn of(layout: &Layout, doubt: Option<&Ambiguity>) -> Self {
+    pub(super) fn of(guess: &Guess, import: &Import) -> Self {
+        let (layout, doubt) = (&guess.layout, guess.ambiguity.as_ref());
         let name = |field: &Field| field_name(&layout.format, field);
         Self {
             format: format_name(&layout.format),
@@ -41,17 +78,28 @@ impl Reading {
             weight_field: layout.weight.as_ref().map(name),
             timestamp_field: layout.timestamp.as_ref().map(name),
             partition_field: layout.partition.as_ref().map(name),
+            unused_columns: unused_columns(guess),
             ask: doubt.and_then(|doubt| doubt.question),
             assumed: doubt.map(|doubt| doubt.assumed.clone()),
             alternative: doubt.map(|doubt| arguments(layout, &doubt.layout)),
+            first_records: import
+                .first_records()
+                .iter()
+                .map(|record| FirstRecord::new(record, import))
+                .collect(),
         }
     }
 
     pub(super) fn text(&self) -> String {
+        let records: String = self.first_records.iter().map(FirstRecord::describe).collect();
+        [self.layout(), records, self.doubt()].concat()
+    }
+
+    fn layout(&self) -> String {
         let header = if self.has_header { " with a header" } else { "" };
         // A pattern already shows the position of each field.
         if let Some(pattern) = &self.pattern {
-            return format!("read as {pattern}{header}\n") + &self.doubt();
+            return format!("read as {pattern}{header}\n");
         }
         let mut text = format!("read as {}{header}: key {}", self.format, self.key_field);
         if self.key_encoding != "text" {
@@ -66,8 +114,11 @@ impl Reading {
                 let _ = write!(text, ", {what} {field}");
             }
         }
+        if !self.unused_columns.is_empty() {
+            let _ = write!(text, "; not used: {} (see --weight)", self.unused_columns.join(", "));
+        }
         text.push('\n');
-        text + &self.doubt()
+        text
     }
 
     /// Describes what was assumed about an ambiguous layout, and the arguments that select the alternative. Empty if
@@ -79,6 +130,16 @@ impl Reading {
         let ask = self.ask.map_or(String::new(), |ask| format!("question: {ask} "));
         format!("{ask}assumed: {assumed}; otherwise add {alternative}\n")
     }
+}
+
+fn unused_columns(Guess { layout, fields, .. }: &Guess) -> Vec<String> {
+    if !matches!(layout.format, Format::Delimited(_)) {
+        return Vec::new();
+    }
+    let roles = [&layout.weight, &layout.timestamp, &layout.partition, &layout.value];
+    let used: Vec<&Field> = roles.into_iter().flatten().chain([&layout.key]).collect();
+    let unused = fields.iter().filter(|column| !used.contains(&&column.field));
+    unused.map(|column| column.name.clone()).collect()
 }
 
 fn format_name(format: &Format) -> &'static str {

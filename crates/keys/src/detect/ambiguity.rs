@@ -17,17 +17,17 @@ pub struct Ambiguity {
     pub layout: Layout,
 }
 
-/// Returns the ambiguity of a file with a single field per record. That field is usually the value, not the key.
-pub(super) fn no_key(layout: &Layout) -> Ambiguity {
-    Ambiguity {
-        question: Some("is this the key, or the value?"),
-        assumed: "this is the key; kafka-console-consumer writes keys only with print.key=true".to_owned(),
+/// Returns the ambiguity of JSON that has no field for the record's key. Such a file usually has only the values.
+pub(super) fn of_json_key(key: &Column, layout: &Layout) -> Option<Ambiguity> {
+    (!names::is_key(&key.name)).then(|| Ambiguity {
+        question: Some("no field is named key, so what does the producer use?"),
+        assumed: format!("{} is the key", key.name),
         otherwise: "each line is a key".to_owned(),
         layout: Layout {
             charset: layout.charset,
             ..Layout::list()
         },
-    }
+    })
 }
 
 /// Detects the decimal mark of the weights and sets it in `layout`. Returns the ambiguity about the weights, if any.

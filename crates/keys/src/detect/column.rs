@@ -48,6 +48,12 @@ impl Column {
         (distinct(self.texts()).len(), self.texts().count())
     }
 
+    /// Returns whether some values come again and again, as keys do.
+    pub(super) fn repeats(&self) -> bool {
+        let (distinct, all) = self.distinct();
+        distinct * 4 <= all * 3
+    }
+
     /// Returns whether each value occurs only once.
     pub(super) fn is_distinct(&self) -> bool {
         let (distinct, all) = self.distinct();
@@ -105,7 +111,7 @@ fn of_pattern(start: &Start, pattern: &Pattern, has_header: Option<bool>) -> Vec
     let records = start
         .text
         .split(pattern.end())
-        .map(|record| record.trim_matches(['\n', '\r']));
+        .map(|record| record.trim_start_matches(['\n', '\r']).trim_end_matches('\r'));
     let records = records
         .filter(|record| !record.is_empty())
         .skip(usize::from(has_header == Some(true)));
@@ -159,9 +165,12 @@ fn is_header(rows: &[Vec<String>]) -> bool {
     let Some((first, rest)) = rows.split_first() else {
         return false;
     };
-    let is_name = |cell: &String| !cell.trim().is_empty() && !is_number(cell) && parse_timestamp(cell).is_none();
+    let is_name = |cell: &String| {
+        !cell.trim().is_empty() && !cell.contains([':', '\t']) && !is_number(cell) && parse_timestamp(cell).is_none()
+    };
     let distinct = first.iter().enumerate().all(|(i, cell)| !first[..i].contains(cell));
-    if !distinct || !first.iter().all(is_name) {
+    let recurs = rest.iter().any(|row| row.first() == first.first() && row != first);
+    if recurs || !distinct || !first.iter().all(is_name) {
         return false;
     }
     let of_data = |column: usize| {

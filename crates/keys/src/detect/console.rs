@@ -122,7 +122,8 @@ fn unnamed(rests: &[&str], separator: &str) -> Vec<FieldKind> {
         let name = rest.split([':', ' ', '\t']).next().unwrap_or_default();
         is_none(rest) || !name.is_empty() && rest[name.len()..].starts_with(':')
     };
-    let has_headers = rests.iter().any(is_none) || usual > 1 && !separator.contains(':') && rests.iter().all(is_header);
+    let is_countable = separator == "\t" || is_json && !separator.contains(':');
+    let has_headers = rests.iter().any(is_none) || usual > 1 && is_countable && rests.iter().all(is_header);
     let value = if is_json {
         FieldKind::JsonValue
     } else {

@@ -31,7 +31,7 @@ fn in_front(start: &Start) -> Option<Pattern> {
         lines.push(Counted {
             width: line.len() - rest.len(),
             is_padded: number.len() < line.len(),
-            count: count.parse().ok()?,
+            count: count.parse().ok().filter(|count| *count > 0)?,
             rest: rest.strip_prefix(' ')?,
         });
     }
@@ -60,7 +60,7 @@ fn in_front(start: &Start) -> Option<Pattern> {
 fn behind(start: &Start) -> Option<Pattern> {
     let counted = start.lines().map(|line| {
         let (key, count) = line.rsplit_once(' ')?;
-        Some((count.parse().ok()?, key))
+        Some((count.parse().ok().filter(|count| *count > 0)?, key))
     });
     is_in_order(&counted.collect::<Option<Vec<_>>>()?).then(|| Pattern::parse("%k %c").ok())?
 }

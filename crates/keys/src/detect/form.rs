@@ -11,7 +11,7 @@ use crate::schema_id::schema_id;
 use std::borrow::Cow;
 
 /// The texts that tools write for a record without a key.
-const NULLS: [&str; 8] = ["null", "NULL", "(null)", "<null>", "None", "nil", "\\N", "undefined"];
+const NULLS: [&str; 7] = ["null", "NULL", "(null)", "<null>", "None", "nil", "\\N"];
 
 /// Returns whether a text stands for a missing key.
 pub(super) fn is_null(text: &str) -> bool {
@@ -63,7 +63,14 @@ impl<'a> KeySample<'a> {
             .iter()
             .map(|(key, partition)| (key.as_slice(), *partition))
             .collect();
-        !pairs.is_empty() && is_placed(&pairs)
+        // Text is the usual case. Each other encoding is one of several attempts, and is far less likely.
+        let attempts = match form.encoding {
+            KeyEncoding::Text => 1,
+            KeyEncoding::Int | KeyEncoding::Long => 10,
+            _ if self.looks_like(form.encoding, form) => 1,
+            _ => 1000,
+        };
+        is_placed(&pairs, attempts)
     }
 
     fn is_mostly(&self, form: &KeyForm, is: impl Fn(&str) -> bool) -> bool {
@@ -80,62 +87,45 @@ impl<'a> KeySample<'a> {
             .into_iter()
             .find(|null| has(null))
             .filter(|_| !layout.format.is_json());
-        let none = known.or_else(|| self.scattered()).or_else(|| has("").then_some(""))?;
-        let is_empty = none.is_empty();
-        let form = |none: Option<&str>| KeyForm {
-            none: none.map(str::to_owned),
-            ..layout.key_form.clone()
+        let none = known.or_else(|| self.placeholder()).or_else(|| has("").then_some(""))?;
+
+        let (text, otherwise) = match none {
+            "" => ("an empty field".to_owned(), "the empty key"),
+            _ => (format!("“{none}”"), "a key"),
         };
-        // Records with the empty key are all in one partition; records without a key are in several.
-        let with = form(Some(none));
-        let without = form(None);
-        let is_key = is_empty && self.count(none) > 1 && self.partitions_of(none) == 1 && self.is_placed(&without);
-        let text = if is_empty {
-            "an empty field".to_owned()
-        } else {
-            format!("“{none}”")
-        };
-        let missing = format!("{text} means no key");
-        let key = if is_empty {
-            format!("{text} is the empty key")
-        } else {
-            format!("{text} is a key")
-        };
-        let (chosen, other, assumed, otherwise) = if is_key {
-            (without, with, key, missing)
-        } else {
-            (with, without, missing, key)
-        };
-        layout.key_form = chosen;
+        let as_key = layout.clone();
+        layout.key_form.none = Some(none.to_owned());
         Some(Ambiguity {
-            question: is_key.then_some("is an empty field the empty key, or no key?"),
-            assumed,
-            otherwise,
-            layout: Layout {
-                key_form: other,
-                ..layout.clone()
-            },
+            question: self
+                .stays_in_one_partition(none)
+                .then_some("the first records without a key are all in one partition: do they share a key?"),
+            assumed: format!("{text} means no key"),
+            otherwise: format!("{text} is {otherwise}"),
+            layout: as_key,
         })
     }
 
-    fn count(&self, wanted: &str) -> usize {
-        self.rows.iter().filter(|(text, _)| *text == wanted).count()
+    /// Whether a text is placed like a key. A missing id that became the string "null" is a classic hot key.
+    fn stays_in_one_partition(&self, wanted: &str) -> bool {
+        const MIN_RECORDS: usize = 10;
+        let rows = self.rows.iter().filter(|(text, _)| *text == wanted);
+        let partitions: Vec<u32> = rows.filter_map(|(_, partition)| *partition).collect();
+        partitions.len() >= MIN_RECORDS && distinct(partitions).len() == 1
     }
 
-    /// Counts the partitions in which a text occurs.
-    fn partitions_of(&self, wanted: &str) -> usize {
-        let of = self.rows.iter().filter(|(text, _)| *text == wanted);
-        distinct(of.filter_map(|(_, partition)| *partition)).len()
-    }
-
-    /// Finds the one text that is in many partitions while each other text is in one. That text means "no key". (Two
-    /// clients that disagree about a key put it into only two partitions.)
-    fn scattered(&self) -> Option<&'a str> {
-        let rows = self.rows.iter().filter(|row| row.1.is_some());
-        let texts = distinct(rows.map(|(text, _)| *text));
-        let mut scattered = texts.iter().filter(|text| self.partitions_of(text) > 1);
-        let found = scattered.next()?;
-        (scattered.next().is_none() && texts.len() > 2 && self.partitions_of(found) > 2).then_some(found)
+    /// Finds a custom `null.literal`, such as `-` or `(none)`. It is in more partitions than two clients can explain.
+    fn placeholder(&self) -> Option<&'a str> {
+        let is_scattered = |wanted: &&str| {
+            let rows = self.rows.iter().filter(|(text, _)| text == wanted);
+            distinct(rows.filter_map(|(_, partition)| *partition)).len() > 2
+        };
+        let texts = distinct(self.rows.iter().map(|(text, _)| *text));
+        let scattered: Vec<&str> = texts.into_iter().filter(is_scattered).collect();
+        // A hot key that a custom partitioner spreads is scattered, too.
+        match scattered[..] {
+            [text] if text == "-" || text.starts_with(['(', '<']) => Some(text),
+            _ => None,
+        }
     }
 
     /// Finds out whether quotes around the keys are part of the keys.
@@ -182,7 +172,7 @@ impl<'a> KeySample<'a> {
                 .filter(|encoding| *encoding != KeyEncoding::Text)
         };
         let placed = || others().find(|encoding| self.is_placed(&by(*encoding)));
-        let (encoding, is_certain) = if self.is_placed(&text) {
+        let (encoding, is_certain) = if self.is_placed(&text) && !self.looks_like(KeyEncoding::Escaped, &text) {
             return None;
         } else if let Some(encoding) = placed() {
             (encoding, true)
@@ -233,10 +223,11 @@ impl<'a> KeySample<'a> {
                     || has(|text| text.contains(|char: char| char.is_ascii_uppercase() || char == '='))
                         && stands_for(is_text)
             }
-            KeyEncoding::Escaped => self.is_mostly(form, |text| {
-                let escapes = ["\\x0", "\\u00", "\\0"];
-                escapes.iter().any(|escape| text.contains(escape)) && encoding.bytes(text).is_ok()
-            }),
+            KeyEncoding::Escaped => {
+                // In a JSON key, `\u00e4` is a part of the text.
+                let has_escapes = has(|text| text.contains("\\x") || text.starts_with('\\'));
+                has_escapes && stands_for(|_| true)
+            }
             KeyEncoding::Text | KeyEncoding::Int | KeyEncoding::Long | KeyEncoding::Uuid => false,
         }
     }

@@ -96,7 +96,7 @@ impl DetectedFormat {
             .unwrap_or_else(|| Self {
                 format: Format::List,
                 has_header: Some(is_name_of_list(records)),
-                ambiguity: text::unclear(records),
+                ambiguity: None,
             })
     }
 }
@@ -146,5 +146,5 @@ fn is_name_of_list(lines: &[&str]) -> bool {
 fn is_header(line: &str) -> bool {
     let words = line.split(|char: char| !char.is_alphanumeric() && !matches!(char, '_' | '.'));
     let names: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
-    names.len() > 1 && names.iter().all(|name| names::is_usual(name))
+    !line.contains(['{', '\n']) && names.len() > 1 && names.iter().all(|name| names::is_usual(name))
 }

@@ -44,7 +44,7 @@ pub(super) fn are_keys(start: &Start) -> bool {
     let has = |begin: &str| fields.iter().any(|(path, _)| path.starts_with(begin));
     let is_of_connect = has("schema.") && has("payload") && !has("payload.op") && !has("payload.after");
     let different = distinct(lines.iter().copied());
-    let come_again = lines.len() > 3 && different.len() * 2 <= lines.len() && fields.len() <= MAX_OF_KEY;
+    let come_again = lines.len() > 3 && different.len() * 4 <= lines.len() * 3 && fields.len() <= MAX_OF_KEY;
     is_of_connect || come_again && !fields.iter().any(|(path, _)| names::is_key(path))
 }
 

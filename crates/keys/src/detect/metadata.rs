@@ -2,8 +2,9 @@
 
 use super::column::{Column, is_number};
 use super::form::is_null;
+use crate::distinct::distinct;
 use crate::pattern::FieldKind;
-use crate::placed::is_placed;
+use crate::placed::{MAX_GUESSED_PARTITIONS, is_placed};
 
 /// Infers the kind of each unnamed numeric column. The entry is `None` for other columns, and where the kind is
 /// unclear.
@@ -90,8 +91,11 @@ fn are_offsets(partitions: &[i64], offsets: &[i64]) -> bool {
             before => steps += usize::from(before.is_some()),
         }
     }
-    // A few steps can go up by chance.
-    steps >= 5
+    // A few steps can go up by chance. Offsets also go up for each key, if the keys are numbers.
+    let begins_low = partitions
+        .iter()
+        .any(|partition| *partition < MAX_GUESSED_PARTITIONS.into());
+    steps >= 5 && begins_low && distinct(partitions).len() <= distinct(offsets).len()
 }
 
 /// Returns whether the numbers go up by one, such as 7, 8, 9: the offsets of a single partition.
@@ -105,7 +109,9 @@ fn is_partition_of(column: &[i64], keys: &[String]) -> bool {
         .zip(keys)
         .filter(|(_, key)| !is_null(key))
         .map(|(number, key)| Some((key.as_bytes(), u32::try_from(*number).ok()?)));
-    pairs.collect::<Option<Vec<_>>>().is_some_and(|pairs| is_placed(&pairs))
+    pairs
+        .collect::<Option<Vec<_>>>()
+        .is_some_and(|pairs| is_placed(&pairs, 1))
 }
 
 #[cfg(test)]

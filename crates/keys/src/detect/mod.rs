@@ -7,6 +7,7 @@ mod counted;
 mod form;
 mod format;
 mod json;
+mod key_field;
 mod metadata;
 mod names;
 mod numbers;
@@ -19,8 +20,7 @@ mod template;
 mod text;
 
 use crate::layout::{DecimalMark, Field, Format, KeyForm, Layout};
-use crate::pattern::FieldKind;
-use ambiguity::{no_key, of_weight};
+use ambiguity::{of_json_key, of_weight};
 use column::{Column, columns};
 use form::KeySample;
 use format::{DetectedFormat, FormatAmbiguity};
@@ -28,6 +28,8 @@ use roles::Roles;
 use start::Start;
 
 pub use ambiguity::Ambiguity;
+pub(crate) use key_field::is_key_field_unclear;
+pub(crate) use template::is_label;
 
 /// The number of samples per field.
 const MAX_SAMPLES: usize = 5;
@@ -135,6 +137,9 @@ fn guess(start: &Start, format: Format, has_header: Option<bool>) -> Guess {
         value: roles.value(&columns),
     };
     let mut guess = written(&columns, layout);
+    if let Some(key) = roles.key.filter(|_| guess.layout.format.is_json()) {
+        guess.ambiguity = of_json_key(&columns[key], &guess.layout).or(guess.ambiguity);
+    }
     if let (None, Some(key), Some(other)) = (&guess.ambiguity, roles.key, roles.other_key) {
         let named = |index: usize| format!("{} is the key", columns[index].name.trim());
         let with_other = Layout {
@@ -158,16 +163,10 @@ fn written(columns: &[Column], mut layout: Layout) -> Guess {
     let partition = layout.partition.as_ref().and_then(column);
     layout.key_form = KeyForm::default();
     let of_key = key.and_then(|key| KeySample::new(key, partition).read_into(&mut layout));
-    // Values seldom repeat, so a text that repeats is the key.
-    let is_value = |column: &&Column| {
-        let (distinct, all) = column.distinct();
-        matches!(column.kind, Some(FieldKind::Value | FieldKind::JsonValue)) && 2 * distinct > all
-    };
-    let of_value = key.filter(is_value).map(|_| no_key(&layout));
     let of_numbers = of_weight(columns, &mut layout);
     Guess {
         fields: columns.iter().map(FieldGuess::from_column).collect(),
-        ambiguity: of_value.or(of_key).or(of_numbers),
+        ambiguity: of_key.or(of_numbers),
         layout,
     }
 }

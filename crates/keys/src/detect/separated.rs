@@ -26,7 +26,10 @@ pub(super) fn format(start: &Start) -> Option<Format> {
             best = Some((score, separator));
         }
     }
+    let begins_with_number = start.text.starts_with(|char: char| char.is_ascii_digit());
     match best {
+        // Binary values contain quotes and line ends, which a CSV reader would act on. A pattern reads these.
+        Some(((_, columns), b'\t')) if start.text.contains('\0') && (columns == 2 || begins_with_number) => None,
         Some((_, separator)) if has_own_quotes(start, separator) => {
             let value = (char::from(separator).to_string(), FieldKind::Value);
             Some(Format::Pattern(Pattern::from_parts(

@@ -37,9 +37,10 @@ fn is_json(value: &str) -> bool {
     !(value.starts_with('[') && is_number) && serde_json::from_str::<IgnoredAny>(value).is_ok()
 }
 
-/// Returns whether a character can separate fields. Letters, digits, quotes and `{` cannot.
+/// Returns whether a character can separate fields. Letters, digits, quotes and `{` cannot, nor can the zero byte that
+/// begins most binary keys.
 pub(super) fn is_separator_char(char: char) -> bool {
-    !char.is_alphanumeric() && !matches!(char, '"' | '\'' | '{')
+    !char.is_alphanumeric() && !matches!(char, '"' | '\'' | '{' | '\0')
 }
 
 /// Finds the record terminator, which is usually a line end.

@@ -3,6 +3,7 @@
 use super::metadata;
 use super::skeleton::{common_start, is_separator_char};
 use crate::pattern::FieldKind;
+use crate::placed::MAX_GUESSED_PARTITIONS;
 
 /// The maximum number of numeric fields on one side of a key.
 const MAX: usize = 5;
@@ -111,13 +112,19 @@ impl Peeled {
         let known = partitions.into_iter().map(<[i64]>::to_vec);
         let columns: Vec<Vec<i64>> = known.chain(parsed(&self.numbers)).collect();
         let found = &metadata::of_numbers(&columns, &self.rests)[usize::from(partitions.is_some())..];
-        let mut has_partition = partitions.is_some() || found.contains(&Some(FieldKind::Partition));
-        let mut otherwise = || match std::mem::replace(&mut has_partition, true) {
-            true => FieldKind::Other,
-            false => FieldKind::Partition,
-        };
-        let is_telling = found.iter().any(Option::is_some);
-        is_telling.then(|| found.iter().map(|what| what.unwrap_or_else(&mut otherwise)).collect())
+        if found.iter().all(Option::is_none) {
+            return None;
+        }
+
+        let mut kinds: Vec<FieldKind> = found.iter().map(|kind| kind.unwrap_or(FieldKind::Other)).collect();
+        if partitions.is_none() && !kinds.contains(&FieldKind::Partition) {
+            let is_small = |column: &[i64]| column.iter().all(|number| *number < MAX_GUESSED_PARTITIONS.into());
+            let mut unknown = (0..kinds.len()).filter(|index| found[*index].is_none());
+            if let Some(index) = unknown.find(|index| is_small(&columns[*index])) {
+                kinds[index] = FieldKind::Partition;
+            }
+        }
+        Some(kinds)
     }
 }
 

@@ -29,6 +29,24 @@ const LABELS: [(&str, FieldKind); 16] = [
     ("headers", FieldKind::Headers),
 ];
 
+/// Returns whether a word is one of the labels, and not an abbreviation, which could be anything.
+pub(crate) fn is_label(word: &str) -> bool {
+    let mut labels = LABELS
+        .iter()
+        .map(|(label, _)| *label)
+        .chain(["CreateTime", "LogAppendTime", "NO_HEADERS"]);
+    word.len() > 2 && labels.any(|label| label.eq_ignore_ascii_case(word))
+}
+
+/// Returns the kind of field that the last word of `text` announces.
+pub(super) fn label_in(text: &str) -> Option<FieldKind> {
+    let word = text
+        .rsplit(|char: char| !char.is_alphabetic())
+        .find(|word| !word.is_empty())?;
+    let known = LABELS.into_iter().find(|(label, _)| word.eq_ignore_ascii_case(label));
+    known.map(|(_, kind)| kind)
+}
+
 /// A field found in an example record. Its positions are byte offsets.
 #[derive(Clone, Copy, Debug)]
 struct FieldMatch {

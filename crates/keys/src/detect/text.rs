@@ -1,10 +1,8 @@
 //! Lines with a key and a value that can be any text.
 
-use super::format::FormatAmbiguity;
 use super::skeleton::{closing_brackets, is_separator_char};
 use super::split::{Parts, key_and_numbers};
 use crate::distinct::distinct;
-use crate::layout::Format;
 use crate::pattern::{FieldKind, Pattern};
 
 /// Finds the pattern of these records, which end with `end`. Either numbers in them are metadata that a tool wrote, or
@@ -85,26 +83,6 @@ pub(super) fn separator<'a>(texts: &[&'a str]) -> Option<&'a str> {
     None
 }
 
-/// Returns an ambiguity if lines that look like keys may contain a value after a common character: `cart-1:hello`. In
-/// that case the text before the character repeats, but the whole line does not.
-pub(super) fn unclear(records: &[&str]) -> Option<FormatAmbiguity> {
-    let count = records.len();
-    let between = [":", "=", ",", ";", " "].into_iter().find(|between| {
-        let keys = records.iter().filter_map(|record| Some(record.split_once(between)?.0));
-        keys.clone().count() * 20 >= count * 19 && (2..=count / 3).contains(&distinct(keys).len())
-    })?;
-    let pattern = Pattern::from_parts(
-        vec![(String::new(), FieldKind::Key), (between.to_owned(), FieldKind::Value)],
-        "",
-    );
-    (distinct(records.iter().copied()).len() * 10 >= count * 9).then(|| FormatAmbiguity {
-        question: Some("is the whole line the key, or only its start?"),
-        assumed: "the whole line is the key".to_owned(),
-        otherwise: format!("the key ends at the first “{between}”"),
-        format: Format::Pattern(pattern),
-    })
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -138,16 +116,5 @@ mod tests {
             .collect();
         let records: Vec<&str> = records.iter().map(String::as_str).collect();
         assert_eq!(of(&records).unwrap(), "%T %o %k %s");
-    }
-
-    #[test]
-    fn a_colon_before_a_possible_value_is_a_doubt() {
-        let records: Vec<String> = (0..20).map(|i| format!("cart-{}:order {i}", i % 4)).collect();
-        let records: Vec<&str> = records.iter().map(String::as_str).collect();
-        let doubt = unclear(&records).unwrap();
-        assert!(doubt.question.is_some() && doubt.otherwise.ends_with("“:”"));
-        let users: Vec<String> = (0..20).map(|i| format!("user:{i}")).collect();
-        assert!(unclear(&users.iter().map(String::as_str).collect::<Vec<_>>()).is_none());
-        assert!(unclear(&["eu:1", "us:2", "eu:1", "us:2", "eu:1", "us:2", "eu:1", "us:2"]).is_none());
     }
 }

@@ -154,7 +154,7 @@ impl BadRows {
 }
 
 /// Returns the start of a row on one line.
-fn excerpt(row: &[u8]) -> String {
+pub(super) fn excerpt(row: &[u8]) -> String {
     // A character has at most four bytes, so these bytes contain one character more than the excerpt.
     let start = String::from_utf8_lossy(&row[..row.len().min(4 * EXCERPT_CHARS + 4)]);
     let mut shown: String = start.trim_end().chars().take(EXCERPT_CHARS).collect();

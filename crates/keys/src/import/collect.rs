@@ -3,7 +3,7 @@
 use super::bad::BadKind;
 use super::pattern_rows::{NoRecord, PatternRows};
 use super::row::{RawKey, RowFields};
-use super::{Import, Progress, TimeSpan, json};
+use super::{Import, Progress, SampleRecord, SourceLine, TimeSpan, json};
 use crate::key_encoding::KeyEncoding;
 use crate::keys::{KeyIndex, Keys, hash_of};
 use crate::layout::{Format, KeyForm, Layout};
@@ -60,9 +60,12 @@ impl Collector {
                         }
                     })
                 }
+                Err(NoRecord::MoreJson) => return self.continue_value(row),
                 Err(NoRecord::More) => {
-                    self.import.more_lines += 1;
-                    return self.count_value(row.len() as u64 + 1);
+                    self.import
+                        .first_continuation
+                        .get_or_insert_with(|| SourceLine::new(line, row));
+                    return self.continue_value(row);
                 }
                 Err(NoRecord::Notice) => return self.notice(),
                 Err(NoRecord::Unknown) => Err(BadKind::MissingField),
@@ -113,15 +116,16 @@ impl Collector {
 
     fn row(&mut self, line: u64, row: &[u8], picked: Result<RowFields<'_>, BadKind>) {
         self.import.rows += 1;
-        if let Err(kind) = picked.and_then(|picked| self.count(&picked)) {
+        if let Err(kind) = picked.and_then(|picked| self.count(line, row, &picked)) {
             self.import.bad.add(line, kind, row);
         }
     }
 
     /// Counts a row, or returns an error and counts nothing.
-    fn count(&mut self, picked: &RowFields<'_>) -> Result<(), BadKind> {
+    fn count(&mut self, line: u64, row: &[u8], picked: &RowFields<'_>) -> Result<(), BadKind> {
         let weight = picked.weight(self.layout.decimal_mark)?;
         let at_us = picked.at_us()?;
+        let known_keys = self.import.keys.len();
         let key = match &picked.key {
             Some(RawKey::Text(text)) => key_of(text, &self.layout.key_form)
                 .map(|text| self.intern(&text))
@@ -129,6 +133,7 @@ impl Collector {
             Some(RawKey::Bytes(bytes)) => Some(self.intern_bytes(bytes)?),
             None => None,
         };
+
         match key {
             Some(at) => self.import.keys.count(at, weight),
             None => self.import.without_key.add(weight),
@@ -140,6 +145,15 @@ impl Collector {
         if picked.value_bytes > 0 && picked.weight.is_none() {
             self.count_value(picked.value_bytes);
         }
+        if self.import.samples(self.import.keys.len() > known_keys) {
+            self.import.sample.push(SampleRecord {
+                line: SourceLine::new(line, row),
+                key,
+                partition: self.latest_partition,
+                weight: picked.weight.is_some().then_some(weight),
+            });
+        }
+
         if let Some(at_us) = at_us {
             let times = self.import.times.get_or_insert(TimeSpan {
                 first_us: at_us,
@@ -151,6 +165,11 @@ impl Collector {
             times.rows += 1;
         }
         Ok(())
+    }
+
+    fn continue_value(&mut self, row: &[u8]) {
+        self.import.more_lines += 1;
+        self.count_value(row.len() as u64 + 1);
     }
 
     /// Adds to the size of the latest record's value.

@@ -10,6 +10,7 @@ mod notice;
 mod number;
 mod pattern_rows;
 mod row;
+mod sample;
 mod timestamp;
 mod value_end;
 
@@ -21,6 +22,7 @@ pub(crate) use json::fields as json_fields;
 pub(crate) use notice::is_notice;
 pub(crate) use number::parse_weight;
 pub(crate) use pattern_rows::PatternRows;
+pub use sample::{SampleRecord, SourceLine};
 pub(crate) use timestamp::parse_timestamp;
 pub(crate) use value_end::value_end;
 
@@ -32,6 +34,7 @@ use collect::Collector;
 use delimited::Delimited;
 use json_values::JsonValues;
 use lines::Lines;
+use partitura_format::counted;
 
 /// The largest size of a row, in bytes. That is enough for a record of Kafka's default maximum (1 MB) in hexadecimal or
 /// with escapes. A quote that is still open after this size is not the start of a quoted field.
@@ -85,6 +88,10 @@ pub struct Import {
     pub notices: u64,
     /// The number of lines that continue the previous row's value. These do not count as rows.
     pub more_lines: u64,
+    /// The first line that was added to a value only because it does not look like a record.
+    pub(crate) first_continuation: Option<SourceLine>,
+    /// The first records, and then the first record of each further key, up to a limit.
+    pub(crate) sample: Vec<SampleRecord>,
     /// The time range of the rows, if the layout has a timestamp.
     pub times: Option<TimeSpan>,
     /// Bytes read.
@@ -96,6 +103,25 @@ impl Import {
     #[must_use]
     pub fn good_rows(&self) -> u64 {
         self.keys.total().rows + self.without_key.rows
+    }
+
+    /// Accounts for the lines that are not rows, in a sentence; `None` if there are none.
+    #[must_use]
+    pub fn other_lines(&self) -> Option<String> {
+        let kinds = [
+            (
+                self.blank_lines,
+                "empty line",
+                " (in a list of keys from kcat, these are records without a key)",
+            ),
+            (self.more_lines, "line", " inside values"),
+            (self.notices, "message", " from the tool"),
+        ];
+        let present = kinds.into_iter().filter(|(count, ..)| *count > 0);
+        let phrases: Vec<String> = present
+            .map(|(count, noun, detail)| counted(count, noun) + detail)
+            .collect();
+        (!phrases.is_empty()).then(|| format!("Not counted as rows: {}.", phrases.join(", ")))
     }
 
     /// The number of rows per second, in thousandths: the intervals between the rows, divided by the time from the

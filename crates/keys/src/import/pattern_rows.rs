@@ -14,15 +14,17 @@ pub(crate) struct PatternRows {
     json_at_end: Option<usize>,
     /// The index of the field with the size of the value.
     value_length: Option<usize>,
-    /// Whether there was a record, so that a line can continue its value.
-    after_record: bool,
+    /// Whether there was a record, and its value is not complete JSON.
+    value_may_continue: bool,
     /// Whether the last value is a JSON value that continues on the next line.
     unfinished_json: bool,
 }
 
 /// The reason why a line is not a record.
 pub(super) enum NoRecord {
-    /// The line continues the previous value.
+    /// The line belongs to a JSON value that is still open.
+    MoreJson,
+    /// The line does not fit the pattern, but may continue the previous value.
     More,
     /// The line is a message of the tool.
     Notice,
@@ -38,7 +40,7 @@ impl PatternRows {
             json_at_end: index_of(FieldKind::JsonValue).filter(|value| value + 1 == pattern.fields().len()),
             value_length: index_of(FieldKind::ValueLength),
             pattern,
-            after_record: false,
+            value_may_continue: false,
             unfinished_json: false,
         }
     }
@@ -56,17 +58,22 @@ impl PatternRows {
     pub(super) fn line<'a>(&mut self, line: &'a [u8]) -> Result<Cells<'a>, NoRecord> {
         // The inner lines of a JSON value are indented.
         if self.unfinished_json && matches!(line.first(), Some(b' ' | b'\t' | b'}' | b']')) {
-            return Err(NoRecord::More);
+            self.unfinished_json = !matches!(line, b"}" | b"]");
+            return Err(NoRecord::MoreJson);
         }
         let Some(cells) = self.pattern.cut(line) else {
-            let continues = self.after_record && self.pattern.ends_with_value();
+            let continues = self.value_may_continue && self.pattern.ends_with_value() && !self.pattern.begins(line);
             return Err(if continues { NoRecord::More } else { NoRecord::Unknown });
         };
+        if self.pattern.swallows_record(line) {
+            return Err(NoRecord::Unknown);
+        }
         if self.counted_key.is_some_and(|key| is_notice(cells[key])) {
             return Err(NoRecord::Notice);
         }
-        self.after_record = true;
         self.unfinished_json = self.json_at_end.is_some_and(|value| is_begun(cells[value]));
+        let is_json = self.json_at_end.is_some_and(|value| cells[value].starts_with(b"{"));
+        self.value_may_continue = self.unfinished_json || !is_json;
         Ok(cells)
     }
 }

@@ -49,16 +49,18 @@ impl<'a> RowFields<'a> {
             Err(BadKind::NotUtf8) if holds_bytes => RawKey::Bytes(bytes(&layout.key)?),
             key => RawKey::Text(key?),
         };
+        let value_bytes = match layout.value.as_ref().map(bytes) {
+            Some(Ok(value)) => value.len() as u64,
+            // In the output of a tool, a short row is the rest of a value, and has no key.
+            Some(Err(missing)) if !layout.has_header => return Err(missing),
+            _ => 0,
+        };
         Ok(Self {
             key: Some(key),
             weight: optional(&layout.weight)?,
             timestamp: optional(&layout.timestamp)?,
             partition: optional(&layout.partition).unwrap_or_default(),
-            value_bytes: layout
-                .value
-                .as_ref()
-                .and_then(|value| bytes(value).ok())
-                .map_or(0, |value| value.len() as u64),
+            value_bytes,
         })
     }
 

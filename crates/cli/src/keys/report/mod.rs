@@ -2,11 +2,13 @@
 
 mod text;
 
+pub(super) use text::quoted;
+
 use super::reading::Reading;
 use super::{Args, DEFAULT_PARTITIONS};
 use partitura_keys::{
     BadRow, ByteSkew, ClientHash, DUMP_COMMAND, Import, InferredPartitioning, KeyIndex, ONE, Partitioner, SaltWhich,
-    SampleBias, Shares, Tally, Weight, about_schema_id, disagreement, moved, salted, schema_ids, shares,
+    SampleBias, Shares, Tally, Weight, about_schema_id, decimal, disagreement, moved, salted, schema_ids, shares,
 };
 use serde::{Serialize, Serializer, ser::Error as _};
 use serde_json::value::RawValue;
@@ -19,6 +21,8 @@ pub(super) struct Report {
     blank_lines: u64,
     notices: u64,
     more_lines: u64,
+    #[serde(skip)]
+    other_lines: Option<String>,
     rows_without_key: u64,
     rows_per_s: Option<u64>,
     #[serde(serialize_with = "number")]
@@ -199,6 +203,7 @@ impl Report {
             blank_lines: import.blank_lines,
             notices: import.notices,
             more_lines: import.more_lines,
+            other_lines: import.other_lines(),
             rows_without_key: import.without_key.rows,
             rows_per_s: import.rows_per_s(),
             records_per_second: import
@@ -232,11 +237,17 @@ impl Report {
             now: Spread::of(in_file.as_ref().unwrap_or(&computed)),
             in_file: import.key_partitions.sentences(),
             large_key: ByteSkew::of_keys(keys)
-                .map(|skew| skew.sentence(&format!("The key {}", text::quoted(keys.key(skew.index))))),
+                .map(|skew| skew.sentence(&format!("The key {}", quoted(keys.key(skew.index))))),
             keys_in_several: import.key_partitions.keys_in_several(),
             partitioner: partitioner.hash.name(),
             partitioner_source: partitioner.source.name(),
-            about_partitioner: partitioner.sentence(keys),
+            about_partitioner: match (args.partitions, placed) {
+                (None, None) => format!(
+                    "The file names no partitions, so {DEFAULT_PARTITIONS} are assumed: set --partitions.\n{}",
+                    partitioner.sentence(keys)
+                ),
+                _ => partitioner.sentence(keys),
+            },
             computed: Spread::of(&computed),
             then: numbers.then.map(|then| RepartitionReport::of(import, numbers, then)),
             salted: args.salt.map(|shards| Salt::of(import, args, numbers.now, shards)),
@@ -335,10 +346,4 @@ fn clients(import: &Import, partitions: u32) -> Vec<Client> {
 fn number<S: Serializer>(digits: &Option<String>, serializer: S) -> Result<S::Ok, S::Error> {
     let raw = digits.clone().map(RawValue::from_string).transpose();
     raw.map_err(S::Error::custom)?.serialize(serializer)
-}
-
-/// Writes a weight without trailing zeros.
-fn decimal(weight: Weight) -> String {
-    let text = format!("{}.{:06}", weight / ONE, weight % ONE);
-    text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }

@@ -79,6 +79,9 @@ impl Report {
         for row in &self.bad_shown {
             let _ = writeln!(text, "  line {} {}: {}", row.line, row.reason, row.excerpt);
         }
+        if let Some(other_lines) = &self.other_lines {
+            let _ = writeln!(text, "{other_lines}");
+        }
         if let Some(warning) = &self.sample_warning {
             let _ = writeln!(text, "\nwarning: {warning}\n");
         }

@@ -4,8 +4,8 @@ use partitura_engine::client::producer::partitioner_class::NamedPartitioner;
 use partitura_engine::setup::{Setting, SettingKind};
 use partitura_format::{capitalised, counted, grouped, percent_exact, shortened};
 use partitura_keys::{
-    Ambiguity, ByteSkew, ClientHash, Field, Format, Guess, Import, InferredPartitioning, Layout, Workload,
-    about_schema_id, schema_ids, workload,
+    Ambiguity, ByteSkew, ClientHash, Field, Format, Guess, Import, InferredPartitioning, Layout, SampleRecord,
+    Workload, about_schema_id, decimal, schema_ids, workload,
 };
 
 /// The maximum number of keys in a workload. More would not fit into a link.
@@ -109,6 +109,15 @@ pub fn summary(import: &Import) -> String {
     text
 }
 
+/// Says what was read from a record: `key “cart-1”, P3`.
+pub fn record_reading(record: &SampleRecord, import: &Import) -> String {
+    let key = record.key.map(|key| shortened(import.keys.key(key), 60));
+    let mut fields = vec![key.map_or("no key".to_owned(), |key| format!("key “{key}”"))];
+    fields.extend(record.partition.map(|partition| format!("P{partition}")));
+    fields.extend(record.weight.map(|weight| format!("weight {}", decimal(weight))));
+    fields.join(", ")
+}
+
 /// Returns sentences about how a file's records were produced: the load of its partitions, which partitioner placed the
 /// keys, and whether the keys have a schema id.
 pub fn writers(import: &Import, placed: Option<&InferredPartitioning>) -> Vec<String> {
@@ -170,13 +179,6 @@ pub fn problem(import: &Import, layout: &Layout) -> Option<String> {
     let rows = grouped(import.rows);
     if !import.key_partitions.is_empty() {
         return None;
-    }
-    if import.bad.total() == import.rows {
-        let last = import.bad.kinds().last();
-        let reason = last.map_or("cannot be read", |(kind, _)| kind.reason());
-        return Some(format!(
-            "None of the {rows} rows can be used: each {reason}. Check the format."
-        ));
     }
     Some(format!(
         "None of the {rows} rows has a key in “{}”. Choose another field.",
@@ -305,12 +307,6 @@ mod tests {
             problem(&import(&csv(), ""), &csv()).as_deref(),
             Some("There are no rows.")
         );
-        let wrong = Layout {
-            key: Field::Column(7),
-            ..csv()
-        };
-        let told = problem(&import(&wrong, "a,1\nb,2\n"), &wrong).unwrap();
-        assert!(told.contains("None of the 2 rows"), "{told}");
         let json = Layout {
             format: Format::JsonLines,
             key: Field::Path("user.id".to_owned()),

@@ -1,0 +1,48 @@
+//! The message for a file that may have been misread.
+
+use super::layout::confirmation;
+use super::reading::Reading;
+use partitura_keys::{BadKind, DUMP_COMMAND, Layout, Problem, Refusal};
+
+const DESCRIBE_FORMAT: &str = "Describe a record with --format, as for kcat -f: --format '%p %k %s'.";
+
+/// Shows the first unexplained line, how the file was read, and the ways to get an answer.
+pub(super) fn message(refusal: &Refusal, layout: &Layout, reading: &Reading) -> String {
+    format!(
+        "{}\n  line {}: {}\n\n{}\n{}\nThis command makes a dump that needs no options:\n  {DUMP_COMMAND}",
+        refusal.reason(),
+        refusal.line.number,
+        refusal.line.excerpt,
+        reading.text(),
+        option(refusal.problem, layout)
+    )
+}
+
+/// Names the option that settles the problem.
+fn option(problem: Problem, layout: &Layout) -> String {
+    const ESCAPE_KEYS: &str = "Print binary keys with BytesDeserializer, or in hexadecimal for --as hex.";
+    if problem.can_be_overruled() {
+        return format!(
+            "{DESCRIBE_FORMAT}\nIf the keys above are correct, add {}.",
+            confirmation(layout)
+        );
+    }
+    let Problem::BadRows { first, .. } = problem else {
+        return ESCAPE_KEYS.to_owned();
+    };
+    let option = match first {
+        BadKind::NotUtf8 => ESCAPE_KEYS,
+        BadKind::NotAKey => "Choose a field inside it with --key.",
+        BadKind::BadWeight => "Choose another field with --weight, or add --weight none.",
+        BadKind::BadTimestamp => "Choose another field with --timestamp, or add --timestamp none.",
+        BadKind::TooManyKeys => "Take a smaller sample.",
+        BadKind::NotJson | BadKind::MissingField | BadKind::UnfinishedQuote | BadKind::RowTooLong => DESCRIBE_FORMAT,
+        BadKind::NotHex
+        | BadKind::NotBase64
+        | BadKind::NotInt
+        | BadKind::NotLong
+        | BadKind::NotUuid
+        | BadKind::NotEscaped => "Choose the encoding of the keys with --as.",
+    };
+    option.to_owned()
+}

@@ -1,0 +1,110 @@
+//! Checks that a layout explains the whole file, before any answer is given.
+//!
+//! Detection finds a layout in any text, so it can be wrong. Every line must be accounted for. The keys must then be
+//! confirmed by the user or by the file's partitions, or at least look like keys.
+
+mod binary;
+mod key_text;
+mod refusal;
+
+pub use refusal::{Problem, Refusal};
+
+use crate::charset::is_text;
+use crate::detect::is_key_field_unclear;
+use crate::import::{Import, SourceLine};
+use crate::keys::{KeyIndex, Weight};
+use crate::layout::{Format, Layout};
+use crate::placed::{PlacedBy, placed};
+
+/// A part of a file is significant if it is more than one in this many.
+const SIGNIFICANT: u64 = 100;
+
+/// Who has decided where the key is.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum LayoutSource {
+    /// The layout is a guess.
+    Detected,
+    /// The user has chosen the layout, so unusual keys are accepted.
+    Chosen,
+}
+
+/// Checks the `import` of a file that begins with the bytes `start`.
+///
+/// # Errors
+/// The first reason to believe that the file was misread.
+pub fn check(start: &[u8], layout: &Layout, source: LayoutSource, import: &Import) -> Result<(), Refusal> {
+    let placed_by = placed(&import.keys, &import.key_partitions, None).map(|placed| placed.by);
+
+    binary::check(layout, import, placed_by.as_ref())?;
+    check_bad_rows(import).map_err(|refusal| blame_binary(start, refusal))?;
+    if source == LayoutSource::Chosen {
+        return Ok(());
+    }
+
+    check_continuation_lines(layout, import)?;
+    // Misread keys would not hash to the partitions beside them.
+    if placed_by.as_ref().is_some_and(PlacedBy::explains_keys) {
+        return Ok(());
+    }
+
+    key_text::check(layout, import)?;
+    match import.first_records().first() {
+        Some(first) if is_key_field_unclear(start, layout, import) => {
+            Err(Refusal::new(Problem::UnclearKeyField, &first.line))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Bad rows are no random sample: they often share a key. A single one is tolerated, such as a truncated last line.
+fn check_bad_rows(import: &Import) -> Result<(), Refusal> {
+    let bad = import.bad.total();
+    let is_significant = bad >= import.good_rows() || bad > 1 && bad * SIGNIFICANT > import.rows;
+    match import.bad.shown().first() {
+        Some(first) if is_significant => Err(Refusal {
+            problem: Problem::BadRows {
+                bad,
+                rows: import.rows,
+                first: first.kind,
+            },
+            line: SourceLine {
+                number: first.line,
+                excerpt: first.excerpt.clone(),
+            },
+        }),
+        _ => Ok(()),
+    }
+}
+
+/// No option makes a picture or an archive readable.
+fn blame_binary(start: &[u8], mut refusal: Refusal) -> Refusal {
+    if !is_text(start) {
+        refusal.problem = Problem::Binary;
+    }
+    refusal
+}
+
+/// A value can span lines only if the start of the next record is unmistakable.
+fn check_continuation_lines(layout: &Layout, import: &Import) -> Result<(), Refusal> {
+    let (Format::Pattern(pattern), Some(line)) = (&layout.format, &import.first_continuation) else {
+        return Ok(());
+    };
+    // Text seldom has a tab or an arrow, except for indentation, which would look like an empty key.
+    let has_rare_separator = pattern.has_literal('\t') || pattern.text_before(1).len() > 2;
+    let has_empty_keys = layout.key_form.none.as_deref() == Some("");
+    if pattern.begins_with_metadata() || has_rare_separator && !has_empty_keys {
+        return Ok(());
+    }
+    Err(Refusal::new(Problem::UnclearRecordEnd, line))
+}
+
+/// Refuses the file if `is_odd` holds for a significant part of the sampled keys, by weight.
+fn refuse_keys(import: &Import, problem: Problem, is_odd: impl Fn(KeyIndex) -> bool) -> Result<(), Refusal> {
+    let weight = |key| import.keys.tally(key).weight;
+    let all: Weight = import.sampled_keys().map(weight).sum();
+    let odd: Weight = import.sampled_keys().filter(|key| is_odd(*key)).map(weight).sum();
+    match import.sample.iter().find(|record| record.key.is_some_and(&is_odd)) {
+        Some(first) if odd * Weight::from(SIGNIFICANT) > all => Err(Refusal::new(problem, &first.line)),
+        _ => Ok(()),
+    }
+}

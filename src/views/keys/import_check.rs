@@ -1,0 +1,73 @@
+//! What lets the user check an import: its first records, a refusal, and a warning about the sample.
+
+use super::explorer::{Explorer, ExplorerMsg, ImportedData};
+use super::feed::LayoutChoice;
+use crate::components::button::button;
+use crate::components::code_block::code_block;
+use crate::components::icon::{Icon, icon_svg};
+use partitura_keys::{DUMP_COMMAND, Import, Refusal};
+use partitura_scene::views::keys::use_own;
+use yew::{Context, Html, html};
+
+/// A line from the start of the file, and what was read from it.
+pub(super) struct FirstRecord {
+    line: String,
+    reading: String,
+}
+
+impl FirstRecord {
+    pub(super) fn all(import: &Import) -> Vec<Self> {
+        let records = import.first_records().iter().map(|record| Self {
+            line: record.line.excerpt.clone(),
+            reading: use_own::record_reading(record, import),
+        });
+        records.collect()
+    }
+}
+
+pub(super) fn import_check(ctx: &Context<Explorer>, data: &ImportedData) -> Html {
+    html! {
+        <>
+            if let Some(refusal) = &data.refusal {
+                { alert("keys-problem", html! { <>{ refusal.reason() }<br /><code>{ &refusal.line.excerpt }</code></> }) }
+            }
+            if !data.first_records.is_empty() {
+                <h3 class="keys-title">{ "How the first records were read" }</h3>
+                <dl class="keys-first" data-testid="keys-first">
+                    { for data.first_records.iter().map(|record| html! {
+                        <><dt class="mono">{ &record.line }</dt><dd>{ &record.reading }</dd></>
+                    }) }
+                </dl>
+            }
+            if let Some(refusal) = &data.refusal { { next_steps(ctx, data, refusal) } }
+            if let Some(bias) = &data.bias {
+                { alert("keys-bias", bias.warning().into()) }
+                { code_block(DUMP_COMMAND) }
+            }
+        </>
+    }
+}
+
+pub(super) fn alert(test_id: &'static str, content: Html) -> Html {
+    html! {
+        <p class="keys-verdict warns" role="alert" data-testid={test_id}>
+            { icon_svg(Icon::Alert) }<span>{ content }</span>
+        </p>
+    }
+}
+
+fn next_steps(ctx: &Context<Explorer>, data: &ImportedData, refusal: &Refusal) -> Html {
+    let layout = data.layout.clone();
+    let confirm = ctx
+        .link()
+        .callback(move |_| ExplorerMsg::Read(LayoutChoice::By(Box::new(layout.clone()))));
+    html! {
+        <>
+            if refusal.problem.can_be_overruled() {
+                <p class="keys-said">{ button("quiet", "keys-confirm").on(confirm).text("These keys are correct") }</p>
+            }
+            <p class="keys-said">{ "Change the format below, or make a new dump:" }</p>
+            { code_block(DUMP_COMMAND) }
+        </>
+    }
+}
