@@ -217,3 +217,122 @@ fn protobuf_keys_are_refused_with_the_way_out() {
     assert_eq!(output.status.code(), Some(2));
     assert!(String::from_utf8_lossy(&output.stderr).contains("BytesDeserializer"));
 }
+
+fn refusal(file: &Path) -> String {
+    let output = keys(file, &[]);
+    assert_eq!((output.status.code(), output.stdout.len()), (Some(2), 0));
+    let message = String::from_utf8(output.stderr).unwrap();
+    assert!(message.contains(partitura_keys::DUMP_COMMAND), "{message}");
+    message
+}
+
+#[test]
+fn kcats_json_with_raw_bytes_in_the_hot_key_is_refused() {
+    let message = refusal(&file("kcat-long-keys.jsonl"));
+    assert!(
+        message.contains("18 of 30 rows") && message.contains("line 6: "),
+        "{message}"
+    );
+}
+
+#[test]
+fn records_with_blank_lines_need_their_format() {
+    let dump = file("kcat-blank-lines.txt");
+    assert!(refusal(&dump).contains("--format"));
+
+    let format = r"\nPartition: %p\tOffset: %o\n\nKey (%K bytes):\n\n%k\t\n\nValue (%S bytes):\n\n%s\n----------\n\n";
+    let report = report(&dump, &["--format", format]);
+    assert_eq!(report["rows"], 30);
+    assert_eq!(report["top"][0]["rows"], 18);
+    assert_eq!(report["first_records"][0]["key"], "shop-13");
+}
+
+#[test]
+fn the_option_in_a_refusal_confirms_unusual_keys() {
+    let dump = temporary("labels", &"Key: a\nKey: b\n".repeat(5));
+    assert!(refusal(&dump).contains("add --key 1."));
+    assert_eq!(report(&dump, &["--key", "1"])["top"][0]["key"], "Key: a");
+}
+
+#[test]
+fn the_first_records_of_a_topic_get_a_warning() {
+    let report = report(&file("first-records-only.txt"), &[]);
+    assert_eq!(report["partitions"], 12);
+    let warning = report["sample_warning"].as_str().unwrap();
+    assert!(warning.contains("missing 10 partitions: 2, 3,"), "{warning}");
+}
+
+#[test]
+fn large_records_show_as_skew_in_bytes() {
+    let report = report(&file("large-records.jsonl"), &[]);
+    assert_eq!(
+        report["in_file"][0],
+        "In the file, partition 0 is the busiest, with 30 % of the records."
+    );
+    assert_eq!(
+        report["in_file"][1],
+        "Partition 3 has 93 % of the bytes, with only 25 % of the records."
+    );
+    assert!(report["large_key"].as_str().unwrap().contains("cam-3"));
+}
+
+#[test]
+fn counted_pairs_of_partition_and_key_are_not_keys() {
+    let dump = temporary(
+        "pairs",
+        "    477 8 anna\n    225 15 anna\n     20 8 ben\n     18 2 cleo\n",
+    );
+    assert!(refusal(&dump).contains("several columns"));
+}
+
+#[test]
+fn a_missing_id_that_became_a_key_is_not_hidden() {
+    let records = |key: &'static str| (0..30).map(move |_| (3, key.to_owned()));
+    assert_eq!(
+        report_of_records("undefined", records("undefined")).0["top"][0]["rows"],
+        30
+    );
+    assert!(
+        report_of_records("null", records("null"))
+            .1
+            .contains("do they share a key?")
+    );
+}
+
+#[test]
+fn a_part_of_a_key_is_refused_because_its_partitions_differ() {
+    let record = |index: usize| {
+        format!(
+            "{} {index} {} Smith{} paid\n",
+            index % 5,
+            ["Ravi", "Omar"][index % 2],
+            index % 5
+        )
+    };
+    let dump = temporary("names", &(0..40).map(record).collect::<String>());
+    assert!(refusal(&dump).contains("unclear which part"));
+}
+
+#[test]
+fn compound_keys_are_not_columns() {
+    for (name, value) in [("list", ""), ("colon", ":{\"n\":1}"), ("tab", "\tpaid")] {
+        let record = |index: usize| format!("{}:us:{}{value}\n", ["acme", "initech"][index % 2], 1000 + index % 10);
+        let dump = temporary(name, &(0..40).map(record).collect::<String>());
+        assert_eq!(report(&dump, &[])["top"][0]["key"], "acme:us:1000", "{name}");
+    }
+}
+
+#[test]
+fn headers_are_not_taken_for_keys_after_grep_has_numbered_the_lines() {
+    for without_headers in ["NO_HEADERS", "app:shop"] {
+        let record = |index: usize| {
+            let headers = [without_headers.to_owned(), format!("trace:a{index}")];
+            let (id, line) = (index % 5, 3 * index);
+            format!(
+                "{line}:Partition:{id}\tOffset:{index}\t{}\t{{\"id\":{id}}}\t{{}}\n",
+                headers[index % 2]
+            )
+        };
+        refusal(&temporary("grep", &(0..40).map(record).collect::<String>()));
+    }
+}

@@ -1,6 +1,7 @@
 //! All integration tests of the crate in one program, so that the linker runs only once.
 
 mod data_tools;
+mod dumps;
 mod files;
 mod import;
 mod reported;

@@ -1,7 +1,8 @@
 //! Imports output files of many tools and compares the results with `answers.json`, both in `tests/files/`.
 
 use partitura_keys::{
-    ClientHash, Guess, Import, Importer, InferredPartitioning, KeyEncoding, ONE, Weight, detect, placed,
+    ClientHash, Guess, Import, Importer, InferredPartitioning, KeyEncoding, LayoutSource, ONE, Weight, check, detect,
+    placed,
 };
 use serde_json::Value;
 use std::path::PathBuf;
@@ -25,6 +26,11 @@ fn each_file_has_the_expected_result() {
     let answers: Value = serde_json::from_slice(&file("answers.json")).unwrap();
     for (name, answer) in answers.as_object().unwrap() {
         let (guess, import) = read(&file(name));
+        assert_eq!(
+            check(&file(name), &guess.layout, LayoutSource::Detected, &import),
+            Ok(()),
+            "{name}"
+        );
         let found: Vec<(String, Weight, u32)> = import
             .keys
             .ids()

@@ -1,6 +1,6 @@
 //! The same forty records in the output of each tool, with each option. The imported keys must always be the same.
 
-use partitura_keys::{Charset, Guess, Import, Importer, detect, placed};
+use partitura_keys::{Charset, Guess, Import, Importer, LayoutSource, detect, placed};
 use std::fmt::Write as _;
 
 /// A record: its key, its partition with the offset there, its time and its headers.
@@ -65,6 +65,8 @@ fn read(bytes: &[u8]) -> (Guess, Import) {
         (cut.rows, cut.more_lines, cut.notices),
         (whole.rows, whole.more_lines, whole.notices)
     );
+    let verdict = partitura_keys::check(bytes, &guess.layout, LayoutSource::Detected, &whole);
+    assert_eq!(verdict, Ok(()), "{:?}", guess.layout);
     (guess, whole)
 }
 
