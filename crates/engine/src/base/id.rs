@@ -191,7 +191,12 @@ impl BrokerSet {
 
     /// The brokers, ascending.
     pub fn iter(self) -> impl Iterator<Item = BrokerId> {
-        (0..16).map(BrokerId).filter(move |broker| self.contains(*broker))
+        let end = (u16::BITS - self.0.leading_zeros()) as u8;
+        (0..end).map(BrokerId).filter(move |broker| self.contains(*broker))
+    }
+
+    pub(crate) fn insert(&mut self, broker: BrokerId) {
+        self.0 |= 1 << (broker.0 & 15);
     }
 }
 

@@ -244,6 +244,7 @@ impl Accumulator {
         let Some(head) = queue.front() else {
             return Readiness::Empty;
         };
+
         if let Some(again) = head.again {
             return if head.backs_off(now, leader_epoch) {
                 Readiness::At(head.retry_at_us)
@@ -254,15 +255,16 @@ impl Accumulator {
         if now < head.compressed_at_us {
             return Readiness::At(head.compressed_at_us);
         }
-        let lingered = head.created_us + linger_us;
+
+        let linger_end_us = head.created_us + linger_us;
         if queue.len() > 1 || head.is_full() {
             Readiness::Now(BatchWhy::Full)
-        } else if lingered <= now {
+        } else if linger_end_us <= now {
             Readiness::Now(BatchWhy::Linger)
         } else if let Some(why) = hurry {
             Readiness::Now(why)
         } else {
-            Readiness::At(lingered)
+            Readiness::At(linger_end_us)
         }
     }
 

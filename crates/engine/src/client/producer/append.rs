@@ -55,6 +55,7 @@ impl Producer {
         if ctx.is_record_limit_reached() {
             return SendAttempt::Done;
         }
+
         let partitions = self.metadata.partitions();
         let given = pending.partition.map(u32::from);
         if partitions == 0 || given.is_some_and(|given| given >= partitions) || self.refusals.blocks(0) {
@@ -62,6 +63,7 @@ impl Producer {
             self.metadata.request_update();
             return SendAttempt::NoMetadata;
         }
+
         let record = pending.record;
         let choice = match pending.chosen.or(given) {
             Some(partition) => Some(PartitionChoice::Partition(partition)),
@@ -77,6 +79,7 @@ impl Producer {
         let Some(result) = result else {
             return SendAttempt::NoMemory;
         };
+
         let sent = self.note_appended(result, record, ctx);
         caller.on_sent(record, sent, ctx);
         if self.transactions.is_some() {
@@ -84,6 +87,7 @@ impl Producer {
             _ = self.add_to_transaction(result.partition, ctx);
             self.on_sent_in_transaction(ctx);
         }
+
         if choice == Some(PartitionChoice::Sticky) {
             self.switch_sticky(result.appended.bytes, result.appended.all_full, ctx);
         }

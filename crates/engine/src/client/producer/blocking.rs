@@ -254,7 +254,8 @@ impl Producer {
         ctx: &mut Ctx,
     ) {
         let mut failed = 0;
-        while let Some(&pending) = self.blocked.records.front().filter(|_| !self.source.is_calling)
+        while !self.source.is_calling
+            && let Some(&pending) = self.blocked.records.front()
             && let Some(fact) = refusal(self, &pending, ctx)
         {
             self.blocked.records.pop_front();
@@ -268,6 +269,7 @@ impl Producer {
         if failed == 0 {
             return;
         }
+
         self.call_back_failed(failed, error);
         self.fail_transaction(error, ctx);
         if self.is_blocked() {

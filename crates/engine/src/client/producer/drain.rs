@@ -17,6 +17,7 @@ impl Producer {
         let now = ctx.now();
         let partitions = self.metadata.order().len();
         let start = *self.sender.drain_index(broker) % partitions.max(1);
+
         let mut drained: Vec<(u32, QueuedBatch)> = Vec::new();
         let mut bytes = 0u32;
         let mut because = None;
@@ -42,6 +43,7 @@ impl Producer {
                 stopped_at = Some(rank);
                 break;
             }
+
             let why = match self.readiness(partition, now) {
                 Readiness::Now(why) => why,
                 Readiness::Empty | Readiness::At(_) => BatchWhy::Along,
@@ -54,6 +56,8 @@ impl Producer {
                 self.idempotence.number(partition, batch.ordinal, batch.records());
             }
             bytes = bytes.saturating_add(batch.size_bytes());
+
+            // A batch that is not ready goes along only because the first ready one was sent.
             let cause = if why == BatchWhy::Along {
                 because.unwrap_or(trigger)
             } else {
@@ -66,6 +70,7 @@ impl Producer {
             }
             drained.push((partition, batch));
         }
+
         // A complete drain ends at the broker's last partition, whether or not that had a batch.
         let is_led = |rank: &usize| self.metadata.leader(self.metadata.order()[*rank]) == Some(broker);
         if let Some(rank) = stopped_at.or_else(|| (start..partitions).chain(0..start).rfind(is_led)) {

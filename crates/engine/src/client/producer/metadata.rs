@@ -199,12 +199,12 @@ impl ProducerMetadata {
     ///
     /// Batches are queued by the topic's name. So if it was deleted and created again, they go to the new topic, whose
     /// leader epochs start again.
-    fn update_topic(&mut self, image: &MetadataImage, known: Option<TopicId>, told: TopicId) -> TopicId {
+    fn update_topic(&mut self, image: &MetadataImage, known: Option<TopicId>, reported: TopicId) -> TopicId {
         match known {
-            Some(known) if known > told => return known,
-            Some(known) if known < told => {
+            Some(known) if known > reported => return known,
+            Some(known) if known < reported => {
                 for (id, leadership) in self.ids.iter_mut().zip(&mut self.partitions) {
-                    let successor = PartitionId { topic: told, ..*id };
+                    let successor = PartitionId { topic: reported, ..*id };
                     if id.topic == known && image.partitions.contains_key(&successor) {
                         *id = successor;
                         leadership.epoch = 0;
@@ -213,16 +213,17 @@ impl ProducerMetadata {
             }
             _ => {}
         }
-        self.take_over(image, told);
-        told
+        self.take_over(image, reported);
+        reported
     }
 
     fn take_over(&mut self, image: &MetadataImage, topic: TopicId) {
         for (id, state) in image.partitions_of(topic) {
-            let told = Leadership {
+            let reported = Leadership {
                 leader: state.leader,
                 epoch: state.leader_epoch,
             };
+
             // The main topic's partitions come first, in order. Partitions that were added after the additional topics
             // became known come later.
             let index = usize::from(id.index);
@@ -231,17 +232,18 @@ impl ProducerMetadata {
             } else {
                 self.ids.iter().position(|known| *known == id)
             };
+
             match index.map(|index| &mut self.partitions[index]) {
                 Some(known) => {
-                    if told.epoch > known.epoch {
+                    if reported.epoch > known.epoch {
                         self.equivalent_responses = 0;
                     }
-                    if told.epoch >= known.epoch {
-                        *known = told;
+                    if reported.epoch >= known.epoch {
+                        *known = reported;
                     }
                 }
                 None => {
-                    self.partitions.push(told);
+                    self.partitions.push(reported);
                     self.ids.push(id);
                     self.equivalent_responses = 0;
                 }

@@ -138,6 +138,8 @@ impl Producer {
             Input::LocalCall(LocalCall::Returned(call, result)) => self.on_returned(call, result, caller, ctx),
             Input::Command(_) | Input::LocalCall(_) => {}
         }
+
+        // Any input may have freed memory, brought metadata, or completed the last batch.
         self.wake_blocked(caller, ctx);
         self.check_flush(ctx);
         if self.next_config.is_some() {

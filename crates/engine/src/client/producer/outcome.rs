@@ -31,6 +31,7 @@ impl Producer {
         ctx: &mut Ctx,
     ) {
         debug_assert!(batch.attempts > 0, "a response is for a batch that was sent");
+
         // For DuplicateSequenceNumber the batch is stored, but the broker no longer knows its offset.
         let written = matches!(error, ErrorCode::None | ErrorCode::DuplicateSequenceNumber);
         if written {
@@ -42,6 +43,7 @@ impl Producer {
         if batch.expired {
             return; // The application already has the error.
         }
+
         if error.refreshes_metadata() {
             self.metadata.request_update();
         }
@@ -55,8 +57,9 @@ impl Producer {
             self.retry(partition, batch, error, ctx);
         } else {
             // After the last retry it is unknown whether an earlier attempt was written.
-            let known = batch.attempts <= self.config.retries;
-            self.idempotence.failed(partition, batch.ordinal, error, known);
+            let is_outcome_known = batch.attempts <= self.config.retries;
+            self.idempotence
+                .failed(partition, batch.ordinal, error, is_outcome_known);
             self.fail(partition, &batch, error, ctx);
         }
     }

@@ -132,21 +132,26 @@ impl QueuedBatch {
     /// `batch.size` the first time and then half the previous size, so that splitting ends
     /// (`RecordAccumulator.splitAndReenqueue`, KAFKA-8350).
     pub(super) fn split(mut self, producer: NodeId, batch_size: u32, dictionary: &Dictionary) -> Vec<QueuedBatch> {
+        // If a part is refused again, `batch.size` itself is too large.
         let batch_size = if self.is_split {
             self.size_bytes() / 2
         } else {
             batch_size
         };
+
         self.is_split = true;
         self.again = Some(BatchWhy::Split);
         self.attempts = 0;
         let sequence = self.sequence();
         let batch = self.build(producer, sequence);
+
         let mut parts: Vec<QueuedBatch> = Vec::new();
         for (index, (ordinal, record)) in (self.ordinal..).zip(batch.records()).enumerate() {
             let timestamp = batch.has_own_timestamps().then(|| batch.timestamp_at(index));
-            let more = (batch.headers().get(index).copied(), timestamp);
-            let add = |builder: &mut BatchBuilder, sent_us| builder.try_add_with(*record, more, sent_us, dictionary);
+            let headers_and_time = (batch.headers().get(index).copied(), timestamp);
+            let add = |builder: &mut BatchBuilder, sent_us| {
+                builder.try_add_with(*record, headers_and_time, sent_us, dictionary)
+            };
             let sent_us = batch.sent_us(index);
             let added = parts.last_mut().is_some_and(|part| match &mut part.state {
                 BatchState::Open(builder) => add(builder, sent_us),
@@ -163,6 +168,7 @@ impl QueuedBatch {
                 });
             }
         }
+
         for part in &mut parts {
             part.build(producer, None);
             part.held_bytes = part.size_bytes();

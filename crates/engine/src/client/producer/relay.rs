@@ -8,6 +8,7 @@ use super::queued_batch::QueuedBatch;
 use crate::base::murmur2::to_positive;
 use crate::base::{ErrorCode, NodeId, Offset, PartitionId};
 use crate::local_call::{Destination, Exception, LocalCall, Partitioning, RelayedRecord, ThrownException};
+use crate::log::Record;
 use crate::log::size::{NO_HEADER_BYTES, estimate_upper_bound};
 use crate::node::Ctx;
 use crate::trace::Fact;
@@ -99,25 +100,17 @@ impl Producer {
             timestamp,
             ..
         } = waiting[index].clone();
+
         let topic = self.relay.topic_index(to);
-        let partition = match partition {
-            Partitioning::Index(index) => index.into(),
-            Partitioning::Available(choice) => {
-                let available = self.metadata.reachable().available;
-                let partition_index = (choice as usize).checked_rem(available.len());
-                partition_index.map_or(choice, |partition_index| available[partition_index])
+        let choice = self.relay_partition(partition, &record, ctx);
+        let partition_index = match self.metadata.partition_index(topic, choice) {
+            Some(index) if !self.refusals.blocks(topic) => index,
+            _ => {
+                self.metadata.request_update();
+                return SendAttempt::NoMetadata;
             }
-            Partitioning::ByKey => to_positive(ctx.dictionary().key_hash(record.key.unwrap_or(record.subject))),
-            Partitioning::ByHashOf(key) => to_positive(ctx.dictionary().key_hash(key)),
         };
-        let Some(partition_index) = self
-            .metadata
-            .partition_index(topic, partition)
-            .filter(|_| !self.refusals.blocks(topic))
-        else {
-            self.metadata.request_update();
-            return SendAttempt::NoMetadata;
-        };
+
         let now = ctx.now();
         let batch_size = self.config.batch_size;
         let memory = self.config.buffer_memory;
@@ -132,6 +125,7 @@ impl Producer {
         let Some((appended, ordinal)) = appended else {
             return SendAttempt::NoMemory;
         };
+
         self.relay.waiting.remove(index);
         match self.add_to_transaction(partition_index, ctx) {
             Ok(()) => self.relay.batched.push((partition_index, ordinal, ticket)),
@@ -145,6 +139,7 @@ impl Producer {
                 LocalCall::Refused { ticket, thrown },
             ),
         }
+
         let placed = AppendResult {
             partition: partition_index,
             appended,
@@ -157,6 +152,20 @@ impl Producer {
             ctx.set_cause(cause);
         }
         SendAttempt::Done
+    }
+
+    /// Returns the partition of a relayed record, before it is reduced to the topic's partition count.
+    fn relay_partition(&self, partitioning: Partitioning, record: &Record, ctx: &Ctx) -> u32 {
+        match partitioning {
+            Partitioning::Index(index) => index.into(),
+            Partitioning::Available(choice) => {
+                let available = self.metadata.reachable().available;
+                let partition_index = (choice as usize).checked_rem(available.len());
+                partition_index.map_or(choice, |partition_index| available[partition_index])
+            }
+            Partitioning::ByKey => to_positive(ctx.dictionary().key_hash(record.key.unwrap_or(record.subject))),
+            Partitioning::ByHashOf(key) => to_positive(ctx.dictionary().key_hash(key)),
+        }
     }
 
     pub(super) fn relayed_are_stored(
@@ -174,7 +183,7 @@ impl Producer {
     }
 
     pub(super) fn relayed_have_failed(&mut self, partition: u32, batch: &QueuedBatch, error: ErrorCode, ctx: &mut Ctx) {
-        let is_aborted = self.transactions.as_ref().is_some_and(|own| own.is_aborting());
+        let is_aborted = self.transactions.as_ref().is_some_and(|manager| manager.is_aborting());
         let id = self.metadata.partition_id(partition);
         let names_some = self.relay.record_errors.iter().any(|(of, _)| Some(*of) == id);
         for (ordinal, ticket) in self.take_batched(partition, batch) {

@@ -34,8 +34,8 @@ pub(super) struct Sender {
 /// (`RecordAccumulator.ReadyCheckResult`).
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct ReadyCheckResult {
-    /// The brokers with ready batches, as a bit mask by broker id. There are at most nine brokers.
-    pub(super) brokers: u16,
+    /// The brokers with ready batches.
+    pub(super) brokers: BrokerSet,
     /// Earliest time at which another partition is ready.
     pub(super) wake: Option<Micros>,
     /// Whether batches wait for a partition without a leader.
@@ -115,11 +115,9 @@ impl Producer {
         if self.config.counts_unreachable && !self.config.is_idempotent() {
             self.count_unreachable(ctx);
         }
+
         let mut ready = self.ready(ctx.now());
-        for broker in (0..16 - ready.brokers.leading_zeros() as u8)
-            .map(BrokerId)
-            .filter(|broker| ready.brokers & (1 << broker.0) != 0)
-        {
+        for broker in ready.brokers.iter() {
             self.note_latency(broker, ctx.now());
             if let Some(until) = self.requests.throttled_until(broker, ctx.now()) {
                 ready.wake = Some(ready.wake.map_or(until, |wake| wake.min(until)));
@@ -129,6 +127,7 @@ impl Producer {
                 self.test_connection(broker, ctx);
             }
         }
+
         if let Some(at) = ready.wake {
             self.sender.alarm.arm(at, ClientTimer::Sender, ctx);
         }
@@ -152,7 +151,7 @@ impl Producer {
             match readiness {
                 Readiness::Empty => {}
                 _ if self.is_muted(partition) => {}
-                Readiness::Now(_) => ready.brokers |= 1 << leader.0,
+                Readiness::Now(_) => ready.brokers.insert(leader),
                 Readiness::At(at) => ready.wake = Some(ready.wake.map_or(at, |wake| wake.min(at))),
             }
         }
@@ -168,7 +167,7 @@ impl Producer {
             || self
                 .transactions
                 .as_ref()
-                .is_some_and(|own| !own.has_partition(partition))
+                .is_some_and(|manager| !manager.has_partition(partition))
     }
 
     /// Notes that batches are ready for the broker, and whether they can be sent now

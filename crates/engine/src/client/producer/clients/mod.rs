@@ -101,9 +101,9 @@ impl Client {
         let others = Self::known().filter(|other| is_own(other) || is_librdkafkas(other));
         let agreeing = others.filter(|other| other.partitioner().by_key.hash() == Some(KeyHash::JAVA));
         agreeing.min_by_key(|other| {
-            let own = self.partitioner().without_key;
+            let current = self.partitioner().without_key;
             let its = other.partitioner().without_key;
-            (its != own, !its.spreads(), !is_own(other))
+            (its != current, !its.spreads(), !is_own(other))
         })
     }
 }

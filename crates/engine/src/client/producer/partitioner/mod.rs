@@ -126,6 +126,7 @@ impl Partitioner {
         if let Some(partition) = self.by_key(record.key, topic.partitions, dictionary) {
             return Some(PartitionChoice::Partition(partition));
         }
+
         self.weigh();
         match self.class.without_key() {
             Keyless::StickyByBatchSize => Some(PartitionChoice::Sticky),

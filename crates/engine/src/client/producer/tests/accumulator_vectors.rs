@@ -206,7 +206,7 @@ impl Replay {
         Arc::make_mut(&mut self.producer.config).max_request_size = small(&step["max_request_size"]);
         let ready = self.producer.ready(now);
         let brokers = self.brokers.clone().into_iter();
-        let brokers: Vec<BrokerId> = brokers.filter(|b| ready.brokers & (1 << b.0) != 0).collect();
+        let brokers: Vec<BrokerId> = brokers.filter(|b| ready.brokers.contains(*b)).collect();
         let mut drained = serde_json::Map::new();
         for broker in &brokers {
             let (batches, _) = self.with(now, |producer, ctx| producer.drain(*broker, ctx));

@@ -59,9 +59,7 @@ pub(super) struct TransactionManager {
     unadded: Vec<u32>,
     /// Whether the coordinator may know of the transaction. If not, the transaction ends without an EndTxn.
     is_started: bool,
-    /// The pending offset commit of the transaction, and whether the group's offsets partition has been added to the
-    /// transaction.
-    offsets: Option<(Box<OffsetCommitRequest>, bool)>,
+    offsets: Option<PendingOffsets>,
     /// Whether a batch has failed, so that only a new epoch makes the sequence numbers safe again (KIP-360).
     needs_new_epoch: bool,
     /// The transaction coordinator and the group coordinator.
@@ -79,6 +77,20 @@ pub(super) struct PendingCall {
     until_us: Option<Micros>,
     /// The result of a call that finished after its timeout, kept until the application repeats the call.
     result: Option<Result<(), ThrownException>>,
+}
+
+/// The consumer offsets that a transaction has yet to commit.
+#[derive(Debug, Clone)]
+struct PendingOffsets {
+    commit: Box<OffsetCommitRequest>,
+    /// Whether the group's partition of `__consumer_offsets` has been added to the transaction.
+    is_added: bool,
+}
+
+/// Whether a call returns at once, or waits for the sender.
+enum CallProgress {
+    Done,
+    Blocks,
 }
 
 impl TransactionManager {
@@ -119,7 +131,10 @@ impl TransactionManager {
             ProducerCall::SendOffsets(offsets) => {
                 self.transition(State::InTransaction, State::InTransaction)?;
                 self.is_started |= self.bumps_epoch;
-                self.offsets = Some((offsets.clone(), self.bumps_epoch));
+                self.offsets = Some(PendingOffsets {
+                    commit: offsets.clone(),
+                    is_added: self.bumps_epoch,
+                });
             }
             ProducerCall::Abort => {
                 if self.state == State::AbortableError {
@@ -157,28 +172,19 @@ impl Producer {
             (ProducerCall::Close, _) => ProducerCall::Flush,
             (call, _) => call,
         };
-        let earlier = self.calling.take_if(|earlier| earlier.until_us.is_none());
-        let started = match (earlier, &mut self.transactions) {
-            (_, _) if call == ProducerCall::Reopen => Ok(true),
-            (Some(earlier), _) if discriminant(&earlier.call) == discriminant(&call) => {
-                earlier.result.map_or(Ok(true), |result| result.map(|()| false))
-            }
-            (Some(earlier), _) => {
-                self.calling = Some(earlier);
-                Err(Exception::IllegalState.into())
-            }
-            (None, _) if call == ProducerCall::Flush => Ok(true),
-            (None, Some(transactions)) => transactions.start(&call),
-            (None, None) => Err(Exception::IllegalState.into()),
-        };
-        if started != Ok(true) {
-            return self.tell_application(call, started.map(|_| ()), ctx);
+
+        match self.begin_call(&call) {
+            Ok(CallProgress::Blocks) => {}
+            Ok(CallProgress::Done) => return self.tell_application(call, Ok(()), ctx),
+            Err(thrown) => return self.tell_application(call, Err(thrown), ctx),
         }
+
         if matches!(call, ProducerCall::Commit | ProducerCall::Abort) {
             ctx.record_as_cause(Fact::TransactionEnding {
                 commit: call == ProducerCall::Commit,
             });
         }
+
         let has_timeout = !matches!(call, ProducerCall::Flush | ProducerCall::Reopen);
         let until_us = if has_timeout {
             // An application tries again after a timeout, so even a call that does not block must take some time.
@@ -195,6 +201,38 @@ impl Producer {
             result: None,
         });
         self.run_sender(ctx);
+    }
+
+    /// Starts a call, or resumes it after a timeout. Until a call that timed out has been repeated, no other is allowed.
+    fn begin_call(&mut self, call: &ProducerCall) -> Result<CallProgress, ThrownException> {
+        let timed_out = self.calling.take_if(|earlier| earlier.until_us.is_none());
+        if *call == ProducerCall::Reopen {
+            return Ok(CallProgress::Blocks);
+        }
+
+        if let Some(earlier) = timed_out {
+            if discriminant(&earlier.call) != discriminant(call) {
+                self.calling = Some(earlier);
+                return Err(Exception::IllegalState.into());
+            }
+            return match earlier.result {
+                Some(result) => result.map(|()| CallProgress::Done),
+                None => Ok(CallProgress::Blocks),
+            };
+        }
+
+        match &mut self.transactions {
+            _ if *call == ProducerCall::Flush => Ok(CallProgress::Blocks),
+            Some(transactions) => {
+                let blocks = transactions.start(call)?;
+                Ok(if blocks {
+                    CallProgress::Blocks
+                } else {
+                    CallProgress::Done
+                })
+            }
+            None => Err(Exception::IllegalState.into()),
+        }
     }
 
     pub(super) fn on_call_timer(&mut self, ctx: &mut Ctx) {

@@ -1,6 +1,6 @@
 //! The sender's requests for a transaction, one at a time (`Sender.maybeSendAndPollTransactionalRequest`).
 
-use super::{State, TransactionManager};
+use super::{PendingOffsets, State, TransactionManager};
 use crate::base::ErrorCode;
 use crate::client::producer::Producer;
 use crate::client::producer::idempotence::ProducerIdAndEpoch;
@@ -12,6 +12,10 @@ use crate::wire::{
     AddOffsetsRequest, AddPartitionsRequest, Api, EndTransactionRequest, InitTransactionsRequest, RequestBody,
     ResourceType, ResponseBody, Transactional, TransactionalCommitRequest,
 };
+
+// The indices of `TransactionManager::coordinators`.
+const TRANSACTION_COORDINATOR: usize = 0;
+const GROUP_COORDINATOR: usize = 1;
 
 /// The transactional request that is in flight. There is at most one.
 #[derive(Debug, Clone, Copy)]
@@ -44,7 +48,11 @@ impl Producer {
         self.drop_doomed_batches(ctx);
         self.reopen();
         let is_flushed = !self.has_incomplete();
-        let Some(transactions) = self.transactions.as_deref_mut().filter(|own| own.in_flight.is_none()) else {
+        let Some(transactions) = self
+            .transactions
+            .as_deref_mut()
+            .filter(|manager| manager.in_flight.is_none())
+        else {
             return;
         };
         let ends = is_flushed && matches!(transactions.state, State::Committing | State::Aborting);
@@ -58,7 +66,7 @@ impl Producer {
 
     /// Fails all queued batches if the transaction can no longer commit (`RecordAccumulator.abortUndrainedBatches`).
     fn drop_doomed_batches(&mut self, ctx: &mut Ctx) {
-        let Some(transactions) = self.transactions.as_ref().filter(|own| own.is_doomed()) else {
+        let Some(transactions) = self.transactions.as_ref().filter(|manager| manager.is_doomed()) else {
             return;
         };
         let error = transactions
@@ -83,12 +91,16 @@ impl Producer {
             return Some(RequestBody::InitTransactions(InitTransactionsRequest {
                 id: transactions.id.clone(),
                 timeout_us: self.config.transaction_timeout_us,
-                current: self.idempotence.identity().map(|own| (own.producer_id, own.epoch)),
+                current: self
+                    .idempotence
+                    .identity()
+                    .map(|identity| (identity.producer_id, identity.epoch)),
             }));
         }
         if transactions.error.is_some() {
             return None;
         }
+
         let producer = self.transactional()?;
         Some(match &transactions.offsets {
             _ if !transactions.unadded.is_empty() => {
@@ -102,11 +114,14 @@ impl Producer {
                     verify_only: false,
                 })
             }
-            Some((commit, false)) => {
+            Some(PendingOffsets {
+                commit,
+                is_added: false,
+            }) => {
                 let group = commit.group.clone();
                 RequestBody::AddOffsetsToTxn(AddOffsetsRequest { producer, group })
             }
-            Some((commit, true)) => {
+            Some(PendingOffsets { commit, is_added: true }) => {
                 let commit = (**commit).clone();
                 RequestBody::TxnOffsetCommit(Box::new(TransactionalCommitRequest { producer, commit }))
             }
@@ -124,15 +139,23 @@ impl Producer {
         let Some(transactions) = self.transactions.as_deref_mut() else {
             return;
         };
+
         let group = match &body {
             RequestBody::TxnOffsetCommit(request) => Some(&request.commit.group),
             // Looking for the group's coordinator creates `__consumer_offsets`.
-            RequestBody::AddOffsetsToTxn(request) if transactions.coordinators[1].broker().is_none() => {
+            RequestBody::AddOffsetsToTxn(request)
+                if transactions.coordinators[GROUP_COORDINATOR].broker().is_none() =>
+            {
                 Some(&request.group)
             }
             _ => None,
         };
-        let index = usize::from(group.is_some());
+
+        let index = if group.is_some() {
+            GROUP_COORDINATOR
+        } else {
+            TRANSACTION_COORDINATOR
+        };
         let adds = transactions.unadded.len();
         let coordinator = &transactions.coordinators[index];
         if coordinator.not_before() > ctx.now() {
@@ -140,6 +163,7 @@ impl Producer {
                 .retry_alarm
                 .arm(coordinator.not_before(), ClientTimer::GroupRetry, ctx);
         }
+
         let correlation = match (coordinator.broker(), group) {
             (Some(_), _) => coordinator
                 .ready(&self.requests, ctx.now())
@@ -150,6 +174,7 @@ impl Producer {
                 self.ask_any(find, ctx)
             }
         };
+
         if let Some(transactions) = &mut self.transactions {
             transactions.in_flight = correlation.map(|correlation| TransactionRequest {
                 correlation,
@@ -163,7 +188,7 @@ impl Producer {
         if self
             .transactions
             .as_mut()
-            .is_some_and(|own| own.retry_alarm.rang(ctx.now()))
+            .is_some_and(|manager| manager.retry_alarm.rang(ctx.now()))
         {
             self.run_sender(ctx);
         }
@@ -184,6 +209,7 @@ impl Producer {
         let Some(asked) = transactions.in_flight.take_if(|asked| asked.correlation == correlation) else {
             return;
         };
+
         let coordinator = &mut transactions.coordinators[asked.coordinator];
         let error = body.as_ref().map_or(ErrorCode::NotCoordinator, ResponseBody::error);
         if error.is_retriable() {
@@ -201,6 +227,7 @@ impl Producer {
             // Backs off, so that an application that retries does not spin.
             coordinator.back_off(&self.requests, ctx);
         }
+
         match body {
             Some(ResponseBody::FindCoordinator(found) | ResponseBody::FindTransactionCoordinator(found))
                 if !error.is_auth_error() =>
@@ -225,18 +252,18 @@ impl Producer {
         error: ErrorCode,
         ctx: &Ctx,
     ) -> Option<Permission> {
-        let own = self.transactions.as_ref()?;
+        let transactions = self.transactions.as_ref()?;
         let user = self.requests.user();
         let names = ctx.dictionary();
-        let commit = own.offsets.as_ref().map(|(commit, _)| commit);
+        let commit = transactions.offsets.as_ref().map(|offsets| &offsets.commit);
         Some(match error {
             ErrorCode::TransactionalIdAuthorizationFailed => {
-                Permission::new(user, Write, ResourceType::TransactionalId, &own.id, names)
+                Permission::new(user, Write, ResourceType::TransactionalId, &transactions.id, names)
             }
             ErrorCode::GroupAuthorizationFailed => {
                 Permission::new(user, Read, ResourceType::Group, &commit?.group, names)
             }
-            ErrorCode::TopicAuthorizationFailed => match own.unadded.first() {
+            ErrorCode::TopicAuthorizationFailed => match transactions.unadded.first() {
                 Some(partition) => {
                     Permission::on_topic(user, Write, self.metadata.partition_id(*partition)?.topic, names)
                 }
@@ -251,11 +278,13 @@ impl Producer {
         let Some(transactions) = self.transactions.as_deref_mut() else {
             return;
         };
+
         match body {
             ResponseBody::InitTransactions(next) | ResponseBody::EndTxn(next) => {
                 if transactions.state == State::FatalError {
                     return;
                 }
+
                 let producer_id = next.producer_id;
                 let epoch = next.epoch;
                 if body.api() == Api::InitTransactions {
@@ -275,10 +304,9 @@ impl Producer {
                 transactions.is_started = true;
             }
             ResponseBody::AddOffsetsToTxn(_) => {
-                transactions
-                    .offsets
-                    .iter_mut()
-                    .for_each(|(_, is_added)| *is_added = true);
+                if let Some(offsets) = &mut transactions.offsets {
+                    offsets.is_added = true;
+                }
                 transactions.is_started = true;
             }
             _ if transactions.offsets.take().is_some() => self.finish_call(Ok(()), ctx),

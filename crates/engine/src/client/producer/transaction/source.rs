@@ -81,7 +81,10 @@ impl Producer {
         self.source.is_calling = false;
         let is_automatic = self.config.transaction_interval_us > 0;
         let is_ready = self.transaction().is_some_and(|(_, state)| state == State::Ready);
-        let has_next_id = self.transactions.as_ref().is_some_and(|own| own.next_id.is_some());
+        let has_next_id = self
+            .transactions
+            .as_ref()
+            .is_some_and(|manager| manager.next_id.is_some());
         let next = match result {
             Err(thrown) if is_automatic => Some(thrown.remedy(call)),
             _ if is_ready && has_next_id => Some(ProducerCall::Reopen),
