@@ -112,7 +112,8 @@ impl Broker {
         let Some(sent) = self.proposals.in_flight.take() else {
             return;
         };
-        let mut again = response.error != ErrorCode::None;
+
+        let mut needs_retry = response.error != ErrorCode::None;
         for partition in sent {
             let answer = if response.error == ErrorCode::None {
                 response.partitions.iter().find(|answer| answer.partition == partition)
@@ -120,9 +121,10 @@ impl Broker {
                 None
             };
             let Some(answer) = answer else {
-                again = true; // The proposal stays in the queue and is sent again.
+                needs_retry = true; // The proposal stays in the queue and is sent again.
                 continue;
             };
+
             let Some(Proposed { proposal, cause }) = self.proposals.waiting.remove(&partition) else {
                 continue;
             };
@@ -134,11 +136,12 @@ impl Broker {
                 ProposalOutcome::Unchanged => {}
                 ProposalOutcome::Retry => {
                     self.proposals.waiting.insert(partition, Proposed { proposal, cause });
-                    again = true;
+                    needs_retry = true;
                 }
             }
         }
-        if again {
+
+        if needs_retry {
             let at = ctx.now() + RETRY_AFTER_US;
             self.proposals.alarm.arm(at, BrokerTimer::AlterPartition, ctx);
         } else {

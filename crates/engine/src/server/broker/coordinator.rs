@@ -14,6 +14,13 @@ use crate::wire::{Acks, FindCoordinatorResponse, RequestBody, ResponseBody};
 /// How long the coordinator waits for a write to be committed (`offsets.commit.timeout.ms`).
 const OFFSETS_COMMIT_TIMEOUT_US: u64 = 5_000_000;
 
+/// The settings with which a coordinator's topic is created on first use.
+struct InternalTopicSize {
+    partitions: u16,
+    replication_factor: u8,
+    min_insync_replicas: Option<u8>,
+}
+
 impl Broker {
     /// The coordinator of a group: the leader of the group's partition of `__consumer_offsets`.
     pub(super) fn coordinator_for(&self, group: &str) -> Result<BrokerId, ErrorCode> {
@@ -23,22 +30,22 @@ impl Broker {
 
     pub(super) fn find_coordinator(&mut self, to: ReplyTo, group: &GroupId, ctx: &mut Ctx) {
         let config = &self.config.groups;
-        let size = (
-            config.offsets_topic_partitions,
-            config.offsets_topic_replication_factor,
-            None,
-        );
+        let size = InternalTopicSize {
+            partitions: config.offsets_topic_partitions,
+            replication_factor: config.offsets_topic_replication_factor,
+            min_insync_replicas: None,
+        };
         let found = self.find_leader(group, OFFSETS_TOPIC, size, ctx);
         self.answer(to, ResponseBody::FindCoordinator(found), ctx);
     }
 
     pub(super) fn find_transaction_coordinator(&mut self, to: ReplyTo, id: &str, ctx: &mut Ctx) {
         let config = &self.config.groups.transactions;
-        let size = (
-            config.partitions,
-            config.replication_factor,
-            Some(config.min_insync_replicas),
-        );
+        let size = InternalTopicSize {
+            partitions: config.partitions,
+            replication_factor: config.replication_factor,
+            min_insync_replicas: Some(config.min_insync_replicas),
+        };
         let found = self.find_leader(id, TRANSACTIONS_TOPIC, size, ctx);
         self.answer(to, ResponseBody::FindTransactionCoordinator(found), ctx);
     }
@@ -49,7 +56,11 @@ impl Broker {
         &mut self,
         id: &str,
         topic: &str,
-        (partitions, replication_factor, min_insync_replicas): (u16, u8, Option<u8>),
+        InternalTopicSize {
+            partitions,
+            replication_factor,
+            min_insync_replicas,
+        }: InternalTopicSize,
         ctx: &mut Ctx,
     ) -> FindCoordinatorResponse {
         let partition = partition_of(id, topic, &self.image);

@@ -24,6 +24,47 @@ impl Read {
         let unchanged = request.partitions.len() - self.response.partitions.len();
         self.response.unchanged = u32::try_from(unchanged).unwrap_or(u32::MAX);
     }
+
+    /// Returns the offset up to which the remote store has delivered a partition, or 0 if it has not.
+    fn remote_end(&mut self, remote: &[RemoteResult], fetched: &mut FetchedPartition) -> Offset {
+        match remote.iter().find(|(partition, _)| *partition == fetched.partition) {
+            Some((_, Ok(end))) => return *end,
+            Some((_, Err(error))) => fetched.error = *error,
+            None => self.needs_store = true,
+        }
+        0
+    }
+
+    /// Reads the batches below `up_to` that still fit into the response.
+    fn take_records(
+        &self,
+        replica: &Replica,
+        request: &FetchRequest,
+        wanted: &FetchPartition,
+        up_to: Offset,
+        fetched: &mut FetchedPartition,
+    ) {
+        let used = u32::try_from(self.bytes).unwrap_or(u32::MAX);
+        let limit = request.max_bytes.saturating_sub(used).min(wanted.max_bytes);
+        // Only the first partition with data may exceed the limits (KIP-74).
+        fetched.entries = replica.log.read(wanted.fetch_offset, up_to, limit, self.bytes == 0);
+
+        if request.isolation == IsolationLevel::ReadCommitted
+            && let Some(last) = fetched.entries.last()
+        {
+            fetched.aborted = replica
+                .log
+                .producers()
+                .aborted_between(wanted.fetch_offset, last.end_offset());
+        }
+    }
+
+    fn add(&mut self, fetched: FetchedPartition) {
+        let sizes = fetched.entries.iter().map(|entry| u64::from(entry.batch.size_bytes()));
+        self.bytes += sizes.sum::<u64>();
+        self.must_respond |= fetched.error != ErrorCode::None || fetched.diverging.is_some();
+        self.response.partitions.push(fetched);
+    }
 }
 
 impl Broker {
@@ -34,33 +75,35 @@ impl Broker {
         request.max_bytes = self.fetch_max_bytes(to, &request);
         request.min_bytes = request.min_bytes.min(request.max_bytes);
         self.replicas.begin_fetch(to, &request, ctx);
+
         let mut read = self.read(to, &request, &[], ctx.bug);
         let append_count = self.append_count;
         self.note_follower(to, &request, &mut read, ctx);
         read.count_unchanged(&request);
+
         let enough = read.bytes >= u64::from(request.min_bytes) && read.bytes > 0;
         let is_ready = enough || read.must_respond || request.max_wait_us == 0 || request.partitions.is_empty();
         if is_ready && !read.needs_store {
-            self.answer_fetch(to, request.replica.is_some(), read.response, ctx);
+            return self.answer_fetch(to, request.replica.is_some(), read.response, ctx);
+        }
+
+        let deadline_us = ctx.now() + request.max_wait_us;
+        let cause = ctx.cause();
+        let parked = ParkedFetch {
+            to,
+            request,
+            deadline_us,
+            cause,
+        };
+        if read.needs_store {
+            self.park_remote_fetch(parked, ctx);
+        } else if self.append_count != append_count && self.can_complete(&parked, ctx.bug) {
+            // This fetch has committed a coordinator's record, and the coordinator has appended another since the
+            // read. Kafka also checks again before it parks (`DelayedOperationPurgatory.tryCompleteElseWatch`).
+            let read = self.read_parked(&parked, &[], ctx.bug);
+            self.answer_parked(&parked, read, ctx);
         } else {
-            let deadline_us = ctx.now() + request.max_wait_us;
-            let cause = ctx.cause();
-            let parked = ParkedFetch {
-                to,
-                request,
-                deadline_us,
-                cause,
-            };
-            if read.needs_store {
-                self.park_remote_fetch(parked, ctx);
-            } else if self.append_count != append_count && self.can_complete(&parked, ctx.bug) {
-                // This fetch has committed a coordinator's record, and the coordinator has appended another since the
-                // read. Kafka also checks again before it parks (`DelayedOperationPurgatory.tryCompleteElseWatch`).
-                let read = self.read_parked(&parked, &[], ctx.bug);
-                self.answer_parked(&parked, read, ctx);
-            } else {
-                self.purgatory.park_fetch(parked, ctx);
-            }
+            self.purgatory.park_fetch(parked, ctx);
         }
     }
 
@@ -68,18 +111,19 @@ impl Broker {
     /// records are only in the remote store stays empty, unless `remote` has a result for it.
     fn read(&self, to: ReplyTo, request: &FetchRequest, remote: &[RemoteResult], bug: Option<Bug>) -> Read {
         let follower = request.replica.map(|replica| replica.broker);
-        let mut left = u64::from(request.max_bytes);
         let mut read = Read {
             response: FetchResponse::default(),
             bytes: 0,
             must_respond: false,
             needs_store: false,
         };
+
         for (_, wanted) in self.replicas.active(to, request) {
             let replica = self.replicas.get(wanted.partition);
             if replica.is_some_and(|replica| self.has_no_news(replica, request, wanted, bug)) {
                 continue;
             }
+
             let replica = replica.ok_or_else(|| self.missing_replica_error(wanted.partition));
             let found = replica.and_then(|replica| Ok((replica, replica.readable(wanted, follower, bug)?)));
             let mut fetched = FetchedPartition::without_records(wanted.partition, ErrorCode::None);
@@ -100,49 +144,37 @@ impl Broker {
                         }
                         Readable::UpTo(mut up_to) if wanted.fetch_offset < up_to => {
                             if replica.is_only_remote(wanted.fetch_offset) {
-                                let result = remote.iter().find(|(partition, _)| *partition == wanted.partition);
-                                read.needs_store |= result.is_none();
-                                let end = result.map_or(Ok(0), |(_, end)| *end);
-                                (up_to, fetched.error) =
-                                    (up_to.min(end.unwrap_or(0)), end.err().unwrap_or(ErrorCode::None));
+                                up_to = up_to.min(read.remote_end(remote, &mut fetched));
                             }
-                            let limit = u32::try_from(left).unwrap_or(u32::MAX).min(wanted.max_bytes);
                             let up_to = visible(replica, up_to, request.isolation, bug);
                             debug_assert!(
                                 bug.is_some() || follower.is_some() || up_to <= replica.high_watermark,
                                 "consumers read only committed records"
                             );
-                            // Only the first partition with data may exceed the limits (KIP-74).
-                            fetched.entries = replica.log.read(wanted.fetch_offset, up_to, limit, read.bytes == 0);
-                            if let (IsolationLevel::ReadCommitted, Some(last)) =
-                                (request.isolation, fetched.entries.last())
-                            {
-                                let producers = replica.log.producers();
-                                fetched.aborted = producers.aborted_between(wanted.fetch_offset, last.end_offset());
-                            }
+                            read.take_records(replica, request, wanted, up_to, &mut fetched);
                         }
                         Readable::UpTo(_) => {}
                         Readable::Diverging(end) => fetched.diverging = Some(end),
                     }
                 }
-                Err(error) => {
-                    // In Kafka, a follower gets these offsets with a separate ListOffsets request.
-                    if let Some(replica) = self.replicas.get(wanted.partition) {
-                        (fetched.log_start, fetched.log_end) = (replica.log.start(), replica.log.end());
-                        if !replica.is_leader() {
-                            fetched.served_by = ServedBy::Follower;
-                        }
-                    }
-                    fetched.error = error;
-                }
+                Err(error) => self.refuse_partition(error, &mut fetched),
             }
-            let bytes: u64 = fetched.entries.iter().map(|e| u64::from(e.batch.size_bytes())).sum();
-            left = left.saturating_sub(bytes);
-            read.bytes += bytes;
-            read.must_respond |= fetched.error != ErrorCode::None || fetched.diverging.is_some();
-            read.response.partitions.push(fetched);
+
+            read.add(fetched);
         }
         read
+    }
+
+    /// Puts an error into the response for one partition.
+    fn refuse_partition(&self, error: ErrorCode, fetched: &mut FetchedPartition) {
+        // In Kafka, a follower gets these offsets with a separate ListOffsets request.
+        if let Some(replica) = self.replicas.get(fetched.partition) {
+            (fetched.log_start, fetched.log_end) = (replica.log.start(), replica.log.end());
+            if !replica.is_leader() {
+                fetched.served_by = ServedBy::Follower;
+            }
+        }
+        fetched.error = error;
     }
 
     /// Whether a fetch response can omit a partition, because it would report nothing new to the reader.
@@ -168,6 +200,7 @@ impl Broker {
         let Some(follower) = request.replica else { return };
         let response = &mut read.response;
         let mut next = 0;
+
         // A partition can become active or idle in this loop.
         let active: Vec<(usize, &FetchPartition)> = self.replicas.active(to, request).collect();
         for (index, wanted) in active {
@@ -179,6 +212,7 @@ impl Broker {
                     continue;
                 }
             }
+
             let context = replica_context!(self, partition, ctx);
             let Some(replica) = self.replicas.fetched_mut(partition) else {
                 continue;

@@ -184,6 +184,7 @@ impl Broker {
         let Some(is_incremental) = free.map(|fetcher| fetcher.is_incremental) else {
             return;
         };
+
         if !is_incremental {
             self.list_partitions(leader, ctx);
         }
@@ -194,6 +195,7 @@ impl Broker {
         else {
             return;
         };
+
         let deadline_us = ctx.now() + self.config.replica_socket_timeout_us;
         fetcher.in_flight = Some(InFlight {
             deadline_us,
@@ -202,6 +204,7 @@ impl Broker {
         fetcher
             .timeout
             .arm(deadline_us, BrokerTimer::FetcherTimeout(leader.0), ctx);
+
         fetcher.correlation = fetcher.correlation.wrapping_add(1);
         let request = FetchRequest {
             replica: Some(FetchingReplica {
@@ -336,6 +339,7 @@ impl Broker {
         let Some(following) = fetcher.partitions.get_mut(&fetched.partition) else {
             return;
         };
+
         // Anything but an append is rare, and a full fetch follows it.
         fetcher.is_incremental &= fetched.error == ErrorCode::None && fetched.diverging.is_none();
         match fetched.error {
@@ -351,18 +355,7 @@ impl Broker {
                         ctx.set_cause(cause);
                     }
                     None => {
-                        if let Some(rate) = self.throttle.rate(fetched.partition, self.id, &self.image) {
-                            let bytes = fetched.entries.iter().map(|entry| u64::from(entry.batch.size_bytes()));
-                            self.throttle.count(bytes.sum(), rate, ctx.now());
-                        }
-                        if let Some(first) = fetched.entries.first()
-                            && let Some(replica) = self.replicas.get_mut(fetched.partition)
-                        {
-                            replica.log.prepare_to_follow(first, ctx.now());
-                            if !replica.log.can_follow(first) {
-                                fetcher.fail(fetched.partition);
-                            }
-                        }
+                        self.prepare_append(leader, &fetched, ctx);
                         self.append_as_follower(fetched, ctx);
                         self.update_requested(leader, index, following, ctx);
                     }
@@ -384,6 +377,24 @@ impl Broker {
                 }
             }
             _ => fetcher.delay(fetched.partition, until),
+        }
+    }
+
+    /// Counts fetched records against the replication throttle, and stops fetching a partition if they do not continue
+    /// its log.
+    fn prepare_append(&mut self, leader: BrokerId, fetched: &FetchedPartition, ctx: &Ctx) {
+        if let Some(rate) = self.throttle.rate(fetched.partition, self.id, &self.image) {
+            let bytes = fetched.entries.iter().map(|entry| u64::from(entry.batch.size_bytes()));
+            self.throttle.count(bytes.sum(), rate, ctx.now());
+        }
+
+        if let Some(first) = fetched.entries.first()
+            && let Some(replica) = self.replicas.get_mut(fetched.partition)
+        {
+            replica.log.prepare_to_follow(first, ctx.now());
+            if !replica.log.can_follow(first) {
+                self.fetchers.or_default(leader).fail(fetched.partition);
+            }
         }
     }
 
@@ -464,6 +475,7 @@ impl Broker {
             ctx.bug.is_some() || entries.iter().all(|entry| entry.leader_epoch <= replica.leader_epoch),
             "a leader has no record of a later epoch than its own"
         );
+
         let base_offset = replica.log.end();
         let records = replica.write((self.id, &self.config), ctx.now(), |log| {
             log.append_as_follower(entries)
@@ -477,6 +489,7 @@ impl Broker {
                 as_leader: false,
             });
         }
+
         let moved = replica.follow_high_watermark(high_watermark);
         if let Some(to) = moved {
             ctx.record_as_cause(Fact::HighWatermarkMoved { partition, to });

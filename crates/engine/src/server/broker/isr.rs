@@ -356,6 +356,7 @@ impl Replica {
         if leading.pending.as_ref() != Some(proposal) {
             return ProposalOutcome::Unchanged; // An election or another change came first.
         }
+
         match answer.error {
             ErrorCode::None if answer.leader_epoch != leader_epoch || answer.partition_epoch < partition_epoch => {
                 ProposalOutcome::Unchanged

@@ -46,12 +46,12 @@ impl Broker {
         let node_id = Some(self.throttle.node_id);
         match self.image.topics.get(&topic) {
             Some(state) if is_internal_topic(&state.name) => {
-                let own = Arc::new(LogConfig {
+                let topic_config = Arc::new(LogConfig {
                     cleanup: CleanupPolicy::COMPACT,
                     internal_segment_bytes: self.config.groups.offsets_topic_segment_bytes,
                     ..LogConfig::default()
                 });
-                let mut config = configs.with_broker_defaults(own, &state.name, node_id);
+                let mut config = configs.with_broker_defaults(topic_config, &state.name, node_id);
                 // These topics have a `compression.type` of their own.
                 Arc::make_mut(&mut config).compression = None;
                 config
@@ -122,10 +122,12 @@ impl Broker {
         if !self.log_tasks.cleaner.rang(ctx.now()) {
             return;
         }
+
         let now = ctx.now();
         let at = now + self.config.log_cleaner_backoff_us;
         self.log_tasks.cleaner.arm(at, BrokerTimer::LogCleaner, ctx);
         self.maybe_start_early_compaction(ctx);
+
         let has_closed_segments = |(partition, replica): (_, &Replica)| {
             (self.has_caught_up && replica.log.segments().len() > 1).then_some(partition)
         };
@@ -135,6 +137,7 @@ impl Broker {
                 .log
                 .producers_mut()
                 .expire(now, self.config.producer_id_expiration_us);
+
             let mut cleanable = replica.log.cleanable(replica.high_watermark, now.cast_signed());
             if ctx.has_bug(Bug::CleanerPassesOpenTransactions) {
                 let log = &replica.log;
@@ -147,6 +150,7 @@ impl Broker {
             if !cleanable.is_due {
                 continue;
             }
+
             let records = replica.clean(partition, &cleanable, ctx);
             ctx.record(Fact::LogCleaned {
                 partition,

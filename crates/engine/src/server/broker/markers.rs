@@ -32,13 +32,14 @@ impl Broker {
         let now = ctx.now();
         let peers = &mut self.peers;
         let mut deleted = Vec::new();
+
         for decided in self.coordinator.transactions.decided() {
             let is_sent = |partition: &PartitionId| {
-                let mut own = peers.markers.iter().filter(|sent| sent.decision == decided.event);
-                own.any(|sent| sent.partitions.contains(partition))
+                let mut of_decision = peers.markers.iter().filter(|sent| sent.decision == decided.event);
+                of_decision.any(|sent| sent.partitions.contains(partition))
             };
             let mut by_leader = BTreeMap::<BrokerId, Vec<PartitionId>>::new();
-            let mut waits = false;
+            let mut needs_retry = false;
             for partition in decided
                 .metadata
                 .partitions
@@ -52,12 +53,14 @@ impl Broker {
                     None if self.image.is_deleted(partition.topic) => {
                         deleted.push((decided.id.clone(), decided.event, *partition));
                     }
-                    _ => waits = true,
+                    _ => needs_retry = true,
                 }
             }
-            if waits {
+
+            if needs_retry {
                 peers.wake_at(now + RETRY_US, ctx);
             }
+
             let marker = Marker {
                 producer_id: decided.metadata.producer_id,
                 epoch: decided.metadata.epoch,
@@ -84,6 +87,8 @@ impl Broker {
             }
         }
         ctx.set_cause(cause);
+
+        // A deleted partition needs no marker, and must not hold up its transaction.
         if let Some((id, decision, partition)) = deleted.pop() {
             self.coordinate(CoordinatorEvent::Marked(id, decision, vec![partition]), ctx);
         }

@@ -21,6 +21,7 @@ impl Broker {
         if !entries.is_empty() {
             self.reset_fetch_sessions();
         }
+
         for entry in entries {
             match &entry.record {
                 MetadataRecord::Partition { partition, because, .. } => {
@@ -39,6 +40,7 @@ impl Broker {
         if has_new_configs {
             self.reconfigure_logs();
         }
+
         if !self.has_caught_up {
             if !self.is_own_registration_applied() {
                 return;
@@ -53,6 +55,7 @@ impl Broker {
             }
             self.refresh_min_isr(); // Logs are opened with the current settings.
         }
+
         self.apply_partitions(&changed, ctx);
         if self.config.has_remote_store && (has_new_configs || !changed.is_empty()) {
             self.wake_remote_log_task(ctx);
@@ -118,6 +121,7 @@ impl Broker {
         let context = replica_context!(self, partition, ctx);
         let replica = self.replicas.or_default(partition);
         replica.log.configure(&config);
+
         let was_leader = replica.is_leader();
         let isr_before: BrokerSet = replica.isr().into_iter().flatten().copied().collect();
         let epoch = state.leader_epoch;
@@ -151,6 +155,7 @@ impl Broker {
             }
             ReplicaChange::SameLeader => {}
         }
+
         // A broker that shuts down stops fetching partitions where it is not in the ISR.
         if self.controller.is_shutting_down() && (state.leader.is_none() || !state.isr.contains(&self.id)) {
             self.unfollow(partition);

@@ -260,6 +260,7 @@ impl Broker {
             };
             body = admitted;
         }
+
         match body {
             RequestBody::Produce(produce) if produce.transaction.is_none() => {
                 self.write(PendingAppend::Produce(to, produce, Vec::new()), ctx);
@@ -526,7 +527,7 @@ impl Broker {
 
     /// `min.insync.replicas` of the partition's topic.
     fn min_insync_replicas(&self, partition: PartitionId) -> u8 {
-        let own = self.topic_min_isr.get(&partition.topic).copied();
-        own.unwrap_or(self.config.min_insync_replicas)
+        let topic_override = self.topic_min_isr.get(&partition.topic).copied();
+        topic_override.unwrap_or(self.config.min_insync_replicas)
     }
 }

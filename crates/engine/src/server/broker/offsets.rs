@@ -52,6 +52,7 @@ impl Replica {
     ) -> Result<ListedOffset, ErrorCode> {
         let offset = self.list_offset(wanted.spec, isolation, ctx.now())?;
         let entry = self.log.entries_from(offset).next();
+
         let is_by_time = matches!(
             wanted.spec,
             OffsetSpec::Timestamp(_) | OffsetSpec::Since(_) | OffsetSpec::ByDuration(_) | OffsetSpec::MaxTimestamp
@@ -59,20 +60,26 @@ impl Replica {
         if is_by_time && self.is_only_remote(offset) {
             self.read_remote(wanted.partition, offset, false, ctx)?;
         }
-        let by_time = entry.filter(|_| is_by_time);
+
+        let timestamp = match entry {
+            Some(entry) if is_by_time => Some(match entry.record_at(offset) {
+                Some((index, _)) => entry.batch.timestamp_at(index),
+                None => entry.batch.max_timestamp(),
+            }),
+            _ => None,
+        };
+        let leader_epoch = match entry {
+            _ if offset == UNKNOWN_OFFSET => None,
+            Some(entry) if wanted.spec != OffsetSpec::Latest => Some(entry.leader_epoch),
+            _ => Some(self.leader_epoch),
+        };
+
         Ok(ListedOffset {
             partition: wanted.partition,
             error: ErrorCode::None,
             offset,
-            timestamp: by_time.map(|entry| match entry.record_at(offset) {
-                Some((index, _)) => entry.batch.timestamp_at(index),
-                None => entry.batch.max_timestamp(),
-            }),
-            leader_epoch: match entry {
-                _ if offset == UNKNOWN_OFFSET => None,
-                Some(entry) if wanted.spec != OffsetSpec::Latest => Some(entry.leader_epoch),
-                _ => Some(self.leader_epoch),
-            },
+            timestamp,
+            leader_epoch,
         })
     }
 

@@ -36,6 +36,7 @@ impl Broker {
                     (error, 0)
                 }
             };
+
             if error == ErrorCode::None {
                 waits.push((partition, base_offset + records));
             }
@@ -45,6 +46,7 @@ impl Broker {
                 base_offset,
             });
         }
+
         let response = ProduceResponse {
             partitions,
             record_errors,
@@ -140,6 +142,7 @@ impl Broker {
             ctx.bug.is_some() || replica.log.latest_epoch() <= Some(replica.leader_epoch),
             "leader epochs in a log never fall"
         );
+
         if let Some(base_offset) = replica.find_duplicate(partition, &batch, expiration_us, ctx)? {
             // A duplicate stores nothing, but the high watermark is recomputed as after any append. A follower outside
             // the ISR may have held it back, and no longer count as caught up.
@@ -154,6 +157,7 @@ impl Broker {
             ctx.set_cause(cause);
             return Ok(base_offset);
         }
+
         let records = batch.offsets();
         let segments = replica.log.segments().len();
         let marker = batch.marker();
@@ -162,6 +166,7 @@ impl Broker {
         if replica.log.segments().len() > segments {
             ctx.record(Fact::SegmentRolled { partition, base_offset });
         }
+
         let cause = ctx.cause();
         ctx.record_as_cause(match marker {
             Some(marker) => Fact::MarkerWritten {
@@ -289,21 +294,13 @@ impl Replica {
         ctx: &mut Ctx,
     ) -> Result<Option<Offset>, ErrorCode> {
         // Markers and a coordinator's records have no sequence numbers.
-        let is_unchecked = matches!(batch.producer, NodeId::Broker(_))
-            || ctx.has_bug(Bug::NoSequenceCheck)
-            || (ctx.has_bug(Bug::ProducerNotFenced)
-                && batch.transaction().is_some_and(|id| {
-                    self.log
-                        .producers()
-                        .get(id)
-                        .is_some_and(|known| Some(known.epoch) > batch.sequence().map(|own| own.epoch))
-                }));
-        if is_unchecked {
+        if matches!(batch.producer, NodeId::Broker(_)) || self.has_sequence_bug(batch, ctx) {
             return Ok(None);
         }
         let Some(sequence) = batch.sequence() else {
             return Ok(None);
         };
+
         if self
             .log
             .producers()
@@ -318,6 +315,7 @@ impl Replica {
         let Some(kept) = duplicate else {
             return Ok(None);
         };
+
         if ctx.has_bug(Bug::DuplicatesAppended) {
             return Ok(None);
         }
@@ -327,11 +325,21 @@ impl Replica {
                 return Err(ErrorCode::OutOfOrderSequenceNumber);
             }
         }
+
         ctx.record(Fact::DuplicateDropped {
             partition,
             base_offset: kept.base_offset,
             records: batch.len(),
         });
         Ok(Some(kept.base_offset))
+    }
+
+    /// Whether an injected bug skips the sequence check for this batch.
+    fn has_sequence_bug(&self, batch: &Batch, ctx: &Ctx) -> bool {
+        let is_fenced = || {
+            let known = batch.transaction().and_then(|id| self.log.producers().get(id));
+            known.is_some_and(|known| Some(known.epoch) > batch.sequence().map(|sequence| sequence.epoch))
+        };
+        ctx.has_bug(Bug::NoSequenceCheck) || ctx.has_bug(Bug::ProducerNotFenced) && is_fenced()
     }
 }

@@ -60,6 +60,7 @@ impl Broker {
         let stored = ctx.remote_store.segments(partition);
         let start = log.start();
         let available = log.first_available(stored);
+
         let expired_end = if log.config().is_tiered {
             log.expired_end(stored, replica.high_watermark, ctx.now().cast_signed())
         } else {
@@ -68,6 +69,7 @@ impl Broker {
         if let Some(end) = expired_end {
             replica.report_deleted(partition, end, ctx);
         }
+
         // Records that neither tier has are lost, unless an earlier leader has deleted them.
         let to = available.max(expired_end.unwrap_or(0));
         let cause = ctx.cause();
@@ -76,6 +78,7 @@ impl Broker {
             ctx.record_as_cause(Fact::LogStartMoved { partition, to });
             self.complete_fetches(partition, ctx);
         }
+
         let log = &self.replicas.or_default(partition).log;
         delete_remote(
             partition,

@@ -80,8 +80,8 @@ impl Broker {
     /// The broker's own value of a dynamic config, or else the cluster's.
     fn dynamic_config(&self, name: &str) -> Option<&str> {
         let configs = &self.image.configs;
-        let own = format!("{ALL_BROKERS}{}", self.throttle.node_id);
-        configs.get(&own, name).or(configs.get(ALL_BROKERS, name))
+        let this_broker = format!("{ALL_BROKERS}{}", self.throttle.node_id);
+        configs.get(&this_broker, name).or(configs.get(ALL_BROKERS, name))
     }
 
     /// The effective `remote.fetch.max.wait.ms`: the dynamic config if set, or else the static one.

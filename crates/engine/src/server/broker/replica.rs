@@ -226,12 +226,15 @@ impl Replica {
             }
         };
         leading.commit(state.isr.clone());
+
+        // A leader that stays keeps what it knows about each follower.
         let others = state.replicas.iter().filter(|broker| **broker != context.me);
         let known = |broker: &BrokerId| {
             let follower = leading.followers.iter().find(|f| f.broker == *broker);
             follower.copied().unwrap_or_else(|| Follower::new(*broker))
         };
         leading.followers = others.map(known).collect();
+
         if is_new_epoch {
             let epoch_start = self.log.end();
             self.log.assign_epoch(state.leader_epoch);
@@ -241,6 +244,7 @@ impl Replica {
             }
             leading.epoch_start = epoch_start;
         }
+
         self.role = ReplicaRole::Leader(leading);
         self.log.producers_mut().on_high_watermark(self.high_watermark);
         if is_new_epoch || !was_leader {
@@ -277,6 +281,7 @@ impl Replica {
         if bug != Some(Bug::NoFetchFencing) {
             self.check_leader_epoch(wanted.current_leader_epoch)?;
         }
+
         let Some(leading) = self.leading() else {
             return match self.role {
                 // Reading from followers came after KIP-320, and relies on it.
@@ -293,12 +298,14 @@ impl Replica {
             // (`Partition.followerReplicaOrThrow`).
             return Err(ErrorCode::UnknownLeaderEpoch);
         }
+
         if let Some(diverging) = self.divergence(wanted)? {
             return Ok(Readable::Diverging(diverging));
         }
         if wanted.fetch_offset < self.log.start() || wanted.fetch_offset > self.log.end() {
             return Err(ErrorCode::OffsetOutOfRange);
         }
+
         let sees_all = follower.is_some() || bug == Some(Bug::ReadsBeyondHighWatermark);
         Ok(Readable::UpTo(if sees_all {
             self.log.end()

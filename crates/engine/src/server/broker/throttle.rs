@@ -29,8 +29,8 @@ impl Throttle {
         let listed = image.configs.get(&topic, "follower.replication.throttled.replicas")?;
         let replica = format!("{}:{}", partition.index, self.node_id);
         listed.split(',').find(|one| [&*replica, "*"].contains(&one.trim()))?;
-        let own = image.configs.get(&format!("brokers/{}", self.node_id), RATE);
-        let rate: u64 = own.or(image.configs.get(ALL_BROKERS, RATE))?.parse().ok()?;
+        let broker_override = image.configs.get(&format!("brokers/{}", self.node_id), RATE);
+        let rate: u64 = broker_override.or(image.configs.get(ALL_BROKERS, RATE))?.parse().ok()?;
         Some(rate.max(1))
     }
 

@@ -39,9 +39,9 @@ impl Broker {
     /// Handles a transactional Produce or TxnOffsetCommit: verifies it with the transaction coordinator if needed, then
     /// writes it.
     pub(super) fn verify(&mut self, to: ReplyTo, body: RequestBody, ctx: &mut Ctx) {
-        let (producer, writes) = match &body {
+        let (producer, writes): (_, Vec<(PartitionId, BatchSequence)>) = match &body {
             RequestBody::Produce(request) if let Some(producer) = &request.transaction => {
-                let sequence = |own: Option<BatchSequence>| own.unwrap_or(producer.without_sequence());
+                let sequence = |of_batch: Option<BatchSequence>| of_batch.unwrap_or(producer.without_sequence());
                 let writes = request
                     .batches
                     .iter()
@@ -59,7 +59,7 @@ impl Broker {
             }
             _ => return,
         };
-        let writes: Vec<(PartitionId, BatchSequence)> = writes;
+
         let mut guards = Guards::new();
         for (partition, sequence) in &writes {
             self.peers.last_guard += 1;
@@ -67,6 +67,7 @@ impl Broker {
             let producers = self.leader_of(*partition).map(|replica| replica.log.producers_mut());
             guards.push(producers.and_then(|known| known.start_verification(*sequence, producer.bumps_epoch, fresh)));
         }
+
         let verifying = PendingVerification {
             to,
             body,

@@ -25,11 +25,11 @@ impl Broker {
     /// timestamp, and it honours a timestamp limit for both directions that 4.0 removed (KIP-937, KIP-1030).
     pub(super) fn with_own_defaults(&self, mut config: Arc<LogConfig>, topic: &str) -> Arc<LogConfig> {
         if self.version() == KafkaVersion::V3_9 {
-            let own = |name| self.image.configs.get(&format!("topics/{topic}"), name);
-            let both = own(REMOVED_TIMESTAMP_LIMIT).and_then(|ms| ms.parse::<u64>().ok()?.checked_mul(1_000));
+            let topic_config = |name| self.image.configs.get(&format!("topics/{topic}"), name);
+            let both = topic_config(REMOVED_TIMESTAMP_LIMIT).and_then(|ms| ms.parse::<u64>().ok()?.checked_mul(1_000));
             let config = Arc::make_mut(&mut config);
             if config.timestamp_after_max == LogConfig::default().timestamp_after_max
-                && own("message.timestamp.after.max.ms").is_none()
+                && topic_config("message.timestamp.after.max.ms").is_none()
             {
                 config.timestamp_after_max = MaxMillis(both);
             }

@@ -257,6 +257,7 @@ impl Broker {
                 return;
             }
         }
+
         match &mut lifecycle.shut_down {
             Some(_) if response.should_shut_down => self.stop_waiting(ctx),
             // The controller may allow the shutdown soon, so the second heartbeat comes early.

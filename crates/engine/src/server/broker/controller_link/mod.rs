@@ -101,8 +101,8 @@ impl ControllerLink {
 
     /// Returns the topics whose creation the broker itself has requested and is still waiting for.
     pub(super) fn creations(&self) -> impl Iterator<Item = &Arc<str>> {
-        let own = self.requests.0.iter().filter(|ask| ask.client.is_none());
-        own.filter_map(|ask| match &ask.body {
+        let not_forwarded = self.requests.0.iter().filter(|ask| ask.client.is_none());
+        not_forwarded.filter_map(|ask| match &ask.body {
             RequestBody::Envelope(envelope) if let ForwardedRequest::CreateTopic(topic) = &envelope.request => {
                 Some(&topic.name)
             }

@@ -58,8 +58,8 @@ impl Broker {
     /// (`DefaultQuotaCallback.quotaLimit`). 0 means unlimited. `None` means that no quota of that type was ever set, so
     /// nothing is measured (`ClientQuotaManager.quotasEnabled`).
     pub fn quota_of(&self, of: QuotaType, client_id: &str) -> Option<u64> {
-        let own = self.best_quota(of, Login::ANONYMOUS, client_id);
-        own.map(|(_, quota)| *quota).or_else(|| self.default_quota(of))
+        let client_quota = self.best_quota(of, Login::ANONYMOUS, client_id);
+        client_quota.map(|(_, quota)| *quota).or_else(|| self.default_quota(of))
     }
 
     /// The default quota for all client ids, in bytes per second. Applies only if no more specific quota matches.
@@ -89,8 +89,8 @@ impl Broker {
     }
 
     fn quota(&self, of: QuotaType, client: ReplyTo) -> Option<u64> {
-        let own = self.own_quota(of, client);
-        own.map(|(_, quota)| *quota).or_else(|| self.default_quota(of))
+        let client_quota = self.own_quota(of, client);
+        client_quota.map(|(_, quota)| *quota).or_else(|| self.default_quota(of))
     }
 
     fn rate(&mut self, of: QuotaType, client: ReplyTo) -> &mut Rate {

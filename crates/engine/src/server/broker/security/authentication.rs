@@ -13,13 +13,11 @@ impl Broker {
     /// password or deleting a user does not affect an open connection. Returns `None` if the client is refused.
     pub(super) fn authenticate(&mut self, to: ReplyTo, login: &Arc<Login>, ctx: &mut Ctx) -> Option<()> {
         let session = self.connections.session(to)?;
-        if session
-            .take_if(|own| own.login != *login || own.expires_us <= ctx.now())
-            .is_none()
-            && session.is_some()
-        {
+        session.take_if(|session| session.login != *login || session.expires_us <= ctx.now());
+        if session.is_some() {
             return Some(());
         }
+
         let (why, failure) = match &login.proof {
             Proof::NoPassword => ("Unexpected Kafka request of type METADATA during SASL handshake", None),
             Proof::ExpiredCertificate => ("SSL handshake failed", Some(AuthenticationFailure::Certificate)),
@@ -38,6 +36,7 @@ impl Broker {
                 return Some(());
             }
         };
+
         ctx.record_as_cause(Fact::ClientRefused { client: to.node, why });
         match failure {
             Some(failure) => self.answer(to, ResponseBody::SaslAuthenticate(failure), ctx),

@@ -14,11 +14,13 @@ impl Broker {
         let Some(Some(session)) = self.connections.session(to) else {
             return;
         };
+
         let login = session.login.clone();
         let withheld = std::mem::take(&mut session.topics);
         for refused in std::mem::take(&mut session.refused) {
             body.add_error(refused);
         }
+
         let user = self.authorizer().of_user(&login.user);
         match body {
             ResponseBody::Metadata(image) | ResponseBody::TopicMetadata(image) => {

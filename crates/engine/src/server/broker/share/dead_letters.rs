@@ -113,10 +113,15 @@ impl Broker {
         let (Some(shared), Some(topic)) = (shared, self.image.topics.get(&partition.topic)) else {
             return;
         };
-        for (offset, record) in shared.records().filter(|(_, own)| own.state == RecordState::Archiving) {
+
+        for (offset, record) in shared
+            .records()
+            .filter(|(_, record)| record.state == RecordState::Archiving)
+        {
             let (Some(why), Some(id)) = (reason(offset, record), record.id) else {
                 continue;
             };
+
             let mut headers = DeadLetterHeaders {
                 topic: topic.name.clone(),
                 partition,
@@ -135,6 +140,7 @@ impl Broker {
                 failed_writes: 0,
                 state: LetterState::Waiting { until_us: ctx.now() },
             };
+
             self.sharing.dead_letters.push(letter);
             self.peers.wake_at(ctx.now(), ctx);
         }
@@ -167,8 +173,8 @@ impl Broker {
     }
 
     fn max_message_bytes(&self, partition: PartitionId) -> u32 {
-        let own = self.log_config(partition.topic).max_message_bytes.0;
-        own.map_or(self.config.message_max_bytes, |bytes| {
+        let topic_limit = self.log_config(partition.topic).max_message_bytes.0;
+        topic_limit.map_or(self.config.message_max_bytes, |bytes| {
             bytes.try_into().unwrap_or(u32::MAX)
         })
     }

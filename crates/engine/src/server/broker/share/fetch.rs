@@ -12,6 +12,14 @@ use crate::wire::{
     ShareFetchResponse, ShareMember, SharePartitionRequest, SharePartitionResponse,
 };
 
+/// What still fits into a response.
+struct ResponseBudget {
+    max_bytes: u32,
+    max_records: u32,
+    /// Whether the first batch may exceed `max_bytes`, because the response is still empty.
+    at_least_one: bool,
+}
+
 impl Broker {
     /// Applies the request's acknowledgements, then acquires records for the member, or parks the fetch until there are
     /// some.
@@ -129,6 +137,7 @@ impl Broker {
             None => Err(ErrorCode::UnknownTopicOrPartition),
         };
         let result = result.and_then(|shared| shared.acknowledge(member, batches, now));
+
         match result.and_then(|transitions| self.write_shared(group, partition, ctx).map(|()| transitions)) {
             Ok(transitions) => {
                 record_transitions(partition, &transitions, ctx);
@@ -199,8 +208,8 @@ impl Broker {
             }
         }
 
-        let own = self.image.share_groups.get(group);
-        let config = own.map_or(&self.config.sharing, |own| own);
+        let group_config = self.image.share_groups.get(group);
+        let config = group_config.map_or(&self.config.sharing, |group_config| group_config);
         if !self.sharing.partitions.contains_key(&key) {
             let written = ctx.share_states().read(partition, group, epoch);
             let written = written.map_err(|_| ErrorCode::NotLeaderOrFollower)?;
@@ -228,7 +237,11 @@ impl Broker {
             if left_records == 0 {
                 break;
             }
-            let limits = (left_bytes, left_records, found.is_empty());
+            let limits = ResponseBudget {
+                max_bytes: left_bytes,
+                max_records: left_records,
+                at_least_one: found.is_empty(),
+            };
             match self.acquire_from(request, wanted.partition, limits, ctx) {
                 Ok(None) => {}
                 Ok(Some(part)) => {
@@ -247,7 +260,11 @@ impl Broker {
         &mut self,
         request: &ShareFetchRequest,
         partition: PartitionId,
-        (max_bytes, max_records, at_least_one): (u32, u32, bool),
+        ResponseBudget {
+            max_bytes,
+            max_records,
+            at_least_one,
+        }: ResponseBudget,
         ctx: &mut Ctx,
     ) -> Result<Option<SharePartitionResponse>, ErrorCode> {
         let group = &request.group;
@@ -259,10 +276,12 @@ impl Broker {
         if !shared.can_acquire() {
             return Ok(None);
         }
+
         let start = self.replicas.get(partition).map_or(0, |replica| replica.log.start());
         let shared = self.shared(group, partition, ctx)?;
         shared.archive_missing(0..start);
         let from = shared.next_fetch_offset();
+
         let replica = self
             .replicas
             .get(partition)
@@ -273,6 +292,7 @@ impl Broker {
         if from >= up_to {
             return Ok(None);
         }
+
         let mut entries = replica.log.read(from, up_to, max_bytes, at_least_one);
         // Unlike a consumer, a share consumer does not drop aborted records itself
         // (`SharePartition.filterAbortedTransactionalAcquiredRecords`).
@@ -285,6 +305,7 @@ impl Broker {
                 self.shared(group, partition, ctx)?.archive_missing(from..end);
             }
         }
+
         let limits = AcquireLimits {
             up_to,
             max_records,
@@ -297,6 +318,7 @@ impl Broker {
             return Ok(None);
         };
         entries.retain(|entry| entry.base_offset <= last);
+
         for range in &acquired {
             let transition = Transition {
                 step: ShareStep::Acquired,
@@ -308,6 +330,7 @@ impl Broker {
             };
             record_transitions(partition, &[transition], ctx);
         }
+
         let until = ctx.now() + self.share_config(group).record_lock_duration_us;
         self.sharing.lock_alarm.arm(until, BrokerTimer::ShareLocks, ctx);
         Ok(Some(SharePartitionResponse {
@@ -374,7 +397,8 @@ impl Broker {
     /// Ends the share sessions on a closed connection. The client's other connections keep theirs.
     pub(in crate::server::broker) fn end_share_sessions(&mut self, from: NodeId, channel: Channel, ctx: &mut Ctx) {
         // A socket identifies the connection of a real client by itself.
-        let is_closed = |node: NodeId, own: Channel| own == channel && (node == from || from.is_external());
+        let is_closed =
+            |node: NodeId, session_channel: Channel| session_channel == channel && (node == from || from.is_external());
         self.sharing
             .parked
             .retain(|parked| !is_closed(parked.to.node, parked.to.channel));

@@ -57,8 +57,8 @@ impl SharePartitionManager {
 impl super::Broker {
     /// The settings of a share group: its own, or the broker's defaults.
     fn share_config(&self, group: &GroupId) -> &ShareConfig {
-        let own = self.image.share_groups.get(group);
-        own.map_or(&self.config.sharing, |own| own)
+        let group_config = self.image.share_groups.get(group);
+        group_config.map_or(&self.config.sharing, |group_config| group_config)
     }
 
     /// Applies a share group's changed settings to its cached partitions. Existing record locks are not affected.
