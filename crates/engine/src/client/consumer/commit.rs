@@ -157,6 +157,7 @@ impl Consumer {
         if asked.round != self.membership.round {
             return;
         }
+
         let is_waiting = self.call == Some(Call::CommitSync);
         if self.config.auto_commit && !is_waiting {
             return self.on_auto_commit_answer(error, ctx);
@@ -165,15 +166,9 @@ impl Consumer {
         if !is_waiting || !self.commit.is_sent {
             return;
         }
+
         let result = if error == ErrorCode::None {
-            for &(partition, OffsetAndMetadata { offset, .. }) in &self.commit.offsets {
-                if let Some(slot) = self.fetcher.slot(partition) {
-                    let owned = &mut self.fetcher.owned[slot];
-                    owned.committed = Some(offset);
-                    // Workers may have finished more records meanwhile.
-                    owned.owes_commit &= owned.processed > offset;
-                }
-            }
+            self.note_commit_stored();
             self.coordinator.succeeded();
             CommitResult::Stored
         } else {
@@ -186,5 +181,16 @@ impl Consumer {
             }
         };
         self.events.push_back(ConsumerEvent::CommitAnswered(result));
+    }
+
+    fn note_commit_stored(&mut self) {
+        for &(partition, OffsetAndMetadata { offset, .. }) in &self.commit.offsets {
+            if let Some(slot) = self.fetcher.slot(partition) {
+                let owned = &mut self.fetcher.owned[slot];
+                owned.committed = Some(offset);
+                // Workers may have finished more records meanwhile.
+                owned.owes_commit &= owned.processed > offset;
+            }
+        }
     }
 }

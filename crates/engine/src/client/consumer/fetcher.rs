@@ -8,7 +8,7 @@ use super::owned::{PositionState, TopicPartitionState};
 use super::poll::RecordRange;
 use super::prefetch::{CHANNEL_RECORDS, Prefetch, SHORT_FETCH_WAIT_US};
 use super::{Consumer, ConsumerEvent};
-use crate::base::{BrokerId, ErrorCode, EventId, Micros, PartitionId, TopicId};
+use crate::base::{BrokerId, ErrorCode, EventId, Micros, Offset, PartitionId, TopicId};
 use crate::client::common::{InFlightRequest, divergent_offset, is_stale_leader};
 use crate::log::{LogEntry, Record, Timestamp};
 use crate::node::{Alarm, Bug, ClientTimer, Ctx};
@@ -160,6 +160,7 @@ impl Fetcher {
                 && let Some(entry) = fetch.entries.get(fetch.next)
             {
                 owned.position_epoch = Some(entry.leader_epoch);
+
                 // A batch may begin before the position: brokers send whole batches.
                 let from = entry.index_of(owned.position);
                 let records = if fetch.aborted.has(entry, ctx) {
@@ -169,6 +170,7 @@ impl Fetcher {
                 };
                 let (from, to) = (from as u32, from as u32 + records.min(left));
                 left -= to - from;
+
                 if from < to {
                     debug_assert!(
                         entry.offset_at(from as usize) >= owned.position,
@@ -188,11 +190,13 @@ impl Fetcher {
                 }
                 fetch.next += usize::from(records == 0 || owned.position >= entry.end_offset());
             }
+
             if fetch.next == fetch.entries.len() {
                 owned.skip_to(fetch.entries.last().map_or(0, LogEntry::end_offset), events, ctx);
                 self.completed.pop_front();
             }
         }
+
         if left < max_records {
             Some((max_records - left, why))
         } else {
@@ -220,8 +224,8 @@ impl Fetcher {
         ctx: &mut Ctx,
     ) -> Option<(u32, EventId)> {
         let index = self.completed.iter().position(|fetch| fetch.slot == slot)?;
-        let own = self.completed.remove(index).into_iter().collect();
-        let others = std::mem::replace(&mut self.completed, own);
+        let of_partition = self.completed.remove(index).into_iter().collect();
+        let others = std::mem::replace(&mut self.completed, of_partition);
         let collected = self.collect(max_records, into, events, ctx);
         self.completed.extend(others);
         collected
@@ -331,10 +335,12 @@ impl Consumer {
         if response.throttle_ms > 0 {
             self.requests.throttle(asked.to, response.throttle_ms, ctx);
         }
+
         for fetched in response.partitions {
             let Some(slot) = self.fetcher.slot_since(fetched.partition, asked.round) else {
                 continue;
             };
+
             // A response is stale if a newer leader has answered meanwhile, so that it begins before the buffered
             // records (`FetchCollector`: "Discarding stale fetch response"). It is also stale if the application has
             // moved the position ("since it no longer has valid position").
@@ -345,6 +351,7 @@ impl Consumer {
             // Only a response for the current position may move it ("the fetched offset does not match the current
             // offset").
             let moves_position = fetched.error == ErrorCode::OffsetOutOfRange || fetched.diverging.is_some();
+
             match fetched.error {
                 ErrorCode::None | ErrorCode::OffsetOutOfRange if is_stale => {}
                 // The application first gets the records that are already in the queue.
@@ -366,34 +373,37 @@ impl Consumer {
                 }
                 ErrorCode::None if fetched.diverging.is_some() => self.rewind(slot, &fetched, ctx),
                 ErrorCode::None => self.buffer(slot, fetched, ctx),
-                ErrorCode::OffsetOutOfRange => {
-                    let partition = owned.id;
-                    let offset = owned.position;
-                    let start = fetched.log_start;
-                    if offset < start {
-                        ctx.record_as_cause(Fact::PositionDeleted {
-                            partition,
-                            offset,
-                            start,
-                        });
-                    }
-                    self.fetcher.owned[slot].position_state = PositionState::Reset;
-                }
-                error => {
-                    if error.is_auth_error() {
-                        self.refuse_topic(AclOperation::Read, fetched.partition.topic, ctx);
-                    }
-                    // `UNKNOWN_LEADER_EPOCH` only means that the broker's metadata is behind, so the consumer retries
-                    // at the same replica.
-                    if error != ErrorCode::UnknownLeaderEpoch {
-                        self.fetcher.owned[slot].clear_preferred(ctx);
-                    }
-                    self.fetcher.back_off(slot, self.config.retry_backoff_us, ctx);
-                    if error.refreshes_metadata() {
-                        self.metadata.request_update();
-                    }
-                }
+                ErrorCode::OffsetOutOfRange => self.on_offset_out_of_range(slot, fetched.log_start, ctx),
+                error => self.on_fetch_error(slot, error, ctx),
             }
+        }
+    }
+
+    /// Gives up a position that is not in the leader's log, so that `auto.offset.reset` applies.
+    fn on_offset_out_of_range(&mut self, slot: usize, log_start: Offset, ctx: &mut Ctx) {
+        let owned = &mut self.fetcher.owned[slot];
+        if owned.position < log_start {
+            ctx.record_as_cause(Fact::PositionDeleted {
+                partition: owned.id,
+                offset: owned.position,
+                start: log_start,
+            });
+        }
+        owned.position_state = PositionState::Reset;
+    }
+
+    fn on_fetch_error(&mut self, slot: usize, error: ErrorCode, ctx: &mut Ctx) {
+        if error.is_auth_error() {
+            self.refuse_topic(AclOperation::Read, self.fetcher.owned[slot].id.topic, ctx);
+        }
+        // `UNKNOWN_LEADER_EPOCH` only means that the broker's metadata is behind, so the consumer retries
+        // at the same replica.
+        if error != ErrorCode::UnknownLeaderEpoch {
+            self.fetcher.owned[slot].clear_preferred(ctx);
+        }
+        self.fetcher.back_off(slot, self.config.retry_backoff_us, ctx);
+        if error.refreshes_metadata() {
+            self.metadata.request_update();
         }
     }
 
@@ -423,11 +433,13 @@ impl Consumer {
         );
         (owned.high_watermark, owned.last_stable) = (fetched.high_watermark, fetched.last_stable);
         owned.knows_end = true;
+
         if let ServedBy::PreferredReplica(follower) = fetched.served_by
             && !self.config.rack.is_empty()
         {
             owned.prefer(follower, self.config.metadata_max_age_us, ctx);
         }
+
         if owned.paused_until > ctx.now() {
             return; // The fetch was sent before the pause.
         }
@@ -439,6 +451,7 @@ impl Consumer {
         if end <= owned.fetched || first.base_offset.min(fetched.fetch_offset) > owned.fetched {
             return; // The fetch was sent before the position moved.
         }
+
         let base_offset = first.base_offset.max(owned.fetched);
         let records = u32::try_from(end - base_offset).unwrap_or(u32::MAX);
         let why = ctx.record(Fact::RecordsFetched {
@@ -446,6 +459,7 @@ impl Consumer {
             base_offset,
             records,
         });
+
         self.fetcher.turns += 1;
         owned.turn = self.fetcher.turns;
         owned.last_epoch = Some(last_epoch);
@@ -456,6 +470,7 @@ impl Consumer {
         if let Some(broker) = owned.read_replica() {
             self.fetcher.order.move_to_end(slot, broker);
         }
+
         self.fetcher.completed.push_back(CompletedFetch {
             slot,
             entries: fetched.entries,

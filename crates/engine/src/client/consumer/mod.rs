@@ -218,6 +218,7 @@ impl Consumer {
         let before = self.metadata.subscribed(&self.config.topics);
         self.metadata.update(image, Some(&self.config.topics));
         self.metadata.expire_after(self.config.metadata_max_age_us, ctx);
+
         if let Some(image) = self.metadata.image() {
             self.fetcher.follow_leaders(image);
             // A topic was deleted, and another one may have its name now.
@@ -225,6 +226,7 @@ impl Consumer {
                 self.membership.request_rejoin(ctx.cause());
             }
         }
+
         if !self.metadata.knows(&self.config.topics) {
             self.metadata.request_update();
         }
@@ -232,6 +234,7 @@ impl Consumer {
         if self.membership.group_metadata == GroupMetadata::Asked {
             self.membership.group_metadata = GroupMetadata::Fresh;
         }
+
         let Some((topics, partitions)) = self.metadata.subscribed(&self.config.topics) else {
             return;
         };

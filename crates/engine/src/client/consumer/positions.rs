@@ -47,6 +47,7 @@ impl Consumer {
             }
             return;
         }
+
         // An unauthorized partition may have a committed offset, so it must not be reset.
         let is_hidden = |owned: &&TopicPartitionState| {
             owned.position_state == PositionState::Unknown && answer.unauthorized.contains(&owned.id)
@@ -57,14 +58,16 @@ impl Consumer {
         }
         self.coordinator.succeeded();
         self.events.push_back(ConsumerEvent::CommittedOffsets(answer.clone()));
+
         // An open transaction has offsets: the position is known only when it has ended (KIP-447).
-        let waits = |owned: &&TopicPartitionState| {
+        let is_unstable = |owned: &&TopicPartitionState| {
             owned.position_state == PositionState::Unknown && answer.unstable.contains(&owned.id)
         };
-        if let Some(partition) = self.fetcher.owned.iter().find(waits).map(|owned| owned.id) {
+        if let Some(partition) = self.fetcher.owned.iter().find(is_unstable).map(|owned| owned.id) {
             ctx.record_as_cause(Fact::OffsetUnstable { partition });
             return self.back_off_coordinator(ctx);
         }
+
         for owned in self
             .fetcher
             .owned
@@ -147,6 +150,7 @@ impl Consumer {
             if owned.position_state != PositionState::Reset {
                 continue;
             }
+
             if listed.error.is_auth_error() {
                 self.refuse_topic(AclOperation::Read, listed.partition.topic, ctx);
                 self.fetcher.back_off(slot, self.config.retry_backoff_us, ctx);

@@ -34,6 +34,7 @@ impl Consumer {
         if self.auto_commits_first(self.config.max_poll_interval_us, ctx) {
             return;
         }
+
         let why = self.membership.take_rejoin_why();
         if why != 0 {
             ctx.set_cause(why);
@@ -44,6 +45,7 @@ impl Consumer {
             self.membership.deferred_response = None; // It is of an earlier attempt.
         }
         self.membership.heartbeats += 1;
+
         let join = JoinGroupRequest {
             group: self.config.group.clone(),
             member: self.membership.member.clone(),
@@ -125,29 +127,9 @@ impl Consumer {
             };
             joined = described;
         }
+
         match joined.error {
-            ErrorCode::None => {
-                self.coordinator.succeeded();
-                self.membership.state = MemberState::Syncing;
-                self.membership.generation = Some(joined.generation);
-                self.start_heartbeats(ctx);
-                let leads = joined.leader == joined.member;
-                self.membership.member = joined.member;
-                let strategy = joined.protocol.as_deref().and_then(Strategy::named);
-                let assignments = match strategy {
-                    // A leader that has restarted as a static member keeps the assignment (KIP-814).
-                    Some(strategy) if leads && !joined.skip_assignment => {
-                        self.compute_assignment(strategy, &joined.members, ctx)
-                    }
-                    _ => Vec::new(),
-                };
-                self.membership.partitions_at_assignment = self
-                    .metadata
-                    .subscribed(&self.config.topics)
-                    .filter(|_| leads)
-                    .map(|(_, partitions)| partitions);
-                self.sync(joined.generation, assignments, ctx);
-            }
+            ErrorCode::None => self.enter_generation(joined, ctx),
             ErrorCode::MemberIdRequired => {
                 self.membership.join_failed(0);
                 self.membership.member = joined.member;
@@ -159,11 +141,38 @@ impl Consumer {
         }
     }
 
+    /// Takes on the new generation, and sends SyncGroup. The group's leader puts the assignment into it.
+    fn enter_generation(&mut self, joined: JoinGroupResponse, ctx: &mut Ctx) {
+        self.coordinator.succeeded();
+        self.membership.state = MemberState::Syncing;
+        self.membership.generation = Some(joined.generation);
+        self.start_heartbeats(ctx);
+
+        let leads = joined.leader == joined.member;
+        self.membership.member = joined.member;
+        let strategy = joined.protocol.as_deref().and_then(Strategy::named);
+        let assignments = match strategy {
+            // A leader that has restarted as a static member keeps the assignment (KIP-814).
+            Some(strategy) if leads && !joined.skip_assignment => {
+                self.compute_assignment(strategy, &joined.members, ctx)
+            }
+            _ => Vec::new(),
+        };
+
+        // Only the leader starts a rebalance when partitions are added.
+        self.membership.partitions_at_assignment = match self.metadata.subscribed(&self.config.topics) {
+            Some((_, partitions)) if leads => Some(partitions),
+            _ => None,
+        };
+        self.sync(joined.generation, assignments, ctx);
+    }
+
     /// Computes the assignment as the group's leader, with the assignor that the coordinator has chosen.
     fn compute_assignment(&self, strategy: Strategy, members: &[JoinedMember], ctx: &mut Ctx) -> Vec<MemberAssignment> {
         let Some(image) = self.metadata.image() else {
             return Vec::new();
         };
+
         let wanted = |topic: &TopicId| members.iter().any(|member| member.metadata.topics.contains(topic));
         let topics: Vec<(TopicId, u32)> = image
             .topics
@@ -192,10 +201,12 @@ impl Consumer {
                 },
             })
             .collect();
+
         ctx.record_as_cause(Fact::AssignmentComputed {
             members: u32::try_from(members.len()).unwrap_or(u32::MAX),
             partitions: topics.iter().map(|(_, partitions)| partitions).sum(),
         });
+
         let partition = |(topic, index): (TopicId, u32)| PartitionId {
             topic,
             index: u16::try_from(index).expect("invariant partitions-fit-16-bits is broken"),

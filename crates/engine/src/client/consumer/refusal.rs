@@ -121,7 +121,7 @@ impl Consumer {
             .fetcher
             .owned
             .iter()
-            .any(|own| own.position_state == PositionState::Unknown);
+            .any(|owned| owned.position_state == PositionState::Unknown);
         if self.is_subscribed || lacks_position || self.call == Some(Call::CommitSync) {
             if self.call == Some(Call::CommitSync) {
                 self.refusal = None;
@@ -141,28 +141,29 @@ impl Consumer {
         if rejoins {
             self.membership.reset(false, refused);
         }
+
         // Java only logs a refused heartbeat or automatic commit.
         let is_awaited =
             api == Api::OffsetCommit && self.call == Some(Call::CommitSync) && !self.has(Quirk::HidesRefusedCommits);
         if is_routine && !is_awaited && !rejoins {
             return;
         }
+
         if is_of_group {
             // A denied ConsumerGroupHeartbeat is fatal (`AbstractHeartbeatRequestManager.handleFatalFailure`).
             self.refuse_group(ctx).is_fatal |= api == Api::ConsumerGroupHeartbeat;
         } else {
             // The response does not say which topic it is.
-            let committed = self
-                .commit
-                .offsets
-                .first()
-                .filter(|_| is_awaited)
-                .map(|(id, _)| id.topic);
+            let committed = match self.commit.offsets.first() {
+                Some((id, _)) if is_awaited => Some(id.topic),
+                _ => None,
+            };
             let first = || Some(self.metadata.subscribed(&self.config.topics)?.0[0]);
             if let Some(topic) = committed.or(self.hidden_topic()).or_else(first) {
                 self.refuse_topic(AclOperation::Read, topic, ctx);
             }
         }
+
         if !is_routine {
             self.modern.iter_mut().for_each(super::Modern::start_over);
             self.back_off_coordinator(ctx);
@@ -178,9 +179,9 @@ impl Consumer {
         joined: JoinGroupResponse,
         ctx: &mut Ctx,
     ) -> Option<JoinGroupResponse> {
-        let own = self.metadata.subscribed(&self.config.topics).unwrap_or_default().0;
+        let subscribed = self.metadata.subscribed(&self.config.topics).unwrap_or_default().0;
         let all = joined.members.iter().flat_map(|member| member.metadata.topics.iter());
-        let others: Vec<TopicId> = all.copied().filter(|topic| !own.contains(topic)).collect();
+        let others: Vec<TopicId> = all.copied().filter(|topic| !subscribed.contains(topic)).collect();
         let is_fresh = std::mem::take(&mut self.membership.group_metadata) == GroupMetadata::Fresh;
         if !others.is_empty() && !is_fresh {
             self.metadata.request_update();

@@ -19,6 +19,7 @@ pub(super) fn assign(
     let Some(&(largest, tasks)) = topics.iter().max_by_key(|(_, partitions)| *partitions) else {
         return vec![Vec::new(); members.len()];
     };
+
     let owned = |member: &MemberSubscription<TopicId>| -> Vec<(TopicId, u32)> {
         member
             .owned
@@ -27,7 +28,8 @@ pub(super) fn assign(
             .filter(|(topic, _)| *topic == largest)
             .collect()
     };
-    let (owned, subscribed): (Vec<_>, _) = (members.iter().map(owned).collect(), [largest]);
+    let owned: Vec<_> = members.iter().map(owned).collect();
+    let subscribed = [largest];
     let members: Vec<MemberSubscription<TopicId>> = members
         .iter()
         .zip(&owned)
@@ -37,6 +39,8 @@ pub(super) fn assign(
             ..*member
         })
         .collect();
+
+    // A task has the partition with its number in each topic.
     let partitions = |share: Vec<(TopicId, u32)>| {
         let mut partitions = Vec::new();
         for &(topic, count) in topics {
@@ -86,17 +90,18 @@ impl Consumer {
             tasks.or_default(owned.id.index).push(slot);
         }
         let mut tasks: Vec<Vec<usize>> = tasks.into_values().collect();
+
         let mut polled: Option<(u32, EventId)> = None;
         // The tasks take turns, so that a backlog of one does not hold up the others.
         while !tasks.is_empty() && polled.is_none_or(|(records, _)| records < max_records) {
             tasks.retain(|slots| {
-                let has_capacity = polled.is_none_or(|(records, _)| records < max_records);
-                let Some(slot) = has_capacity
-                    .then(|| self.next_of_task(slots, max_idle_us, ctx))
-                    .flatten()
-                else {
+                if polled.is_some_and(|(records, _)| records >= max_records) {
+                    return false;
+                }
+                let Some(slot) = self.next_of_task(slots, max_idle_us, ctx) else {
                     return false;
                 };
+
                 let taken = self.fetcher.collect_from((slot, 1), into, &mut self.events, ctx);
                 if let Some((records, why)) = taken {
                     polled.get_or_insert((0, why)).0 += records;
@@ -124,10 +129,13 @@ impl Consumer {
                 empty.push(slot);
             }
         }
+
         let (_, oldest) = heads.into_iter().min()?;
         let Some(max_idle_us) = max_idle_us else {
             return Some(oldest);
         };
+
+        // An empty buffer may yet get an older record, so the task waits for it (`max.task.idle.ms`).
         for slot in empty {
             let has_lag = self.current_lag(self.fetcher.owned[slot].id) != Some(0);
             let owned = &mut self.fetcher.owned[slot];

@@ -31,6 +31,8 @@ impl Consumer {
         let Some((topics, _)) = self.metadata.subscribed(&self.config.topics) else {
             return;
         };
+
+        // Only a full heartbeat repeats the fields that have not changed.
         let joins = modern.state == State::Joining;
         let is_full = modern.is_full || joins;
         let owned: Arc<[PartitionId]> = if joins {
@@ -38,8 +40,8 @@ impl Consumer {
         } else {
             self.fetcher.owned.iter().map(|owned| owned.id).collect()
         };
-        let is_news = is_full || modern.last_reported_owned.as_ref() != Some(&owned);
-        let epoch = self.membership.generation.filter(|_| !joins);
+        let reports_owned = is_full || modern.last_reported_owned.as_ref() != Some(&owned);
+        let epoch = if joins { None } else { self.membership.generation };
         let request = ConsumerGroupHeartbeatRequest {
             group: self.config.group.clone(),
             member: self.membership.member.clone(),
@@ -47,10 +49,11 @@ impl Consumer {
             instance_id: self.membership.instance.clone(),
             rebalance_timeout_us: is_full.then_some(self.config.max_poll_interval_us),
             subscription: is_full.then_some(topics),
-            assignor: self.config.remote_assignor.filter(|_| is_full),
-            owned: is_news.then(|| owned.clone()),
+            assignor: if is_full { self.config.remote_assignor } else { None },
+            owned: reports_owned.then(|| owned.clone()),
             is_streams: self.config.protocol == Protocol::Streams,
         };
+
         if let Some(modern) = &mut self.modern {
             modern.is_due = false;
             modern.last_reported_owned = Some(owned);
@@ -154,9 +157,13 @@ impl Consumer {
         if let Some(target) = answer.assignment {
             let owned = self.fetcher.owned.iter().map(|owned| owned.id);
             // A joining member reconciles its assignment even if it is empty.
-            let is_news = modern.state == State::Joining || !owned.eq(target.iter().copied());
+            let reports_owned = modern.state == State::Joining || !owned.eq(target.iter().copied());
             modern.target = target;
-            modern.state = if is_news { State::Reconciling } else { State::Stable };
+            modern.state = if reports_owned {
+                State::Reconciling
+            } else {
+                State::Stable
+            };
         }
         self.membership.generation = u32::try_from(answer.member_epoch).ok();
         self.membership.state = MemberState::Stable;

@@ -13,16 +13,19 @@ impl Consumer {
         let Some(target) = self.modern.as_ref().map(|modern| modern.target.clone()) else {
             return;
         };
+
         // With `enable.auto.commit`, positions are committed before partitions are revoked.
         if self.auto_commits_first(self.config.max_poll_interval_us, ctx) {
             return;
         }
         self.restart_auto_commit(ctx.now());
+
         for owned in &self.fetcher.owned {
             if !target.contains(&owned.id) {
                 ctx.record(Fact::PartitionRevoked { partition: owned.id });
             }
         }
+
         let mut new = target.to_vec();
         new.retain(|partition| self.fetcher.slot(*partition).is_none());
         self.membership.round += 1;
@@ -30,6 +33,7 @@ impl Consumer {
         if let Some(image) = self.metadata.image() {
             self.fetcher.follow_leaders(image);
         }
+
         let generation = self.membership.generation.unwrap_or(0);
         for &partition in &new {
             ctx.record(Fact::PartitionAssigned { partition, generation });
@@ -37,6 +41,7 @@ impl Consumer {
         if new.is_empty() {
             ctx.record(Fact::NothingAssigned { generation });
         }
+
         if let Some(modern) = &mut self.modern {
             modern.state = State::Acknowledging;
         }
