@@ -60,7 +60,9 @@ impl ConsumerApp {
     /// Calls `handle` for the failed record, and then for each other record of its batch, which fails with it.
     pub(super) fn handle_failed_batch(
         &mut self,
-        (first, attempt, why): (&CurrentRecord, u32, FailureWhy),
+        first: &CurrentRecord,
+        attempt: u32,
+        why: FailureWhy,
         handle: fn(&mut Self, &CurrentRecord, u32, FailureWhy, &mut AppCtx),
         ctx: &mut AppCtx,
     ) {

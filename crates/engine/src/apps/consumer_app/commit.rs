@@ -81,6 +81,7 @@ impl ConsumerApp {
                 return;
             }
         }
+
         match result {
             // The consumer rejoins the group in `poll()`.
             CommitResult::Failed => {

@@ -32,12 +32,12 @@ impl ConsumerApp {
             FailurePolicy::SeekBack | FailurePolicy::SpringDefault => self.back_off(&current, attempt, why, ctx),
             _ if self.config.application.is_fatal(why) => {
                 self.state.stopped.passed(current.partition);
-                self.handle_failed_batch((&current, attempt, why), Self::give_up_on, ctx);
+                self.handle_failed_batch(&current, attempt, why, Self::give_up_on, ctx);
                 self.state.failed = None;
             }
             FailurePolicy::Stop => self.stop(&current, attempt, why, ctx),
             FailurePolicy::InPlace => return self.try_again_in_place(&current, attempt, why, ctx),
-            FailurePolicy::RetryTopics => self.handle_failed_batch((&current, attempt, why), Self::retry_later, ctx),
+            FailurePolicy::RetryTopics => self.handle_failed_batch(&current, attempt, why, Self::retry_later, ctx),
         }
         true
     }
@@ -52,7 +52,7 @@ impl ConsumerApp {
         match failed.next_step(&self.config.application.delays) {
             RetryStep::Forward { tier, delay_us } => {
                 let due_us = ctx.now() + self.jittered(delay_us, ctx);
-                self.forward(current, Destination::Tier(tier), (attempt, why, due_us), ctx);
+                self.forward(current, Destination::Tier(tier), attempt, why, due_us, ctx);
             }
             RetryStep::PauseAndRetry { delay_us } => self.pause_and_retry(current, attempt, why, delay_us, ctx),
             RetryStep::GiveUp => {
@@ -119,7 +119,7 @@ impl ConsumerApp {
     fn try_again_in_place(&mut self, current: &CurrentRecord, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) -> bool {
         let since = self.state.failed.map_or(ctx.now(), |(_, since)| since);
         let Some(delay_us) = self.config.application.delays.after(attempt) else {
-            self.handle_failed_batch((current, attempt, why), Self::give_up_on, ctx);
+            self.handle_failed_batch(current, attempt, why, Self::give_up_on, ctx);
             self.state.failed = None;
             return true;
         };
@@ -132,7 +132,7 @@ impl ConsumerApp {
     /// Handles the last failed attempt: sends the record to the dead-letter topic, or skips it.
     pub(super) fn give_up_on(&mut self, current: &CurrentRecord, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) {
         if self.config.application.has_dead_letters() {
-            self.forward(current, Destination::DeadLetters, (attempt, why, ctx.now()), ctx);
+            self.forward(current, Destination::DeadLetters, attempt, why, ctx.now(), ctx);
         } else {
             self.skip(current, ctx);
         }
@@ -145,7 +145,7 @@ impl ConsumerApp {
                 self.skip(&current, ctx);
             }
         } else {
-            self.handle_failed_batch((current, attempt, why), Self::give_up_on, ctx);
+            self.handle_failed_batch(current, attempt, why, Self::give_up_on, ctx);
         }
     }
 
@@ -231,7 +231,9 @@ impl ConsumerApp {
         self.forward(
             &current,
             Destination::Tier(tier),
-            (attempts, FailureWhy::Follows, now),
+            attempts,
+            FailureWhy::Follows,
+            now,
             ctx,
         );
         true

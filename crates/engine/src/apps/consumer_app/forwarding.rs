@@ -67,7 +67,9 @@ impl ConsumerApp {
         &mut self,
         current: &CurrentRecord,
         to: Destination,
-        (attempt, why, due_us): (u32, FailureWhy, Micros),
+        attempt: u32,
+        why: FailureWhy,
+        due_us: Micros,
         ctx: &mut AppCtx,
     ) {
         let (original_partition, original_offset) = current.original_position();
@@ -85,6 +87,7 @@ impl ConsumerApp {
             redrives: before.map_or(0, |headers| headers.redrives),
             bytes: 0,
         };
+
         match (to, self.key_queue(&current.record, original_partition)) {
             (Destination::Tier(tier), Some(queue)) => ctx
                 .downstream
@@ -92,6 +95,7 @@ impl ConsumerApp {
                 .enter(KeyQueue { tier, ..queue }, current.record.id()),
             _ => ctx.downstream.keys.leave(current.record.id()),
         }
+
         self.hand_to_relay(current, to, headers, ctx);
         self.pass(current);
         // In a transaction, a rejected retry record aborts the later records with it.
@@ -128,6 +132,7 @@ impl ConsumerApp {
                 &current.record,
             );
         }
+
         let sending = &mut self.state.sending;
         sending.is_not_awaited = commits_before_ack || ctx.has_bug(Bug::CommittedBeforeStored);
         let relayed = RelayedRecord {
@@ -147,6 +152,7 @@ impl ConsumerApp {
             headers,
             relayed: relayed.clone(),
         });
+
         let cause = ctx.cause();
         ctx.record_as_cause(Fact::RecordSentOn {
             partition: current.partition,
@@ -244,16 +250,7 @@ impl ConsumerApp {
         let sent = self.state.sending.in_flight[index].clone();
         let to = sent.relayed.to;
         let record = sent.relayed.record;
-        // A send that fails at once would fail at once again. Spring's handler never resends a dead letter.
-        let is_resent = sent.sent_us < ctx.now()
-            && !has_transactions
-            && !self.commits_before_ack()
-            && !error.is_auth_error()
-            && !matches!(
-                error,
-                ErrorCode::MessageTooLarge | ErrorCode::RecordListTooLarge | ErrorCode::InvalidRecord
-            )
-            && (to == Destination::Main || !self.config.application.policy.seeks_back());
+        let is_resent = self.resends(&sent, error, ctx.now());
         ctx.record_as_cause(Fact::CopyFailed {
             partition: sent.from,
             offset: sent.offset,
@@ -263,6 +260,7 @@ impl ConsumerApp {
             error,
             is_resent,
         });
+
         if has_transactions {
             self.state.sending.in_flight.remove(index);
             return self.on_result_failed(exception, ctx);
@@ -271,6 +269,7 @@ impl ConsumerApp {
             self.state.sending.in_flight.remove(index);
             return ctx.downstream.keys.leave(record.id());
         }
+
         let write = FailedRetryWrite {
             partition: sent.from,
             offset: sent.offset,
@@ -284,6 +283,7 @@ impl ConsumerApp {
             self.state.sending.in_flight[index].sent_us = ctx.now();
             return self.call_relay(sent.relayed, ctx);
         }
+
         self.state.sending.in_flight.remove(index);
         if to == Destination::Main {
             self.state.redrive.keep(sent.from, sent.offset);
@@ -293,5 +293,26 @@ impl ConsumerApp {
             }
             self.stop_at(write, ctx);
         }
+    }
+
+    /// Whether the application sends a retry record or a dead letter again after this error.
+    fn resends(&self, sent: &InFlightForward, error: ErrorCode, now: Micros) -> bool {
+        let application = &self.config.application;
+        if application.has_transactions() || self.commits_before_ack() {
+            return false;
+        }
+
+        // A send that fails at once would fail at once again.
+        let has_failed_at_once = sent.sent_us >= now;
+        let is_invalid = matches!(
+            error,
+            ErrorCode::MessageTooLarge | ErrorCode::RecordListTooLarge | ErrorCode::InvalidRecord
+        );
+        if has_failed_at_once || is_invalid || error.is_auth_error() {
+            return false;
+        }
+
+        // Spring's handler never resends a dead letter.
+        sent.relayed.to == Destination::Main || !application.policy.seeks_back()
     }
 }

@@ -49,6 +49,7 @@ impl ConsumerApp {
         if self.consumer.is_closed() {
             return true; // A response that was held has ended the consumer.
         }
+
         let Some(due_us) = interval.due_us else {
             return false;
         };
@@ -63,6 +64,7 @@ impl ConsumerApp {
         if !is_urgent && self.consumer.is_rebalancing() {
             return false;
         }
+
         (interval.since_us, interval.due_us) = (Some(ctx.now()), None);
         self.return_from_call(ctx);
         // The caches of lost tasks are dropped with their stores.

@@ -68,7 +68,10 @@ impl ConsumerApp {
     /// An application that is not started yet.
     #[must_use]
     pub fn new(config: Arc<ConsumerAppConfig>, consumer: Consumer) -> Self {
-        let is_assigned = config.printing.as_ref().is_some_and(|own| own.assigned.is_some());
+        let is_assigned = config
+            .printing
+            .as_ref()
+            .is_some_and(|printing| printing.assigned.is_some());
         Self {
             config,
             consumer: if is_assigned { consumer.unsubscribed() } else { consumer },
@@ -116,6 +119,7 @@ impl ConsumerApp {
         if self.consumer.is_closed() {
             return;
         }
+
         match input {
             Input::Start => {
                 self.consumer.start(ctx);
@@ -170,6 +174,12 @@ impl ConsumerApp {
             Input::LocalCall(LocalCall::Refused { thrown, .. }) => self.on_result_failed(thrown.class, ctx),
             Input::Message { .. } | Input::Timer(_) | Input::Command(_) | Input::LocalCall(_) => return,
         }
+
+        self.make_progress(ctx);
+    }
+
+    /// Runs the consumer's background work, and then the application's thread, as far as each can go.
+    fn make_progress(&mut self, ctx: &mut AppCtx) {
         self.handle_events(ctx);
         if self.consumer.run_background(ctx) {
             // The offset of a forwarded record is already stored, but may be committed only after the retry record or

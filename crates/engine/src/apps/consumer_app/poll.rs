@@ -178,6 +178,7 @@ impl ConsumerApp {
             self.consumer.close(ctx);
             return false;
         }
+
         let may_read = self.consumer.poll_group(ctx);
         if self.consumer.is_refused() {
             return self.may_take_records(ctx); // The group's leader has failed, and `poll()` throws.
@@ -187,6 +188,7 @@ impl ConsumerApp {
         if !may_read || !self.has_workers() && self.commit_deferred(ctx) {
             return false;
         }
+
         if let Err(partition) = self.consumer.poll_positions(ctx) {
             self.on_no_offset(partition, ctx);
         }
@@ -197,8 +199,9 @@ impl ConsumerApp {
         if self.phase() != Phase::Polling {
             return false; // `poll()` has thrown, and the application's thread has ended.
         }
-        let has_own_topics = self.config.application.stream.is_stateful() || !self.config.repartitions.is_empty();
-        if has_own_topics && self.restores(ctx) {
+
+        let has_internal_topics = self.config.application.stream.is_stateful() || !self.config.repartitions.is_empty();
+        if has_internal_topics && self.restores(ctx) {
             if !self.consumer.is_open() {
                 self.consumer.close(ctx);
             }

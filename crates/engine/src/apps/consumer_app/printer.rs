@@ -59,7 +59,7 @@ impl ConsumerApp {
 
     /// Calls `assign()` and `seek()`, if a partition was given.
     pub(super) fn start_printing(&mut self) {
-        if let Some((partition, to)) = self.config.printing.as_ref().and_then(|own| own.assigned) {
+        if let Some((partition, to)) = self.config.printing.as_ref().and_then(|printing| printing.assigned) {
             self.consumer.assign(&[partition]);
             self.consumer.seek(to, Some(partition.topic));
         }
@@ -73,7 +73,7 @@ impl ConsumerApp {
     #[inline]
     pub(super) fn left_to_print(&self) -> u64 {
         let printing = self.config.printing.as_ref();
-        printing.map_or(u64::MAX, |own| own.max_messages - self.printer.count)
+        printing.map_or(u64::MAX, |printing| printing.max_messages - self.printer.count)
     }
 
     /// Prints the polled records. They take no time, and none of them fails.
@@ -90,23 +90,23 @@ impl ConsumerApp {
                 entry: run.entry.clone(),
                 indexes: run.from as usize..run.to as usize,
             });
+
             self.printer.count += u64::from(run.to - run.from);
-            for record in run
-                .entry
-                .batch
-                .records()
-                .iter()
-                .take(run.to as usize)
-                .skip(run.from as usize)
-            {
+            for record in run.records() {
                 let key_bytes = record.key.map_or(0, |key| ctx.dictionary().key_bytes(key));
                 self.printer.bytes += u64::from(key_bytes) + u64::from(record.value_bytes);
             }
             self.printer.times_us.get_or_insert((ctx.now(), 0)).1 = ctx.now();
-            if self.config.printing.as_ref().is_some_and(|own| own.is_counted) {
+            if self
+                .config
+                .printing
+                .as_ref()
+                .is_some_and(|printing| printing.is_counted)
+            {
                 self.process(&run, ctx);
             }
         }
+
         if self.left_to_print() == 0 {
             // The console consumer seeks back to the records that it has not printed (`resetUnconsumedOffsets`).
             self.consumer.forget_epochs_of_buffered();

@@ -73,6 +73,7 @@ impl ConsumerApp {
             if self.state.work.is_empty() {
                 return self.flush_and_commit();
             }
+
             if let Some(BackOff::Due(wait_us)) = self.state.back_off {
                 self.state.back_off = Some(BackOff::Sleeping);
                 return self.try_in(wait_us, ctx);
@@ -89,6 +90,7 @@ impl ConsumerApp {
                     continue;
                 }
             }
+
             let call_us = self.next_call_us(ctx);
             if call_us > 0 || self.is_stalled() {
                 return self.try_in(call_us, ctx);
@@ -245,9 +247,10 @@ impl ConsumerApp {
         let age_us = ctx.now().saturating_sub(batch.base_timestamp_us);
         let first = run.entry.offset_at(run.from as usize);
         let mut offset = first;
-        let counts = ctx.counts_partials();
+        let counts_partials = ctx.counts_partials();
         let records = run.records();
         let headers = batch.headers();
+
         for (index, record) in (run.from as usize..).zip(records) {
             let latency_us = match headers.get(index) {
                 Some(headers) => ctx.now().saturating_sub(headers.sent_us),
@@ -260,7 +263,7 @@ impl ConsumerApp {
                 sequence: record.sequence,
                 latency_us,
             });
-            if counts {
+            if counts_partials {
                 ctx.count_partial(partition, record.key, record.subject);
             }
             offset += 1;
@@ -268,6 +271,7 @@ impl ConsumerApp {
         if self.config.application.slow_records.is_some() {
             self.count_slow_records(records, ctx);
         }
+
         self.consumer.store_offset(run.slot, offset, run.entry.leader_epoch);
         let subscription = self.consumer.topic_index(partition.topic);
         let forgets = ctx.has_bug(Bug::DedupForgets);
@@ -276,6 +280,7 @@ impl ConsumerApp {
         ctx.downstream
             .handled
             .processed(partition, run.entry.leader_epoch, first..offset);
+
         let operation = self.config.application.stream.operation;
         if operation != StreamOperation::None || ctx.downstream.migration.is_some() {
             self.operate(partition, run, ctx);

@@ -35,6 +35,7 @@ impl ConsumerApp {
         if !stream.is_stateful() {
             return false;
         }
+
         let table = self
             .consumer
             .metadata()
@@ -49,6 +50,7 @@ impl ConsumerApp {
         if owned().any(|owned| !owned.has_position) {
             return true;
         }
+
         let is_replay = stream.restore == Restore::Replay || stream.operation == StreamOperation::Join;
         for owned in owned() {
             if stores
@@ -81,21 +83,31 @@ impl ConsumerApp {
                     .read(owned.partition.index, 0, is_replay.then_some(owned.position));
             }
         }
+
+        !self.finishes_restore(ctx)
+    }
+
+    /// Lets the restore consumer read on. Returns whether all stores are restored.
+    fn finishes_restore(&mut self, ctx: &mut AppCtx) -> bool {
+        let stream = &self.config.application.stream;
+        let stores = &mut self.state.stores;
         let Some(Restoring {
             reader,
             since_us,
             records,
-        }) = restoring.as_deref_mut()
+        }) = self.state.restoring.as_deref_mut()
         else {
-            return false;
+            return true;
         };
+
         reader
             .cursors
             .retain(|cursor| stores.iter().any(|store| store.partition.index == cursor.index));
         reader.poll(ctx);
         if !reader.is_done() || ctx.now() < reader.not_before_us {
-            return true;
+            return false;
         }
+
         let records = *records;
         let took_us = ctx.now() - *since_us;
         (ctx.downstream.stream.restored, ctx.downstream.stream.restore_us) = (records, took_us);
@@ -103,14 +115,15 @@ impl ConsumerApp {
             records: records as u32,
             took_us,
         });
+
         for store in stores.iter_mut().filter(|store| !store.is_restored) {
             store.is_restored = true;
             if stream.is_kafka_streams() && stream.operation == StreamOperation::Count {
                 store.forget_stream_time(Windows::new(stream));
             }
         }
-        *restoring = None;
-        false
+        self.state.restoring = None;
+        true
     }
 
     /// Applies a response of the restore consumer to the state stores. The application is then busy for `restore.ms`
@@ -122,15 +135,18 @@ impl ConsumerApp {
         };
         let stream = &self.config.application.stream;
         let read = restoring.reader.receive(from, message, ctx.now());
+
         // The restore consumer has `auto.offset.reset=none`, so it throws at a truncation. The state has records that
         // are gone, and is built again from nothing (`TaskCorruptedException`).
         for (index, _) in restoring.reader.take_truncated() {
             restoring.reader.cursors.retain(|cursor| cursor.index != index);
             self.state.stores.retain(|store| store.partition.index != index);
         }
+
         restoring.records += read.len() as u64;
         let busy = &mut restoring.reader.not_before_us;
         *busy = ctx.now().max(*busy) + read.len() as u64 * stream.restore_us;
+
         let windows = Windows::new(stream);
         for read in read {
             let row = self.key_of(&read.record, ctx);
@@ -175,14 +191,16 @@ impl ConsumerApp {
         let Some(image) = self.consumer.metadata().image() else {
             return false;
         };
+
         let count = |name: &str| image.topic(name).map(|(id, _)| image.partitions_of(id).count());
         let inputs = || consumer.topics.iter().filter_map(|topic| count(topic));
         let is_outgrown = |topic: &RepartitionTopic| {
             let expected = topic.follows.iter().filter_map(|topic| count(topic)).max();
             count(&topic.name)
                 .zip(expected)
-                .is_some_and(|(own, expected)| own != expected)
+                .is_some_and(|(actual, expected)| actual != expected)
         };
+
         let refusal = if self.config.repartitions.iter().any(is_outgrown) {
             Some(StreamRefusal::Repartition)
         } else if stream.operation == StreamOperation::Join {
@@ -191,9 +209,12 @@ impl ConsumerApp {
             (checks && inputs().min() != inputs().max()).then_some(StreamRefusal::Join)
         } else {
             let partitions = self.config.changelog.as_deref().and_then(count);
-            let differs = partitions.zip(inputs().max()).is_some_and(|(own, tasks)| own != tasks);
+            let differs = partitions
+                .zip(inputs().max())
+                .is_some_and(|(partitions, tasks)| partitions != tasks);
             differs.then_some(StreamRefusal::Changelog)
         };
+
         if refusal.is_some() {
             ctx.downstream.stream.refusal = refusal;
             ctx.record_as_cause(Fact::NotCopartitioned);

@@ -31,7 +31,7 @@ impl ConsumerApp {
         let Some(delay_us) = delay_us.filter(|_| !self.config.application.is_fatal(why)) else {
             // If the dead letter cannot be written, the attempts start again (`resetStateOnRecoveryFailure`).
             self.state.stopped.passed(current.partition);
-            self.handle_failed_batch((current, attempt, why), Self::give_up_on, ctx);
+            self.handle_failed_batch(current, attempt, why, Self::give_up_on, ctx);
             return self.seek_back(ctx);
         };
         self.state

@@ -73,6 +73,7 @@ impl ConsumerApp {
         let Some(store) = self.state.stores.iter_mut().find(|store| store.partition.index == task) else {
             return;
         };
+
         let windows = Windows::new(stream);
         let update = if stream.operation == StreamOperation::Merge {
             store.merge(ctx.dictionary().plain(record.subject), (record, timestamp), windows)
@@ -89,6 +90,7 @@ impl ConsumerApp {
         if !has_output {
             return;
         }
+
         let from = store.partition;
         if !stream.is_kafka_streams() {
             self.write_changelog(from, &[update], ctx);

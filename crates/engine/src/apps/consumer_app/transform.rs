@@ -134,6 +134,7 @@ impl ConsumerApp {
                 self.on_result_failed(Exception::Of(error), ctx);
             }
         }
+
         match (call, result) {
             (call, Err(thrown)) => match thrown.remedy(call) {
                 // Without this backoff, two instances with the same transactional id would fence each other endlessly.
