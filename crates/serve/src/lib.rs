@@ -16,6 +16,7 @@
 //! of a request, a name that it cannot translate, and what is beyond its [`ServeLimits`].
 
 mod api;
+mod error;
 mod gateway;
 mod limits;
 mod records;
@@ -25,6 +26,7 @@ mod server;
 mod verdict;
 
 pub use api::offered_versions;
+pub use error::ServeError;
 pub use gateway::{ActionError, Condition, Endpoint, ErrorInjection, Gateway, Outgoing};
 pub use limits::ServeLimits;
 pub use security::Users;
@@ -32,8 +34,9 @@ pub use server::{Certificate, ServeOptions, ServeOutcome, ServerAddresses, TestC
 pub use verdict::ServeVerdict;
 
 /// 128 random bits, as hexadecimal digits.
-fn random_text() -> Result<String, String> {
+fn random_text() -> Result<String, ServeError> {
     let mut bytes = [0; 16];
-    getrandom::fill(&mut bytes).map_err(|error| format!("the system has no random numbers: {error}"))?;
+    getrandom::fill(&mut bytes)
+        .map_err(|error| ServeError::io("get random numbers")(std::io::Error::other(error.to_string())))?;
     Ok(format!("{:032x}", u128::from_le_bytes(bytes)))
 }

@@ -118,7 +118,7 @@ pub(crate) fn serve(args: &Args) -> Result<(), Failure> {
         _ = verdict_file.as_ref().map(|file| file.set_len(0));
         greet(ready);
     };
-    let served = partitura_serve::serve(options, on_ready).map_err(Failure::BadInput)?;
+    let served = partitura_serve::serve(options, on_ready).map_err(|error| Failure::BadInput(error.to_string()))?;
     if let Some(file) = verdict_file {
         serde_json::to_writer_pretty(file, &served.verdict)
             .map_err(|error| Failure::writing("the file of the verdict", error.into()))?;
@@ -172,7 +172,7 @@ fn users(given: &[String]) -> Result<Users, String> {
     let mut users = Users::default();
     for one in given {
         let (name, password) = one.split_once(':').ok_or("write it as NAME:PASSWORD")?;
-        users.add(name, password)?;
+        users.add(name, password).map_err(|error| error.to_string())?;
     }
     Ok(users)
 }

@@ -19,7 +19,7 @@ pub(crate) use storage::Storage;
 use crate::api::{self, Context};
 use crate::records::Payloads;
 use crate::security::Scram;
-use crate::{ServeLimits, ServeVerdict, Users};
+use crate::{ServeError, ServeLimits, ServeVerdict, Users};
 use bytes::Bytes;
 use connection::{Connection, InFlightCall};
 use journal_file::JournalFile;
@@ -48,19 +48,14 @@ pub enum Outgoing {
 }
 
 /// Why an action was not done.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ActionError {
     /// The action's text has a mistake, or it names a node that does not exist.
+    #[error("{0}")]
     Invalid(String),
     /// The action is rejected or has no effect at the moment, such as starting a broker that is already running.
+    #[error("{0}")]
     NotNow(String),
-}
-
-impl std::fmt::Display for ActionError {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let (Self::Invalid(why) | Self::NotNow(why)) = self;
-        f.write_str(why)
-    }
 }
 
 /// A simulated cluster behind Kafka's protocol. It has no socket and no clock: the caller supplies the frames and
@@ -89,19 +84,15 @@ impl Gateway {
         now_ms: i64,
         journal: Option<File>,
         limits: ServeLimits,
-    ) -> Result<Self, String> {
+    ) -> Result<Self, ServeError> {
         // The start time is part of the setup, but depends on how long startup takes. A trial run measures that.
         let mut header = JournalHeader::new(scenario, settings, now_ms);
-        let mut setup = header.to_scenario()?.setup;
+        let mut setup = header.to_scenario().map_err(ServeError::InvalidInput)?.setup;
         let ready_us = time_to_start(World::new(&setup));
         header.start_ms -= (ready_us / 1_000).cast_signed();
         setup.start_ms = header.start_ms;
-        let no_file = |error| {
-            format!(
-                "a temporary file cannot be made in {}: {error}",
-                std::env::temp_dir().display()
-            )
-        };
+        let no_file =
+            |error| ServeError::io(format!("create a temporary file in {}", std::env::temp_dir().display()))(error);
         let journal = journal.map_or_else(tempfile::tempfile, Ok).map_err(no_file)?;
         let mut gateway = Self {
             world: World::new(&setup),
@@ -138,13 +129,10 @@ impl Gateway {
     ///
     /// # Errors
     /// If a temporary file cannot be made. The old run carries on then.
-    pub fn reset(&mut self, now_ms: i64) -> Result<ServeVerdict, String> {
+    pub fn reset(&mut self, now_ms: i64) -> Result<ServeVerdict, ServeError> {
         let (header, users) = self.start.clone();
         let storage = &self.storage;
-        let journal = storage
-            .journal
-            .file()
-            .map_err(|error| format!("the journal: {error}"))?;
+        let journal = storage.journal.file().map_err(ServeError::io("reopen the journal"))?;
         // Topic ids derive from the start time, and must differ from those of the old run.
         let now_ms = now_ms.max(header.start_ms + (self.world.now() / 1_000).cast_signed() + 1);
         let new = Self::new(
@@ -165,8 +153,8 @@ impl Gateway {
     ///
     /// # Errors
     /// If a field is invalid (the message begins with its name), or too many injections are pending.
-    pub fn inject_error(&mut self, order: ErrorInjection) -> Result<(), String> {
-        self.errors.add(order)
+    pub fn inject_error(&mut self, order: ErrorInjection) -> Result<(), ServeError> {
+        self.errors.add(order).map_err(ServeError::InvalidInput)
     }
 
     /// The simulated cluster.

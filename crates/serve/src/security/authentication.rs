@@ -154,7 +154,11 @@ fn next(
             if !first.acts_as.is_empty() && first.acts_as != first.user {
                 return Err(OTHER_USER.to_owned());
             }
-            let challenge = Challenge::new(first, credential, &crate::random_text()?);
+            let challenge = Challenge::new(
+                first,
+                credential,
+                &crate::random_text().map_err(|error| error.to_string())?,
+            );
             let answer = challenge.message.clone();
             Ok((Stage::Challenged(scram, Box::new(challenge)), None, answer))
         }

@@ -1,6 +1,7 @@
 //! The users that can authenticate.
 
 use super::{Credential, Scram};
+use crate::ServeError;
 use ring::hmac;
 use std::collections::BTreeMap;
 
@@ -19,11 +20,13 @@ impl Users {
     ///
     /// # Errors
     /// If the name or the password is empty, or the user already exists. The message never contains the password.
-    pub fn add(&mut self, name: &str, password: &str) -> Result<(), String> {
+    pub fn add(&mut self, name: &str, password: &str) -> Result<(), ServeError> {
         if name.is_empty() || password.is_empty() {
-            return Err("a user needs a name and a password".to_owned());
+            return Err(ServeError::InvalidInput(
+                "a user needs a name and a password".to_owned(),
+            ));
         } else if self.plain.contains_key(name) {
-            return Err(format!("the user {name} is given twice"));
+            return Err(ServeError::InvalidInput(format!("duplicate user {name}")));
         }
         let salt = crate::random_text()?;
         let key = hmac::Key::new(hmac::HMAC_SHA256, salt.as_bytes());

@@ -1,5 +1,6 @@
 //! Access control for the HTTP API. Programs and the server's own page may use it, but other web pages may not.
 
+use crate::ServeError;
 use axum::http::{HeaderMap, header};
 use std::net::IpAddr;
 
@@ -11,7 +12,7 @@ pub(super) struct ApiAccess {
 }
 
 impl ApiAccess {
-    pub(super) fn new(advertised_host: Option<String>) -> Result<Self, String> {
+    pub(super) fn new(advertised_host: Option<String>) -> Result<Self, ServeError> {
         Ok(Self {
             advertised_host,
             token: crate::random_text()?,

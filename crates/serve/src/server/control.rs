@@ -3,7 +3,7 @@
 
 use super::cluster::{ClusterMessage, now_us};
 use super::ports::Ports;
-use crate::{Condition, Gateway, ServeVerdict};
+use crate::{Condition, Gateway, ServeError, ServeVerdict};
 use std::time::Duration;
 use tokio::sync::{mpsc, oneshot};
 use tokio::time::Instant;
@@ -38,19 +38,19 @@ impl Control {
         self.ask(|_, _| ()).await.and(result)
     }
 
-    pub(super) async fn reset(&self) -> Option<Result<ServeVerdict, String>> {
+    pub(super) async fn reset(&self) -> Option<Result<ServeVerdict, ServeError>> {
         self.change(|gateway| gateway.reset(now_us().cast_signed() / 1_000))
             .await
     }
 
     /// Waits until a condition holds. Once `limit` has passed, fails with a description of the actual state.
-    pub(super) async fn wait(&self, condition: &Condition, limit: Duration) -> Option<Result<(), String>> {
+    pub(super) async fn wait(&self, condition: &Condition, limit: Duration) -> Option<Result<(), ServeError>> {
         let began = Instant::now();
         loop {
-            let own = condition.clone();
-            match self.ask(move |gateway, _| gateway.check(&own)).await? {
+            let condition = condition.clone();
+            match self.ask(move |gateway, _| gateway.check(&condition)).await? {
                 Err(_) if began.elapsed() < limit => tokio::time::sleep(POLL_INTERVAL).await,
-                result => return Some(result.map_err(|instead| format!("after {} ms, {instead}", limit.as_millis()))),
+                result => return Some(result.map_err(|state| ServeError::Timeout { limit, state })),
             }
         }
     }

@@ -3,7 +3,7 @@
 use super::api_access::ApiAccess;
 use super::control::Control;
 use super::ports::Ports;
-use crate::{ActionError, Condition, ErrorInjection, Gateway};
+use crate::{ActionError, Condition, ErrorInjection, Gateway, ServeError};
 use axum::extract::{ConnectInfo, DefaultBodyLimit, Path, Query, Request, State};
 use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use axum::middleware::{self, Next};
@@ -49,8 +49,11 @@ fn or_ended(response: Option<impl IntoResponse>) -> Response {
 }
 
 /// The value as JSON, or the error with this status.
-fn or_failure(status: StatusCode, result: Result<impl serde::Serialize, String>) -> Response {
-    result.map_or_else(|why| failure(status, &why), |value| Json(value).into_response())
+fn or_failure(status: StatusCode, result: Result<impl serde::Serialize, ServeError>) -> Response {
+    result.map_or_else(
+        |why| failure(status, &why.to_string()),
+        |value| Json(value).into_response(),
+    )
 }
 
 /// Parses the body as JSON, whatever its `Content-Type`, because `curl -d` labels it as form data.
@@ -150,7 +153,9 @@ async fn act(State(api): State<Arc<Api>>, action: String) -> Response {
 
 async fn inject_error(State(api): State<Arc<Api>>, body: String) -> Response {
     let inject = move |gateway: &mut Gateway, _: &Ports| {
-        let taken = read(&body).and_then(|order: ErrorInjection| gateway.inject_error(order.clone()).map(|()| order));
+        let taken = read(&body)
+            .map_err(ServeError::InvalidInput)
+            .and_then(|order: ErrorInjection| gateway.inject_error(order.clone()).map(|()| order));
         or_failure(StatusCode::BAD_REQUEST, taken)
     };
     api.ask(inject).await

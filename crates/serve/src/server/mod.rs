@@ -15,7 +15,7 @@ mod tls;
 pub use test_cluster::TestCluster;
 pub use tls::Certificate;
 
-use crate::{Gateway, ServeLimits, ServeVerdict, Users, scenario};
+use crate::{Gateway, ServeError, ServeLimits, ServeVerdict, Users, scenario};
 use cluster::{Cluster, ClusterMessage};
 use control::Control;
 use interruption::Interruption;
@@ -69,10 +69,13 @@ impl ServeOptions {
     ///
     /// # Errors
     /// If a setting is invalid.
-    pub fn for_test(settings: &[&str]) -> Result<Self, String> {
+    pub fn for_test(settings: &[&str]) -> Result<Self, ServeError> {
         let text = scenario::EMPTY_CLUSTER;
         Ok(Self {
-            scenario: (text.to_owned(), scenario::settings(text, settings)?),
+            scenario: (
+                text.to_owned(),
+                scenario::settings(text, settings).map_err(ServeError::InvalidInput)?,
+            ),
             host: Ipv4Addr::LOCALHOST.into(),
             advertised_host: None,
             port: 0,
@@ -116,11 +119,11 @@ pub struct ServeOutcome {
 ///
 /// # Errors
 /// A mistake in the scenario, a port in use, a certificate that cannot be used, or a command that cannot be started.
-pub fn serve(mut options: ServeOptions, on_ready: impl FnOnce(&ServerAddresses)) -> Result<ServeOutcome, String> {
+pub fn serve(mut options: ServeOptions, on_ready: impl FnOnce(&ServerAddresses)) -> Result<ServeOutcome, ServeError> {
     let command = std::mem::take(&mut options.command);
     runtime()?.block_on(async {
         let server = Server::open(options).await?;
-        let interrupted = Interruption::catch().map_err(|error| format!("Ctrl+C cannot be caught: {error}"))?;
+        let interrupted = Interruption::catch().map_err(ServeError::io("handle Ctrl+C"))?;
         on_ready(&server.ready);
         let child = start(&command, &server.ready)?;
         let (verdict, status) = server.run_until(wait(child, interrupted)).await;
@@ -128,9 +131,9 @@ pub fn serve(mut options: ServeOptions, on_ready: impl FnOnce(&ServerAddresses))
     })
 }
 
-fn runtime() -> Result<Runtime, String> {
+fn runtime() -> Result<Runtime, ServeError> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
-    runtime.map_err(|error| format!("the server cannot start: {error}"))
+    runtime.map_err(ServeError::io("start the server"))
 }
 
 /// A server whose ports are open.
@@ -144,13 +147,19 @@ struct Server {
 }
 
 impl Server {
-    async fn open(mut options: ServeOptions) -> Result<Self, String> {
+    async fn open(mut options: ServeOptions) -> Result<Self, ServeError> {
         if options.users.must_authenticate() {
-            scenario::with_authorizer(&mut options.scenario)?;
+            scenario::with_authorizer(&mut options.scenario).map_err(ServeError::InvalidInput)?;
         }
         let names = ["localhost", "127.0.0.1", "::1", &options.host.to_string()].map(str::to_owned);
         let names = names.into_iter().chain(options.advertised_host.clone()).collect();
-        let (tls, authority) = options.tls.map(|own| own.load(names)).transpose()?.unzip();
+        let (tls, authority) = options
+            .tls
+            .map(|certificate| certificate.load(names))
+            .transpose()
+            .map_err(ServeError::Tls)?
+            .unzip();
+
         let now_ms = cluster::now_us().cast_signed() / 1_000;
         let gateway =
             Gateway::new(options.scenario, now_ms, options.journal, options.limits)?.with_users(options.users);
@@ -160,8 +169,12 @@ impl Server {
         let hosts = (options.host, options.advertised_host.clone());
         let shared = socket::SharedSocketState::new(orders, tls);
         let ports = Ports::open(hosts, options.port, brokers, shared).await?;
+
         let listener = ports.open_for_http(options.http_port).await?;
-        let http_port = listener.local_addr().map_err(|error| error.to_string())?.port();
+        let http_port = listener
+            .local_addr()
+            .map_err(ServeError::io("read the HTTP port"))?
+            .port();
         let visitors = api_access::ApiAccess::new(options.advertised_host)?;
         let url = format!("http://{}", ports.address(http_port));
         let token = if options.host.is_loopback() {
@@ -176,6 +189,7 @@ impl Server {
             url,
             authority: authority.as_ref().map(|file| file.path().to_owned()),
         };
+
         let api = http::router(control.clone(), visitors, options.page);
         tokio::spawn(axum::serve(listener, api.into_make_service_with_connect_info::<SocketAddr>()).into_future());
         Ok(Self {
@@ -197,7 +211,7 @@ impl Server {
     }
 }
 
-fn start(command: &[OsString], ready: &ServerAddresses) -> Result<Option<Child>, String> {
+fn start(command: &[OsString], ready: &ServerAddresses) -> Result<Option<Child>, ServeError> {
     let Some((program, arguments)) = command.split_first() else {
         return Ok(None);
     };
@@ -211,7 +225,7 @@ fn start(command: &[OsString], ready: &ServerAddresses) -> Result<Option<Child>,
     child
         .spawn()
         .map(Some)
-        .map_err(|error| format!("{} cannot be started: {error}", program.display()))
+        .map_err(ServeError::io(format!("run {}", program.display())))
 }
 
 async fn wait(child: Option<Child>, interrupted: impl Future<Output = Interruption>) -> Option<ExitStatus> {

@@ -2,7 +2,7 @@
 //! off, so that clients get silence instead of a refused connection.
 
 use super::socket::{self, SharedSocketState};
-use crate::{Endpoint, Gateway};
+use crate::{Endpoint, Gateway, ServeError};
 use partitura_engine::base::BrokerId;
 use partitura_engine::setup::Limits;
 use partitura_engine::sim::ProcessState;
@@ -62,11 +62,11 @@ impl Ports {
         first: u16,
         brokers: u8,
         shared: SharedSocketState,
-    ) -> Result<Self, String> {
+    ) -> Result<Self, ServeError> {
         if first > u16::MAX - u16::from(Limits::MAX_BROKERS) {
-            return Err(format!(
+            return Err(ServeError::InvalidInput(format!(
                 "--port {first} leaves no room for the ports of the other brokers"
-            ));
+            )));
         }
         allow_all_connections();
         let mut this = Self {
@@ -83,12 +83,17 @@ impl Ports {
                 this.first = 20_000 + (getrandom::u32().unwrap_or(tries) % 600) as u16 * 20;
             }
             let bind = |port| {
-                listen((host, port).into()).map_err(|error| {
-                    let advice = match error.kind() {
-                        io::ErrorKind::AddrNotAvailable => "--host must be an address of this machine",
-                        _ => "Choose others with --port",
+                let address = (host, port).into();
+                listen(address).map_err(|source| {
+                    let option = match source.kind() {
+                        io::ErrorKind::AddrNotAvailable => "--host",
+                        _ => "--port",
                     };
-                    format!("port {port} of {host} cannot be opened: {error}. {advice}")
+                    ServeError::Bind {
+                        address,
+                        option,
+                        source,
+                    }
                 })
             };
             tries -= 1;
@@ -111,14 +116,17 @@ impl Ports {
         }
     }
 
-    pub(super) async fn open_for_http(&self, port: Option<u16>) -> Result<TcpListener, String> {
+    pub(super) async fn open_for_http(&self, port: Option<u16>) -> Result<TcpListener, ServeError> {
         let bind = |port| TcpListener::bind((self.host, port));
         let listener = match (bind(port.unwrap_or(self.first.saturating_add(100))).await, port) {
             (Err(_), None) => bind(0).await,
             (listener, _) => listener,
         };
-        listener
-            .map_err(|error| format!("the port of the page cannot be opened: {error}. Choose another with --http-port"))
+        listener.map_err(|source| ServeError::Bind {
+            address: (self.host, port.unwrap_or(0)).into(),
+            option: "--http-port",
+            source,
+        })
     }
 
     pub(super) fn port(&self, broker: BrokerId) -> u16 {

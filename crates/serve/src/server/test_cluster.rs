@@ -2,14 +2,12 @@
 
 use super::control::Control;
 use super::{ServeOptions, Server, ServerAddresses};
-use crate::{Condition, ErrorInjection, ServeVerdict};
+use crate::{Condition, ErrorInjection, ServeError, ServeVerdict};
 use std::sync::mpsc;
 use std::thread::JoinHandle;
 use std::time::Duration;
 use tokio::runtime::Handle;
 use tokio::sync::oneshot;
-
-const ENDED: &str = "the cluster has ended";
 
 /// Brokers on free ports, in a thread of their own. They end when this is dropped. Each call blocks until it is done,
 /// and works inside of an asynchronous test, too.
@@ -17,7 +15,7 @@ const ENDED: &str = "the cluster has ended";
 /// ```
 /// let cluster = partitura_serve::TestCluster::start()?;
 /// run_my_application(cluster.bootstrap());
-/// assert_eq!(cluster.verdict()?.report.figures.fates.lost, 0);
+/// assert_eq!(cluster.verdict()?.report.metrics.outcomes.lost, 0);
 /// ```
 #[derive(Debug)]
 pub struct TestCluster {
@@ -32,7 +30,7 @@ impl TestCluster {
     ///
     /// # Errors
     /// If the system has no free ports, or a temporary file cannot be created.
-    pub fn start() -> Result<Self, String> {
+    pub fn start() -> Result<Self, ServeError> {
         Self::with_options(ServeOptions::for_test(&[])?)
     }
 
@@ -40,7 +38,7 @@ impl TestCluster {
     ///
     /// # Errors
     /// The same as for [`crate::serve`].
-    pub fn with_options(options: ServeOptions) -> Result<Self, String> {
+    pub fn with_options(options: ServeOptions) -> Result<Self, ServeError> {
         let (tell, started) = mpsc::channel();
         let (stop, stopped) = oneshot::channel();
         let runtime = super::runtime()?;
@@ -56,7 +54,7 @@ impl TestCluster {
                 }
             });
         });
-        let (ready, control) = started.recv().map_err(|_| ENDED)??;
+        let (ready, control) = started.recv().map_err(|_| ServeError::Stopped)??;
         Ok(Self {
             ready,
             control,
@@ -79,18 +77,18 @@ impl TestCluster {
     ///
     /// # Errors
     /// If the action is invalid, is rejected or has no effect.
-    pub fn act(&self, action: &str) -> Result<(), String> {
+    pub fn act(&self, action: &str) -> Result<(), ServeError> {
         let control = self.control.clone();
         let action = action.to_owned();
         let done = self.call(async move { control.change(move |gateway| gateway.act(&action)).await })?;
-        done.map_err(|error| error.to_string())
+        Ok(done?)
     }
 
     /// Injects an error into the next matching requests.
     ///
     /// # Errors
     /// If the injection is invalid, or too many are pending.
-    pub fn inject_error(&self, order: ErrorInjection) -> Result<(), String> {
+    pub fn inject_error(&self, order: ErrorInjection) -> Result<(), ServeError> {
         let control = self.control.clone();
         self.call(async move { control.ask(|gateway, _| gateway.inject_error(order)).await })?
     }
@@ -98,8 +96,8 @@ impl TestCluster {
     /// Waits until a condition holds.
     ///
     /// # Errors
-    /// If it still does not hold after `limit`. The message describes the actual state.
-    pub fn wait(&self, condition: Condition, limit: Duration) -> Result<(), String> {
+    /// [`ServeError::Timeout`] if it still does not hold after `limit`.
+    pub fn wait(&self, condition: Condition, limit: Duration) -> Result<(), ServeError> {
         let control = self.control.clone();
         self.call(async move { control.wait(&condition, limit).await })?
     }
@@ -108,7 +106,7 @@ impl TestCluster {
     ///
     /// # Errors
     /// If the cluster's thread has ended.
-    pub fn verdict(&self) -> Result<ServeVerdict, String> {
+    pub fn verdict(&self) -> Result<ServeVerdict, ServeError> {
         let control = self.control.clone();
         self.call(async move { control.ask(|gateway, _| gateway.verdict()).await })
     }
@@ -117,15 +115,15 @@ impl TestCluster {
     ///
     /// # Errors
     /// If a temporary file cannot be created.
-    pub fn reset(&self) -> Result<ServeVerdict, String> {
+    pub fn reset(&self) -> Result<ServeVerdict, ServeError> {
         let control = self.control.clone();
         self.call(async move { control.reset().await })?
     }
 
-    fn call<R: Send + 'static>(&self, work: impl Future<Output = Option<R>> + Send + 'static) -> Result<R, String> {
+    fn call<R: Send + 'static>(&self, work: impl Future<Output = Option<R>> + Send + 'static) -> Result<R, ServeError> {
         let (reply, answer) = mpsc::channel();
         self.runtime.spawn(async move { _ = reply.send(work.await) });
-        answer.recv().ok().flatten().ok_or_else(|| ENDED.to_owned())
+        answer.recv().ok().flatten().ok_or(ServeError::Stopped)
     }
 }
 

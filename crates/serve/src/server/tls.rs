@@ -33,7 +33,7 @@ impl Certificate {
         let ((chain, key), authority) = match self {
             Self::Given { chain, key } => (read(chain, key)?, None),
             Self::Made => {
-                let (identity, pem) = make(names).map_err(|error| format!("no certificate can be made: {error}"))?;
+                let (identity, pem) = make(names).map_err(|error| format!("cannot generate a certificate: {error}"))?;
                 let file = tempfile::Builder::new()
                     .prefix("partitura-ca-")
                     .suffix(".pem")
@@ -41,7 +41,7 @@ impl Certificate {
                 let file = file.and_then(|mut file| file.write_all(pem.as_bytes()).map(|()| file));
                 (
                     identity,
-                    Some(file.map_err(|error| format!("the certificate cannot be written: {error}"))?),
+                    Some(file.map_err(|error| format!("cannot write the certificate: {error}"))?),
                 )
             }
         };
@@ -62,16 +62,12 @@ fn read(chain: &Path, key: &Path) -> Result<Identity, String> {
     let all = CertificateDer::pem_file_iter(chain).and_then(Iterator::collect::<Result<Vec<_>, _>>);
     let all = all.map_err(|error| format!("{}: {error}", chain.display()))?;
     if all.is_empty() {
-        return Err(format!("{}: it has no certificate in the format PEM", chain.display()));
+        return Err(format!("{}: no PEM certificate found", chain.display()));
     }
     let text = std::fs::read(key).map_err(|error| format!("{}: {error}", key.display()))?;
     // Drop the parser's error, because it may quote a line of the key.
-    let key = PrivateKeyDer::from_pem_slice(&text).map_err(|_| {
-        format!(
-            "{}: it has no private key in the format PEM, without a password",
-            key.display()
-        )
-    })?;
+    let key = PrivateKeyDer::from_pem_slice(&text)
+        .map_err(|_| format!("{}: no unencrypted PEM private key found", key.display()))?;
     Ok((all, key))
 }
 

@@ -9,7 +9,10 @@ use partitura_serve::{Condition, ErrorInjection, Outgoing, offered_versions};
 use serde_json::json;
 
 fn inject(cluster: &mut Cluster, order: serde_json::Value) -> Result<(), String> {
-    cluster.gateway.inject_error(serde_json::from_value(order).unwrap())
+    cluster
+        .gateway
+        .inject_error(serde_json::from_value(order).unwrap())
+        .map_err(|error| error.to_string())
 }
 
 fn check(cluster: &Cluster, condition: serde_json::Value) -> Result<(), String> {

@@ -2,7 +2,7 @@
 
 use crate::client::frame;
 use kafka_protocol::messages::{MetadataRequest, SaslHandshakeRequest};
-use partitura_serve::{Certificate, Condition, ErrorInjection, ServeOptions, TestCluster};
+use partitura_serve::{Certificate, Condition, ErrorInjection, ServeError, ServeOptions, TestCluster};
 use std::io::{Read, Write};
 use std::net::TcpStream;
 use std::path::Path;
@@ -47,7 +47,11 @@ async fn it_takes_faults_and_is_as_new_after_a_reset() {
         .inject_error(ErrorInjection::new("Fetch", "CORRUPT_MESSAGE"))
         .unwrap();
     let waited = cluster.wait(Condition::FaultHit {}, Duration::from_millis(20));
-    assert_eq!(waited.unwrap_err(), "after 20 ms, Fetch has yet to get CORRUPT_MESSAGE");
+    assert!(matches!(waited, Err(ServeError::Timeout { .. })));
+    assert_eq!(
+        waited.unwrap_err().to_string(),
+        "after 20 ms, Fetch has yet to get CORRUPT_MESSAGE"
+    );
     assert_eq!(cluster.reset().unwrap().not_injected.len(), 1);
     assert!(ask(&mut connect(&cluster).unwrap(), &metadata).is_some());
     assert_eq!(cluster.verdict().unwrap().not_injected, []);
@@ -97,7 +101,7 @@ fn it_takes_a_given_certificate_and_names_a_wrong_file() {
     let cluster = start(&chain, &key).unwrap();
     let metadata = frame(&MetadataRequest::default(), 4).unwrap();
     assert!(ask(&mut connect_securely(&cluster, &chain), &metadata).is_some());
-    let refusal = |chain, key| start(chain, key).err().unwrap();
-    assert!(refusal(&key, &key).contains("key.pem: it has no certificate"));
-    assert!(refusal(&chain, &chain).contains("chain.pem: it has no private key"));
+    let refusal = |chain, key| start(chain, key).err().unwrap().to_string();
+    assert!(refusal(&key, &key).contains("key.pem: no PEM certificate"));
+    assert!(refusal(&chain, &chain).contains("chain.pem: no unencrypted PEM private key"));
 }
