@@ -1,6 +1,7 @@
 //! Conditions that a run must meet when it arrives at a step.
 
 use crate::file::error::FilePosition;
+use crate::file::error::Missing;
 use crate::file::error_collector::{ErrorCollector, ErrorReported};
 use crate::file::reader::Table;
 use crate::target::ReferenceScope;
@@ -9,7 +10,7 @@ use partitura_engine::sim::{Selection, World};
 use std::fmt;
 
 /// The message for a checkpoint without bounds, or with both kinds.
-pub(crate) const NEEDS_BOUNDS: &str = "a checkpoint has either equals, or at_least, at_most or both of these";
+const NEEDS_BOUNDS: &str = "a checkpoint has either equals, or at_least, at_most or both of these";
 
 /// A condition on the run at one moment. Scenario files contain them, and a test checks them.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -129,7 +130,7 @@ impl Checkpoint {
         let at_least = at_least?;
         let at_most = at_most?;
         if equals.is_some() == (at_least.is_some() || at_most.is_some()) {
-            return Err(faults.add(location.error(NEEDS_BOUNDS.to_owned())));
+            return Err(faults.add(location.missing(Missing::Bounds, NEEDS_BOUNDS.to_owned())));
         }
         if at_least.zip(at_most).is_some_and(|(min, max)| min > max) {
             let message = "at_least is above at_most: that is never true";

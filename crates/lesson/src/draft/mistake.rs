@@ -3,7 +3,7 @@
 use super::path::walk;
 use super::{Draft, FieldPath};
 use crate::Scenario;
-use crate::checkpoint::NEEDS_BOUNDS;
+use crate::file::error::Missing;
 use std::fmt;
 use toml_edit::{Document, Key};
 
@@ -24,7 +24,16 @@ impl Draft {
         let Err(errors) = Scenario::parse(&file) else {
             return Vec::new();
         };
-        DraftMistake::locate(&file, errors.iter().map(|e| (e.line, e.column, e.message.clone())))
+        let messages = errors
+            .iter()
+            .map(|error| (error.line, error.column, error.message.clone()));
+        let mut mistakes = DraftMistake::locate(&file, messages);
+        for (mistake, error) in mistakes.iter_mut().zip(&errors) {
+            if let Some(missing) = &error.missing {
+                mistake.point_at(missing);
+            }
+        }
+        mistakes
     }
 }
 
@@ -43,24 +52,30 @@ impl DraftMistake {
             let byte = line_start + letters.map(char::len_utf8).sum::<usize>();
             let before = starts.iter().filter(|(start, _)| *start <= byte);
             let path = before.max_by_key(|(start, _)| *start).map(|(_, path)| path.clone());
-            Self::new(path.unwrap_or_default(), message)
+            Self {
+                path: path.unwrap_or_default(),
+                message,
+            }
         };
         messages.into_iter().map(locate).collect()
     }
 
-    fn new(mut path: FieldPath, mut message: String) -> Self {
-        if message == NEEDS_BOUNDS && path.passes("choices") {
-            // The editor's form labels the bounds differently from the file.
-            message = "say for which numbers it is right".to_owned();
-            path = path.parent().unwrap_or_default().key("at_least");
-        } else if let Some((_, missing)) = message.strip_suffix('"').and_then(|rest| rest.split_once(" needs \"")) {
-            path = path.key(missing);
-            if path.starts_with("step") {
-                // The author sees the field, although the file does not have it.
-                message = format!("{missing} is empty");
+    /// Moves the mistake from a table to the empty field of the editor's form.
+    fn point_at(&mut self, missing: &Missing) {
+        match missing {
+            Missing::Bounds if self.path.passes("choices") => {
+                // The form labels the bounds differently from the file.
+                self.message = "say for which numbers it is right".to_owned();
+                self.path = self.path.parent().unwrap_or_default().key("at_least");
+            }
+            Missing::Bounds => {}
+            Missing::Field(name) => {
+                self.path = self.path.key(name);
+                if self.path.starts_with("step") {
+                    self.message = format!("{name} is empty");
+                }
             }
         }
-        Self { path, message }
     }
 }
 

@@ -5,7 +5,8 @@ use std::ops::Range;
 use tiny_sort::stable::sort_by_key;
 
 /// A mistake in a scenario or glossary file. Displays as `12:8: partitions must be 1 to 128, not 0`.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("{line}:{column}: {message}")]
 pub struct ScenarioError {
     /// Line number, from 1.
     pub line: usize,
@@ -13,15 +14,17 @@ pub struct ScenarioError {
     pub column: usize,
     /// Description of the mistake, with a correction if possible.
     pub message: String,
+    /// What is missing, so that the editor can point at a field that the file does not have.
+    pub(crate) missing: Option<Missing>,
 }
 
-impl fmt::Display for ScenarioError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}:{}: {}", self.line, self.column, self.message)
-    }
+/// Something that a table must have.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Missing {
+    Field(String),
+    /// The numbers for which a checkpoint holds.
+    Bounds,
 }
-
-impl std::error::Error for ScenarioError {}
 
 /// All mistakes in a file, at least one, in the order of the file. Displays as one line for each, and one more if a
 /// part of the file was not read.
@@ -108,7 +111,19 @@ impl FilePosition {
     #[cold]
     pub(crate) fn error(self, message: String) -> Box<ScenarioError> {
         let Self { line, column } = self;
-        Box::new(ScenarioError { line, column, message })
+        Box::new(ScenarioError {
+            line,
+            column,
+            message,
+            missing: None,
+        })
+    }
+
+    #[cold]
+    pub(crate) fn missing(self, missing: Missing, message: String) -> Box<ScenarioError> {
+        let mut error = self.error(message);
+        error.missing = Some(missing);
+        error
     }
 }
 

@@ -1,7 +1,7 @@
 //! A TOML file as a tree of values with their positions, read field by field. Written by hand rather than derived, so
 //! that every message can name the field, its position and the allowed values, and so that no float is ever created.
 
-use super::error::{FieldResult, FilePosition, ScenarioError, ScenarioErrors, error_at};
+use super::error::{FieldResult, FilePosition, Missing, ScenarioError, ScenarioErrors, error_at};
 use super::error_collector::{ErrorCollector, ErrorReported};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{decimal, nearest, suggestion_suffix};
@@ -148,7 +148,12 @@ impl<'a> Table<'a> {
 
     /// Returns a required field, or reports that it is missing.
     pub(crate) fn need(&self, name: &str, faults: &mut ErrorCollector) -> Result<Value<'a>, ErrorReported> {
-        let missing = || self.position().error(format!("{} needs \"{name}\"", self.what));
+        let missing = || {
+            self.position().missing(
+                Missing::Field(name.to_string()),
+                format!("{} needs \"{name}\"", self.what),
+            )
+        };
         match (self.get(name), self.misnamed(name)) {
             (Some(value), _) => Ok(value),
             (None, Some(reported)) => Err(reported),
