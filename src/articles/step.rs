@@ -3,8 +3,8 @@
 
 use super::stage::stage;
 use crate::lesson::text::{self, asked, number_field, position, prose, step_explanation};
+use partitura_handbook::lesson_address;
 use partitura_lesson::{Answers, Ask, Glossary, Step};
-use partitura_library::lesson_address;
 use partitura_run::guess::GivenAnswer;
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;

@@ -3,7 +3,7 @@
 use super::{Article, preview};
 use crate::context::article::folder_of;
 use partitura_draw::escaped;
-use partitura_library::lesson_address;
+use partitura_handbook::lesson_address;
 use partitura_scene::lesson::live;
 
 /// The pairs of delimiters around the parts of `index.html` that an article replaces.

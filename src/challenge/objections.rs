@@ -2,7 +2,7 @@
 
 use super::note_on_board;
 use crate::context::RunContext;
-use partitura_design::judge::Objection;
+use partitura_judge::Objection;
 use yew::prelude::*;
 
 /// Renders the objections, or nothing if there are none.

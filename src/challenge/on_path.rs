@@ -2,8 +2,8 @@
 
 use super::test::TestState;
 use crate::context::{Pace, RunContext, address, use_run};
-use partitura_design::judge::Replay;
 use partitura_exam::plan_of;
+use partitura_judge::Replay;
 use partitura_lesson::practice::PathId;
 use partitura_run::Plan;
 use partitura_run::link::Link;

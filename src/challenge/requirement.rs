@@ -6,7 +6,7 @@ use crate::components::button::button;
 use crate::components::icon::{Icon, icon_svg};
 use crate::context::{Pace, use_run};
 use crate::lesson::text::prose;
-use partitura_design::judge::{RequirementState, RequirementVerdict, requirement_terms};
+use partitura_judge::{RequirementState, RequirementVerdict, requirement_terms};
 use partitura_lesson::challenge::Requirement;
 use partitura_lesson::question_of;
 use yew::prelude::*;

@@ -5,7 +5,7 @@ use crate::browser::save;
 use crate::components::button::button;
 use crate::context::RunContext;
 use crate::dialogs::real_kafka;
-use partitura_design::judge::{Examination, RequirementState, RequirementVerdict, dollars};
+use partitura_judge::{Examination, RequirementState, RequirementVerdict, dollars};
 use partitura_lesson::ViewId;
 use partitura_lesson::challenge::CHALLENGES;
 use partitura_scene::menu::more::MoreEntry;

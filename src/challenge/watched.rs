@@ -3,7 +3,7 @@
 use super::test::TestState;
 use crate::components::button::button;
 use crate::context::{Pace, RunContext, use_run};
-use partitura_design::judge::{Replay, flaw_metric};
+use partitura_judge::{Replay, flaw_metric};
 use partitura_lesson::ViewId;
 use partitura_lesson::practice::PathId;
 use partitura_run::intent::Intent;

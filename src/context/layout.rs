@@ -4,10 +4,10 @@
 use partitura_engine::base::KeyId;
 use partitura_engine::sim::RealRecordLocation;
 use partitura_exam::ClassPage;
+use partitura_handbook::handbook::HandbookAddress;
 use partitura_keys::KeyEncoding;
 use partitura_lesson::ViewId;
 use partitura_lesson::practice::{PathId, PathPage, PracticeAddress};
-use partitura_library::handbook::HandbookAddress;
 use partitura_run::{RecordName, Side};
 use partitura_scene::menu::Submenu;
 use partitura_scene::target::Target;

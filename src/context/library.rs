@@ -2,9 +2,9 @@
 //! a message for the user.
 
 use futures::future::try_join_all;
+use partitura_handbook::handbook::{Chapter, HandbookSteps};
 use partitura_lesson::Scenario;
 use partitura_lesson::practice::QuestionBank;
-use partitura_library::handbook::{Chapter, HandbookSteps};
 use std::rc::Rc;
 use yew::platform::spawn_local;
 use yew::prelude::*;

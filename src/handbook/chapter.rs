@@ -6,9 +6,9 @@ use crate::components::icon::{Icon, icon_svg};
 use crate::context::article;
 use gloo::utils::{document, window};
 use partitura_format::shortened;
+use partitura_handbook::handbook::{Chapter, HandbookAddress, HandbookStep, Section};
+use partitura_handbook::lesson_address;
 use partitura_lesson::question_of;
-use partitura_library::handbook::{Chapter, HandbookAddress, HandbookStep, Section};
-use partitura_library::lesson_address;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -2,8 +2,8 @@
 
 use crate::context::library;
 use futures::future::join3;
+use partitura_handbook::search::{SearchIndex, SearchTexts};
 use partitura_lesson::ListedLesson;
-use partitura_library::search::{SearchIndex, SearchTexts};
 use std::rc::Rc;
 use yew::platform::spawn_local;
 use yewdux::{Dispatch, Store};

@@ -1,4 +1,4 @@
-//! The search: a field on the start page, and a dialog everywhere else. `partitura_library::search` finds the results.
+//! The search: a field on the start page, and a dialog everywhere else. `partitura_handbook::search` finds the results.
 
 mod field;
 mod index;

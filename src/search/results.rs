@@ -2,7 +2,7 @@
 
 use super::index::Coverage;
 use partitura_format::{counted, shortened};
-use partitura_library::search::{Hit, HitKind, SearchResults};
+use partitura_handbook::search::{Hit, HitKind, SearchResults};
 use yew::prelude::*;
 
 /// The queries suggested when nothing is found.

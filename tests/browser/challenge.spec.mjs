@@ -101,7 +101,7 @@ test("a teacher's file is a challenge, also as a link, and a design that does no
 
 test("the file of a design opens on its challenge, whose workload cannot be changed", async ({ page }) => {
   await visit(page, "./#v1;scenario=empty-cluster");
-  await id(page, "file").setInputFiles(file("crates/design/tests/designs/ad-clicks/pass-salt-and-merge.toml"));
+  await id(page, "file").setInputFiles(file("crates/judge/tests/designs/ad-clicks/pass-salt-and-merge.toml"));
   await expect(id(page, "challenge")).toContainText("Count the clicks on ads");
   await arrive(page);
   await openCard(page, "merger");

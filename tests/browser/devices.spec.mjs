@@ -90,7 +90,7 @@ test("labels change slowly while the run plays, and are up to date in a pause", 
 test("the board shows long names in full on a phone", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await visit(page, FREE);
-  await id(page, "file").setInputFiles("../../crates/design/tests/designs/ad-clicks/pass-salt-and-merge.toml");
+  await id(page, "file").setInputFiles("../../crates/judge/tests/designs/ad-clicks/pass-salt-and-merge.toml");
   for (const name of ["web-servers", "partial-counts", "counter-dlq"]) {
     const title = page.locator(".drawing-picture").getByText(name, { exact: true });
     await playUntil(page, (expect) => expect(title).toBeAttached());

@@ -1,4 +1,4 @@
-// The handbook in the page. `crates/library/tests/handbook.rs` checks each link and each moment.
+// The handbook in the page. `crates/handbook/tests/handbook.rs` checks each link and each moment.
 
 import { arrive, expect, expectAccessible, expectAccessibleEverywhere, id, test, visit } from "./support.mjs";
 

@@ -84,7 +84,7 @@ test("a candidate on a phone goes from one button to a report, which prints and 
 });
 
 test("a follow-up is about the candidate's own design, and its run can be watched", async ({ page }) => {
-  const file = new URL("../../crates/design/tests/designs/notifications/pass-retry-topics.toml", import.meta.url);
+  const file = new URL("../../crates/judge/tests/designs/notifications/pass-retry-topics.toml", import.meta.url);
   const interview = {
     ...{ level: "senior", challenge: "notifications", seed: 9, design: readFileSync(file, "utf8"), choices: [] },
     ...{ questions: [], points: [], stage: { FollowUp: 0 }, used_ms: 0, is_paused: false },

@@ -145,7 +145,7 @@ for (const [name, { program, capabilities }] of Object.entries(BROWSERS)) {
 
     test("the workers judge a design", { timeout }, async () => {
       await visit("#v1;scenario=empty-cluster");
-      const design = inProject("crates/design/tests/designs/ad-clicks/pass-salt-and-merge.toml");
+      const design = inProject("crates/judge/tests/designs/ad-clicks/pass-salt-and-merge.toml");
       await driver.executeScript(chooseFile, await driver.findElement(byId("file")), design);
       await playUntil(() => has("test-design"));
       await press("test-design");

@@ -15,7 +15,7 @@ const DESIGNS = {
   "one that passes": `${COUNTER};partitions=8;consumers=8;key=none;sink.dedup=on;retry.poison=off`,
   "an exactly-once count that passes": "#v1;scenario=ad-clicks",
 };
-const COUNT_FILE = new URL("../../crates/design/tests/designs/ad-clicks/pass-count-exactly-once.toml", import.meta.url);
+const COUNT_FILE = new URL("../../crates/judge/tests/designs/ad-clicks/pass-count-exactly-once.toml", import.meta.url);
 
 /** Returns the milliseconds until the first run and until the whole verdict, and the longest pause between frames. */
 function timeTest() {

@@ -3,12 +3,10 @@
 use crate::end::Failure;
 use crate::input::{fragment_of, mistakes, read_link, read_scenario, read_text};
 use partitura_board::plan_with_design;
-use partitura_design::judge::{
-    Design, Examination, Examiner, Hint, Objection, RequirementState, RequirementVerdict, dollars,
-};
 use partitura_engine::setup::decimal::format_seconds;
 use partitura_engine::setup::did_you_mean;
 use partitura_format::joined;
+use partitura_judge::{Design, Examination, Examiner, Hint, Objection, RequirementState, RequirementVerdict, dollars};
 use partitura_lesson::Scenario;
 use partitura_lesson::challenge::{CHALLENGES, ViolationKind};
 use partitura_run::Plan;

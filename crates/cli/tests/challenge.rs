@@ -9,7 +9,7 @@ use std::rc::Rc;
 const ORDERS: &str = include_str!("../../../challenges/orders.toml");
 const PASSES: &str = concat!(
     env!("CARGO_MANIFEST_DIR"),
-    "/../design/tests/designs/orders/pass-two-groups.toml"
+    "/../judge/tests/designs/orders/pass-two-groups.toml"
 );
 /// The settings of that design, as in a link.
 const DESIGN: &str = "service.writes=outbox;partitions=2;replication.factor=3;orders/min.insync.replicas=2;\

@@ -1,15 +1,15 @@
 //! The best known design of each built-in challenge, for the answers of a worksheet.
 
 use crate::plan_of;
-use partitura_design::judge::Design;
+use partitura_judge::Design;
 
 macro_rules! files {
     ($($id:literal: $name:literal,)*) => {
-        [$(($id, include_str!(concat!("../../design/tests/designs/", $id, "/pass-", $name, ".toml")))),*]
+        [$(($id, include_str!(concat!("../../judge/tests/designs/", $id, "/pass-", $name, ".toml")))),*]
     };
 }
 
-/// The file of the best known design, by challenge id. The tests of `partitura_design` check that each passes.
+/// The file of the best known design, by challenge id. The tests of `partitura_judge` check that each passes.
 const FILES: [(&str, &str); 8] = files![
     "ad-clicks": "salt-and-merge",
     "ticket-sale": "retry-in-place",

@@ -3,8 +3,8 @@
 use crate::is_challenge;
 use crate::submission::plain;
 use partitura_board::plan_with_design;
-use partitura_design::judge::{Design, Examination, RequirementVerdict};
 use partitura_engine::setup::Scope;
+use partitura_judge::{Design, Examination, RequirementVerdict};
 use partitura_lesson::Scenario;
 use partitura_run::Plan;
 use serde::{Deserialize, Serialize};

@@ -1,8 +1,8 @@
 //! The grades of a class as a table: a row for each student, and a column for each question and requirement.
 
 use crate::{DesignMarks, Marking, is_challenge};
-use partitura_design::judge::RequirementState;
 use partitura_format::{listed, listed_up_to};
+use partitura_judge::RequirementState;
 use partitura_lesson::challenge::Challenge;
 use partitura_lesson::{Scenario, Solution};
 use partitura_run::guess::{GivenAnswer, Guess};

@@ -4,7 +4,7 @@ use partitura_lesson::Scenario;
 use partitura_lesson::practice::{COMMON, PracticeMemory, QuestionBank};
 use partitura_run::guess::GivenAnswer;
 
-const GOOD: &str = include_str!("../../design/tests/designs/payments/pass-retry-in-place.toml");
+const GOOD: &str = include_str!("../../judge/tests/designs/payments/pass-retry-in-place.toml");
 
 fn link(name: &str, guesses: &[GivenAnswer], design: &str) -> String {
     let mut homework = Homework::default();

@@ -1,9 +1,9 @@
 //! Jobs that play simulations without drawing them. The page sends the jobs to its Web Worker, which has no lesson
 //! files of its own.
 
-use partitura_design::judge::{Design, Examiner, Objection, TestOutcome, TestRun};
 use partitura_engine::base::Micros;
 use partitura_exam::{DesignMarks, MockRuns, MockSubmission};
+use partitura_judge::{Design, Examiner, Objection, TestOutcome, TestRun};
 use partitura_lesson::challenge::CHALLENGES;
 use partitura_lesson::{Scenario, ScenarioErrors, Solution};
 use partitura_run::export::{Export, ExportFormat};

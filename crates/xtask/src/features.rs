@@ -40,7 +40,7 @@ fn the_articles_are_written_with_the_crates_of_the_tests() {
     enter_project().unwrap();
     let below_the_app = [
         "-ppartitura-scene",
-        "-ppartitura-library",
+        "-ppartitura-handbook",
         "-ppartitura-jobs",
         "--edges=no-dev",
     ];

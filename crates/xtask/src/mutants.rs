@@ -13,7 +13,7 @@ const COUNT: usize = 60;
 /// The cargo arguments for the tests that `.cargo/mutants.toml` names: the sample of the storms, and their full sweep.
 const TEST: [&str; 5] = [
     "test",
-    "--package=partitura-check",
+    "--package=partitura-invariants",
     "--test=storm",
     "--",
     "every_storm_ends_without_a_violation",

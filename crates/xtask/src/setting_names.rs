@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 /// external text.
 const STRINGS_ALLOWED: [&str; 4] = [
     "crates/engine/",
-    "crates/check/",
+    "crates/invariants/",
     "crates/advisor/src/read/",
     "crates/serve/src/api/",
 ];

@@ -9,8 +9,8 @@ use crate::practice::parts::prose;
 use crate::site::{heading, print_button};
 use partitura_exam::{MockInterview, MockReport, MockRuns, RUBRIC, ReportLine, pack, title_of};
 use partitura_format::counted;
+use partitura_handbook::lesson_address;
 use partitura_lesson::practice::PracticePage;
-use partitura_library::lesson_address;
 use yew::prelude::*;
 
 pub(super) fn view(

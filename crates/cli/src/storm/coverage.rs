@@ -1,7 +1,7 @@
 //! The table of how often each invariant applied, and how often it was waived.
 
 use crate::table;
-use partitura_check::{Coverage, Waiver};
+use partitura_invariants::{Coverage, Waiver};
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
@@ -63,7 +63,7 @@ impl CoverageSum {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use partitura_check::CheckCount;
+    use partitura_invariants::CheckCount;
 
     #[test]
     fn checks_and_storms_are_counted_apart() {

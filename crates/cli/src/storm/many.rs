@@ -4,7 +4,7 @@ use super::Args;
 use super::coverage::CoverageSum;
 use crate::end::Failure;
 use crate::table;
-use partitura_check::storm::StormOutcome;
+use partitura_invariants::storm::StormOutcome;
 use std::collections::BTreeMap;
 use std::io::{self, IsTerminal, Write};
 use std::sync::Mutex;

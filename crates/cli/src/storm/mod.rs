@@ -7,9 +7,9 @@ mod one;
 mod screen;
 
 use crate::end::Failure;
-use partitura_check::Storm;
-use partitura_check::storm::{StormOutcome, play};
 use partitura_engine::node::Bug;
+use partitura_invariants::Storm;
+use partitura_invariants::storm::{StormOutcome, play};
 use std::ops::Range;
 use std::path::PathBuf;
 

@@ -3,11 +3,11 @@
 use super::coverage::CoverageSum;
 use super::{Args, bug};
 use crate::end::Failure;
-use partitura_check::Storm;
-use partitura_check::storm::shrink;
 use partitura_engine::node::Bug;
 use partitura_engine::setup::decimal::format_seconds;
 use partitura_engine::setup::{Scope, ScopedSetting};
+use partitura_invariants::Storm;
+use partitura_invariants::storm::shrink;
 use std::fmt::Write as _;
 use std::io::{self, Write as _};
 use std::path::Path;

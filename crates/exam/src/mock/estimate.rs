@@ -1,8 +1,8 @@
 //! The second part of a mock interview: one back-of-the-envelope estimate, from the metrics of its challenge.
 
 use crate::{MockInterview, plan_of};
-use partitura_design::judge::Design;
 use partitura_format::{four_digits_rounded, grouped, time_exact};
+use partitura_judge::Design;
 use partitura_lesson::challenge::{Challenge, ChallengeDatabase, DatabaseNeed};
 use std::ops::RangeInclusive;
 

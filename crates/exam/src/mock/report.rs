@@ -2,8 +2,8 @@
 
 use super::rubric::Performance;
 use crate::{Clarification, Estimate, MockInterview, MockRuns};
-use partitura_design::judge::RequirementState;
 use partitura_format::{counted, listed};
+use partitura_judge::RequirementState;
 use partitura_lesson::challenge::{Challenge, Requirement};
 use partitura_lesson::practice::{COMMON, Level, QuestionBank};
 use partitura_lesson::{ListedLesson, Scenario};

@@ -1,7 +1,7 @@
 //! Simulates and evaluates the designs of a mock interview.
 
 use crate::{DesignMarks, MockInterview, best_design, plan_of};
-use partitura_design::judge::{Design, FollowUp, RequirementState};
+use partitura_judge::{Design, FollowUp, RequirementState};
 use serde::{Deserialize, Serialize};
 
 /// The inputs for the simulation runs of a mock interview: the challenge, the designs and the seed.

@@ -1,13 +1,13 @@
 use super::*;
 use crate::tests::bank;
 use crate::{best_design, pack, unpack};
-use partitura_design::judge::FollowUp;
 use partitura_engine::base::Random;
+use partitura_judge::FollowUp;
 use partitura_lesson::ListedLesson;
 use partitura_lesson::challenge::{RequirementTest, ViolationKind};
 
-const GOOD: &str = include_str!("../../../design/tests/designs/payments/pass-retry-in-place.toml");
-const RETRY_TOPICS: &str = include_str!("../../../design/tests/designs/notifications/pass-retry-topics.toml");
+const GOOD: &str = include_str!("../../../judge/tests/designs/payments/pass-retry-in-place.toml");
+const RETRY_TOPICS: &str = include_str!("../../../judge/tests/designs/notifications/pass-retry-topics.toml");
 
 fn interview(challenge: &str, design: &str, seed: u64) -> MockInterview {
     MockInterview {
@@ -19,7 +19,7 @@ fn interview(challenge: &str, design: &str, seed: u64) -> MockInterview {
 }
 
 fn follow_ups(challenge: &str, design: &str, seed: u64) -> Vec<FollowUp> {
-    let design = partitura_design::judge::Design::new(&crate::plan_of(challenge, design).unwrap()).unwrap();
+    let design = partitura_judge::Design::new(&crate::plan_of(challenge, design).unwrap()).unwrap();
     design.follow_ups(seed).unwrap()
 }
 

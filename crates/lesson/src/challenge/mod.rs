@@ -1,7 +1,7 @@
 //! Challenges: design tasks with a workload, measurable requirements, and the fault scenarios that test them.
 //!
 //! A challenge is a [`Scenario`](crate::Scenario) with a table `[challenge]`, described in `challenges/README.md`. Its
-//! settings are the cluster, the workload, and the design that the candidate starts from. `partitura_design::judge`
+//! settings are the cluster, the workload, and the design that the candidate starts from. `partitura_judge`
 //! plays it.
 
 mod built_in;

@@ -21,7 +21,7 @@ const READERS_OF_DOCS: [&str; 7] = [
     "partitura-cli",
     "partitura-engine-tests",
     "partitura-lesson",
-    "partitura-library",
+    "partitura-handbook",
     "partitura-scene",
     "partitura-serve",
 ];
@@ -237,7 +237,7 @@ mod tests {
         let path = "crates/engine/src/server/broker/isr.rs";
         let (packages, _) = selected(path);
         let has = |name: &str| packages.iter().any(|package| package == name);
-        assert!(has("engine") && has("engine-tests") && has("check") && has("cli") && !has("draw"));
+        assert!(has("engine") && has("engine-tests") && has("invariants") && has("cli") && !has("draw"));
         assert_eq!(pattern(path), "^(?!.*@sweep)");
     }
 

@@ -13,7 +13,7 @@ pub(super) const SWEEP: &str = "sweep::";
 /// to optimise than to run without. So each gets a call of Cargo in which it alone has `opt-level = 0`.
 const UNOPTIMISED_UNIT_TESTS: [&str; 5] = [
     "partitura-engine",
-    "partitura-check",
+    "partitura-invariants",
     "partitura-lesson",
     "partitura-run",
     "partitura-scene",

@@ -3,13 +3,13 @@
 use super::events::EventCounts;
 use super::logs::{self, TopicBacklog};
 use crate::run::outcome::Outcome;
-use partitura_check::Coverage;
 use partitura_draw::Motion;
 use partitura_engine::apps::application::{ConsumerRole, FailurePolicy};
 use partitura_engine::base::{Micros, RecordId};
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::decimal::format_seconds;
 use partitura_engine::sim::Focus;
+use partitura_invariants::Coverage;
 use partitura_lesson::ViewId;
 use partitura_run::Side;
 use partitura_run::headline::HeadlineTone;

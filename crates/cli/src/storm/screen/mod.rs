@@ -1,6 +1,6 @@
 //! `partitura storm --screen`: compares the numbers that a user sees with an independent count.
 //!
-//! The invariants of `partitura-check` cover what Kafka does. This check covers what the report and the page say about
+//! The invariants of `partitura-invariants` cover what Kafka does. This check covers what the report and the page say about
 //! it. `events` and `logs` count from the trace and the brokers' logs, without the engine's metrics or the run's
 //! projections, and `compare` holds each surface against them.
 
@@ -12,10 +12,10 @@ mod tests;
 
 use compare::Comparison;
 use events::EventCounts;
-use partitura_check::storm::StormOutcome;
-use partitura_check::{Coverage, Storm, Violation};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
+use partitura_invariants::storm::StormOutcome;
+use partitura_invariants::{Coverage, Storm, Violation};
 use partitura_lesson::Scenario;
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;

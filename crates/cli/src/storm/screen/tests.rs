@@ -1,7 +1,7 @@
 //! Runs the check on a sample of storms, and on the cases that once showed wrong numbers.
 
 use super::{check, finish_seek, play};
-use partitura_check::Storm;
+use partitura_invariants::Storm;
 use partitura_lesson::Scenario;
 use partitura_run::Side;
 use partitura_run::intent::Intent;

@@ -2,10 +2,8 @@
 //! `designs/`.
 
 use partitura_board::plan_with_design;
-use partitura_design::judge::{
-    Design, Examination, Examiner, HINTS, Hint, RequirementState, RequirementVerdict, TestRun,
-};
 use partitura_engine::setup::{ScopedSetting, Setting};
+use partitura_judge::{Design, Examination, Examiner, HINTS, Hint, RequirementState, RequirementVerdict, TestRun};
 use partitura_lesson::challenge::{CHALLENGES, Challenge};
 use partitura_lesson::{BUILT_IN, Glossary, Scenario};
 use partitura_run::Plan;

@@ -1,7 +1,7 @@
 //! Searches for designs that pass a challenge by luck.
 //!
 //! ```text
-//! cargo run --profile test -p partitura-design --example false_passes -- MINUTES [SEED]
+//! cargo run --profile test -p partitura-judge --example false_passes -- MINUTES [SEED]
 //! ```
 //!
 //! It varies the passing designs of the tests. A variant that passes without an objection is then run under the faults
@@ -12,8 +12,8 @@ mod faults;
 mod variants;
 
 use partitura_board::plan_with_design;
-use partitura_design::judge::{Design, Examination, Examiner, TestRun};
 use partitura_engine::base::Random;
+use partitura_judge::{Design, Examination, Examiner, TestRun};
 use partitura_lesson::Scenario;
 use partitura_lesson::challenge::CHALLENGES;
 use partitura_run::Plan;

@@ -1,9 +1,9 @@
 //! The real handbook: its contents, its links and its moments.
 
 use crate::files::{PROJECT, chapters, read};
+use partitura_handbook::handbook::{Chapter, HandbookAddress, HandbookSteps};
+use partitura_handbook::lesson_address;
 use partitura_lesson::{ListedLesson, Scenario};
-use partitura_library::handbook::{Chapter, HandbookAddress, HandbookSteps};
-use partitura_library::lesson_address;
 use std::collections::BTreeSet;
 
 fn headings(chapters: &[Chapter]) -> Vec<String> {

@@ -1,10 +1,10 @@
 //! What the search finds in the real texts.
 
 use crate::files::{chapters, read};
+use partitura_handbook::lesson_address;
+use partitura_handbook::search::{Hit, HitKind, SearchIndex, SearchResults, SearchTexts};
 use partitura_lesson::practice::QuestionBank;
 use partitura_lesson::{ListedLesson, Scenario};
-use partitura_library::lesson_address;
-use partitura_library::search::{Hit, HitKind, SearchIndex, SearchResults, SearchTexts};
 use std::sync::LazyLock;
 
 static INDEX: LazyLock<SearchIndex> = LazyLock::new(|| {

@@ -1,10 +1,10 @@
 //! Randomises the timing and the target nodes of a fault scenario's faults.
 
 use super::pick;
-use partitura_design::judge::Design;
 use partitura_engine::base::{Micros, Random};
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::World;
+use partitura_judge::Design;
 use partitura_lesson::challenge::{FaultAction, FaultRole, FaultScenario};
 
 /// The calls after which a consumer can crash.

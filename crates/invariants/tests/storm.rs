@@ -1,8 +1,8 @@
 //! Random storms of faults, and a check that they detect deliberate bugs.
 
-use partitura_check::Storm;
-use partitura_check::storm::{play, shrink};
 use partitura_engine::node::Bug;
+use partitura_invariants::Storm;
+use partitura_invariants::storm::{play, shrink};
 use partitura_lesson::Scenario;
 use rayon::prelude::*;
 use std::fs;
