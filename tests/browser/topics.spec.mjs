@@ -54,7 +54,7 @@ test("a second topic can be changed by itself, shared in a link, and removed", a
 test("each step of a lesson shows its topic, and the bar says how the others are doing", async ({ page }) => {
   await page.setViewportSize(phone);
   await open(page);
-  await id(page, "file").setInputFiles(fileURLToPath(new URL("../../docs/examples/shop.toml", import.meta.url)));
+  await id(page, "file").setInputFiles(fileURLToPath(new URL("../../examples/shop.toml", import.meta.url)));
   await expect(id(page, "topic-orders")).toHaveAttribute("aria-pressed", "true");
   await arrive(page);
   await expect(id(page, "topic-orders")).toContainText("under-replicated");

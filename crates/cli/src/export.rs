@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 /// producers of each topic and for each group. A file gives the design at its start, and a link the one at its
 /// moment.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Example: partitura export docs/examples/shop.toml --to shop")]
+#[command(after_help = "Example: partitura export examples/shop.toml --to shop")]
 pub(crate) struct Args {
     /// The scenario's file, or a link of the page in 'quotes'
     #[arg(value_name = "FILE|LINK")]

@@ -786,10 +786,7 @@ fn steps_reports_the_state_at_each_step() {
 
 #[test]
 fn each_topic_has_the_dead_letters_and_the_refusals_of_all_its_groups() {
-    let mut arguments = vec![
-        "run",
-        concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/examples/shop.toml"),
-    ];
+    let mut arguments = vec!["run", concat!(env!("CARGO_MANIFEST_DIR"), "/../../examples/shop.toml")];
     arguments.extend(["--until", "7s", "--json", "--do", "6=delete-group:analytics"]);
     for setting in [
         "more.groups=analytics:1,audit:1",

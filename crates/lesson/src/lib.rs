@@ -1,5 +1,5 @@
 //! Lessons as data. A [`Scenario`] has the initial setup of a run, the events in it, and the [`Step`]s that explain it.
-//! All scenarios use one file format, described in `scenarios/README.md`. A [`Draft`] is a file in the editor.
+//! All scenarios use one file format, described in `docs/reference/scenarios.md`. A [`Draft`] is a file in the editor.
 //!
 //! **Invariant:** an invalid file is rejected with all of its mistakes, each with line and column, and no file can
 //! cause a panic.

@@ -18,7 +18,7 @@ mod redeployments;
 mod scenario_files;
 mod scenario_mistakes;
 mod scenario_mutations;
-mod scenario_readme;
+mod scenario_reference;
 mod secured;
 mod setting_pairs;
 mod slow_records;

@@ -34,7 +34,7 @@ python3 -m pip install --quiet --target python check-jsonschema pyyaml
 export PYTHONPATH=$folder/python
 java=(java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx512m -cp "$folder/lib/*")
 
-for file in $(grep -l '^format = ' "$root"/scenarios/*.toml "$root"/docs/examples/*.toml); do
+for file in $(grep -l '^format = ' "$root"/scenarios/*.toml "$root"/examples/*.toml); do
   "$partitura" export "$file" --to "designs/$(basename "$file" .toml)" >/dev/null
 done
 link() { "$partitura" export "v1;scenario=empty-cluster;$2" --to "designs/link-$1" >/dev/null; }

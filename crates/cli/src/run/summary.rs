@@ -67,7 +67,7 @@ pub(super) struct Topic {
 
     #[serde(flatten)]
     pub(super) outcome: Outcome,
-    /// All measures that a checkpoint can use, with the names from `scenarios/README.md`.
+    /// All measures that a checkpoint can use, with the names from `docs/reference/scenarios.md`.
     pub(super) observables: BTreeMap<&'static str, u64>,
 }
 

@@ -75,7 +75,7 @@ fn outcomes_count_from_the_use() {
 
 #[test]
 fn the_examples_in_the_reference_are_valid() {
-    let reference = include_str!("../../../../scenarios/README.md");
+    let reference = include_str!("../../../../docs/reference/scenarios.md");
     let examples: Vec<&str> = reference
         .lines()
         .filter(|line| line.starts_with("    control = "))

@@ -1,4 +1,4 @@
-//! Checks that the tables in `scenarios/README.md` match the code. `UPDATE=1` rewrites them.
+//! Checks that the tables in `docs/reference/scenarios.md` match the code. `UPDATE=1` rewrites them.
 
 use partitura_engine::client::producer::clients::Client;
 use partitura_engine::client::producer::partitioner_class::NamedPartitioner;
@@ -118,7 +118,7 @@ fn with_table(text: &str, name: &str, table: &str) -> String {
 
 #[test]
 fn the_readme_lists_every_action_event_measure_setting_and_partitioner() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../scenarios/README.md");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/scenarios.md");
     let on_file = fs::read_to_string(path).unwrap();
     let tables = [
         ("actions", actions()),
@@ -135,6 +135,6 @@ fn the_readme_lists_every_action_event_measure_setting_and_partitioner() {
     }
     assert!(
         on_file == written,
-        "scenarios/README.md is not up to date: UPDATE=1 cargo test -p partitura-lesson --test all scenario_readme"
+        "docs/reference/scenarios.md is not up to date: UPDATE=1 cargo test -p partitura-lesson --test all scenario_reference"
     );
 }
