@@ -35,11 +35,14 @@ pub(crate) struct Args {
     #[arg(long, default_value = "127.0.0.1", value_parser = parse_host)]
     host: IpAddr,
     /// The host name that the brokers tell their clients; the address that a client has connected to, if not given
-    #[arg(long, value_name = "HOST")]
+    #[arg(long, value_name = "HOST", env = "PARTITURA_ADVERTISE")]
     advertise: Option<String>,
     /// The port of the page and of the HTTP API; 100 above --port, or any free one, if not given
     #[arg(long, value_name = "PORT")]
     http_port: Option<u16>,
+    /// Bearer token that other machines need to inject faults [default: random]
+    #[arg(long, env = "PARTITURA_TOKEN", hide_env_values = true)]
+    token: Option<String>,
     /// Make clients authenticate with SASL: PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512; can be given more than once
     #[arg(long, value_name = "NAME:PASSWORD", allow_hyphen_values = true)]
     user: Vec<String>,
@@ -101,6 +104,7 @@ pub(crate) fn serve(args: &Args) -> Result<(), Failure> {
         advertised_host: args.advertise.clone(),
         port: args.port,
         http_port: args.http_port,
+        token: args.token.clone(),
         tls: given.or(args.tls.then_some(Certificate::Made)),
         users,
         page: args.page.clone(),

@@ -12,11 +12,17 @@ pub(super) struct ApiAccess {
 }
 
 impl ApiAccess {
-    pub(super) fn new(advertised_host: Option<String>) -> Result<Self, ServeError> {
-        Ok(Self {
-            advertised_host,
-            token: crate::random_text()?,
-        })
+    /// Without a `token`, a random one is generated.
+    pub(super) fn new(advertised_host: Option<String>, token: Option<String>) -> Result<Self, ServeError> {
+        let token = token.map_or_else(crate::random_text, Ok)?;
+        // The token travels in the page's URL and in an HTTP header.
+        let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"-_".contains(&byte);
+        if token.is_empty() || !token.bytes().all(is_allowed) {
+            return Err(ServeError::InvalidInput(
+                "the token must consist of letters, digits, - and _".to_owned(),
+            ));
+        }
+        Ok(Self { advertised_host, token })
     }
 
     pub(super) fn token(&self) -> &str {
@@ -63,7 +69,7 @@ mod tests {
 
     #[test]
     fn only_programs_and_the_own_page_get_in() {
-        let visitors = ApiAccess::new(Some("teacher".to_owned())).unwrap();
+        let visitors = ApiAccess::new(Some("teacher".to_owned()), None).unwrap();
         let gets_in = |all: &[_]| visitors.check_page(&headers(all)).is_ok();
         assert!(
             ["localhost:9192", "127.0.0.1:9192", "[::1]:9192", "Teacher"]
@@ -84,8 +90,17 @@ mod tests {
     }
 
     #[test]
+    fn a_chosen_token_works_and_cannot_be_empty() {
+        let with = |token: &str| ApiAccess::new(None, Some(token.to_owned()));
+        let request = headers(&[("authorization", "Bearer class-7")]);
+        assert!(with("class-7").unwrap().may_act([192, 0, 2, 7].into(), &request));
+        assert!(!with("class-8").unwrap().may_act([192, 0, 2, 7].into(), &request));
+        assert!(with("").is_err() && with("a;b").is_err());
+    }
+
+    #[test]
     fn another_machine_needs_the_token_to_act() {
-        let visitors = ApiAccess::new(None).unwrap();
+        let visitors = ApiAccess::new(None, None).unwrap();
         let other = IpAddr::from([192, 0, 2, 7]);
         assert!(visitors.may_act([127, 0, 0, 1].into(), &headers(&[])));
         assert!(!visitors.may_act(other, &headers(&[("authorization", "Bearer wrong")])));

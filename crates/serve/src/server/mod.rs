@@ -48,6 +48,8 @@ pub struct ServeOptions {
     /// The port of the page and the HTTP API. Defaults to the first broker's port plus 100, or to any free port if that
     /// is taken.
     pub http_port: Option<u16>,
+    /// The token that other machines need to inject faults. Defaults to a random one.
+    pub token: Option<String>,
     /// The TLS certificate. If set, the broker ports accept only TLS.
     pub tls: Option<Certificate>,
     /// The SASL users. If there are any, every client must authenticate.
@@ -80,6 +82,7 @@ impl ServeOptions {
             advertised_host: None,
             port: 0,
             http_port: Some(0),
+            token: None,
             tls: None,
             users: Users::default(),
             page: None,
@@ -175,7 +178,7 @@ impl Server {
             .local_addr()
             .map_err(ServeError::io("read the HTTP port"))?
             .port();
-        let visitors = api_access::ApiAccess::new(options.advertised_host)?;
+        let visitors = api_access::ApiAccess::new(options.advertised_host, options.token)?;
         let url = format!("http://{}", ports.address(http_port));
         let token = if options.host.is_loopback() {
             String::new()
