@@ -64,7 +64,7 @@ test("a lesson is built, recorded, written, previewed, saved, reopened and hande
   await expect(editor).toContainText("2. A crash");
 
   const file = await saved(page);
-  expect(partitura("check", file)).toContain("one-less is well: 2 steps");
+  expect(partitura("check", file)).toContain("one-less: OK (2 steps");
   await press(page, "Preview");
   await expect(id(page, "question")).toHaveText("How many are lost?");
   await press(page, "Back to the editor");
@@ -216,7 +216,7 @@ test("a metric and a question take their number from what changes in the step", 
 });
 
 test("a copy of a lesson keeps its run and what the forms do not show", async ({ page }) => {
-  const report = (file) => partitura("check", file).split("is well")[1];
+  const report = (file) => partitura("check", file).split(": OK")[1];
   await visit(page, "./#v1;scenario=broker-dies");
   await id(page, "lessons").click();
   await page.getByRole("menuitem", { name: "Edit a copy" }).click();
@@ -310,7 +310,7 @@ test("a draft that an earlier version has stored opens", async ({ page }) => {
   );
   await press(page, "Write a lesson");
   await expect(editorOf(page)).toContainText("1. Look4.5 s");
-  expect(partitura("check", await saved(page))).toContain("earlier is well: 1 steps");
+  expect(partitura("check", await saved(page))).toContain("earlier: OK (1 step,");
   await press(editorOf(page), "Close");
   await expect(id(page, "step-title")).toHaveText("Look");
   await expect(id(page, "lessons")).toBeFocused();

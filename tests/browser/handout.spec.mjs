@@ -59,7 +59,7 @@ test("a changed lesson is handed out with a task, and the command line plays the
   const link = await page.evaluate(() => navigator.clipboard.readText());
   expect(await scan(page, 280)).toBe(link);
   const file = await saved(page);
-  expect(partitura("check", file)).toContain("is well: 1 steps");
+  expect(partitura("check", file)).toContain("OK (1 step,");
   await page.keyboard.press("Escape");
 
   await visit(page, link);
@@ -131,7 +131,7 @@ test("an opened file is in the link and stays in the list", async ({ page }) => 
   await id(page, "share").click();
   await expect(page.getByRole("dialog")).toContainText("does not fit in a link");
   await field(page, "Task").fill("Guess first.");
-  expect(partitura("check", await saved(page))).toContain("is well: 5 steps");
+  expect(partitura("check", await saved(page))).toContain("OK (5 steps");
   await page.reload();
   await press(page, "mine.toml");
   await expect(header).toContainText("Large?");

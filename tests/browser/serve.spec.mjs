@@ -155,7 +155,7 @@ test("a server that cannot start leaves its files alone", async ({ serve, start 
   const first = await serve("--journal", journal);
   expect((await start("--port", first.brokers[0].split(":")[1], "--verdict", verdict).ended).status).toBe(2);
   expect(readFileSync(verdict, "utf8")).toBe("earlier");
-  expect((await start("--port", "0", "--journal", journal).ended).errors).toContain("a server writes it already");
+  expect((await start("--port", "0", "--journal", journal).ended).errors).toContain("in use by another server");
 });
 
 test("each error of the API is JSON", async ({ serve }) => {

@@ -22,21 +22,21 @@ use std::sync::{Mutex, PoisonError};
 /// Test a design against the requirements of a challenge
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "Exit status: 0 when the design meets all requirements, 1 when it does not, 2 when the input is wrong.\n\n\
+    after_help = "Exit status: 0 if the design meets all requirements, 1 if it does not, 2 on invalid input.\n\n\
                   Example: partitura challenge ad-clicks 'https://example.org/#v1;scenario=ad-clicks;brokers=4'\n\n\
                   challenges/README.md describes the files, and each field of --json."
 )]
 pub(crate) struct Args {
-    /// The id of a built-in challenge, or the file of your own
+    /// Built-in challenge ID, or a challenge file
     #[arg(value_name = "ID")]
     challenge: String,
-    /// The file of a design, a link of the page in 'quotes', or a file with such a link
+    /// Design file, quoted share link, or file containing a share link
     #[arg(value_name = "DESIGN")]
     design: String,
-    /// Play these seeds instead of the challenge's own: 100..300 are the 200 from 100 on
+    /// Seeds to run instead of the challenge's own, such as 100..300 (end exclusive)
     #[arg(long, value_name = "FROM..TO", value_parser = seeds)]
     seeds: Option<Range<u64>>,
-    /// Write the verdict as one JSON object
+    /// Print JSON
     #[arg(long)]
     json: bool,
 }

@@ -3,12 +3,13 @@
 use crate::end::Failure;
 use crate::input::read_scenario;
 use partitura_engine::setup::notes;
+use partitura_format::counted;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-/// Read scenario files, play them to their ends, and check what their steps promise
+/// Run scenarios and verify their checkpoints
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Exit status: 0 when all is well, 1 when a checkpoint does not hold, 2 when a file is wrong.")]
+#[command(after_help = "Exit status: 0 on success, 1 if a checkpoint fails, 2 if a file is invalid.")]
 pub(crate) struct Args {
     /// Scenario files, or names of built-in lessons
     #[arg(value_name = "LESSON", required = true)]
@@ -38,15 +39,15 @@ fn check_file(path: &Path) -> Result<(), Failure> {
     let scenario = read_scenario(path)?;
     match scenario.verify() {
         Ok(report) => {
-            let steps = report.steps.len();
+            let steps = counted(report.steps.len() as u64, "step");
             let checkpoints: usize = report.steps.iter().chain(&report.variants).map(Vec::len).sum();
+            let checkpoints = counted(checkpoints as u64, "checkpoint");
             let events = report.events;
             let digest = report.digest;
             let mut out = io::stdout().lock();
             writeln!(
                 out,
-                "{name}: {} is well: {steps} steps, {checkpoints} checkpoints hold, {events} events, \
-                 digest {digest:016x}",
+                "{name}: {}: OK ({steps}, {checkpoints}, {events} events, digest {digest:016x})",
                 scenario.id
             )
             .map_err(Failure::stdout)?;

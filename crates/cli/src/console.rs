@@ -13,27 +13,27 @@ use std::io::{self, BufRead as _, IsTerminal as _, Write as _};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
-/// Type Kafka's own commands, such as kafka-topics, against a simulated cluster
+/// Run Kafka's command-line tools, such as kafka-topics, against a simulated cluster
 ///
-/// Without a file or a link, the cluster is a new one with Kafka's defaults: three nodes, and no topic. Time passes
-/// only while a command runs. Commands can read the files of the current folder; what they write stays in the console.
-/// The exit status is that of the last command.
+/// Without a file or link, starts an empty three-node cluster with Kafka's defaults. Time advances only while a command
+/// runs. Commands can read files in the current directory, but never write to disk. Exits with the status of the last
+/// command.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Example: partitura console -c 'kafka-topics --bootstrap-server localhost:9092 --create --topic \
                   orders'\n\nType help in the console, or read docs/guide/console.md."
 )]
 pub(crate) struct Args {
-    /// A scenario's file, or a link of the page in 'quotes'
+    /// Scenario file or quoted share link
     #[arg(value_name = "FILE|LINK")]
     file: Option<PathBuf>,
-    /// Change a setting of the new cluster: brokers=5, broker.ids=11,12,13; can be given more than once
+    /// Override a setting, such as brokers=5 or broker.ids=11,12,13 (repeatable)
     #[arg(long, value_name = "NAME=VALUE", conflicts_with = "file")]
     set: Vec<String>,
-    /// Run this line instead of reading standard input; can be given more than once
+    /// Run this command instead of reading standard input (repeatable)
     #[arg(long, short, value_name = "LINE")]
     command: Vec<String>,
-    /// Print each line before its output
+    /// Echo each command before its output
     #[arg(long)]
     echo: bool,
 }

@@ -8,21 +8,20 @@ use partitura_run::Run;
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
-/// Write a design as files for a real Kafka
+/// Export a design as scripts and configs for a real Kafka cluster
 ///
-/// They are create-topics.sh, compose.yaml, grant-rights.sh with the least ACLs, and a .properties file for the
-/// producers of each topic and for each group. A file gives the design at its start, and a link the one at its
-/// moment.
+/// Writes create-topics.sh, compose.yaml, grant-rights.sh (minimal ACLs), and a .properties file for each topic's
+/// producers and each group. A scenario file exports its initial state; a link exports the state at the linked time.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example: partitura export examples/shop.toml --to shop")]
 pub(crate) struct Args {
-    /// The scenario's file, or a link of the page in 'quotes'
+    /// Scenario file or quoted share link
     #[arg(value_name = "FILE|LINK")]
     file: PathBuf,
-    /// The folder for the files; it is created if it is missing
+    /// Output directory, created if missing
     #[arg(long, value_name = "DIR")]
     to: PathBuf,
-    /// Replace files of the same names in that folder
+    /// Overwrite existing files
     #[arg(long)]
     force: bool,
 }

@@ -54,7 +54,7 @@ pub(crate) fn read_lesson(path: &Path) -> Result<String, Failure> {
 
 pub(crate) fn read_text(path: &Path) -> Result<String, Failure> {
     let bad = |message: String| Failure::BadInput(format!("{}: {message}", path.display()));
-    let cannot = |error: std::io::Error| bad(format!("cannot read it: {error}"));
+    let cannot = |error: std::io::Error| bad(format!("cannot read the file: {error}"));
     let mut bytes = Vec::new();
     File::open(path)
         .map_err(cannot)?

@@ -27,9 +27,9 @@ use std::process::ExitCode;
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
-/// A simulated Apache Kafka: the same engine as on the page, without a browser.
+/// A simulated Apache Kafka, with the same engine as the web app
 ///
-/// Exit status: 0 when all is well, 1 when a scenario does not do what it promises, 2 when the input is wrong.
+/// Exit status: 0 on success, 1 if a check fails, 2 on invalid input.
 #[derive(Debug, Parser)]
 #[command(name = "partitura", version, propagate_version = true)]
 struct Cli {

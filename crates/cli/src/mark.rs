@@ -11,17 +11,17 @@ use std::io::{Read, Write as _};
 /// The maximum size of an input. Two hundred submissions are far smaller, even inside a long chat log.
 const MAX_BYTES: u64 = 16 << 20;
 
-/// Mark the guesses and the designs that a class has handed in
+/// Mark a class's submitted answers and designs
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "Exit status: 0 when all entries are marked, 2 when one is damaged. The others are marked anyway.\n\n\
+    after_help = "Exit status: 0 on success, 2 if an entry is invalid. Valid entries are still marked.\n\n\
                   Example: partitura mark chat.txt hand-ins/*.txt --csv > marks.csv"
 )]
 pub(crate) struct Args {
-    /// Files with the links of Hand in, such links in 'quotes', or - for the standard input
+    /// Quoted "Hand in" links, files containing them, or - for standard input
     #[arg(value_name = "FILE", required = true)]
     inputs: Vec<String>,
-    /// Write the table as CSV
+    /// Print CSV
     #[arg(long)]
     csv: bool,
 }

@@ -11,22 +11,22 @@ use std::path::PathBuf;
 /// The widths and the heights that a picture can be laid out for, in pixels.
 const SIDES: RangeInclusive<u32> = 200..=10_000;
 
-/// Write the picture of a lesson's step as SVG: the frame on which its clip rests
+/// Render the final frame of a lesson step as SVG
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example: partitura picture broker-dies --step 3 > failover.svg
 
-Exit status: 0 when the picture is written, 2 when the input is wrong or the step's view is a table.")]
+Exit status: 0 on success, 2 if the input is invalid or the step's view is a table.")]
 pub(crate) struct Args {
-    /// The name of a built-in lesson, or a lesson's file
+    /// Built-in lesson name or lesson file
     #[arg(value_name = "LESSON")]
     lesson: PathBuf,
-    /// The number of the step, from 1
+    /// Step number, starting at 1
     #[arg(long, value_name = "N", default_value_t = 1)]
     step: usize,
-    /// The colours
+    /// Colour theme
     #[arg(long, value_enum, default_value_t = ThemeName::Light)]
     theme: ThemeName,
-    /// The room for the picture, in pixels. A picture that needs more gets larger [default: 1050x640]
+    /// Size in pixels, enlarged if the diagram does not fit [default: 1050x640]
     #[arg(long, value_name = "WIDTHxHEIGHT", value_parser = size)]
     size: Option<(f64, f64)>,
 }
@@ -69,11 +69,5 @@ fn size(text: &str) -> Result<(f64, f64), String> {
     let size = text
         .split_once(['x', '×'])
         .and_then(|(width, height)| side(width).zip(side(height)));
-    size.ok_or_else(|| {
-        format!(
-            "write it as 390x320, each side from {} to {}",
-            SIDES.start(),
-            SIDES.end()
-        )
-    })
+    size.ok_or_else(|| format!("expected 390x320, each side from {} to {}", SIDES.start(), SIDES.end()))
 }

@@ -9,17 +9,16 @@ use partitura_format::{THIN_SPACE, four_digits_rounded};
 use serde_json::{Map, Value, json};
 use std::io::{self, Write as _};
 
-/// Calculate the brokers, partitions, consumers and disks for one topic
+/// Estimate the brokers, partitions, consumers and disks needed for a topic
 ///
-/// The result is a first estimate. Disks fill with the average load; all else must carry the peak, with one
-/// broker down.
+/// Disks are sized for the average load. Everything else is sized for peak load with one broker down.
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES, after_long_help = [EXAMPLES, JSON].concat())]
 pub(crate) struct Args {
-    /// Show round numbers, with what to say, in place of the exact formulas
+    /// Show round numbers and talking points instead of exact formulas
     #[arg(long)]
     whiteboard: bool,
-    /// Write one JSON object; --help describes it
+    /// Print JSON (see --help for the fields)
     #[arg(long, conflicts_with = "whiteboard")]
     json: bool,
     #[command(flatten)]
@@ -31,7 +30,7 @@ Examples:
   partitura size --rate 50000 --record-bytes 1000 --groups 2 --processing-ms 2
   partitura size --rate 5e6 --record-bytes 20 --retention-days 0.5 --whiteboard
 
-A kB has 1000 bytes. Exit status: 0; 2 when the input is wrong.";
+A kB has 1000 bytes. Exit status: 0; 2 on invalid input.";
 
 const JSON: &str = "
 

@@ -13,14 +13,14 @@ use serde::Serialize;
 use std::io::{self, Write};
 use std::path::PathBuf;
 
-/// Play a scenario, and write down the state of cluster and groups at each of its steps
+/// Print the cluster and group state at each step of a scenario
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example: partitura steps order-pipeline --json")]
 pub(crate) struct Args {
-    /// A scenario's file, or the name of a built-in lesson
+    /// Scenario file or built-in lesson name
     #[arg(value_name = "LESSON")]
     file: PathBuf,
-    /// Write one JSON array, with an object for each step
+    /// Print a JSON array with one object per step
     #[arg(long)]
     json: bool,
 }

@@ -151,7 +151,7 @@ fn wrong_input_is_no_verdict() {
         ("payments", &link(DESIGN), "the link is for orders, not for payments"),
         ("orders", &link("service.rate=1"), "the challenge gives service.rate"),
         ("orders", &faster, "faster.toml:3:"),
-        ("orders", "no-such-file.toml", "cannot read it"),
+        ("orders", "no-such-file.toml", "cannot read the file"),
     ] {
         let output = challenge(&[id, design]);
         let error = String::from_utf8_lossy(&output.stderr);

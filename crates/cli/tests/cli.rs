@@ -132,7 +132,7 @@ fn actions_can_be_added_to_a_run() {
     let wrong = |deed: &str| refused(&["run", WORLD_CUP, "--do", deed]);
     assert!(wrong("1.5=crush:b3").contains("--do 1.5=crush:b3: no such action; did you mean crash?"));
     assert!(wrong("1.5=crash:b7").contains("there is no b7, only b1 to b3"));
-    assert!(wrong("crash:b3").contains("write it as TIME=ACTION"));
+    assert!(wrong("crash:b3").contains("expected TIME=ACTION"));
     assert!(wrong("25h=heal").contains("later than a day"));
 }
 
@@ -360,9 +360,9 @@ fn run_refuses_bad_input_with_status_2() {
     assert!(refused(&["run"]).contains("<LESSON|LINK>"));
     assert!(
         refused(&["run", "no-such-file.toml"])
-            .starts_with("partitura: no-such-file.toml: cannot read it: No such file")
+            .starts_with("partitura: no-such-file.toml: cannot read the file: No such file")
     );
-    assert!(refused(&["run", env!("CARGO_MANIFEST_DIR")]).contains("cannot read it"));
+    assert!(refused(&["run", env!("CARGO_MANIFEST_DIR")]).contains("cannot read the file"));
     assert!(refused(&["run", WORLD_CUP, "--until", "soon"]).contains("has no unit that is known"));
     assert!(refused(&["run", WORLD_CUP, "--until", "0s"]).contains("longer than nothing"));
     assert!(refused(&["run", WORLD_CUP, "--until=-5s"]).contains("is not a number"));
@@ -449,7 +449,7 @@ fn check_reports_whether_the_checkpoints_hold() {
     let output = partitura(&["check", WORLD_CUP]);
     assert_eq!(output.status.code(), Some(0), "{}", stderr(&output));
     assert!(
-        stdout(&output).contains("world-cup is well: 5 steps"),
+        stdout(&output).contains("world-cup: OK (5 steps"),
         "{}",
         stdout(&output)
     );
@@ -470,7 +470,7 @@ fn check_reports_whether_the_checkpoints_hold() {
 
     let several = partitura(&["check", WORLD_CUP, "no-such-file.toml", untrue.path()]);
     assert_eq!(several.status.code(), Some(2), "the worst counts");
-    assert!(stdout(&several).contains("world-cup is well") && stderr(&several).contains("no-such-file.toml"));
+    assert!(stdout(&several).contains("world-cup: OK") && stderr(&several).contains("no-such-file.toml"));
 }
 
 #[test]
@@ -716,8 +716,10 @@ fn keys_reads_standard_input() {
 #[test]
 fn keys_refuses_missing_files_and_invalid_arguments() {
     let file = Temporary::new("two.csv", b"id,n\na,1\nb,2\n");
-    assert!(refused(&["keys", file.path(), "--key", "user"]).contains("it has no column user; it has: id, n"));
-    assert!(refused(&["keys", "/nowhere/at/all"]).contains("cannot read it"));
+    assert!(
+        refused(&["keys", file.path(), "--key", "user"]).contains("no column named user; available columns: id, n")
+    );
+    assert!(refused(&["keys", "/nowhere/at/all"]).contains("cannot read the file"));
     for wrong in [
         ["--partitions", "0"],
         ["--partitions", "6,x"],

@@ -14,38 +14,36 @@ use std::fs::File;
 use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
 
-/// Checks a real cluster: what is broken now, why a group lags, what stops if a broker fails, and which settings do
-/// harm.
+/// Diagnose a real cluster: outages, consumer lag, single points of failure and risky settings
 ///
-/// It reads the output of Kafka's tools, kcat and rpk; compose files, Strimzi resources and Helm values; and the
-/// settings of brokers and clients. Several files add up. Each risk is played 20 times, with and without its remedy.
+/// Reads the output of Kafka's tools, kcat and rpk, as well as Compose files, Strimzi resources, Helm values and broker
+/// or client configs. Multiple files are combined. Each risk is simulated 20 times, with and without its fix.
 ///
-/// Exit status: 0 if all is well, 1 if something is broken or works badly now, or a warning is confirmed, 2 if a file
-/// is refused.
+/// Exit status: 0 if healthy, 1 if a problem is found or a risk is confirmed, 2 if a file is rejected.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
-    /// The files; - reads standard input
+    /// Input files, or - for standard input
     #[arg(value_name = "FILE", required = true)]
     files: Vec<PathBuf>,
-    /// Prints JSON instead of text
+    /// Print JSON
     #[arg(long)]
     json: bool,
-    /// The profile of Spring or Quarkus [default: the active one]
+    /// Spring or Quarkus profile [default: the active one]
     #[arg(long, value_name = "NAME")]
     profile: Option<String>,
-    /// The seconds between two readings of a group [default: those of a pasted sleep, or 60]
+    /// Seconds between two readings of a group [default: taken from a pasted sleep command, or 60]
     #[arg(long, value_parser = clap::value_parser!(u32).range(1..))]
     seconds: Option<u32>,
-    /// Says that both Java and librdkafka write one topic
+    /// Assume that Java and librdkafka producers write to the same topic
     #[arg(long)]
     two_hashes: bool,
-    /// Also answers the questions of "What if" for this topic
+    /// Also answer the "What if" questions for this topic
     #[arg(long, value_name = "TOPIC", conflicts_with = "json")]
     what_if: Option<String>,
-    /// The group whose remedies are played, and whose load "What if" has [default: the one with the largest lag]
+    /// Consumer group to simulate fixes and "What if" for [default: the one with the largest lag]
     #[arg(long, value_name = "NAME")]
     group: Option<String>,
-    /// Prints a compose file with the brokers and this topic, instead of the report
+    /// Print a Compose file with the brokers and this topic instead of the report
     #[arg(long, value_name = "TOPIC", conflicts_with_all = ["json", "what_if"])]
     compose: Option<String>,
 }

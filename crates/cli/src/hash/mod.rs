@@ -9,9 +9,10 @@ use partitura_keys::{KeyEncoding, schema_id};
 use std::borrow::Cow;
 use std::io::{self, BufRead, BufReader, BufWriter, Read as _, Write};
 
-/// Say which partition keys go to: with Kafka's default partitioner, or with every client
+/// Show which partition a key maps to
 ///
-/// Kafka's default partitioner takes murmur2 of the key's bytes with its sign bit cleared, modulo the partitions.
+/// Kafka's default partitioner hashes the key's bytes with murmur2, clears the sign bit, and takes the result modulo
+/// the partition count.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "\
@@ -22,19 +23,19 @@ Examples:
     after_long_help = by_client::HELP
 )]
 pub(crate) struct Args {
-    /// How many partitions the topic has
+    /// Number of partitions in the topic
     #[arg(long, value_name = "N", value_parser = partitions, allow_negative_numbers = true)]
     partitions: u32,
-    /// How the keys are written. A partitioner sees bytes: the number 42 and the text 42 are different keys
+    /// Key encoding. Partitioners hash bytes, so the number 42 and the string "42" are different keys
     #[arg(long = "as", value_name = "KIND", value_parser = encoding::parser(), default_value = "text")]
     written_as: KeyEncoding,
-    /// Compare clients in JavaScript, Python, Java, Go and Rust: where each puts the keys, and how to make them agree
+    /// Compare JavaScript, Python, Java, Go and Rust clients, and show how to make them agree
     #[arg(long)]
     clients: bool,
-    /// Write a JSON array
+    /// Print JSON
     #[arg(long)]
     json: bool,
-    /// Keys to hash; a single - reads one key a line from standard input
+    /// Keys to hash, or - to read one per line from standard input
     #[arg(value_name = "KEY", required = true, allow_negative_numbers = true)]
     keys: Vec<String>,
 }

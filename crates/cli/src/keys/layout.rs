@@ -9,35 +9,34 @@ use partitura_keys::{
 /// The arguments that describe the file.
 #[derive(Debug, clap::Args)]
 pub(super) struct LayoutArgs {
-    /// The format: csv, tsv, semicolon, pipe (a|b), jsonl (one object a line), json, list (one key a line); or what a tool
-    /// writes for each record, as kcat's -f has it: '%k::%s'. Told from the file's start, if not given
+    /// csv, tsv, semicolon, pipe, jsonl, json, list, or a kcat -f pattern such as '%k::%s' [default: detected]
     #[arg(long, value_parser = format)]
     format: Option<Format>,
-    /// Whether the first row has the names of the columns; told from the file's start, if not given
+    /// Whether the first row is a header [default: detected]
     #[arg(long, value_name = "YES/NO", value_parser = yes_or_no)]
     header: Option<bool>,
-    /// Where the key is: the name of a column or its number, from 1; with JSON a path such as user.id
+    /// Key field: a column name, a column number starting at 1, or a JSON path such as user.id
     #[arg(long, value_name = "FIELD")]
     key: Option<String>,
-    /// How the keys stand for their bytes: text, hex, base64, int (4 bytes), long (8 bytes), uuid (16 bytes), escaped (\x00)
+    /// Key encoding: text, hex, base64, int (4 bytes), long (8 bytes), uuid (16 bytes) or escaped (\x00)
     #[arg(long = "as", value_name = "ENCODING", value_parser = encoding)]
     encoding: Option<KeyEncoding>,
-    /// The text that means that there is no key, such as null or ''; none: every text is a key
+    /// Placeholder for a missing key, such as null or ''. Use none to treat every value as a key
     #[arg(long, value_name = "TEXT")]
     null: Option<String>,
-    /// Whether quotes around the keys belong to them: keep or drop
+    /// Whether to keep or drop quotes around keys
     #[arg(long, value_name = "KEEP/DROP", value_parser = keep_or_drop)]
     quotes: Option<bool>,
-    /// Where the weight is, if a row counts for more or less than one record; none: every row counts one
+    /// Field with each row's weight. Use none to count every row once
     #[arg(long, value_name = "FIELD")]
     weight: Option<String>,
-    /// What stands before the decimals of a weight: comma or point
+    /// Decimal separator in weights: comma or point
     #[arg(long, value_name = "MARK", value_parser = decimal_mark)]
     decimal: Option<DecimalMark>,
-    /// Where the time is: seconds, milliseconds or microseconds since 1970, or RFC 3339; none: no rate
+    /// Timestamp field (RFC 3339, or Unix seconds, milliseconds or microseconds), or none
     #[arg(long, value_name = "FIELD")]
     timestamp: Option<String>,
-    /// Where the partition is in which the record was; none: nothing is said about who placed the keys
+    /// Partition field, or none
     #[arg(long, value_name = "FIELD")]
     partition_field: Option<String>,
 }
@@ -60,14 +59,14 @@ fn format(text: &str) -> Result<Format, String> {
     let named = FORMATS.iter().find(|(name, _)| *name == text);
     named.map(|(_, format)| format.clone()).ok_or_else(|| {
         let names: Vec<&str> = FORMATS.iter().map(|(name, _)| *name).collect();
-        format!("write one of {}, or a pattern such as %k::%s", names.join(", "))
+        format!("expected one of {}, or a pattern such as %k::%s", names.join(", "))
     })
 }
 
 fn encoding(text: &str) -> Result<KeyEncoding, String> {
     KeyEncoding::named(text).ok_or_else(|| {
         let names = KeyEncoding::ALL.map(KeyEncoding::name);
-        format!("write one of {}", names.join(", "))
+        format!("expected one of {}", names.join(", "))
     })
 }
 
@@ -76,7 +75,7 @@ fn one_of(text: &str, words: [&str; 2]) -> Result<bool, String> {
     let index = words.iter().position(|word| *word == text);
     index
         .map(|index| index == 0)
-        .ok_or_else(|| format!("write {} or {}", words[0], words[1]))
+        .ok_or_else(|| format!("expected {} or {}", words[0], words[1]))
 }
 
 fn yes_or_no(text: &str) -> Result<bool, String> {
@@ -201,7 +200,10 @@ fn field(name: &str, guess: &Guess) -> Result<Field, String> {
         return Ok(Field::Column(number));
     }
     let names: Vec<&str> = guess.fields.iter().map(|field| field.name.as_str()).collect();
-    Err(format!("it has no column {name}; it has: {}", names.join(", ")))
+    Err(format!(
+        "no column named {name}; available columns: {}",
+        names.join(", ")
+    ))
 }
 
 /// Returns the arguments that change the layout `from` to the layout `to`.

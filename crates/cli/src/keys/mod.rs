@@ -13,38 +13,35 @@ use std::fs::File;
 use std::io::{self, Read, Write as _};
 use std::path::PathBuf;
 
-/// Say what the keys of a file would do: their shares of the partitions, skew, hot keys, and what each change would do
+/// Analyse a dump of record keys for hot keys and partition skew
 ///
-/// The file is what people have: the output of kafka-console-consumer with any of its print.… properties, of kcat with -J, -K or
-/// -f, of rpk; JSON in lines, in an array, or over several lines; CSV and spreadsheets; sort | uniq -c; one key a line. UTF-8 or
-/// UTF-16. What is guessed is said, with the argument that reads it otherwise. If the file has partitions, their real load comes
-/// first.
+/// Reads output from kafka-console-consumer, kcat (-J, -K or -f), rpk and sort | uniq -c, as well as JSON, CSV and
+/// plain lists, in UTF-8 or UTF-16. Any assumption about the format is printed along with the option that overrides it.
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES, after_long_help = [EXAMPLES, JSON].concat())]
 pub(crate) struct Args {
-    /// The file; a - reads standard input
+    /// Input file, or - for standard input
     #[arg(value_name = "FILE")]
     file: PathBuf,
-    /// Number of partitions of the topic and, after a comma, the new number. If not given: as many as the file seems to have,
-    /// or 6
+    /// Current partition count, and optionally a new count to compare [default: inferred from the file, or 6]
     #[arg(long, value_name = "N[,M]", value_parser = partitions)]
     partitions: Option<Partitions>,
-    /// The partitioner to compute with, such as default (Java), consistent_random (librdkafka) or sarama. If not given: the
-    /// one that explains the partitions in the file, or Java's
+    /// Partitioner, such as default (Java), consistent_random (librdkafka) or sarama [default: inferred from the file,
+    /// or Java's]
     #[arg(long, value_name = "NAME", value_parser = partitioner)]
     partitioner: Option<ClientHash>,
     #[command(flatten)]
     choice: layout::LayoutArgs,
-    /// Also show what salting would do, with this number of shards for each key: key#0, key#1, …
+    /// Show the effect of salting each key into K shards: key#0, key#1, …
     #[arg(long, value_name = "K", value_parser = clap::value_parser!(u32).range(1..=1000))]
     salt: Option<u32>,
-    /// Salt only this number of the heaviest keys; all, if not given
+    /// Salt only this many of the hottest keys [default: all]
     #[arg(long, value_name = "COUNT", requires = "salt")]
     salted: Option<usize>,
-    /// Number of the heaviest keys to list; if not given: 10, and with --json 1000
+    /// Number of keys to list [default: 10, or 1000 with --json]
     #[arg(long, value_name = "COUNT")]
     top: Option<usize>,
-    /// Write one JSON object; --help describes it
+    /// Print JSON (see --help for the fields)
     #[arg(long)]
     json: bool,
 }
@@ -108,7 +105,7 @@ fn partitions(text: &str) -> Result<Partitions, String> {
             .parse()
             .ok()
             .filter(|number| (1..=MAX_PARTITIONS).contains(number));
-        number.ok_or_else(|| format!("write one number from 1 to {MAX_PARTITIONS}, or two with a comma"))
+        number.ok_or_else(|| format!("expected a number from 1 to {MAX_PARTITIONS}, or two separated by a comma"))
     };
     match text.split_once(',') {
         None => Ok(Partitions {
@@ -164,7 +161,7 @@ pub(crate) fn keys(args: &Args) -> Result<(), Failure> {
 fn read(args: &Args) -> Result<(Reading, Import), Failure> {
     const START_BYTES: u64 = 64 << 10;
     let name = args.file.display();
-    let cannot = |error: io::Error| Failure::BadInput(format!("{name}: cannot read it: {error}"));
+    let cannot = |error: io::Error| Failure::BadInput(format!("{name}: cannot read the file: {error}"));
     let mut file: Box<dyn Read> = if args.file.as_os_str() == "-" {
         Box::new(io::stdin().lock())
     } else {

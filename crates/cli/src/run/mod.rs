@@ -25,39 +25,38 @@ use std::io::{self, BufWriter, Write as _};
 use std::path::{Path, PathBuf};
 use summary::Summary;
 
-/// Play a scenario or a link, and say what came of it
+/// Run a scenario and report the outcome
 ///
-/// The last lines say which records were lost, stored twice, refused, never read or processed again, how long a
-/// partition could not be written, which records are dead letters, and which requests of administrators were refused.
+/// The report lists lost, duplicated, rejected, unread and reprocessed records, partition downtime, dead letters and
+/// rejected admin requests.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Example: partitura run scenarios/world-cup.toml --seed 7 --until 60s --set acks=1 --json\n\n\
                         docs/reference/run.md explains each line, and each field of --json."
 )]
 pub(crate) struct Args {
-    /// A scenario's file, the name of a built-in lesson, a link of the page in 'quotes', or a journal of `partitura serve`
+    /// Scenario file, built-in lesson name, quoted share link, or journal from `partitura serve`
     #[arg(value_name = "LESSON|LINK")]
     file: PathBuf,
-    /// All chance in the run comes from this number, instead of the file's
+    /// Random seed [default: the scenario's]
     #[arg(long, value_name = "N", value_parser = seed, allow_negative_numbers = true)]
     seed: Option<u64>,
-    /// How long the run is, in virtual time: 60s, 1500ms, 2m; the link's moment or the file's length, if not given
+    /// Virtual time to run for, such as 60s, 1500ms or 2m [default: the linked time or the scenario's length]
     #[arg(long, value_name = "TIME", value_parser = parse_until)]
     until: Option<Micros>,
-    /// Change a setting, by its name in the file: acks=1, or payments/acks=1 for one topic or group; can be given more
-    /// than once
+    /// Override a setting, such as acks=1, or payments/acks=1 for one topic or group (repeatable)
     #[arg(long, value_name = "NAME=VALUE")]
     set: Vec<String>,
-    /// Do something at a time, in seconds: 12.5=crash:b3, 20=heal, 3=payments/rate:500; can be given more than once
+    /// Schedule an action at a time in seconds, such as 12.5=crash:b3, 20=heal or 3=payments/rate:500 (repeatable)
     #[arg(long = "do", value_name = "TIME=ACTION")]
     actions: Vec<String>,
-    /// Write every event of the run to this file, one JSON object a line
+    /// Write every event to this file as JSON Lines
     #[arg(long, value_name = "OUT")]
     trace: Option<PathBuf>,
-    /// Add the right answers to the questions of the lesson; a link always has them
+    /// Include the answers to the lesson's questions (always on for links)
     #[arg(long)]
     answers: bool,
-    /// Write the summary as one JSON object
+    /// Print JSON
     #[arg(long)]
     json: bool,
 }
@@ -137,7 +136,7 @@ fn change_settings(scenario: &mut Scenario, changes: &[String]) -> Result<(), Fa
         let bad = |message: String| format!("--set {change}: {message}");
         let (name, value) = change
             .split_once('=')
-            .ok_or_else(|| bad("write it as NAME=VALUE".to_owned()))?;
+            .ok_or_else(|| bad("expected NAME=VALUE".to_owned()))?;
         let setting = ScopedSetting::named(name.trim()).map_err(bad)?;
         setting.setting.canonical(value).map_err(bad)?;
         Ok((setting, value.to_owned()))
@@ -163,7 +162,7 @@ fn add_actions(scenario: &mut Scenario, actions: &[String]) -> Result<(), Failur
     let read = |action: &String| {
         let bad = |message: String| format!("--do {action}: {message}");
         let parts = action.split_once('=');
-        let (at, deed) = parts.ok_or_else(|| bad("write it as TIME=ACTION, such as 12.5=crash:b3".to_owned()))?;
+        let (at, deed) = parts.ok_or_else(|| bad("expected TIME=ACTION, such as 12.5=crash:b3".to_owned()))?;
         let at = parse_duration(at).map_err(bad)?;
         if at > LONGEST_US {
             return Err(bad("the time is later than a day".to_owned()));

@@ -14,72 +14,72 @@ use std::io::{self, Read as _, Write as _};
 use std::net::{IpAddr, Ipv4Addr};
 use std::path::{Path, PathBuf};
 
-/// Start brokers that real Kafka clients connect to, and say what became of their records
+/// Start simulated brokers for real Kafka clients, and report what happened to their records
 ///
-/// This is a tool for tests and classes: its data ends with it.
-/// The exit status is not 0 if the command has failed, or if an acknowledged record was lost.
+/// Intended for testing and teaching: no data is kept after exit. Exits with a non-zero status if the command fails or
+/// an acknowledged record is lost.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "Example: partitura serve failover -- npm test\n\ndocs/reference/serve.md has the HTTP API, the verdict and the limits."
+    after_help = "Example: partitura serve failover -- npm test\n\ndocs/reference/serve.md describes the HTTP API, the verdict and the limits."
 )]
 pub(crate) struct Args {
-    /// A scenario's file, or one of failover, clean-restart, silent-leader, lost-answer and isolated-leader
+    /// Scenario file, or one of: failover, clean-restart, silent-leader, lost-answer, isolated-leader
     scenario: Option<PathBuf>,
-    /// Number of brokers; 3, or that of the scenario, if not given
+    /// Number of brokers [default: the scenario's, or 3]
     #[arg(long, value_name = "N")]
     brokers: Option<u8>,
-    /// The port of the first broker, and the others get the next ones; 0 looks for free ports
+    /// Port of the first broker; the others use consecutive ports. Use 0 to pick free ports
     #[arg(long, default_value_t = 9092)]
     port: u16,
-    /// The address to listen on; with 0.0.0.0, everyone on the network can read and write records
+    /// Address to listen on. With 0.0.0.0, anyone on the network can read and write records
     #[arg(long, default_value = "127.0.0.1", value_parser = parse_host)]
     host: IpAddr,
-    /// The host name that the brokers tell their clients; the address that a client has connected to, if not given
+    /// Host name to advertise to clients [default: the address the client connected to]
     #[arg(long, value_name = "HOST", env = "PARTITURA_ADVERTISE")]
     advertise: Option<String>,
-    /// The port of the page and of the HTTP API; 100 above --port, or any free one, if not given
+    /// Port for the web app and HTTP API [default: --port plus 100, or any free port]
     #[arg(long, value_name = "PORT")]
     http_port: Option<u16>,
     /// Bearer token that other machines need to inject faults [default: random]
     #[arg(long, env = "PARTITURA_TOKEN", hide_env_values = true)]
     token: Option<String>,
-    /// Make clients authenticate with SASL: PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512; can be given more than once
+    /// Add a user and require SASL PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512 (repeatable)
     #[arg(long, value_name = "NAME:PASSWORD", allow_hyphen_values = true)]
     user: Vec<String>,
-    /// Speak TLS, with a new certificate; the line `ready` and PARTITURA_CA_FILE name the file that clients must trust
+    /// Enable TLS with a temporary certificate. The CA file's path is printed at startup and set in PARTITURA_CA_FILE
     #[arg(long)]
     tls: bool,
-    /// Speak TLS with this certificate and its issuers, as PEM
+    /// Enable TLS with this PEM certificate chain
     #[arg(long, value_name = "FILE", requires = "tls_key")]
     tls_cert: Option<PathBuf>,
-    /// The private key of the TLS certificate, as PEM
+    /// PEM private key for --tls-cert
     #[arg(long, value_name = "FILE", requires = "tls_cert")]
     tls_key: Option<PathBuf>,
-    /// The folder of a built page, in the place of the program's own
+    /// Serve the web app from this directory instead of the embedded copy
     #[arg(long, value_name = "DIR")]
     page: Option<PathBuf>,
-    /// Change a setting, by its name in the file: num.partitions=6; can be given more than once
+    /// Override a setting, such as num.partitions=6 (repeatable)
     #[arg(long, value_name = "NAME=VALUE")]
     set: Vec<String>,
-    /// Keep the journal in this file, which `partitura run` replays; it has the keys of the records
+    /// Save a journal for `partitura run` to replay. It includes record keys
     #[arg(long, value_name = "FILE")]
     journal: Option<PathBuf>,
-    /// Write the verdict to this file, as JSON
+    /// Write the verdict to this file as JSON
     #[arg(long, value_name = "FILE")]
     verdict: Option<PathBuf>,
-    /// Print the verdict as one last line of JSON
+    /// Print the verdict as a final line of JSON
     #[arg(long)]
     json: bool,
-    /// Refuse writes while the process has this much memory
+    /// Reject writes while memory use exceeds this limit
     #[arg(long, value_name = "MB", default_value_t = ServeLimits::default().memory_bytes / MB)]
     max_memory: u64,
-    /// Refuse writes once the temporary file of records has this size
+    /// Reject writes once the temporary record file reaches this size
     #[arg(long, value_name = "MB", default_value_t = ServeLimits::default().payload_bytes / MB)]
     max_disk: u64,
-    /// Refuse writes once the journal has this size
+    /// Reject writes once the journal reaches this size
     #[arg(long, value_name = "MB", default_value_t = ServeLimits::default().journal_bytes / MB)]
     max_journal: u64,
-    /// A command to run, with KAFKA_BOOTSTRAP_SERVERS and PARTITURA_URL set; the server ends with it
+    /// Command to run with KAFKA_BOOTSTRAP_SERVERS and PARTITURA_URL set. The server stops when it exits
     #[arg(last = true)]
     command: Vec<OsString>,
 }
@@ -91,7 +91,7 @@ pub(crate) fn serve(args: &Args) -> Result<(), Failure> {
     let users = users(&args.user).map_err(|why| Failure::BadInput(format!("--user: {why}")))?;
     if let Some(folder) = args.page.as_ref().filter(|folder| !folder.join("index.html").is_file()) {
         return Err(Failure::BadInput(format!(
-            "--page {}: it has no index.html",
+            "--page {}: index.html not found",
             folder.display()
         )));
     }
@@ -134,7 +134,7 @@ pub(crate) fn serve(args: &Args) -> Result<(), Failure> {
     let printed = print(&served.verdict, args.json);
     match served.status.filter(|status| !status.success()) {
         Some(status) => {
-            eprintln!("partitura: the command has failed ({status})");
+            eprintln!("partitura: the command failed ({status})");
             Err(Failure::Status(
                 status.code().and_then(|code| code.try_into().ok()).unwrap_or(1),
             ))
@@ -155,7 +155,7 @@ fn read_scenario(args: &Args) -> Result<(String, Vec<(String, String)>), Failure
         Some(path) if let Some((_, text)) = shipped(path) => text.to_owned(),
         Some(path) if !path.exists() => {
             let names = scenario::SHIPPED.map(|(name, _)| name).join(", ");
-            let message = format!("{}: there is no such file. These are built in: {names}", path.display());
+            let message = format!("{}: no such file. Built-in scenarios: {names}", path.display());
             return Err(Failure::BadInput(message));
         }
         Some(path) => {
@@ -175,7 +175,7 @@ fn read_scenario(args: &Args) -> Result<(String, Vec<(String, String)>), Failure
 fn users(given: &[String]) -> Result<Users, String> {
     let mut users = Users::default();
     for one in given {
-        let (name, password) = one.split_once(':').ok_or("write it as NAME:PASSWORD")?;
+        let (name, password) = one.split_once(':').ok_or("expected NAME:PASSWORD")?;
         users.add(name, password).map_err(|error| error.to_string())?;
     }
     Ok(users)
@@ -188,7 +188,7 @@ fn greet(ready: &ServerAddresses) {
     let authority = authority.unwrap_or_default();
     _ = writeln!(io::stdout(), "ready: bootstrap {bootstrap} page {page}{authority}");
     eprintln!(
-        "This is a simulated Kafka for tests and classes. Its data ends with it. For a real one, see partitura export."
+        "This is a simulated Kafka for testing and teaching. No data is kept after exit. For a real cluster, see partitura export."
     );
 }
 
@@ -198,9 +198,9 @@ fn create(path: &Path) -> Result<File, Failure> {
     let bad = |why: String| Failure::BadInput(format!("{}: {why}", path.display()));
     let mut options = File::options();
     let file = options.read(true).write(true).create(true).truncate(false).open(path);
-    let file = file.map_err(|error| bad(format!("cannot write it: {error}")))?;
+    let file = file.map_err(|error| bad(format!("cannot write the file: {error}")))?;
     match file.try_lock() {
-        Err(TryLockError::WouldBlock) if path.is_file() => Err(bad("a server writes it already".to_owned())),
+        Err(TryLockError::WouldBlock) if path.is_file() => Err(bad("in use by another server".to_owned())),
         _ => Ok(file),
     }
 }
@@ -208,7 +208,9 @@ fn create(path: &Path) -> Result<File, Failure> {
 fn parse_host(host: &str) -> Result<IpAddr, String> {
     match host {
         "localhost" => Ok(Ipv4Addr::LOCALHOST.into()),
-        _ => host.parse().map_err(|_| "write an IP address, or localhost".to_owned()),
+        _ => host
+            .parse()
+            .map_err(|_| "expected an IP address or localhost".to_owned()),
     }
 }
 
@@ -234,7 +236,7 @@ pub(crate) fn is_journal(path: &Path) -> bool {
 /// Replays a journal, and prints its verdict.
 pub(crate) fn replay(path: &Path, as_json: bool) -> Result<(), Failure> {
     let bad = |message: String| Failure::BadInput(format!("{}: {message}", path.display()));
-    let cannot = |error: io::Error| bad(format!("cannot read it: {error}"));
+    let cannot = |error: io::Error| bad(format!("cannot read the file: {error}"));
     let mut file = File::open(path).map_err(cannot)?;
     let mut replay = Replay::default();
     let mut piece = vec![0; 1 << 20];

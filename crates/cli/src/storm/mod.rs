@@ -13,7 +13,7 @@ use partitura_invariants::storm::{StormOutcome, play};
 use std::ops::Range;
 use std::path::PathBuf;
 
-/// Play random storms of faults in brokers, clients, groups and applications, and check that Kafka's promises hold
+/// Inject random faults and check that Kafka's guarantees hold
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -22,27 +22,27 @@ Examples:
   partitura storm --seed 42 --shrink
   partitura storm --screen --seeds 0..500
 
-Exit status: 0 when all is well, 1 when an invariant was broken, 2 when the input is wrong.")]
+Exit status: 0 on success, 1 if an invariant is violated, 2 on invalid input.")]
 pub(crate) struct Args {
-    /// Play the storms of the seeds from A to B-1, on all cores
+    /// Run seeds A to B-1 on all cores
     #[arg(long, value_name = "A..B", value_parser = seeds, default_value = "0..100", conflicts_with = "seed")]
     seeds: Range<u64>,
-    /// Start no new storm after M minutes
+    /// Stop starting new storms after M minutes
     #[arg(long, value_name = "M", conflicts_with = "seed")]
     minutes: Option<u64>,
-    /// Play only the storm of this seed, and print its faults
+    /// Run a single seed and print its faults
     #[arg(long, value_name = "N")]
     seed: Option<u64>,
-    /// Reduce the storm to what makes it fail, and write it as a scenario
+    /// Shrink a failing storm to a minimal scenario file
     #[arg(long, requires = "seed")]
     shrink: bool,
-    /// The file to write the scenario to; storm-N.toml, if not given
+    /// Output file for --shrink [default: storm-N.toml]
     #[arg(long, value_name = "FILE", requires = "seed")]
     out: Option<PathBuf>,
-    /// Make records fail, and compare the numbers of the report and the page with the logs
+    /// Inject processing failures, and check the numbers in the report and the UI against the logs
     #[arg(long)]
     screen: bool,
-    /// Build a mistake in, to see whether it is noticed
+    /// Inject a bug to test that the invariants catch it
     #[arg(long, value_name = "NAME", value_parser = bug::parse, hide = true)]
     bug: Option<Bug>,
 }
@@ -76,7 +76,7 @@ pub(crate) fn storm(args: &Args) -> Result<(), Failure> {
 }
 
 fn seeds(text: &str) -> Result<Range<u64>, String> {
-    let wrong = || "write it as A..B, two whole numbers, the second one larger".to_owned();
+    let wrong = || "expected A..B, two integers with A < B".to_owned();
     let (from, to) = text.split_once("..").ok_or_else(wrong)?;
     let number = |text: &str| text.trim().parse::<u64>().map_err(|_| wrong());
     let range = number(from)?..number(to)?;

@@ -43,7 +43,7 @@ pub(super) fn play_one(seed: u64, args: &Args) -> Result<(), Failure> {
         format_seconds(outcome.ended_us)
     );
     match &outcome.violation {
-        None => text.push_str("All is well.\n"),
+        None => text.push_str("OK\n"),
         Some(violation) => {
             let _ = writeln!(text, "{violation}");
         }
