@@ -1,9 +1,9 @@
 // Reads the topic `orders` in the group `billing`, until Ctrl+C.
 import { setTimeout as sleep } from "node:timers/promises";
 import { Kafka, logLevel } from "kafkajs";
+import { connection } from "./connection.mjs";
 
-const { KAFKA_BOOTSTRAP_SERVERS = "localhost:9092" } = process.env;
-const kafka = new Kafka({ clientId: "billing", brokers: KAFKA_BOOTSTRAP_SERVERS.split(","), logLevel: logLevel.WARN });
+const kafka = new Kafka({ clientId: "billing", ...connection, logLevel: logLevel.WARN });
 const consumer = kafka.consumer({ groupId: "billing" });
 
 // A consumer that does not leave its group keeps its partitions until its session ends.

@@ -1,9 +1,10 @@
 // Writes ten numbered orders a second to the topic `orders`.
 import { setTimeout as sleep } from "node:timers/promises";
 import { Kafka, logLevel, Partitioners } from "kafkajs";
+import { connection } from "./connection.mjs";
 
-const { KAFKA_BOOTSTRAP_SERVERS = "localhost:9092", SECONDS = "20", ACKS = "-1" } = process.env;
-const kafka = new Kafka({ clientId: "shop", brokers: KAFKA_BOOTSTRAP_SERVERS.split(","), logLevel: logLevel.NOTHING });
+const { SECONDS = "20", ACKS = "-1" } = process.env;
+const kafka = new Kafka({ clientId: "shop", ...connection, logLevel: logLevel.NOTHING });
 const producer = kafka.producer({ createPartitioner: Partitioners.DefaultPartitioner });
 await producer.connect();
 

@@ -94,7 +94,9 @@ def kafkajs(script):
             shutil.copy(project / name, folder)
         call("npm", "ci", "--ignore-scripts", folder=folder)
 
-    return ["node", shutil.copy(project / script, installed("kafkajs", project / "package-lock.json", install))]
+    folder = installed("kafkajs", project / "package-lock.json", install)
+    shutil.copy(project / "connection.mjs", folder)
+    return ["node", shutil.copy(project / script, folder)]
 
 
 if __name__ == "__main__":

@@ -151,12 +151,23 @@ async fn act(State(api): State<Arc<Api>>, action: String) -> Response {
     or_ended(response.await)
 }
 
+/// Echoes an injection. Warns if a real broker could have stored the write before it sent that error.
+fn confirmation(injection: &ErrorInjection) -> serde_json::Value {
+    let mut body = json!(injection);
+    if injection.request == "Produce"
+        && ["NOT_ENOUGH_REPLICAS_AFTER_APPEND", "REQUEST_TIMED_OUT"].contains(&injection.error.as_str())
+    {
+        body["note"] = json!("an injected error stores nothing; to test for duplicates, use the action lose-answer");
+    }
+    body
+}
+
 async fn inject_error(State(api): State<Arc<Api>>, body: String) -> Response {
     let inject = move |gateway: &mut Gateway, _: &Ports| {
         let taken = read(&body)
             .map_err(ServeError::InvalidInput)
             .and_then(|order: ErrorInjection| gateway.inject_error(order.clone()).map(|()| order));
-        or_failure(StatusCode::BAD_REQUEST, taken)
+        or_failure(StatusCode::BAD_REQUEST, taken.map(|injection| confirmation(&injection)))
     };
     api.ask(inject).await
 }
