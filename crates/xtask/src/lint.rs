@@ -4,7 +4,9 @@ use crate::part::Parts;
 use crate::run::{cargo, run};
 use crate::rust::{self, WASM};
 use crate::tally::Tally;
+use crate::tools::{self, CARGO_DENY};
 use crate::{Outcome, format};
+use std::process::Command;
 
 /// Checks the format and the lints. Returns whether all of them passed.
 pub(crate) fn lint() -> bool {
@@ -14,7 +16,18 @@ pub(crate) fn lint() -> bool {
     parts.run("clippy, native", clippy_native);
     parts.run("clippy, wasm", clippy_wasm);
     parts.run("links in doc comments", doc_links);
+    parts.run("dependency licences", licences);
     parts.close()
+}
+
+/// Advisories need a database from the network, so only a workflow checks them.
+fn licences() -> Outcome<Tally> {
+    let mut deny = Command::new(tools::ensure(&CARGO_DENY)?);
+    run(
+        deny.args(["--workspace", "check", "licenses", "sources"]),
+        "cargo-deny has rejected a dependency: see above.",
+    )?;
+    Ok(Tally::one(true))
 }
 
 fn clippy_native() -> Outcome<Tally> {

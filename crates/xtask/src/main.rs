@@ -18,6 +18,7 @@ mod mutants;
 mod node;
 mod part;
 mod picture;
+mod release;
 #[cfg(test)]
 mod retired_words;
 mod run;
@@ -37,13 +38,15 @@ mod workspace;
 use std::process::ExitCode;
 
 const HELP: &str = "\
-The commands of this project. Each installs what it needs, and says what it does.
+Development tasks. Each one installs the tools it needs.
 
 cargo xtask serve [--port N] [--release] [--open]
-                     build the app, serve it, and reload the page on every change; `trunk serve` gets the options
-cargo xtask build    the production build in dist/, with the offline copy and the single file: checked, and weighed
+                     build the app, serve it, and reload the page on every change; options go to `trunk serve`
+cargo xtask build    the production build in dist/, with the offline copy and the single file; prints its size
 cargo xtask install [OPTION…]
-                     build the program `partitura` with the page inside it; `cargo install` gets the options
+                     build the program `partitura` with the page inside it; options go to `cargo install`
+cargo xtask release [page | program | checksums]
+                     build the release files in target/release-files
 cargo xtask test     the native tests and the smoke tests in Chromium, with a sample of each long sweep
 cargo xtask test changed [COMMIT]
                      the tests that your changes can affect: those that are not pushed, or those since COMMIT
@@ -64,23 +67,23 @@ cargo xtask test kafka [--record] [--reuse] [LESSON | FILE | LINK]…
                      the tests, and --reuse evaluates the last real run again
 cargo xtask monkey [SEED [ACTIONS | MINUTESm | steps]]
                      random clicks and keys on the built page, or a look at every step of every lesson
-cargo xtask bench    all benchmarks: native, and wasm in Chromium; `bench DIST` measures another build beside
+cargo xtask bench    all benchmarks: native, and wasm in Chromium; `bench DIST` compares with another build
 cargo xtask bench program [PROGRAM]
-                     only the instructions and the processor time of `partitura`, beside another such program
+                     only the instructions and the processor time of `partitura`, compared with another binary
 cargo xtask mutants [COUNT [SAMPLE]]
                      change the simulated Kafka in 60 places, one at a time, and see which changes the storms notice
 cargo xtask gallery [LESSON…]
                      the pictures of all steps on one page, without a browser
 cargo xtask picture  make the animated picture of the README from the built page
 cargo xtask format   format the Rust code with rustfmt, and the JavaScript with Biome
-cargo xtask lint     check the format and the lints
+cargo xtask lint     check formatting, lints and dependency licences
 
 Environment:
   CHROMIUM       a browser to use instead of the one on the PATH
   PARTITURA_BUILD=production
                  makes `test` run its smoke tests on the production build, and `test rest` leave them out
   PARTITURA_URL  where the built site will be, for its sitemap and the previews of its links
-  UPDATE=1       makes tests with expected output on file rewrite it";
+  UPDATE=1       rewrites the expected output of snapshot tests";
 
 /// The result of a step of an xtask command. `Err` holds one sentence that tells the developer what to do.
 type Outcome<T = ()> = Result<T, String>;
@@ -103,6 +106,7 @@ fn main() -> ExitCode {
         ["serve", options @ ..] => serve::serve(options).map(|()| true),
         ["build"] => build::build(),
         ["install", options @ ..] => build::install(options),
+        ["release", arguments @ ..] => release::release(arguments).map(|()| true),
         ["test", arguments @ ..] => test::test(arguments),
         ["monkey", arguments @ ..] => test::monkey(arguments),
         ["bench"] => bench::bench(None).map(|()| true),
@@ -117,9 +121,7 @@ fn main() -> ExitCode {
         ["finish-site"] => site::finish().map(|()| true),
         other => {
             let command = other.join(" ");
-            Err(format!(
-                "There is no command `{command}`: `cargo xtask --help` lists those that there are."
-            ))
+            Err(format!("Unknown command `{command}`. See `cargo xtask --help`."))
         }
     };
     match outcome {

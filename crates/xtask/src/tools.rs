@@ -18,6 +18,8 @@ pub(crate) struct Tool {
     build_time: &'static str,
     /// The crates in which the tool spends its time. Only these are optimised when the tool is built from source.
     hot_crates: &'static [&'static str],
+    /// The Cargo features that the executable needs.
+    features: &'static str,
 }
 
 pub(crate) const TRUNK: Tool = Tool {
@@ -26,6 +28,7 @@ pub(crate) const TRUNK: Tool = Tool {
     version: "0.21.14",
     build_time: "about three minutes",
     hot_crates: &[],
+    features: "",
 };
 
 /// The wasm-bindgen CLI. Its version must match the app's `wasm-bindgen` crate exactly.
@@ -36,6 +39,7 @@ pub(crate) const WASM_BINDGEN: Tool = Tool {
     build_time: "about two minutes",
     // wasm-bindgen runs after each change to the page, on binaries of many megabytes.
     hot_crates: &["walrus", "wasm-bindgen-cli-support", "wasm-encoder", "wasmparser"],
+    features: "",
 };
 
 /// The WebDriver of Firefox.
@@ -45,6 +49,7 @@ pub(crate) const GECKODRIVER: Tool = Tool {
     version: "0.37.1",
     build_time: "a few minutes",
     hot_crates: &[],
+    features: "",
 };
 
 pub(crate) const CARGO_MUTANTS: Tool = Tool {
@@ -53,6 +58,25 @@ pub(crate) const CARGO_MUTANTS: Tool = Tool {
     version: "27.1.0",
     build_time: "about two minutes",
     hot_crates: &[],
+    features: "",
+};
+
+pub(crate) const CARGO_DENY: Tool = Tool {
+    program: "cargo-deny",
+    package: "cargo-deny",
+    version: "0.19.0",
+    build_time: "a few minutes",
+    hot_crates: &[],
+    features: "",
+};
+
+pub(crate) const CARGO_ABOUT: Tool = Tool {
+    program: "cargo-about",
+    package: "cargo-about",
+    version: "0.9.3",
+    build_time: "a few minutes",
+    hot_crates: &["spdx"],
+    features: "cli",
 };
 
 /// Returns the path of a tool's executable. If it is neither on the PATH nor in `.tools`, installs it prebuilt from a
@@ -141,6 +165,7 @@ impl Tool {
             self.program,
         ]);
         install.arg(format!("{}@{}", self.package, self.version));
+        install.args(["--features", self.features]);
         install.arg("--root").arg(self.root());
         // With its own settings, Trunk alone compiles for more than ten minutes.
         for (setting, value) in [
