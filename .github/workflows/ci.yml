@@ -5,6 +5,7 @@ on:
   push:
     branches: [main]
   pull_request:
+  workflow_call:
 
 permissions:
   contents: read
@@ -12,6 +13,10 @@ permissions:
 concurrency:
   group: ci-${{ github.ref }}
   cancel-in-progress: true
+
+defaults:
+  run:
+    shell: bash
 
 jobs:
   checks:
@@ -28,18 +33,47 @@ jobs:
           persist-credentials: false
       # A fixed version, because each new one brings new lints.
       - name: Install Rust
-        run: |
+        run: &install-rust |
           version=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
           rustup toolchain install "$version" --profile minimal --component clippy,rustfmt
           rustup default "$version"
       - uses: Swatinem/rust-cache@v2
         with:
           key: ${{ matrix.command }}
-      - name: Keep Trunk and wasm-bindgen
-        if: matrix.command != 'lint'
+      - name: Cache the tools
         uses: actions/cache@v4
         with:
           path: .tools
-          key: tools-${{ runner.os }}-${{ hashFiles('crates/xtask/src/tools.rs') }}
+          key: tools-${{ runner.os }}-${{ matrix.command }}-${{ hashFiles('crates/xtask/src/tools.rs') }}
       # The runner has Node.js, Chrome, Java, Maven, Python and Go.
       - run: cargo xtask ${{ matrix.command }}
+
+  platforms:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 45
+    steps:
+      - run: git config --global core.autocrlf false
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - name: Install Rust
+        run: *install-rust
+      - uses: Swatinem/rust-cache@v2
+      - run: cargo build --locked --package partitura-cli --package xtask
+      - run: target/debug/partitura check broker-dies
+
+  advisories:
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: EmbarkStudios/cargo-deny-action@v2
+        with:
+          arguments: --workspace
+          command: check advisories

@@ -1,30 +1,44 @@
-# Publishes the page on GitHub Pages: Actions > Publish the page > Run workflow. See docs/guide/offline.md.
+# Publishes the page on GitHub Pages after each push to main, if Pages is enabled. See docs/guide/offline.md.
 name: Publish the page
 
-on: workflow_dispatch
+on:
+  push:
+    branches: [main]
+  workflow_dispatch:
 
 permissions: {}
 
 concurrency: pages
 
 jobs:
+  # A workflow cannot enable Pages, so skip the build if it is off.
+  settings:
+    runs-on: ubuntu-latest
+    permissions:
+      pages: read
+    outputs:
+      url: ${{ steps.pages.outputs.url }}
+    steps:
+      - id: pages
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          if [ "$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .build_type)" = workflow ]; then
+            echo "url=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .html_url)" >> "$GITHUB_OUTPUT"
+          else
+            echo "::notice::To publish, open $GITHUB_SERVER_URL/$GITHUB_REPOSITORY/settings/pages and choose the source 'GitHub Actions'."
+          fi
+
   build:
+    needs: settings
+    if: needs.settings.outputs.url != ''
     runs-on: ubuntu-latest
     timeout-minutes: 45
     permissions:
       contents: read
-      pages: read
+    env:
+      PARTITURA_URL: ${{ needs.settings.outputs.url }}
     steps:
-      # GitHub does not let a workflow switch Pages on. Say so before the long build.
-      - name: Check that Pages is on
-        env:
-          GH_TOKEN: ${{ github.token }}
-        run: |
-          if [ "$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .build_type)" != workflow ]; then
-            echo "::error::Open $GITHUB_SERVER_URL/$GITHUB_REPOSITORY/settings/pages and choose the source 'GitHub Actions'. Then run this again."
-            exit 1
-          fi
-          echo "PARTITURA_URL=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .html_url)" >> "$GITHUB_ENV"
       - uses: actions/checkout@v6
         with:
           persist-credentials: false

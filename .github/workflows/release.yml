@@ -1,4 +1,4 @@
-# Makes the program `partitura` for Linux, macOS and Windows, and a container image, from a tag such as v0.1.0.
+# Tests a tag such as v0.1.0, and then publishes the files of `cargo xtask release` and a container image.
 name: Release
 
 on:
@@ -13,7 +13,11 @@ defaults:
     shell: bash
 
 jobs:
+  tests:
+    uses: ./.github/workflows/ci.yml
+
   page:
+    needs: tests
     runs-on: ubuntu-latest
     timeout-minutes: 45
     steps:
@@ -25,7 +29,11 @@ jobs:
           version=$(sed -n 's/^rust-version = "\(.*\)".*/\1/p' Cargo.toml)
           rustup toolchain install "$version" --profile minimal
           rustup default "$version"
-      - run: cargo xtask build
+      - run: cargo xtask release page
+      - uses: actions/upload-artifact@v4
+        with:
+          name: partitura-page
+          path: target/release-files
       - uses: actions/upload-artifact@v4
         with:
           name: page
@@ -57,10 +65,10 @@ jobs:
         with:
           name: page
           path: dist
-      - run: cargo install --locked --path crates/cli --profile program --features compressed-page --root installed
+      - run: cargo xtask release program
       - name: Check that it starts, and has the page inside
         run: |
-          mv installed/bin/partitura* "$NAME"
+          mv "target/release-files/$NAME" .
           rm -r dist
           "./$NAME" serve --port 0 --http-port 9192 -- curl --fail --silent --output page.html http://127.0.0.1:9192/
       - uses: actions/upload-artifact@v4
@@ -83,12 +91,23 @@ jobs:
       - uses: actions/download-artifact@v5
         with:
           pattern: partitura-*
-          path: programs
+          path: target/release-files
           merge-multiple: true
-      - run: gh release create "$GITHUB_REF_NAME" programs/* --generate-notes
+      - name: Install Rust
+        run: *install-rust
+      - run: cargo xtask release checksums
+      - name: Start the image, and crash a broker through its published port
+        run: |
+          docker build --file Dockerfile --tag partitura target/release-files
+          docker run --detach --name partitura --publish 9192:9192 partitura --token smoke-test
+          curl --fail --retry 20 --retry-all-errors --retry-delay 1 --output /dev/null http://localhost:9192/
+          curl --fail --header "Authorization: Bearer smoke-test" --data crash:b1 http://localhost:9192/api/actions
+          docker logs partitura | grep "bootstrap localhost:9092"
+      - run: gh release create "$GITHUB_REF_NAME" target/release-files/* --notes-file CHANGELOG.md
       - uses: docker/setup-buildx-action@v3
       - name: Publish the image
         run: |
           image="ghcr.io/${GITHUB_REPOSITORY,,}"
           docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<< "$GH_TOKEN"
-          docker buildx build --platform linux/amd64,linux/arm64 --tag "$image:$GITHUB_REF_NAME" --tag "$image:latest" --push .
+          docker buildx build --platform linux/amd64,linux/arm64 --tag "$image:$GITHUB_REF_NAME" --tag "$image:latest" \
+            --push --file Dockerfile target/release-files
