@@ -18,13 +18,15 @@ pub fn FlowView(&ViewProps { side }: &ViewProps) -> Html {
     let record = use_choices(false).record;
     let on_close = use_memo((), |()| {
         let choices = context.dispatch::<PictureChoices>();
-        choices.reduce_mut_callback(|own| own.choices.record = None)
+        choices.reduce_mut_callback(|picture| picture.choices.record = None)
     });
+
     let page = context.read();
     let world = page.run(side).focus();
     // Without a consumer group, the picture shows the first share group anyway, so that one needs no button.
     let shown_anyway = usize::from(world.has_only_share_groups());
     let share_groups = world.topic().share_groups.iter().skip(shown_anyway);
+
     html! {
         <div class="drawing" data-testid="flow">
             <DrawingView view={ViewId::Flow} {side} />

@@ -24,7 +24,7 @@ pub(super) struct FlowToolsProps {
 #[partitura_component::component]
 pub(super) fn FlowTools(props: &FlowToolsProps) -> Html {
     let context = use_run(Pace::Still);
-    let (own, dispatch) = use_store::<PictureChoices>();
+    let (picture, dispatch) = use_store::<PictureChoices>();
     let key = context
         .read()
         .layout
@@ -32,6 +32,7 @@ pub(super) fn FlowTools(props: &FlowToolsProps) -> Html {
         .clone()
         .map(|(key, _)| key)
         .unwrap_or_default();
+
     let oninput = context.on_change(|page, event: InputEvent| {
         let key = event.target_unchecked_into::<HtmlInputElement>().value();
         page.layout.key = (!key.is_empty()).then_some((key, KeyEncoding::Text));
@@ -47,6 +48,7 @@ pub(super) fn FlowTools(props: &FlowToolsProps) -> Html {
             }));
         }
     });
+
     let detail = |view: ViewId, about: &'static str| {
         let open = context.callback(move |context, _| context.open_view(view));
         button("ghost", format!("to-{}", view.name()))
@@ -55,15 +57,16 @@ pub(super) fn FlowTools(props: &FlowToolsProps) -> Html {
             .text(format!("{} ›", view.title()))
     };
     let share_group = |name: &String| {
-        let is_shown = own.choices.share_group.as_ref() == Some(name);
+        let is_shown = picture.choices.share_group.as_ref() == Some(name);
         let chosen = name.clone();
-        let show =
-            dispatch.reduce_mut_callback(move |own| own.choices.share_group = (!is_shown).then(|| chosen.clone()));
+        let show = dispatch
+            .reduce_mut_callback(move |picture| picture.choices.share_group = (!is_shown).then(|| chosen.clone()));
         let toggle = button("quiet", "show-share-group").title("Show this share group on the same lanes");
         toggle.pressed(is_shown).on(show).text(format!("Share group {name}"))
     };
     let redrive = context.on_intent().reform(|_| Intent::Act(Command::Redrive(None)));
     let fix = (context.on_intent()).reform(|_| Intent::Set(Setting::POISON, "none".to_owned()));
+
     html! {
         <div class="flow-tools" data-screen-only="">
             <form {onsubmit}>

@@ -44,6 +44,7 @@ fn column(flow_id: &str, one: &TopicColumn, scene: &RetriesScene, on: &Callback<
         ColumnKind::DeadLetters => (format!("{flow_id}-dlq"), "dead", "dead"),
     };
     let more = one.waiting.saturating_sub(one.cells.len() as u64);
+
     html! {
         <li class={format!("flow-column {kind}")} data-testid={id.clone()}>
             <h3 class="mono" title={one.topic.clone()} aria-label={one.topic.clone()}>{ shown_name(one) }</h3>

@@ -36,15 +36,17 @@ pub(super) fn dead_letters(scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     if !scene.switches.has_dead_letters {
         return Html::default();
     }
+
     let hidden = scene.dead.saturating_sub(scene.letters.len() as u64);
-    let can_go = scene.letters.iter().any(|letter| !letter.is_leaving);
+    let can_redrive = scene.letters.iter().any(|letter| !letter.is_leaving);
     let all = on.reform(|_| Msg::Intent(Intent::Act(Command::Redrive(None))));
     let all = button("quiet", "redrive-all")
         .screen_only()
-        .disabled(!can_go)
+        .disabled(!can_redrive)
         .title("Send all of them to the topic again")
         .on(all);
-    let is_mended = scene.switches.poison.is_none();
+    let is_fixed = scene.switches.poison.is_none();
+
     html! {
         <Band
             plain=true
@@ -59,7 +61,7 @@ pub(super) fn dead_letters(scene: &RetriesScene, on: &Callback<Msg>) -> Html {
                     { "None. Records that fail their last attempt come here. Their headers say why." }
                 </p>
             } else {
-                if !is_mended {
+                if !is_fixed {
                     <p class="retries-note">{ "The bug is still there: records that you send back fail again." }</p>
                 }
                 <ul class="retries-list">{ for scene.letters.iter().map(|letter| row(letter, scene, on)) }</ul>

@@ -44,6 +44,7 @@ fn causes(switches: &FailureControls, on: &Callback<Msg>) -> Html {
             </li>
         }
     };
+
     if switches.is_calm() {
         return Html::default();
     }
@@ -82,6 +83,7 @@ pub(super) fn empty_state(scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     } else {
         "Nothing has failed yet. Play the run."
     };
+
     html! {
         <div class="retries-invitation" data-testid="retries-empty">
             <p>{ message }</p>

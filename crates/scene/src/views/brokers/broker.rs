@@ -15,12 +15,35 @@ use partitura_format::{percent_rounded, seconds_down};
 use partitura_lesson::{Detail, IntendedSymptom};
 use partitura_run::symptom::{Severity, SymptomKind};
 
+// The padding of the header, as a share of its width and in pixels.
+const PADDING_SHARE: f64 = 0.06;
+const MAX_PADDING: f64 = 16.0;
+
+// The name grows with the header, as long as it fits.
+const NAME_SHARE: f64 = 0.3;
+const NAME_WIDTH_EMS: f64 = 5.2;
+const MIN_NAME_FONT: f64 = 11.0;
+const MAX_NAME_FONT: f64 = 19.0;
+const STATUS_FONT_STEP: f64 = 5.0;
+const MIN_STATUS_FONT: f64 = 10.0;
+
+// A tall header shows the latest heartbeats as a pulse.
+const MIN_HEADER_FOR_PULSE: f64 = 72.0;
+const PULSE_TOP_SHARE: f64 = 0.63;
+const PULSE_HEIGHT_SHARE: f64 = 0.25;
+const PULSE_STROKE: f64 = 1.8;
+
+/// The positions of the name and the status, as shares of the header's height.
+const LINES: [f64; 2] = [0.32, 0.7];
+const LINES_ABOVE_PULSE: [f64; 2] = [0.27, 0.5];
+
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
     let view = cluster.view;
     let grid = &cluster.grid;
     let Some(rect) = cluster.column(broker.id).map(|index| grid.columns[index]) else {
         return;
     };
+
     let status = ProcessStatus::from_broker(broker, view);
     let id = view.broker_ids.of(broker.id);
     let mut symptoms = cluster.symptoms.iter();
@@ -31,6 +54,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
         ProcessStatus::Stopped if sheet.shown.intended.has(IntendedSymptom::Stopped) => Some(Ink::Soft),
         status => Some(status.ink()),
     };
+
     let mut shapes = match ink {
         Some(ink) if !status.runs() || status == ProcessStatus::CutOff => symbols::dead_card(rect, ink),
         symptom => symbols::card(rect, false, symptom),
@@ -41,23 +65,30 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
         (ProcessStatus::Running, Some(Severity::Warning)) => Some("slow disk".to_owned()),
         _ => status.notice(),
     };
+
     let header = grid.header;
     let ring = grid.ring(rect);
-    let pad = (rect.w * 0.06).clamp(2.0, 16.0);
+    let pad = (rect.w * PADDING_SHARE).clamp(2.0, MAX_PADDING);
     let left = ring.map_or(rect.x, |(centre, radius)| centre.x + radius) + pad;
     let space = rect.right() - pad / 2.0 - left;
-    let has_pulse = ring.is_some() && header >= 72.0;
-    let size = (header * 0.3).min(space / 5.2).clamp(11.0, 19.0).floor();
-    let [first, second] = if has_pulse { [0.27, 0.5] } else { [0.32, 0.7] }.map(|share| rect.y + header * share);
-    let name = |text: String| text_at(left, first, size, text).strong();
+    let has_pulse = ring.is_some() && header >= MIN_HEADER_FOR_PULSE;
+    let size = (header * NAME_SHARE)
+        .min(space / NAME_WIDTH_EMS)
+        .clamp(MIN_NAME_FONT, MAX_NAME_FONT)
+        .floor();
+    let [name_y, status_y] = if has_pulse { LINES_ABOVE_PULSE } else { LINES }.map(|share| rect.y + header * share);
+    let name = |text: String| text_at(left, name_y, size, text).strong();
     let name = name(format!("Broker {id}")).or(name(format!("B{id}")).or(name(id.to_string()), space), space);
     shapes.push(ink.unwrap_or(Ink::Text).text(name));
-    let line = |text: &str| text_at(left, second, (size - 5.0).max(10.0), text);
-    let load = broker
-        .heat_permille
-        .filter(|_| sheet.shown.details.has(Detail::Load) && status.runs());
-    let version = sheet.world.version_of(broker.id.into());
-    let version = version.filter(|_| sheet.world.uses_versions()).map(KafkaVersion::name);
+
+    let line = |text: &str| text_at(left, status_y, (size - STATUS_FONT_STEP).max(MIN_STATUS_FONT), text);
+    let shows_load = sheet.shown.details.has(Detail::Load) && status.runs();
+    let load = if shows_load { broker.heat_permille } else { None };
+    let version = match sheet.world.version_of(broker.id.into()) {
+        Some(version) if sheet.world.uses_versions() => Some(KafkaVersion::name(version)),
+        _ => None,
+    };
+    // The second line has room for one fact. A fault comes first.
     if let Some(word) = state {
         let is_fenced = !broker.unfenced
             && (sheet.shown.details.has(Detail::Sync) || sheet.shown.details.has(Detail::Heartbeats))
@@ -82,10 +113,12 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
     } else if let Some(rack) = &broker.rack {
         shapes.push(Ink::Soft.text(line(&descriptions::rack(rack)).fit(space)));
     }
+
     if sheet.shown.details.has(Detail::Offices) {
         shapes.extend(role_badges(cluster, broker, rect));
     }
     sheet.layer(format!("broker-{}", broker.id.0), shapes);
+
     // A starting broker has no session, unless that of its previous process is still running out.
     let has_session = status != ProcessStatus::Starting || broker.unfenced;
     if let Some((centre, radius)) = ring
@@ -93,12 +126,20 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
     {
         let session = Session::of(broker, view, sheet.world);
         let mut shapes = session_ring(sheet, session, centre, radius);
-        let bounds = Rect::new(left, rect.y + header * 0.63, space - pad / 2.0, header * 0.25);
+        let bounds = Rect::new(
+            left,
+            rect.y + header * PULSE_TOP_SHARE,
+            space - pad / 2.0,
+            header * PULSE_HEIGHT_SHARE,
+        );
         let ink = if session.is_heard { Ink::Ok } else { Ink::Bad };
-        shapes.extend(has_pulse.then(|| ink.stroke(1.8).path(pulse(broker, view.now_us, bounds))));
+        if has_pulse {
+            shapes.push(ink.stroke(PULSE_STROKE).path(pulse(broker, view.now_us, bounds)));
+        }
         sheet.layer(format!("session-{}", broker.id.0), shapes);
         sheet.keep_clear(around(centre, 2.0 * radius, 2.0 * radius));
     }
+
     sheet.target(Target::Broker(broker.id), rect);
     let head = Rect { h: header, ..rect };
     let click = Click::on(Target::Broker(broker.id));
@@ -174,12 +215,12 @@ fn role_badges(cluster: &Cluster, broker: &BrokerView, column: Rect) -> Vec<Shap
         (is_active, ["controller", "ctrl"], true),
     ];
     let badges = |length: usize| {
-        let own = held.iter().filter(|(is_held, ..)| *is_held);
+        let roles = held.iter().filter(|(is_held, ..)| *is_held);
         let badge = |(_, labels, is_filled): &(bool, [&str; 2], bool)| Badge {
             is_filled: *is_filled,
             ..Badge::new(labels[length], Ink::Soft)
         };
-        own.map(badge).collect::<Vec<_>>()
+        roles.map(badge).collect::<Vec<_>>()
     };
     let max_width = column.w * if cluster.grid.parts.heartbeats { 0.7 } else { 0.9 };
     let fits = |badges: &Vec<Badge>| badges.iter().map(|badge| badge.width() + 3.0).sum::<f64>() <= max_width;

@@ -14,6 +14,22 @@ use partitura_lesson::{Detail, ViewId};
 use partitura_run::symptom::Symptom;
 use std::cmp::Reverse;
 
+// The widths from which the column shows more.
+const WIDTH_FOR_LAG: f64 = 70.0;
+const WIDTH_FOR_GROUP_NAME: f64 = 80.0;
+const WIDE_COLUMN: f64 = 110.0;
+
+const CARD_FILL: f64 = 0.86;
+const NARROW_CARD_HEIGHT: f64 = 48.0;
+const WIDE_CARD_HEIGHT: f64 = 68.0;
+
+// The header's lines are placed at shares of its height.
+const NAME_LINE: f64 = 0.32;
+const NAME_FONT: f64 = 13.0;
+const DETAIL_FONT: f64 = 11.0;
+const STATE_LINE: f64 = 0.7;
+const OTHER_GROUPS_LINE: f64 = 1.03;
+
 /// The minimum vertical distance from one card to the next, in pixels.
 const MIN_PITCH: f64 = 22.0;
 
@@ -25,14 +41,19 @@ pub(super) type ConsumerSlot<'v> = (Option<&'v ConsumerView>, Rect);
 /// they own.
 pub(super) fn layout_cards<'v>(cluster: &Cluster<'v>) -> Vec<ConsumerSlot<'v>> {
     let grid = &cluster.grid;
+    if !grid.parts.consumers {
+        return Vec::new();
+    }
     let height = grid.right.bottom() - grid.top - 0.5 * grid.gap();
     let first_row = |consumer: &ConsumerView| {
         let rows = consumer.owned.iter().filter_map(|owned| cluster.row(owned.partition));
         rows.map(|row| row.index).min()
     };
-    let mut all: Vec<&ConsumerView> = cluster.view.consumers.iter().filter(|_| grid.parts.consumers).collect();
+
+    let mut all: Vec<&ConsumerView> = cluster.view.consumers.iter().collect();
     let max_cards = ((height / MIN_PITCH) as usize).max(2);
     let has_rest = all.len() > max_cards;
+    // If not all fit, those in trouble get a card, and the last card stands for the rest.
     if has_rest {
         let has_symptom = |consumer: &ConsumerView| cluster.symptoms.of_consumer(consumer.node.number()).is_some();
         sort_by_cached_key(&mut all, |consumer| {
@@ -45,9 +66,14 @@ pub(super) fn layout_cards<'v>(cluster: &Cluster<'v>) -> Vec<ConsumerSlot<'v>> {
         all.truncate(max_cards - 1);
         sort_by_cached_key(&mut all, |consumer| first_row(consumer).unwrap_or(usize::MAX));
     }
+
     let cards: Vec<_> = all.into_iter().map(Some).chain(has_rest.then_some(None)).collect();
     let pitch = height / cards.len().max(1) as f64;
-    let size = (0.86 * pitch).min(if grid.right.w < 110.0 { 48.0 } else { 68.0 });
+    let size = (CARD_FILL * pitch).min(if grid.right.w < WIDE_COLUMN {
+        NARROW_CARD_HEIGHT
+    } else {
+        WIDE_CARD_HEIGHT
+    });
     let centre = |index: usize| Point::new(grid.right.centre().x, grid.top + pitch * (index as f64 + 0.5));
     cards
         .into_iter()
@@ -61,6 +87,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot
         return;
     }
     draw_head(sheet, cluster, readers);
+
     let of_group = cluster
         .symptoms
         .iter()
@@ -70,6 +97,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot
             draw_rest(sheet, cluster.view.consumers.len() + 1 - readers.len(), *rect);
             continue;
         };
+
         let number = consumer.node.number();
         let status = ProcessStatus::from_consumer(consumer);
         let has_partitions = !consumer.owned.is_empty() || consumer.owned_elsewhere > 0;
@@ -88,10 +116,11 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot
                 .or(of_group)
                 .map(|symptom: &Symptom| symptom.severity),
             notice: match has_lag {
-                true => (rect.w >= 70.0).then(|| lag(sheet, consumer, rect.w)),
+                true => (rect.w >= WIDTH_FOR_LAG).then(|| lag(sheet, consumer, rect.w)),
                 false => (status == ProcessStatus::Running && has_partitions).then(|| "reads".to_owned()),
             },
         };
+
         let id = format!("consumer-{number}");
         let click = Click::on(Target::Consumer(number));
         sheet.layer(&id, look.shapes(*rect).0);
@@ -120,21 +149,42 @@ fn draw_head(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot]) {
         h: cluster.grid.header,
         ..cluster.grid.right
     };
+
     let line = |share: f64, size: f64, text: &str| text_at(head.x + 2.0, head.y + share * head.h, size, text);
-    let name = line(0.32, 13.0, &format!("Group {}", group.id)).strong();
-    let mut shapes = vec![Ink::Text.text(name.or(
-        line(0.32, 11.0, if head.w < 80.0 { "Group" } else { &group.id }).strong(),
-        head.w,
-    ))];
+    let name = line(NAME_LINE, NAME_FONT, &format!("Group {}", group.id)).strong();
+    let mut shapes = vec![
+        Ink::Text.text(
+            name.or(
+                line(
+                    NAME_LINE,
+                    DETAIL_FONT,
+                    if head.w < WIDTH_FOR_GROUP_NAME {
+                        "Group"
+                    } else {
+                        &group.id
+                    },
+                )
+                .strong(),
+                head.w,
+            ),
+        ),
+    ];
     if readers.is_empty() {
-        shapes.push(Ink::Soft.text(line(0.7, 11.0, "no consumer").or(line(0.7, 11.0, "empty"), head.w)));
+        shapes.push(
+            Ink::Soft
+                .text(line(STATE_LINE, DETAIL_FONT, "no consumer").or(line(STATE_LINE, DETAIL_FONT, "empty"), head.w)),
+        );
     } else if sheet.shown.details.has(Detail::Group) {
         let generation = descriptions::generation(group);
-        let whole = line(0.7, 11.0, &format!("{generation} · {}", group.state));
-        shapes.push(Ink::Soft.text(whole.or(line(0.7, 11.0, &generation), head.w)));
+        let whole = line(STATE_LINE, DETAIL_FONT, &format!("{generation} · {}", group.state));
+        shapes.push(Ink::Soft.text(whole.or(line(STATE_LINE, DETAIL_FONT, &generation), head.w)));
     }
-    let others = descriptions::other_groups(cluster.view).filter(|_| head.w >= 110.0);
-    shapes.extend(others.map(|others| Ink::Soft.text(line(1.03, 11.0, &format!("+ {others}")).fit(head.w))));
+    if head.w >= WIDE_COLUMN
+        && let Some(others) = descriptions::other_groups(cluster.view)
+    {
+        shapes.push(Ink::Soft.text(line(OTHER_GROUPS_LINE, DETAIL_FONT, &format!("+ {others}")).fit(head.w)));
+    }
+
     sheet.layer("group", shapes);
     sheet.target(
         Target::Group,

@@ -10,6 +10,38 @@ use partitura_draw::{Ink, PathData, Point, Rect, Shape, text_at};
 use partitura_engine::base::Micros;
 use partitura_lesson::Detail;
 
+// The title of a flat card.
+const MIN_FLAT_FONT: f64 = 10.5;
+const MAX_FLAT_FONT: f64 = 13.0;
+
+// The active controller's card. A tall one has a subtitle.
+const CARD_HEIGHT_SHARE: f64 = 0.48;
+const MIN_CARD_HEIGHT: f64 = 17.0;
+const TALL_CARD: f64 = 40.0;
+const TALL_CARD_WIDTH: f64 = 210.0;
+const CARD_WIDTH_SHARE: f64 = 0.4;
+const MAX_CARD_WIDTH: f64 = 180.0;
+const TITLE_RISE: f64 = 7.0;
+const TITLE_FONT: f64 = 15.0;
+const SUBTITLE_DROP: f64 = 9.0;
+const SMALL_FONT: f64 = 11.0;
+const CARD_INSET: f64 = 8.0;
+const WARNING_TOP: f64 = 8.0;
+const WARNING_WIDTH_SHARE: f64 = 0.6;
+
+const LARGE_HEART: f64 = 20.0;
+const SMALL_HEART: f64 = 13.0;
+const WIRE_OPACITY: f64 = 0.6;
+
+/// How far a lost heartbeat travels, as a share of its wire.
+const LOST_HEARTBEAT_REACH: f64 = 0.4;
+
+// The badges of dedicated controllers spell out their name if there is room.
+const WIDTH_PER_LONG_BADGE: f64 = 300.0;
+const RIGHT_COLUMN_FOR_LONG_BADGES: f64 = 100.0;
+const BADGE_TOP: f64 = 10.0;
+const BADGE_GAP: f64 = 4.0;
+
 /// The last heartbeat of a broker. Its real latency of milliseconds is too short to see, so it is drawn in flight until
 /// the next one is due.
 pub(super) struct Heartbeat {
@@ -43,6 +75,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<Heartbeat> {
     if sheet.shown.details.has(Detail::Offices) {
         draw_dedicated_controllers(sheet, cluster);
     }
+
     let ring_x = |column: &Rect| Some(grid.ring(*column)?.0.x);
     let Some((first, last)) = grid
         .columns
@@ -50,22 +83,25 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<Heartbeat> {
         .and_then(ring_x)
         .zip(grid.columns.last().and_then(ring_x))
     else {
+        // Without session rings there is no card, but a lost quorum must still show.
         if view.active_controller.is_none() && !view.controllers.is_empty() {
-            let label = |text| text_at(grid.columns[0].x, grid.above.y + 8.0, 11.0, text).strong();
-            let label =
-                label("no active controller: no new leaders").or(label("no active controller"), 0.6 * grid.above.w);
+            let label = |text| text_at(grid.columns[0].x, grid.above.y + WARNING_TOP, SMALL_FONT, text).strong();
+            let label = label("no active controller: no new leaders")
+                .or(label("no active controller"), WARNING_WIDTH_SHARE * grid.above.w);
             sheet.layer("quorum-lost", vec![Ink::Bad.text(label)]);
         }
         return Vec::new();
     };
-    let height = (grid.above.h * 0.48).max(17.0).floor();
-    let width = if height >= 40.0 {
-        210.0
+
+    let height = (grid.above.h * CARD_HEIGHT_SHARE).max(MIN_CARD_HEIGHT).floor();
+    let width = if height >= TALL_CARD {
+        TALL_CARD_WIDTH
     } else {
-        (grid.size.0 * 0.4).min(180.0)
+        (grid.size.0 * CARD_WIDTH_SHARE).min(MAX_CARD_WIDTH)
     };
     let left = ((first + last - width) / 2.0).clamp(2.0, grid.size.0 - width - 2.0);
     let rect = Rect::new(left.floor(), grid.above.y + 2.0, width, height);
+
     let hearts = draw_wires(sheet, cluster, rect);
     draw_active(sheet, cluster, rect);
     hearts
@@ -93,22 +129,24 @@ fn draw_active(sheet: &mut Sheet, cluster: &Cluster, rect: Rect) {
             ("active-controller", "Controller", Ink::Text, subtitle)
         }
     };
+
     let line = |y: f64, size: f64, text: &str| text_at(rect.centre().x, rect.centre().y + y, size, text).middle();
     let mut shapes = symbols::card(rect, active.is_none(), None);
-    if rect.h >= 40.0 {
+    if rect.h >= TALL_CARD {
         shapes.extend([
-            ink.text(line(-7.0, 15.0, name).strong()),
-            Ink::Soft.text(line(9.0, 11.0, &subtitle)),
+            ink.text(line(-TITLE_RISE, TITLE_FONT, name).strong()),
+            Ink::Soft.text(line(SUBTITLE_DROP, SMALL_FONT, &subtitle)),
         ]);
     } else {
         shapes.push(
             ink.text(
-                line(0.0, (rect.h * 0.5).clamp(10.5, 13.0), name)
+                line(0.0, (rect.h * 0.5).clamp(MIN_FLAT_FONT, MAX_FLAT_FONT), name)
                     .strong()
-                    .fit(rect.w - 8.0),
+                    .fit(rect.w - CARD_INSET),
             ),
         );
     }
+
     sheet.layer(id, shapes);
     sheet.keep_clear(rect);
 }
@@ -116,38 +154,50 @@ fn draw_active(sheet: &mut Sheet, cluster: &Cluster, rect: Rect) {
 fn draw_wires(sheet: &mut Sheet, cluster: &Cluster, controller: Rect) -> Vec<Heartbeat> {
     let mut shapes = Vec::new();
     let mut hearts = Vec::new();
-    let width = if controller.h >= 40.0 { 20.0 } else { 13.0 };
+    let width = if controller.h >= TALL_CARD {
+        LARGE_HEART
+    } else {
+        SMALL_HEART
+    };
     for (broker, column) in cluster.view.brokers.iter().zip(&cluster.grid.columns) {
         let Some((ring, _)) = cluster.grid.ring(*column) else {
             continue;
         };
+
         let from = Point::new(ring.x, column.y);
         let to = match from.x {
-            x if x < controller.x + 8.0 => Point::new(controller.x, controller.centre().y),
-            x if x > controller.right() - 8.0 => Point::new(controller.right(), controller.centre().y),
+            x if x < controller.x + CARD_INSET => Point::new(controller.x, controller.centre().y),
+            x if x > controller.right() - CARD_INSET => Point::new(controller.right(), controller.centre().y),
             x => Point::new(x, controller.bottom()),
         };
         let curve = [from, Point::new(from.x, to.y), to];
         let mut path = PathData::default();
         path.add('M', &[from.x, from.y]).add('Q', &[from.x, to.y, to.x, to.y]);
+
         let session = Session::of(broker, cluster.view, sheet.world);
         if session.is_heard {
-            shapes.push(Ink::Ok.stroke(2.0).faded(0.6).path(path));
+            shapes.push(Ink::Ok.stroke(2.0).faded(WIRE_OPACITY).path(path));
         } else {
             shapes.push(Ink::Bad.stroke(2.0).dashed().path(path));
             shapes.extend(symbols::cross_symbol(point_on(&curve, 0.5), 0.5 * width, Ink::Bad));
         }
+
         hearts.extend(broker.heartbeats_us.first().map(|sent_us| {
             let has_arrived = session.silence_us.is_some_and(|silence| sent_us + silence <= sheet.now);
             Heartbeat {
                 curve,
                 sent_us: *sent_us,
                 interval_us: sheet.world.setup().broker.heartbeat_interval_us,
-                reach: if session.is_heard || has_arrived { 1.0 } else { 0.4 },
+                reach: if session.is_heard || has_arrived {
+                    1.0
+                } else {
+                    LOST_HEARTBEAT_REACH
+                },
                 width,
             }
         }));
     }
+
     sheet.layer("wires", shapes);
     hearts
 }
@@ -156,13 +206,16 @@ fn draw_wires(sheet: &mut Sheet, cluster: &Cluster, controller: Rect) -> Vec<Hea
 fn draw_dedicated_controllers(sheet: &mut Sheet, cluster: &Cluster) {
     let view = cluster.view;
     let above = cluster.grid.above;
-    let word = if above.w >= 300.0 * view.controllers.len() as f64 && cluster.grid.right.w >= 100.0 {
+    let word = if above.w >= WIDTH_PER_LONG_BADGE * view.controllers.len() as f64
+        && cluster.grid.right.w >= RIGHT_COLUMN_FOR_LONG_BADGES
+    {
         "controller "
     } else {
         "K"
     };
+
     let mut shapes = Vec::new();
-    let mut at = Point::new(above.right(), above.y + 10.0);
+    let mut at = Point::new(above.right(), above.y + BADGE_TOP);
     for controller in view.controllers.iter().rev().filter(|one| one.with_broker.is_none()) {
         let number = controller.number;
         let runs = ProcessStatus::from(controller.process).runs();
@@ -177,7 +230,8 @@ fn draw_dedicated_controllers(sheet: &mut Sheet, cluster: &Cluster) {
                 if runs { Ink::Soft } else { Ink::Bad },
             )
         };
-        at.x -= badge.width() + 4.0;
+
+        at.x -= badge.width() + BADGE_GAP;
         shapes.extend(badge.shapes(at));
         let id = format!("controller-{number}");
         let click = Click::on(Target::Controller(number));

@@ -25,12 +25,14 @@ pub(super) fn describe(sheet: &mut Sheet, cluster: &Cluster, rolling: Option<&Ro
     if !sheet.request.wants_description {
         return;
     }
+
     let view = cluster.view;
     let partitions = counted(view.partitions.len() as u64, "partition");
     let brokers = counted(view.brokers.len() as u64, "broker");
     let mut said = vec![format!("At {}: {partitions} on {brokers}.", seconds_down(view.now_us))];
     said.extend(cluster.symptoms.description());
     said.extend(rolling.map(|rolling| rolling.sentence(view)));
+
     let is_unusual = |broker: &&BrokerView| ProcessStatus::from_broker(broker, view) != ProcessStatus::Running;
     said.extend(
         view.brokers
@@ -41,6 +43,7 @@ pub(super) fn describe(sheet: &mut Sheet, cluster: &Cluster, rolling: Option<&Ro
     if view.active_controller.is_none() && !view.controllers.is_empty() {
         said.push("No active controller: no new leaders.".to_owned());
     }
+
     said.extend(cluster.rows.iter().map(|row| of_row(sheet, cluster, row)));
     said.push(of_producers(sheet, cluster));
     if cluster.grid.parts.consumers {
@@ -88,6 +91,7 @@ pub(super) fn of_broker(view: &ClusterView, broker: &BrokerView) -> String {
         .as_deref()
         .map(|name| format!(" in {}", rack(name)))
         .unwrap_or_default();
+
     let facts = [
         status.notice().map(|_| status.broker_text(broker)),
         Some(format!(
@@ -101,6 +105,7 @@ pub(super) fn of_broker(view: &ClusterView, broker: &BrokerView) -> String {
             .map(|permille| format!("load {} of what it can write", percent_rounded(permille.into()))),
         (broker.queue_us >= QUEUE_TO_SAY_US).then(|| format!("new writes wait {}", seconds_down(broker.queue_us))),
     ];
+
     let office = broker
         .controller
         .map(|number| format!(" {}", of_controller(view, number)));
@@ -139,6 +144,7 @@ pub(super) fn of_row(sheet: &Sheet, cluster: &Cluster, row: &GridRow) -> String 
     let view = cluster.view;
     let partition = row.partition;
     let leader = partition.leader.map(|broker| view.broker_ids.of(broker));
+
     let facts = [
         Some(leader.map_or("no leader".to_owned(), |id| {
             format!("led by broker {id} in epoch {}", partition.leader_epoch)
@@ -165,6 +171,7 @@ pub(super) fn of_row(sheet: &Sheet, cluster: &Cluster, row: &GridRow) -> String 
             .map(|since| format!("no writes for {}", seconds_down(sheet.now.saturating_sub(since)))),
         (row.lost > 0).then(|| format!("{} lost", counted(row.lost, "acknowledged record"))),
     ];
+
     let symptom = cluster
         .symptoms
         .of_partition(partition.index)
@@ -189,6 +196,7 @@ pub(super) fn of_replica(view: &ClusterView, partition: &PartitionView, replica:
         said += &format!(", epoch {}", partition.leader_epoch);
     }
     said.push('.');
+
     if let Some(committed) = partition.committed {
         said += &format!(
             " Committed {}: the next record to read after a restart.",
@@ -198,6 +206,7 @@ pub(super) fn of_replica(view: &ClusterView, partition: &PartitionView, replica:
     if partition.position.is_none() && partition.committed.is_some() {
         said += " No consumer owns it now.";
     }
+
     if replica.diverges_at < replica.log_end {
         said += &format!(
             " The leader does not have the last {}.",
@@ -308,6 +317,7 @@ pub(super) fn of_consumer(sheet: &Sheet, consumer: &ConsumerView) -> String {
         [first, _, _, .., last] if usize::from(last - first) + 1 == owned.len() => format!("P{first}–P{last}"),
         _ => Vec::from_iter(owned.iter().map(|index| format!("P{index}"))).join(" "),
     };
+
     let real = consumer
         .client_id
         .as_ref()
@@ -319,6 +329,7 @@ pub(super) fn of_consumer(sheet: &Sheet, consumer: &ConsumerView) -> String {
         grouped(consumer.lag)
     );
     said.extend(status.consumer_meaning().map(|meaning| format!(" {meaning}")));
+
     let late = sheet
         .shown
         .drains

@@ -7,6 +7,13 @@ use partitura_draw::symbols::Badge;
 use partitura_draw::{Ink, PathData, Point, Rect};
 use partitura_lesson::Detail;
 
+// The outline around the ISR.
+const HEIGHT_PER_RADIUS: f64 = 5.0;
+const MAX_RADIUS: f64 = 14.0;
+const BAR_INSET: f64 = 12.0;
+const MAX_STROKE: f64 = 4.0;
+const FILL_OPACITY: f64 = 0.14;
+
 /// Returns one rectangle around each sequence of adjacent ISR members, from left to right.
 fn runs(cluster: &Cluster, row: &GridRow) -> Vec<Rect> {
     let grid = &cluster.grid;
@@ -28,32 +35,42 @@ fn ink(row: &GridRow) -> Ink {
 }
 
 pub(super) fn draw_outlines(sheet: &mut Sheet, cluster: &Cluster) {
-    let is_drawn = sheet.shown.details.has(Detail::Sync);
-    for row in cluster.rows.iter().filter(|_| is_drawn) {
+    if !sheet.shown.details.has(Detail::Sync) {
+        return;
+    }
+
+    for row in &cluster.rows {
         let index = row.partition.index;
         let margin = cluster.grid.margin();
         let mut runs = runs(cluster, row);
         let Some(whole) = runs.iter().copied().reduce(|all, run| all.union(&run)) else {
             continue;
         };
+
         // Animate the outline when the ISR shrinks or expands.
         let left = sheet.ease(("isr", index), "left", whole.x);
         let right = sheet.ease(("isr", index), "right", whole.right());
         let last = runs.len() - 1;
         runs[0] = Rect::new(left, whole.y, runs[0].right() - left, whole.h);
         runs[last].w = right - runs[last].x;
+
         let mut union = PathData::default();
         runs.iter()
             .filter(|run| run.w > 0.0)
-            .for_each(|run| union.add_box(*run, (run.h / 5.0).min(14.0)));
+            .for_each(|run| union.add_box(*run, (run.h / HEIGHT_PER_RADIUS).min(MAX_RADIUS)));
+        // A thin bar joins replicas that are not neighbours.
         if last > 0 {
-            union.add_box(Rect::new(left + 12.0, whole.y, right - left - 24.0, margin / 2.0), 0.0);
+            union.add_box(
+                Rect::new(left + BAR_INSET, whole.y, right - left - 2.0 * BAR_INSET, margin / 2.0),
+                0.0,
+            );
         }
+
         // A fill in the background colour hides the edges inside the union.
         let shapes = vec![
-            ink(row).stroke(margin.clamp(2.0, 4.0)).path(union.clone()),
+            ink(row).stroke(margin.clamp(2.0, MAX_STROKE)).path(union.clone()),
             Ink::Panel.fill().path(union.clone()),
-            ink(row).fill().faded(0.14).path(union),
+            ink(row).fill().faded(FILL_OPACITY).path(union),
         ];
         sheet.layer(format!("isr-P{index}"), shapes);
     }

@@ -7,40 +7,47 @@ use crate::drawing::Sheet;
 use partitura_draw::Point;
 use partitura_engine::sim::Metric;
 
+// Where the wire to a lamp begins.
+const WIRE_GAP: f64 = 3.0;
+const WIRE_INSET_SHARE: f64 = 0.15;
+const WIRE_RISE: f64 = 9.0;
+
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, lamps: &[Lamp], readers: &[ConsumerSlot]) {
     let grid = &cluster.grid;
     let Some(bounds) = grid.lamps else { return };
     let level = |from: Point| vec![from, Point::new(bounds.x, from.y)];
+
     draw_lamps(sheet, lamps, bounds, |lamp| {
-        let of_row = |partition: &u16| {
+        let at_row = |partition: &u16| {
             // The wires of different lamps leave a row at different heights.
             let share = (1.0 + f64::from(lamp.metric as u8 % 4)) / 5.0;
             let row = grid.in_row(cluster.row(*partition)?.index, 0.0, grid.columns.last()?.right());
-            Some(Point::new(row.right() + 3.0, row.y + row.h * share))
+            Some(Point::new(row.right() + WIRE_GAP, row.y + row.h * share))
         };
-        let of_owner = |partition: &u16| {
+        let at_consumer = |partition: &u16| {
             let mut rows = cluster.view.group.partitions.iter();
             let owner = rows.find(|row| row.partition == *partition)?.owner?;
             let (_, card) = readers
                 .iter()
                 .find(|(consumer, _)| consumer.is_some_and(|one| one.node.number() == owner))?;
-            Some(Point::new(card.right() + 3.0, card.centre().y))
+            Some(Point::new(card.right() + WIRE_GAP, card.centre().y))
         };
         let over_the_top = |column: usize| {
             let rect = grid.columns[column];
-            let x = rect.right() - rect.w * 0.15;
-            let y = rect.y - 9.0;
+            let x = rect.right() - rect.w * WIRE_INSET_SHARE;
+            let y = rect.y - WIRE_RISE;
             vec![Point::new(x, rect.y), Point::new(x, y), Point::new(bounds.x, y)]
         };
+
         let partitions = lamp.partitions.iter();
         let columns = lamp.brokers.iter();
         match lamp.metric {
             Metric::Disk => columns.filter_map(|id| cluster.column(*id)).map(over_the_top).collect(),
             Metric::Lag => partitions
-                .filter_map(|index| of_owner(index).or_else(|| of_row(index)))
+                .filter_map(|index| at_consumer(index).or_else(|| at_row(index)))
                 .map(level)
                 .collect(),
-            _ => partitions.filter_map(of_row).map(level).collect(),
+            _ => partitions.filter_map(at_row).map(level).collect(),
         }
     });
 }

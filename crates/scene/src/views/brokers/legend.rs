@@ -11,6 +11,7 @@ pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
     let tile = |look| sample_tile("", look).numbered(41).shapes();
     let badge = |text, ink| Badge::new(text, ink).shapes(Point::new(1.0, at.y)).to_vec();
     let waiting = Stack::with_side(around(at, 36.0, 24.0), 6.0).squares(20);
+
     let always = [
         (
             vec![symbols::crown(at, 24.0, CrownState::Active)],
@@ -41,6 +42,7 @@ pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
             "The replica that the waiting records wait for.",
         ),
     ];
+
     let optional = [
         (
             Detail::Acks,
@@ -101,6 +103,7 @@ pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
             "The position of the consumer: the next record that it gets.",
         ),
     ];
+
     let drawn = optional.into_iter().filter(|(detail, ..)| details.has(*detail));
     entries(
         always

@@ -37,6 +37,12 @@ use rolling::RollingFacts;
 use rows::{GridRow, RowCandidates};
 use std::rc::Rc;
 
+/// Pixels per second.
+const DOT_SPEED: f64 = 240.0;
+
+const BADGE_LEFT: f64 = 4.0;
+const BADGE_TOP: f64 = 10.0;
+
 /// The data and the layout from which all parts of the view *Brokers* are drawn.
 struct Cluster<'v> {
     view: &'v ClusterView,
@@ -79,7 +85,8 @@ pub(super) fn draw(sheet: &mut Sheet) {
     if view.brokers.is_empty() {
         return sheet.nothing_to_show("No broker is running yet.");
     }
-    sheet.dot_speed = 240.0;
+    sheet.dot_speed = DOT_SPEED;
+
     let rolling = RollingFacts::from_world(world);
     let alerts = Lamp::all(world, view);
     let parts = Parts::new(sheet, rolling.is_some(), !alerts.is_empty());
@@ -95,20 +102,26 @@ pub(super) fn draw(sheet: &mut Sheet) {
         rows,
     };
     descriptions::describe(sheet, &cluster, rolling.as_ref());
-    view.brokers.iter().for_each(|one| broker::draw(sheet, &cluster, one));
+
+    // Layers are painted in this order, from back to front.
+    for broker in &view.brokers {
+        broker::draw(sheet, &cluster, broker);
+    }
     let hearts = controller::draw(sheet, &cluster);
     rows::draw(sheet, &cluster, &others);
     producers::draw(sheet, &cluster);
     producers::draw_hash(sheet, &cluster);
     let readers = consumers::layout_cards(&cluster);
     isr::draw_outlines(sheet, &cluster);
+
     traffic::draw(sheet, &cluster, &readers, hearts);
     lamps::draw(sheet, &cluster, &alerts, &readers);
     let slots = replica::draw(sheet, &cluster);
     consumers::draw(sheet, &cluster, &readers);
-    rolling
-        .iter()
-        .for_each(|facts| rolling::draw(sheet, &cluster, facts, &slots));
+    if let Some(facts) = &rolling {
+        rolling::draw(sheet, &cluster, facts, &slots);
+    }
+
     versions::draw(sheet, &cluster);
     controller::draw_cuts(sheet, &cluster);
     producers::draw_barriers(sheet, &cluster);
@@ -116,11 +129,16 @@ pub(super) fn draw(sheet: &mut Sheet) {
     rows::draw_badges(sheet, &cluster);
     lost::draw(sheet, &cluster);
     crown::draw(sheet, &cluster);
+
     // A close-up shows only what its step is about.
     let is_close_up = shown
         .details
         .chosen()
         .is_some_and(|details| details.has(Detail::CloseUp));
-    let mark = SymptomMark::from_surroundings(&cluster.symptoms).filter(|_| !is_close_up);
-    sheet.symptom_badge(mark, Point::new(4.0, cluster.grid.above.y + 10.0));
+    let mark = if is_close_up {
+        None
+    } else {
+        SymptomMark::from_surroundings(&cluster.symptoms)
+    };
+    sheet.symptom_badge(mark, Point::new(BADGE_LEFT, cluster.grid.above.y + BADGE_TOP));
 }

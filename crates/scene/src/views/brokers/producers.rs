@@ -2,6 +2,7 @@
 
 use super::grid::HASH;
 use super::rows::GridRow;
+use super::traffic::PRODUCE_PORT;
 use super::{Cluster, descriptions};
 use crate::computation;
 use crate::drawing::{Click, Sheet};
@@ -14,6 +15,34 @@ use partitura_engine::base::{BrokerId, NodeId};
 use partitura_format::grouped;
 use partitura_lesson::ViewId;
 use partitura_run::symptom::{Symptom, SymptomKind};
+
+// The header of the producers' column.
+const WIDTH_EMS: f64 = 8.5;
+const FONT_SHARE: f64 = 0.24;
+const MIN_FONT: f64 = 10.0;
+const MAX_FONT: f64 = 17.0;
+const LINE_HEIGHT: f64 = 1.2;
+const SYMBOL_HEIGHT_SHARE: f64 = 0.36;
+const SYMBOL_WIDTH_SHARE: f64 = 0.3;
+
+// The buffer of a partition.
+const PADDING_SHARE: f64 = 0.08;
+const MIN_PADDING: f64 = 3.0;
+const MAX_PADDING: f64 = 12.0;
+const BUFFER_OVERHANG: f64 = 0.55;
+const BUFFER_RADIUS: f64 = 4.0;
+const WALL_STROKE: f64 = 1.5;
+const SQUARES_PER_ROW: f64 = 10.0;
+const MIN_SQUARE: f64 = 6.0;
+const MIN_SCALE_RECORDS: f64 = 20.0;
+
+// The count above a buffer.
+const HEIGHT_FOR_COUNT: f64 = 56.0;
+const COUNT_HEIGHT: f64 = 17.0;
+const WIDTH_FOR_LARGE_COUNT: f64 = 90.0;
+const LARGE_COUNT_FONT: f64 = 14.0;
+const COUNT_FONT: f64 = 11.0;
+const COUNT_RISE: f64 = 10.0;
 
 /// The seconds of traffic that fill a partition's buffer drawing to two thirds. It never overflows: the more records
 /// wait, the more each square represents.
@@ -39,7 +68,11 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         .filter(|row| blocking_symptom(sheet, row).is_some())
         .map(|row| row.waiting)
         .sum();
-    let size = (rect.w / 8.5).min(grid.header * 0.24).clamp(10.0, 17.0).floor();
+
+    let size = (rect.w / WIDTH_EMS)
+        .min(grid.header * FONT_SHARE)
+        .clamp(MIN_FONT, MAX_FONT)
+        .floor();
     let line = |y: f64, text: String| text_at(rect.centre().x, y, size, text).strong().middle();
     let name = if cluster.view.producers.len() == 1 {
         "Producer"
@@ -56,15 +89,24 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         .into_iter()
         .flatten()
         .find(|label| label.width() <= rect.w + 2.0);
-    let space = grid.header - if label.is_some() { 1.2 * size } else { 0.0 };
+
+    let space = grid.header - if label.is_some() { LINE_HEIGHT * size } else { 0.0 };
     let centre = Point::new(rect.centre().x, rect.y + 2.0 + space / 2.0);
-    shapes.extend(symbols::producer(centre, (0.36 * space).min(0.3 * rect.w), Ink::Soft));
+    shapes.extend(symbols::producer(
+        centre,
+        (SYMBOL_HEIGHT_SHARE * space).min(SYMBOL_WIDTH_SHARE * rect.w),
+        Ink::Soft,
+    ));
     shapes.extend(label.map(|label| ink.text(label)));
     sheet.layer("producers", shapes);
-    for row in cluster.rows.iter().filter(|_| grid.parts.buffer) {
-        let shapes = buffer_shapes(sheet, cluster, row);
-        sheet.layer(format!("vessel-P{}", row.partition.index), shapes);
+
+    if grid.parts.buffer {
+        for row in &cluster.rows {
+            let shapes = buffer_shapes(sheet, cluster, row);
+            sheet.layer(format!("vessel-P{}", row.partition.index), shapes);
+        }
     }
+
     sheet.target(Target::Producers, rect);
     let description = descriptions::of_producers(sheet, cluster);
     let click = Click::on(Target::Producers);
@@ -76,36 +118,44 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
 fn buffer_shapes(sheet: &Sheet, cluster: &Cluster, row: &GridRow) -> Vec<Shape> {
     let grid = &cluster.grid;
     let column = cluster.grid.producers;
-    let pad = (column.w * 0.08).clamp(3.0, 12.0).floor();
+    let pad = (column.w * PADDING_SHARE).clamp(MIN_PADDING, MAX_PADDING).floor();
     let mut rect = grid.in_row(row.index, column.x + pad, column.w - 2.0 * pad);
-    rect.h += 0.55 * grid.gap();
+    rect.h += BUFFER_OVERHANG * grid.gap();
     let corners = [
         (rect.x, rect.y),
         (rect.x, rect.bottom()),
         (rect.right(), rect.bottom()),
         (rect.right(), rect.y),
     ];
-    let walls = PathData::rounded(&corners.map(|(x, y)| Point::new(x, y)), 4.0);
-    let head = if rect.h >= 56.0 { 17.0 } else { 0.0 };
-    let space = Rect::new(rect.x, rect.y + head, rect.w, rect.h - head).inset(3.0);
-    let stack = Stack::with_side(space, (space.w / 10.0).max(6.0));
-    let each = f64::from(sheet.world.rate()) * SCALE_SECONDS / cluster.view.partitions.len().max(1) as f64;
-    let level = 1.0 - (-(row.waiting as f64) / each.max(20.0)).exp();
+    let walls = PathData::rounded(&corners.map(|(x, y)| Point::new(x, y)), BUFFER_RADIUS);
+
+    let head = if rect.h >= HEIGHT_FOR_COUNT { COUNT_HEIGHT } else { 0.0 };
+    let space = Rect::new(rect.x, rect.y + head, rect.w, rect.h - head).inset(MIN_PADDING);
+    let stack = Stack::with_side(space, (space.w / SQUARES_PER_ROW).max(MIN_SQUARE));
+    // The level approaches the top, so that any backlog fits and still visibly grows.
+    let scale_records = f64::from(sheet.world.rate()) * SCALE_SECONDS / cluster.view.partitions.len().max(1) as f64;
+    let level = 1.0 - (-(row.waiting as f64) / scale_records.max(MIN_SCALE_RECORDS)).exp();
     let count = ((level * stack.capacity() as f64).ceil() as u64).min(row.waiting);
+
     let is_stuck = blocking_symptom(sheet, row).is_some();
     let mut shapes = vec![
         Ink::Paper
             .fill()
-            .edged(if is_stuck { Ink::Warn } else { Ink::Edge }, 1.5)
+            .edged(if is_stuck { Ink::Warn } else { Ink::Edge }, WALL_STROKE)
             .path(walls),
         Ink::Edge.fill().path(stack.squares(count)),
     ];
+
     // With only one row, the count is already in the header of the column.
     if is_stuck && head > 0.0 && count > 0 && cluster.rows.len() > 1 {
-        let size = if rect.w >= 90.0 { 14.0 } else { 11.0 };
+        let size = if rect.w >= WIDTH_FOR_LARGE_COUNT {
+            LARGE_COUNT_FONT
+        } else {
+            COUNT_FONT
+        };
         let label = text_at(
             rect.centre().x,
-            stack.slot(count - 1).y - 10.0,
+            stack.slot(count - 1).y - COUNT_RISE,
             size,
             grouped(row.waiting),
         );
@@ -135,6 +185,7 @@ fn blocked_route(cluster: &Cluster, row: &GridRow, symptom: &Symptom) -> Vec<Poi
     let partition = row.partition;
     let (outer, inner) = grid.route_ys(row.index);
     let start = Point::new(grid.producers.right(), outer);
+
     let awaited = symptom.nodes.iter().find_map(|node| match node {
         NodeId::Broker(id) => Some(BrokerId(*id)),
         _ => None,
@@ -143,14 +194,17 @@ fn blocked_route(cluster: &Cluster, row: &GridRow, symptom: &Symptom) -> Vec<Poi
     let Some(column) = target.and_then(|id| cluster.column(id)) else {
         return vec![start, Point::new(grid.names.0 + grid.names.1 / 2.0, outer)];
     };
+
     let broker = &view.brokers[column];
     let cell = grid.cell(row.index, column);
     let status = ProcessStatus::from_broker(broker, view);
-    let inlet = Point::new(cell.x + 0.25 * cell.w, outer);
+    let inlet = Point::new(cell.x + PRODUCE_PORT * cell.w, outer);
     let is_silent = !status.runs() || status == ProcessStatus::CutOff;
     if is_silent || partition.leader != Some(broker.id) || partition.unavailable_since_us.is_some() {
         return vec![start, inlet];
     }
+
+    // The leader has the records, and waits for a follower.
     let follower = awaited
         .filter(|id| Some(*id) != partition.leader)
         .and_then(|id| cluster.cell(row, id));

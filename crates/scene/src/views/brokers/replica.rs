@@ -14,6 +14,48 @@ use partitura_lesson::Detail;
 use partitura_run::projections::traffic::RecordId;
 use tiny_sort::stable::sort_by_key;
 
+const PADDING_SHARE: f64 = 0.05;
+const MAX_PADDING: f64 = 12.0;
+const SLOT_PITCH: f64 = 21.0;
+const RADIUS_SHARE: f64 = 0.3;
+const MAX_RADIUS: f64 = 9.0;
+const FAULT_STROKE: f64 = 1.5;
+const NOTE_WIDTH: f64 = 40.0;
+
+// A flat cell.
+const MIN_HEIGHT_FOR_HEADER: f64 = 34.0;
+const FLAT_CROWN_SHARE: f64 = 0.25;
+const MAX_FLAT_CROWN: f64 = 14.0;
+const FLAT_SLOT_TOP_SHARE: f64 = 0.09;
+const FLAT_SLOT_HEIGHT_SHARE: f64 = 0.82;
+const FLAT_SLOT_DENSITY: f64 = 0.8;
+
+// The header of a cell, with the crown and the labels.
+const HEADER_HEIGHT_SHARE: f64 = 0.4;
+const HEADER_WIDTH_SHARE: f64 = 0.27;
+const MIN_HEADER: f64 = 14.0;
+const MAX_HEADER: f64 = 62.0;
+const CROWN_SHARE: f64 = 0.66;
+const MIN_CROWN: f64 = 11.0;
+const CROWN_CENTRE_SHARE: f64 = 0.54;
+const FONT_SHARE: f64 = 0.32;
+const MIN_FONT: f64 = 10.0;
+const MAX_FONT: f64 = 16.0;
+
+// The slots for records below the header.
+const SLOT_SQUEEZE: f64 = 20.0;
+const SLOT_HEIGHT_SHARE: f64 = 0.7;
+const MAX_SLOT_ASPECT: f64 = 2.6;
+const MIN_SLOT_HEIGHT: f64 = 14.0;
+const SLOT_TOP_SHARE: f64 = 0.25;
+
+// The bar for the length of the log.
+const BAR_HEIGHT_SHARE: f64 = 0.18;
+const MAX_BAR_HEIGHT: f64 = 10.0;
+const BAR_MARGIN_SHARE: f64 = 0.16;
+const TRACK_OPACITY: f64 = 0.25;
+const PALE_OPACITY: f64 = 0.4;
+
 /// How long a truncation is shown, in virtual time.
 const FRESH_US: Micros = 5_000_000;
 /// The smallest replica lag that is labelled, in records. A smaller lag is normal, because some records are always in
@@ -34,34 +76,51 @@ pub(super) struct CellLayout {
 
 impl CellLayout {
     pub(super) fn new(rect: Rect) -> Self {
-        let pad = (rect.w * 0.05).clamp(2.0, 12.0);
-        let count = |width: f64| ((width / 21.0) as usize).clamp(2, 6) / 2 * 2;
-        if rect.h < 34.0 {
-            let crown = (0.25 * rect.w).min(14.0);
+        let pad = (rect.w * PADDING_SHARE).clamp(2.0, MAX_PADDING);
+        let count = |width: f64| ((width / SLOT_PITCH) as usize).clamp(2, 6) / 2 * 2;
+
+        // A flat cell has no header, so the crown sits beside the records.
+        if rect.h < MIN_HEIGHT_FOR_HEADER {
+            let crown = (FLAT_CROWN_SHARE * rect.w).min(MAX_FLAT_CROWN);
             let left = rect.x + pad + crown + 2.0;
-            let slots = Rect::new(left, rect.y + 0.09 * rect.h, rect.right() - pad - left, 0.82 * rect.h);
+            let slots = Rect::new(
+                left,
+                rect.y + FLAT_SLOT_TOP_SHARE * rect.h,
+                rect.right() - pad - left,
+                FLAT_SLOT_HEIGHT_SHARE * rect.h,
+            );
             return Self {
                 rect,
                 crown: (Point::new(rect.x + pad + crown / 2.0, rect.centre().y), crown),
                 font: None,
                 slots,
-                count: count(0.8 * slots.w),
+                count: count(FLAT_SLOT_DENSITY * slots.w),
             };
         }
-        let header = (rect.h * 0.4).min(rect.w * 0.27).clamp(14.0, 62.0);
+
+        let header = (rect.h * HEADER_HEIGHT_SHARE)
+            .min(rect.w * HEADER_WIDTH_SHARE)
+            .clamp(MIN_HEADER, MAX_HEADER);
         let width = rect.w - 2.0 * pad;
         let below = rect.h - header;
-        let crown = (header * 0.66).max(11.0);
-        let count = count(width + 20.0);
-        let height = (below * 0.7).min(2.6 * width / count as f64).max(14.0);
+        let crown = (header * CROWN_SHARE).max(MIN_CROWN);
+        let count = count(width + SLOT_SQUEEZE);
+        let height = (below * SLOT_HEIGHT_SHARE)
+            .min(MAX_SLOT_ASPECT * width / count as f64)
+            .max(MIN_SLOT_HEIGHT);
         Self {
             rect,
             crown: (
-                Point::new(rect.x + pad + crown / 2.0 + 2.0, rect.y + header * 0.54),
+                Point::new(rect.x + pad + crown / 2.0 + 2.0, rect.y + header * CROWN_CENTRE_SHARE),
                 crown,
             ),
-            font: Some((header * 0.32).clamp(10.0, 16.0).floor()),
-            slots: Rect::new(rect.x + pad, rect.y + header + (below - height) * 0.25, width, height),
+            font: Some((header * FONT_SHARE).clamp(MIN_FONT, MAX_FONT).floor()),
+            slots: Rect::new(
+                rect.x + pad,
+                rect.y + header + (below - height) * SLOT_TOP_SHARE,
+                width,
+                height,
+            ),
             count,
         }
     }
@@ -122,6 +181,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<(u16, BrokerId, 
         sort_by_key(&mut replicas, |candidate| {
             Some(candidate.broker) != row.partition.leader
         });
+
         for replica in replicas {
             let Some(column) = cluster.column(replica.broker) else {
                 continue;
@@ -135,7 +195,8 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<(u16, BrokerId, 
                 .saturating_sub(replica.diverges_at)
                 .min(face.count as u64) as usize;
             let filled = (face.count - behind.min(face.count as u64 / 2) as usize).max(diverged);
-            let candidate = Cell {
+
+            let cell = Cell {
                 replica,
                 role: Role::of(replica, row.partition, broker, view),
                 shown: &replica.last[replica.last.len().saturating_sub(filled)..],
@@ -143,11 +204,12 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<(u16, BrokerId, 
                 is_pale: ProcessStatus::from(broker.process).is_gone(),
                 face,
             };
-            slots.push((replica.partition, replica.broker, candidate.face.slots));
-            candidate.draw_frame(sheet, cluster, row);
-            candidate.draw_records(sheet, cluster, row, &mut records);
+            slots.push((replica.partition, replica.broker, cell.face.slots));
+            cell.draw_frame(sheet, cluster, row);
+            cell.draw_records(sheet, cluster, row, &mut records);
         }
     }
+
     // Named records that newer ones have pushed out of their cell get a label at its left end.
     for (id, label) in sheet.named.clone().into_iter().filter(|(id, _)| !records.contains(id)) {
         let row = sheet
@@ -155,7 +217,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<(u16, BrokerId, 
             .partition_of_record(id.0, id.1)
             .and_then(|index| cluster.row(index));
         if let Some((cell, label)) = row.and_then(|row| cluster.cell(row, row.partition.leader?)).zip(label) {
-            sheet.notes.push((Rect { w: 40.0, ..cell }, format!("← {label}")));
+            sheet.notes.push((Rect { w: NOTE_WIDTH, ..cell }, format!("← {label}")));
         }
     }
     slots
@@ -177,16 +239,17 @@ impl Cell<'_> {
         let rect = self.face.rect;
         let index = self.replica.partition;
         let broker = self.replica.broker;
+
         let mut shapes = symbols::lane(rect, None);
         let edge = match self.role {
             // The ISR has an outline already, and the crown marks its leader.
             Role::Leader if sheet.shown.details.has(Detail::Sync) => None,
             Role::Leader => Some(Ink::Crown.stroke(2.0)),
-            Role::Absent | Role::Deposed => Some(Ink::Bad.stroke(1.5).dashed()),
-            Role::Eligible | Role::OutOfSync => Some(Ink::Warn.stroke(1.5).dashed()),
+            Role::Absent | Role::Deposed => Some(Ink::Bad.stroke(FAULT_STROKE).dashed()),
+            Role::Eligible | Role::OutOfSync => Some(Ink::Warn.stroke(FAULT_STROKE).dashed()),
             Role::InSync | Role::Fenced | Role::Offline => None,
         };
-        shapes.extend(edge.map(|paint| paint.rect(rect, (0.3 * rect.h).min(9.0))));
+        shapes.extend(edge.map(|paint| paint.rect(rect, (RADIUS_SHARE * rect.h).min(MAX_RADIUS))));
         shapes.extend(
             self.face
                 .font
@@ -195,6 +258,7 @@ impl Cell<'_> {
                 .map(Shape::Text),
         );
         sheet.layer(format!("cell-{}", self.id()), shapes);
+
         sheet.keep_clear(self.face.slots);
         sheet.target(Target::Replica(index, broker), rect);
         if self.role.has_crown() {
@@ -270,6 +334,7 @@ impl Cell<'_> {
                     face.below(),
                 );
             }
+
             if !tile.is_named() {
                 if sheet.shown.pointed.is_marking {
                     sheet.target(Target::Record(id), tile.rect);
@@ -282,9 +347,12 @@ impl Cell<'_> {
                 sheet.record(tile);
             }
         }
+
         let mut shapes = draw_tiles(tiles.iter());
         let empty = (self.shown.len()..face.count).map(|index| face.slot(index));
-        shapes.extend((self.shown.len() < face.count).then(|| symbols::empty_slots(empty, Ink::Edge)));
+        if self.shown.len() < face.count {
+            shapes.push(symbols::empty_slots(empty, Ink::Edge));
+        }
         if sheet.shown.details.has(Detail::Acks) {
             shapes.extend(self.acknowledgements(row));
         }
@@ -392,13 +460,14 @@ impl Cell<'_> {
     fn length(&self, row: &GridRow) -> Vec<Shape> {
         let replica = self.replica;
         let face = &self.face;
-        let height = (face.below() * 0.18).clamp(2.0, 10.0);
+        let height = (face.below() * BAR_HEIGHT_SHARE).clamp(2.0, MAX_BAR_HEIGHT);
         let track = Rect::new(
             face.slots.x,
-            face.rect.bottom() - height - face.below() * 0.16,
+            face.rect.bottom() - height - face.below() * BAR_MARGIN_SHARE,
             face.slots.w,
             height,
         );
+
         let width = |records: u64| track.w * records as f64 / (replica.log_end + self.behind).max(1) as f64;
         let whole = width(replica.log_end);
         let diverged = replica.log_end.saturating_sub(replica.diverges_at);
@@ -412,16 +481,19 @@ impl Cell<'_> {
             w: whole - red,
             ..track
         };
+
         let mut shapes = vec![
-            Ink::Edge.fill().faded(0.25).rect(track, 2.0),
+            Ink::Edge.fill().faded(TRACK_OPACITY).rect(track, 2.0),
             Ink::Focus
                 .fill()
-                .faded(if self.is_pale { 0.4 } else { 1.0 })
+                .faded(if self.is_pale { PALE_OPACITY } else { 1.0 })
                 .rect(shared, 2.0),
         ];
         let ink = if row.lost > 0 { Ink::Bad } else { Ink::Edge };
         let tail = Rect::new(shared.right(), track.y, red, height);
-        shapes.extend((diverged > 0).then(|| ink.fill().rect(tail, 2.0)));
+        if diverged > 0 {
+            shapes.push(ink.fill().rect(tail, 2.0));
+        }
         shapes
     }
 

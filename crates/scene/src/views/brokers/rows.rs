@@ -18,6 +18,28 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use tiny_sort::stable::{sort, sort_by_key};
 
+// A partition's name shrinks to fit its column.
+const NAME_FONT: f64 = 17.0;
+const MIN_NAME_FONT: f64 = 9.0;
+const MAX_FONT_SHARE: f64 = 0.6;
+const NAME_MARGIN: f64 = 4.0;
+const NAME_HEIGHT: f64 = 18.0;
+
+// The tint behind a row with a fault.
+const TINT_OPACITY: f64 = 0.1;
+const TINT_MARGIN: f64 = 3.0;
+const TINT_RADIUS: f64 = 9.0;
+
+const MESSAGE_FONT: f64 = 13.0;
+const SUMMARY_INDENT: f64 = 10.0;
+const SUMMARY_FONT: f64 = 11.5;
+const SUMMARY_PADDING: f64 = 16.0;
+
+// Badges hang in the gap below a row.
+const PITCH_FOR_BADGES: f64 = 44.0;
+const BADGE_DROP_SHARE: f64 = 0.3;
+const MIN_BADGE_DROP: f64 = 7.0;
+
 /// A partition that has a row in the view *Brokers*.
 pub(super) struct GridRow<'v> {
     /// The row's index from the top, counted from 0.
@@ -79,6 +101,7 @@ impl<'v> RowCandidates<'v> {
             });
             first = (sheet.request.choices.page % others.len().div_ceil(rows) * rows).min(others.len() - rows);
         }
+
         // The ledger reads the logs, which is slow with many partitions.
         let has_losses = sheet.shown.symptoms.of_kind(SymptomKind::RecordsLost).is_some();
         let ledgers = if has_losses || sheet.playback.is_lesson() {
@@ -86,6 +109,7 @@ impl<'v> RowCandidates<'v> {
         } else {
             Vec::new()
         };
+
         // The counts could reveal the answer to an open question.
         let may_tell = !(sheet.playback.is_lesson() && sheet.playback.is_asking());
         let row = |(row_index, partition): (usize, &'v PartitionView)| {
@@ -106,6 +130,7 @@ impl<'v> RowCandidates<'v> {
                 lost: if may_tell { ledger.outcomes.lost } else { 0 },
             }
         };
+
         // The rows keep their order when one gets worse than another.
         let mut shown: Vec<&PartitionView> = others.drain(first..first + rows).collect();
         sort_by_key(&mut shown, |partition| partition.index);
@@ -136,40 +161,51 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, others: &[&PartitionVie
         let index = row.partition.index;
         let name = grid.in_row(row.index, left, width);
         let band = grid.in_row(row.index, left, end - left);
-        let symptom = cluster.symptoms.of_partition(index).filter(|_| grid.parts.consumers);
-        shapes.extend(
-            symptom
-                .filter(|one| one.is_fault())
-                .map(|_| Ink::Bad.fill().faded(0.1).rect(band.inset(-3.0), 9.0)),
-        );
-        let label = text_at(left, name.centre().y, 17.0, format!("P{index}")).strong();
-        let size = (17.0 * (width + 1.0) / label.width())
-            .clamp(9.0, 17.0)
-            .min(0.6 * width)
+
+        let symptom = if grid.parts.consumers {
+            cluster.symptoms.of_partition(index)
+        } else {
+            None
+        };
+        if symptom.is_some_and(Symptom::is_fault) {
+            shapes.push(
+                Ink::Bad
+                    .fill()
+                    .faded(TINT_OPACITY)
+                    .rect(band.inset(-TINT_MARGIN), TINT_RADIUS),
+            );
+        }
+
+        let label = text_at(left, name.centre().y, NAME_FONT, format!("P{index}")).strong();
+        let size = (NAME_FONT * (width + 1.0) / label.width())
+            .clamp(MIN_NAME_FONT, NAME_FONT)
+            .min(MAX_FONT_SHARE * width)
             .floor();
         let ink = symptom.map_or(Ink::Text, |symptom| severity_ink(symptom.severity));
         shapes.push(ink.text(text_at(left, name.centre().y, size, label.text).strong()));
+
         // A close-up highlights its partitions by drawing no others.
         sheet.target(
             Target::Partition(index),
             if grid.parts.consumers {
                 band
             } else {
-                around(name.centre(), name.w - 4.0, 18.0)
+                around(name.centre(), name.w - NAME_MARGIN, NAME_HEIGHT)
             },
         );
         let id = format!("row-P{index}");
         let click = Click::on(Target::Partition(index));
         sheet.hotspot(id, name, descriptions::of_row(sheet, cluster, row), click);
     }
+
     if cluster.view.partitions.is_empty() {
         let middle = grid.in_row(0, left, end - left).centre();
-        shapes.push(Ink::Soft.text(text_at(middle.x, middle.y, 13.0, "The topic does not exist.").middle()));
+        shapes.push(Ink::Soft.text(text_at(middle.x, middle.y, MESSAGE_FONT, "The topic does not exist.").middle()));
     }
     sheet.layer("rows", shapes);
-    grid.summary
-        .into_iter()
-        .for_each(|rect| draw_summary(sheet, cluster, rect, others));
+    if let Some(rect) = grid.summary {
+        draw_summary(sheet, cluster, rect, others);
+    }
 }
 
 fn draw_summary(sheet: &mut Sheet, cluster: &Cluster, rect: Rect, others: &[&PartitionView]) {
@@ -182,22 +218,31 @@ fn draw_summary(sheet: &mut Sheet, cluster: &Cluster, rect: Rect, others: &[&Par
         PartitionHealth::Fine if alike.len() == all.len() => "all fine".to_owned(),
         PartitionHealth::Fine => format!("{} fine", alike.len()),
     }));
+
     let symptom = match all.first() {
         Some(PartitionHealth::Affected(severity, _)) => Some(severity_ink(*severity)),
         _ => None,
     };
-    let label = |count: usize| text_at(rect.x + 10.0, rect.centre().y, 11.5, parts[..count].join(" · "));
+    let label = |count: usize| {
+        text_at(
+            rect.x + SUMMARY_INDENT,
+            rect.centre().y,
+            SUMMARY_FONT,
+            parts[..count].join(" · "),
+        )
+    };
     let fitting = (1..=parts.len())
         .rev()
         .map(label)
-        .find(|label| label.width() <= rect.w - 16.0);
+        .find(|label| label.width() <= rect.w - SUMMARY_PADDING);
     let mut shapes = symbols::lane(rect, symptom);
     shapes.push(
         symptom
             .unwrap_or(Ink::Soft)
-            .text(fitting.unwrap_or_else(|| label(1).fit(rect.w - 16.0))),
+            .text(fitting.unwrap_or_else(|| label(1).fit(rect.w - SUMMARY_PADDING))),
     );
     sheet.layer("summary", shapes);
+
     let description = format!("Shows the next partitions. Not drawn now: {}.", parts.join(", "));
     sheet.hotspot(
         "summary-row".to_owned(),
@@ -215,7 +260,7 @@ pub(super) fn draw_badges(sheet: &mut Sheet, cluster: &Cluster) {
     for row in cluster
         .rows
         .iter()
-        .filter(|_| grid.parts.consumers && grid.pitch >= 44.0)
+        .filter(|_| grid.parts.consumers && grid.pitch >= PITCH_FOR_BADGES)
     {
         let lost = (row.lost > 0).then(|| Badge {
             is_filled: true,
@@ -231,9 +276,10 @@ pub(super) fn draw_badges(sheet: &mut Sheet, cluster: &Cluster) {
         let badge = lost
             .or_else(|| symptom.map(|symptom| SymptomMark::from(symptom).badge()))
             .or(hot);
+
         let at = Point::new(
             grid.names.0,
-            grid.in_row(row.index, 0.0, 0.0).bottom() + (0.3 * grid.gap()).max(7.0),
+            grid.in_row(row.index, 0.0, 0.0).bottom() + (BADGE_DROP_SHARE * grid.gap()).max(MIN_BADGE_DROP),
         );
         shapes.extend(badge.iter().flat_map(|badge| badge.shapes(at)));
         sheet.drawing.before_dots.extend(badge.map(|badge| badge.frame(at)));

@@ -20,6 +20,26 @@ use partitura_run::Run;
 use partitura_run::projections::traffic::Samples;
 use std::rc::Rc;
 
+// Where routes enter and leave a cell, as shares of its width.
+pub(super) const PRODUCE_PORT: f64 = 0.25;
+const REPLICATION_PORT: f64 = 0.45;
+const CONSUME_PORT: f64 = 0.6;
+
+// The lines of the routes.
+const STROKE_SHARE: f64 = 0.09;
+const MIN_STROKE: f64 = 1.2;
+const MAX_STROKE: f64 = 3.5;
+const ARROWHEAD_START: f64 = 0.9;
+const IDLE_OPACITY: f64 = 0.6;
+const LIVE_OPACITY: f64 = 0.55;
+
+// The records in flight.
+const TILE_GAP_SHARE: f64 = 0.36;
+const TILE_WIDTH_SHARE: f64 = 0.02;
+const MIN_TILE_SIDE: f64 = 7.0;
+const TILE_SPACING: f64 = 1.15;
+const MAX_SPACING_SHARE: f64 = 0.08;
+
 /// How long a route is drawn as active after a record has passed.
 const LIVE_US: Micros = 1_500_000;
 /// The minimum latency at which the eye can follow a message, in microseconds of wall-clock time.
@@ -48,12 +68,14 @@ struct Messages {
 }
 
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot], hearts: Vec<Heartbeat>) {
+    // A slow message is drawn where it really is. Fast traffic is drawn as a stream of samples.
     let is_slow = sheet.world.setup().network.client.latency_us as f64 / sheet.speed >= SEEN_US;
     let traffic = &sheet.run.projections().traffic;
     let mut all = Vec::new();
     let on_the_way = f64::from(sheet.world.rate()) * sheet.speed * sheet.size.0 / sheet.dot_speed;
     let level = (on_the_way / Samples::KEPT as f64).log2().ceil().max(0.0) as u32;
-    let width = (0.09 * cluster.grid.gap()).clamp(1.2, 3.5);
+    let width = (STROKE_SHARE * cluster.grid.gap()).clamp(MIN_STROKE, MAX_STROKE);
+
     for row in &cluster.rows {
         let routes = routes(sheet, cluster, row, readers);
         let mut live = PathData::default();
@@ -70,16 +92,18 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot
                 &traffic.sent
             };
             let passed = |level| {
-                let own = samples
+                let of_partition = samples
                     .newest(level)
                     .filter(|sample| sample.partition == route.partition);
-                own.filter(|sample| Some(sample.at_us) <= route.passed_us && sample.at_us >= since_us)
+                of_partition.filter(|sample| Some(sample.at_us) <= route.passed_us && sample.at_us >= since_us)
             };
             let is_live = route.passed_us.is_some_and(|at_us| sheet.now < at_us + LIVE_US);
             let path = if is_live { &mut live } else { &mut idle };
             route.courses.iter().for_each(|course| course.add_to(path));
-            if let Some(last) = route.courses.last().filter(|_| is_live) {
-                path.add_arrow(last.at(0.9), last.at(1.0), 2.0 + width);
+            if let Some(last) = route.courses.last()
+                && is_live
+            {
+                path.add_arrow(last.at(ARROWHEAD_START), last.at(1.0), 2.0 + width);
             }
             if is_live && !is_slow {
                 sheet.stream(
@@ -89,11 +113,13 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot
                 );
             }
         }
+
         let shapes = vec![
-            Ink::Edge.stroke(1.0).dashed().faded(0.6).path(idle),
-            Ink::Edge.stroke(width).faded(0.55).path(live),
+            Ink::Edge.stroke(1.0).dashed().faded(IDLE_OPACITY).path(idle),
+            Ink::Edge.stroke(width).faded(LIVE_OPACITY).path(live),
         ];
         sheet.layer(format!("ways-P{}", row.partition.index), shapes);
+
         all.extend(routes.into_iter().filter(|_| is_slow).map(|route| {
             // Each record traverses the points in every frame, so a straight segment keeps only its ends.
             let points = route
@@ -107,10 +133,13 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot
             (route, points)
         }));
     }
+
     sheet.drawing.movement = Some(Rc::new(Messages {
         routes: all,
         hearts,
-        side: (0.36 * cluster.grid.gap()).min(0.02 * sheet.size.0).max(7.0),
+        side: (TILE_GAP_SHARE * cluster.grid.gap())
+            .min(TILE_WIDTH_SHARE * sheet.size.0)
+            .max(MIN_TILE_SIDE),
     }));
 }
 
@@ -145,6 +174,7 @@ fn routes(sheet: &Sheet, cluster: &Cluster, row: &GridRow, readers: &[ConsumerSl
             .map(|record| record.sent_us)
             .filter(|_| runs(id) && runs(leader))
     };
+
     let (outer, inner) = grid.route_ys(row.index);
     // A route enters a cell from below.
     let port =
@@ -156,7 +186,9 @@ fn routes(sheet: &Sheet, cluster: &Cluster, row: &GridRow, readers: &[ConsumerSl
         courses,
         passed_us,
     };
-    let [corner, inlet] = port(cell, 0.25, outer);
+
+    // From the producers to the leader.
+    let [corner, inlet] = port(cell, PRODUCE_PORT, outer);
     let start = Point::new(grid.producers.right(), outer);
     let written_us = newest(leader).filter(|_| blocking_symptom(sheet, row).is_none());
     let mut routes = vec![route(
@@ -165,13 +197,15 @@ fn routes(sheet: &Sheet, cluster: &Cluster, row: &GridRow, readers: &[ConsumerSl
         through(&[start, corner, inlet]),
         written_us,
     )];
+
+    // From the leader to each follower.
     for follower in row.partition.replicas.iter().filter(|id| **id != leader) {
         let Some(other) = cluster.cell(row, *follower) else {
             continue;
         };
         // A deposed leader takes writes until it hears of its successor, and replicates nothing.
-        if replica(*follower).is_some_and(|own| own.is_leader) && runs(*follower) {
-            let [corner, inlet] = port(other, 0.25, outer);
+        if replica(*follower).is_some_and(|replica| replica.is_leader) && runs(*follower) {
+            let [corner, inlet] = port(other, PRODUCE_PORT, outer);
             let courses = through(&[start, corner, inlet]);
             routes.push(route(
                 FlightKind::Produce,
@@ -181,12 +215,12 @@ fn routes(sheet: &Sheet, cluster: &Cluster, row: &GridRow, readers: &[ConsumerSl
             ));
             continue;
         }
-        let [down, outlet] = port(cell, 0.45, inner);
-        let [corner, inlet] = port(other, 0.45, inner);
+        let [down, outlet] = port(cell, REPLICATION_PORT, inner);
+        let [corner, inlet] = port(other, REPLICATION_PORT, inner);
         // A follower that catches up gets old records.
         let is_behind = replica(*follower)
             .zip(replica(leader))
-            .is_some_and(|(own, leader)| !own.in_sync && own.log_end < leader.log_end);
+            .is_some_and(|(follower, leader)| !follower.in_sync && follower.log_end < leader.log_end);
         let replicated_us = newest(*follower).filter(|_| !is_cut(view, leader.into(), (*follower).into()));
         let replicated_us = replicated_us.map(|at_us| {
             if is_behind {
@@ -202,12 +236,14 @@ fn routes(sheet: &Sheet, cluster: &Cluster, row: &GridRow, readers: &[ConsumerSl
             replicated_us,
         ));
     }
+
+    // From the leader to the consumer.
     let processed = sheet.run.projections().traffic.processed.newest(0);
     let read_us = processed
         .filter(|sample| sample.partition == partition)
         .map(|sample| sample.at_us)
         .next();
-    let [down, outlet] = port(cell, 0.6, outer);
+    let [down, outlet] = port(cell, CONSUME_PORT, outer);
     let end = Point::new(grid.columns[grid.columns.len() - 1].right(), outer);
     for (consumer, card) in readers.iter().filter_map(|(consumer, card)| Some(((*consumer)?, card))) {
         if consumer.owned.iter().any(|owned| owned.partition == partition) {
@@ -233,23 +269,26 @@ impl Movement for Messages {
         if self.routes.is_empty() {
             return;
         }
+
         let mut flights = Vec::new();
         let mut centres = Vec::new();
         run.focus().flights(&mut flights);
         for flight in flights {
-            let own = (flight.partition.index, flight.kind, flight.to);
+            let wanted = (flight.partition.index, flight.kind, flight.to);
             let Some((route, points)) = self
                 .routes
                 .iter()
-                .find(|(route, _)| (route.partition, route.kind, route.to) == own)
+                .find(|(route, _)| (route.partition, route.kind, route.to) == wanted)
             else {
                 continue;
             };
+
             let progress = run.now().saturating_sub(flight.sent_us) as f64
                 / flight.arrives_us.saturating_sub(flight.sent_us).max(1) as f64;
             // The records of a batch travel in line, and the last one arrives with the message.
             let count = (flight.records as usize).clamp(1, MAX_OF_BATCH);
-            let step = (1.15 * self.side / route.courses.iter().map(|course| course.span()).sum::<f64>()).min(0.08);
+            let step = (TILE_SPACING * self.side / route.courses.iter().map(|course| course.span()).sum::<f64>())
+                .min(MAX_SPACING_SHARE);
             let shares = (0..count).map(|index| progress * (1.0 + step * (count - 1) as f64) - step * index as f64);
             centres.extend(
                 shares
@@ -257,6 +296,7 @@ impl Movement for Messages {
                     .map(|share| point_along(points, share)),
             );
         }
+
         if centres.len() > MAX_TILES {
             return under_way.dots.extend(
                 centres

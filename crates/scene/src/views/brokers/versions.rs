@@ -13,6 +13,12 @@ use partitura_engine::sim::Command;
 use partitura_engine::wire::KafkaVersion;
 use partitura_format::joined;
 
+const BADGE_TOP: f64 = 10.0;
+const BADGE_GAP: f64 = 4.0;
+const PADLOCK_OFFSET: f64 = 9.0;
+const PADLOCK_SIZE: f64 = 16.0;
+const PADLOCK_WIDTH: f64 = 22.0;
+
 /// How long a refused finalization is shown.
 const SHOWN_US: Micros = 3_000_000;
 
@@ -24,6 +30,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
     if !world.uses_versions() {
         return;
     }
+
     let release = world.features().release();
     let is_final = !KafkaVersion::V4_0.can_run(world.features());
     let mut badges = vec![Badge {
@@ -37,10 +44,11 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
             if is_final { new_ink() } else { Ink::Soft },
         )
     }];
+
     // The cluster-wide `min.insync.replicas` is shown when an ISR is smaller than the value in the brokers'
     // configuration files.
     let is_short = |row: &PartitionView| row.isr.len() < world.setup().broker.min_insync_replicas.into();
-    let may_tell = cluster.view.partitions.iter().any(is_short);
+    let has_short_isr = cluster.view.partitions.iter().any(is_short);
     if let Some(last) = world.last_not_done().filter(|last| sheet.now < last.at_us + SHOWN_US)
         && let Command::Finalize(version) = last.command
     {
@@ -48,7 +56,9 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
             is_filled: true,
             ..Badge::new(format!("✕ {} refused", version.name()), Ink::Bad)
         });
-    } else if let Some(minimum) = world.metadata().configs.min_insync_replicas().filter(|_| may_tell) {
+    } else if let Some(minimum) = world.metadata().configs.min_insync_replicas()
+        && has_short_isr
+    {
         let is_lower = minimum < world.setup().broker.min_insync_replicas;
         let ink = if is_lower { Ink::Warn } else { Ink::Soft };
         badges.push(Badge::new(format!("min ISR {minimum}"), ink));
@@ -57,16 +67,21 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         let versions = joined(versions.map(KafkaVersion::name), ", ");
         badges.push(Badge::new(format!("controller {versions}"), Ink::Soft));
     }
+
     let mut shapes = Vec::new();
-    let mut at = Point::new(cluster.grid.columns[0].x, above.y + 10.0);
+    let mut at = Point::new(cluster.grid.columns[0].x, above.y + BADGE_TOP);
     if is_final {
-        shapes.extend(padlock(Point::new(at.x + 9.0, at.y + 9.0), 16.0, new_ink()));
-        at.x += 22.0;
+        shapes.extend(padlock(
+            Point::new(at.x + PADLOCK_OFFSET, at.y + PADLOCK_OFFSET),
+            PADLOCK_SIZE,
+            new_ink(),
+        ));
+        at.x += PADLOCK_WIDTH;
     }
     for badge in badges {
         shapes.extend(badge.shapes(at));
         sheet.keep_clear(badge.frame(at));
-        at.x += badge.width() + 4.0;
+        at.x += badge.width() + BADGE_GAP;
     }
     sheet.layer("versions", shapes);
 }

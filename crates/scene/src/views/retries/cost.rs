@@ -37,6 +37,7 @@ pub fn costs(run: &Run, retries: &RetriesView, stands: &[BlockingRow]) -> Vec<Co
         Measure::LOST_IN_RETRY,
     ]
     .map(|measure| readings.value(measure, None));
+
     let waiting: u64 = stands.iter().map(|stands| stands.behind).sum();
     let blocking = stands.iter().filter(|row| row.behind > 0);
     let blocked_us = blocking.map(|row| run.now().saturating_sub(row.since_us)).max();
@@ -44,49 +45,51 @@ pub fn costs(run: &Run, retries: &RetriesView, stands: &[BlockingRow]) -> Vec<Co
         0 => "behind a failed record (head-of-line blocking)".to_owned(),
         us => format!("behind a failed record, {} at most", seconds_down(us)),
     };
-    // A record that follows its key through several retry topics counts once, in the first.
-    let followed = tally.counts(ConsumerRole::Retry(1)).followed_in;
-    let in_order = world.group().application.keep_order.then(|| {
-        let about = "to retry, after an earlier record that failed".to_owned();
-        ("followed", "followed their key", about, followed)
-    });
+
     let mut written = failed.sent_to_retry + failed.sent_to_dead_letters + failed.redriven;
     if world.group().application.stream_dlq().is_some() {
         written += world.dead_letters();
     }
-    let costs = [
-        Some(("waited", "waited", longest, tally.waited() + waiting)),
-        in_order,
-        Some((
-            "disorder",
-            "out of order",
-            "processed after a newer record".to_owned(),
-            out_of_order,
-        )),
-        Some((
-            "second-writes",
-            "written again",
-            "to retry topics and the DLQ, and back".to_owned(),
-            written,
-        )),
-        Some((
-            "repeated",
-            DeliveryOutcome::ProcessedTwice.label(),
-            again_text(repeated, ignored),
-            repeated + ignored,
-        )),
-        Some(("skipped", "skipped", "never processed".to_owned(), skipped)),
-        (lost > 0).then(|| {
-            (
-                "lost",
-                "lost",
-                "committed, but in no retry topic or DLQ".to_owned(),
-                lost,
-            )
-        }),
-    ];
-    let cost = |(id, name, about, count)| Cost { id, name, about, count };
-    costs.into_iter().flatten().map(cost).collect()
+
+    let mut costs = Vec::new();
+    let mut add = |id, name, about: &str, count| {
+        let about = about.to_owned();
+        costs.push(Cost { id, name, about, count });
+    };
+    add("waited", "waited", &longest, tally.waited() + waiting);
+    if world.group().application.keep_order {
+        // A record that follows its key through several retry topics counts once, in the first.
+        let followed = tally.counts(ConsumerRole::Retry(1)).followed_in;
+        add(
+            "followed",
+            "followed their key",
+            "to retry, after an earlier record that failed",
+            followed,
+        );
+    }
+    add(
+        "disorder",
+        "out of order",
+        "processed after a newer record",
+        out_of_order,
+    );
+    add(
+        "second-writes",
+        "written again",
+        "to retry topics and the DLQ, and back",
+        written,
+    );
+    add(
+        "repeated",
+        DeliveryOutcome::ProcessedTwice.label(),
+        &again_text(repeated, ignored),
+        repeated + ignored,
+    );
+    add("skipped", "skipped", "never processed", skipped);
+    if lost > 0 {
+        add("lost", "lost", "committed, but in no retry topic or DLQ", lost);
+    }
+    costs
 }
 
 fn again_text(repeated: u64, ignored: u64) -> String {

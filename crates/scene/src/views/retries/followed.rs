@@ -171,6 +171,7 @@ fn line(step: &JourneyStep) -> RecordEvent {
         JourneyStepKind::Skipped => ("skipped: never processed".to_owned(), None, "bad"),
         JourneyStepKind::Processed => ("processed".to_owned(), None, "ok"),
     };
+
     if matches!(step.node, NodeId::Consumer(_)) {
         what = format!("{}: {what}", step.node);
     }

@@ -17,6 +17,22 @@ use partitura_engine::observe::{ClusterView, ReplicaView};
 use partitura_engine::sim::BrokerRestartState;
 use symbols::Barrier;
 
+// The track, with a station for each broker.
+const STATION_HEIGHT_SHARE: f64 = 0.42;
+const STATION_WIDTH_SHARE: f64 = 0.3;
+const TRACK_STROKE: f64 = 4.0;
+const BARRIER_SCALE: f64 = 2.2;
+
+// The version in a broker's header.
+const UPGRADED_OPACITY: f64 = 0.16;
+const CARD_RADIUS: f64 = 10.0;
+const VERSION_RADIUS_SHARE: f64 = 0.38;
+const VERSION_MARGIN: f64 = 12.0;
+const VERSION_CENTRE_SHARE: f64 = 0.52;
+const WORD_GAP: f64 = 6.0;
+const WORD_FONT: f64 = 12.0;
+const WIDTH_FOR_WORD: f64 = 200.0;
+
 /// The data and the layout from which the track of a rolling restart is drawn.
 struct Track<'a> {
     facts: &'a RollingFacts,
@@ -37,19 +53,21 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, facts: &RollingFacts, s
         view,
         grid,
         y: band.centre().y,
-        radius: (band.h * 0.42).min(grid.columns[0].w * 0.3),
+        radius: (band.h * STATION_HEIGHT_SHARE).min(grid.columns[0].w * STATION_WIDTH_SHARE),
     };
+
     let operators = track.operators();
     let line = |to: f64| PathData::lines(&[(band.x, track.y), (to, track.y)]);
     let reached = operators.last().map_or(band.right(), |at| at.x.max(band.x));
     let mut shapes = vec![
-        Ink::Line.stroke(4.0).path(line(band.right())),
-        Ink::Ok.stroke(4.0).path(line(reached)),
+        Ink::Line.stroke(TRACK_STROKE).path(line(band.right())),
+        Ink::Ok.stroke(TRACK_STROKE).path(line(reached)),
     ];
     for (barrier, pair) in track.barriers().into_iter().zip(grid.columns.windows(2)) {
         let centre = Point::new(f64::midpoint(pair[0].right(), pair[1].x), track.y);
-        shapes.extend(barrier.shapes(centre, track.radius * 2.2));
+        shapes.extend(barrier.shapes(centre, track.radius * BARRIER_SCALE));
     }
+
     let mut labels = Vec::new();
     let mut taken = vec![around(band.centre(), band.w, 2.0 * track.radius)];
     for (broker, column) in track.columns() {
@@ -58,12 +76,14 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, facts: &RollingFacts, s
     }
     track.say_what_it_does(&operators, &mut shapes, &mut labels);
     shapes.extend(labels.into_iter().map(Shape::Text));
+
     for (index, at) in operators.iter().enumerate() {
         let x = sheet.ease(("operator", index), "x", at.x);
         shapes.extend(symbols::operator(Point::new(x, at.y), track.radius));
     }
     sheet.layer("rolling", shapes);
     taken.into_iter().for_each(|rect| sheet.keep_clear(rect));
+
     for (replica, lack) in track.lag_bars(slots, sheet.world.rate()) {
         sheet.layer(
             format!("lack-P{}-B{}", replica.partition, replica.broker.0),
@@ -153,21 +173,33 @@ impl Track<'_> {
         let mut shapes = Vec::new();
         if self.facts.is_upgrade && state == BrokerRestartState::Started {
             let head = Rect::new(column.x, column.y, column.w, header);
-            shapes.push(symbols::new_ink().fill().faded(0.16).rect(head, 10.0));
-            shapes.push(symbols::new_ink().stroke(2.0).rect(column, 10.0));
+            shapes.push(
+                symbols::new_ink()
+                    .fill()
+                    .faded(UPGRADED_OPACITY)
+                    .rect(head, CARD_RADIUS),
+            );
+            shapes.push(symbols::new_ink().stroke(2.0).rect(column, CARD_RADIUS));
         }
+
         if self.has_version_in_head(column) {
-            let radius = header * 0.38;
-            let centre = Point::new(column.right() - radius - 12.0, column.y + header * 0.52);
+            let radius = header * VERSION_RADIUS_SHARE;
+            let centre = Point::new(
+                column.right() - radius - VERSION_MARGIN,
+                column.y + header * VERSION_CENTRE_SHARE,
+            );
             shapes.extend(self.version(broker, centre, radius));
             taken.push(around(centre, 2.0 * radius, 2.0 * radius));
+
             let word = match state {
                 BrokerRestartState::Started => Some("new"),
                 BrokerRestartState::Waiting => Some("old"),
                 _ => None,
             };
-            let label = |word| text_at(centre.x - radius - 6.0, centre.y, 12.0, word).end();
-            labels.extend(word.filter(|_| column.w >= 200.0).map(label));
+            let label = |word| text_at(centre.x - radius - WORD_GAP, centre.y, WORD_FONT, word).end();
+            if column.w >= WIDTH_FOR_WORD {
+                labels.extend(word.map(label));
+            }
         }
         shapes
     }
@@ -187,7 +219,7 @@ impl Track<'_> {
                 self.radius,
             ));
         }
-        let Some((broker, own)) = self.columns().find(|(broker, _)| self.facts.has_turn(*broker)) else {
+        let Some((broker, column)) = self.columns().find(|(broker, _)| self.facts.has_turn(*broker)) else {
             return;
         };
         let word = match self.facts.of(broker) {
@@ -195,7 +227,7 @@ impl Track<'_> {
             _ if self.facts.is_upgrade => "installs",
             _ => "restarts",
         };
-        let label = text_at(own.centre().x + self.radius + 8.0, self.y - 11.0, 12.0, word).ink(Ink::Soft);
+        let label = text_at(column.centre().x + self.radius + 8.0, self.y - 11.0, 12.0, word).ink(Ink::Soft);
         labels.extend(Some(label).filter(|label| label.width() + 2.0 * self.radius + 8.0 <= column.w / 2.0));
     }
 
