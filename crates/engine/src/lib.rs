@@ -52,7 +52,7 @@
 //! ```
 //!
 //! A [`World`](sim::World) is `Clone`, and a clone runs on by itself. That is how the page goes back in time.
-//! `ARCHITECTURE.md` shows the modules, and where to make a change.
+//! `ARCHITECTURE.md` follows one record through the modules.
 //!
 //! **Invariant:** the engine exports only what another crate names. The `pub use` lines in the `mod.rs` of each module
 //! below are its list. All else is `pub(crate)` at most, so the compiler finds what nobody uses.

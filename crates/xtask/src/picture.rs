@@ -1,14 +1,37 @@
-//! `picture`: the animated picture of the README.
+//! `picture`: the animation and the diagrams of the README.
 
-use crate::run::say;
+use crate::run::{cargo, run, say};
 use crate::{Outcome, browser, build, chromium};
+use std::fs::File;
 
-/// Builds the page, and records the README's animation from it. Returns `false` if the build fails.
+/// Each diagram's name in `docs/images`, its lesson, and its step.
+const DIAGRAMS: [(&str, &str, &str); 5] = [
+    ("key-hashing", "where-does-my-key-go", "2"),
+    ("hot-partition", "celebrity-ad", "2"),
+    ("salting", "celebrity-ad", "3"),
+    ("leader-failover", "broker-dies", "2"),
+    ("dead-letters", "retry-topics", "3"),
+];
+
+/// Draws the diagrams, builds the page, and records the animation from it. Returns `false` if the build fails.
 pub(crate) fn picture() -> Outcome<bool> {
+    draw_diagrams()?;
     let built = build::build()?;
     if built {
         say("Taking the frames in Chromium");
         browser::make_picture(&chromium::ensure()?)?;
     }
     Ok(built)
+}
+
+fn draw_diagrams() -> Outcome {
+    say("Drawing the diagrams");
+    for (name, lesson, step) in DIAGRAMS {
+        let path = format!("docs/images/{name}.svg");
+        let file = File::create(&path).map_err(|e| format!("Cannot write {path}: {e}."))?;
+        let mut draw = cargo("run --quiet --profile=test --package=partitura-cli -- picture".split(' '));
+        draw.args([lesson, "--step", step, "--size", "560x340"]).stdout(file);
+        run(&mut draw, &format!("Failed to draw {path}: see above."))?;
+    }
+    Ok(())
 }
