@@ -1,6 +1,6 @@
-//! The web UI. The run is in `partitura-run`, and the layout of its pictures in `partitura-scene`.
+//! The web UI. Run logic lives in `partitura-run`, and diagram layout in `partitura-scene`.
 //!
-//! The programs in `src/bin` start its parts. The linker gives each of them only what it uses.
+//! The binaries in `src/bin` are the entry points. The linker keeps only the code that each one uses.
 
 // Only the re-exports at the end are public API, so `pub` elsewhere means visible to the other modules.
 #![allow(unreachable_pub)]

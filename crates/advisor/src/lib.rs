@@ -1,11 +1,11 @@
-//! The logic of *Your cluster* and the calculator, shared by the page and the command line. The crate has no I/O and no
-//! browser code.
+//! The logic behind *Your cluster* and the calculator, shared by the page and the command line. The crate has no I/O
+//! and no browser code.
 //!
-//! A [`Session`] [parses](read) pasted texts into a [`cluster`]. Its [`Report`] completes the [`state`] of that
-//! cluster, and has all results that need no simulation: what is broken [`now`], the [`load`] of each group, what stops
-//! with each [`failure`], and each [`risk`] with its [`remedy`]. The [`instructions`] are the commands that apply a
-//! remedy. A [`proof`] of a risk, a [`question`], and the [`remedy`] for each [`diagnosis`] of a lag all produce
-//! trials. The caller runs them wherever it likes, and passes the outcomes back for a verdict or an answer.
+//! A [`Session`] [parses](read) pasted text into a [`cluster`]. Its [`Report`] completes the [`state`] of that cluster,
+//! and holds every result that needs no simulation: what is broken [`now`], the [`load`] on each group, the impact of
+//! each [`failure`], and each [`risk`] with its [`remedy`]. The [`instructions`] are the commands that apply a remedy.
+//! A [`proof`] of a risk, a [`question`], and the [`remedy`] for each lag [`diagnosis`] all produce trials. The caller
+//! runs them wherever it likes, and passes the outcomes back for a verdict or an answer.
 //!
 //! [`real_kafka`] goes the other way: it writes a design as files for a real cluster. An [`Objection`] is a risk found
 //! in a design.

@@ -1,8 +1,8 @@
 //! The board: a system design as a graph of parts (producers, topics, groups, databases) and connections, which the
 //! user edits in the map view.
 //!
-//! A [`Board`] is read from a setup. An [`Edit`] changes it, and the result becomes settings again
-//! ([`Edit::applied_to`]). So links, undo and files need to know nothing of the board.
+//! A [`Board`] is read from a setup. An [`Edit`] changes it, and the result is converted back to settings
+//! ([`Edit::applied_to`]). Links, undo and files therefore need no knowledge of the board.
 //!
 //! **Invariant:** the engine's own validation decides what can be played. The board only adds rules about the role of
 //! each kind of part.

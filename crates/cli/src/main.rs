@@ -1,4 +1,4 @@
-//! The command line of Partitura: runs and checks scenarios, hashes keys, and analyses files of keys.
+//! The Partitura CLI: runs and checks scenarios, hashes keys, and analyses key dumps.
 
 mod advise;
 mod challenge;

@@ -30,23 +30,23 @@ Examples:
   partitura size --rate 50000 --record-bytes 1000 --groups 2 --processing-ms 2
   partitura size --rate 5e6 --record-bytes 20 --retention-days 0.5 --whiteboard
 
-A kB has 1000 bytes. Exit status: 0; 2 on invalid input.";
+A kB is 1000 bytes. Exit status: 0 on success, 2 on invalid input.";
 
 const JSON: &str = "
 
 The object of --json:
-  inputs                          the value of each option, with _ for -
-  verdict                         the first sentences of the text
-  brokers, partitions, consumers  the result; the consumers are those of one group
+  inputs                          the value of each option, with - replaced by _ in its name
+  verdict                         the opening sentences of the text output
+  brokers, partitions, consumers  the result; the consumer count is per group
   brokers_set_by                  copies, or a key of brokers_for
   partitions_set_by               work, reads, writes or brokers
-  brokers_for                     how many brokers each resource fills
-  stored_bytes, disk_bytes        of all brokers, without and with free space
-  network_in_bytes_per_s          of all brokers, at peak; network_out_bytes_per_s likewise
-  dollars_per_month               for the disks
+  brokers_for                     how many brokers each resource requires
+  stored_bytes, disk_bytes        totals across all brokers, excluding and including free space
+  network_in_bytes_per_s          peak total across all brokers; likewise network_out_bytes_per_s
+  dollars_per_month               disk cost
   formulas                        each step: name, value, words, numbers
   whiteboard                      each step: write, say
-  play                            summary, and link for the page or for partitura run; the link is null if no run fits";
+  play                            summary, and a link for the page or partitura run; link is null if no run fits";
 
 /// The inputs of the sizing calculator as command-line options, one for each `SizingInput`.
 #[derive(Debug)]

@@ -2,7 +2,7 @@
 //!
 //! Yew 0.23 panics with "failed to insert node before next sibling" if a component renders nothing while one of its
 //! neighbours appears and the other one disappears (yewstack/yew#4092). Timing decides which changes share a render, so
-//! the app has no empty components at all. Delete this crate when a release of Yew has the fix, yewstack/yew#4093.
+//! the app has no empty components at all. Delete this crate once a Yew release includes the fix, yewstack/yew#4093.
 
 use proc_macro::TokenStream;
 use quote::quote;

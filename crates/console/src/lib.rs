@@ -1,10 +1,10 @@
-//! A terminal with Kafka's command-line tools, for the simulated cluster. Options, tables, errors and exit status are
-//! those of Kafka 4.4.0; `crates/console/tests/console` compares them with recordings.
+//! A terminal with Kafka's command-line tools, for the simulated cluster. Options, tables, errors and exit statuses
+//! match Kafka 4.4.0; `crates/console/tests/console` compares them with recordings.
 //!
-//! **Invariant:** a tool only reads the world. Every change is an action of the [`Run`], so a link to the run replays
+//! **Invariant:** a tool only reads the world. Every change is an action on the [`Run`], so a link to the run replays
 //! it.
 //!
-//! Start at [`Terminal`]. Each tool is a `tools::Tool` in a file of its own.
+//! Start at [`Terminal`]. Each tool is a `tools::Tool` in its own file.
 
 mod access;
 mod broker_names;

@@ -1,5 +1,5 @@
 //! Differential testing: `cargo xtask test kafka` plays scenarios on real Apache Kafka and in the engine, and compares
-//! the results. `README.md` beside this crate's manifest describes the method.
+//! the results. This crate's `README.md` describes the method.
 //!
 //! An [`Experiment`] becomes a [`Plan`] for the Java driver, which returns a [`History`](history::History). Its metrics
 //! are saved as a [`Recording`], and compared with the simulated ones.

@@ -1,4 +1,4 @@
-//! The drawing primitives of all diagrams: geometry, shapes, animation, and shared symbols such as a producer or a
+//! Drawing primitives for all diagrams: geometry, shapes, animation, and shared symbols such as a producer or a
 //! partition.
 //!
 //! All positions and sizes are in CSS pixels, and y grows downwards.

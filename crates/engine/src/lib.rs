@@ -1,19 +1,19 @@
 //! Partitura's simulated Kafka: brokers, controllers, producers and consumers as pure state machines that run in
-//! virtual time. It reads no clock, opens no socket, starts no thread and knows no browser: the same setup and seed
+//! virtual time. The engine uses no clocks, sockets, threads or browser APIs, so the same setup and seed
 //! give the same trace everywhere.
 //!
 //! # A run in four steps
 //!
-//! 1. **Build a world.** A [`Setup`](setup::Setup) describes the cluster, its topics and its clients. Change it with
-//!    the settings of Kafka, and [`validate`](setup::validate()) it. [`World::new`](sim::World::new) starts all nodes.
-//! 2. **Drive it.** [`World::run_until`](sim::World::run_until) handles all inputs up to a moment of virtual time, in
-//!    microseconds. [`World::step`](sim::World::step) handles one. Nothing happens between two calls.
+//! 1. **Build a world.** A [`Setup`](setup::Setup) describes the cluster, its topics and its clients. Configure it with
+//!    Kafka's settings, and [`validate`](setup::validate()) it. [`World::new`](sim::World::new) starts all nodes.
+//! 2. **Drive it.** [`World::run_until`](sim::World::run_until) handles all inputs up to a point in virtual time, in
+//!    microseconds. [`World::step`](sim::World::step) handles one. Nothing happens between calls.
 //! 3. **Inject a fault.** A [`Command`](sim::Command) crashes a process, cuts a link or changes a setting.
 //!    [`World::command`](sim::World::command) applies one now, and [`World::schedule`](sim::World::schedule) later.
-//!    [`parse_action`](setup::parse_action) reads one in the syntax of scenario files.
-//! 4. **Read the result.** A [`Focus`](sim::Focus) is one topic with one group that reads it. It gives snapshots, and
-//!    the value of each [`Measure`](observe::Measure). [`World::trace`](sim::World::trace) has the events, each with
-//!    its cause.
+//!    [`parse_action`](setup::parse_action) parses one from scenario file syntax.
+//! 4. **Read the result.** A [`Focus`](sim::Focus) is a topic and one group that reads it. It provides snapshots and
+//!    the value of each [`Measure`](observe::Measure). [`World::trace`](sim::World::trace) returns the events, each
+//!    with its cause.
 //!
 //! In this example the leader of a partition crashes. The controller fences it and elects a replica from the ISR, so
 //! no acknowledged record is lost.
@@ -51,11 +51,11 @@
 //! assert_eq!(read(Measure::LOST), 0);
 //! ```
 //!
-//! A [`World`](sim::World) is `Clone`, and a clone runs on by itself. That is how the page goes back in time.
+//! A [`World`](sim::World) is `Clone`, and a clone runs independently. That is how the page goes back in time.
 //! `ARCHITECTURE.md` follows one record through the modules.
 //!
-//! **Invariant:** the engine exports only what another crate names. The `pub use` lines in the `mod.rs` of each module
-//! below are its list. All else is `pub(crate)` at most, so the compiler finds what nobody uses.
+//! **Invariant:** the engine exports only what other crates use. The `pub use` lines in each module's `mod.rs` list the
+//! exports. Everything else is at most `pub(crate)`, so the compiler can detect dead code.
 
 #![allow(rustdoc::private_intra_doc_links)] // The crate is read with its private items.
 

@@ -1,4 +1,4 @@
-//! Graded work: the [`Assignment`] of a class, each student's submission ([`StudentSubmission`]), their grading
+//! Graded work: a class's [`Assignment`], each student's submission ([`StudentSubmission`]), their grading
 //! ([`Marking`]), and the [`MockInterview`]. The crate has no I/O and no browser code.
 //!
 //! **Invariant:** a submission or a shared link contains guesses and designs, but no verdict. Each verdict is

@@ -1,11 +1,11 @@
-//! Formats times, counts, bytes, percentages and lists for people to read, on the page and in the command line.
+//! Formats times, counts, bytes, percentages and lists for people to read, on the page and on the command line.
 //!
-//! The suffix of a function's name gives its rounding: `_down`, `_up`, `_rounded` to the nearest, or `_exact`. Times
-//! are passed in microseconds, and shares in thousandths. A plain space precedes a unit, and [`THIN_SPACE`] separates
+//! A function's suffix shows how it rounds: `_down`, `_up`, `_rounded` to the nearest, or `_exact`. Times
+//! are passed in microseconds, and ratios in thousandths. A plain space precedes a unit, and [`THIN_SPACE`] separates
 //! the thousands.
 //!
-//! **Invariant:** no output of this crate is parsed by a program. Links, files, traces and Kafka's tools have their own
-//! formats.
+//! **Invariant:** this crate's output is never parsed by a program. Links, files, traces and Kafka's tools have their
+//! own formats.
 
 mod count;
 mod estimate;

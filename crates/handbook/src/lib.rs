@@ -1,6 +1,6 @@
 //! The [`handbook`], and the [`search`] over lessons, practice questions, glossary and handbook.
 //!
-//! **Invariant:** nothing here reads a file. The caller supplies the texts.
+//! **Invariant:** nothing here reads a file. The caller supplies the text.
 
 pub mod handbook;
 pub mod search;

@@ -1,10 +1,10 @@
 //! Invariants that must hold in every simulated cluster, and storms: random runs that try to break them.
 //!
-//! Each invariant has its own file in `invariant`. An invariant only reads, draws no random numbers, and states the
+//! Each invariant has its own file in `invariant`. An invariant is read-only, draws no random numbers, and states the
 //! settings under which it holds. The checker runs all of them after every step of a world. The engine does not know
 //! about the checks.
 //!
-//! The checker keeps a `history` of its own. Where Kafka gives no guarantee, a check is skipped with a [`Waiver`]. Each
+//! The checker keeps its own `history`. Where Kafka gives no guarantee, a check is skipped with a [`Waiver`]. Each
 //! waiver follows from the storm's settings and actions. `script.rs` explains how to add one for a new fault.
 
 mod checker;

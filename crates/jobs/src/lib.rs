@@ -1,4 +1,4 @@
-//! Jobs that play simulations without drawing them. The page sends the jobs to its Web Worker, which has no lesson
+//! Jobs that run simulations without drawing them. The page sends the jobs to its Web Worker, which has no lesson
 //! files of its own.
 
 use partitura_engine::base::Micros;

@@ -1,10 +1,10 @@
-//! The judge of a challenge. It simulates a design in each fault scenario and on each seed, and compares what the
+//! The challenge judge. It simulates a design in each fault scenario and on each seed, and compares what the
 //! source has sent with what has reached the databases.
 //!
 //! An [`Examination`] schedules [`TestRun`]s and collects their outcomes. An [`Examiner`] executes them. There is one
-//! for each worker of the page, or for each core on the command line.
+//! per worker in the browser, or one per core on the command line.
 //!
-//! **Invariant:** only the run decides. The settings of a design are read only to explain a violation and to price the
+//! **Invariant:** only the run decides. A design's settings are read only to explain a violation and to price the
 //! design.
 
 mod arrivals;

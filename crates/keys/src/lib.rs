@@ -1,14 +1,14 @@
-//! Shows what a user's own keys would do on Kafka. The crate reads keys from a file, finds their partitions, and
-//! compares changes of the keys or of the number of partitions. It has no I/O, no clock and no browser code, so that
-//! the page and the command line can both use it.
+//! Shows how a user's own keys would behave on Kafka. The crate reads keys from a file, finds their partitions, and
+//! compares the effects of changing the keys or the partition count. It has no I/O, no clock and no browser code, so
+//! that the page and the command line can both use it.
 //!
 //! [`detect()`] guesses a [`Layout`] from the first bytes of a file. An [`Importer`] reads the file in chunks of any
-//! size and returns an [`Import`]: the [`Keys`] with their weights, and the bad rows with the reasons. [`check()`]
-//! refuses it if the layout does not explain the file, and [`SampleBias`] warns if the file is no fair sample. From the
-//! keys follow the [`Shares`] of the partitions, the keys that would be [`Moved`] with another number of partitions, the
-//! effect of [`Salted`] keys, and a [`Workload`] for a run.
+//! size and returns an [`Import`]: the [`Keys`] with their weights, and the bad rows with their errors. [`check()`]
+//! rejects the import if the layout does not fit the file, and [`SampleBias`] warns if the file is not a representative
+//! sample. The keys determine the partitions' [`Shares`], which keys would be [`Moved`] if the partition count changed,
+//! the effect of [`Salted`] keys, and a [`Workload`] for a run.
 //!
-//! Weights are integers in millionths, and ratios are in thousandths, so that each platform computes the same digits.
+//! Weights are integers in millionths, and ratios are in thousandths, so results are identical on every platform.
 
 mod byte_skew;
 mod charset;

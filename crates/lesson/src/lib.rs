@@ -1,8 +1,8 @@
-//! Lessons as data. A [`Scenario`] has the initial setup of a run, the events in it, and the [`Step`]s that explain it.
+//! Lessons as data. A [`Scenario`] holds a run's initial setup, its events, and the [`Step`]s that explain it.
 //! All scenarios use one file format, described in `docs/reference/scenarios.md`. A [`Draft`] is a file in the editor.
 //!
-//! **Invariant:** an invalid file is rejected with all of its mistakes, each with line and column, and no file can
-//! cause a panic.
+//! **Invariant:** an invalid file is rejected with a list of all its errors, each with a line and column, and no file
+//! can cause a panic.
 
 mod ask;
 mod basis;

@@ -1,12 +1,13 @@
-//! A run: a scenario, a seed, changed settings, the actions of the user, and the world that results from them. The page
+//! A run: a scenario, a seed, changed settings, the user's actions, and the resulting world. The page
 //! and the command line both use this crate.
 //!
-//! - A [`Plan`] is what a run is made from, and a [`link`] is a plan as text.
+//! - A [`Plan`] defines a run, and a [`link`] is a plan as text.
 //! - A [`Run`] plays a plan. Its [`projections`] keep data about events that the trace has dropped, and [`symptom`]
-//!   says what is wrong now.
-//! - A [`playback`] holds one run or two, with speed, lesson step and undo. It carries out each [`intent`] of the user.
-//! - [`why`] finds the causes of an event, and [`export`] writes a run as a file.
-//! - A [`journal`] has the inputs of a run with real clients, and a [`live`] run follows a growing journal.
+//!   detects current problems.
+//! - A [`playback`] holds one or two runs, plus the speed, lesson step and undo history. It carries out each user
+//!   [`intent`].
+//! - [`why`] finds the causes of an event, and [`export`] writes a run to a file.
+//! - A [`journal`] records the inputs to a run with real clients, and a [`live`] run follows a growing journal.
 //! - A [`handout`] shares a run with a class of students.
 //!
 //! **Invariant:** nothing here depends on a browser or reads the wall clock. The same plan gives the same run.

@@ -1,5 +1,5 @@
 //! The view model of a run, as plain data: rows, rectangles and labels. Each of the [`views`] has a module named after
-//! its title on the screen. Most of them make a [`drawing`]. The app turns the others into tables.
+//! its on-screen title. Most produce a [`drawing`]. The app turns the others into tables.
 //!
 //! **Invariant:** nothing here depends on a browser, or decides anything about Kafka.
 

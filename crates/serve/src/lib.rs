@@ -7,13 +7,13 @@
 //! ```
 //!
 //! - The [`Gateway`] translates between Kafka's bytes and the engine's requests. It has no socket and no clock.
-//! - `api` has the translation of each request, and `records` that of record batches.
-//! - `security` has the users and the exchange of SASL.
-//! - [`serve`] adds the ports, TLS, the wall clock, the HTTP API and the command under test. A [`TestCluster`] is the
-//!   same in the process of a Rust test.
+//! - `api` translates each request, and `records` translates record batches.
+//! - `security` handles users and the SASL exchange.
+//! - [`serve`] adds the ports, TLS, the wall clock, the HTTP API and the command under test. A [`TestCluster`] does the
+//!   same in-process for Rust tests.
 //!
-//! **Invariant:** the brokers of the engine decide. The gateway refuses only what is wrong with the bytes or the form
-//! of a request, a name that it cannot translate, and what is beyond its [`ServeLimits`].
+//! **Invariant:** the engine's brokers make the decisions. The gateway rejects only invalid bytes, malformed requests,
+//! names it cannot translate, and anything that exceeds its [`ServeLimits`].
 
 mod api;
 mod error;

@@ -1,4 +1,4 @@
-//! The project's own commands. `cargo xtask --help` lists them.
+//! Development tasks. `cargo xtask --help` lists them.
 
 mod apt;
 mod bench;
@@ -44,12 +44,12 @@ cargo xtask serve [--port N] [--release] [--open]
                      build the app, serve it, and reload the page on every change; options go to `trunk serve`
 cargo xtask build    the production build in dist/, with the offline copy and the single file; prints its size
 cargo xtask install [OPTION…]
-                     build the program `partitura` with the page inside it; options go to `cargo install`
+                     build the `partitura` binary with the page embedded; options go to `cargo install`
 cargo xtask release [page | program | checksums]
                      build the release files in target/release-files
 cargo xtask test     the native tests and the smoke tests in Chromium, with a sample of each long sweep
 cargo xtask test changed [COMMIT]
-                     the tests that your changes can affect: those that are not pushed, or those since COMMIT
+                     the tests affected by your unpushed changes, or by changes since COMMIT
 cargo xtask test FILTER
                      the native tests and the browser tests whose names contain FILTER
 cargo xtask test all | rest
@@ -61,20 +61,20 @@ cargo xtask test browsers
 cargo xtask test clients [NAME…]
                      `partitura serve` with Java, Kafka's tools, librdkafka, Go and Spring
 cargo xtask test suites [--all] [NAME…]
-                     `partitura serve` under the test suites of franz-go, sarama and kafka-go, beside a real Kafka
+                     `partitura serve` under the test suites of franz-go, sarama and kafka-go, alongside real Kafka
 cargo xtask test kafka [--record] [--reuse] [LESSON | FILE | LINK]…
                      play scenarios on real Kafka and in the engine, and compare them; --record saves the results for
-                     the tests, and --reuse evaluates the last real run again
+                     the tests, and --reuse re-evaluates the last real run
 cargo xtask monkey [SEED [ACTIONS | MINUTESm | steps]]
-                     random clicks and keys on the built page, or a look at every step of every lesson
+                     click and type at random on the built page, or open every step of every lesson
 cargo xtask bench    all benchmarks: native, and wasm in Chromium; `bench DIST` compares with another build
 cargo xtask bench program [PROGRAM]
-                     only the instructions and the processor time of `partitura`, compared with another binary
+                     only the instruction count and CPU time of `partitura`, compared with another binary
 cargo xtask mutants [COUNT [SAMPLE]]
-                     change the simulated Kafka in 60 places, one at a time, and see which changes the storms notice
+                     mutate the simulated Kafka in 60 places, one at a time, and see which mutants the storms catch
 cargo xtask gallery [LESSON…]
-                     the pictures of all steps on one page, without a browser
-cargo xtask picture  make the animated picture of the README from the built page
+                     render every step on one page, without a browser
+cargo xtask picture  regenerate the README's diagrams and animation
 cargo xtask format   format the Rust code with rustfmt, and the JavaScript with Biome
 cargo xtask lint     check formatting, lints and dependency licences
 
@@ -82,7 +82,7 @@ Environment:
   CHROMIUM       a browser to use instead of the one on the PATH
   PARTITURA_BUILD=production
                  makes `test` run its smoke tests on the production build, and `test rest` leave them out
-  PARTITURA_URL  where the built site will be, for its sitemap and the previews of its links
+  PARTITURA_URL  where the built site will be hosted, for the sitemap and link previews
   UPDATE=1       rewrites the expected output of snapshot tests";
 
 /// The result of a step of an xtask command. `Err` holds one sentence that tells the developer what to do.

@@ -15,20 +15,20 @@ Examples:
   partitura hash --partitions 12 --as long 42
   partitura hash --partitions 6 --clients user-2
 
-With --clients --json the array has an object for each key and each client in each of its settings:
-  key                    the key, as it was written
+With --clients --json, the output is an array with one object per key, client and client setting:
+  key                    the key, as given
   client, version        the library
-  language               what it is for
+  language               the library's language
   setting                how its partitioner is chosen
-  default                whether that is what it does unless told otherwise
-  partition              where it puts the key; null if the key has no partition of its own
+  default                whether this is the client's default
+  partition              the key's partition; null if it has no fixed partition
   algorithm              how it hashes keys
-  agrees_with_java       whether it puts every key where Java's client does, with that number of partitions
-  agrees_with_java_when  with which numbers of partitions it does: always, power-of-two, up-to-2 or only-1
-  to_agree_with_java     the setting that makes it agree; null if it has none, or needs none
+  agrees_with_java       whether it matches the Java client for every key at this partition count
+  agrees_with_java_when  the partition counts at which it matches: always, power-of-two, up-to-2 or only-1
+  to_agree_with_java     the setting that makes it agree; null if there is none or none is needed
   without_key            where it puts records without a key
-  partition_without_key  their partition, if all have the same; else null
-  partitioner_class      the name under which partitura run knows it: --set partitioner.class=NAME";
+  partition_without_key  the partition for those records if they all share one; otherwise null
+  partitioner_class      the name to pass to partitura run: --set partitioner.class=NAME";
 
 /// The partition that a client chooses for a key.
 #[derive(Debug, Serialize)]

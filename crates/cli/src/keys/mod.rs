@@ -53,40 +53,45 @@ Examples:
   partitura keys events.jsonl --key user.id --timestamp ts --salt 8 --top 3
   partitura keys orders.txt --format 'Topic %t [%p] at offset %o: key %k: %s' --as long
 
-A few unreadable rows (one, or up to 1 %) are listed and skipped. Exit status: 0 for an answer, 2 if the file is refused.";
+A few unreadable rows (one, or up to 1 %) are listed and skipped.
+Exit status: 0 on success, 2 if the file is rejected.";
 
 const JSON: &str = "
 
-The object of --json. Weights are numbers as in the file; a share_permille is a part of all keys' weight, in thousandths.
+Fields in the --json output.
+Weights use the file's units; share_permille is a share of the total key weight, in thousandths.
   top                   the heaviest keys: key (as in the file), rows, weight, share_permille, partition (computed),
                         partitions_in_file (at most 3), and partition_then if --partitions has a second number
-  keys, rows            how many different keys, and how many records
-  rows_without_key      records without a key; they are in no computed share
-  records_per_second    by the times in the file; null without times (rows_per_s: the same in whole records)
-  partitions            how many partitions were computed with
-  now                   the shares of the partitions: those in the file if it has partitions, and else as in computed
-  in_file               what the partitions in the file show, in sentences; empty if it has none
-  large_key             a sentence about a key with far more of the bytes than of the records; else null
-  keys_in_several       how many keys are in more than one partition of the file
-  partitioner           the partitioner that was computed with; partitioner_source is chosen, recognised or assumed
+  keys, rows            the number of distinct keys and the number of records
+  rows_without_key      records without a key; excluded from all computed shares
+  records_per_second    based on the file's timestamps; null if it has none (rows_per_s: the same as an integer)
+  partitions            the partition count used in the calculation
+  now                   each partition's share: from the file if it lists partitions, otherwise the same as computed
+  in_file               sentences describing the partitions in the file; empty if it has none
+  large_key             a note on a key whose share of bytes far exceeds its share of records; otherwise null
+  keys_in_several       how many keys appear in more than one partition in the file
+  partitioner           the partitioner used; partitioner_source is chosen, recognised or assumed
   computed, then, salted
-                        the shares with that partitioner: as the topic is, with the second number of --partitions, with --salt
-  hottest, clients      the heaviest key; how many keys other clients put elsewhere than Java's
-  placed_by             whose rule put the records into the partitions that the file has: murmur2 (Java), consistent_random
-                        (librdkafka), …; null without partitions in the file, and when no rule is clear
-  placed_partitions     with how many partitions that was found out
-  placed                the same in a sentence, with what it means if no rule fits
-  sample_warning        why the file may not represent the topic, and the command for a fair sample; else null
-  ask                   a question, if two readings of the file are about as likely; else null
-  assumed, alternative  what was assumed about the file, and the arguments for the other reading; null if nothing was
+                        the shares under that partitioner: for the current topic, for the second --partitions count,
+                        and with --salt
+  hottest, clients      the heaviest key; how many keys other clients place differently from the Java client
+  placed_by             the partitioner that explains the file's partitions: murmur2 (Java), consistent_random
+                        (librdkafka), …; null if the file lists no partitions or there is no clear match
+  placed_partitions     the partition count used to find that match
+  placed                the same result as a sentence, with an explanation if no partitioner matches
+  sample_warning        why the file may not be representative of the topic, and a command to take an unbiased sample;
+                        otherwise null
+  ask                   a question if the file has two similarly likely interpretations; otherwise null
+  assumed, alternative  assumptions about the file, and the arguments that select the other interpretation;
+                        null if nothing was assumed
   format, pattern, has_header, charset, key_field, key_encoding, weight_field, timestamp_field, partition_field
                         how the file was read
-  unused_columns        the columns of a table that have no part in the answer
-  first_records         the first three records: line, text, and the key, partition and weight read from it
-  schema_ids, schema    the ids of the schemas with which the keys were written, and what a new one does
+  unused_columns        table columns that do not affect the result
+  first_records         the first three records: line, text, and the key, partition and weight parsed from each
+  schema_ids, schema    the schema IDs the keys were written with, and the effect of a new schema
   bad_rows, bad, bad_shown, blank_lines, notices, more_lines
-                        rows that could not be read, by reason and the first of them; lines that are none: empty ones, what a
-                        tool says about itself, and lines that go on with a value";
+                        unreadable rows (grouped by reason, with the first few shown), and lines that are not records:
+                        blank lines, tool messages and continuations of multi-line values";
 
 /// The number of partitions of a topic now, and the number after a change.
 #[derive(Clone, Copy, Debug)]
