@@ -176,6 +176,26 @@ test("a dropped file is read with the selected column, and its bad rows are show
   await expect(id(page, "keys-top").locator("tr").filter({ hasText: "ad-2" })).toContainText("50");
 });
 
+test("keys that look like several columns are refused until the user confirms them", async ({ page }) => {
+  await open(page, view);
+  await id(page, "keys-own").click();
+  await choose(page, "dump.txt", Array.from({ length: 300 }, (_, n) => `user-${n % 7}:paid ${n}`).join("\n"));
+  await expect(id(page, "keys-problem")).toContainText("line 1 looks like several columns");
+  await expect(id(page, "keys-first")).toContainText("key “user-0:paid 0”");
+  await expect(id(page, "keys-view")).toContainText("There are no keys to check yet.");
+  await id(page, "keys-confirm").click();
+  await expect(id(page, "keys-problem")).toHaveCount(0);
+  await expect(id(page, "keys-summary")).toContainText("300 rows");
+});
+
+test("a dump that misses most partitions gets a warning", async ({ page }) => {
+  await open(page, view);
+  await id(page, "keys-own").click();
+  const dump = new URL("../../crates/keys/tests/files/first-records-only.txt", import.meta.url);
+  await choose(page, "dump.txt", await readFile(dump));
+  await expect(id(page, "keys-bias")).toContainText("missing 10 partitions");
+});
+
 test("a file without text or without rows is refused, and the page still works", async ({ page }) => {
   await open(page, view);
   await id(page, "keys-own").click();

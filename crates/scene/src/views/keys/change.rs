@@ -67,7 +67,7 @@ pub fn change(keys: &Keys, from: u32, to: u32, tile: &dyn Fn(KeyIndex, usize) ->
         load_part: part(moved.weight_permille, moved.tally.weight > 0),
         more: moved.keys - rows.len() as u64,
         rows,
-        breaks: breaks(moved.keys, from, to),
+        breaks: breaks(moved.keys, all, from, to),
         why: (moved.expected_permille > 0).then(|| {
             let expected = percent_exact(u64::from(moved.expected_permille));
             if moved.only_into_new() {
@@ -85,12 +85,15 @@ pub fn change(keys: &Keys, from: u32, to: u32, tile: &dyn Fn(KeyIndex, usize) ->
     }
 }
 
-fn breaks(moved: u64, from: u32, to: u32) -> String {
+fn breaks(moved: u64, all: u64, from: u32, to: u32) -> String {
     if from == to {
         return "Nothing changes.".to_owned();
     }
     if to < from {
         return format!("Kafka cannot remove partitions. For {to}, create a new topic and write all records again.");
+    }
+    if all == 0 {
+        return "There are no keys to check yet.".to_owned();
     }
     if moved == 0 {
         return "No key moves, so all of them stay in order.".to_owned();
