@@ -13,26 +13,10 @@ pub(super) fn describe(model: &FlowModel) -> String {
     let kind = if model.is_shared { "share group" } else { "group" };
     sentences.push(format!(
         "Records flow through {partitions} of {} to the {kind} {}.",
-        model.topic, model.group.0
+        model.topic, model.group_name
     ));
-    let rate = |source: &&FlowSource| source.bands.iter().map(|band| band.per_s).sum::<f64>();
-    let keys = model.sources.iter().filter(|source| source.subject.is_some());
-    if let Some(source) = keys
-        .max_by(|a, b| rate(a).total_cmp(&rate(b)))
-        .filter(|source| rate(source) > 0.0)
-    {
-        let mut lanes: Vec<usize> = source.bands.iter().map(|band| band.lane).collect();
-        lanes.dedup();
-        let to = match lanes[..] {
-            [only] => lane_name(&model.lanes[only]),
-            _ => counted(lanes.len() as u64, "partition"),
-        };
-        sentences.push(format!(
-            "The busiest key is {}: {} go to {to}.",
-            source.name,
-            rate_text(rate(&source))
-        ));
-    }
+    sentences.extend(busiest_key(model));
+
     for typed in &model.typed {
         sentences.push(format!("The key {} goes to P{}.", typed.text, typed.record.partition));
     }
@@ -47,51 +31,65 @@ pub(super) fn describe(model: &FlowModel) -> String {
             moved.join(", ")
         ));
     }
-    sentences.push(
-        match model
-            .lanes
-            .iter()
-            .max_by_key(|lane| lane.waiting)
-            .filter(|lane| lane.waiting > 0)
-        {
-            Some(lane) => format!(
-                "The highest lag is in {}: {}.",
-                lane_name(lane),
-                counted(lane.waiting, "record")
-            ),
-            None => "No record waits for a consumer.".to_owned(),
-        },
-    );
+
+    let slowest = model.lanes.iter().max_by_key(|lane| lane.waiting);
+    sentences.push(match slowest {
+        Some(lane) if lane.waiting > 0 => format!(
+            "The highest lag is in {}: {}.",
+            lane_name(lane),
+            counted(lane.waiting, "record")
+        ),
+        _ => "No record waits for a consumer.".to_owned(),
+    });
     let side_lanes = model.side_lanes.iter().filter(|lane| lane.waiting > 0);
     sentences.extend(side_lanes.map(|lane| side_lane_text(lane) + "."));
-    match &model.tail {
-        Some(FlowOutput::Sum(sum)) if sum.sent.is_some() => {
+    sentences.extend(output_text(model));
+    sentences.join(" ")
+}
+
+fn busiest_key(model: &FlowModel) -> Option<String> {
+    let rate = |source: &&FlowSource| source.bands.iter().map(|band| band.per_s).sum::<f64>();
+    let keys = model.sources.iter().filter(|source| source.subject.is_some());
+    let source = keys
+        .max_by(|a, b| rate(a).total_cmp(&rate(b)))
+        .filter(|source| rate(source) > 0.0)?;
+
+    let mut lanes: Vec<usize> = source.bands.iter().map(|band| band.lane).collect();
+    lanes.dedup();
+    let to = match lanes[..] {
+        [only] => lane_name(&model.lanes[only]),
+        _ => counted(lanes.len() as u64, "partition"),
+    };
+    Some(format!(
+        "The busiest key is {}: {} go to {to}.",
+        source.name,
+        rate_text(rate(&source))
+    ))
+}
+
+fn output_text(model: &FlowModel) -> Option<String> {
+    Some(match model.tail.as_ref()? {
+        FlowOutput::Sum(sum) if sum.sent.is_some() => {
             let counts = counted(sum.counts.len() as u64, "consumer");
-            sentences.push(format!(
+            format!(
                 "The counts of {counts} for {} add up to {}.",
                 sum.name,
                 grouped(sum.total)
-            ));
+            )
         }
-        Some(FlowOutput::Database(database)) => {
-            let [stored, twice, ignored] = [
-                database.effects.applied,
-                database.effects.repeated,
-                database.effects.ignored,
-            ]
-            .map(grouped);
-            sentences.push(format!(
-                "The database has stored {stored} records, {twice} of them twice. It has ignored {ignored} duplicates."
-            ));
-        }
-        Some(FlowOutput::Service { is_down: true }) => sentences.push("The service that they call is down.".to_owned()),
-        Some(FlowOutput::Order(records)) if !records.is_empty() => {
+        FlowOutput::Database(database) => format!(
+            "The database has stored {} records, {} of them twice. It has ignored {} duplicates.",
+            grouped(database.effects.applied),
+            grouped(database.effects.repeated),
+            grouped(database.effects.ignored)
+        ),
+        FlowOutput::Service { is_down: true } => "The service that they call is down.".to_owned(),
+        FlowOutput::Order(records) if !records.is_empty() => {
             let names: Vec<String> = records.iter().map(|record| record_name(record, model)).collect();
-            sentences.push(format!("Read in this order: {}.", names.join("; ")));
+            format!("Read in this order: {}.", names.join("; "))
         }
-        _ => {}
-    }
-    sentences.join(" ")
+        _ => return None,
+    })
 }
 
 fn lane_name(lane: &FlowLane) -> String {

@@ -107,11 +107,14 @@ pub(super) fn chains(
             keys.map(|(subject, key)| (Some(subject), palette.text(key))).collect()
         }
     };
+
+    // There is space for two chains: two keys, or one key under two partitioners.
     let ignores_keys = world.topic().producer.partitioner_ignore_keys;
     let mut classes = partitioners(world, view);
     classes.retain(|class| !(ignores_keys && class.is_built_in()));
     classes.truncate(if keys.len() == 1 { 2 } else { 1 });
     let is_alone = keys.len() * classes.len() == 1;
+
     let partitions = computation::known_partitions(view);
     let mut chains = Vec::new();
     for (subject, key) in keys {
@@ -122,11 +125,14 @@ pub(super) fn chains(
             .filter_map(|class| boxes(class, name, key, partitions.into(), is_alone));
         chains.extend(all.map(|boxes| HashChain { colour, boxes }));
     }
+
     if usize::from(partitions) < view.partitions.len() {
         for modulo in chains.iter_mut().filter_map(|chain| chain.boxes.last_mut()) {
             modulo.step += ", stale metadata";
         }
     }
+
+    // Without a hash, show the rule that picks the partition instead.
     if chains.is_empty()
         && let [rule, result] = &computation::lines(world, view, None)[..]
     {
@@ -153,7 +159,7 @@ pub(super) fn conceal(chain: &mut HashChain) {
 fn highlighted_keys(highlights: &FlowHighlights, sources: &[FlowSource]) -> Vec<(KeyId, KeyId)> {
     /// How long each key of a subject with several keys is shown, in wall-clock time.
     const EACH_MS: f64 = 2_500.0;
-    let whole = |subject, key| match key {
+    let hashed_key = |subject, key| match key {
         RouteKey::Own => Some((subject, subject)),
         RouteKey::Part(key) => Some((subject, key)),
         RouteKey::Many | RouteKey::None => None,
@@ -164,24 +170,27 @@ fn highlighted_keys(highlights: &FlowHighlights, sources: &[FlowSource]) -> Vec<
         record.handled.is_none() || bands.any(|band| (band.id.source, band.id.key) == (Some(record.id.0), record.key))
     };
     let named = highlights.named.iter().filter(has_band);
-    let mut named: Vec<(KeyId, KeyId)> = named.filter_map(|record| whole(record.id.0, record.key)).collect();
+    let mut named: Vec<(KeyId, KeyId)> = named.filter_map(|record| hashed_key(record.id.0, record.key)).collect();
     named.dedup();
     named.truncate(2);
     if !named.is_empty() {
         return named;
     }
-    let own = sources.iter().filter(|source| source.subject.is_some());
-    let highlighted = own
+
+    let keyed = sources.iter().filter(|source| source.subject.is_some());
+    let highlighted = keyed
         .clone()
         .find(|source| source.subject == highlights.keys.first().copied());
     // Subject ids are ordered by frequency, most frequent first.
-    let Some(source) = highlighted.or_else(|| own.min_by_key(|source| source.subject)) else {
+    let Some(source) = highlighted.or_else(|| keyed.min_by_key(|source| source.subject)) else {
         return Vec::new();
     };
+
+    // A salted subject shows its salted keys in turn.
     let keys = source
         .bands
         .iter()
-        .filter_map(|band| whole(source.subject?, band.id.key));
+        .filter_map(|band| hashed_key(source.subject?, band.id.key));
     let mut keys: Vec<(KeyId, KeyId)> = keys.collect();
     if keys.iter().any(|(subject, key)| subject != key) {
         keys.retain(|(subject, key)| subject != key);
@@ -189,6 +198,7 @@ fn highlighted_keys(highlights: &FlowHighlights, sources: &[FlowSource]) -> Vec<
     if source.bands.is_empty() {
         keys.extend(source.subject.map(|subject| (subject, subject)));
     }
+
     let turn = (highlights.age_ms(0) / EACH_MS) as usize;
     keys.get(turn % keys.len().max(1)).copied().into_iter().collect()
 }
@@ -207,6 +217,7 @@ fn boxes(
     let partition = rule.partition(part, Some(partitions).filter(|count| *count > 0)?)?;
     let origin = subject.map_or_else(|| "key".to_owned(), |name| format!("key for {}", shortened(name, 10)));
     let mut boxes = vec![HashBox::new(origin, format!("\"{}\"", shortened(key, MAX_LETTERS)))];
+
     let hash = rule.algorithm.hash(part);
     if with_inner && rule.algorithm == Algorithm::Murmur2 {
         let steps = Murmur2Steps::new(part, partitions);
@@ -219,6 +230,7 @@ fn boxes(
         }
         boxes.push(HashBox::word("final mix", hash));
     }
+
     boxes.push(match rule.algorithm {
         // The modulo is taken of the whole SHA-1 hash, whose 49 digits would not help the reader.
         Algorithm::Sha1 => HashBox::new(rule.algorithm.name(), "160 bits"),

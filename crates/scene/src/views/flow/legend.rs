@@ -14,6 +14,7 @@ pub(in crate::views) fn legend() -> Vec<LegendEntry> {
         }
         .shapes()
     };
+
     let band = vec![
         key.fill().faded(0.5).rect(Rect::new(2.0, 9.0, 70.0, 18.0), 0.0),
         key.fill().circle(at(22.0), 3.2),
@@ -26,6 +27,7 @@ pub(in crate::views) fn legend() -> Vec<LegendEntry> {
             .into_iter()
             .chain(commit_mark(56.0, (6.0, 33.0))),
     );
+
     entries([
         (
             tile(RecordLook::Plain, None),

@@ -35,7 +35,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
     }
     sheet.has_own_marks = true;
     let drawing = &mut sheet.drawing;
-    drawing.size = (model.columns.size.0, model.columns.size.1 + model.hash_height);
+    drawing.size = (model.columns.width, model.columns.height + model.hash_height);
     drawing.targets = scene.mark_bounds();
     (drawing.layers, drawing.hints) = (take(&mut scene.layers), take(&mut scene.hints));
     (drawing.labels, drawing.hotspots) = (take(&mut scene.labels), take(&mut scene.things));

@@ -6,14 +6,17 @@ use partitura_draw::{Point, Tile, on_curve};
 use partitura_engine::base::{KeyId, NodeId};
 use partitura_run::projections::traffic::RouteKey;
 
+/// How far a record moves straight into its lane.
+const ENTRY_DEPTH: f64 = 16.0;
+
 const STEPS: u8 = 14;
 
 impl FlowScene {
     /// Returns the band that carries a record. If no band has its key, falls back to any band from its subject to its
     /// lane.
     pub(super) fn band_of(&self, subject: Option<KeyId>, key: Option<RouteKey>, partition: u16) -> Option<&PlacedBand> {
-        let own = self.lanes.iter().position(|lane| lane.partition == Some(partition));
-        let lane = own.or_else(|| self.lanes.iter().position(|lane| lane.partition.is_none()))?;
+        let dedicated = self.lanes.iter().position(|lane| lane.partition == Some(partition));
+        let lane = dedicated.or_else(|| self.lanes.iter().position(|lane| lane.partition.is_none()))?;
         let has_row = self.model.sources.iter().any(|source| source.subject == subject);
         let source = subject.filter(|_| has_row);
         let mut bands = self
@@ -39,6 +42,8 @@ impl FlowScene {
             .into_iter()
             .chain(self.side_lanes.iter().map(|lane| lane.station));
         let mut at = starts.find(|station| station.stop() == from);
+
+        // A record can pass several stations between two frames. Each leg below moves `at` on by one.
         let lane = self.lane(record.partition).map(|lane| lane.rect);
         let mut way = Vec::new();
         if at == Some(Station::Source) {
@@ -55,16 +60,19 @@ impl FlowScene {
             way.extend(points.filter(|point| to != Station::Producer || point.x < tile.rect.x));
             at = Some(Station::Producer);
         }
+
         if at == Some(Station::Producer) && at != Some(to) {
-            way.extend(lane.map(|lane| Point::new(lane.x + 16.0, lane.centre().y)));
+            way.extend(lane.map(|lane| Point::new(lane.x + ENTRY_DEPTH, lane.centre().y)));
             at = Some(Station::Lane);
         }
+
         if at == Some(Station::Dead) && at != Some(to) {
             let retry = self.redrive_lane();
             let goal = retry.map(|retry| retry.rect).or(lane);
             way.extend(goal.into_iter().flat_map(|goal| self.redrive_path(goal.centre().y)));
             at = Some(retry.map_or(Station::Lane, |retry| retry.station));
         }
+
         if at == Some(Station::Lane)
             && !matches!(to, Station::Lane | Station::Producer)
             && let Some(node) = self.reader(record)
@@ -77,20 +85,21 @@ impl FlowScene {
             way.extend(ends.flat_map(|[from, to]| (0..=6).map(move |step| on_curve(from, to, f64::from(step) / 6.0))));
             way.extend(self.card(node).map(|card| card.layout().dial().0));
         }
+
         let side_lane = |station| self.side_lanes.iter().find(|lane| lane.station == station);
-        if let Some(card) = at
-            .and_then(side_lane)
-            .and_then(|lane| lane.card)
-            .filter(|_| at != Some(to))
-        {
+        if at == Some(to) {
+            return way;
+        }
+        if let Some(card) = at.and_then(side_lane).and_then(|lane| lane.card) {
             way.push(card.layout().dial().0);
         }
-        if let Some(lane) = side_lane(to).filter(|_| at != Some(to)) {
+        if let Some(lane) = side_lane(to) {
             let exit = way.last().map(|last| Point::new(lane.chute[0].x, last.y));
             way.extend(exit.into_iter().chain(lane.chute));
         }
+
         if let Station::Listed(node) = to
-            && let Some(card) = self.card(node).filter(|_| at != Some(to))
+            && let Some(card) = self.card(node)
         {
             way.push(Point::new(card.rect.right(), card.rect.centre().y));
         }

@@ -22,8 +22,8 @@ impl FlowScene {
         let count = grouped(backlog);
         if !self.model.has_keys {
             // The pile sits on top of the producers' symbol.
-            let foot = (columns.rows.0 + columns.rows.1) / 2.0 - if columns.is_narrow { 26.0 } else { 58.0 };
-            let height = share * (foot - columns.rows.0 - 30.0).max(5.0);
+            let foot = columns.centre_y() - if columns.is_narrow { 26.0 } else { 58.0 };
+            let height = share * (foot - columns.top - 30.0).max(5.0);
             let width = columns.source - columns.keys - 8.0;
             let mut rows = PathData::default();
             for row in 0..(height / 5.0).ceil() as usize {
@@ -38,7 +38,7 @@ impl FlowScene {
             };
             return [vec![ink.fill().path(rows)], labels].concat();
         }
-        let space = columns.lane.0 - 12.0 - columns.keys;
+        let space = columns.lane.left - 12.0 - columns.keys;
         let length = (space * share).max(2.0);
         let text = |text: String| text_at(columns.keys, columns.keys_bottom + 33.0, 12.0, text).strong();
 

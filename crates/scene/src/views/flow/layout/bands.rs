@@ -13,6 +13,46 @@ use crate::views::flow::record::{BandId, PlacedRecord};
 use partitura_draw::{Ink, Motion, PathData, Point, Rect, Shape, around, between, on_curve, symbols, text_at};
 use partitura_run::projections::traffic::RouteKey;
 
+// The chip with a key's letters.
+const WIDE_CHIP_WIDTH: f64 = 19.0;
+const CHIP_WIDTH: f64 = 17.0;
+const CHIP_HEIGHT: f64 = 16.0;
+const CHIP_FONT: f64 = 10.5;
+const CHIP_RADIUS: f64 = 4.0;
+const MAX_LETTERS_WIDTH: f64 = 21.0;
+const QUIET_CHIP_OPACITY: f64 = 0.7;
+const NAME_INDENT: f64 = 25.0;
+
+// The opacity of a band in each state.
+const HIGHLIGHTED_OPACITY: f64 = 0.62;
+const QUIET_OPACITY: f64 = 0.36;
+const PLAIN_OPACITY: f64 = 0.48;
+const IDLE_OPACITY: f64 = 0.12;
+const HIGHLIGHTED_MOVED_OPACITY: f64 = 0.85;
+const MOVED_OPACITY: f64 = 0.7;
+
+// A key's name, with its rate below it if the row or the band is large enough.
+const PITCH_FOR_RATE: f64 = 52.0;
+const WIDE_BAND: f64 = 34.0;
+const NAME_MARGIN: f64 = 8.0;
+const NAME_RISE: f64 = 8.0;
+const FONT: f64 = 12.0;
+const RATE_DROP: f64 = 9.0;
+
+// The bar at which the bands begin, and the producer symbol beside it.
+const BAR_WIDTH: f64 = 5.0;
+const MIN_BAR_HEIGHT: f64 = 7.0;
+const NARROW_PRODUCER_INSET: f64 = 12.0;
+const NARROW_PRODUCER_RADIUS: f64 = 6.5;
+const PRODUCER_RADIUS: f64 = 16.0;
+const PRODUCER_RISE: f64 = 38.0;
+
+const MAX_KEY_PITCH: f64 = 64.0;
+const SALT_GAP: f64 = 3.0;
+
+/// Salted bands have fanned out after this share of the way to the gate.
+const SPLIT_SHARE: f64 = 0.55;
+
 /// How long the band of a key takes to split, in wall-clock time. It is slow because salting is the main event of its
 /// lesson step.
 const SPLIT_MS: f64 = 2_000.0;
@@ -57,6 +97,15 @@ const ROW: f64 = 18.5;
 /// The distance between the bands of a salted key when each is labelled with its salt.
 const SALT_PITCH: f64 = 14.0;
 
+/// Where the bands of a key begin.
+#[derive(Clone, Copy)]
+struct KeyRow {
+    /// The centre line.
+    y: f64,
+    /// The total width of the bands.
+    width: f64,
+}
+
 impl FlowScene {
     pub(super) fn draw_bands(&mut self, rates: &[f64], motion: &mut Motion) {
         let model = self.model.clone();
@@ -67,7 +116,7 @@ impl FlowScene {
         let widths: Vec<&[f64]> = model.sources.iter().map(of_source).collect();
         let own_row = model.typed.iter().find(|typed| self.typed_band(typed).is_none());
 
-        let rows = (columns.rows.0, columns.keys_bottom);
+        let rows = (columns.top, columns.keys_bottom);
         let min_heights = |pitch: f64| {
             let heights = model.sources.iter().zip(&widths).map(move |(source, widths)| {
                 let height: f64 = widths.iter().map(|width| slot(source, *width, pitch)).sum();
@@ -81,7 +130,7 @@ impl FlowScene {
         };
         let has_space = !columns.is_narrow && min_heights(SALT_PITCH).iter().sum::<f64>() <= rows.1 - rows.0;
         let pitch = if has_space { SALT_PITCH } else { 0.0 };
-        let centres = spread(&min_heights(pitch), rows, 64.0);
+        let centres = spread(&min_heights(pitch), rows, MAX_KEY_PITCH);
         let (typed_y, centres) = centres.split_at(usize::from(own_row.is_some()));
 
         // The bands of a lane lie side by side, in the order of their sources.
@@ -99,7 +148,7 @@ impl FlowScene {
             let mover = FlowPartId::Source(source.subject);
             let first = self.bands.len();
             for (band, width) in source.bands.iter().zip(widths) {
-                let own = FlowPartId::Band(band.id);
+                let band_id = FlowPartId::Band(band.id);
                 let slot = slot(source, *width, pitch);
                 let end = filled[band.lane] + width / 2.0;
                 let lane = &self.lanes[band.lane];
@@ -108,16 +157,19 @@ impl FlowScene {
                 let sender_y = self.sender_y(lane.partition);
                 let start_y = sender_y.unwrap_or(start + width / 2.0);
                 let split_y = motion.ease_in_time(
-                    own,
+                    band_id,
                     "split",
                     (start_y, sender_y.unwrap_or(split + slot / 2.0)),
                     SPLIT_MS,
                 );
                 let points = [
-                    Point::new(columns.source, motion.ease(own, "start", start_y)),
-                    Point::new(columns.source + 0.55 * (columns.gate.0 - columns.source), split_y),
-                    Point::new(columns.gate.1, split_y),
-                    Point::new(columns.lane.0, end_y),
+                    Point::new(columns.source, motion.ease(band_id, "start", start_y)),
+                    Point::new(
+                        columns.source + SPLIT_SHARE * (columns.gate.left - columns.source),
+                        split_y,
+                    ),
+                    Point::new(columns.gate.right, split_y),
+                    Point::new(columns.lane.left, end_y),
                 ];
                 self.bands.push(PlacedBand {
                     id: Some(band.id),
@@ -136,7 +188,7 @@ impl FlowScene {
             let height = motion.ease(mover, "width", whole);
             self.draw_source(source, first);
             fronts.extend(match model.senders.is_empty() {
-                true => self.draw_key(source, first, Point::new(y, height), has_space),
+                true => self.draw_key(source, first, KeyRow { y, width: height }, has_space),
                 false => self.draw_senders(source),
             });
         }
@@ -179,10 +231,12 @@ impl FlowScene {
             if let Some(before) = band.moved_from.and_then(|partition| self.lane(partition)) {
                 left.add_curve(
                     placed.points[2],
-                    Point::new(self.columns.lane.0, before.rect.centre().y),
+                    Point::new(self.columns.lane.left, before.rect.centre().y),
                 );
             }
         }
+
+        // Bands fade while a highlighted or moved key needs the attention.
         let any_moved = self
             .model
             .sources
@@ -191,16 +245,24 @@ impl FlowScene {
             .any(|band| band.moved_from.is_some());
         let stands_out = !source.is_quiet && !self.model.highlights.keys.is_empty();
         let opacity = match (stands_out, source.is_quiet, any_moved) {
-            (true, ..) => 0.62,
-            (_, true, _) | (_, _, true) if ink != Ink::Edge => 0.36,
-            _ => 0.48,
+            (true, ..) => HIGHLIGHTED_OPACITY,
+            (_, true, _) | (_, _, true) if ink != Ink::Edge => QUIET_OPACITY,
+            _ => PLAIN_OPACITY,
         };
+
         let shapes = [
-            (ink.fill().faded(0.12), idle),
+            (ink.fill().faded(IDLE_OPACITY), idle),
             (ink.fill().faded(opacity), flowing),
             (ink.stroke(1.2).dashed().faded(0.7), dry),
             (ink.stroke(1.2).dashed().faded(0.8), left),
-            (ink.fill().faded(if stands_out { 0.85 } else { 0.7 }), moved),
+            (
+                ink.fill().faded(if stands_out {
+                    HIGHLIGHTED_MOVED_OPACITY
+                } else {
+                    MOVED_OPACITY
+                }),
+                moved,
+            ),
         ];
         let shapes = shapes.into_iter().filter(|(_, path)| !path.is_empty());
         let id = source.subject.map_or(0, |subject| subject.index() + 1);
@@ -210,12 +272,10 @@ impl FlowScene {
         );
     }
 
-    /// Draws a key at the start of its bands. `place.x` is the y of its centre line, and `place.y` the total width of
-    /// its bands.
-    fn draw_key(&mut self, source: &FlowSource, first: usize, y_and_width: Point, has_salts: bool) -> Vec<Shape> {
+    /// Draws a key at the start of its bands. `first` is the index of its first band.
+    fn draw_key(&mut self, source: &FlowSource, first: usize, row: KeyRow, has_salts: bool) -> Vec<Shape> {
         let columns = self.columns;
-        let y = y_and_width.x;
-        let width = y_and_width.y;
+        let KeyRow { y, width } = row;
         let ink = if source.subject.is_some() {
             Ink::Key(source.mark.colour)
         } else {
@@ -223,54 +283,44 @@ impl FlowScene {
         };
         let symptom = self.model.producers_symptom.as_ref().filter(|_| !self.model.has_keys);
         let bar = symptom.map_or(ink, |symptom| severity_ink(symptom.severity));
-        let mut shapes = vec![
-            bar.fill()
-                .rect(around(Point::new(columns.source - 2.0, y), 5.0, width.max(7.0)), 2.0),
-        ];
+        let mut shapes = vec![bar.fill().rect(
+            around(
+                Point::new(columns.source - 2.0, y),
+                BAR_WIDTH,
+                width.max(MIN_BAR_HEIGHT),
+            ),
+            2.0,
+        )];
         let mut x = columns.keys;
+
         // Without their keys, the producers are one source.
         if !self.model.has_keys {
             let (centre, radius) = match columns.is_narrow {
-                true => (Point::new(columns.source - 12.0, y), 6.5),
-                false => (Point::new(x + 16.0, y - 38.0), 16.0),
+                true => (
+                    Point::new(columns.source - NARROW_PRODUCER_INSET, y),
+                    NARROW_PRODUCER_RADIUS,
+                ),
+                false => (Point::new(x + PRODUCER_RADIUS, y - PRODUCER_RISE), PRODUCER_RADIUS),
             };
             shapes.extend(symbols::producer(centre, radius, symptom.map_or(Ink::Soft, |_| bar)));
             self.kept_clear.push(around(centre, 2.0 * radius, 2.0 * radius));
         }
         if source.subject.is_some() {
-            let chip = Rect::new(
-                x,
-                y - 8.0,
-                if source.mark.letters.chars().count() > 1 {
-                    19.0
-                } else {
-                    17.0
-                },
-                16.0,
-            );
-            let letters = text_at(chip.centre().x, y, 10.5, &source.mark.letters)
-                .strong()
-                .middle()
-                .fit(21.0);
-            shapes.extend([
-                ink.fill()
-                    .faded(if source.is_quiet { 0.7 } else { 1.0 })
-                    .rect(chip, 4.0),
-                Ink::OnKey.text(letters),
-            ]);
-            x += 25.0;
+            shapes.extend(key_chip(source, x, y));
+            x += NAME_INDENT;
         }
+
         let rate = rate_text(self.bands[first..].iter().map(|band| band.width).sum::<f64>() / self.width_per_rate);
         if !columns.is_narrow {
-            let has_space =
-                !self.model.is_lesson && self.model.sources.len() as f64 * 52.0 <= columns.keys_bottom - columns.rows.0;
-            let space = columns.source - 8.0 - x;
-            let is_wide = width >= 34.0 || !self.model.has_keys || has_space;
-            let is_strong = !source.is_quiet && (width >= 34.0 || !self.model.highlights.keys.is_empty());
-            let name = text_at(x, if is_wide { y - 8.0 } else { y }, 12.0, &source.name).strong_if(is_strong);
+            let has_space = !self.model.is_lesson
+                && self.model.sources.len() as f64 * PITCH_FOR_RATE <= columns.keys_bottom - columns.top;
+            let space = columns.source - NAME_MARGIN - x;
+            let is_wide = width >= WIDE_BAND || !self.model.has_keys || has_space;
+            let is_strong = !source.is_quiet && (width >= WIDE_BAND || !self.model.highlights.keys.is_empty());
+            let name = text_at(x, if is_wide { y - NAME_RISE } else { y }, FONT, &source.name).strong_if(is_strong);
             let others: Vec<&str> = self.model.sources.iter().map(|other| &*other.name).collect();
             shapes.push(if is_strong { Ink::Text } else { Ink::Soft }.text(name.fit_among(space, &others)));
-            shapes.extend(is_wide.then(|| Ink::Soft.text(text_at(x, y + 9.0, 12.0, &rate).fit(space))));
+            shapes.extend(is_wide.then(|| Ink::Soft.text(text_at(x, y + RATE_DROP, FONT, &rate).fit(space))));
         }
         if has_salts && !source.is_quiet {
             shapes.extend(self.suffixes(source, &self.bands[first..], y));
@@ -278,14 +328,22 @@ impl FlowScene {
         if let ([band], false) = (&source.bands[..], columns.is_narrow)
             && let (Some(from), Some(to)) = (band.moved_from, self.model.lanes[band.lane].partition)
         {
-            shapes.extend(pill(columns.gate.0 - 4.0, y, &format!("P{from}→P{to}"), ink));
+            shapes.extend(pill(columns.gate.left - 4.0, y, &format!("P{from}→P{to}"), ink));
         }
+
+        self.add_key_hotspot(source, row, &rate);
+        shapes
+    }
+
+    fn add_key_hotspot(&mut self, source: &FlowSource, KeyRow { y, width }: KeyRow, rate: &str) {
+        let columns = self.columns;
         let rect = Rect::new(
             columns.keys - 3.0,
             y - width.max(ROW) / 2.0,
             columns.source - columns.keys + 6.0,
             width.max(ROW),
         );
+
         let lanes = source
             .bands
             .iter()
@@ -302,7 +360,6 @@ impl FlowScene {
             None => ("producers".to_owned(), Click::on(Target::Producers)),
         };
         self.add_hotspot(id, target, rect, format!("{}: {rate}{to}", source.name), None);
-        shapes
     }
 
     /// Draws a typed key's route to its lane: along its existing band, or along a line of its own that begins at `y`.
@@ -316,15 +373,15 @@ impl FlowScene {
             return Vec::new();
         };
         let rect = self.lanes[lane].rect;
-        let tile = self.lanes[lane].tile;
+        let tile = self.lanes[lane].tile_size();
         let points = match (self.typed_band(typed), y) {
             (Some(index), _) => self.bands[index].points,
             (None, y) => {
-                let at = |x| Point::new(x, y.unwrap_or(columns.rows.0));
+                let at = |x| Point::new(x, y.unwrap_or(columns.top));
                 [
                     at(columns.source),
-                    at(columns.gate.0),
-                    at(columns.gate.1),
+                    at(columns.gate.left),
+                    at(columns.gate.right),
                     Point::new(rect.x, rect.centre().y),
                 ]
             }
@@ -342,8 +399,8 @@ impl FlowScene {
 
         self.bands.push(band);
         let mut tile = PlacedRecord::new(&typed.record, rect.centre(), tile);
-        tile.rect.x = self.lanes[lane].pile_range.0 + 4.0;
-        self.lanes[lane].free.0 = tile.rect.right() + 6.0;
+        tile.rect.x = self.lanes[lane].pile_range.left + 4.0;
+        self.lanes[lane].free.left = tile.rect.right() + 6.0;
         self.add_tiles(vec![tile]);
         shapes
     }
@@ -369,6 +426,25 @@ fn slot(source: &FlowSource, width: f64, pitch: f64) -> f64 {
     match (is_salted, source.is_quiet) {
         (false, _) => width,
         (true, true) => width + 1.0,
-        (true, false) => (width + 3.0).max(pitch),
+        (true, false) => (width + SALT_GAP).max(pitch),
     }
+}
+
+/// Draws the letters of a key on its colour.
+fn key_chip(source: &FlowSource, left: f64, y: f64) -> [Shape; 2] {
+    let width = if source.mark.letters.chars().count() > 1 {
+        WIDE_CHIP_WIDTH
+    } else {
+        CHIP_WIDTH
+    };
+    let chip = Rect::new(left, y - CHIP_HEIGHT / 2.0, width, CHIP_HEIGHT);
+    let letters = text_at(chip.centre().x, y, CHIP_FONT, &source.mark.letters);
+    let opacity = if source.is_quiet { QUIET_CHIP_OPACITY } else { 1.0 };
+    [
+        Ink::Key(source.mark.colour)
+            .fill()
+            .faded(opacity)
+            .rect(chip, CHIP_RADIUS),
+        Ink::OnKey.text(letters.strong().middle().fit(MAX_LETTERS_WIDTH)),
+    ]
 }

@@ -4,7 +4,7 @@ use super::FlowScene;
 use crate::drawing::Click;
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
-use crate::views::flow::columns::spread;
+use crate::views::flow::columns::{Columns, spread};
 use crate::views::flow::describe::consumer_text;
 use crate::views::flow::model::FlowConsumer;
 use crate::views::flow::mover::FlowPartId;
@@ -15,6 +15,22 @@ use partitura_engine::base::NodeId;
 use partitura_run::symptom::Heat;
 
 use partitura_lesson::ViewId;
+
+// A card takes a share of its row, and a larger share where rows are tight.
+const HEIGHT_SHARE: f64 = 0.72;
+const TIGHT_HEIGHT_SHARE: f64 = 0.88;
+const MIN_HEIGHT: f64 = 27.0;
+const NARROW_MAX_HEIGHT: f64 = 48.0;
+const MAX_HEIGHT: f64 = 76.0;
+const WORKERS_PADDING: f64 = 8.0;
+const WORKERS_HEIGHT_SHARE: f64 = 0.94;
+
+const SLIDE_IN_DISTANCE: f64 = 60.0;
+const MIN_BUSY_CHANGE: f64 = 0.03;
+const TILE_ASPECT: f64 = 0.84;
+const MIN_TILE_WIDTH: f64 = 15.0;
+const NAMED_TILE_GAP: f64 = 3.0;
+const MESSAGE_FONT: f64 = 13.0;
 
 /// A consumer's card with its position on screen.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -31,13 +47,13 @@ impl PlacedCard {
     /// Lays out the consumer's last processed records, newest next to the dial, as far as they fit left of `right`.
     pub(super) fn trail(&self, records: &[FlowRecord], right: f64) -> Vec<PlacedRecord> {
         let strip = self.layout().strip(right);
-        let size = ((0.84 * strip.h).round().max(15.0), strip.h);
+        let size = ((TILE_ASPECT * strip.h).round().max(MIN_TILE_WIDTH), strip.h);
         let mut x = strip.x;
         let y = strip.centre().y;
         let mut tiles = Vec::new();
         for record in records {
             let mut tile = PlacedRecord::new(record, Point::new(0.0, y), size);
-            let gap = if record.title.is_some() { 3.0 } else { 0.0 };
+            let gap = if record.title.is_some() { NAMED_TILE_GAP } else { 0.0 };
             tile.rect.x = x + gap;
             if tile.rect.right() > right {
                 break;
@@ -75,29 +91,44 @@ impl FlowScene {
     pub(super) fn place_cards(&mut self, motion: &mut Motion) {
         let columns = self.columns;
         let consumers = &self.model.consumers;
-        let pitch = (columns.rows.1 - columns.rows.0) / consumers.len().max(1) as f64;
-        let height = (0.72 * pitch)
-            .clamp((0.88 * pitch).min(27.0), if columns.is_narrow { 48.0 } else { 76.0 })
+        let pitch = columns.rows_height() / consumers.len().max(1) as f64;
+        let height = (HEIGHT_SHARE * pitch)
+            .clamp(
+                (TIGHT_HEIGHT_SHARE * pitch).min(MIN_HEIGHT),
+                if columns.is_narrow {
+                    NARROW_MAX_HEIGHT
+                } else {
+                    MAX_HEIGHT
+                },
+            )
             .round();
         let workers = consumers
             .iter()
             .map(|consumer| consumer.workers.len())
             .max()
             .unwrap_or(0);
-        let height = height.max((workers as f64 * Workers::PITCH + 8.0).min(0.94 * pitch).round());
+        let height = height.max(
+            (workers as f64 * Workers::PITCH + WORKERS_PADDING)
+                .min(WORKERS_HEIGHT_SHARE * pitch)
+                .round(),
+        );
         let centres = match consumers.len() == self.lanes.len() {
             true => self.lanes.iter().map(|lane| lane.goal_y).collect(),
-            false => spread(&vec![height; consumers.len()], columns.rows, 210.0),
+            false => spread(
+                &vec![height; consumers.len()],
+                (columns.top, columns.bottom),
+                Columns::MAX_PITCH,
+            ),
         };
         for (consumer, y) in consumers.iter().zip(centres) {
             let mover = FlowPartId::Consumer(consumer.node);
             let y = motion.ease(mover, "y", y);
             let height = motion.ease(mover, "height", height);
             // A new consumer comes in from the right.
-            let x = motion.ease_from(mover, "late", 60.0, 0.0) + columns.card.0;
+            let x = motion.ease_from(mover, "late", SLIDE_IN_DISTANCE, 0.0) + columns.card.left;
             self.cards.push(PlacedCard {
                 node: consumer.node,
-                rect: Rect::new(x, y - height / 2.0, columns.card.1 - columns.card.0, height),
+                rect: Rect::new(x, y - height / 2.0, columns.card.width(), height),
             });
         }
     }
@@ -105,21 +136,23 @@ impl FlowScene {
     pub(super) fn draw_cards(&mut self, motion: &mut Motion) {
         let model = self.model.clone();
         if model.consumers.is_empty() {
-            let y = (self.columns.rows.0 + self.columns.rows.1) / 2.0;
+            let y = self.columns.centre_y();
             self.add_layer(
                 "no-consumer",
                 vec![Ink::Faint.text(text_at(
-                    self.columns.card.0,
+                    self.columns.card.left,
                     y,
-                    13.0,
+                    MESSAGE_FONT,
                     if self.columns.is_narrow { "none" } else { "No consumer" },
                 ))],
             );
         }
+
         for (consumer, card) in model.consumers.iter().zip(self.cards.clone()) {
+            // Ignore jitter in the utilisation, but show saturation at once.
             let busy = consumer.busy.map(|busy| {
                 if busy < 1.0 {
-                    motion.settle(FlowPartId::Consumer(consumer.node), busy, 0.03)
+                    motion.settle(FlowPartId::Consumer(consumer.node), busy, MIN_BUSY_CHANGE)
                 } else {
                     busy
                 }
@@ -129,6 +162,7 @@ impl FlowScene {
                 Some(node) => (format!("member-{}", node.number()), Click::to(ViewId::Queue.into())),
                 None => ("consumer-rest".to_owned(), Click::to(ViewId::Groups.into())),
             };
+
             let (shapes, records) = if consumer.workers.is_empty() {
                 let (shapes, right) = card_of(consumer, busy).shapes(card.rect, !consumer.records.is_empty());
                 let has_trail = consumer.mood != ConsumerStatus::Crashed;
@@ -139,6 +173,7 @@ impl FlowScene {
             } else {
                 card.with_workers(consumer, card_of(consumer, busy).frame(card.rect))
             };
+
             self.add_layer(&id, shapes);
             let trail = self.add_tiles(records);
             self.add_layer(format!("{id}-records"), trail);

@@ -35,6 +35,14 @@ use crate::views::flow::mover::FlowPartId;
 use partitura_draw::{Layer, Motion, RecordLook, Rect, Shape, Tile, draw_tiles};
 use std::rc::Rc;
 
+// Limits on the total width of all bands.
+const MAX_FLOW_ROWS: f64 = 1.3;
+const MAX_FLOW_SHARE: f64 = 0.3;
+const MAX_KEYED_FLOW_PER_LANE: f64 = 34.0;
+const MAX_FLOW_PER_LANE: f64 = 15.0;
+
+const MIN_WIDTH_CHANGE: f64 = 0.7;
+
 /// The laid-out picture of the view *Flow*, at one moment of the run and of its animations.
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::views::flow) struct FlowScene {
@@ -69,13 +77,18 @@ impl FlowScene {
     /// Lays out the model. `motion` remembers the previous layout, and animates each part from there.
     pub(in crate::views::flow) fn new(model: &Rc<FlowModel>, motion: &mut Motion) -> Self {
         let columns = model.columns;
-        let height = columns.rows.1 - columns.rows.0;
+        let height = columns.rows_height();
         let count = model.lanes.len().max(1) as f64;
         // A key with two thirds of all records fills the row of its lane.
-        let full_width = match model.has_keys {
-            true => (1.3 * height / count).min(0.3 * height).min(34.0 * count),
-            false => (1.3 * height / count).min(0.3 * height).min(15.0 * count),
+        let max_per_lane = if model.has_keys {
+            MAX_KEYED_FLOW_PER_LANE
+        } else {
+            MAX_FLOW_PER_LANE
         };
+        let full_width = (MAX_FLOW_ROWS * height / count)
+            .min(MAX_FLOW_SHARE * height)
+            .min(max_per_lane * count);
+
         let mut scene = Self {
             model: model.clone(),
             columns,
@@ -94,13 +107,17 @@ impl FlowScene {
             kept_clear: Vec::new(),
             width_per_rate: full_width / model.full_rate,
         };
+
+        // Measured rates jitter, so a band keeps its width until the change would be visible.
         let bands = model.sources.iter().flat_map(|source| &source.bands);
-        let min_change = 0.7 / scene.width_per_rate;
+        let min_change = MIN_WIDTH_CHANGE / scene.width_per_rate;
         let rates: Vec<f64> = bands
             .map(|band| motion.settle(FlowPartId::Band(band.id), band.per_s, min_change))
             .collect();
         scene.place_lanes(&rates, motion);
         scene.place_cards(motion);
+
+        // Back to front. Tags follow the shapes and texts that they must avoid.
         scene.draw_bands(&rates, motion);
         scene.draw_links(motion);
         scene.draw_side_lanes();
@@ -153,11 +170,12 @@ impl FlowScene {
             let FlowRecordId::Record(id) = record.id else { continue };
             let has_failed = matches!(record.look, RecordLook::Failed | RecordLook::Dead | RecordLook::Skipped);
             let is_retried = matches!(record.station, Station::Retry(_) | Station::RetryDone(_));
-            if record.title.is_none() && !(has_failed || is_retried || self.model.has_real_records)
-                || rect.h < MIN_HEIGHT && record.look != RecordLook::Dead
-            {
+            let has_history = record.title.is_some() || has_failed || is_retried || self.model.has_real_records;
+            let is_too_small = rect.h < MIN_HEIGHT && record.look != RecordLook::Dead;
+            if !has_history || is_too_small {
                 continue;
             }
+
             let name = self.model.highlights.name(id);
             let title = record
                 .title
@@ -171,6 +189,7 @@ impl FlowScene {
                 description,
             ));
         }
+
         for (id, record, rect, description) in records {
             if self.things.iter().all(|hotspot| hotspot.id != id) {
                 self.add_hotspot(id, Click::on(record), rect, description, None);

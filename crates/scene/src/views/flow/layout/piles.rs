@@ -2,38 +2,69 @@
 
 use super::{FlowScene, PlacedLane};
 use crate::symptom_marks::severity_ink;
+use crate::views::flow::columns::Span;
 use crate::views::flow::model::FlowLane;
 use crate::views::flow::record::PlacedRecord;
 use partitura_draw::{Ink, Point, Rect, Shape, text_at};
 use partitura_format::{grouped, seconds_down};
-use partitura_run::symptom::SymptomKind;
+use partitura_run::symptom::{Symptom, SymptomKind};
+
+const RING_SHARE: f64 = 0.45;
+const BAR_GAP: f64 = 1.5;
+const BAR_MARGIN: f64 = 10.0;
+const NAMED_GAP: f64 = 6.0;
+const TILE_GAP: f64 = 3.0;
+const ARRIVING_PITCH_SHARE: f64 = 0.6;
+
+// The count stands behind the pile, in a badge on it, or in a tab on the edge of the lane.
+const HEIGHT_FOR_FONT: f64 = 22.0;
+const SMALL_FONT: f64 = 11.0;
+const FONT: f64 = 13.0;
+const TEXT_GAP: f64 = 6.0;
+const BADGE_MARGIN: f64 = 16.0;
+const BADGE_INDENT: f64 = 4.0;
+const BADGE_PADDING: f64 = 8.0;
+const BADGE_HEIGHT: f64 = 20.0;
+const BADGE_RADIUS: f64 = 6.0;
+const HEIGHT_FOR_TAB: f64 = 34.0;
+const TAB_FONT: f64 = 11.5;
+const TAB_MARGIN: f64 = 70.0;
+const HEIGHT_FOR_INNER_TAB: f64 = 56.0;
+const TAB_RISE: f64 = 6.0;
+const TAB_HEIGHT: f64 = 16.0;
+const BASELINE_DROP: f64 = 4.0;
 
 impl FlowScene {
     pub(super) fn draw_pile(&mut self, lane: &FlowLane, placed: &PlacedLane) -> Vec<Shape> {
         // A timer is a ring around its record.
         let ring = if lane.records.first().is_some_and(|(_, first)| first.timer.is_some()) {
-            0.45 * placed.tile.1
+            RING_SHARE * placed.tile_height
         } else {
             0.0
         };
         let scale = placed.scale;
-        let front = placed.pile_range.1 - 2.0 * ring;
+        let front = placed.pile_range.right - 2.0 * ring;
         let y = placed.rect.centre().y;
-        let mut shapes = match (
-            Point::new(front - 1.5, y),
-            (placed.tile.1, (placed.rect.h - 10.0).max(placed.tile.1)),
-        ) {
+
+        let bar_front = Point::new(front - BAR_GAP, y);
+        let heights = (placed.tile_height, (placed.rect.h - BAR_MARGIN).max(placed.tile_height));
+        let mut shapes = match lane.partition {
             // The lane of all other partitions has no tiles.
-            (front, heights) if lane.partition.is_none() => scale.plain(lane.waiting, front, heights),
-            (front, heights) => scale.pressed(lane.waiting, lane.again, &lane.stripes, front, heights),
+            None => scale.plain(lane.waiting, bar_front, heights),
+            Some(_) => scale.pressed(lane.waiting, lane.again, &lane.stripes, bar_front, heights),
         };
+
         let mut tiles: Vec<PlacedRecord> = Vec::new();
         for (in_front, record) in &lane.records {
             let is_pressed = *in_front >= scale.tiles && record.title.is_none();
             if is_pressed && !record.travels {
                 continue;
             }
-            let mut tile = PlacedRecord::new(record, Point::new(front - scale.centre(*in_front), y), placed.tile);
+            let mut tile = PlacedRecord::new(
+                record,
+                Point::new(front - scale.centre(*in_front), y),
+                placed.tile_size(),
+            );
             if *in_front == 0 {
                 tile.rect.x += ring;
             }
@@ -43,23 +74,15 @@ impl FlowScene {
                 let before = tiles
                     .iter()
                     .filter(|other| other.record.title.is_some())
-                    .map(|other| other.rect.x - 6.0);
+                    .map(|other| other.rect.x - NAMED_GAP);
                 let right = before.fold(tile.rect.right().min(front + ring), f64::min);
                 tile.rect.x = (right - tile.rect.w).max(placed.rect.x);
             }
             tiles.push(tile);
         }
-        let band = self
-            .bands
-            .iter()
-            .filter(|band| self.lanes[band.lane].partition == lane.partition);
-        let entrance = band.map(|band| band.points[3].x).next().unwrap_or(placed.rect.x);
-        for (index, record) in lane.arriving.iter().enumerate().rev() {
-            let x = entrance - placed.tile.0 / 2.0 - 3.0 - (0.6 * placed.tile.0) * index.min(5) as f64;
-            let x = x.max(placed.tile.0 / 2.0 + 1.0);
-            tiles.push(PlacedRecord::new(record, Point::new(x, y), placed.tile));
-        }
-        let pile_range = (placed.pile_range.0, front);
+        tiles.extend(self.arriving_tiles(lane, placed));
+
+        let pile_range = Span::new(placed.pile_range.left, front);
         let count = self.count(
             lane,
             &PlacedLane {
@@ -73,84 +96,125 @@ impl FlowScene {
         shapes
     }
 
+    /// Stacks the records that are not stored yet in front of the lane's entrance.
+    fn arriving_tiles(&self, lane: &FlowLane, placed: &PlacedLane) -> Vec<PlacedRecord> {
+        let band = self
+            .bands
+            .iter()
+            .filter(|band| self.lanes[band.lane].partition == lane.partition);
+        let entrance = band.map(|band| band.points[3].x).next().unwrap_or(placed.rect.x);
+        let y = placed.rect.centre().y;
+
+        let mut tiles = Vec::new();
+        for (index, record) in lane.arriving.iter().enumerate().rev() {
+            let x = entrance
+                - placed.tile_width / 2.0
+                - TILE_GAP
+                - (ARRIVING_PITCH_SHARE * placed.tile_width) * index.min(5) as f64;
+            let x = x.max(placed.tile_width / 2.0 + 1.0);
+            tiles.push(PlacedRecord::new(record, Point::new(x, y), placed.tile_size()));
+        }
+        tiles
+    }
+
     /// Returns the label with a lane's lag or symptom: beside the pile, or on it if the pile is long.
     fn count(&self, lane: &FlowLane, placed: &PlacedLane, tiles: &[PlacedRecord]) -> Vec<Shape> {
-        let symptom = lane.read_symptom.as_ref().or(lane
-            .write_symptom
-            .as_ref()
-            .or(lane.replica_symptom.as_ref())
-            .filter(|_| lane.stuck == 0));
+        let mut symptom = lane.read_symptom.as_ref();
+        if symptom.is_none() && lane.stuck == 0 {
+            symptom = lane.write_symptom.as_ref().or(lane.replica_symptom.as_ref());
+        }
         let ink = symptom.map_or(Ink::Soft, |symptom| severity_ink(symptom.severity));
-        let count = grouped(lane.waiting);
-        let texts = match symptom {
-            _ if lane.partition.is_none() && lane.waiting > 0 => {
-                vec![format!("at most {count} wait in each"), format!("≤ {count}")]
-            }
-            Some(symptom) if lane.waiting <= placed.scale.tiles + 5 => vec![symptom.kind.label().to_owned()],
-            Some(symptom) if symptom.kind == SymptomKind::LagGrows => {
-                vec![
-                    format!("{count} wait · {} late", seconds_down(lane.late_us)),
-                    format!("{count} wait"),
-                    count,
-                ]
-            }
-            Some(symptom) => vec![
-                format!("{count} wait · {}", symptom.kind.label()),
-                format!("{count} wait"),
-                count,
-            ],
-            None if lane.waiting > placed.scale.tiles + 5 => vec![format!("{count} wait"), count],
-            None if lane.partition.is_none() => vec!["more partitions".to_owned()],
-            None => return Vec::new(),
-        };
-        let left = placed.free.0;
+        let texts = count_texts(lane, placed, symptom);
+
+        let left = placed.free.left;
         let named = tiles
             .iter()
             .filter(|tile| tile.record.title.is_some() && tile.rect.x >= placed.rect.x);
-        let named = named.map(|tile| tile.rect.x - 3.0).fold(f64::INFINITY, f64::min);
+        let named = named.map(|tile| tile.rect.x - TILE_GAP).fold(f64::INFINITY, f64::min);
         let y = placed.rect.centre().y;
-        let size = if self.columns.is_narrow || placed.rect.h < 22.0 {
-            11.0
+        let size = if self.columns.is_narrow || placed.rect.h < HEIGHT_FOR_FONT {
+            SMALL_FONT
         } else {
-            13.0
+            FONT
         };
         let label = |text: &String| text_at(0.0, y, size, text).strong_if(symptom.is_some());
-        let back = placed.back().min(named) - 6.0;
-        let on_bar =
-            (placed.pile_range.1 - placed.scale.length(placed.scale.tiles)).min(named) - placed.back().max(left) - 16.0;
+        let back = placed.back().min(named) - TEXT_GAP;
+        let on_bar = (placed.pile_range.right - placed.scale.length(placed.scale.tiles)).min(named)
+            - placed.back().max(left)
+            - BADGE_MARGIN;
+
         // Moving records must not cover the number.
-        let is_crossed = self.model.highlights.is_slow && placed.rect.h >= 34.0;
+        let is_crossed = self.model.highlights.is_slow && placed.rect.h >= HEIGHT_FOR_TAB;
         for label in texts.iter().map(label) {
             let baseline = label.at.y;
             if label.width() <= back - left && !is_crossed {
                 return vec![ink.text(label.at(back, baseline).end())];
             } else if label.width() <= on_bar {
-                let frame = Rect::new(placed.back().max(left) + 4.0, y - 10.0, label.width() + 8.0, 20.0);
+                let frame = Rect::new(
+                    placed.back().max(left) + BADGE_INDENT,
+                    y - BADGE_HEIGHT / 2.0,
+                    label.width() + BADGE_PADDING,
+                    BADGE_HEIGHT,
+                );
                 return vec![
-                    Ink::Paper.fill().rect(frame, 6.0),
+                    Ink::Paper.fill().rect(frame, BADGE_RADIUS),
                     ink.text(label.at(frame.centre().x, baseline).middle()),
                 ];
             }
         }
+
+        // Nothing fits behind the pile or on it, so the text goes on the upper edge of the lane.
         let Some(label) = texts
             .iter()
             .map(label)
-            .map(|label| label.size(11.5))
-            .find(|label| label.width() + 70.0 <= placed.pile_range.1 - left)
+            .map(|label| label.size(TAB_FONT))
+            .find(|label| label.width() + TAB_MARGIN <= placed.pile_range.right - left)
             .or(texts.last().map(label))
         else {
             return Vec::new();
         };
         let frame = Rect::new(
             left,
-            placed.rect.y - if placed.rect.h >= 56.0 { 1.0 } else { 6.0 },
-            label.width() + 8.0,
-            16.0,
+            placed.rect.y
+                - if placed.rect.h >= HEIGHT_FOR_INNER_TAB {
+                    1.0
+                } else {
+                    TAB_RISE
+                },
+            label.width() + BADGE_PADDING,
+            TAB_HEIGHT,
         );
-        let label = label.at(frame.centre().x, frame.centre().y + 4.0).middle();
+        let label = label.at(frame.centre().x, frame.centre().y + BASELINE_DROP).middle();
         vec![
-            Ink::Paper.fill().edged(Ink::Line, 1.0).rect(frame, 6.0),
+            Ink::Paper.fill().edged(Ink::Line, 1.0).rect(frame, BADGE_RADIUS),
             ink.text(label),
         ]
+    }
+}
+
+/// Returns the possible labels of a pile, longest first. A short pile without a symptom has none.
+fn count_texts(lane: &FlowLane, placed: &PlacedLane, symptom: Option<&Symptom>) -> Vec<String> {
+    let count = grouped(lane.waiting);
+    let is_long = lane.waiting > placed.scale.tiles + 5;
+    match symptom {
+        _ if lane.partition.is_none() && lane.waiting > 0 => {
+            vec![format!("at most {count} wait in each"), format!("≤ {count}")]
+        }
+        Some(symptom) if !is_long => vec![symptom.kind.label().to_owned()],
+        Some(symptom) if symptom.kind == SymptomKind::LagGrows => {
+            vec![
+                format!("{count} wait · {} late", seconds_down(lane.late_us)),
+                format!("{count} wait"),
+                count,
+            ]
+        }
+        Some(symptom) => vec![
+            format!("{count} wait · {}", symptom.kind.label()),
+            format!("{count} wait"),
+            count,
+        ],
+        None if is_long => vec![format!("{count} wait"), count],
+        None if lane.partition.is_none() => vec!["more partitions".to_owned()],
+        None => Vec::new(),
     }
 }

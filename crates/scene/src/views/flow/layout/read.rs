@@ -5,14 +5,18 @@ use crate::views::flow::model::FlowLane;
 use partitura_draw::{KeyMark, RecordLook, Rect, Shape, Tile, TileId, draw_tiles, symbols};
 use partitura_engine::base::Offset;
 
+const INDENT: f64 = 5.0;
+const MARGIN: f64 = 7.0;
+const MIN_PITCH: f64 = 16.0;
+
 impl FlowScene {
     pub(super) fn read_records(&self, lane: &FlowLane, placed: &PlacedLane) -> Vec<Shape> {
         let rect = placed.rect;
-        let position = placed.pile_range.1 + 1.0;
-        let (width, height) = placed.tile;
-        let first = position + 5.0;
-        let space = rect.right() - position - 7.0;
-        let count = (space / (width + 2.0).max(16.0)).floor().max(1.0);
+        let position = placed.pile_range.right + 1.0;
+        let (width, height) = placed.tile_size();
+        let first = position + INDENT;
+        let space = rect.right() - position - MARGIN;
+        let count = (space / (width + 2.0).max(MIN_PITCH)).floor().max(1.0);
         let pitch = space / count;
         let y = rect.centre().y - height / 2.0;
         let slots = (0..count as u32).map(|slot| Rect::new(first + pitch * f64::from(slot), y, pitch - 2.0, height));

@@ -8,6 +8,14 @@ use crate::views::flow::record::{PlacedRecord, Station};
 use partitura_draw::{Ink, RecordLook, Rect, Shape, TAG_HEIGHT, TagLayout, Tile};
 use partitura_engine::base::NodeId;
 
+const CLEARANCE: f64 = 3.0;
+const HEAD_OVERLAP: f64 = 4.0;
+const OUTLINE_RADIUS: f64 = 12.0;
+const THIN_LANE: f64 = 40.0;
+const NARROW_INDENT: f64 = 30.0;
+const INDENT: f64 = 56.0;
+const TARGET_OVERLAP: f64 = 5.0;
+
 impl FlowScene {
     /// Returns the bounding boxes of all texts in the layers and labels.
     fn text_rects(&self) -> Vec<Rect> {
@@ -20,29 +28,36 @@ impl FlowScene {
     }
 
     pub(super) fn draw_tags(&mut self) {
-        let model = self.model.clone();
         let has_name = |tile: &Tile| tile.title.is_some() || tile.timer.is_some();
         let mut taken = self.text_rects();
         self.covered = taken
             .iter()
             .copied()
-            .filter(|text| text.right() < self.columns.gate.0 && text.x > self.columns.source)
+            .filter(|text| text.right() < self.columns.gate.left && text.x > self.columns.source)
             .collect();
         taken.extend(
             self.tiles
                 .iter()
                 .filter(|tile| has_name(tile))
-                .map(|tile| tile.rect.inset(-3.0)),
+                .map(|tile| tile.rect.inset(-CLEARANCE)),
         );
-        let size = self.columns.size;
-        let top = Columns::HEAD - 4.0;
-        let mut placer =
-            TagLayout::new(Rect::new(0.0, top, size.0, size.1 - top), taken).avoiding(self.kept_clear.clone());
+
+        let top = Columns::HEAD - HEAD_OVERLAP;
+        let mut placer = TagLayout::new(
+            Rect::new(0.0, top, self.columns.width, self.columns.height - top),
+            taken,
+        )
+        .avoiding(self.kept_clear.clone());
+        self.tag_records(&mut placer);
+        self.tag_targets(&mut placer);
+    }
+
+    fn tag_records(&mut self, placer: &mut TagLayout) {
         // The read order list already names its records, so skip the tiles in it.
-        let list = if model.tail.is_some() {
-            self.columns.tail.0
+        let list = if self.model.tail.is_some() {
+            self.columns.tail.left
         } else {
-            size.0
+            self.columns.width
         };
         let placed = self.tiles.iter_mut().zip(&self.records);
         for (tile, PlacedRecord { record, .. }) in placed.filter(|(tile, _)| tile.rect.x < list) {
@@ -57,6 +72,10 @@ impl FlowScene {
             };
             placer.call_out(tile, text);
         }
+    }
+
+    fn tag_targets(&mut self, placer: &mut TagLayout) {
+        let model = self.model.clone();
         // Producer cards already show their labels as their names.
         let is_named = |target: &Target| *target == Target::Producers && !model.senders.is_empty();
         for (target, label) in model.pointed.iter().filter(|(target, _)| !is_named(target)) {
@@ -71,21 +90,30 @@ impl FlowScene {
                     Target::Consumer(number) => model.symptoms.of_consumer(number).is_some(),
                     _ => true,
                 };
-                self.labels
-                    .extend((!has_symptom).then(|| Ink::Focus.stroke(2.0).rect(rect.inset(-3.0), 12.0)));
+                if !has_symptom {
+                    self.labels
+                        .push(Ink::Focus.stroke(2.0).rect(rect.inset(-CLEARANCE), OUTLINE_RADIUS));
+                }
                 continue;
             };
+
             let width = placer.label_width(text);
-            let is_thin_lane = rect.x == self.columns.lane.0 && rect.h < 40.0;
+            let is_thin_lane = rect.x == self.columns.lane.left && rect.h < THIN_LANE;
             // A thin lane has its label inside, because above it the label would cover the next lane.
             let inside = Rect::new(
-                rect.x + if self.columns.is_narrow { 30.0 } else { 56.0 },
+                rect.x + if self.columns.is_narrow { NARROW_INDENT } else { INDENT },
                 rect.centre().y + TAG_HEIGHT / 2.0,
                 width,
                 0.0,
             );
-            self.labels
-                .extend(placer.label(if is_thin_lane { inside } else { rect.inset(5.0) }, text));
+            self.labels.extend(placer.label(
+                if is_thin_lane {
+                    inside
+                } else {
+                    rect.inset(TARGET_OVERLAP)
+                },
+                text,
+            ));
         }
     }
 

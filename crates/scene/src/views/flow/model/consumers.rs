@@ -17,6 +17,10 @@ use partitura_run::projections::traffic::{HandledRecord, Handler, HandlingOutcom
 
 use partitura_run::symptom::{Severity, SymptomKind};
 
+// Thresholds of utilisation.
+const CLEARLY_WORKING: f64 = 0.3;
+const NEARLY_SATURATED: f64 = 0.9;
+
 /// A consumer, or all consumers that have no card of their own.
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::views::flow) struct FlowConsumer {
@@ -64,14 +68,16 @@ pub(super) fn consumers(
     let mut all: Vec<(FlowConsumer, Vec<FlowLink>)> = match moment.shared {
         Some(group) => group.members.iter().map(|one| member(moment, one)).collect(),
         None => {
-            let own = moment
+            let members = moment
                 .view
                 .consumers
                 .iter()
                 .filter(|one| *one.group == *moment.view.group.id);
-            own.map(|one| consumer(moment, highlights, one, lanes)).collect()
+            members.map(|one| consumer(moment, highlights, one, lanes)).collect()
         }
     };
+
+    // If not all fit, keep those that the lesson points at or that read a visible lane.
     let lane_of = |link: &FlowLink| lanes.iter().position(|lane| lane.partition == Some(link.partition));
     let mut rest = Vec::new();
     let has_all_lanes = lanes.iter().all(|lane| lane.partition.is_some());
@@ -94,6 +100,7 @@ pub(super) fn consumers(
             rest = all.split_off(columns.max_lanes - 1);
         }
     }
+
     let links = all
         .iter()
         .flat_map(|(_, links)| links)
@@ -101,38 +108,42 @@ pub(super) fn consumers(
     let links: Vec<FlowLink> = links.copied().collect();
     let mut consumers: Vec<FlowConsumer> = all.into_iter().map(|(consumer, _)| consumer).collect();
     for consumer in &mut consumers {
-        let Some(node) = consumer.node.filter(|_| consumer.workers.is_empty()) else {
-            continue;
-        };
-        consumer.records = last_handled(moment, Handler::Node(node), tail)
-            .map(|record| handled(highlights, record, Station::Consumer(node)))
-            .collect();
+        if let Some(node) = consumer.node
+            && consumer.workers.is_empty()
+        {
+            consumer.records = last_handled(moment, Handler::Node(node), tail)
+                .map(|record| handled(highlights, record, Station::Consumer(node)))
+                .collect();
+        }
     }
     if !rest.is_empty() {
-        let spare = rest
-            .iter()
-            .filter(|(consumer, _)| consumer.mood == ConsumerStatus::Spare)
-            .count();
-        consumers.push(FlowConsumer {
-            node: None,
-            name: format!("{} more", rest.len()),
-            mood: if spare == rest.len() {
-                ConsumerStatus::Spare
-            } else {
-                ConsumerStatus::Works
-            },
-            notice: (spare > 0).then(|| format!("{spare} spare")),
-            severity: rest.iter().filter_map(|(consumer, _)| consumer.severity).min(),
-            busy: rest
-                .iter()
-                .filter_map(|(consumer, _)| consumer.busy)
-                .max_by(f64::total_cmp),
-            timeout: None,
-            records: Vec::new(),
-            workers: Vec::new(),
-        });
+        let rest: Vec<_> = rest.into_iter().map(|(consumer, _)| consumer).collect();
+        consumers.push(summary(&rest));
     }
     (consumers, links)
+}
+
+/// Returns one card for all consumers that have none of their own.
+fn summary(rest: &[FlowConsumer]) -> FlowConsumer {
+    let spare = rest
+        .iter()
+        .filter(|consumer| consumer.mood == ConsumerStatus::Spare)
+        .count();
+    FlowConsumer {
+        node: None,
+        name: format!("{} more", rest.len()),
+        mood: if spare == rest.len() {
+            ConsumerStatus::Spare
+        } else {
+            ConsumerStatus::Works
+        },
+        notice: (spare > 0).then(|| format!("{spare} spare")),
+        severity: rest.iter().filter_map(|consumer| consumer.severity).min(),
+        busy: rest.iter().filter_map(|consumer| consumer.busy).max_by(f64::total_cmp),
+        timeout: None,
+        records: Vec::new(),
+        workers: Vec::new(),
+    }
 }
 
 /// Returns the last records of a handler that have no tile elsewhere: in the output, or as a duplicate in a retry topic
@@ -172,35 +183,10 @@ fn consumer(
     lanes: &[FlowLane],
 ) -> (FlowConsumer, Vec<FlowLink>) {
     let node = consumer.node;
-    let work = &moment.traffic.work;
     let status = ProcessStatus::from_consumer(consumer);
     let mood = status.mood(!consumer.owned.is_empty() || consumer.owned_elsewhere > 0);
-    let link = |partition, is_broken: bool| FlowLink {
-        partition,
-        node,
-        per_s: if is_broken {
-            0.0
-        } else {
-            work.out_per_s(partition, moment.now)
-        },
-        is_broken,
-    };
-    let links: Vec<FlowLink> = match mood {
-        ConsumerStatus::Works => consumer
-            .owned
-            .iter()
-            .map(|owned| link(owned.partition, false))
-            .collect(),
-        ConsumerStatus::Crashed | ConsumerStatus::Hangs => {
-            let members = moment.view.group.member_list.iter();
-            let assigned = members.filter(|member| member.consumer == node.number());
-            assigned
-                .flat_map(|member| &member.assigned)
-                .map(|partition| link(*partition, true))
-                .collect()
-        }
-        ConsumerStatus::Spare | ConsumerStatus::Waits | ConsumerStatus::Closed => Vec::new(),
-    };
+    let links = links(moment, consumer, mood);
+
     let symptom = moment.symptoms.of_node(node);
     let is_member = moment
         .view
@@ -209,24 +195,8 @@ fn consumer(
         .iter()
         .any(|member| member.consumer == node.number());
     let is_failing = mood == ConsumerStatus::Works && moment.traffic.is_service_down;
-    let each_us = moment.world.consumer_app(node.number()).map(ConsumerApp::processing_us);
-    let busy = each_us.filter(|us| *us > 0).map(|each_us| {
-        let busy = work.per_s(Handler::Node(node), moment.now) * each_us as f64 / 1e6;
-        if !consumer.workers.is_empty() {
-            return (busy / consumer.workers.len() as f64).min(1.0);
-        }
-        // The measured rate lags behind changes. A consumer that works through a long backlog is fully busy.
-        let is_behind = |lane: &FlowLane| {
-            lane.late_us > 400_000
-                && lane.waiting > Pile::MAX_TILES
-                && links.iter().any(|link| Some(link.partition) == lane.partition)
-        };
-        if consumer.busy && busy > 0.3 && lanes.iter().any(is_behind) {
-            1.0
-        } else {
-            busy.min(1.0)
-        }
-    });
+    let busy = utilisation(moment, consumer, lanes, &links);
+
     let workers = if mood == ConsumerStatus::Works {
         &consumer.workers[..]
     } else {
@@ -242,6 +212,7 @@ fn consumer(
         };
         record
     };
+
     let real_name = (consumer.client_id.as_ref()).map(|id| client_name(&moment.world, id, SHORT_NAME));
     let shown = FlowConsumer {
         node: Some(node),
@@ -263,23 +234,81 @@ fn consumer(
         },
         severity: match symptom {
             // The consumer has spare capacity, so it is not the cause of the lag.
-            Some(symptom) if symptom.kind == SymptomKind::LagGrows && busy.is_some_and(|busy| busy < 0.9) => {
+            Some(symptom)
+                if symptom.kind == SymptomKind::LagGrows && busy.is_some_and(|busy| busy < NEARLY_SATURATED) =>
+            {
                 Some(Severity::Warning)
             }
             Some(symptom) => Some(symptom.severity),
             None => is_failing.then_some(Severity::Warning),
         },
-        busy: busy.filter(|_| mood == ConsumerStatus::Works),
-        timeout: if status.runs() {
+        busy: if mood == ConsumerStatus::Works { busy } else { None },
+        timeout: if !is_member {
+            None
+        } else if status.runs() {
             poll_interval(moment, consumer)
         } else {
             session(moment, node)
-        }
-        .filter(|_| is_member),
+        },
         records: workers.iter().flatten().map(in_hand).collect(),
         workers: workers.iter().map(Option::is_some).collect(),
     };
     (shown, links)
+}
+
+/// Returns a consumer's links. One that has crashed or hangs keeps broken links until the coordinator removes it.
+fn links(moment: &ModelInputs, consumer: &ConsumerView, mood: ConsumerStatus) -> Vec<FlowLink> {
+    let node = consumer.node;
+    let work = &moment.traffic.work;
+    let link = |partition, is_broken: bool| FlowLink {
+        partition,
+        node,
+        per_s: if is_broken {
+            0.0
+        } else {
+            work.out_per_s(partition, moment.now)
+        },
+        is_broken,
+    };
+
+    match mood {
+        ConsumerStatus::Works => consumer
+            .owned
+            .iter()
+            .map(|owned| link(owned.partition, false))
+            .collect(),
+        ConsumerStatus::Crashed | ConsumerStatus::Hangs => {
+            let members = moment.view.group.member_list.iter();
+            let assigned = members.filter(|member| member.consumer == node.number());
+            assigned
+                .flat_map(|member| &member.assigned)
+                .map(|partition| link(*partition, true))
+                .collect()
+        }
+        ConsumerStatus::Spare | ConsumerStatus::Waits | ConsumerStatus::Closed => Vec::new(),
+    }
+}
+
+/// Returns the share of its time that a consumer spends processing, or `None` if processing takes no time.
+fn utilisation(moment: &ModelInputs, consumer: &ConsumerView, lanes: &[FlowLane], links: &[FlowLink]) -> Option<f64> {
+    const LONG_BACKLOG_US: u64 = 400_000;
+    let node = consumer.node;
+    let work = &moment.traffic.work;
+    let each_us = moment.world.consumer_app(node.number()).map(ConsumerApp::processing_us);
+    let each_us = each_us.filter(|us| *us > 0)?;
+    let busy = work.per_s(Handler::Node(node), moment.now) * each_us as f64 / 1e6;
+    if !consumer.workers.is_empty() {
+        return Some((busy / consumer.workers.len() as f64).min(1.0));
+    }
+
+    // The measured rate lags behind changes. A consumer that works through a long backlog is fully busy.
+    let is_behind = |lane: &FlowLane| {
+        lane.late_us > LONG_BACKLOG_US
+            && lane.waiting > Pile::MAX_TILES
+            && links.iter().any(|link| Some(link.partition) == lane.partition)
+    };
+    let is_saturated = consumer.busy && busy > CLEARLY_WORKING && lanes.iter().any(is_behind);
+    Some(if is_saturated { 1.0 } else { busy.min(1.0) })
 }
 
 fn session(moment: &ModelInputs, node: NodeId) -> Option<(f64, String)> {
@@ -316,6 +345,7 @@ fn member(moment: &ModelInputs, member: &ShareMemberView) -> (FlowConsumer, Vec<
         member.process.into()
     };
     let mood = status.mood(!member.partitions.is_empty());
+
     let per_s = moment.traffic.work.per_s(Handler::Node(member.node), moment.now);
     let link = |partition: &u16| FlowLink {
         partition: *partition,
@@ -327,7 +357,8 @@ fn member(moment: &ModelInputs, member: &ShareMemberView) -> (FlowConsumer, Vec<
         },
         is_broken: mood != ConsumerStatus::Works,
     };
-    let links = member.partitions.iter().filter(|_| member.is_member).map(link);
+    let assigned = if member.is_member { &member.partitions[..] } else { &[] };
+
     let shown = FlowConsumer {
         node: Some(member.node),
         name: format!("member {}", member.node.number()),
@@ -341,5 +372,5 @@ fn member(moment: &ModelInputs, member: &ShareMemberView) -> (FlowConsumer, Vec<
         records: Vec::new(),
         workers: Vec::new(),
     };
-    (shown, links.collect())
+    (shown, assigned.iter().map(link).collect())
 }

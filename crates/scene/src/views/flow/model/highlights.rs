@@ -89,19 +89,19 @@ impl FlowHighlights {
         let labels = labels.map(|(name, label)| (name, label.clone()));
         for (name, label) in labels.chain(chosen.map(|name| (name, None))) {
             let Some(id) = id(name) else { continue };
-            let own = match label {
+            let candidate = match label {
                 Some(label) => title(label, true),
                 None => title(text(id).unwrap_or_else(|| name.label()), false),
             };
             match titles.iter_mut().find(|(other, _)| *other == id) {
-                Some((_, title)) if own.is_label => *title = own,
+                Some((_, title)) if candidate.is_label => *title = candidate,
                 Some(_) => {}
-                None => titles.push((id, own)),
+                None => titles.push((id, candidate)),
             }
         }
         if request.playback.has_sent_own_key() {
-            let own = request.playback.own_record();
-            titles = Vec::from_iter(own.and_then(|own| Some((own.id, title(text(own.id)?, false)))));
+            let user_record = request.playback.own_record();
+            titles = Vec::from_iter(user_record.and_then(|record| Some((record.id, title(text(record.id)?, false)))));
         } else if of_step.is_empty() || used_us.is_some() {
             let since_us = used_us
                 .or(step.map(|step| step.at_us))

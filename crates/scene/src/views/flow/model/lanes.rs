@@ -17,6 +17,8 @@ use partitura_run::projections::traffic::{RecordId, RouteKey};
 use partitura_run::symptom::{Symptom, SymptomArea, SymptomKind};
 use std::iter::successors;
 
+const WIDTH_FOR_MARKS: f64 = 300.0;
+
 /// The lane of a partition, or of all partitions that have none of their own.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub(in crate::views::flow) struct FlowLane {
@@ -65,19 +67,7 @@ pub(super) fn lanes(moment: &ModelInputs, highlights: &FlowHighlights, columns: 
     let mut partitions: Vec<&PartitionView> = moment.view.partitions.iter().collect();
     let mut rest = Vec::new();
     if partitions.len() > columns.max_lanes {
-        let count = partitions.len() as u16;
-        let typed = moment
-            .request
-            .choices
-            .key
-            .as_deref()
-            .and_then(|key| sources::partition_of(moment, key, count));
-        let named = highlights.named.iter().map(|record| record.partition);
-        let homes = highlights.keys.iter().flat_map(|key| {
-            [sources::first_partitions(moment), count]
-                .map(|count| sources::partition_of(moment, highlights.palette.text(*key), count))
-        });
-        let wanted: Vec<u16> = named.chain(typed).chain(homes.flatten()).collect();
+        let wanted = highlighted_partitions(moment, highlights);
         sort_by_cached_key(&mut partitions, |partition| {
             let index = partition.index;
             let is_pointed = moment.request.shown.pointed.targets.contains(&Target::Partition(index));
@@ -88,9 +78,10 @@ pub(super) fn lanes(moment: &ModelInputs, highlights: &FlowHighlights, columns: 
         });
         rest = partitions.split_off(columns.max_lanes - 1);
     }
+
     let has_marks = moment.draws(Detail::Commits)
         && moment.shared.is_none()
-        && (moment.is_lesson() || columns.lane.1 - columns.lane.0 >= 300.0);
+        && (moment.is_lesson() || columns.lane.width() >= WIDTH_FOR_MARKS);
     let mut lanes: Vec<FlowLane> = partitions
         .iter()
         .map(|one| lane(moment, highlights, one, has_marks))
@@ -99,30 +90,53 @@ pub(super) fn lanes(moment: &ModelInputs, highlights: &FlowHighlights, columns: 
         // Workers can also skip records below the last offset that they have finished. Only the engine counts those.
         let reads = moment.world.consumer_group_reads();
         let name = moment.world.group().name();
-        let own = reads.iter().find(|reads| reads.group == name);
+        let group_reads = reads.iter().find(|reads| reads.group == name);
         for (lane, partition) in lanes.iter_mut().zip(&partitions) {
-            let never_read = own.and_then(|own| own.partitions.get(usize::from(partition.index)));
+            let never_read = group_reads.and_then(|reads| reads.partitions.get(usize::from(partition.index)));
             lane.skipped = never_read.map_or(0, |never_read| never_read.records);
         }
     }
+
     if !rest.is_empty() {
-        let worst = |area| {
-            let all = rest
-                .iter()
-                .filter_map(|one| moment.symptoms.of_partition_in(one.index, area));
-            all.min_by_key(|symptom| symptom.severity).cloned()
-        };
-        lanes.push(FlowLane {
-            count: rest.len(),
-            waiting: rest.iter().map(|one| one.unprocessed).max().unwrap_or(0),
-            stuck: rest.iter().map(|one| moment.symptoms.waiting_for(one.index)).sum(),
-            write_symptom: worst(SymptomArea::Writing),
-            read_symptom: worst(SymptomArea::Reading),
-            replica_symptom: worst(SymptomArea::Cluster),
-            ..FlowLane::default()
-        });
+        lanes.push(summary(moment, &rest));
     }
     lanes
+}
+
+/// Returns the partitions of the named records, the typed key and the highlighted keys.
+fn highlighted_partitions(moment: &ModelInputs, highlights: &FlowHighlights) -> Vec<u16> {
+    let count = moment.view.partitions.len() as u16;
+    let typed = moment
+        .request
+        .choices
+        .key
+        .as_deref()
+        .and_then(|key| sources::partition_of(moment, key, count));
+    let named = highlights.named.iter().map(|record| record.partition);
+    let homes = highlights.keys.iter().flat_map(|key| {
+        [sources::first_partitions(moment), count]
+            .map(|count| sources::partition_of(moment, highlights.palette.text(*key), count))
+    });
+    named.chain(typed).chain(homes.flatten()).collect()
+}
+
+/// Returns one lane for all partitions that have none of their own.
+fn summary(moment: &ModelInputs, rest: &[&PartitionView]) -> FlowLane {
+    let worst = |area| {
+        let all = rest
+            .iter()
+            .filter_map(|one| moment.symptoms.of_partition_in(one.index, area));
+        all.min_by_key(|symptom| symptom.severity).cloned()
+    };
+    FlowLane {
+        count: rest.len(),
+        waiting: rest.iter().map(|one| one.unprocessed).max().unwrap_or(0),
+        stuck: rest.iter().map(|one| moment.symptoms.waiting_for(one.index)).sum(),
+        write_symptom: worst(SymptomArea::Writing),
+        read_symptom: worst(SymptomArea::Reading),
+        replica_symptom: worst(SymptomArea::Cluster),
+        ..FlowLane::default()
+    }
 }
 
 /// Returns the leader's log or, without a leader, the log with the highest high watermark, because the records are
@@ -346,6 +360,7 @@ fn share(moment: &ModelInputs, highlights: &FlowHighlights, log: &Log, index: u1
         return;
     };
     (lane.waiting, lane.read) = (state.lag, read(moment, highlights, log, state.start));
+
     let lock_us = moment.world.share_group_config(&group.id).record_lock_duration_us;
     let last = if highlights.is_slow {
         log.end()
@@ -358,10 +373,13 @@ fn share(moment: &ModelInputs, highlights: &FlowHighlights, log: &Log, index: u1
             Some(shared) => matches!(shared.state, RecordState::Available | RecordState::Acquired),
             None => offset >= state.end,
         };
-        let record = waiting_record(moment, highlights, log, index, offset).filter(|_| is_open);
-        let Some(mut record) = record.filter(|_| (lane.records.len() as u64) < Pile::MAX_TILES) else {
+        if !is_open || lane.records.len() as u64 >= Pile::MAX_TILES {
+            continue;
+        }
+        let Some(mut record) = waiting_record(moment, highlights, log, index, offset) else {
             continue;
         };
+
         if let Some((NodeId::ShareConsumer(member), Some(until_us))) =
             shared.map(|one| (one.member, one.locked_until_us))
         {
@@ -400,6 +418,8 @@ pub(super) fn add_travellers(
                 || placed.any(|record| record.id == FlowRecordId::Record(id));
             !is_placed && !is_listed && !moment.detours.contains_key(&id)
         };
+
+        // In slow motion, each record travels as a tile. The newest ones may still await their acknowledgement.
         let sent = moment
             .traffic
             .sent
@@ -411,34 +431,24 @@ pub(super) fn add_travellers(
             record.key = Some(sample.key);
             if !is_new(sample.id, lane) {
                 continue;
-            } else if newer < unanswered
-                && (newer < MAX_ARRIVING && lane.stuck == 0
-                    || record.came_from.1 < if lane.stuck == 0 { WAY_MS } else { WAY_MS / 4.0 })
-            {
+            }
+            let (_, age_ms) = record.came_from;
+            let is_visible = match lane.stuck {
+                0 => newer < MAX_ARRIVING || age_ms < WAY_MS,
+                // The record soon joins the pile in front of the blocked lane.
+                _ => age_ms < WAY_MS / 4.0,
+            };
+            if newer < unanswered && is_visible {
                 lane.arriving.insert(0, record);
-            } else if record.came_from.1 < WAY_MS && lane.waiting > Pile::MAX_TILES {
+            } else if age_ms < WAY_MS && lane.waiting > Pile::MAX_TILES {
                 record.station = Station::Lane;
                 lane.records.push((lane.waiting - 1, record));
             }
         }
-        // A redriven dead letter is briefly in neither topic.
-        let redriven = moment
-            .detours
-            .iter()
-            .filter(|(_, detour)| (detour.station, detour.partition) == (Station::Lane, index));
-        for (&id, detour) in redriven.take(Pile::MAX_TILES as usize) {
-            if lane
-                .records
-                .iter()
-                .map(|(_, record)| record)
-                .chain(&lane.arriving)
-                .all(|record| record.id != FlowRecordId::Record(id))
-            {
-                let mut record = highlights.record(id, index, Station::Producer, detour.since_us);
-                (record.came_from.0, record.travels) = (Station::Dead, true);
-                lane.arriving.push(record);
-            }
-        }
+
+        add_redriven(moment, highlights, index, lane);
+
+        // A named record is shown at any speed.
         let unstored = highlights
             .named
             .iter()
@@ -448,6 +458,27 @@ pub(super) fn add_travellers(
                 lane.arriving
                     .insert(0, highlights.record(named.id, index, Station::Producer, named.sent_us));
             }
+        }
+    }
+}
+
+/// Adds the redriven dead letters of partition `index`, which are briefly in neither topic.
+fn add_redriven(moment: &ModelInputs, highlights: &FlowHighlights, index: u16, lane: &mut FlowLane) {
+    let redriven = moment
+        .detours
+        .iter()
+        .filter(|(_, detour)| (detour.station, detour.partition) == (Station::Lane, index));
+    for (&id, detour) in redriven.take(Pile::MAX_TILES as usize) {
+        if lane
+            .records
+            .iter()
+            .map(|(_, record)| record)
+            .chain(&lane.arriving)
+            .all(|record| record.id != FlowRecordId::Record(id))
+        {
+            let mut record = highlights.record(id, index, Station::Producer, detour.since_us);
+            (record.came_from.0, record.travels) = (Station::Dead, true);
+            lane.arriving.push(record);
         }
     }
 }

@@ -46,8 +46,9 @@ pub(in crate::views::flow) struct FlowModel {
     pub(super) partitions: u16,
     /// The partition count in the producers' metadata.
     known_partitions: u16,
-    /// The name of the group, and its state unless that is stable.
-    pub(super) group: (String, Option<&'static str>),
+    pub(super) group_name: String,
+    /// The state of the group, unless it is stable.
+    pub(super) group_notice: Option<&'static str>,
     pub(super) is_shared: bool,
     pub(super) is_lesson: bool,
     pub(super) has_keys: bool,
@@ -136,78 +137,54 @@ impl FlowModel {
             traffic: &run.projections().traffic,
             detours: detours::detours(run),
             now: run.now(),
-            shared: shared.or(share_groups.first().filter(|_| needs_share_group)),
+            shared: if needs_share_group {
+                shared.or(share_groups.first())
+            } else {
+                shared
+            },
         };
+
+        // The optional parts determine the columns, and the columns limit the number of rows.
         let rate: f64 = moment.traffic.routes.all(moment.now).map(|route| route.per_s).sum();
         let highlights = FlowHighlights::new(&moment, rate, request.playback.speed_now().virtual_per_wall());
         let tail = FlowOutput::new(&moment, &highlights);
         let side_lanes = retries::side_lanes(&moment, &highlights, tail.as_ref());
-        // A share group hides the keys, because its members need the space for their many links.
-        let keys = moment.draws_keys() && moment.shared.is_none();
-        let extras = Extras {
-            keys,
-            senders: keys && senders::are_drawn(&moment),
-            longest_key: world
-                .keys()
-                .iter()
-                .take(16)
-                .map(|key| shown.palette.text(*key))
-                .chain(request.choices.key.as_deref())
-                .map(|key| key.chars().count())
-                .max()
-                .unwrap_or(0),
-            backlog: view.producers.iter().any(|producer| producer.backlog > 0),
-            tail: tail.is_some(),
-            sum: matches!(tail, Some(FlowOutput::Sum(_))),
-            side_lanes: side_lanes.len(),
-            workers: moment.shared.is_none() && world.group().application.workers > 1,
-        };
-        // The height does not depend on the key, so that the picture does not jump when the key changes.
-        let hash_height = match (
-            extras.keys
-                && moment.draws(Detail::Hash)
-                && !request.playback.is_comparing()
-                && !request.choices.is_preview,
-            request.size.1,
-        ) {
-            (false, _) => 0.0,
-            (true, ..=280.0) => 34.0,
-            (true, 431.0..) if request.choices.has_hash_steps => 68.0,
-            (true, _) => 46.0,
-        };
+        let extras = extras(&moment, tail.as_ref(), side_lanes.len());
+        let hash_height = if extras.keys { hash_height(&moment) } else { 0.0 };
         let space = (request.size.0, request.size.1 - hash_height);
         let columns = Columns::new(space, view.partitions.len(), extras);
-        let usual_rate = usual_rate(world);
-        // Less than a second's worth of records; at a low rate, several seconds' worth.
-        // A lesson's lag builds up within a short clip, so its piles must grow sooner.
-        let half_lag_s = if moment.is_lesson() { 1.0 } else { 5.0 };
-        let half_lag = (0.7 * usual_rate).max((half_lag_s * usual_rate).clamp(20.0, 200.0));
+
         let mut lanes = lanes::lanes(&moment, &highlights, &columns);
         let (consumers, links) = consumers::consumers(&moment, &highlights, &lanes, &columns, tail.as_ref());
         lanes::add_travellers(&moment, &highlights, &mut lanes, &consumers);
         let sources = sources::sources(&moment, &highlights, &lanes, &columns, extras.keys);
-        let senders = extras.senders.then(|| senders::senders(&moment, &sources)).flatten();
-        let hash = extras
-            .keys
-            .then(|| hash::chains(world, &view, &highlights, &sources, request.choices.key.as_deref()));
-        let mut hash = hash.unwrap_or_default();
-        hash.iter_mut()
-            .filter(|_| request.playback.is_asking())
-            .for_each(hash::conceal);
-        hash.dedup();
-        let typed = if extras.keys {
-            sources::typed_keys(&moment)
+        let senders = if extras.senders {
+            senders::senders(&moment, &sources)
         } else {
-            Vec::new()
+            None
         };
+
+        let mut hash = Vec::new();
+        let mut typed = Vec::new();
+        if extras.keys {
+            hash = hash::chains(world, &view, &highlights, &sources, request.choices.key.as_deref());
+            typed = sources::typed_keys(&moment);
+        }
+        if request.playback.is_asking() {
+            hash.iter_mut().for_each(hash::conceal);
+        }
+        hash.dedup();
+
+        let usual_rate = usual_rate(world);
         Self {
             columns,
             topic: world.topic().name.clone(),
             partitions: view.partitions.len() as u16,
             known_partitions: known_partitions(&view),
-            group: match moment.shared {
-                Some(group) => (group.id.clone(), None),
-                None => (view.group.id.clone(), consumers::group_notice(&moment)),
+            group_name: moment.shared.map_or(&view.group.id, |group| &group.id).clone(),
+            group_notice: match moment.shared {
+                Some(_) => None,
+                None => consumers::group_notice(&moment),
             },
             is_shared: moment.shared.is_some(),
             is_lesson: moment.is_lesson(),
@@ -222,7 +199,7 @@ impl FlowModel {
             producers_symptom: symptoms.of_producers().cloned(),
             full_rate: if rate > 1.3 * usual_rate { rate } else { usual_rate }.max(1.0),
             expects_lag: moment.draws(Detail::Lag) || world.group().application.processing_us > 0,
-            half_lag,
+            half_lag: half_lag(&moment, usual_rate),
             pointed: if shown.details.is_free() {
                 Vec::new()
             } else {
@@ -260,7 +237,7 @@ impl FlowModel {
     pub(in crate::views::flow) fn hash_stem(&self) -> Option<f64> {
         let is_free =
             self.hash_height > 0.0 && !self.hash.is_empty() && self.side_lanes.is_empty() && self.backlog == 0;
-        is_free.then_some((self.columns.gate.0 + self.columns.gate.1) / 2.0)
+        is_free.then_some((self.columns.gate.left + self.columns.gate.right) / 2.0)
     }
 }
 
@@ -277,4 +254,53 @@ fn pointed(pointed: &Highlights) -> Vec<(Target, Option<String>)> {
         }
     }
     all
+}
+
+fn extras(moment: &ModelInputs, tail: Option<&FlowOutput>, side_lanes: usize) -> Extras {
+    let ModelInputs {
+        request, world, view, ..
+    } = moment;
+    // A share group hides the keys, because its members need the space for their many links.
+    let keys = moment.draws_keys() && moment.shared.is_none();
+    let names = world
+        .keys()
+        .iter()
+        .take(Columns::MAX_ROWS)
+        .map(|key| request.shown.palette.text(*key))
+        .chain(request.choices.key.as_deref());
+    Extras {
+        keys,
+        senders: keys && senders::are_drawn(moment),
+        longest_key: names.map(|key| key.chars().count()).max().unwrap_or(0),
+        backlog: view.producers.iter().any(|producer| producer.backlog > 0),
+        tail: tail.is_some(),
+        sum: matches!(tail, Some(FlowOutput::Sum(_))),
+        side_lanes,
+        workers: moment.shared.is_none() && world.group().application.workers > 1,
+    }
+}
+
+/// Returns the height of the hash steps. It does not depend on the key, so the picture does not jump between keys.
+fn hash_height(moment: &ModelInputs) -> f64 {
+    const ONE_LINE: f64 = 34.0;
+    const TWO_LINES: f64 = 46.0;
+    const WITH_BITS: f64 = 68.0;
+    let request = moment.request;
+    if !moment.draws(Detail::Hash) || request.playback.is_comparing() || request.choices.is_preview {
+        return 0.0;
+    }
+    let (_, picture_height) = request.size;
+    match picture_height {
+        ..=280.0 => ONE_LINE,
+        431.0.. if request.choices.has_hash_steps => WITH_BITS,
+        _ => TWO_LINES,
+    }
+}
+
+/// Returns the lag at which a pile has half its full length: less than a second's worth of records, or several
+/// seconds' worth at a low rate.
+fn half_lag(moment: &ModelInputs, usual_rate: f64) -> f64 {
+    // A lesson's lag builds up within a short clip, so its piles must grow sooner.
+    let seconds = if moment.is_lesson() { 1.0 } else { 5.0 };
+    (0.7 * usual_rate).max((seconds * usual_rate).clamp(20.0, 200.0))
 }

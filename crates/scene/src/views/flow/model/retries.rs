@@ -48,6 +48,7 @@ pub(super) fn side_lanes(
     if roles.is_empty() || moment.shared.is_some() {
         return Vec::new();
     }
+
     let view = moment.world.retries();
     let tally = &moment.run.projections().retries;
     let lane = |role: ConsumerRole| {
@@ -62,6 +63,7 @@ pub(super) fn side_lanes(
         let shown = here
             .iter()
             .map(|(id, detour)| waiting(highlights, **id, detour, is_few));
+
         let mut lane = SideLane {
             tier: tier.map(|tier| (tier.tier, tier.delay_us)),
             topic: moment.world.topic_for(role),
@@ -72,6 +74,8 @@ pub(super) fn side_lanes(
             left: view.counters.redriven,
             takes_redrives: role == moment.world.group().application.redrives_to(),
         };
+
+        // The counters above are those of the dead-letter topic. A retry topic has its own, and a consumer.
         if let ConsumerRole::Retry(tier) = role {
             let counts = tally.counts(role);
             (lane.entered, lane.left) = (counts.failed_in + counts.followed_in, counts.processed);

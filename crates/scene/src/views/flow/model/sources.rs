@@ -16,6 +16,11 @@ use partitura_run::projections::traffic::{Route, RouteKey};
 use std::collections::BTreeSet;
 use tiny_sort::stable::sort_by_key;
 
+/// The highest playback speed at which the eye can follow the sticky partitioner from lane to lane.
+const MAX_STICKY_SPEED: f64 = 0.2;
+
+const WIDTH_FOR_LONG_KEYS: f64 = 900.0;
+
 /// The start of one or more bands: a key, or several keys that share a row.
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::views::flow) struct FlowSource {
@@ -60,6 +65,7 @@ pub(super) fn typed_keys(moment: &ModelInputs) -> Vec<TypedKey> {
     let partitions = classes
         .iter()
         .filter_map(|class| partition_by(class, key, known_partitions(moment.view)));
+
     let typed = |partition| TypedKey {
         text: key.to_owned(),
         subject: moment.world.dictionary().find_key(key),
@@ -67,7 +73,14 @@ pub(super) fn typed_keys(moment: &ModelInputs) -> Vec<TypedKey> {
             offset: None,
             id: FlowRecordId::Typed(murmur2(key.as_bytes()), partition),
             mark: KeyMark {
-                letters: shortened(key, if moment.request.size.0 < 900.0 { 10 } else { 16 }),
+                letters: shortened(
+                    key,
+                    if moment.request.size.0 < WIDTH_FOR_LONG_KEYS {
+                        10
+                    } else {
+                        16
+                    },
+                ),
                 colour: Colour::NONE,
             },
             is_quiet: false,
@@ -116,9 +129,11 @@ pub(super) fn sources(
         true => subjects(moment, highlights, &routes, columns.max_keys),
         false => (Vec::new(), 0),
     };
+
+    // Routes without a row or a lane of their own merge into one band.
     let lane_of = |partition| {
-        let own = lanes.iter().position(|lane| lane.partition == Some(partition));
-        own.or_else(|| lanes.iter().position(|lane| lane.partition.is_none()))
+        let dedicated = lanes.iter().position(|lane| lane.partition == Some(partition));
+        dedicated.or_else(|| lanes.iter().position(|lane| lane.partition.is_none()))
     };
     let mut rates: ShortMap<(Option<KeyId>, usize, RouteKey), f64> = ShortMap::new();
     for route in &routes {
@@ -131,13 +146,14 @@ pub(super) fn sources(
         };
         *rates.or_default((subject, lane, key)) += route.per_s;
     }
+
     let last = moment.view.producers.iter().filter_map(|producer| producer.last);
-    let current: Vec<Option<usize>> = last.map(|last| lane_of(last.partition)).collect();
+    let current_lanes: Vec<Option<usize>> = last.map(|last| lane_of(last.partition)).collect();
     let source = |subject: Option<KeyId>| {
-        let own = rates.iter().filter(|((of, ..), _)| *of == subject);
+        let subject_rates = rates.iter().filter(|((of, ..), _)| *of == subject);
         let band = |(&(_, lane, key), &per_s): (&(Option<KeyId>, usize, RouteKey), &f64)| {
             let is_one_key = matches!(key, RouteKey::Own | RouteKey::Part(_));
-            let is_alone = is_one_key && own.clone().filter(|((.., other), _)| *other == key).count() == 1;
+            let is_alone = is_one_key && subject_rates.clone().filter(|((.., other), _)| *other == key).count() == 1;
             let name = subject.map_or("", |subject| highlights.palette.text(subject));
             let text = match key {
                 RouteKey::Part(key) => highlights.palette.text(key),
@@ -151,14 +167,17 @@ pub(super) fn sources(
                 },
                 lane,
                 per_s,
-                is_idle: key == RouteKey::None && highlights.speed <= 0.2 && !current.contains(&Some(lane)),
+                is_idle: key == RouteKey::None
+                    && highlights.speed <= MAX_STICKY_SPEED
+                    && !current_lanes.contains(&Some(lane)),
                 suffix: suffix(name, text),
-                moved_from: lanes[lane]
-                    .partition
-                    .filter(|_| is_alone)
-                    .and_then(|now| moved_from(moment, text, now)),
+                moved_from: match lanes[lane].partition {
+                    Some(now) if is_alone => moved_from(moment, text, now),
+                    _ => None,
+                },
             }
         };
+
         FlowSource {
             subject,
             name: match subject {
@@ -170,9 +189,10 @@ pub(super) fn sources(
             },
             mark: subject.map_or_else(KeyMark::blank, |subject| highlights.palette.mark(subject)),
             is_quiet: subject.is_none_or(|subject| highlights.is_quiet(subject)),
-            bands: own.clone().map(band).collect(),
+            bands: subject_rates.clone().map(band).collect(),
         }
     };
+
     let has_rest = !has_keys || left_out > 0 || rates.keys().any(|(subject, ..)| subject.is_none());
     let rows = subjects.iter().copied().map(Some).chain(has_rest.then_some(None));
     rows.map(source).collect()
@@ -210,14 +230,17 @@ fn subjects(
             subjects.push(subject);
         }
     }
+
     let all = subjects.len() + unplaced;
     let is_new = |key: &str| subjects.iter().all(|subject| highlights.palette.text(*subject) != key);
+    // A typed key that the workload does not have takes a row, too.
     let max_rows = max_rows - usize::from(moment.request.choices.key.as_deref().is_some_and(is_new));
     if all > max_rows {
         // The workload lists its most frequent subjects first.
         sort_by_key(&mut subjects, |subject| !highlights.keys.contains(subject));
         subjects.truncate(max_rows - 1);
     }
+
     // Sort by initial partition, so that few bands cross at first and a key that moves later stands out.
     let first = first_partitions(moment);
     sort_by_cached_key(&mut subjects, |subject| {

@@ -13,6 +13,8 @@ use partitura_lesson::Detail;
 use partitura_run::projections::traffic::{Handler, NamedRecord, RecordId, RouteKey, Routes};
 use tiny_sort::stable::{sort, sort_by_key};
 
+const WIDTH_FOR_SUM: f64 = 760.0;
+
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::views::flow) enum FlowOutput {
     Sum(FlowSum),
@@ -59,15 +61,18 @@ impl FlowOutput {
         if moment.shared.is_some() {
             return None;
         }
+
         let is_asked = |detail| moment.is_lesson() && moment.draws(detail);
         if is_asked(Detail::Effects) {
             let mut effects = moment.world.effects();
             let sent = moment.world.writes().sent;
+            // The duplicates would give away the answer.
             if moment.request.playback.is_asking() {
                 (effects.repeated, effects.ignored) = (0, 0);
             }
             return Some(Self::Database(FlowDatabase { effects, sent }));
         }
+
         let is_down = moment.world.is_sink_down();
         if is_down || is_asked(Detail::Service) {
             return Some(Self::Service { is_down });
@@ -75,6 +80,10 @@ impl FlowOutput {
         let has_names = moment.draws(Detail::Order) && highlights.named.len() > 1;
         if !is_asked(Detail::Sum) && (is_asked(Detail::Order) || has_names) {
             return Some(Self::Order(order(highlights)));
+        }
+
+        if !moment.draws(Detail::Sum) {
+            return None;
         }
         let routes = moment.traffic.routes.all(moment.now);
         let mut split = routes.filter(|route| matches!(route.key, RouteKey::Part(_) | RouteKey::Many));
@@ -87,10 +96,10 @@ impl FlowOutput {
                 .or(split)
                 .or(moment.world.keys().first().copied()),
             // Beside the settings panel, a small window needs its space for the lanes.
-            false => split.filter(|_| moment.request.size.0 >= 760.0),
+            false if moment.request.size.0 < WIDTH_FOR_SUM => None,
+            false => split,
         };
-        let subject = subject.filter(|_| moment.draws(Detail::Sum))?;
-        Some(Self::Sum(sum(moment, highlights, subject)))
+        Some(Self::Sum(sum(moment, highlights, subject?)))
     }
 
     /// Whether the record is in the read order list, and so has its tile there.
@@ -102,18 +111,20 @@ impl FlowOutput {
 fn sum(moment: &ModelInputs, highlights: &FlowHighlights, subject: KeyId) -> FlowSum {
     let slot = moment.traffic.routes.index_of(subject);
     let name = highlights.palette.text(subject);
-    let has_few_keys = moment.world.reads().total_about(subject).1 <= 2 * Routes::PARTS;
+    let (total, key_count) = moment.world.reads().total_about(subject);
+    let has_few_keys = key_count <= 2 * Routes::PARTS;
     let partial: Vec<PartialCount> = if has_few_keys {
         moment.world.reads().partial_counts(subject).collect()
     } else {
         Vec::new()
     };
+
     let count = |node: NodeId| {
         let whole = moment.traffic.work.count(Handler::Node(node), slot?);
-        let own = partial
+        let salted = partial
             .iter()
             .filter(|part| NodeId::Consumer(part.consumer) == node && part.key != subject);
-        let mut parts: Vec<(String, u64)> = own
+        let mut parts: Vec<(String, u64)> = salted
             .map(|part| {
                 (
                     suffix(name, highlights.palette.text(part.key)).unwrap_or_default(),
@@ -126,12 +137,13 @@ fn sum(moment: &ModelInputs, highlights: &FlowHighlights, subject: KeyId) -> Flo
         parts.splice(0..0, (plain > 0).then(|| (String::new(), plain)));
         (whole > 0).then_some(ConsumerCounts { node, whole, parts })
     };
+
     let counts = moment.view.consumers.iter().filter_map(|consumer| count(consumer.node));
     FlowSum {
         name: name.to_owned(),
         mark: highlights.palette.mark(subject),
         counts: counts.collect(),
-        total: moment.world.reads().total_about(subject).0,
+        total,
         sent: (!moment.request.playback.is_asking()).then(|| moment.world.writes().about(subject).sent),
     }
 }
@@ -143,6 +155,7 @@ fn order(highlights: &FlowHighlights) -> Vec<FlowRecord> {
         .filter(|record| record.handled.is_some())
         .collect();
     sort_by_key(&mut read, |record| record.turn);
+
     let listed = |named: &&NamedRecord| {
         let (handler, record) = named.handled?;
         let mut shown = match handler {
@@ -152,6 +165,7 @@ fn order(highlights: &FlowHighlights) -> Vec<FlowRecord> {
                 ..handled(highlights, &record, Station::RetryDone(tier))
             },
         };
+
         // A record only counts as late relative to the other records in the list.
         let overtakes =
             |other: &&NamedRecord| other.turn < named.turn && other.id.0 == named.id.0 && other.id.1 > named.id.1;

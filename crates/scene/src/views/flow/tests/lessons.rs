@@ -11,8 +11,8 @@ fn faults(scene: &FlowScene) -> Vec<String> {
     let sheet = Rect::new(
         0.0,
         0.0,
-        scene.columns.size.0,
-        scene.columns.size.1 + scene.model.hash_height,
+        scene.columns.width,
+        scene.columns.height + scene.model.hash_height,
     );
     let names = scene.tiles.iter().flat_map(Tile::name_shapes);
     let shapes = scene

@@ -32,7 +32,7 @@ fn model_with(playback: &Playback, size: (f64, f64), key: Option<&str>) -> Rc<Fl
 
 fn laid_out(model: &Rc<FlowModel>) -> FlowScene {
     let mut motion = Motion::default();
-    motion.begin(model.columns.size, 0, 1.0);
+    motion.begin((model.columns.width, model.columns.height), 0, 1.0);
     FlowScene::new(model, &mut motion)
 }
 

@@ -72,7 +72,7 @@ fn a_failed_record_travels_through_each_retry_topic_to_the_dead_letters_and_back
     let mut end = None;
     watch(&mut playback, 63_700_000, 100_000, |scene, tiles| {
         for tile in tiles.iter().filter(|tile| record_of(tile) == Some(id)) {
-            leftmost = leftmost.min(tile.rect.centre().x - scene.columns.lane.0);
+            leftmost = leftmost.min(tile.rect.centre().x - scene.columns.lane.left);
             end = scene.record(tile).map(|record| record.station);
         }
     });

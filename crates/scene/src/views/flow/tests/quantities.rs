@@ -193,7 +193,7 @@ fn at_the_limits_the_worst_come_first_and_the_rest_are_summed_up() {
         format!("{} more", 65 - scene.cards.len())
     );
     assert_eq!(
-        (scene.columns.size.0, scene.columns.size.1 + scene.model.hash_height),
+        (scene.columns.width, scene.columns.height + scene.model.hash_height),
         WIDE,
         "all of it is in view"
     );
