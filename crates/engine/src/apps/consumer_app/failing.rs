@@ -186,7 +186,7 @@ impl ConsumerApp {
 
     /// Blocks the thread until the current retry record is due, if `retry.wait` is `sleep`. Returns whether the thread
     /// sleeps.
-    pub(super) fn sleeps_until_due(&mut self, ctx: &mut AppCtx) -> bool {
+    pub(super) fn maybe_sleep_until_due(&mut self, ctx: &mut AppCtx) -> bool {
         if !self.config.application.sleeps_until_due || self.tier() == 0 {
             return false;
         }
@@ -204,7 +204,7 @@ impl ConsumerApp {
     /// Defers the current record before its first attempt, if necessary. If it is not due yet, its partition is paused.
     /// If an earlier record with the same key is in retry, it is forwarded to the next retry topic. Returns whether the
     /// record was deferred.
-    pub(super) fn defers_record(&mut self, ctx: &mut AppCtx) -> bool {
+    pub(super) fn maybe_defer_record(&mut self, ctx: &mut AppCtx) -> bool {
         let Some(current) = self.current_record() else {
             return false;
         };

@@ -41,13 +41,15 @@ impl ConsumerApp {
 
     /// Begins a Kafka Streams commit if one is due. Returns whether `poll()` must stop here.
     #[cold]
-    pub(super) fn begins_commit(&mut self, ctx: &mut AppCtx) -> bool {
+    pub(super) fn maybe_begin_commit(&mut self, ctx: &mut AppCtx) -> bool {
         self.state.interval.since_us.get_or_insert(ctx.now());
+
+        // A revocation gets one attempt to commit, so that a failing commit cannot hold up the rebalance.
         let revokes = self.consumer.is_open() && self.consumer.is_about_to_revoke(ctx);
         let interval = &mut self.state.interval;
         let has_tried = std::mem::replace(&mut interval.has_tried_before_revoking, revokes);
         if self.consumer.is_closed() {
-            return true; // A response that was held has ended the consumer.
+            return true; // A deferred response has just closed the consumer, so `poll()` stops without a commit.
         }
 
         let Some(due_us) = interval.due_us else {
@@ -65,7 +67,9 @@ impl ConsumerApp {
             return false;
         }
 
-        (interval.since_us, interval.due_us) = (Some(ctx.now()), None);
+        // Leave `poll()`. The results must be written before the offsets are committed.
+        interval.since_us = Some(ctx.now());
+        interval.due_us = None;
         self.return_from_call(ctx);
         // The caches of lost tasks are dropped with their stores.
         if is_member && !self.state.transform.has_failed {

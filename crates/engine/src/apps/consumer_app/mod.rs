@@ -157,7 +157,7 @@ impl ConsumerApp {
             Input::Command(NodeCommand::Slow(processing_us)) => self.state.pace.processing_us = processing_us,
             Input::Command(NodeCommand::Seek(to, topic)) => self.consumer.seek(to, topic),
             Input::Command(NodeCommand::Call(call)) => self.on_call(call, ctx),
-            Input::Command(NodeCommand::CrashAfter(call)) => self.state.transform.dies_after = Some(call),
+            Input::Command(NodeCommand::CrashAfter(call)) => self.state.transform.maybe_crash_after = Some(call),
             Input::LocalCall(local_call) if self.by_hand.is_some() => self.keep_result(local_call),
             Input::LocalCall(LocalCall::Returned(call, result)) => self.on_returned(call, result, ctx),
             Input::LocalCall(LocalCall::Sent { ticket, stored })

@@ -109,7 +109,7 @@ impl ConsumerApp {
     /// Continues `poll()`, or `close()` once the application has stopped. Records that take no time and need no commit
     /// are done at once, and the next `poll()` follows.
     pub(super) fn poll(&mut self, ctx: &mut AppCtx) {
-        while self.may_take_records(ctx) {
+        while self.prepare_poll(ctx) {
             if self.has_workers() {
                 return self.poll_for_workers(ctx);
             }
@@ -143,7 +143,7 @@ impl ConsumerApp {
             let max_records = self.max_poll_records().min(self.state.workers.free_capacity());
             let has_records = self.consumer.poll_records(max_records, &mut self.state.work, ctx);
             self.handle_events(ctx);
-            if !has_records || self.dies_after(CallName::Poll, ctx) {
+            if !has_records || self.maybe_crash_after(CallName::Poll, ctx) {
                 break;
             }
             self.give_to_workers(ctx);
@@ -170,8 +170,8 @@ impl ConsumerApp {
 
     /// Runs the first part of `poll()`: group membership, fetch positions and state restores. Returns whether `poll()`
     /// may return records now.
-    fn may_take_records(&mut self, ctx: &mut AppCtx) -> bool {
-        if !self.may_poll(ctx) || self.is_kafka_streams() && self.begins_commit(ctx) {
+    fn prepare_poll(&mut self, ctx: &mut AppCtx) -> bool {
+        if !self.may_poll(ctx) || self.is_kafka_streams() && self.maybe_begin_commit(ctx) {
             return false;
         }
         if !self.consumer.is_open() {
@@ -181,7 +181,7 @@ impl ConsumerApp {
 
         let may_read = self.consumer.poll_group(ctx);
         if self.consumer.is_refused() {
-            return self.may_take_records(ctx); // The group's leader has failed, and `poll()` throws.
+            return self.prepare_poll(ctx); // The group's leader has failed, and `poll()` throws.
         }
         self.follow_assignment();
         self.catch_up();
@@ -201,7 +201,7 @@ impl ConsumerApp {
         }
 
         let has_internal_topics = self.config.application.stream.is_stateful() || !self.config.repartitions.is_empty();
-        if has_internal_topics && self.restores(ctx) {
+        if has_internal_topics && self.maybe_restore(ctx) {
             if !self.consumer.is_open() {
                 self.consumer.close(ctx);
             }

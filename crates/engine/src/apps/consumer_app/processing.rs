@@ -67,7 +67,7 @@ impl ConsumerApp {
     /// Processes the polled records, as far as possible without waiting.
     pub(super) fn work(&mut self, ctx: &mut AppCtx) {
         while self.phase() == Phase::Processing {
-            if self.consumer.stops_for_heartbeat() {
+            if self.consumer.maybe_stop_for_heartbeat() {
                 return;
             }
             if self.state.work.is_empty() {
@@ -83,10 +83,10 @@ impl ConsumerApp {
                 continue;
             }
             if !self.is_plain(ctx) {
-                if self.sleeps_until_due(ctx) {
+                if self.maybe_sleep_until_due(ctx) {
                     return;
                 }
-                if self.defers_record(ctx) {
+                if self.maybe_defer_record(ctx) {
                     continue;
                 }
             }
@@ -156,7 +156,7 @@ impl ConsumerApp {
     /// Finishes a processed record, unless a crash is injected at this point. Returns whether the process is still
     /// alive.
     pub(super) fn survives_record(&mut self, ctx: &mut AppCtx) -> bool {
-        let dies = self.dies_after(CallName::Process, ctx);
+        let dies = self.maybe_crash_after(CallName::Process, ctx);
         if !dies {
             self.after_record();
         }

@@ -26,7 +26,7 @@ impl ConsumerApp {
     /// Creates and restores the state store of each assigned partition. Returns whether the application must not
     /// process records yet.
     #[cold]
-    pub(super) fn restores(&mut self, ctx: &mut AppCtx) -> bool {
+    pub(super) fn maybe_restore(&mut self, ctx: &mut AppCtx) -> bool {
         let config = self.config.clone();
         let stream = &config.application.stream;
         if self.refuses_topics(ctx) {
@@ -84,11 +84,11 @@ impl ConsumerApp {
             }
         }
 
-        !self.finishes_restore(ctx)
+        !self.poll_restore(ctx)
     }
 
     /// Lets the restore consumer read on. Returns whether all stores are restored.
-    fn finishes_restore(&mut self, ctx: &mut AppCtx) -> bool {
+    fn poll_restore(&mut self, ctx: &mut AppCtx) -> bool {
         let stream = &self.config.application.stream;
         let stores = &mut self.state.stores;
         let Some(Restoring {

@@ -31,7 +31,7 @@ pub(super) struct Transform {
     /// The offsets in the current transaction.
     offsets: Vec<(PartitionId, OffsetAndMetadata)>,
     /// The call after which the process is killed.
-    pub(super) dies_after: Option<CallName>,
+    pub(super) maybe_crash_after: Option<CallName>,
 }
 
 impl ConsumerApp {
@@ -54,7 +54,7 @@ impl ConsumerApp {
     /// Begins a transaction after `poll()` has returned records, if one is needed. Returns whether the application may
     /// process them at once.
     pub(super) fn begin_transform(&mut self, ctx: &mut AppCtx) -> bool {
-        if self.dies_after(CallName::Poll, ctx) {
+        if self.maybe_crash_after(CallName::Poll, ctx) {
             return false;
         }
         let begins = self.guarantee() == Some(Guarantee::ExactlyOnce) && !self.state.transform.is_in_transaction;
@@ -141,16 +141,16 @@ impl ConsumerApp {
                 ProducerCall::Reopen => ctx.timer_in(self.consumer.config().retry_backoff_max_us, AppTimer::Reopen),
                 remedy => self.call_next(remedy),
             },
-            (ProducerCall::Begin, _) if !self.dies_after(CallName::Begin, ctx) => {
+            (ProducerCall::Begin, _) if !self.maybe_crash_after(CallName::Begin, ctx) => {
                 self.state.transform.is_in_transaction = true;
                 self.set_phase(Phase::Processing);
                 self.work(ctx);
             }
-            (ProducerCall::Flush, _) if !self.dies_after(CallName::Send, ctx) => self.on_flushed(ctx),
-            (ProducerCall::SendOffsets(_), _) if !self.dies_after(CallName::SendOffsets, ctx) => {
+            (ProducerCall::Flush, _) if !self.maybe_crash_after(CallName::Send, ctx) => self.on_flushed(ctx),
+            (ProducerCall::SendOffsets(_), _) if !self.maybe_crash_after(CallName::SendOffsets, ctx) => {
                 self.call_next(ProducerCall::Commit);
             }
-            (ProducerCall::Commit, _) if !self.dies_after(CallName::Commit, ctx) => {
+            (ProducerCall::Commit, _) if !self.maybe_crash_after(CallName::Commit, ctx) => {
                 self.state.transform.is_in_transaction = false;
                 self.consumer
                     .note_committed(&std::mem::take(&mut self.state.transform.offsets));
@@ -205,8 +205,8 @@ impl ConsumerApp {
 
     /// Kills the process if a user has requested a crash after `call`. Returns whether the process was killed.
     #[inline]
-    pub(super) fn dies_after(&mut self, call: CallName, ctx: &mut AppCtx) -> bool {
-        let dies = self.state.transform.dies_after == Some(call);
+    pub(super) fn maybe_crash_after(&mut self, call: CallName, ctx: &mut AppCtx) -> bool {
+        let dies = self.state.transform.maybe_crash_after == Some(call);
         if dies {
             ctx.record_as_cause(Fact::KilledAfter { call: call.name() });
             self.die(ctx);

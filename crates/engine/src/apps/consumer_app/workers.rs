@@ -296,7 +296,7 @@ impl ConsumerApp {
         match ctx.attempt(&current.record, current.original_position()) {
             AttemptOutcome::Done => {
                 self.process(&run, ctx);
-                self.dies_after(CallName::Process, ctx);
+                self.maybe_crash_after(CallName::Process, ctx);
             }
             AttemptOutcome::Failed(why) => {
                 let state = self.after_failure(&current, attempt, why, ctx);

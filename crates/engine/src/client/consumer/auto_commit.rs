@@ -77,7 +77,7 @@ impl Consumer {
     ///
     /// Retries temporary failures for at most `timeout_us`: before a rebalance as long as the group waits for its
     /// members (`ConsumerCoordinator.onJoinPrepare`), in `close()` as long as the call may take.
-    pub(super) fn auto_commits_first(&mut self, timeout_us: Micros, ctx: &mut Ctx) -> bool {
+    pub(super) fn maybe_auto_commit_sync(&mut self, timeout_us: Micros, ctx: &mut Ctx) -> bool {
         if !self.config.auto_commit {
             return false;
         }

@@ -394,7 +394,7 @@ impl Consumer {
 
     fn on_fetch_error(&mut self, slot: usize, error: ErrorCode, ctx: &mut Ctx) {
         if error.is_auth_error() {
-            self.refuse_topic(AclOperation::Read, self.fetcher.owned[slot].id.topic, ctx);
+            self.raise_topic_refusal(AclOperation::Read, self.fetcher.owned[slot].id.topic, ctx);
         }
         // `UNKNOWN_LEADER_EPOCH` only means that the broker's metadata is behind, so the consumer retries
         // at the same replica.

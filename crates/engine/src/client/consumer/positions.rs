@@ -53,7 +53,7 @@ impl Consumer {
             owned.position_state == PositionState::Unknown && answer.unauthorized.contains(&owned.id)
         };
         if let Some(hidden) = self.fetcher.owned.iter().find(is_hidden) {
-            self.refuse_topic(AclOperation::Read, hidden.id.topic, ctx);
+            self.raise_topic_refusal(AclOperation::Read, hidden.id.topic, ctx);
             return self.back_off_coordinator(ctx);
         }
         self.coordinator.succeeded();
@@ -152,7 +152,7 @@ impl Consumer {
             }
 
             if listed.error.is_auth_error() {
-                self.refuse_topic(AclOperation::Read, listed.partition.topic, ctx);
+                self.raise_topic_refusal(AclOperation::Read, listed.partition.topic, ctx);
                 self.fetcher.back_off(slot, self.config.retry_backoff_us, ctx);
             } else if listed.offset == UNKNOWN_OFFSET {
                 // No record has a recent enough timestamp. The client treats that like a lost response

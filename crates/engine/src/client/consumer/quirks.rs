@@ -24,7 +24,7 @@ impl Consumer {
 
     /// Enters a heartbeat call if the library sends heartbeats between records and one is due or in flight. Returns
     /// whether the application must wait for it before the next record.
-    pub(crate) fn stops_for_heartbeat(&mut self) -> bool {
+    pub(crate) fn maybe_stop_for_heartbeat(&mut self) -> bool {
         let stops = self.config.heartbeats_between_records && self.modern.is_none() && self.owes_heartbeat();
         if stops {
             self.call = Some(Call::Heartbeat);

@@ -31,7 +31,7 @@ impl Consumer {
         if self.has(Quirk::NeedsAllTopics) && self.hidden_topic().is_some() {
             return;
         }
-        if self.auto_commits_first(self.config.max_poll_interval_us, ctx) {
+        if self.maybe_auto_commit_sync(self.config.max_poll_interval_us, ctx) {
             return;
         }
 
@@ -320,7 +320,9 @@ impl Consumer {
         if self.modern.is_some() {
             return self.close_modern(ctx);
         }
-        if self.requests.has_in_flight(Api::LeaveGroup) || self.auto_commits_first(self.config.close_timeout_us, ctx) {
+        if self.requests.has_in_flight(Api::LeaveGroup)
+            || self.maybe_auto_commit_sync(self.config.close_timeout_us, ctx)
+        {
             return;
         }
         let is_lost = self.membership.generation.is_none() || self.membership.is_rebalancing();

@@ -70,12 +70,12 @@ impl Consumer {
     }
 
     #[cold]
-    pub(super) fn refuse_topic(&mut self, operation: AclOperation, topic: TopicId, ctx: &Ctx) {
+    pub(super) fn raise_topic_refusal(&mut self, operation: AclOperation, topic: TopicId, ctx: &Ctx) {
         let permission = Permission::on_topic(self.requests.user(), operation, topic, ctx.dictionary());
         self.refuse(ErrorCode::TopicAuthorizationFailed, Some(permission), ctx);
     }
 
-    fn refuse_group(&mut self, ctx: &Ctx) -> &mut Refusal {
+    fn raise_group_refusal(&mut self, ctx: &Ctx) -> &mut Refusal {
         // A consumer outside the group only looks up its offsets.
         let operation = if self.is_subscribed || self.call == Some(Call::CommitSync) {
             AclOperation::Read
@@ -107,7 +107,7 @@ impl Consumer {
         let Some(topic) = self.hidden_topic() else { return };
         // `commitSync()` does not look at the metadata.
         if self.is_subscribed || self.call != Some(Call::CommitSync) {
-            self.refuse_topic(AclOperation::Read, topic, ctx);
+            self.raise_topic_refusal(AclOperation::Read, topic, ctx);
         }
         if self.has(Quirk::AsksForHiddenTopics) {
             self.metadata.request_update();
@@ -126,7 +126,7 @@ impl Consumer {
             if self.call == Some(Call::CommitSync) {
                 self.refusal = None;
             }
-            self.refuse_group(ctx);
+            self.raise_group_refusal(ctx);
             self.refuse_commit();
         }
     }
@@ -135,9 +135,9 @@ impl Consumer {
     #[cold]
     pub(super) fn on_group_refusal(&mut self, api: Api, error: ErrorCode, ctx: &mut Ctx) {
         let refused = ctx.record_as_cause(Fact::CoordinatorRefused { api, error });
-        let is_of_group = error == ErrorCode::GroupAuthorizationFailed;
+        let is_group_denied = error == ErrorCode::GroupAuthorizationFailed;
         let is_routine = matches!(api, Api::Heartbeat | Api::OffsetCommit);
-        let rejoins = is_routine && is_of_group && self.has(Quirk::RejoinsWhenRefused);
+        let rejoins = is_routine && is_group_denied && self.has(Quirk::RejoinsWhenRefused);
         if rejoins {
             self.membership.reset(false, refused);
         }
@@ -149,18 +149,22 @@ impl Consumer {
             return;
         }
 
-        if is_of_group {
+        // Keep the exception, for the application's current or next call to throw.
+        if is_group_denied {
             // A denied ConsumerGroupHeartbeat is fatal (`AbstractHeartbeatRequestManager.handleFatalFailure`).
-            self.refuse_group(ctx).is_fatal |= api == Api::ConsumerGroupHeartbeat;
+            self.raise_group_refusal(ctx).is_fatal |= api == Api::ConsumerGroupHeartbeat;
         } else {
             // The response does not say which topic it is.
             let committed = match self.commit.offsets.first() {
                 Some((id, _)) if is_awaited => Some(id.topic),
                 _ => None,
             };
-            let first = || Some(self.metadata.subscribed(&self.config.topics)?.0[0]);
+            let first = || {
+                let (topics, ..) = self.metadata.subscribed(&self.config.topics)?;
+                topics.first().copied()
+            };
             if let Some(topic) = committed.or(self.hidden_topic()).or_else(first) {
-                self.refuse_topic(AclOperation::Read, topic, ctx);
+                self.raise_topic_refusal(AclOperation::Read, topic, ctx);
             }
         }
 
@@ -197,7 +201,7 @@ impl Consumer {
         let Some(topic) = others.into_iter().find(is_hidden) else {
             return Some(joined);
         };
-        self.refuse_topic(AclOperation::Describe, topic, ctx);
+        self.raise_topic_refusal(AclOperation::Describe, topic, ctx);
         // The leader's next subscription names this generation, so the group rebalances again.
         (self.membership.member, self.membership.assigned_in) = (joined.member, Some(joined.generation));
         self.membership.join_failed(ctx.cause());

@@ -126,7 +126,7 @@ impl Consumer {
     /// Completes `close()`: commits, drops the partitions and leaves the group.
     pub(in crate::client::consumer) fn close_modern(&mut self, ctx: &mut Ctx) {
         if self.modern.as_ref().is_some_and(|modern| modern.state != State::Left) {
-            if self.auto_commits_first(self.config.close_timeout_us, ctx) {
+            if self.maybe_auto_commit_sync(self.config.close_timeout_us, ctx) {
                 return;
             }
             if let Some(modern) = &mut self.modern {

@@ -15,7 +15,7 @@ impl Consumer {
         };
 
         // With `enable.auto.commit`, positions are committed before partitions are revoked.
-        if self.auto_commits_first(self.config.max_poll_interval_us, ctx) {
+        if self.maybe_auto_commit_sync(self.config.max_poll_interval_us, ctx) {
             return;
         }
         self.restart_auto_commit(ctx.now());
