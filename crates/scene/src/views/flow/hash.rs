@@ -103,7 +103,7 @@ pub(super) fn chains(
         Some(key) => vec![(world.dictionary().find_key(key), key)],
         None if is_keyless(world, sources) => Vec::new(),
         None => {
-            let keys = highlighted_keys(highlights, sources).into_iter();
+            let keys = keys_to_explain(highlights, sources).into_iter();
             keys.map(|(subject, key)| (Some(subject), palette.text(key))).collect()
         }
     };
@@ -156,20 +156,22 @@ pub(super) fn conceal(chain: &mut HashChain) {
 
 /// Returns the (subject, key) pairs whose hashing is shown: those of the named records, else the first highlighted key,
 /// else the most frequent one.
-fn highlighted_keys(highlights: &FlowHighlights, sources: &[FlowSource]) -> Vec<(KeyId, KeyId)> {
+fn keys_to_explain(highlights: &FlowHighlights, sources: &[FlowSource]) -> Vec<(KeyId, KeyId)> {
     /// How long each key of a subject with several keys is shown, in wall-clock time.
     const EACH_MS: f64 = 2_500.0;
+    // Pairs a subject with the key that is hashed for it: itself, or a salted or compound form.
     let hashed_key = |subject, key| match key {
         RouteKey::Own => Some((subject, subject)),
         RouteKey::Part(key) => Some((subject, key)),
         RouteKey::Many | RouteKey::None => None,
     };
     // A record sent before the key rule changed has a key that no band carries any more.
-    let has_band = |record: &&NamedRecord| {
+    // It is left out once it has been processed.
+    let is_current = |record: &&NamedRecord| {
         let mut bands = sources.iter().flat_map(|source| &source.bands);
         record.handled.is_none() || bands.any(|band| (band.id.source, band.id.key) == (Some(record.id.0), record.key))
     };
-    let named = highlights.named.iter().filter(has_band);
+    let named = highlights.named.iter().filter(is_current);
     let mut named: Vec<(KeyId, KeyId)> = named.filter_map(|record| hashed_key(record.id.0, record.key)).collect();
     named.dedup();
     named.truncate(2);

@@ -175,7 +175,7 @@ impl FlowScene {
         let is_used = model
             .side_lanes
             .last()
-            .is_some_and(|lane| lane.tier.is_none() && lane.left > 0);
+            .is_some_and(|lane| lane.tier.is_none() && lane.departed > 0);
 
         // Each dead letter goes back to the partition of its key. If there are named records, draw only the arrows to
         // their partitions.
@@ -295,7 +295,7 @@ fn retry_consumer(lane: &SideLane, rect: Rect, card: PlacedCard) -> Vec<Shape> {
 
     let corner = Point::new(dial.x + 0.8 * radius, dial.y + 0.7 * radius);
     let size = (0.45 * radius).max(5.5);
-    shapes.extend(if lane.left > 0 {
+    shapes.extend(if lane.departed > 0 {
         symbols::tick_symbol(corner, size)
     } else {
         symbols::again_symbol(corner, size)
@@ -307,9 +307,9 @@ fn retry_consumer(lane: &SideLane, rect: Rect, card: PlacedCard) -> Vec<Shape> {
         } else {
             y - STATUS_RISE_SHARE * rect.h
         };
-        let (ink, text) = match lane.left {
+        let (ink, text) = match lane.departed {
             0 => (Ink::Soft, "tries again".to_owned()),
-            left => (Ink::Ok, format!("{} done", grouped(left))),
+            done => (Ink::Ok, format!("{} done", grouped(done))),
         };
         shapes.push(ink.text(text_at(left, y, FONT, text).fit(right - left)));
     }

@@ -204,7 +204,7 @@ fn lane(moment: &ModelInputs, highlights: &FlowHighlights, partition: &Partition
         return lane;
     };
     if moment.shared.is_some() {
-        share(moment, highlights, log, index, &mut lane);
+        fill_from_share_group(moment, highlights, log, index, &mut lane);
         return lane;
     }
     let mut front = partition.position.or(partition.committed).unwrap_or(0);
@@ -354,7 +354,13 @@ fn stripes(highlights: &FlowHighlights, log: &Log, front: Offset, end: Offset) -
 }
 
 /// Fills a lane with a share group's unfinished records. Members hold some of them under a lock (KIP-932).
-fn share(moment: &ModelInputs, highlights: &FlowHighlights, log: &Log, index: u16, lane: &mut FlowLane) {
+fn fill_from_share_group(
+    moment: &ModelInputs,
+    highlights: &FlowHighlights,
+    log: &Log,
+    index: u16,
+    lane: &mut FlowLane,
+) {
     let Some(group) = moment.shared else { return };
     let Some(state) = group.partitions.iter().find(|state| state.partition == index) else {
         return;
@@ -362,15 +368,18 @@ fn share(moment: &ModelInputs, highlights: &FlowHighlights, log: &Log, index: u1
     (lane.waiting, lane.read) = (state.lag, read(moment, highlights, log, state.start));
 
     let lock_us = moment.world.share_group_config(&group.id).record_lock_duration_us;
-    let last = if highlights.is_slow {
+    // In slow motion, a record has a tile as soon as it is appended, before it counts as lag.
+    let end = if highlights.is_slow {
         log.end()
     } else {
         state.start + state.lag + u64::from(state.finished)
     };
-    for offset in state.start..last.min(state.start + 2 * FlowLane::STRIPES) {
-        let shared = state.records.iter().find(|record| record.offset == offset);
-        let is_open = match shared {
-            Some(shared) => matches!(shared.state, RecordState::Available | RecordState::Acquired),
+
+    // The oldest unfinished records get tiles.
+    for offset in state.start..end.min(state.start + 2 * FlowLane::STRIPES) {
+        let in_flight = state.records.iter().find(|record| record.offset == offset);
+        let is_open = match in_flight {
+            Some(in_flight) => matches!(in_flight.state, RecordState::Available | RecordState::Acquired),
             None => offset >= state.end,
         };
         if !is_open || lane.records.len() as u64 >= Pile::MAX_TILES {
@@ -381,7 +390,7 @@ fn share(moment: &ModelInputs, highlights: &FlowHighlights, log: &Log, index: u1
         };
 
         if let Some((NodeId::ShareConsumer(member), Some(until_us))) =
-            shared.map(|one| (one.member, one.locked_until_us))
+            in_flight.map(|one| (one.member, one.locked_until_us))
         {
             let left = until_us.saturating_sub(moment.now);
             (record.look, record.is_quiet) = (RecordLook::Acquired(member), false);
@@ -391,7 +400,9 @@ fn share(moment: &ModelInputs, highlights: &FlowHighlights, log: &Log, index: u1
         }
         lane.records.push((lane.records.len() as u64, record));
     }
-    lane.stripes = stripes(highlights, log, state.end.min(last), last);
+
+    // Records that no member has fetched yet colour the rest of the pile.
+    lane.stripes = stripes(highlights, log, state.end.min(end), end);
 }
 
 /// Adds the records that are in flight to a lane and have no tile yet.

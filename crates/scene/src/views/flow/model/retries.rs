@@ -25,7 +25,7 @@ pub(in crate::views::flow) struct SideLane {
     /// The number of records that have entered this topic during the run.
     pub(in crate::views::flow) entered: u64,
     /// The number of records processed successfully from this retry topic, or of dead letters redriven.
-    pub(in crate::views::flow) left: u64,
+    pub(in crate::views::flow) departed: u64,
     /// Whether dead letters are redriven to this retry topic instead of the main topic (`redrive.to`).
     pub(in crate::views::flow) takes_redrives: bool,
 }
@@ -71,14 +71,14 @@ pub(super) fn side_lanes(
             records: shown.collect(),
             handled: Vec::new(),
             entered: view.counters.sent_to_dead_letters,
-            left: view.counters.redriven,
+            departed: view.counters.redriven,
             takes_redrives: role == moment.world.group().application.redrives_to(),
         };
 
         // The counters above are those of the dead-letter topic. A retry topic has its own, and a consumer.
         if let ConsumerRole::Retry(tier) = role {
             let counts = tally.counts(role);
-            (lane.entered, lane.left) = (counts.failed_in + counts.followed_in, counts.processed);
+            (lane.entered, lane.departed) = (counts.failed_in + counts.followed_in, counts.processed);
             for record in last_handled(moment, Handler::Tier(tier), tail) {
                 let mut shown = handled(highlights, record, Station::RetryDone(tier));
                 shown.came_from = (Station::Retry(tier), highlights.age_ms(record.at_us));
