@@ -6,10 +6,12 @@ use crate::real_clients::has_only_real_producers;
 use partitura_draw::{Point, Rect};
 use partitura_lesson::Detail;
 
-/// The minimum and maximum distance from one row to the next, in pixels.
-const PITCH: (f64, f64) = (22.0, 400.0);
-/// The minimum and maximum width of a column, in pixels.
-const COLUMN: (f64, f64) = (36.0, 420.0);
+// The distance from one row to the next, and the width of a column, in pixels.
+const MIN_PITCH: f64 = 22.0;
+const MAX_PITCH: f64 = 400.0;
+const MIN_COLUMN: f64 = 36.0;
+const MAX_COLUMN: f64 = 420.0;
+
 /// The minimum width, in pixels, at which a column has space for the session ring beside the broker's name.
 const COLUMN_WITH_RING: f64 = 64.0;
 /// The maximum number of rows. More would take too long to read and to draw.
@@ -94,8 +96,9 @@ impl Grid {
     /// Lays out the grid in a viewport of the given width and height, with rows for as many partitions as stay
     /// readable.
     pub(super) fn new(parts: Parts, brokers: usize, partitions: usize, (space, height): (f64, f64)) -> Self {
-        let lamps = if parts.lamps { lamps_width(space) } else { 0.0 };
-        let width = space - lamps;
+        // Left to right: producers, partition names, brokers, consumers or lost records, and alerts.
+        let alerts_width = if parts.lamps { lamps_width(space) } else { 0.0 };
+        let width = space - alerts_width;
         let count = brokers as f64;
         let is_wide = width >= 640.0;
         let (margin, names, gutter, gap) = match is_wide {
@@ -108,27 +111,31 @@ impl Grid {
             (true, false) => share(0.1, 44.0),
             (false, _) => share(0.08, 30.0),
         };
-        let (right, before_right) = match (parts.consumers, parts.lost) {
+        let (right_width, before_right) = match (parts.consumers, parts.lost) {
             (true, _) if is_wide => (share(0.15, 112.0), 26.0),
             (true, _) if width >= 480.0 => (84.0, 10.0),
             (true, _) => (share(0.13, 40.0), 10.0),
             (_, true) => (share(0.11, 44.0), gap),
             _ => (0.0, 0.0),
         };
-        let around = 2.0 * margin + producers + gap + names + gutter + gap * (count - 1.0) + before_right + right;
-        let column = ((width - around) / count).clamp(COLUMN.0, COLUMN.1).floor();
-        let width = width.max(around + column * count);
-        let left = (margin + (width - around - column * count) / 2.0).floor();
-        let first = left + producers + gap + names + gutter;
-        let end = first + (column + gap) * count - gap;
 
+        // The brokers share the remaining width. If it is too small, the picture grows.
+        let other_width =
+            2.0 * margin + producers + gap + names + gutter + gap * (count - 1.0) + before_right + right_width;
+        let column = ((width - other_width) / count).clamp(MIN_COLUMN, MAX_COLUMN).floor();
+        let width = width.max(other_width + column * count);
+        let left = (margin + (width - other_width - column * count) / 2.0).floor();
+        let brokers_left = left + producers + gap + names + gutter;
+        let brokers_right = brokers_left + (column + gap) * count - gap;
+
+        // Top to bottom: the last key's hash, a rolling restart's progress, the controller, and the brokers' headers.
         let heartbeats = parts.heartbeats && column >= COLUMN_WITH_RING;
-        let track = if parts.rolling {
+        let track_height = if parts.rolling {
             (height * 0.11).clamp(30.0, 56.0).floor()
         } else {
             0.0
         };
-        let above = if heartbeats {
+        let controller_height = if heartbeats {
             (height * 0.135).clamp(34.0, 96.0).floor()
         } else {
             22.0
@@ -142,35 +149,57 @@ impl Grid {
         };
         let header = header.min(column * 0.46).clamp(34.0, 124.0).floor();
         let below_heads = (height * 0.025).clamp(5.0, 16.0).floor();
-        let hash = if parts.hash { HASH } else { 0.0 };
-        let fixed = hash + track + above + header + below_heads + if is_wide { 10.0 } else { 4.0 };
-        let fitting = |space: f64| ((space / PITCH.0) as usize).clamp(1, MAX_ROWS);
-        let has_summary = partitions > fitting(height - fixed);
-        let fixed = fixed + if has_summary { SUMMARY } else { 0.0 };
-        let rows = partitions.min(fitting(height - fixed));
-        let pitch = ((height - fixed) / rows.max(1) as f64).floor().clamp(PITCH.0, PITCH.1);
+        let hash_height = if parts.hash { HASH } else { 0.0 };
+        let other_height =
+            hash_height + track_height + controller_height + header + below_heads + if is_wide { 10.0 } else { 4.0 };
+
+        // The rows share the remaining height. Partitions that do not fit go into a summary row.
+        let fitting = |space: f64| ((space / MIN_PITCH) as usize).clamp(1, MAX_ROWS);
+        let has_summary = partitions > fitting(height - other_height);
+        let other_height = other_height + if has_summary { SUMMARY } else { 0.0 };
+        let rows = partitions.min(fitting(height - other_height));
+        let pitch = ((height - other_height) / rows.max(1) as f64)
+            .floor()
+            .clamp(MIN_PITCH, MAX_PITCH);
         let all_rows = pitch * rows.max(1) as f64;
-        let down = hash + ((height - fixed - all_rows).max(0.0) * 0.4).floor();
-        let heads = down + track + above;
-        let top = down + track + above + header + below_heads;
-        let upright = |x: f64, width: f64| Rect::new(x, heads, width, top + all_rows - heads);
+        let track_top = hash_height + ((height - other_height - all_rows).max(0.0) * 0.4).floor();
+        let header_top = track_top + track_height + controller_height;
+        let top = track_top + track_height + controller_height + header + below_heads;
+
+        let upright = |x: f64, width: f64| Rect::new(x, header_top, width, top + all_rows - header_top);
         Self {
-            size: (width + lamps, height.max(fixed + all_rows)),
+            size: (width + alerts_width, height.max(other_height + all_rows)),
             parts: Parts { heartbeats, ..parts },
             producers: upright(left, producers),
-            names: (first - gutter - names, names),
+            names: (brokers_left - gutter - names, names),
             columns: (0..brokers)
-                .map(|index| upright(first + (column + gap) * index as f64, column))
+                .map(|index| upright(brokers_left + (column + gap) * index as f64, column))
                 .collect(),
-            right: upright(end + before_right, right),
+            right: upright(brokers_right + before_right, right_width),
             header,
             top,
             pitch,
             rows,
-            above: Rect::new(left, down + track, end + before_right + right - left, above),
-            summary: has_summary.then(|| Rect::new(first, top + all_rows + 5.0, end - first, SUMMARY - 6.0)),
-            track: parts.rolling.then(|| Rect::new(first, down, end - first, track)),
-            lamps: parts.lamps.then(|| Rect::new(width, heads, lamps, height - heads)),
+            above: Rect::new(
+                left,
+                track_top + track_height,
+                brokers_right + before_right + right_width - left,
+                controller_height,
+            ),
+            summary: has_summary.then(|| {
+                Rect::new(
+                    brokers_left,
+                    top + all_rows + 5.0,
+                    brokers_right - brokers_left,
+                    SUMMARY - 6.0,
+                )
+            }),
+            track: parts
+                .rolling
+                .then(|| Rect::new(brokers_left, track_top, brokers_right - brokers_left, track_height)),
+            lamps: parts
+                .lamps
+                .then(|| Rect::new(width, header_top, alerts_width, height - header_top)),
         }
     }
 
