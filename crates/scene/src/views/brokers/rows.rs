@@ -14,6 +14,7 @@ use partitura_engine::sim::Focus;
 use partitura_format::{counted, grouped};
 use partitura_lesson::Detail;
 use partitura_run::symptom::{Heat, Symptom, SymptomKind};
+use std::cell::LazyCell;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use tiny_sort::stable::{sort, sort_by_key};
@@ -104,29 +105,28 @@ impl<'v> RowCandidates<'v> {
 
         // The ledger reads the logs, which is slow with many partitions.
         let has_losses = sheet.shown.symptoms.of_kind(SymptomKind::RecordsLost).is_some();
-        let ledgers = if has_losses || sheet.playback.is_lesson() {
-            sheet.world.ledger_by_partition()
-        } else {
-            Vec::new()
-        };
+        let needs_counts = has_losses || sheet.playback.is_lesson();
+        let ledgers = LazyCell::new(|| sheet.world.ledger_by_partition());
+        let ledger_of = |index: u16| ledgers.get(usize::from(index)).copied().unwrap_or_default();
 
         // The counts could reveal the answer to an open question.
         let may_tell = !(sheet.playback.is_lesson() && sheet.playback.is_asking());
         let row = |(row_index, partition): (usize, &'v PartitionView)| {
-            let ledger = ledgers.get(usize::from(partition.index)).copied().unwrap_or_default();
+            let ledger = needs_counts.then(|| ledger_of(partition.index));
+            let ledger = ledger.unwrap_or_default();
             let on_their_way = ledger
                 .sent
                 .saturating_sub(ledger.acknowledged + ledger.outcomes.refused);
             let stuck = sheet.shown.symptoms.waiting_for(partition.index);
+            // Search the end of the log first, which is cheap. The ledger then confirms that a write was duplicated.
+            let repeats = duplicates(sheet.world, partition.index);
+            let has_duplicates =
+                may_tell && !repeats.is_empty() && ledger_of(partition.index).outcomes.stored_twice > 0;
             GridRow {
                 index: row_index,
                 partition,
                 waiting: if stuck > 0 { stuck } else { on_their_way },
-                duplicates: if may_tell && ledger.outcomes.stored_twice > 0 {
-                    duplicates(sheet.world, partition.index)
-                } else {
-                    Vec::new()
-                },
+                duplicates: if has_duplicates { repeats } else { Vec::new() },
                 lost: if may_tell { ledger.outcomes.lost } else { 0 },
             }
         };

@@ -218,3 +218,18 @@ fn writes_to_a_deposed_leader_have_a_live_route() {
     let start = x_of(layer(&picture, "ways-P0"));
     assert!(start < picture.hotspot("cell-P0-B1").rect.x, "{start}");
 }
+
+#[test]
+fn a_duplicate_is_marked_outside_a_lesson() {
+    let has_duplicate = |idempotence: bool| {
+        // The frozen follower delays the acknowledgement, so the producer sends a stored batch again.
+        let run = "empty-cluster;partitions=1;rate=1;request.timeout.ms=1000;@2=pause:b1;@4=resume:b1";
+        let playback = open(&format!("{run};enable.idempotence={idempotence}"), 5 * SECOND);
+        let outline = Ink::Paper.fill().edged(Ink::Warn, 1.5);
+        layer(&picture(&playback), "records-P0-B3")
+            .iter()
+            .any(|shape| matches!(shape, Shape::Painted(_, paint) if *paint == outline))
+    };
+    assert!(has_duplicate(false));
+    assert!(!has_duplicate(true));
+}
