@@ -145,11 +145,11 @@ fn forwarding_result(fact: &Fact) -> Option<(HeadlineTone, &'static str)> {
             step: ShareStep::DeadLettered,
             ..
         }) => Some((HeadlineTone::Plain, "A record is given up: it goes to the DLQ")),
-        Fact::CopyFailed {
+        Fact::ForwardFailed {
             to: Destination::DeadLetters,
             ..
         } => Some((HeadlineTone::Bad, "A record cannot be written to the DLQ")),
-        Fact::CopyFailed {
+        Fact::ForwardFailed {
             to: Destination::Main, ..
         } => Some((HeadlineTone::Bad, "A dead letter cannot be sent back")),
         _ => None,

@@ -82,7 +82,7 @@ impl Journeys {
             | Fact::ApplicationCrashed { .. }
             | Fact::RecordSentOn { .. }
             | Fact::RecordStoredOn { .. }
-            | Fact::CopyFailed { .. }
+            | Fact::ForwardFailed { .. }
             | Fact::RecordSkipped { .. } => self.note(event),
             _ => {}
         }
@@ -164,7 +164,7 @@ fn step_of(fact: &Fact) -> Option<((KeyId, u32), PartitionId, Offset, JourneySte
             sequence,
             ..
         } => ((subject, sequence), partition, offset, JourneyStepKind::Stored),
-        Fact::CopyFailed {
+        Fact::ForwardFailed {
             partition,
             offset,
             subject,

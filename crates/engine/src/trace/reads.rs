@@ -213,7 +213,7 @@ impl Reads {
                 Destination::Tier(_) => self.retries.sent_to_retry += 1,
                 Destination::DeadLetters => self.retries.sent_to_dead_letters += 1,
             },
-            Fact::CopyFailed { to, is_resent, .. } => {
+            Fact::ForwardFailed { to, is_resent, .. } => {
                 self.retries.failed_retry_writes += 1;
                 self.retries.failed_redrives += u64::from(to == Destination::Main && !is_resent);
             }

@@ -146,7 +146,7 @@ reasons! {
     PauseWhy {
         NotDue: "its next record is not due", "its next record is not due yet";
         Stopped: "stopped at a record", "it cannot process the next record, and does not skip it";
-        CopyFailed: "its copy is not stored", "the copy of the next record cannot be written";
+        ForwardFailed: "its copy is not stored", "the copy of the next record cannot be written";
     }
 
     /// A change in the delivery state of records in a share group (KIP-932).

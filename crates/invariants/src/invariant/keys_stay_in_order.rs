@@ -62,7 +62,7 @@ impl GroupInvariant for Rule {
                 // A retry record whose `send()` has timed out is sent again, after the records that were passed to the
                 // producer meanwhile.
                 (
-                    Fact::CopyFailed {
+                    Fact::ForwardFailed {
                         partition,
                         is_resent: true,
                         ..

@@ -125,7 +125,7 @@ impl Invariant for Rule {
                         self.finish((event.node, group), partition, offset, moment);
                     }
                 }
-                Fact::CopyFailed {
+                Fact::ForwardFailed {
                     partition,
                     offset,
                     subject,

@@ -90,7 +90,7 @@ impl Rule {
             }
             Fact::ConsumerStarted => self.forget(node),
             // Forwarding the record has failed, so it has no outcome yet, and the consumer goes back to it.
-            Fact::CopyFailed {
+            Fact::ForwardFailed {
                 partition,
                 offset,
                 is_resent: false,
@@ -129,7 +129,7 @@ impl Rule {
                 }
                 return Ok(());
             }
-            Fact::CopyFailed {
+            Fact::ForwardFailed {
                 partition,
                 offset,
                 is_resent: false,
@@ -199,7 +199,7 @@ impl Invariant for Rule {
             // If forwarding a record fails in a transaction, the consumer goes back with the abort, which sets its
             // position. An application that commits before the acknowledgement does not go back at all.
             let app = || moment.world.consumer_app(event.node.number());
-            if matches!(event.fact, Fact::CopyFailed { .. })
+            if matches!(event.fact, Fact::ForwardFailed { .. })
                 && app()
                     .map(|app| &app.config().application)
                     .is_some_and(|own| own.has_transactions() || own.commits_before_ack)
@@ -305,7 +305,7 @@ mod tests {
             due_us: 0,
             why: FailureWhy::Poison,
         };
-        let failed = Fact::CopyFailed {
+        let failed = Fact::ForwardFailed {
             partition,
             offset,
             subject,

@@ -117,7 +117,7 @@ impl EventCounts {
                     self.count_stored(&write);
                 }
             }
-            Fact::CopyFailed {
+            Fact::ForwardFailed {
                 subject,
                 sequence,
                 is_resent: false,
@@ -186,7 +186,7 @@ impl EventCounts {
             Fact::PositionSet { partition, .. }
             | Fact::LogTruncationDetected { partition, .. }
             | Fact::OffsetsSkipped { partition, .. }
-            | Fact::CopyFailed { partition, .. }
+            | Fact::ForwardFailed { partition, .. }
             | Fact::PartitionRevoked { partition }
             | Fact::PartitionLost { partition } => self.failing.retain(|record| record.partition != partition),
             Fact::ProcessCrashed | Fact::ProcessStopped => self.failing.retain(|record| record.node != node),

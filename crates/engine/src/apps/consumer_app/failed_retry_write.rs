@@ -65,7 +65,7 @@ impl ConsumerApp {
             (slot, write.partition),
             write.offset,
             until_us,
-            PauseWhy::CopyFailed,
+            PauseWhy::ForwardFailed,
             ctx,
         );
         if is_in_hand {

@@ -251,7 +251,7 @@ impl ConsumerApp {
         let to = sent.relayed.to;
         let record = sent.relayed.record;
         let is_resent = self.resends(&sent, error, ctx.now());
-        ctx.record_as_cause(Fact::CopyFailed {
+        ctx.record_as_cause(Fact::ForwardFailed {
             partition: sent.from,
             offset: sent.offset,
             subject: record.subject,

@@ -48,7 +48,7 @@ macro_rules! applications { ([$next:ident $($later:ident)*] $($before:tt)*) => {
     /// Consumer: forwarding the record at `partition` and `offset`, for example as a retry record or a dead letter,
     /// failed. If `is_resent`, the application sends it again. Otherwise the original record counts as unfinished
     /// again.
-    214 CopyFailed {
+    214 ForwardFailed {
         partition: PartitionId, offset: Offset, subject: KeyId, sequence: u32, to: Destination, error: ErrorCode,
         is_resent: bool,
     } =>

@@ -196,7 +196,7 @@ impl FailedRecords {
                 let stood = self.moves_past(partition, offset, event, reader);
                 self.leaving.extend(stood.map(|stood| (partition, stood)));
             }
-            Fact::CopyFailed {
+            Fact::ForwardFailed {
                 partition,
                 offset,
                 is_resent: false,

@@ -145,7 +145,7 @@ impl Traffic {
                 self.work
                     .count_work(Handler::Node(event.node), partition.index, event.at);
             }
-            Fact::CopyFailed {
+            Fact::ForwardFailed {
                 partition,
                 offset,
                 is_resent: false,

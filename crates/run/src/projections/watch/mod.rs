@@ -162,7 +162,7 @@ impl SymptomWatch {
         // The position after the event, and the change in the number of finished offsets.
         let (partition, position, finished) = match event.fact {
             Fact::PositionSet { partition, offset, .. } => (partition, offset, None),
-            Fact::CopyFailed {
+            Fact::ForwardFailed {
                 partition,
                 offset,
                 is_resent,
@@ -178,7 +178,7 @@ impl SymptomWatch {
             return;
         };
         let application = &world.setup().groups[group].application;
-        if application.commits_before_ack && matches!(event.fact, Fact::CopyFailed { .. }) {
+        if application.commits_before_ack && matches!(event.fact, Fact::ForwardFailed { .. }) {
             return;
         }
 
