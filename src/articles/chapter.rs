@@ -6,7 +6,7 @@ use crate::handbook::files;
 use crate::site::frame::{SiteSection, frame};
 use futures::executor::block_on;
 use partitura_format::shortened;
-use partitura_handbook::handbook::HandbookAddress;
+use partitura_handbook::HandbookAddress;
 use partitura_scene::lesson::live;
 use std::rc::Rc;
 use yew::html;

@@ -4,7 +4,7 @@ use super::{Problems, SitePage, article};
 use crate::browser::{file_text, home, prefers_reduced_motion};
 use partitura_engine::sim::Selection;
 use partitura_exam::ClassPage;
-use partitura_handbook::handbook::HandbookAddress;
+use partitura_handbook::HandbookAddress;
 use partitura_lesson::practice::{PathPage, PracticeAddress};
 use partitura_lesson::{DEFAULT, EMPTY, Scenario, Speed, ViewId};
 use partitura_run::free_mode::FREE_MODE;

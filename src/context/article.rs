@@ -7,8 +7,8 @@
 use super::address::has_lesson;
 use crate::browser::{has_articles, home};
 use gloo::utils::{document, window};
-use partitura_handbook::handbook::{Chapter, HandbookAddress};
 use partitura_handbook::lesson_address;
+use partitura_handbook::{Chapter, HandbookAddress};
 use partitura_run::link::Link;
 use web_sys::Element;
 

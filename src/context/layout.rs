@@ -4,7 +4,7 @@
 use partitura_engine::base::KeyId;
 use partitura_engine::sim::RealRecordLocation;
 use partitura_exam::ClassPage;
-use partitura_handbook::handbook::HandbookAddress;
+use partitura_handbook::HandbookAddress;
 use partitura_keys::KeyEncoding;
 use partitura_lesson::ViewId;
 use partitura_lesson::practice::{PathId, PathPage, PracticeAddress};

@@ -2,7 +2,7 @@
 //! a message for the user.
 
 use futures::future::try_join_all;
-use partitura_handbook::handbook::{Chapter, HandbookSteps};
+use partitura_handbook::{Chapter, HandbookSteps};
 use partitura_lesson::Scenario;
 use partitura_lesson::practice::QuestionBank;
 use std::rc::Rc;

@@ -1,7 +1,7 @@
 //! The picture of a lesson step in a chapter.
 
 use partitura_draw::svg_elements;
-use partitura_handbook::handbook::HandbookStep;
+use partitura_handbook::HandbookStep;
 use partitura_lesson::Scenario;
 use partitura_scene::lesson::still::StepPictures;
 use yew::prelude::*;

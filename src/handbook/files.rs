@@ -3,7 +3,7 @@
 use super::figure::figure;
 use crate::context::library;
 use futures::future::{try_join, try_join_all};
-use partitura_handbook::handbook::{Chapter, HandbookStep};
+use partitura_handbook::{Chapter, HandbookStep};
 use partitura_lesson::Scenario;
 use std::collections::BTreeSet;
 use yew::Html;

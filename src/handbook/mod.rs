@@ -1,4 +1,4 @@
-//! The handbook in the page. `partitura_handbook::handbook` turns its Markdown into HTML.
+//! The handbook in the page. `partitura_handbook` turns its Markdown into HTML.
 
 pub mod chapter;
 mod figure;
@@ -7,7 +7,7 @@ pub mod files;
 use crate::context::library::{Loaded, use_loaded};
 use crate::site::{FilesMissing, SiteFrame, SiteSection, waiting};
 use chapter::ChapterText;
-use partitura_handbook::handbook::HandbookAddress;
+use partitura_handbook::HandbookAddress;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

@@ -1,9 +1,17 @@
-//! The [`handbook`], and the [`search`] over lessons, practice questions, glossary and handbook.
+//! The handbook as the app shows it, and the [`search`] over lessons, practice questions, glossary and handbook.
+//!
+//! A [`Chapter`] comes from the Markdown in `docs/handbook`, which the site serves as `handbook/`.
 //!
 //! **Invariant:** nothing here reads a file. The caller supplies the text.
 
-pub mod handbook;
+mod address;
+mod chapter;
+mod moments;
 pub mod search;
+
+pub use address::HandbookAddress;
+pub use chapter::{Chapter, Section};
+pub use moments::{HandbookStep, HandbookSteps};
 
 /// The address of a built-in lesson, with its `#`. `step` counts from 1.
 #[must_use]

@@ -1,6 +1,6 @@
 //! Reads from the project what the page fetches.
 
-use partitura_handbook::handbook::Chapter;
+use partitura_handbook::Chapter;
 
 pub(crate) const PROJECT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
 

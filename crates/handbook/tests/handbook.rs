@@ -1,8 +1,8 @@
 //! The real handbook: its contents, its links and its moments.
 
 use crate::files::{PROJECT, chapters, read};
-use partitura_handbook::handbook::{Chapter, HandbookAddress, HandbookSteps};
 use partitura_handbook::lesson_address;
+use partitura_handbook::{Chapter, HandbookAddress, HandbookSteps};
 use partitura_lesson::{ListedLesson, Scenario};
 use std::collections::BTreeSet;
 

@@ -1,7 +1,7 @@
 //! The searchable documents: lessons, glossary terms, practice questions and handbook sections.
 
-use crate::handbook::{Chapter, HandbookAddress};
 use crate::lesson_address;
+use crate::{Chapter, HandbookAddress};
 use partitura_lesson::practice::{InterviewQuestion, PracticePage, QuestionBank, prose};
 use partitura_lesson::{Glossary, ListedLesson, MovedLesson, Scenario, Text};
 

@@ -1,6 +1,6 @@
 //! A file of the handbook as HTML, cut at its headings.
 
-use super::HandbookAddress;
+use crate::HandbookAddress;
 use crate::lesson_address;
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, html};
 
