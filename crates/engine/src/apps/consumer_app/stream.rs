@@ -60,26 +60,31 @@ impl ConsumerApp {
         let stream = &self.config.application.stream;
         let has_windows = stream.operation == StreamOperation::Count && stream.window_us > 0;
         let needs_value = stream.is_kafka_streams() && !has_windows;
+        if needs_value && record.is_tombstone() {
+            return None;
+        }
         self.key_of(record, ctx)
-            .filter(|_| !(needs_value && record.is_tombstone()))
     }
 
+    /// Adds a record to its key's count in the state store of `task`, and emits the new count.
     fn count(&mut self, task: u16, record: &Record, timestamp: Timestamp, ctx: &mut AppCtx) {
         let Some(key) = self.key_in_stream(record, ctx) else {
             return drop_incomplete(record, ctx);
         };
-        let has_output = self.guarantee().is_some();
-        let stream = &self.config.application.stream;
-        let Some(store) = self.state.stores.iter_mut().find(|store| store.partition.index == task) else {
+        let Some(store_index) = self.state.stores.iter().position(|store| store.partition.index == task) else {
             return;
         };
 
+        let store = &mut self.state.stores[store_index];
+        let stream = &self.config.application.stream;
         let windows = Windows::new(stream);
         let update = if stream.operation == StreamOperation::Merge {
             store.merge(ctx.dictionary().plain(record.subject), (record, timestamp), windows)
         } else {
             store.count(key, timestamp, windows)
         };
+
+        // The store rejects a record whose window has already closed.
         let Some(update) = update else {
             ctx.downstream.stream.late += 1;
             let subject = record.subject;
@@ -87,31 +92,44 @@ impl ConsumerApp {
             ctx.record(Fact::LateRecordDropped { subject, sequence });
             return;
         };
-        if !has_output {
-            return;
+        let has_output_topic = self.guarantee().is_some();
+        if has_output_topic {
+            self.emit_count(store_index, update, ctx);
         }
+    }
 
+    /// Passes a new count on to the changelog and the output topic. Kafka Streams may hold it back in its cache.
+    fn emit_count(&mut self, store_index: usize, update: CountUpdate, ctx: &mut AppCtx) {
+        let stream = &self.config.application.stream;
+        let store = &mut self.state.stores[store_index];
         let from = store.partition;
+        let key_bytes = ctx.dictionary().key_bytes(update.key);
+
         if !stream.is_kafka_streams() {
+            // A hand-written application has no cache.
             self.write_changelog(from, &[update], ctx);
             self.write_counts(from, &[update], ctx);
         } else if stream.emit == Emit::OnWindowClose {
-            let closed = store.unwritten.on_window_close(update, stream, ctx.now());
-            // These results are read from the store, so only the changelog is behind the cache.
+            // Final counts are read from the store, so only the changelog is behind the cache.
+            let final_counts = store.unwritten.on_window_close(update, stream, ctx.now());
             if stream.restore == Restore::Internal && stream.cache_bytes > 0 {
-                store.unwritten.put(update, ctx.dictionary().key_bytes(update.key));
+                store.unwritten.put(update, key_bytes);
             } else {
                 self.write_changelog(from, &[update], ctx);
             }
-            self.write_counts(from, &closed, ctx);
+            self.write_counts(from, &final_counts, ctx);
         } else {
-            store.unwritten.put(update, ctx.dictionary().key_bytes(update.key));
-            let max_bytes = stream.cache_bytes;
-            let all = self.state.stores.iter();
-            if all.map(|store| store.unwritten.cache_bytes).sum::<u64>() > max_bytes {
-                self.flush_cache(task, ctx);
+            store.unwritten.put(update, key_bytes);
+            if self.is_cache_full() {
+                self.flush_cache(from.index, ctx);
             }
         }
+    }
+
+    /// Whether the state stores, which share one cache, together exceed `statestore.cache.max.bytes`.
+    fn is_cache_full(&self) -> bool {
+        let cached_bytes: u64 = self.state.stores.iter().map(|store| store.unwritten.cache_bytes).sum();
+        cached_bytes > self.config.application.stream.cache_bytes
     }
 
     /// Flushes the cache of each state store, so that its cached counts are written out.
