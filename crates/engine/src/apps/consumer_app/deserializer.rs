@@ -16,10 +16,13 @@ const ASKS_AGAIN_US: Micros = 1_000_000;
 impl ConsumerApp {
     /// Reads a record's value. `None` while the application waits for the schema.
     pub(super) fn deserialize(&mut self, topic: TopicId, record: &Record, ctx: &mut AppCtx) -> Option<AttemptOutcome> {
-        let value = record
+        if !self.config.has_registry || record.is_tombstone() {
+            return Some(AttemptOutcome::Done);
+        }
+        let Some(id) = record
             .value
-            .filter(|_| self.config.has_registry && !record.is_tombstone());
-        let Some(id) = value.and_then(|value| Schema::id_in(ctx.dictionary().value_text(value))) else {
+            .and_then(|value| Schema::id_in(ctx.dictionary().value_text(value)))
+        else {
             return Some(AttemptOutcome::Done);
         };
         let is_known = self.state.schema_topics.contains(&(topic, id));

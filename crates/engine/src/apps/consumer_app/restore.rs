@@ -164,7 +164,9 @@ impl ConsumerApp {
                 }
                 (_, Restore::Replay, _) => {
                     let update = counted.and_then(|key| store.count(key, read.timestamp, windows));
-                    if let Some(update) = update.filter(|_| stream.emit != Emit::Updates) {
+                    if let Some(update) = update
+                        && stream.emit != Emit::Updates
+                    {
                         store.unwritten.restore(update, windows);
                     }
                 }

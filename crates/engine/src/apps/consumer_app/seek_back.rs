@@ -27,8 +27,13 @@ impl ConsumerApp {
     /// Handles a failed attempt as Spring does: schedules the backoff before the seek back, or gives the record up if
     /// no attempt is left.
     pub(super) fn back_off(&mut self, current: &CurrentRecord, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) {
-        let delay_us = self.config.application.delay_after(attempt);
-        let Some(delay_us) = delay_us.filter(|_| !self.config.application.is_fatal(why)) else {
+        let application = &self.config.application;
+        let delay_us = if application.is_fatal(why) {
+            None
+        } else {
+            application.delay_after(attempt)
+        };
+        let Some(delay_us) = delay_us else {
             // If the dead letter cannot be written, the attempts start again (`resetStateOnRecoveryFailure`).
             self.state.stopped.passed(current.partition);
             self.handle_failed_batch(current, attempt, why, Self::give_up_on, ctx);

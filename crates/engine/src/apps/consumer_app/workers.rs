@@ -148,8 +148,12 @@ impl ConsumerApp {
     /// workers.
     #[must_use]
     pub fn worker_tasks(&self) -> Vec<Option<WorkerTask>> {
-        let workers = Some(self.config.application.workers).filter(|_| self.has_workers());
-        let mut all = vec![None; workers.unwrap_or(0).into()];
+        let workers = if self.has_workers() {
+            self.config.application.workers
+        } else {
+            0
+        };
+        let mut all = vec![None; workers.into()];
         for task in self.state.workers.tasks.iter().filter(|task| task.has_worker()) {
             all[usize::from(task.worker)] = CurrentRecord::first_of(&task.run).map(|current| WorkerTask {
                 partition: current.partition,
@@ -188,7 +192,10 @@ impl ConsumerApp {
     /// Returns the offset ranges of a partition that workers have started on, beyond the finished prefix. Each flag
     /// tells whether the range is finished.
     pub(crate) fn begun_by_workers(&self, partition: PartitionId) -> Vec<(Range<Offset>, bool)> {
-        let Some(slot) = self.consumer.slot(partition).filter(|_| self.has_workers()) else {
+        if !self.has_workers() {
+            return Vec::new();
+        }
+        let Some(slot) = self.consumer.slot(partition) else {
             return Vec::new();
         };
         let mut next = self.consumer.stored_offset(slot);
@@ -275,7 +282,7 @@ impl ConsumerApp {
             TaskState::Working(until) => Some(until),
             _ => None,
         });
-        if let Some(next) = ends.min().filter(|_| !is_stalled) {
+        if !is_stalled && let Some(next) = ends.min() {
             workers.alarm.arm(next, AppTimer::Workers, ctx);
         }
     }
@@ -315,11 +322,12 @@ impl ConsumerApp {
         let policy = application.policy;
         let is_fatal = application.is_fatal(why);
         let delay_us = match policy {
+            _ if is_fatal => None,
             FailurePolicy::Stop => Some(application.delays.delay_repeating_last(attempt)),
             FailurePolicy::InPlace => application.delays.after(attempt),
             _ => None,
         };
-        match delay_us.filter(|_| !is_fatal) {
+        match delay_us {
             Some(delay_us) => {
                 let wait_us = self.jittered(delay_us, ctx) + application.call_us + self.record_us(&current.record, ctx);
                 return TaskState::Working(ctx.now() + wait_us.max(MIN_WAIT_US));

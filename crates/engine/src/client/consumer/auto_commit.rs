@@ -124,12 +124,12 @@ impl Consumer {
     /// Returns the offsets that an automatic commit would store for the owned partitions. Empty if the consumer has
     /// subscribed but is not a member of its group.
     fn uncommitted_positions(&self) -> Vec<(PartitionId, Offset)> {
+        let may_commit = self.membership.generation.is_some() || !self.is_subscribed;
         let owned = self
             .fetcher
             .owned
             .iter()
-            .filter(|owned| owned.position_state == PositionState::Known);
-        let owned = owned.filter(|_| self.membership.generation.is_some() || !self.is_subscribed);
+            .filter(|owned| may_commit && owned.position_state == PositionState::Known);
         let when = self.config.auto_commit_when;
         let offset = |owned: &TopicPartitionState| {
             let (offset, epoch) = match when {

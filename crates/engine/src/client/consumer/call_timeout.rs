@@ -43,8 +43,7 @@ impl Consumer {
     fn leaves_at(&self) -> Option<Micros> {
         let is_member =
             self.lifecycle == Lifecycle::Open && self.membership.generation.is_some() && self.modern.is_none();
-        let poll_deadline = self.poll_deadline();
-        poll_deadline.filter(|_| is_member)
+        if is_member { self.poll_deadline() } else { None }
     }
 
     /// Leaves the group if the application has not polled in time. The calls handle the other timeouts.

@@ -17,11 +17,11 @@ impl Consumer {
 
     /// Sets the timer for the next heartbeat, after `heartbeat.interval.ms`. Replaces the previous timer.
     fn next_heartbeat(&mut self, ctx: &mut Ctx) {
-        self.membership.heartbeats += 1;
+        self.membership.heartbeat_timer += 1;
         self.membership.heartbeat_due = false;
         ctx.timer_in(
             self.config.heartbeat_interval_us,
-            ClientTimer::GroupHeartbeat(self.membership.heartbeats),
+            ClientTimer::GroupHeartbeat(self.membership.heartbeat_timer),
         );
     }
 
@@ -45,7 +45,7 @@ impl Consumer {
         if self.modern.is_some() {
             return self.on_group_heartbeat_timer(number, ctx);
         }
-        if number != self.membership.heartbeats || !self.sends_heartbeats() {
+        if number != self.membership.heartbeat_timer || !self.sends_heartbeats() {
             return;
         }
         if self.is_silent() {
@@ -70,7 +70,10 @@ impl Consumer {
         if self.modern.is_some() {
             return self.send_group_heartbeat(ctx);
         }
-        let Some(generation) = self.membership.generation.filter(|_| self.sends_heartbeats()) else {
+        if !self.sends_heartbeats() {
+            return;
+        }
+        let Some(generation) = self.membership.generation else {
             return;
         };
         if self.membership.heartbeat_due && !self.is_silent() && self.ready_coordinator(ctx.now()).is_some() {

@@ -29,10 +29,10 @@ pub(super) enum DeferredResponse {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub(super) enum GroupMetadata {
     #[default]
-    Old,
+    NotRequested,
     /// The leader has requested the metadata, and defers the JoinGroup response until it arrives.
-    Asked,
-    Fresh,
+    Requested,
+    Received,
 }
 
 /// A consumer's state as a member of its group.
@@ -64,7 +64,7 @@ pub(super) struct Membership {
     /// other members.
     pub(super) partitions_at_assignment: Option<u16>,
     /// Number of the current heartbeat timer. Older timers are ignored.
-    pub(super) heartbeats: u32,
+    pub(super) heartbeat_timer: u32,
     /// Whether a heartbeat is due that could not be sent yet.
     pub(super) heartbeat_due: bool,
     /// When the coordinator last responded.
@@ -81,14 +81,14 @@ impl Default for Membership {
             assigned: [].into(),
             assigned_in: None,
             deferred_response: None,
-            group_metadata: GroupMetadata::Old,
+            group_metadata: GroupMetadata::NotRequested,
             is_group_unauthorized: false,
             is_revoking: false,
             round: 0,
             rejoin: true,
             rejoin_why: 0,
             partitions_at_assignment: None,
-            heartbeats: 0,
+            heartbeat_timer: 0,
             heartbeat_due: false,
             heard_at: 0,
         }
@@ -131,7 +131,7 @@ impl Membership {
         self.state = MemberState::Unjoined;
         self.generation = None;
         self.is_revoking = false;
-        self.heartbeats += 1;
+        self.heartbeat_timer += 1;
         if forget_id {
             self.member = "".into();
         }
@@ -142,7 +142,7 @@ impl Membership {
     pub(super) fn join_failed(&mut self, why: EventId) {
         if self.is_rebalancing() {
             self.state = MemberState::Unjoined;
-            self.heartbeats += 1;
+            self.heartbeat_timer += 1;
             self.request_rejoin(why);
         }
     }

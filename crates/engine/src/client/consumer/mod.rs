@@ -231,8 +231,8 @@ impl Consumer {
             self.metadata.request_update();
         }
         self.notice_hidden_topic(ctx);
-        if self.membership.group_metadata == GroupMetadata::Asked {
-            self.membership.group_metadata = GroupMetadata::Fresh;
+        if self.membership.group_metadata == GroupMetadata::Requested {
+            self.membership.group_metadata = GroupMetadata::Received;
         }
 
         let Some((topics, partitions)) = self.metadata.subscribed(&self.config.topics) else {

@@ -41,10 +41,12 @@ impl Consumer {
         }
         self.on_join_prepare(ctx);
         self.membership.state = MemberState::Joining;
-        if std::mem::take(&mut self.membership.group_metadata) != GroupMetadata::Old {
-            self.membership.deferred_response = None; // It is of an earlier attempt.
+
+        // A JoinGroup response that still waits for metadata belongs to an earlier attempt.
+        if std::mem::take(&mut self.membership.group_metadata) != GroupMetadata::NotRequested {
+            self.membership.deferred_response = None;
         }
-        self.membership.heartbeats += 1;
+        self.membership.heartbeat_timer += 1; // Cancels the pending timer.
 
         let join = JoinGroupRequest {
             group: self.config.group.clone(),
@@ -107,7 +109,7 @@ impl Consumer {
 
     /// Called by `poll()`: handles a response that arrived while the application was working.
     pub(super) fn handle_deferred_response(&mut self, ctx: &mut Ctx) {
-        if self.membership.group_metadata == GroupMetadata::Asked {
+        if self.membership.group_metadata == GroupMetadata::Requested {
             return;
         }
         match self.membership.deferred_response.take() {

@@ -186,12 +186,12 @@ impl Consumer {
         let subscribed = self.metadata.subscribed(&self.config.topics).unwrap_or_default().0;
         let all = joined.members.iter().flat_map(|member| member.metadata.topics.iter());
         let others: Vec<TopicId> = all.copied().filter(|topic| !subscribed.contains(topic)).collect();
-        let is_fresh = std::mem::take(&mut self.membership.group_metadata) == GroupMetadata::Fresh;
+        let is_fresh = std::mem::take(&mut self.membership.group_metadata) == GroupMetadata::Received;
         if !others.is_empty() && !is_fresh {
             self.metadata.request_update();
             self.metadata.refresh(&mut self.requests, ctx);
             (self.membership.group_metadata, self.membership.deferred_response) =
-                (GroupMetadata::Asked, Some(DeferredResponse::Joined(joined)));
+                (GroupMetadata::Requested, Some(DeferredResponse::Joined(joined)));
             return None;
         }
         let is_hidden = |topic: &TopicId| {

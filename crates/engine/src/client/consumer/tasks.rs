@@ -15,24 +15,19 @@ pub(super) fn assign(
     topics: &[(TopicId, u32)],
     members: &[MemberSubscription<TopicId>],
 ) -> Vec<Vec<(TopicId, u32)>> {
-    // The largest topic has a partition of each task.
+    // There are as many tasks as the largest topic has partitions, so assign that topic on behalf of all.
     let Some(&(largest, tasks)) = topics.iter().max_by_key(|(_, partitions)| *partitions) else {
         return vec![Vec::new(); members.len()];
     };
-
-    let owned = |member: &MemberSubscription<TopicId>| -> Vec<(TopicId, u32)> {
-        member
-            .owned
-            .iter()
-            .copied()
-            .filter(|(topic, _)| *topic == largest)
-            .collect()
+    let owned_tasks = |member: &MemberSubscription<TopicId>| -> Vec<(TopicId, u32)> {
+        let owned = member.owned.iter().copied();
+        owned.filter(|(topic, _)| *topic == largest).collect()
     };
-    let owned: Vec<_> = members.iter().map(owned).collect();
+    let owned_by_member: Vec<_> = members.iter().map(owned_tasks).collect();
     let subscribed = [largest];
     let members: Vec<MemberSubscription<TopicId>> = members
         .iter()
-        .zip(&owned)
+        .zip(&owned_by_member)
         .map(|(member, owned)| MemberSubscription {
             topics: &subscribed,
             owned,
@@ -40,23 +35,19 @@ pub(super) fn assign(
         })
         .collect();
 
-    // A task has the partition with its number in each topic.
-    let partitions = |share: Vec<(TopicId, u32)>| {
+    // A task consists of the partition with its number in each topic.
+    let partitions_of = |assigned: Vec<(TopicId, u32)>| {
         let mut partitions = Vec::new();
-        for &(topic, count) in topics {
-            partitions.extend(
-                share
-                    .iter()
-                    .filter(|(_, task)| *task < count)
-                    .map(|(_, task)| (topic, *task)),
-            );
+        for &(topic, partition_count) in topics {
+            let numbers = assigned.iter().map(|(_, task)| *task);
+            partitions.extend(numbers.filter(|task| *task < partition_count).map(|task| (topic, task)));
         }
         partitions
     };
     strategy
         .assign(&[(largest, tasks)], &members)
         .into_iter()
-        .map(partitions)
+        .map(partitions_of)
         .collect()
 }
 

@@ -4,6 +4,7 @@ use super::Producer;
 use super::accumulator::Appended;
 use super::blocking::{Caller, PendingSend, SendAttempt};
 use super::partitioner::{PartitionChoice, UnpartitionedRecord};
+use super::relay::MAIN_TOPIC;
 use crate::base::{EventId, KeyId, Micros};
 use crate::log::size::MAX_OVERHEAD;
 use crate::log::{Record, Timestamp};
@@ -49,8 +50,8 @@ impl Producer {
         caller: &mut dyn Caller,
         ctx: &mut Ctx,
     ) -> SendAttempt {
-        if let Some(ticket) = pending.relay_token {
-            return self.try_relay(ticket, ctx);
+        if let Some(token) = pending.relay_token {
+            return self.try_relay(token, ctx);
         }
         if ctx.is_record_limit_reached() {
             return SendAttempt::Done;
@@ -58,7 +59,7 @@ impl Producer {
 
         let partitions = self.metadata.partitions();
         let given = pending.partition.map(u32::from);
-        if partitions == 0 || given.is_some_and(|given| given >= partitions) || self.refusals.blocks(0) {
+        if partitions == 0 || given.is_some_and(|given| given >= partitions) || self.refusals.blocks(MAIN_TOPIC) {
             // `KafkaProducer.waitOnMetadata` requests metadata until the partition exists.
             self.metadata.request_update();
             return SendAttempt::NoMetadata;
@@ -99,9 +100,10 @@ impl Producer {
     /// into the last batch there. Returns whether the record was appended; if not, the caller must still send it.
     #[inline(always)]
     pub(crate) fn append_at_once(&mut self, record: Record, caller: &mut impl Caller, ctx: &mut Ctx) -> bool {
-        let Some(key) = record.key.filter(|_| self.transactions.is_none()) else {
+        let Some(key) = record.key else { return false };
+        if self.transactions.is_some() {
             return false;
-        };
+        }
         let max_bytes = u64::from(record.value_bytes) + u64::from(ctx.dictionary.key_bytes(key)) + MAX_OVERHEAD;
         if max_bytes > self.config.buffer_memory.min(self.config.max_request_size.into()) {
             return false;

@@ -111,8 +111,11 @@ impl Producer {
     /// Total time for which `send()` has been blocked, over all calls.
     #[must_use]
     pub fn blocked_us(&self, now: Micros) -> Micros {
-        let since = self.blocked.since.filter(|_| self.is_blocked());
-        self.blocked.before_us + since.map_or(0, |since| now.saturating_sub(since))
+        let current_us = match self.blocked.since {
+            Some(since) if self.is_blocked() => now.saturating_sub(since),
+            _ => 0,
+        };
+        self.blocked.before_us + current_us
     }
 
     /// Returns whether `send()` waits for memory (`BufferPool.queued`).

@@ -42,12 +42,15 @@ impl Relay {
     }
 }
 
+/// The index of the producer's own topic. Its other topics only get relayed records.
+pub(super) const MAIN_TOPIC: usize = 0;
+
 impl Producer {
-    /// Returns the index of a record's topic among the producer's topics. The main topic is 0.
+    /// Returns the index of a record's topic among the producer's topics.
     pub(super) fn topic_of(&self, pending: &PendingSend) -> usize {
         let mut waiting = self.relay.waiting.iter();
         let relayed = waiting.find(|relayed| Some(relayed.ticket) == pending.relay_token);
-        relayed.map_or(0, |relayed| self.relay.topic_index(relayed.to))
+        relayed.map_or(MAIN_TOPIC, |relayed| self.relay.topic_index(relayed.to))
     }
 
     /// Turns the producer into a relay that also writes to these output topics, retry topics (`tiers`) and dead-letter

@@ -98,11 +98,11 @@ impl Producer {
             self.ask_for_id_later(ctx);
         }
         // Without an id no batch can be sent, and a missing permission does not go away (`Sender.maybeAbortBatches`).
-        for partition in
-            (0..self.accumulator.partitions()).filter(|_| answer.error == ErrorCode::ClusterAuthorizationFailed)
-        {
-            while let Some(batch) = self.accumulator.pop(partition) {
-                self.fail(partition, &batch, answer.error, ctx);
+        if answer.error == ErrorCode::ClusterAuthorizationFailed {
+            for partition in 0..self.accumulator.partitions() {
+                while let Some(batch) = self.accumulator.pop(partition) {
+                    self.fail(partition, &batch, answer.error, ctx);
+                }
             }
         }
         self.run_sender(ctx);

@@ -84,10 +84,12 @@ impl Broker {
     /// Flushes the logs whose `flush.ms` is over. No write waits for that (`LogManager.flushDirtyLogs`).
     pub(super) fn on_flusher_timer(&mut self, ctx: &mut Ctx) {
         let now = ctx.now();
-        let every = self.config.log_flush_scheduler_interval.0;
-        let Some(every_us) = every.filter(|_| self.log_tasks.flusher.rang(now)) else {
+        let Some(every_us) = self.config.log_flush_scheduler_interval.0 else {
             return;
         };
+        if !self.log_tasks.flusher.rang(now) {
+            return;
+        }
         self.log_tasks.flusher.arm(now + every_us, BrokerTimer::LogFlusher, ctx);
         let default_us = self.config.log_flush_interval.0.unwrap_or(every_us);
         for Replica { log, .. } in self.replicas.values_mut() {

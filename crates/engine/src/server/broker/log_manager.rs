@@ -78,14 +78,13 @@ impl Broker {
         }
         let at = ctx.now() + self.config.log_retention_check_interval_us;
         self.log_tasks.retention.arm(at, BrokerTimer::LogRetention, ctx);
-        let partitions: Vec<PartitionId> = self.replicas().map(|(partition, _)| partition).collect();
-        for partition in partitions
-            .into_iter()
-            .filter(|_| self.has_caught_up)
-            .collect::<Vec<_>>()
-        {
-            for breach in Breach::ALL {
-                self.delete_old_segments(partition, breach, ctx);
+
+        if self.has_caught_up {
+            let partitions: Vec<PartitionId> = self.replicas().map(|(partition, _)| partition).collect();
+            for partition in partitions {
+                for breach in Breach::ALL {
+                    self.delete_old_segments(partition, breach, ctx);
+                }
             }
         }
         self.reset_fetch_sessions();

@@ -19,6 +19,7 @@ const RETRY_US: Micros = 100_000;
 pub(super) struct SentMarkers {
     /// The correlation id of the request in flight; `None` during the backoff after a failure.
     pub(super) correlation: Option<u32>,
+    /// When the backoff ends. Unused while a request is in flight.
     pub(super) retry_at_us: Micros,
     id: TransactionalId,
     decision: EventId,
@@ -88,7 +89,8 @@ impl Broker {
         }
         ctx.set_cause(cause);
 
-        // A deleted partition needs no marker, and must not hold up its transaction.
+        // A deleted partition needs no marker, and must not hold up its transaction. `coordinate` calls this function
+        // again, which takes the next one.
         if let Some((id, decision, partition)) = deleted.pop() {
             self.coordinate(CoordinatorEvent::Marked(id, decision, vec![partition]), ctx);
         }

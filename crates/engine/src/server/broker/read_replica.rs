@@ -40,7 +40,11 @@ impl Broker {
             let state = self.image.brokers.get(&broker);
             state.is_some_and(|state| !state.fenced && state.rack.as_deref() == Some(rack))
         };
-        let leading = replica.leading().filter(|_| !is_in_rack(self.id))?;
+        if is_in_rack(self.id) {
+            return None;
+        }
+
+        let leading = replica.leading()?;
         let can_serve = |follower: &&Follower| {
             leading.isr().contains(&follower.broker)
                 && follower.log_start <= offset

@@ -124,8 +124,8 @@ impl Broker {
             error if error.is_retriable() => ErrorCode::NotEnoughReplicas,
             error => error,
         };
-        for guard in verifying.guards.iter_mut().filter(|_| error != ErrorCode::None) {
-            if matches!(guard, Ok(Some(_))) {
+        for guard in &mut verifying.guards {
+            if error != ErrorCode::None && matches!(guard, Ok(Some(_))) {
                 *guard = Err(error);
             }
         }

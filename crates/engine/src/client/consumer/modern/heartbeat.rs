@@ -73,10 +73,13 @@ impl Consumer {
     /// Sets the timer for the next heartbeat, by the interval that the coordinator has set. Replaces the previous
     /// timer.
     fn time_group_heartbeat(&mut self, ctx: &mut Ctx) {
-        self.membership.heartbeats += 1;
+        self.membership.heartbeat_timer += 1;
         let interval_us = self.modern.as_ref().map_or(0, |modern| modern.interval_us);
         if interval_us > 0 {
-            ctx.timer_in(interval_us, ClientTimer::GroupHeartbeat(self.membership.heartbeats));
+            ctx.timer_in(
+                interval_us,
+                ClientTimer::GroupHeartbeat(self.membership.heartbeat_timer),
+            );
         }
     }
 
@@ -86,7 +89,7 @@ impl Consumer {
     pub(in crate::client::consumer) fn on_group_heartbeat_timer(&mut self, number: u32, ctx: &mut Ctx) {
         let poll_deadline = self.poll_deadline();
         let Some(modern) = &mut self.modern else { return };
-        if number != self.membership.heartbeats || !modern.is_in_group() || self.lifecycle != Lifecycle::Open {
+        if number != self.membership.heartbeat_timer || !modern.is_in_group() || self.lifecycle != Lifecycle::Open {
             return;
         }
         if poll_deadline.is_some_and(|until| until <= ctx.now()) {
@@ -120,7 +123,7 @@ impl Consumer {
         }
         self.membership.generation = None;
         self.membership.state = MemberState::Unjoined;
-        self.membership.heartbeats += 1;
+        self.membership.heartbeat_timer += 1;
     }
 
     /// Completes `close()`: commits, drops the partitions and leaves the group.
@@ -207,6 +210,6 @@ impl Consumer {
         }
         self.membership.generation = None;
         self.membership.state = MemberState::Unjoined;
-        self.membership.heartbeats += 1;
+        self.membership.heartbeat_timer += 1;
     }
 }

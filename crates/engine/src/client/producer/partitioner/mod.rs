@@ -172,7 +172,10 @@ impl Partitioner {
     /// not decide the partition.
     #[inline(always)]
     pub(super) fn by_key(&self, key: Option<KeyId>, partitions: u32, dictionary: &Dictionary) -> Option<u32> {
-        let key = key.filter(|_| !self.ignore_keys)?;
+        let key = key?;
+        if self.ignore_keys {
+            return None;
+        }
         // The dictionary computes this hash once per key.
         if self.is_as_java {
             return to_positive(dictionary.key_hash(key)).checked_rem(partitions);

@@ -58,7 +58,7 @@ impl Lifecycle {
             incarnations_before: self.incarnations_before + 1,
             // A process that stops before it is registered writes −1 into the clean-shutdown file
             // (`BrokerServer.shutdown`).
-            previous_epoch: self.registered_at.filter(|_| clean),
+            previous_epoch: if clean { self.registered_at } else { None },
             heartbeats_us: self.heartbeats_us.clone(),
             ..Self::default()
         }

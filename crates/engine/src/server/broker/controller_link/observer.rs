@@ -73,7 +73,9 @@ impl Observer {
     /// Chooses the voter to fetch from: the leader, or a random voter if the leader is unknown or does not respond
     /// (`KafkaRaftClient.pollFollowerAsObserver`).
     fn whom_to_ask(&self, voters: &[NodeId], ctx: &mut Ctx) -> NodeId {
-        if let Some(leader) = self.leader.filter(|_| !self.suspects_leader) {
+        if let Some(leader) = self.leader
+            && !self.suspects_leader
+        {
             return leader;
         }
         let others: Vec<NodeId> = voters
