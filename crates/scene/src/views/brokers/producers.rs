@@ -25,6 +25,13 @@ const LINE_HEIGHT: f64 = 1.2;
 const SYMBOL_HEIGHT_SHARE: f64 = 0.36;
 const SYMBOL_WIDTH_SHARE: f64 = 0.3;
 
+// The route of blocked writes, which ends at a no-entry sign.
+const ROUTE_BEND: f64 = 4.0;
+const NO_ENTRY_SHARE: f64 = 0.24;
+const MIN_NO_ENTRY_RADIUS: f64 = 5.0;
+
+const HASH_FONT: f64 = 11.0;
+
 // The buffer of a partition.
 const PADDING_SHARE: f64 = 0.08;
 const MIN_PADDING: f64 = 3.0;
@@ -170,8 +177,9 @@ pub(super) fn draw_barriers(sheet: &mut Sheet, cluster: &Cluster) {
     for row in &cluster.rows {
         let way = blocking_symptom(sheet, row).map(|symptom| blocked_route(cluster, row, symptom));
         if let Some(way @ [.., end]) = way.as_deref() {
-            shapes.push(Ink::Warn.stroke(2.5).dashed().path(PathData::rounded(way, 4.0)));
-            shapes.extend(symbols::no_entry_symbol(*end, (cluster.grid.gap() * 0.24).max(5.0)));
+            shapes.push(Ink::Warn.stroke(2.5).dashed().path(PathData::rounded(way, ROUTE_BEND)));
+            let radius = (cluster.grid.gap() * NO_ENTRY_SHARE).max(MIN_NO_ENTRY_RADIUS);
+            shapes.extend(symbols::no_entry_symbol(*end, radius));
         }
     }
     sheet.layer("barriers", shapes);
@@ -192,7 +200,7 @@ fn blocked_route(cluster: &Cluster, row: &GridRow, symptom: &Symptom) -> Vec<Poi
     });
     let target = awaited.filter(|id| !partition.isr.contains(id)).or(partition.leader);
     let Some(column) = target.and_then(|id| cluster.column(id)) else {
-        return vec![start, Point::new(grid.names.0 + grid.names.1 / 2.0, outer)];
+        return vec![start, Point::new(grid.names.centre().x, outer)];
     };
 
     let broker = &view.brokers[column];
@@ -231,7 +239,7 @@ pub(super) fn draw_hash(sheet: &mut Sheet, cluster: &Cluster) {
     });
     let lines = computation::lines(sheet.world, cluster.view, about);
     let space = cluster.grid.above;
-    let label = |text: String| text_at(space.x, HASH / 2.0, 11.0, text).mono();
+    let label = |text: String| text_at(space.x, HASH / 2.0, HASH_FONT, text).mono();
     if let [first, .., last] = &lines[..] {
         let label = label(lines.join("  ")).or(
             label(format!("{first}  {last}")).or(label(last.clone()), space.w),

@@ -68,8 +68,10 @@ impl<'v> RowCandidates<'v> {
         let shown = sheet.shown;
         let playback = sheet.playback;
         // The rows of a step are the same before and after its question.
-        let step = playback.step().filter(|_| playback.is_lesson());
-        let pointers = step.map_or(&[][..], |step| &step.highlight);
+        let pointers = match playback.step() {
+            Some(step) if playback.is_lesson() => &step.highlight[..],
+            _ => &[],
+        };
         let mut pinned = resolve_highlights(
             pointers,
             &shown.view,
@@ -155,7 +157,7 @@ fn duplicates(world: Focus, partition: u16) -> Vec<Offset> {
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, others: &[&PartitionView]) {
     let grid = &cluster.grid;
     let mut shapes = Vec::new();
-    let (left, width) = grid.names;
+    let Rect { x: left, w: width, .. } = grid.names;
     let end = grid.columns[grid.columns.len() - 1].right();
     for row in &cluster.rows {
         let index = row.partition.index;
@@ -257,11 +259,9 @@ fn draw_summary(sheet: &mut Sheet, cluster: &Cluster, rect: Rect, others: &[&Par
 pub(super) fn draw_badges(sheet: &mut Sheet, cluster: &Cluster) {
     let grid = &cluster.grid;
     let mut shapes = Vec::new();
-    for row in cluster
-        .rows
-        .iter()
-        .filter(|_| grid.parts.consumers && grid.pitch >= PITCH_FOR_BADGES)
-    {
+    let has_badges = grid.parts.consumers && grid.pitch >= PITCH_FOR_BADGES;
+    let rows = if has_badges { &cluster.rows[..] } else { &[] };
+    for row in rows {
         let lost = (row.lost > 0).then(|| Badge {
             is_filled: true,
             ..Badge::new(format!("{} lost", grouped(row.lost)), Ink::Bad)
@@ -278,7 +278,7 @@ pub(super) fn draw_badges(sheet: &mut Sheet, cluster: &Cluster) {
             .or(hot);
 
         let at = Point::new(
-            grid.names.0,
+            grid.names.x,
             grid.in_row(row.index, 0.0, 0.0).bottom() + (BADGE_DROP_SHARE * grid.gap()).max(MIN_BADGE_DROP),
         );
         shapes.extend(badge.iter().flat_map(|badge| badge.shapes(at)));
