@@ -33,6 +33,25 @@ const PULSE_TOP_SHARE: f64 = 0.63;
 const PULSE_HEIGHT_SHARE: f64 = 0.25;
 const PULSE_STROKE: f64 = 1.8;
 
+// A large session ring has space for the unit of its countdown.
+const RADIUS_FOR_UNIT: f64 = 22.0;
+
+// The load gauge. Its track is longer than the capacity, so that it can show overload.
+const GAUGE_GAP: f64 = 6.0;
+const GAUGE_MARGIN: f64 = 4.0;
+const GAUGE_HEIGHT: f64 = 5.0;
+const MIN_GAUGE_WIDTH: f64 = 20.0;
+const MAX_SHOWN_LOAD: f64 = 1.5;
+const CAPACITY_MARK_WIDTH: f64 = 1.2;
+const CAPACITY_MARK_HEIGHT: f64 = 10.0;
+
+// The role badges on the column's upper edge.
+const BADGES_SHARE: f64 = 0.9;
+const BADGES_SHARE_WITH_HEARTBEATS: f64 = 0.7;
+const BADGES_INSET_SHARE: f64 = 0.05;
+const BADGE_GAP: f64 = 3.0;
+const BADGE_RISE: f64 = 3.0;
+
 /// The positions of the name and the status, as shares of the header's height.
 const LINES: [f64; 2] = [0.32, 0.7];
 const LINES_ABOVE_PULSE: [f64; 2] = [0.27, 0.5];
@@ -156,7 +175,7 @@ fn session_ring(sheet: &Sheet, session: Session, centre: Point, radius: f64) -> 
     let may_tell =
         sheet.shown.details.has(Detail::Countdown) && !(sheet.playback.is_lesson() && sheet.playback.is_asking());
     let countdown = may_tell.then(|| match radius {
-        22.0.. => seconds_down(session.left_us),
+        RADIUS_FOR_UNIT.. => seconds_down(session.left_us),
         _ => session.left_us.div_ceil(1_000_000).to_string(),
     });
     symbols::session(centre, radius, session.left, session.state, countdown.as_deref())
@@ -167,12 +186,16 @@ fn session_ring(sheet: &Sheet, session: Session, centre: Point, radius: f64) -> 
 fn pulse(broker: &BrokerView, now_us: Micros, bounds: Rect) -> PathData {
     const SPAN_US: f64 = 12_000_000.0;
     /// The corners of a spike, as (pixels to the right of the heartbeat, fraction of the height upwards).
-    const SPIKE: [(f64, f64); 4] = [(-4.0, 0.0), (-1.5, 0.72), (1.5, -0.28), (4.0, 0.0)];
-    let base = bounds.y + bounds.h * 0.72;
+    const SPIKE: [(f64, f64); 4] = [(-HALF_WIDTH, 0.0), (-1.5, PEAK), (1.5, -0.28), (HALF_WIDTH, 0.0)];
+    const HALF_WIDTH: f64 = 4.0;
+    const PEAK: f64 = 0.72;
+
+    let base = bounds.y + bounds.h * PEAK;
     let mut line = vec![(bounds.x, base)];
     for sent_us in broker.heartbeats_us.iter().rev() {
-        let x = bounds.right() - 4.0 - now_us.saturating_sub(*sent_us) as f64 / SPAN_US * (bounds.w - 8.0);
-        if line.last().is_some_and(|(last, _)| *last <= x - 4.0) {
+        let age = now_us.saturating_sub(*sent_us) as f64 / SPAN_US;
+        let x = bounds.right() - HALF_WIDTH - age * (bounds.w - 2.0 * HALF_WIDTH);
+        if line.last().is_some_and(|(last, _)| *last <= x - HALF_WIDTH) {
             line.extend(SPIKE.map(|(right, up)| (x + right, base - up * bounds.h)));
         }
     }
@@ -188,52 +211,64 @@ fn load_gauge(permille: u32, line: &Label, space: f64) -> Vec<Shape> {
         .clone()
         .text(format!("load {metric}"))
         .or(line.clone().text(metric), space);
-    let taken = line.clone().text("load 100 %").width() + 6.0;
+
+    // The track starts after the widest label, so that it does not move as the load changes.
+    let taken = line.clone().text("load 100 %").width() + GAUGE_GAP;
     let y = label.bounds().centre().y;
-    let track = Rect::new(line.at.x + taken, y - 2.5, space - taken - 4.0, 5.0);
+    let track = Rect::new(
+        line.at.x + taken,
+        y - GAUGE_HEIGHT / 2.0,
+        space - taken - GAUGE_MARGIN,
+        GAUGE_HEIGHT,
+    );
     let mut shapes = vec![ink.text(label)];
-    if track.w >= 20.0 {
-        let full = track.w / 1.5;
+    if track.w >= MIN_GAUGE_WIDTH {
+        let full = track.w / MAX_SHOWN_LOAD;
         let w = (full * f64::from(permille) / 1_000.0).min(track.w);
         shapes.extend([
-            Ink::Line.fill().rect(track, 2.5),
-            ink.fill().rect(Rect { w, ..track }, 2.5),
-            Ink::Text
-                .fill()
-                .rect(around(Point::new(track.x + full, y), 1.2, 10.0), 0.0),
+            Ink::Line.fill().rect(track, GAUGE_HEIGHT / 2.0),
+            ink.fill().rect(Rect { w, ..track }, GAUGE_HEIGHT / 2.0),
+            Ink::Text.fill().rect(
+                around(Point::new(track.x + full, y), CAPACITY_MARK_WIDTH, CAPACITY_MARK_HEIGHT),
+                0.0,
+            ),
         ]);
     }
     shapes
 }
 
-/// Draws badges for a broker's other roles, coordinator and active controller, on the upper edge of its column. The labels are
-/// abbreviated if they do not fit.
+/// Draws badges for a broker's other roles, coordinator and active controller, on the upper edge of its column. The
+/// labels are abbreviated if they do not fit.
 fn role_badges(cluster: &Cluster, broker: &BrokerView, column: Rect) -> Vec<Shape> {
-    let is_active = broker.controller.is_some() && broker.controller == cluster.view.active_controller;
-    let held = [
-        (broker.coordinates, ["coordinator", "coord."], false),
-        (is_active, ["controller", "ctrl"], true),
-    ];
-    let badges = |length: usize| {
-        let roles = held.iter().filter(|(is_held, ..)| *is_held);
-        let badge = |(_, labels, is_filled): &(bool, [&str; 2], bool)| Badge {
-            is_filled: *is_filled,
-            ..Badge::new(labels[length], Ink::Soft)
-        };
-        roles.map(badge).collect::<Vec<_>>()
+    let is_active_controller = broker.controller.is_some() && broker.controller == cluster.view.active_controller;
+    let badges = |coordinator: &'static str, controller: &'static str| {
+        let mut badges = Vec::new();
+        if broker.coordinates {
+            badges.push(Badge::new(coordinator, Ink::Soft));
+        }
+        if is_active_controller {
+            badges.push(Badge {
+                is_filled: true,
+                ..Badge::new(controller, Ink::Soft)
+            });
+        }
+        badges
     };
-    let max_width = column.w * if cluster.grid.parts.heartbeats { 0.7 } else { 0.9 };
-    let fits = |badges: &Vec<Badge>| badges.iter().map(|badge| badge.width() + 3.0).sum::<f64>() <= max_width;
-    let mut x = column.right() - 0.05 * column.w;
-    let draw_badge = |badge: Badge| {
-        x -= badge.width() + 3.0;
-        badge.shapes(Point::new(x, column.y - 3.0))
+
+    let share = if cluster.grid.parts.heartbeats {
+        BADGES_SHARE_WITH_HEARTBEATS
+    } else {
+        BADGES_SHARE
     };
-    (0..2)
-        .map(badges)
-        .find(fits)
-        .into_iter()
-        .flatten()
-        .flat_map(draw_badge)
-        .collect()
+    let fits =
+        |badges: &Vec<Badge>| badges.iter().map(|badge| badge.width() + BADGE_GAP).sum::<f64>() <= column.w * share;
+    let candidates = [badges("coordinator", "controller"), badges("coord.", "ctrl")];
+
+    let mut shapes = Vec::new();
+    let mut x = column.right() - BADGES_INSET_SHARE * column.w;
+    for badge in candidates.into_iter().find(fits).unwrap_or_default() {
+        x -= badge.width() + BADGE_GAP;
+        shapes.extend(badge.shapes(Point::new(x, column.y - BADGE_RISE)));
+    }
+    shapes
 }

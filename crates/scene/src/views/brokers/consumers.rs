@@ -18,6 +18,7 @@ use std::cmp::Reverse;
 const WIDTH_FOR_LAG: f64 = 70.0;
 const WIDTH_FOR_GROUP_NAME: f64 = 80.0;
 const WIDE_COLUMN: f64 = 110.0;
+const WIDTH_FOR_DRAIN_TIME: f64 = 185.0;
 
 const CARD_FILL: f64 = 0.86;
 const NARROW_CARD_HEIGHT: f64 = 48.0;
@@ -136,10 +137,10 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot
 fn lag(sheet: &Sheet, consumer: &ConsumerView, width: f64) -> String {
     let is_owned = |drain: &&Drain| consumer.owned.iter().any(|owned| owned.partition == drain.partition);
     let slowest = drains::longest(sheet.shown.drains.iter().filter(is_owned).map(|drain| drain.when));
-    match drains::short(slowest).filter(|_| width >= 185.0) {
-        Some(when) => format!("lag {} · {when}", grouped(consumer.lag)),
-        None if width < 110.0 => compact_down(consumer.lag),
-        None => format!("lag {}", grouped(consumer.lag)),
+    match drains::short(slowest) {
+        Some(when) if width >= WIDTH_FOR_DRAIN_TIME => format!("lag {} · {when}", grouped(consumer.lag)),
+        _ if width < WIDE_COLUMN => compact_down(consumer.lag),
+        _ => format!("lag {}", grouped(consumer.lag)),
     }
 }
 
@@ -152,32 +153,21 @@ fn draw_head(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot]) {
 
     let line = |share: f64, size: f64, text: &str| text_at(head.x + 2.0, head.y + share * head.h, size, text);
     let name = line(NAME_LINE, NAME_FONT, &format!("Group {}", group.id)).strong();
-    let mut shapes = vec![
-        Ink::Text.text(
-            name.or(
-                line(
-                    NAME_LINE,
-                    DETAIL_FONT,
-                    if head.w < WIDTH_FOR_GROUP_NAME {
-                        "Group"
-                    } else {
-                        &group.id
-                    },
-                )
-                .strong(),
-                head.w,
-            ),
-        ),
-    ];
+    let short_name: &str = if head.w < WIDTH_FOR_GROUP_NAME {
+        "Group"
+    } else {
+        &group.id
+    };
+    let short_name = line(NAME_LINE, DETAIL_FONT, short_name).strong();
+    let mut shapes = vec![Ink::Text.text(name.or(short_name, head.w))];
+
+    let state = |text: &str| line(STATE_LINE, DETAIL_FONT, text);
     if readers.is_empty() {
-        shapes.push(
-            Ink::Soft
-                .text(line(STATE_LINE, DETAIL_FONT, "no consumer").or(line(STATE_LINE, DETAIL_FONT, "empty"), head.w)),
-        );
+        shapes.push(Ink::Soft.text(state("no consumer").or(state("empty"), head.w)));
     } else if sheet.shown.details.has(Detail::Group) {
         let generation = descriptions::generation(group);
-        let whole = line(STATE_LINE, DETAIL_FONT, &format!("{generation} · {}", group.state));
-        shapes.push(Ink::Soft.text(whole.or(line(STATE_LINE, DETAIL_FONT, &generation), head.w)));
+        let whole = state(&format!("{generation} · {}", group.state));
+        shapes.push(Ink::Soft.text(whole.or(state(&generation), head.w)));
     }
     if head.w >= WIDE_COLUMN
         && let Some(others) = descriptions::other_groups(cluster.view)

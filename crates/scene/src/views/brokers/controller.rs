@@ -248,6 +248,9 @@ fn draw_dedicated_controllers(sheet: &mut Sheet, cluster: &Cluster) {
 /// Draws a zigzag line between neighbouring brokers that a network cut separates.
 pub(super) fn draw_cuts(sheet: &mut Sheet, cluster: &Cluster) {
     const TOOTH: f64 = 11.0;
+    const MIN_REACH: f64 = 2.5;
+    const MAX_REACH: f64 = 6.0;
+
     let view = cluster.view;
     let mut path = PathData::default();
     let neighbours = view.brokers.windows(2).zip(cluster.grid.columns.windows(2));
@@ -255,7 +258,7 @@ pub(super) fn draw_cuts(sheet: &mut Sheet, cluster: &Cluster) {
         let left = columns[0];
         let right = columns[1];
         let middle = left.right().midpoint(right.x);
-        let reach = ((right.x - left.right()) / 2.0).clamp(2.5, 6.0);
+        let reach = ((right.x - left.right()) / 2.0).clamp(MIN_REACH, MAX_REACH);
         let corner = |tooth: u32| {
             (
                 middle + [-reach, reach][tooth as usize % 2],

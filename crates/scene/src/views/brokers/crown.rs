@@ -1,7 +1,7 @@
 //! The crown that marks a partition's leader. On a leader change, it moves from the old leader to the new one.
 
 use super::Cluster;
-use super::replica::CellLayout;
+use super::cell_layout::CellLayout;
 use super::role::Role;
 use super::rows::GridRow;
 use crate::drawing::Sheet;
@@ -36,74 +36,82 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
 /// Returns the crown of a partition, and the arrow of a recent leader change. `None` if the partition has never had a
 /// leader.
 fn shapes(sheet: &mut Sheet, cluster: &Cluster, row: &GridRow) -> Option<Vec<Shape>> {
-    let view = cluster.view;
     let partition = row.partition;
-    let crown_of = |id: BrokerId| {
-        let replica = view
-            .replicas
-            .iter()
-            .find(|candidate| (candidate.partition, candidate.broker) == (partition.index, id))?;
-        let role = Role::of(replica, partition, &view.brokers[cluster.column(id)?], view);
-        Some((CellLayout::new(cluster.cell(row, id)?).crown, role))
-    };
-
     let change = sheet.run.projections().leader_change(partition.index);
+    // Without a leader, the crown stays with the last one.
     let wearer = partition.leader.or(change.map(|change| change.from))?;
-    let ((position, width), role) = crown_of(wearer)?;
-    let centre = Point::new(sheet.ease(("crown", partition.index), "x", position.x), position.y);
-    sheet.keep_clear(around(position, width, width));
+    let slot = CrownSlot::find(cluster, row, wearer)?;
+    let centre = Point::new(
+        sheet.ease(("crown", partition.index), "x", slot.centre.x),
+        slot.centre.y,
+    );
+    sheet.keep_clear(around(slot.centre, slot.width, slot.width));
 
-    let mut shapes = Vec::new();
     // An arrow shows where the crown came from, for a while, and for as long as the old leader is out of sync.
-    let shows_trail = |from: BrokerId, at_us| sheet.now < at_us + TRAIL_US || !partition.isr.contains(&from);
-    let change = change.filter(|change| change.from != wearer && shows_trail(change.from, change.at_us));
-    if let Some(((origin, _), role)) = change.and_then(|change| crown_of(change.from)) {
-        let side = (position.x - origin.x).signum();
-        let beside = |crown: Point, side: f64| {
-            Point::new(
-                crown.x + side * width * ARROW_OFFSET_SHARE,
-                crown.y - width * ARROW_OFFSET_SHARE,
-            )
+    let mut shapes = Vec::new();
+    if let Some(change) = change
+        && change.from != wearer
+        && (sheet.now < change.at_us + TRAIL_US || !partition.isr.contains(&change.from))
+        && let Some(old_slot) = CrownSlot::find(cluster, row, change.from)
+    {
+        shapes.push(arrow(sheet, &old_slot, &slot, cluster.grid.gap()));
+        let state = if old_slot.role == Role::Deposed {
+            CrownState::Stale
+        } else {
+            CrownState::Former
         };
-        let course = Course::Arc(
-            beside(origin, side),
-            beside(position, -side),
-            (ARROW_RISE_SHARE * width).min(MAX_RISE_IN_GAP * cluster.grid.gap() + MAX_RISE_IN_CELL * width),
-        );
-        let mut arrow = course.path();
-        arrow.add_arrow(
-            course.at(ARROWHEAD_START),
-            course.at(1.0),
-            (width * ARROWHEAD_SHARE).max(MIN_ARROWHEAD),
-        );
-        course
-            .points()
-            .for_each(|at| sheet.keep_clear(around(at, CLEARANCE_WIDTH, CLEARANCE_HEIGHT)));
-        shapes.push(
-            Ink::Crown
-                .stroke((width * ARROW_STROKE_SHARE).max(MIN_ARROW_STROKE))
-                .path(arrow),
-        );
-        shapes.push(crown(
-            origin,
-            width,
-            if role == Role::Deposed {
-                CrownState::Stale
-            } else {
-                CrownState::Former
-            },
-        ));
+        shapes.push(crown(old_slot.centre, slot.width, state));
     }
 
-    let is_toppled = partition.leader.is_none() || role == Role::Absent;
-    shapes.push(crown(
-        centre,
-        width,
-        if is_toppled {
-            CrownState::Unresponsive
-        } else {
-            CrownState::Active
-        },
-    ));
+    let is_unresponsive = partition.leader.is_none() || slot.role == Role::Absent;
+    let state = if is_unresponsive {
+        CrownState::Unresponsive
+    } else {
+        CrownState::Active
+    };
+    shapes.push(crown(centre, slot.width, state));
     Some(shapes)
+}
+
+/// The place for a crown in a replica's cell, and the role of that replica.
+struct CrownSlot {
+    centre: Point,
+    width: f64,
+    role: Role,
+}
+
+impl CrownSlot {
+    fn find(cluster: &Cluster, row: &GridRow, broker: BrokerId) -> Option<Self> {
+        let view = cluster.view;
+        let mut replicas = view.replicas.iter();
+        let replica = replicas.find(|replica| replica.partition == row.partition.index && replica.broker == broker)?;
+        let role = Role::of(replica, row.partition, &view.brokers[cluster.column(broker)?], view);
+        let (centre, width) = CellLayout::new(cluster.cell(row, broker)?).crown;
+        Some(Self { centre, width, role })
+    }
+}
+
+/// Draws an arc from the old leader's crown to the new one's. It rises into the gap above the row, which is `row_gap`
+/// pixels high, and keeps labels off its course.
+fn arrow(sheet: &mut Sheet, from: &CrownSlot, to: &CrownSlot, row_gap: f64) -> Shape {
+    let width = to.width;
+    let direction = (to.centre.x - from.centre.x).signum();
+    let offset = width * ARROW_OFFSET_SHARE;
+    let start = Point::new(from.centre.x + direction * offset, from.centre.y - offset);
+    let end = Point::new(to.centre.x - direction * offset, to.centre.y - offset);
+    let max_rise = MAX_RISE_IN_GAP * row_gap + MAX_RISE_IN_CELL * width;
+    let course = Course::Arc(start, end, (ARROW_RISE_SHARE * width).min(max_rise));
+    for point in course.points() {
+        sheet.keep_clear(around(point, CLEARANCE_WIDTH, CLEARANCE_HEIGHT));
+    }
+
+    let mut path = course.path();
+    path.add_arrow(
+        course.at(ARROWHEAD_START),
+        course.at(1.0),
+        (width * ARROWHEAD_SHARE).max(MIN_ARROWHEAD),
+    );
+    Ink::Crown
+        .stroke((width * ARROW_STROKE_SHARE).max(MIN_ARROW_STROKE))
+        .path(path)
 }

@@ -14,6 +14,10 @@ const BAR_INSET: f64 = 12.0;
 const MAX_STROKE: f64 = 4.0;
 const FILL_OPACITY: f64 = 0.14;
 
+// Its label.
+const MARGIN_FOR_LABEL: f64 = 6.0;
+const LABEL_INSET: f64 = 16.0;
+
 /// Returns one rectangle around each sequence of adjacent ISR members, from left to right.
 fn runs(cluster: &Cluster, row: &GridRow) -> Vec<Rect> {
     let grid = &cluster.grid;
@@ -78,27 +82,21 @@ pub(super) fn draw_outlines(sheet: &mut Sheet, cluster: &Cluster) {
 
 /// Draws the label `in sync` or `too few` on the lower edge of each ISR outline, if the rows have space for it.
 pub(super) fn draw_names(sheet: &mut Sheet, cluster: &Cluster) {
-    let is_drawn = sheet.shown.details.has(Detail::Sync) && cluster.grid.margin() >= 6.0;
-    let name = |row: &GridRow| {
-        let badge = Badge::new(
-            if row.partition.under_min_isr {
+    let mut shapes = Vec::new();
+    if sheet.shown.details.has(Detail::Sync) && cluster.grid.margin() >= MARGIN_FOR_LABEL {
+        for row in &cluster.rows {
+            let Some(outline) = runs(cluster, row).pop() else {
+                continue;
+            };
+            let text = if row.partition.under_min_isr {
                 "too few"
             } else {
                 "in sync"
-            },
-            ink(row),
-        );
-        let last = runs(cluster, row).pop()?;
-        Some(badge.shapes(Point::new(last.right() - badge.width() - 16.0, last.bottom() - 1.0)))
-    };
-    sheet.layer(
-        "isr-names",
-        cluster
-            .rows
-            .iter()
-            .filter(|_| is_drawn)
-            .filter_map(name)
-            .flatten()
-            .collect(),
-    );
+            };
+            let badge = Badge::new(text, ink(row));
+            let left = outline.right() - badge.width() - LABEL_INSET;
+            shapes.extend(badge.shapes(Point::new(left, outline.bottom() - 1.0)));
+        }
+    }
+    sheet.layer("isr-names", shapes);
 }

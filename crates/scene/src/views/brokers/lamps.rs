@@ -11,6 +11,7 @@ use partitura_engine::sim::Metric;
 const WIRE_GAP: f64 = 3.0;
 const WIRE_INSET_SHARE: f64 = 0.15;
 const WIRE_RISE: f64 = 9.0;
+const WIRE_LEVELS: u8 = 4;
 
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, lamps: &[Lamp], readers: &[ConsumerSlot]) {
     let grid = &cluster.grid;
@@ -20,7 +21,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, lamps: &[Lamp], readers
     draw_lamps(sheet, lamps, bounds, |lamp| {
         let at_row = |partition: &u16| {
             // The wires of different lamps leave a row at different heights.
-            let share = (1.0 + f64::from(lamp.metric as u8 % 4)) / 5.0;
+            let share = f64::from(1 + lamp.metric as u8 % WIRE_LEVELS) / f64::from(WIRE_LEVELS + 1);
             let row = grid.in_row(cluster.row(*partition)?.index, 0.0, grid.columns.last()?.right());
             Some(Point::new(row.right() + WIRE_GAP, row.y + row.h * share))
         };

@@ -2,6 +2,7 @@
 //! producers are on the left, the consumers on the right, and the controller above.
 
 mod broker;
+mod cell_layout;
 mod consumers;
 mod controller;
 mod crown;

@@ -1,12 +1,13 @@
 //! Draws a replica: its role, and its last records with their offsets. A replica that lags has empty slots.
 
+use super::cell_layout::{CellLayout, MIN_FONT};
 use super::role::Role;
 use super::rows::GridRow;
 use super::{Cluster, descriptions, duplicate};
 use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
 use crate::target::Target;
-use partitura_draw::{Ink, Label, PathData, Point, RecordLook, Rect, Shape, Tile, draw_tiles, symbols, text_at};
+use partitura_draw::{Ink, Label, PathData, RecordLook, Rect, Shape, Tile, draw_tiles, symbols, text_at};
 use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::observe::{PartitionView, RecordView, ReplicaView, TruncationView};
 use partitura_format::{grouped, percent_rounded};
@@ -14,40 +15,29 @@ use partitura_lesson::Detail;
 use partitura_run::projections::traffic::RecordId;
 use tiny_sort::stable::sort_by_key;
 
-const PADDING_SHARE: f64 = 0.05;
-const MAX_PADDING: f64 = 12.0;
-const SLOT_PITCH: f64 = 21.0;
 const RADIUS_SHARE: f64 = 0.3;
 const MAX_RADIUS: f64 = 9.0;
 const FAULT_STROKE: f64 = 1.5;
 const NOTE_WIDTH: f64 = 40.0;
+const FALL_DISTANCE: f64 = 54.0;
 
-// A flat cell.
-const MIN_HEIGHT_FOR_HEADER: f64 = 34.0;
-const FLAT_CROWN_SHARE: f64 = 0.25;
-const MAX_FLAT_CROWN: f64 = 14.0;
-const FLAT_SLOT_TOP_SHARE: f64 = 0.09;
-const FLAT_SLOT_HEIGHT_SHARE: f64 = 0.82;
-const FLAT_SLOT_DENSITY: f64 = 0.8;
+// The labels beside the crown.
+const ROLE_INDENT_SHARE: f64 = 0.8;
+const ROLE_OVERFLOW: f64 = 3.0;
+const NOTE_FONT_STEP: f64 = 3.0;
 
-// The header of a cell, with the crown and the labels.
-const HEADER_HEIGHT_SHARE: f64 = 0.4;
-const HEADER_WIDTH_SHARE: f64 = 0.27;
-const MIN_HEADER: f64 = 14.0;
-const MAX_HEADER: f64 = 62.0;
-const CROWN_SHARE: f64 = 0.66;
-const MIN_CROWN: f64 = 11.0;
-const CROWN_CENTRE_SHARE: f64 = 0.54;
-const FONT_SHARE: f64 = 0.32;
-const MIN_FONT: f64 = 10.0;
-const MAX_FONT: f64 = 16.0;
-
-// The slots for records below the header.
-const SLOT_SQUEEZE: f64 = 20.0;
-const SLOT_HEIGHT_SHARE: f64 = 0.7;
-const MAX_SLOT_ASPECT: f64 = 2.6;
-const MIN_SLOT_HEIGHT: f64 = 14.0;
-const SLOT_TOP_SHARE: f64 = 0.25;
+// The marks below the slots.
+const HEIGHT_FOR_ACKS: f64 = 16.0;
+const ACK_DROP: f64 = 8.0;
+const TICK: [(f64, f64); 3] = [(-4.0, 0.0), (-1.0, 3.0), (4.0, -3.0)];
+const DOT_LENGTH: f64 = 0.1;
+const WATERMARK_TARGET_WIDTH: f64 = 8.0;
+const HEIGHT_FOR_WATERMARK_LABEL: f64 = 34.0;
+const WATERMARK_LABEL_DROP: f64 = 24.0;
+const WATERMARK_FONT: f64 = 11.0;
+const MIN_COMMIT_MARK_HEIGHT: f64 = 6.0;
+const MAX_COMMIT_MARK_HEIGHT: f64 = 10.0;
+const POSITION_MARK_HEIGHT: f64 = 4.0;
 
 // The bar for the length of the log.
 const BAR_HEIGHT_SHARE: f64 = 0.18;
@@ -62,101 +52,11 @@ const FRESH_US: Micros = 5_000_000;
 /// flight.
 const FAR_BEHIND: u64 = 10;
 
-/// The layout inside a replica's cell.
-pub(super) struct CellLayout {
-    rect: Rect,
-    /// The centre and the width of the crown.
-    pub(super) crown: (Point, f64),
-    /// The font size of the labels beside the crown; `None` in a cell of only one line.
-    font: Option<f64>,
-    /// The bounds of the row of record tiles.
-    pub(super) slots: Rect,
-    count: usize,
-}
-
-impl CellLayout {
-    pub(super) fn new(rect: Rect) -> Self {
-        let pad = (rect.w * PADDING_SHARE).clamp(2.0, MAX_PADDING);
-        let count = |width: f64| ((width / SLOT_PITCH) as usize).clamp(2, 6) / 2 * 2;
-
-        // A flat cell has no header, so the crown sits beside the records.
-        if rect.h < MIN_HEIGHT_FOR_HEADER {
-            let crown = (FLAT_CROWN_SHARE * rect.w).min(MAX_FLAT_CROWN);
-            let left = rect.x + pad + crown + 2.0;
-            let slots = Rect::new(
-                left,
-                rect.y + FLAT_SLOT_TOP_SHARE * rect.h,
-                rect.right() - pad - left,
-                FLAT_SLOT_HEIGHT_SHARE * rect.h,
-            );
-            return Self {
-                rect,
-                crown: (Point::new(rect.x + pad + crown / 2.0, rect.centre().y), crown),
-                font: None,
-                slots,
-                count: count(FLAT_SLOT_DENSITY * slots.w),
-            };
-        }
-
-        let header = (rect.h * HEADER_HEIGHT_SHARE)
-            .min(rect.w * HEADER_WIDTH_SHARE)
-            .clamp(MIN_HEADER, MAX_HEADER);
-        let width = rect.w - 2.0 * pad;
-        let below = rect.h - header;
-        let crown = (header * CROWN_SHARE).max(MIN_CROWN);
-        let count = count(width + SLOT_SQUEEZE);
-        let height = (below * SLOT_HEIGHT_SHARE)
-            .min(MAX_SLOT_ASPECT * width / count as f64)
-            .max(MIN_SLOT_HEIGHT);
-        Self {
-            rect,
-            crown: (
-                Point::new(rect.x + pad + crown / 2.0 + 2.0, rect.y + header * CROWN_CENTRE_SHARE),
-                crown,
-            ),
-            font: Some((header * FONT_SHARE).clamp(MIN_FONT, MAX_FONT).floor()),
-            slots: Rect::new(
-                rect.x + pad,
-                rect.y + header + (below - height) * SLOT_TOP_SHARE,
-                width,
-                height,
-            ),
-            count,
-        }
-    }
-
-    /// Returns the layout with up to a third fewer tiles, so that the digits of `offset` fit on a tile.
-    fn with_space_for(self, offset: u64) -> Self {
-        let width = Tile::width_for(&offset.to_string());
-        let fewest = self.count - self.count / 3;
-        let mut faces = (fewest..=self.count).rev().map(|count| Self { count, ..self });
-        faces
-            .find(|face| face.slot(0).w >= width)
-            .unwrap_or(Self { count: fewest, ..self })
-    }
-
-    /// Returns the x coordinate of the left border of the slot at `index`.
-    fn border(&self, index: usize) -> f64 {
-        self.slots.x + self.slots.w * index as f64 / self.count as f64
-    }
-
-    fn slot(&self, index: usize) -> Rect {
-        let pitch = self.slots.w / self.count as f64;
-        let gap = (pitch * 0.1).clamp(1.0, 3.0);
-        Rect::new(self.border(index) + gap / 2.0, self.slots.y, pitch - gap, self.slots.h)
-    }
-
-    /// The height that is left below the tiles.
-    fn below(&self) -> f64 {
-        self.rect.bottom() - self.slots.bottom()
-    }
-}
-
 /// The data for drawing one replica's cell.
 struct Cell<'v> {
     replica: &'v ReplicaView,
     role: Role,
-    face: CellLayout,
+    layout: CellLayout,
     /// The records that have a tile, the oldest first.
     shown: &'v [RecordView],
     /// How many records the replica is behind the one with the highest log end offset.
@@ -187,14 +87,14 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<(u16, BrokerId, 
                 continue;
             };
             let broker = &view.brokers[column];
-            let face = CellLayout::new(cluster.grid.cell(row.index, column)).with_space_for(longest);
+            let layout = CellLayout::new(cluster.grid.cell(row.index, column)).with_space_for(longest);
             let behind = longest.saturating_sub(replica.log_end);
             // Records that the leader does not have take priority over empty slots.
             let diverged = replica
                 .log_end
                 .saturating_sub(replica.diverges_at)
-                .min(face.count as u64) as usize;
-            let filled = (face.count - behind.min(face.count as u64 / 2) as usize).max(diverged);
+                .min(layout.count as u64) as usize;
+            let filled = (layout.count - behind.min(layout.count as u64 / 2) as usize).max(diverged);
 
             let cell = Cell {
                 replica,
@@ -202,9 +102,9 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<(u16, BrokerId, 
                 shown: &replica.last[replica.last.len().saturating_sub(filled)..],
                 behind,
                 is_pale: ProcessStatus::from(broker.process).is_gone(),
-                face,
+                layout,
             };
-            slots.push((replica.partition, replica.broker, cell.face.slots));
+            slots.push((replica.partition, replica.broker, cell.layout.slots));
             cell.draw_frame(sheet, cluster, row);
             cell.draw_records(sheet, cluster, row, &mut records);
         }
@@ -236,7 +136,7 @@ impl Cell<'_> {
     }
 
     fn draw_frame(&self, sheet: &mut Sheet, cluster: &Cluster, row: &GridRow) {
-        let rect = self.face.rect;
+        let rect = self.layout.rect;
         let index = self.replica.partition;
         let broker = self.replica.broker;
 
@@ -251,7 +151,7 @@ impl Cell<'_> {
         };
         shapes.extend(edge.map(|paint| paint.rect(rect, (RADIUS_SHARE * rect.h).min(MAX_RADIUS))));
         shapes.extend(
-            self.face
+            self.layout
                 .font
                 .into_iter()
                 .flat_map(|size| self.labels(sheet, row, size))
@@ -259,7 +159,7 @@ impl Cell<'_> {
         );
         sheet.layer(format!("cell-{}", self.id()), shapes);
 
-        sheet.keep_clear(self.face.slots);
+        sheet.keep_clear(self.layout.slots);
         sheet.target(Target::Replica(index, broker), rect);
         if self.role.has_crown() {
             sheet.target(Target::Leader(index), rect);
@@ -271,59 +171,67 @@ impl Cell<'_> {
             .metrics = descriptions::offsets(row.partition, self.replica, self.behind);
     }
 
-    /// Returns the cell's labels, as far as they fit: the role beside the crown, and on the right a truncation, the
-    /// load, the leader epoch or the lag.
-    fn labels(&self, sheet: &Sheet, row: &GridRow, size: f64) -> Vec<Label> {
-        let face = &self.face;
-        let role = self.role;
-        let (crown, width) = self.face.crown;
+    /// Returns the cell's labels, as far as they fit: a note on the right, and the role beside the crown.
+    fn labels(&self, sheet: &Sheet, row: &GridRow, font: f64) -> Vec<Label> {
+        let (crown, crown_width) = self.layout.crown;
+        let right = self.layout.slots.right() - 2.0;
         let is_eligible =
-            matches!(role, Role::Fenced | Role::Offline) && row.partition.elr.contains(&self.replica.broker);
-        let (word, ink, _) = if is_eligible { Role::Eligible } else { role }.row();
-        let left = crown.x + width * 0.8;
-        let right = face.slots.right() - 2.0;
-        let name = |x: f64, text: &str| text_at(x, crown.y, size, text).ink(ink).strong_if(role.has_crown());
-        // Without a crown, the role label may use the crown's space.
-        let is_crowded = name(left, word).width() > right - left && !role.has_crown() && role != Role::Deposed;
-        let left = if is_crowded { face.slots.x } else { left };
-        let fitting = [word, word.split(' ').next().unwrap_or(word)].map(|word| name(left, word));
-        let name = fitting.into_iter().find(|name| name.width() <= right - left + 3.0);
-        let note = |ink, text: String| text_at(right, crown.y, (size - 3.0).max(10.0), text).ink(ink).end();
-        let load = row
-            .partition
-            .heat_permille
-            .filter(|_| role == Role::Leader && sheet.shown.details.has(Detail::Load));
-        let taken = name.as_ref().map_or(left, |name| name.bounds().right());
-        let note = match self.truncation(sheet.now) {
-            Some(cut) => {
-                let ink = if row.lost > 0 { Ink::Bad } else { Ink::Soft };
-                Some(note(ink, format!("{} deleted", grouped(cut.records))).strong())
-            }
-            None if let Some(load) = load => {
-                let ink = descriptions::load_ink(load);
-                let share = percent_rounded(load.into());
-                Some(note(ink, format!("load {share}")).or(note(ink, share), right - taken - 2.0))
-            }
-            None if role == Role::Leader && sheet.shown.details.has(Detail::Epoch) => {
-                Some(note(Ink::Soft, format!("epoch {}", self.replica.leader_epoch)))
-            }
-            None => (self.behind >= FAR_BEHIND).then(|| note(Ink::Soft, format!("−{}", grouped(self.behind)))),
+            matches!(self.role, Role::Fenced | Role::Offline) && row.partition.elr.contains(&self.replica.broker);
+        let (role_text, ink, _) = if is_eligible { Role::Eligible } else { self.role }.row();
+        let label = |x: f64, text: &str| {
+            text_at(x, crown.y, font, text)
+                .ink(ink)
+                .strong_if(self.role.has_crown())
         };
 
-        note.filter(|note| taken + 2.0 <= note.bounds().x)
+        // A role that is too long uses the crown's space if there is no crown, and else only its first word.
+        let mut left = crown.x + crown_width * ROLE_INDENT_SHARE;
+        if label(left, role_text).width() > right - left && !self.role.has_crown() && self.role != Role::Deposed {
+            left = self.layout.slots.x;
+        }
+        let first_word = role_text.split(' ').next().unwrap_or(role_text);
+        let candidates = [label(left, role_text), label(left, first_word)];
+        let role = candidates
             .into_iter()
-            .chain(name)
-            .collect()
+            .find(|label| label.width() <= right - left + ROLE_OVERFLOW);
+
+        let role_right = role.as_ref().map_or(left, |role| role.bounds().right());
+        let blank = text_at(right, crown.y, (font - NOTE_FONT_STEP).max(MIN_FONT), "").end();
+        let note = self.note(sheet, row, &blank, right - role_right - 2.0);
+        let note = note.filter(|note| role_right + 2.0 <= note.bounds().x);
+        note.into_iter().chain(role).collect()
+    }
+
+    /// Returns the most important of these, in the style of `blank`: a truncation, the load, the leader epoch, the lag.
+    fn note(&self, sheet: &Sheet, row: &GridRow, blank: &Label, space: f64) -> Option<Label> {
+        let note = |ink, text: String| blank.clone().text(text).ink(ink);
+        let leader_shows = |detail| self.role == Role::Leader && sheet.shown.details.has(detail);
+        if let Some(cut) = self.truncation(sheet.now) {
+            let ink = if row.lost > 0 { Ink::Bad } else { Ink::Soft };
+            Some(note(ink, format!("{} deleted", grouped(cut.records))).strong())
+        } else if leader_shows(Detail::Load)
+            && let Some(load) = row.partition.heat_permille
+        {
+            let ink = descriptions::load_ink(load);
+            let percent = percent_rounded(load.into());
+            Some(note(ink, format!("load {percent}")).or(note(ink, percent), space))
+        } else if leader_shows(Detail::Epoch) {
+            Some(note(Ink::Soft, format!("epoch {}", self.replica.leader_epoch)))
+        } else if self.behind >= FAR_BEHIND {
+            Some(note(Ink::Soft, format!("−{}", grouped(self.behind))))
+        } else {
+            None
+        }
     }
 
     /// Draws the replica's records and the markers on its log. `named` collects the highlighted records whose name is
     /// already drawn.
     fn draw_records(&self, sheet: &mut Sheet, cluster: &Cluster, row: &GridRow, named: &mut Vec<RecordId>) {
-        let face = &self.face;
+        let layout = &self.layout;
         let mut tiles = Vec::new();
         for (index, record) in self.shown.iter().enumerate() {
             let id = (record.subject, record.sequence);
-            let tile = self.tile(sheet, row, record, face.slot(index));
+            let tile = self.tile(sheet, row, record, layout.slot(index));
             // In a lesson, a duplicate that the step is not about would distract.
             if self.role == Role::Leader && (tile.is_named() || !sheet.playback.is_lesson()) {
                 duplicate::draw(
@@ -331,7 +239,7 @@ impl Cell<'_> {
                     cluster,
                     (self.replica.partition, record),
                     tile.rect,
-                    face.below(),
+                    layout.below(),
                 );
             }
 
@@ -349,8 +257,8 @@ impl Cell<'_> {
         }
 
         let mut shapes = draw_tiles(tiles.iter());
-        let empty = (self.shown.len()..face.count).map(|index| face.slot(index));
-        if self.shown.len() < face.count {
+        let empty = (self.shown.len()..layout.count).map(|index| layout.slot(index));
+        if self.shown.len() < layout.count {
             shapes.push(symbols::empty_slots(empty, Ink::Edge));
         }
         if sheet.shown.details.has(Detail::Acks) {
@@ -391,67 +299,86 @@ impl Cell<'_> {
     fn acknowledgements(&self, row: &GridRow) -> Vec<Shape> {
         let has_led =
             self.role.has_crown() || self.role == Role::Deposed || self.replica.diverges_at < self.replica.log_end;
-        if !has_led || self.face.below() < 16.0 {
+        if !has_led || self.layout.below() < HEIGHT_FOR_ACKS {
             return Vec::new();
         }
         let mut ticks = PathData::default();
         let mut dots = PathData::default();
-        let y = self.face.slots.bottom() + 8.0;
+        let y = self.layout.slots.bottom() + ACK_DROP;
         // The new leader has acknowledged the retry of a record that this replica will delete.
         let is_own = |(_, record): &(usize, &RecordView)| record.offset < self.replica.diverges_at || row.lost > 0;
         for (index, record) in self.shown.iter().enumerate().filter(is_own) {
-            let x = self.face.slot(index).centre().x;
-            match record.acknowledged {
-                true => ticks.add_lines(&[(x - 4.0, y), (x - 1.0, y + 3.0), (x + 4.0, y - 3.0)]),
-                false => dots.add_lines(&[(x, y), (x + 0.1, y)]),
+            let x = self.layout.slot(index).centre().x;
+            if record.acknowledged {
+                ticks.add_lines(&TICK.map(|(dx, dy)| (x + dx, y + dy)));
+            } else {
+                dots.add_lines(&[(x, y), (x + DOT_LENGTH, y)]);
             }
         }
         vec![Ink::Ok.stroke(1.8).path(ticks), Ink::Warn.stroke(4.0).path(dots)]
     }
 
+    /// Draws the high watermark as a line between two tiles. Only the leader's has a label.
     fn watermark(&self, sheet: &mut Sheet) -> Vec<Shape> {
-        let face = &self.face;
-        let counts = self.role == Role::Leader;
+        let layout = &self.layout;
         let Some(first) = self.shown.first() else {
             return Vec::new();
         };
-        let index = (self.replica.high_watermark.saturating_sub(first.offset) as usize).min(self.shown.len());
-        let x = face.border(index);
-        let ends = (face.slots.y - 2.0, face.slots.bottom() + 2.0);
+        let committed_tiles = (self.replica.high_watermark.saturating_sub(first.offset) as usize).min(self.shown.len());
+        let x = layout.border(committed_tiles);
+        let top = layout.slots.y - 2.0;
+        let bottom = layout.slots.bottom() + 2.0;
         if self.role.has_crown() {
-            let line = Rect::new(x - 4.0, ends.0, 8.0, ends.1 - ends.0);
-            sheet.target(Target::HighWatermark(self.replica.partition), line);
+            let bounds = Rect::new(
+                x - WATERMARK_TARGET_WIDTH / 2.0,
+                top,
+                WATERMARK_TARGET_WIDTH,
+                bottom - top,
+            );
+            sheet.target(Target::HighWatermark(self.replica.partition), bounds);
         }
         if !sheet.shown.details.has(Detail::Watermark) {
             return Vec::new();
         }
-        let name = text_at(0.0, face.slots.bottom() + 24.0, 11.0, "high watermark").middle();
-        let half = name.width() / 2.0;
-        let y = name.at.y;
-        let has_name = counts && face.below() >= 34.0 && 2.0 * half <= face.slots.w;
-        let name = has_name.then(|| name.at(x.clamp(face.slots.x + half, face.slots.right() - half), y));
-        [symbols::watermark(x, ends, counts)]
-            .into_iter()
-            .chain(name.map(|name| Ink::Ok.text(name)))
-            .collect()
+
+        let is_leader = self.role == Role::Leader;
+        let mut shapes = vec![symbols::watermark(x, (top, bottom), is_leader)];
+        let label = text_at(
+            0.0,
+            layout.slots.bottom() + WATERMARK_LABEL_DROP,
+            WATERMARK_FONT,
+            "high watermark",
+        )
+        .middle();
+        if is_leader && layout.below() >= HEIGHT_FOR_WATERMARK_LABEL && label.width() <= layout.slots.w {
+            let half = label.width() / 2.0;
+            let baseline = label.at.y;
+            let centre = x.clamp(layout.slots.x + half, layout.slots.right() - half);
+            shapes.push(Ink::Ok.text(label.at(centre, baseline)));
+        }
+        shapes
     }
 
     /// Draws the group's committed offset and its consumer's position. An offset older than the visible tiles is drawn
     /// in front of the first tile.
     fn cursors(&self, partition: &PartitionView) -> Vec<Shape> {
-        let slots = self.face.slots;
+        let slots = self.layout.slots;
         let first = self.shown.first().map_or(0, |record| record.offset);
         let x = |offset: u64| {
-            self.face
+            self.layout
                 .border((offset.saturating_sub(first) as usize).min(self.shown.len()))
         };
-        let below = slots.bottom() + self.face.below().clamp(6.0, 10.0);
+        let below = slots.bottom()
+            + self
+                .layout
+                .below()
+                .clamp(MIN_COMMIT_MARK_HEIGHT, MAX_COMMIT_MARK_HEIGHT);
         let committed = partition
             .committed
             .map(|offset| symbols::commit_mark(x(offset), (slots.bottom(), below)));
         let position = partition
             .position
-            .map(|offset| symbols::position_mark(x(offset), (slots.y, slots.y + 4.0), true));
+            .map(|offset| symbols::position_mark(x(offset), (slots.y, slots.y + POSITION_MARK_HEIGHT), true));
         committed.into_iter().chain(position).flatten().collect()
     }
 
@@ -459,12 +386,12 @@ impl Cell<'_> {
     /// is red if acknowledged records are lost.
     fn length(&self, row: &GridRow) -> Vec<Shape> {
         let replica = self.replica;
-        let face = &self.face;
-        let height = (face.below() * BAR_HEIGHT_SHARE).clamp(2.0, MAX_BAR_HEIGHT);
+        let layout = &self.layout;
+        let height = (layout.below() * BAR_HEIGHT_SHARE).clamp(2.0, MAX_BAR_HEIGHT);
         let track = Rect::new(
-            face.slots.x,
-            face.rect.bottom() - height - face.below() * BAR_MARGIN_SHARE,
-            face.slots.w,
+            layout.slots.x,
+            layout.rect.bottom() - height - layout.below() * BAR_MARGIN_SHARE,
+            layout.slots.w,
             height,
         );
 
@@ -502,16 +429,20 @@ impl Cell<'_> {
         let Some(cut) = self.truncation(sheet.now) else {
             return Vec::new();
         };
-        let face = &self.face;
+        let layout = &self.layout;
         let gone = sheet.arrival((self.id(), cut.at_us));
-        let indices = face.count.saturating_sub(cut.first.len())..face.count;
+        if gone >= 1.0 {
+            return Vec::new();
+        }
+
+        let indices = layout.count.saturating_sub(cut.first.len())..layout.count;
         let tile = |index| {
-            let slot = face.slot(index);
+            let slot = layout.slot(index);
             Ink::Bad.fill().faded(1.0 - gone).record(Rect {
-                y: slot.y + 54.0 * gone,
+                y: slot.y + FALL_DISTANCE * gone,
                 ..slot
             })
         };
-        indices.filter(|_| gone < 1.0).map(tile).collect()
+        indices.map(tile).collect()
     }
 }

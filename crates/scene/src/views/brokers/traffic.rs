@@ -120,7 +120,10 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot
         ];
         sheet.layer(format!("ways-P{}", row.partition.index), shapes);
 
-        all.extend(routes.into_iter().filter(|_| is_slow).map(|route| {
+        if !is_slow {
+            continue;
+        }
+        all.extend(routes.into_iter().map(|route| {
             // Each record traverses the points in every frame, so a straight segment keeps only its ends.
             let points = route
                 .courses
@@ -168,11 +171,10 @@ fn routes(sheet: &Sheet, cluster: &Cluster, row: &GridRow, readers: &[ConsumerSl
         broker.is_some_and(|broker| ProcessStatus::from(broker.process).runs() && !broker.is_starting)
     };
     let newest = |id| {
-        replica(id)?
-            .last
-            .last()
-            .map(|record| record.sent_us)
-            .filter(|_| runs(id) && runs(leader))
+        if !runs(id) || !runs(leader) {
+            return None;
+        }
+        replica(id)?.last.last().map(|record| record.sent_us)
     };
 
     let (outer, inner) = grid.route_ys(row.index);
@@ -190,7 +192,8 @@ fn routes(sheet: &Sheet, cluster: &Cluster, row: &GridRow, readers: &[ConsumerSl
     // From the producers to the leader.
     let [corner, inlet] = port(cell, PRODUCE_PORT, outer);
     let start = Point::new(grid.producers.right(), outer);
-    let written_us = newest(leader).filter(|_| blocking_symptom(sheet, row).is_none());
+    let is_blocked = blocking_symptom(sheet, row).is_some();
+    let written_us = if is_blocked { None } else { newest(leader) };
     let mut routes = vec![route(
         FlightKind::Produce,
         leader.into(),
@@ -221,7 +224,8 @@ fn routes(sheet: &Sheet, cluster: &Cluster, row: &GridRow, readers: &[ConsumerSl
         let is_behind = replica(*follower)
             .zip(replica(leader))
             .is_some_and(|(follower, leader)| !follower.in_sync && follower.log_end < leader.log_end);
-        let replicated_us = newest(*follower).filter(|_| !is_cut(view, leader.into(), (*follower).into()));
+        let is_cut_off = is_cut(view, leader.into(), (*follower).into());
+        let replicated_us = if is_cut_off { None } else { newest(*follower) };
         let replicated_us = replicated_us.map(|at_us| {
             if is_behind {
                 at_us.max(sheet.now.saturating_sub(LIVE_US - 1))
@@ -254,7 +258,7 @@ fn routes(sheet: &Sheet, cluster: &Cluster, row: &GridRow, readers: &[ConsumerSl
                 FlightKind::Consume,
                 consumer.node,
                 courses,
-                read_us.filter(|_| is_reading),
+                if is_reading { read_us } else { None },
             ));
         }
     }

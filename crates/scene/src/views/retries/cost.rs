@@ -24,10 +24,10 @@ pub struct Cost {
 
 /// Returns the costs of the failure policy in `run` so far.
 #[must_use]
-pub fn costs(run: &Run, retries: &RetriesView, stands: &[BlockingRow]) -> Vec<Cost> {
+pub fn costs(run: &Run, retries: &RetriesView, blocked: &[BlockingRow]) -> Vec<Cost> {
     let world = run.focus();
     let tally = &run.projections().retries;
-    let failed = &retries.counters;
+    let counters = &retries.counters;
     let mut readings = Readings::new(world);
     let [out_of_order, repeated, ignored, skipped, lost] = [
         Measure::OUT_OF_ORDER,
@@ -38,15 +38,15 @@ pub fn costs(run: &Run, retries: &RetriesView, stands: &[BlockingRow]) -> Vec<Co
     ]
     .map(|measure| readings.value(measure, None));
 
-    let waiting: u64 = stands.iter().map(|stands| stands.behind).sum();
-    let blocking = stands.iter().filter(|row| row.behind > 0);
+    let waiting: u64 = blocked.iter().map(|row| row.behind).sum();
+    let blocking = blocked.iter().filter(|row| row.behind > 0);
     let blocked_us = blocking.map(|row| run.now().saturating_sub(row.since_us)).max();
-    let longest = match tally.longest_wait_us().max(blocked_us.unwrap_or(0)) {
+    let waited_text = match tally.longest_wait_us().max(blocked_us.unwrap_or(0)) {
         0 => "behind a failed record (head-of-line blocking)".to_owned(),
         us => format!("behind a failed record, {} at most", seconds_down(us)),
     };
 
-    let mut written = failed.sent_to_retry + failed.sent_to_dead_letters + failed.redriven;
+    let mut written = counters.sent_to_retry + counters.sent_to_dead_letters + counters.redriven;
     if world.group().application.stream_dlq().is_some() {
         written += world.dead_letters();
     }
@@ -56,7 +56,7 @@ pub fn costs(run: &Run, retries: &RetriesView, stands: &[BlockingRow]) -> Vec<Co
         let about = about.to_owned();
         costs.push(Cost { id, name, about, count });
     };
-    add("waited", "waited", &longest, tally.waited() + waiting);
+    add("waited", "waited", &waited_text, tally.waited() + waiting);
     if world.group().application.keep_order {
         // A record that follows its key through several retry topics counts once, in the first.
         let followed = tally.counts(ConsumerRole::Retry(1)).followed_in;

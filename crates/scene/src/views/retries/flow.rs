@@ -157,9 +157,9 @@ impl FlowFacts<'_> {
         let group = &self.run.focus().group().consumer.group;
         let parts = self.view.groups.iter().find(|view| *view.id == **group);
         let parts = parts.iter().flat_map(|view| &view.partitions);
-        let oldest = match parts.map(|part| part.lag_us).max().filter(|_| waiting > 0) {
-            None | Some(0) => "–".to_owned(),
-            Some(us) => seconds_down(us),
+        let oldest = match parts.map(|part| part.lag_us).max() {
+            Some(lag_us) if lag_us > 0 && waiting > 0 => seconds_down(lag_us),
+            _ => "–".to_owned(),
         };
         vec![
             ("oldest".to_owned(), oldest),

@@ -39,10 +39,12 @@ impl RollingFacts {
             is_done: rolling.is_some_and(|rolling| rolling.is_done),
             brokers: rolling.map(|rolling| rolling.brokers.clone()).unwrap_or_default(),
             down_us: world.setup().systems.restart_down_us,
-            are_new: (world.world().brokers())
-                .filter(|_| world.uses_versions())
-                .map(|broker| broker.version() == KafkaVersion::V4_4)
-                .collect(),
+            are_new: if world.uses_versions() {
+                let brokers = world.world().brokers();
+                brokers.map(|broker| broker.version() == KafkaVersion::V4_4).collect()
+            } else {
+                Vec::new()
+            },
         })
     }
 

@@ -22,6 +22,15 @@ const STATION_HEIGHT_SHARE: f64 = 0.42;
 const STATION_WIDTH_SHARE: f64 = 0.3;
 const TRACK_STROKE: f64 = 4.0;
 const BARRIER_SCALE: f64 = 2.2;
+const TICK_SCALE: f64 = 0.6;
+const EMPTY_STATION_SCALE: f64 = 0.35;
+const WEDGE_INSET: f64 = 8.0;
+
+// The operator. Its distances are multiples of its radius, or pixels.
+const WAITING_RADII: f64 = 1.1;
+const HOURGLASS_COLUMN_RADII: f64 = 8.0;
+const ACTION_GAP: f64 = 8.0;
+const ACTION_RISE: f64 = 11.0;
 
 // The version in a broker's header.
 const UPGRADED_OPACITY: f64 = 0.16;
@@ -30,6 +39,7 @@ const VERSION_RADIUS_SHARE: f64 = 0.38;
 const VERSION_MARGIN: f64 = 12.0;
 const VERSION_CENTRE_SHARE: f64 = 0.52;
 const WORD_GAP: f64 = 6.0;
+const WIDTH_FOR_VERSION: f64 = 170.0;
 const WORD_FONT: f64 = 12.0;
 const WIDTH_FOR_WORD: f64 = 200.0;
 
@@ -74,7 +84,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, facts: &RollingFacts, s
         shapes.extend(track.station(broker, column));
         shapes.extend(track.version_in_head(broker, column, &mut labels, &mut taken));
     }
-    track.say_what_it_does(&operators, &mut shapes, &mut labels);
+    track.draw_activity(&operators, &mut shapes, &mut labels);
     shapes.extend(labels.into_iter().map(Shape::Text));
 
     for (index, at) in operators.iter().enumerate() {
@@ -108,7 +118,7 @@ impl Track<'_> {
         let waits_after = self.facts.waits_after(self.view);
         let operator_x = |(broker, column): (BrokerId, Rect)| match broker {
             _ if facts.has_turn(broker) => Some(column.centre().x),
-            _ if waits_after == Some(broker) => Some(column.right() - self.radius * 1.1),
+            _ if waits_after == Some(broker) => Some(column.right() - self.radius * WAITING_RADII),
             BrokerId(1) if facts.brokers.is_empty() => Some(column.x),
             _ => None,
         };
@@ -137,7 +147,7 @@ impl Track<'_> {
     }
 
     fn has_version_in_head(&self, column: Rect) -> bool {
-        self.facts.is_upgrade && !self.grid.parts.heartbeats && column.w >= 170.0
+        self.facts.is_upgrade && !self.grid.parts.heartbeats && column.w >= WIDTH_FOR_VERSION
     }
 
     /// Draws a broker's stop on the track. A wedge connects the operator to the broker that is being restarted.
@@ -145,8 +155,8 @@ impl Track<'_> {
         let centre = Point::new(column.centre().x, self.y);
         let radius = self.radius;
         if self.facts.has_turn(broker) {
-            let left = (column.x + 8.0, column.y);
-            let right = (column.right() - 8.0, column.y);
+            let left = (column.x + WEDGE_INSET, column.y);
+            let right = (column.right() - WEDGE_INSET, column.y);
             let wedge = PathData::lines(&[(centre.x, centre.y), left, right]);
             vec![
                 Ink::Text.fill().faded(0.16).path(wedge),
@@ -155,9 +165,14 @@ impl Track<'_> {
         } else if self.facts.is_upgrade && !self.has_version_in_head(column) {
             self.version(broker, centre, radius)
         } else if self.facts.of(broker) == BrokerRestartState::Started && self.is_in_sync(broker) {
-            tick_symbol(centre, radius * 0.6).to_vec()
+            tick_symbol(centre, radius * TICK_SCALE).to_vec()
         } else {
-            vec![Ink::Paper.fill().edged(Ink::Edge, 2.0).circle(centre, radius * 0.35)]
+            vec![
+                Ink::Paper
+                    .fill()
+                    .edged(Ink::Edge, 2.0)
+                    .circle(centre, radius * EMPTY_STATION_SCALE),
+            ]
         }
     }
 
@@ -205,20 +220,21 @@ impl Track<'_> {
     }
 
     /// Draws an hourglass while the operator waits, or a label of its current action if that fits.
-    fn say_what_it_does(&self, operators: &[Point], shapes: &mut Vec<Shape>, labels: &mut Vec<Label>) {
+    fn draw_activity(&self, operators: &[Point], shapes: &mut Vec<Shape>, labels: &mut Vec<Label>) {
         let Some((_, column)) = self.columns().next() else {
             return;
         };
-        let waits_after = self
-            .facts
-            .waits_after(self.view)
-            .filter(|_| column.w >= 8.0 * self.radius);
-        if let (Some(_), [at]) = (waits_after, operators) {
+        let is_waiting = self.facts.waits_after(self.view).is_some();
+        if is_waiting
+            && column.w >= HOURGLASS_COLUMN_RADII * self.radius
+            && let [at] = operators
+        {
             shapes.extend(symbols::hourglass(
                 Point::new(at.x - 2.0 * self.radius, at.y),
                 self.radius,
             ));
         }
+
         let Some((broker, column)) = self.columns().find(|(broker, _)| self.facts.has_turn(*broker)) else {
             return;
         };
@@ -227,15 +243,27 @@ impl Track<'_> {
             _ if self.facts.is_upgrade => "installs",
             _ => "restarts",
         };
-        let label = text_at(column.centre().x + self.radius + 8.0, self.y - 11.0, 12.0, word).ink(Ink::Soft);
-        labels.extend(Some(label).filter(|label| label.width() + 2.0 * self.radius + 8.0 <= column.w / 2.0));
+        let label = text_at(
+            column.centre().x + self.radius + ACTION_GAP,
+            self.y - ACTION_RISE,
+            WORD_FONT,
+            word,
+        )
+        .ink(Ink::Soft);
+        if label.width() + 2.0 * self.radius + ACTION_GAP <= column.w / 2.0 {
+            labels.push(label);
+        }
     }
 
     /// Returns a lag bar for each out-of-sync replica. A full bar is what a partition receives while one broker
     /// restarts, or the highest lag if that is more.
     fn lag_bars<'t>(&'t self, slots: &[(u16, BrokerId, Rect)], rate: u32) -> Vec<(&'t ReplicaView, Rect)> {
         /// The approximate time of a leadership handover plus a broker's start, in seconds.
-        const AROUND_S: f64 = 4.0;
+        const OVERHEAD_S: f64 = 4.0;
+        if self.facts.is_done {
+            return Vec::new();
+        }
+
         let replicas = &self.view.replicas;
         let behind = |replica: &ReplicaView| {
             let same = replicas.iter().filter(|other| other.partition == replica.partition);
@@ -245,22 +273,25 @@ impl Track<'_> {
                 .saturating_sub(replica.log_end) as f64
         };
         let late = || replicas.iter().filter(|replica| !replica.in_sync);
-        let away_s = self.facts.down_us as f64 / 1e6 + AROUND_S;
+        let away_s = self.facts.down_us as f64 / 1e6 + OVERHEAD_S;
         let usual = f64::from(rate) * away_s / self.view.partitions.len().max(1) as f64;
         let full = late().map(behind).fold(usual.max(1.0), f64::max);
+
         let bar = |replica: &'t ReplicaView| {
             let ReplicaView { partition, broker, .. } = replica;
             let (.., whole) = slots.iter().find(|(index, id, _)| (index, id) == (partition, broker))?;
             let width = whole.w * behind(replica) / full;
             Some((replica, Rect::new(whole.right() - width, whole.y, width, whole.h)))
         };
-        late().filter(|_| !self.facts.is_done).filter_map(bar).collect()
+        late().filter_map(bar).collect()
     }
 }
 
 /// Draws a hatched gap for the records that a log is missing.
 fn gap(rect: Rect) -> [Shape; 3] {
     const PITCH: f64 = 9.0;
+    const RADIUS: f64 = 3.0;
+
     let mut hatching = PathData::default();
     for index in 1..=(rect.w / PITCH) as u32 {
         let x = rect.right() - PITCH * f64::from(index);
@@ -268,8 +299,8 @@ fn gap(rect: Rect) -> [Shape; 3] {
     }
     let hole = rect.inset(if rect.w > 1.0 { -1.0 } else { 0.0 });
     [
-        Ink::Paper.fill().rect(hole, 3.0),
+        Ink::Paper.fill().rect(hole, RADIUS),
         Ink::Warn.stroke(1.5).faded(0.7).path(hatching),
-        Ink::Warn.stroke(2.0).rect(hole, 3.0),
+        Ink::Warn.stroke(2.0).rect(hole, RADIUS),
     ]
 }

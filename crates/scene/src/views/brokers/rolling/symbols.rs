@@ -6,6 +6,36 @@ use partitura_engine::base::Micros;
 use partitura_engine::sim::BrokerRestartState;
 use std::f64::consts::PI;
 
+// The version symbols, as multiples of their radius.
+const STAR_SCALE: f64 = 1.15;
+const EMPTY_STAR_SCALE: f64 = 0.55;
+const RING_SCALE: f64 = 0.9;
+const CIRCLE_SCALE: f64 = 0.75;
+const STAR_INNER_SCALE: f64 = 0.48;
+const STAR_POINTS: u8 = 5;
+
+// A barrier, as shares of its height.
+const BAR_WIDTH: f64 = 0.2;
+const STRIPE_HEIGHT: f64 = 0.16;
+const STRIPE_CENTRES: [f64; 2] = [-0.2, 0.2];
+
+// Its arms when it is open or broken, as shares of half its height or of the width of the bar.
+const ARM_WIDTH: f64 = 0.7;
+const OPEN_ARM_TIP: f64 = 0.7;
+const BROKEN_ARM_TIP: f64 = 0.4;
+const CROSS_SIZE: f64 = 0.55;
+
+// The corners of the hourglass and the handle of the wrench, in a circle of radius 1.
+const GLASS: [(f64, f64); 4] = [(-0.6, -0.85), (0.6, -0.85), (-0.6, 0.85), (0.6, 0.85)];
+const SAND: [(f64, f64); 3] = [(0.0, 0.15), (0.55, 0.85), (-0.55, 0.85)];
+const WRENCH_HANDLE: [(f64, f64); 2] = [(-0.48, 0.48), (0.0, 0.0)];
+
+// The jaw of the wrench is an arc, on a grid of 8 units to the radius.
+const WRENCH_UNITS: f64 = 8.0;
+const JAW_RADIUS: f64 = 2.7;
+const JAW_NEAR: f64 = 1.7;
+const JAW_FAR: f64 = 4.6;
+
 /// The state of the barrier that is drawn between two brokers on the track of a rolling restart.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Barrier {
@@ -33,15 +63,15 @@ pub(super) fn version(
     (now_us, down_us): (Micros, Micros),
 ) -> Vec<Shape> {
     match state {
-        BrokerRestartState::Started => vec![new_ink().fill().path(star(centre, radius * 1.15))],
+        BrokerRestartState::Started => vec![new_ink().fill().path(star(centre, radius * STAR_SCALE))],
         BrokerRestartState::Down(until_us) => {
             let left = until_us.saturating_sub(now_us) as f64 / down_us.max(1) as f64;
-            let mut shapes = ring(centre, radius * 0.9, left, new_ink()).to_vec();
-            shapes.push(new_ink().stroke(1.2).path(star(centre, radius * 0.55)));
+            let mut shapes = ring(centre, radius * RING_SCALE, left, new_ink()).to_vec();
+            shapes.push(new_ink().stroke(1.2).path(star(centre, radius * EMPTY_STAR_SCALE)));
             shapes
         }
         BrokerRestartState::Waiting | BrokerRestartState::Stopping => {
-            vec![Ink::Edge.fill().circle(centre, radius * 0.75)]
+            vec![Ink::Edge.fill().circle(centre, radius * CIRCLE_SCALE)]
         }
         BrokerRestartState::Removed => Vec::new(),
     }
@@ -49,11 +79,11 @@ pub(super) fn version(
 
 fn star(centre: Point, radius: f64) -> PathData {
     let corner = |index: u8| {
-        let angle = f64::from(index) * PI / 5.0;
-        let reach = [radius, radius * 0.48][usize::from(index % 2)];
+        let angle = f64::from(index) * PI / f64::from(STAR_POINTS);
+        let reach = [radius, radius * STAR_INNER_SCALE][usize::from(index % 2)];
         (centre.x + reach * angle.sin(), centre.y - reach * angle.cos())
     };
-    let mut path = PathData::lines(&Vec::from_iter((0..10).map(corner)));
+    let mut path = PathData::lines(&Vec::from_iter((0..2 * STAR_POINTS).map(corner)));
     path.add('z', &[]);
     path
 }
@@ -61,40 +91,59 @@ fn star(centre: Point, radius: f64) -> PathData {
 impl Barrier {
     /// Draws the barrier across the track, centred on `centre` and `height` pixels high.
     pub(super) fn shapes(self, centre: Point, height: f64) -> Vec<Shape> {
-        let width = height * 0.2;
         let half = height / 2.0;
-        let arms = |ink: Ink, from: f64, bent: f64| {
-            let mut path = PathData::default();
-            for side in [-1.0, 1.0] {
-                let tip = (centre.x + bent, centre.y + side * from);
-                path.add_lines(&[(centre.x, centre.y + side * (half - width / 3.0)), tip]);
-            }
-            ink.stroke(width * 0.7).path(path)
-        };
-        let striped = |ink: Ink| {
-            let stripe =
-                |position: f64| around(Point::new(centre.x, centre.y + position * height), width, height * 0.16);
-            let stripes = [-0.2, 0.2].map(|position| Ink::Paper.fill().faded(0.75).rect(stripe(position), 0.0));
-            let bar = ink.fill().rect(around(centre, width, height), 2.0);
-            [bar].into_iter().chain(stripes).collect()
-        };
         match self {
-            Self::Closed => striped(Ink::Edge),
-            Self::Holding => striped(Ink::Warn),
-            Self::Open => vec![arms(Ink::Ok, half * 0.7, half * 0.7)],
+            Self::Closed => striped_bar(centre, height, Ink::Edge),
+            Self::Holding => striped_bar(centre, height, Ink::Warn),
+            Self::Open => vec![open_arms(
+                centre,
+                height,
+                Point::new(half * OPEN_ARM_TIP, half * OPEN_ARM_TIP),
+                Ink::Ok,
+            )],
             Self::Broken => {
-                let cross = cross_symbol(centre, half * 0.55, Ink::Bad);
-                [arms(Ink::Bad, half * 0.4, half)].into_iter().chain(cross).collect()
+                let arms = open_arms(centre, height, Point::new(half, half * BROKEN_ARM_TIP), Ink::Bad);
+                [arms]
+                    .into_iter()
+                    .chain(cross_symbol(centre, half * CROSS_SIZE, Ink::Bad))
+                    .collect()
             }
         }
     }
 }
 
+fn striped_bar(centre: Point, height: f64, ink: Ink) -> Vec<Shape> {
+    let width = height * BAR_WIDTH;
+    let mut shapes = vec![ink.fill().rect(around(centre, width, height), 2.0)];
+    for share in STRIPE_CENTRES {
+        let stripe = around(
+            Point::new(centre.x, centre.y + share * height),
+            width,
+            height * STRIPE_HEIGHT,
+        );
+        shapes.push(Ink::Paper.fill().faded(0.75).rect(stripe, 0.0));
+    }
+    shapes
+}
+
+/// Draws the two halves of a barrier, swung open. `tip` is the offset of the lower half's free end from `centre`.
+fn open_arms(centre: Point, height: f64, tip: Point, ink: Ink) -> Shape {
+    let width = height * BAR_WIDTH;
+    let hinge_y = height / 2.0 - width / 3.0;
+    let mut path = PathData::default();
+    for side in [-1.0, 1.0] {
+        path.add_lines(&[
+            (centre.x, centre.y + side * hinge_y),
+            (centre.x + tip.x, centre.y + side * tip.y),
+        ]);
+    }
+    ink.stroke(width * ARM_WIDTH).path(path)
+}
+
 pub(super) fn hourglass(centre: Point, radius: f64) -> [Shape; 2] {
-    let at = |x: f64, y: f64| (centre.x + x * radius, centre.y + y * radius);
-    let mut glass = PathData::lines(&[at(-0.6, -0.85), at(0.6, -0.85), at(-0.6, 0.85), at(0.6, 0.85)]);
+    let mut glass = PathData::scaled_lines(centre, radius, &GLASS);
     glass.add('z', &[]);
-    let sand = PathData::lines(&[at(0.0, 0.15), at(0.55, 0.85), at(-0.55, 0.85)]);
+    let sand = PathData::scaled_lines(centre, radius, &SAND);
     [
         Ink::Paper.fill().edged(Ink::Warn, 2.0).path(glass),
         Ink::Warn.fill().path(sand),
@@ -103,20 +152,22 @@ pub(super) fn hourglass(centre: Point, radius: f64) -> [Shape; 2] {
 
 /// Draws the operator of a rolling restart as a wrench in a disc.
 pub(super) fn operator(centre: Point, radius: f64) -> [Shape; 2] {
-    let unit = radius / 8.0;
-    let mut wrench = PathData::scaled_lines(centre, radius, &[(-0.48, 0.48), (0.0, 0.0)]);
-    wrench.add('M', &[centre.x + 4.6 * unit, centre.y - 1.7 * unit]).add(
-        'A',
-        &[
-            2.7 * unit,
-            2.7 * unit,
-            0.0,
-            1.0,
-            1.0,
-            centre.x + 1.7 * unit,
-            centre.y - 4.6 * unit,
-        ],
-    );
+    let unit = radius / WRENCH_UNITS;
+    let mut wrench = PathData::scaled_lines(centre, radius, &WRENCH_HANDLE);
+    wrench
+        .add('M', &[centre.x + JAW_FAR * unit, centre.y - JAW_NEAR * unit])
+        .add(
+            'A',
+            &[
+                JAW_RADIUS * unit,
+                JAW_RADIUS * unit,
+                0.0,
+                1.0,
+                1.0,
+                centre.x + JAW_NEAR * unit,
+                centre.y - JAW_FAR * unit,
+            ],
+        );
     [
         Ink::Text.fill().circle(centre, radius),
         Ink::Paper.stroke(2.0 * unit).path(wrench),
