@@ -21,6 +21,9 @@ use partitura_run::symptom::{Severity, SymptomKind};
 const CLEARLY_WORKING: f64 = 0.3;
 const NEARLY_SATURATED: f64 = 0.9;
 
+/// The poll timer appears once less than this share of it is left.
+const TIMER_SHOWN_BELOW: f64 = 0.8;
+
 /// A consumer, or all consumers that have no card of their own.
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::views::flow) struct FlowConsumer {
@@ -327,15 +330,17 @@ fn poll_interval(moment: &ModelInputs, consumer: &ConsumerView) -> Option<(f64, 
     let config = &moment.world.group().consumer;
     let limit = if config.heartbeats_between_records {
         session(moment, consumer.node)
+    } else if !config.has_poll_limit {
+        None
     } else {
-        let whole_us = Some(config.max_poll_interval_us).filter(|_| config.has_poll_limit)?;
+        let whole_us = config.max_poll_interval_us;
         let left_us = (moment.traffic.work.polled_us(consumer.node) + whole_us).checked_sub(moment.now)?;
         Some((
             left_us as f64 / whole_us as f64,
             format!("poll in {}", seconds_down(left_us)),
         ))
     };
-    limit.filter(|(left, _)| consumer.busy && consumer.workers.is_empty() && *left < 0.8)
+    limit.filter(|(left, _)| consumer.busy && consumer.workers.is_empty() && *left < TIMER_SHOWN_BELOW)
 }
 
 fn member(moment: &ModelInputs, member: &ShareMemberView) -> (FlowConsumer, Vec<FlowLink>) {

@@ -1,7 +1,7 @@
 //! The keys and records that the picture highlights. Highlighted records get a name, and the others are dimmed.
 
 use super::ModelInputs;
-
+use super::titles::{lesson_step, record_titles};
 use crate::palette::Palette;
 use crate::views::flow::record::{FlowRecord, FlowRecordId, Station};
 use partitura_draw::{KeyMark, RecordLook, RecordTitle};
@@ -13,8 +13,6 @@ use std::rc::Rc;
 
 /// The highest rate, in records per wall-clock second, at which the eye can follow each record.
 const FOLLOWED_PER_S: f64 = 16.0;
-/// The maximum number of recent records that are named automatically.
-const MAX_NAMED: usize = 5;
 
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::views::flow) struct FlowHighlights {
@@ -35,121 +33,53 @@ pub(in crate::views::flow) struct FlowHighlights {
     pub(in crate::views::flow) is_slow: bool,
 }
 
-/// Whether the group has passed a record without processing it. Such a record is only counted, and has no tile.
-fn is_skipped(moment: &ModelInputs, record: &NamedRecord) -> bool {
-    let partition = moment.view.partitions.get(usize::from(record.partition));
-    let (Some(offset), Some(position)) = (record.offset, partition.and_then(|partition| partition.position)) else {
-        return false;
-    };
-    record.handled.is_none() && offset < position && moment.traffic.work.skipped(record.partition) > 0
+/// Returns the key that the user has chosen, or else the keys that the lesson step is about.
+fn highlighted_keys(moment: &ModelInputs, titles: &[(RecordId, RecordTitle)]) -> Vec<KeyId> {
+    let dictionary = moment.world.dictionary();
+    let chosen = moment.request.choices.key.as_deref();
+    if moment.draws_keys()
+        && let Some(key) = chosen.and_then(|key| dictionary.find_key(key))
+    {
+        return vec![key];
+    }
+    if !moment.is_lesson() {
+        return Vec::new();
+    }
+
+    let pointers = lesson_step(moment).into_iter().flat_map(|step| &step.highlight);
+    let pointed_at = pointers.filter_map(|pointer| dictionary.find_key(pointer.target.key()?));
+    let keys: Vec<KeyId> = pointed_at
+        .chain(titles.iter().map(|((subject, _), _)| *subject))
+        .collect();
+    if keys.is_empty() && chosen.is_none() {
+        // A step without highlights keeps those of the whole lesson.
+        return moment.request.shown.palette.highlighted_keys().to_vec();
+    }
+    keys
 }
 
 impl FlowHighlights {
-    pub(super) fn new(moment: &ModelInputs, rate: f64, speed: f64) -> Self {
-        let request = moment.request;
-        let texts = moment.world.dictionary();
-        let pointed = &request.shown.pointed;
-        let palette = &request.shown.palette;
-        let id = |name: &RecordName| Some((texts.find_key(&name.subject)?, name.sequence));
-        let title = |caption: String, is_label| RecordTitle {
-            text: caption,
-            is_label,
-            rank: None,
-        };
-        let all = moment.traffic.named.all();
-        let text = |id| {
-            all.iter()
-                .find(|record| record.id == id)?
-                .text
-                .as_deref()
-                .map(str::to_owned)
-        };
-        let mut titles: Vec<(RecordId, RecordTitle)> = Vec::new();
-        let chosen = request
-            .choices
-            .record
-            .as_ref()
-            .filter(|_| !request.playback.is_asking());
-        let step = request.playback.step().filter(|_| moment.is_lesson());
-        let pointers = step.iter().flat_map(|step| &step.highlight);
-        let of_step: Vec<_> = pointers
-            .filter_map(|pointer| Some((RecordName::from_target(&pointer.target)?, pointer.label.clone())))
-            .collect();
-        // A record sent before the user operated a lesson control is still the same record, so it keeps the step's
-        // label.
-        let used_us = request.playback.control_use().map(|used| used.at_us);
-        let is_older = |name: &RecordName| {
-            all.iter()
-                .any(|record| Some(record.id) == id(name) && Some(record.sent_us) < used_us)
-        };
-        let labels = pointed
-            .records
-            .iter()
-            .chain(of_step.iter().filter(|(name, _)| is_older(name)));
-        let labels = labels.map(|(name, label)| (name, label.clone()));
-        for (name, label) in labels.chain(chosen.map(|name| (name, None))) {
-            let Some(id) = id(name) else { continue };
-            let candidate = match label {
-                Some(label) => title(label, true),
-                None => title(text(id).unwrap_or_else(|| name.label()), false),
-            };
-            match titles.iter_mut().find(|(other, _)| *other == id) {
-                Some((_, title)) if candidate.is_label => *title = candidate,
-                Some(_) => {}
-                None => titles.push((id, candidate)),
-            }
-        }
-        if request.playback.has_sent_own_key() {
-            let user_record = request.playback.own_record();
-            titles = Vec::from_iter(user_record.and_then(|record| Some((record.id, title(text(record.id)?, false)))));
-        } else if of_step.is_empty() || used_us.is_some() {
-            let since_us = used_us
-                .or(step.map(|step| step.at_us))
-                .unwrap_or(moment.now.saturating_sub(20_000_000));
-            let is_new = |record: &&NamedRecord| record.handled.is_none() || record.sent_us >= since_us;
-            let with_text = all
-                .iter()
-                .rev()
-                .filter(is_new)
-                .filter(|record| !is_skipped(moment, record))
-                .filter(|record| titles.iter().all(|(id, _)| *id != record.id));
-            let with_text = with_text.filter_map(|record| Some((record.id, title(text(record.id)?, false))));
-            let with_text: Vec<_> = with_text.take(MAX_NAMED).collect();
-            titles.extend(with_text);
-        }
+    pub(super) fn new(moment: &ModelInputs, measured_rate: f64, speed: f64) -> Self {
+        let mut titles = record_titles(moment);
         let has_title = |record: &&NamedRecord| titles.iter().any(|(id, _)| *id == record.id);
-        let named: Vec<NamedRecord> = all.iter().filter(has_title).cloned().collect();
-        if moment.draws(Detail::Order) && titles.len() > 1 {
+        let named: Vec<NamedRecord> = moment.traffic.named.all().iter().filter(has_title).cloned().collect();
+
+        // In a step about ordering, each title also shows the order in which the records were sent.
+        let shows_order = moment.draws(Detail::Order);
+        if shows_order && titles.len() > 1 {
             for (id, title) in &mut titles {
                 title.rank = named.iter().position(|record| record.id == *id).map(|index| index + 1);
             }
         }
 
-        let has_keys = moment.draws_keys();
-        let typed = request
-            .choices
-            .key
-            .as_deref()
-            .filter(|_| has_keys)
-            .and_then(|key| texts.find_key(key));
-        let pointers = step.iter().flat_map(|step| &step.highlight);
-        let of_step = pointers.filter_map(|pointer| texts.find_key(pointer.target.key()?));
-        let mut keys: Vec<KeyId> = match typed {
-            Some(key) => vec![key],
-            None if moment.is_lesson() => of_step.chain(titles.iter().map(|(id, _)| id.0)).collect(),
-            None => Vec::new(),
-        };
-        if keys.is_empty() && moment.is_lesson() && request.choices.key.as_deref().is_none() {
-            keys = palette.highlighted_keys().to_vec();
-        }
         // The configured rate is steady, unlike the measured one. It is too low only if other parts of the run write to
         // the topic.
-        let steady_rate = f64::from(moment.world.rate()).max(0.5 * rate);
+        let steady_rate = f64::from(moment.world.rate()).max(0.5 * measured_rate);
         Self {
-            palette: palette.clone(),
-            keys,
-            shows_order: moment.draws(Detail::Order),
-            has_letters: has_keys || moment.draws(Detail::Order) || moment.draws(Detail::Effects),
+            palette: moment.request.shown.palette.clone(),
+            keys: highlighted_keys(moment, &titles),
+            shows_order,
+            has_letters: moment.draws_keys() || shows_order || moment.draws(Detail::Effects),
             named,
             titles,
             now: moment.now,

@@ -18,6 +18,8 @@ use partitura_run::symptom::{Symptom, SymptomArea, SymptomKind};
 use std::iter::successors;
 
 const WIDTH_FOR_MARKS: f64 = 300.0;
+/// The share of its way that a record travels towards a blocked lane.
+const BLOCKED_WAY_SHARE: f64 = 0.25;
 
 /// The lane of a partition, or of all partitions that have none of their own.
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -150,7 +152,10 @@ fn best_log<'a>(moment: &ModelInputs<'a>, index: u16) -> Option<&'a Log> {
 
 /// The record at an offset, its key, and when it was sent.
 fn record_at(log: &Log, offset: Offset) -> Option<(RecordId, RouteKey, Micros)> {
-    let entry = log.entries_from(offset).next().filter(|_| offset >= log.start())?;
+    if offset < log.start() {
+        return None;
+    }
+    let entry = log.entries_from(offset).next()?;
     let (index, record) = entry.record_at(offset)?;
     let key = match record.key {
         None => RouteKey::None,
@@ -179,10 +184,10 @@ fn lane(moment: &ModelInputs, highlights: &FlowHighlights, partition: &Partition
     } else {
         all_symptoms.waiting_for(index)
     };
-    let closed = symptoms
-        .all_of_partition(index)
-        .find(is_closed)
-        .or(symptoms.of_producers().filter(|_| is_held_back && stuck > 0));
+    let mut closed = symptoms.all_of_partition(index).find(is_closed);
+    if is_held_back && stuck > 0 {
+        closed = closed.or(symptoms.of_producers());
+    }
     let is_weak = |symptom: &&Symptom| symptom.kind.area() == SymptomArea::Cluster && Some(*symptom) != closed;
     // Workers finish records out of order, so no single offset shows their progress or which records are redelivered.
     let has_workers = moment.world.group().application.workers > 1;
@@ -193,10 +198,10 @@ fn lane(moment: &ModelInputs, highlights: &FlowHighlights, partition: &Partition
         skipped: work.skipped(index),
         has_position: partition.position.is_some(),
         write_symptom: closed.cloned(),
-        read_symptom: symptoms
-            .of_partition_in(index, SymptomArea::Reading)
-            .filter(|_| moment.shared.is_none())
-            .cloned(),
+        read_symptom: match moment.shared {
+            Some(_) => None,
+            None => symptoms.of_partition_in(index, SymptomArea::Reading).cloned(),
+        },
         replica_symptom: symptoms.all_of_partition(index).find(is_weak).cloned(),
         ..FlowLane::default()
     };
@@ -231,8 +236,11 @@ fn lane(moment: &ModelInputs, highlights: &FlowHighlights, partition: &Partition
         lane.again = work.reached(index).min(end).saturating_sub(front);
     }
     lane.uncommitted = has_marks.then(|| front as i64 - partition.committed.unwrap_or(log.start()) as i64);
-    let first = record_at(log, front).filter(|_| lane.waiting > 0);
-    lane.late_us = first.map_or(0, |(.., sent_us)| moment.now.saturating_sub(sent_us));
+    if lane.waiting > 0
+        && let Some((.., sent_us)) = record_at(log, front)
+    {
+        lane.late_us = moment.now.saturating_sub(sent_us);
+    }
 
     let named = highlights.named.iter().filter(|record| record.partition == index);
     let named = named
@@ -447,7 +455,7 @@ pub(super) fn add_travellers(
             let is_visible = match lane.stuck {
                 0 => newer < MAX_ARRIVING || age_ms < WAY_MS,
                 // The record soon joins the pile in front of the blocked lane.
-                _ => age_ms < WAY_MS / 4.0,
+                _ => age_ms < BLOCKED_WAY_SHARE * WAY_MS,
             };
             if newer < unanswered && is_visible {
                 lane.arriving.insert(0, record);

@@ -9,6 +9,7 @@ mod retries;
 mod senders;
 mod sources;
 mod tail;
+mod titles;
 
 pub(super) use consumers::{FlowConsumer, FlowLink};
 pub(super) use highlights::FlowHighlights;
@@ -36,6 +37,9 @@ use partitura_run::projections::traffic::Traffic;
 use partitura_run::symptom::{Symptom, Symptoms};
 use std::collections::BTreeMap;
 use std::rc::Rc;
+
+/// The bands keep their scale until the rate exceeds the usual one by this factor.
+const RESCALE_FACTOR: f64 = 1.3;
 
 /// One moment of a run, as the view *Flow* shows it.
 #[derive(Debug, Clone, PartialEq)]
@@ -197,7 +201,12 @@ impl FlowModel {
             is_keyless: hash::is_keyless(world, &sources),
             backlog: view.producers.iter().map(|producer| producer.backlog).sum(),
             producers_symptom: symptoms.of_producers().cloned(),
-            full_rate: if rate > 1.3 * usual_rate { rate } else { usual_rate }.max(1.0),
+            full_rate: if rate > RESCALE_FACTOR * usual_rate {
+                rate
+            } else {
+                usual_rate
+            }
+            .max(1.0),
             expects_lag: moment.draws(Detail::Lag) || world.group().application.processing_us > 0,
             half_lag: half_lag(&moment, usual_rate),
             pointed: if shown.details.is_free() {
@@ -285,14 +294,17 @@ fn hash_height(moment: &ModelInputs) -> f64 {
     const ONE_LINE: f64 = 34.0;
     const TWO_LINES: f64 = 46.0;
     const WITH_BITS: f64 = 68.0;
+    const LOW_PICTURE: f64 = 280.0;
+    const TALL_PICTURE: f64 = 431.0;
+
     let request = moment.request;
     if !moment.draws(Detail::Hash) || request.playback.is_comparing() || request.choices.is_preview {
         return 0.0;
     }
     let (_, picture_height) = request.size;
     match picture_height {
-        ..=280.0 => ONE_LINE,
-        431.0.. if request.choices.has_hash_steps => WITH_BITS,
+        ..=LOW_PICTURE => ONE_LINE,
+        TALL_PICTURE.. if request.choices.has_hash_steps => WITH_BITS,
         _ => TWO_LINES,
     }
 }
@@ -300,7 +312,12 @@ fn hash_height(moment: &ModelInputs) -> f64 {
 /// Returns the lag at which a pile has half its full length: less than a second's worth of records, or several
 /// seconds' worth at a low rate.
 fn half_lag(moment: &ModelInputs, usual_rate: f64) -> f64 {
+    const HIGH_RATE_SECONDS: f64 = 0.7;
+    const LOW_RATE_SECONDS: f64 = 5.0;
+    const MIN_RECORDS: f64 = 20.0;
+    const MAX_LOW_RATE_RECORDS: f64 = 200.0;
+
     // A lesson's lag builds up within a short clip, so its piles must grow sooner.
-    let seconds = if moment.is_lesson() { 1.0 } else { 5.0 };
-    (0.7 * usual_rate).max((seconds * usual_rate).clamp(20.0, 200.0))
+    let seconds = if moment.is_lesson() { 1.0 } else { LOW_RATE_SECONDS };
+    (HIGH_RATE_SECONDS * usual_rate).max((seconds * usual_rate).clamp(MIN_RECORDS, MAX_LOW_RATE_RECORDS))
 }

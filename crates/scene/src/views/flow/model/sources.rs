@@ -103,18 +103,20 @@ pub(super) fn partition_of(moment: &ModelInputs, key: &str, partitions: u16) -> 
 }
 
 pub(super) fn partition_by(class: &PartitionerClass, key: &str, partitions: u16) -> Option<u16> {
-    let hash = class.by_key().hash().filter(|_| partitions > 0)?;
+    if partitions == 0 {
+        return None;
+    }
+    let hash = class.by_key().hash()?;
     u16::try_from(hash.partition(class.part_of(key).as_bytes(), partitions.into())?).ok()
 }
 
 /// The topic's initial partition count. In a lesson, this is the scenario's count, even if a change has restarted the
 /// run.
 pub(super) fn first_partitions(moment: &ModelInputs) -> u16 {
-    let written = moment.run.scenario().setup.topics.get(moment.world.topic);
-    written
-        .filter(|_| moment.is_lesson())
-        .unwrap_or(moment.world.topic())
-        .partitions
+    match moment.run.scenario().setup.topics.get(moment.world.topic) {
+        Some(topic) if moment.is_lesson() => topic.partitions,
+        _ => moment.world.topic().partitions,
+    }
 }
 
 pub(super) fn sources(
