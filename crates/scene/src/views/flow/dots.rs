@@ -11,11 +11,12 @@ const FULL_WIDTH: f64 = 900.0;
 
 const PILE_GAP: f64 = 5.0;
 const LINK_SPREAD: f64 = 0.7;
+const SHOWN_SAMPLES_SHARE: f64 = 0.7;
 
 /// The wall-clock time that a dot takes to cross the picture.
 const CROSSING_MS: f64 = 2_600.0;
 /// The target number of dots on the bands and in the lanes of a wide picture.
-const WANTED: f64 = LINK_SPREAD * Samples::KEPT as f64;
+const WANTED: f64 = SHOWN_SAMPLES_SHARE * Samples::KEPT as f64;
 
 /// Adds the dots for the time `now`, which may be later than the scene's. A dot's position follows from when its record
 /// was sent or processed.

@@ -5,6 +5,26 @@ use partitura_draw::{KeyMark, Point, RecordLook, RecordTitle, Rect, Tile, TileId
 use partitura_engine::base::{KeyId, NodeId, Offset};
 use partitura_run::projections::traffic::{RecordId, RouteKey};
 
+// The width of a tile, as a share of its height. Tiles in a partition's lane are a little narrower.
+pub(super) const TILE_ASPECT: f64 = 0.84;
+pub(super) const LANE_TILE_ASPECT: f64 = 0.82;
+const MIN_TILE_WIDTH: f64 = 15.0;
+
+const MIN_NAMED_WIDTH: f64 = 16.0;
+const MIN_NAMED_HEIGHT: f64 = 20.0;
+
+// The tile of a typed key is as wide as its letters.
+const TYPED_PADDING: f64 = 10.0;
+const LETTER_WIDTH_EMS: f64 = 0.66;
+const FONT_SHARE: f64 = 0.46;
+const MIN_FONT: f64 = 10.0;
+const MAX_FONT: f64 = 14.0;
+
+/// Returns the width of a tile that is `height` pixels high.
+pub(super) fn tile_width(height: f64, aspect: f64) -> f64 {
+    (aspect * height).round().max(MIN_TILE_WIDTH)
+}
+
 /// Identifies a band, which carries records from a source (a key or the producers) to the lane of a partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct BandId {
@@ -75,7 +95,7 @@ impl FlowRecordId {
     pub(super) fn of_tile(self) -> TileId {
         match self {
             Self::Record(id) => tile_id(id, 0),
-            // Real records in this view all have `copy` 0, so this id cannot collide with theirs.
+            // Real records in this view all have `instance` 0, so this id cannot collide with theirs.
             Self::Typed(hash, partition) => TileId {
                 subject: hash.cast_unsigned(),
                 sequence: partition.into(),
@@ -118,11 +138,12 @@ impl PlacedRecord {
         let rect = match &record.title {
             None if record.look == RecordLook::Typed => {
                 let letters = record.mark.letters.chars().count() as f64;
-                let needed = 10.0 + letters * 0.66 * (0.46 * height).clamp(10.0, 14.0);
+                let font = (FONT_SHARE * height).clamp(MIN_FONT, MAX_FONT);
+                let needed = TYPED_PADDING + letters * LETTER_WIDTH_EMS * font;
                 around(centre, needed.max(width), height)
             }
             None => around(centre, width, height),
-            Some(_) => around(centre, width.max(16.0), height.max(20.0)),
+            Some(_) => around(centre, width.max(MIN_NAMED_WIDTH), height.max(MIN_NAMED_HEIGHT)),
         };
         Self {
             record: record.clone(),
@@ -146,7 +167,11 @@ impl PlacedRecord {
             }),
             batch: (record.station == Station::Producer).then_some(record.partition),
             merges: self.merges,
-            offset: record.offset.filter(|_| Tile::has_two_lines(self.rect)),
+            offset: if Tile::has_two_lines(self.rect) {
+                record.offset
+            } else {
+                None
+            },
             ..Tile::new(record.id.of_tile(), record.mark.clone(), self.rect)
         }
     }

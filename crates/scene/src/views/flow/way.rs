@@ -9,7 +9,9 @@ use partitura_run::projections::traffic::RouteKey;
 /// How far a record moves straight into its lane.
 const ENTRY_DEPTH: f64 = 16.0;
 
+// The number of straight segments that stand for a curve.
 const STEPS: u8 = 14;
+const LINK_STEPS: u8 = 6;
 
 impl FlowScene {
     /// Returns the band that carries a record. If no band has its key, falls back to any band from its subject to its
@@ -18,7 +20,7 @@ impl FlowScene {
         let dedicated = self.lanes.iter().position(|lane| lane.partition == Some(partition));
         let lane = dedicated.or_else(|| self.lanes.iter().position(|lane| lane.partition.is_none()))?;
         let has_row = self.model.sources.iter().any(|source| source.subject == subject);
-        let source = subject.filter(|_| has_row);
+        let source = if has_row { subject } else { None };
         let mut bands = self
             .bands
             .iter()
@@ -81,8 +83,9 @@ impl FlowScene {
                 .links
                 .iter()
                 .find(|link| (link.partition, link.node) == (record.partition, node));
-            let ends = link.map(|link| link.ends).into_iter();
-            way.extend(ends.flat_map(|[from, to]| (0..=6).map(move |step| on_curve(from, to, f64::from(step) / 6.0))));
+            if let Some([from, to]) = link.map(|link| link.ends) {
+                way.extend((0..=LINK_STEPS).map(|step| on_curve(from, to, f64::from(step) / f64::from(LINK_STEPS))));
+            }
             way.extend(self.card(node).map(|card| card.layout().dial().0));
         }
 

@@ -1,27 +1,14 @@
-//! Draws the keys, the hash, and the bands that lead through it to the lanes. A band's width shows its throughput.
+//! Draws the bands that lead from the keys through the hash to the lanes. A band's width shows its throughput.
 
-use super::FlowScene;
-use super::suffixes::pill;
-use crate::drawing::Click;
-use crate::rates::rate_text;
-use crate::symptom_marks::severity_ink;
+use super::keys::{KeyRow, NAME_MARGIN, ROW};
+use super::{FlowScene, PlacedLane};
 use crate::target::Target;
 use crate::views::flow::columns::spread;
 use crate::views::flow::model::{FlowSource, TypedKey};
 use crate::views::flow::mover::FlowPartId;
 use crate::views::flow::record::{BandId, PlacedRecord};
-use partitura_draw::{Ink, Motion, PathData, Point, Rect, Shape, around, between, on_curve, symbols, text_at};
+use partitura_draw::{Ink, Motion, PathData, Point, Rect, Shape, between, on_curve, text_at};
 use partitura_run::projections::traffic::RouteKey;
-
-// The chip with a key's letters.
-const WIDE_CHIP_WIDTH: f64 = 19.0;
-const CHIP_WIDTH: f64 = 17.0;
-const CHIP_HEIGHT: f64 = 16.0;
-const CHIP_FONT: f64 = 10.5;
-const CHIP_RADIUS: f64 = 4.0;
-const MAX_LETTERS_WIDTH: f64 = 21.0;
-const QUIET_CHIP_OPACITY: f64 = 0.7;
-const NAME_INDENT: f64 = 25.0;
 
 // The opacity of a band in each state.
 const HIGHLIGHTED_OPACITY: f64 = 0.62;
@@ -31,23 +18,15 @@ const IDLE_OPACITY: f64 = 0.12;
 const HIGHLIGHTED_MOVED_OPACITY: f64 = 0.85;
 const MOVED_OPACITY: f64 = 0.7;
 
-// A key's name, with its rate below it if the row or the band is large enough.
-const PITCH_FOR_RATE: f64 = 52.0;
-const WIDE_BAND: f64 = 34.0;
-const NAME_MARGIN: f64 = 8.0;
-const NAME_RISE: f64 = 8.0;
-const FONT: f64 = 12.0;
-const RATE_DROP: f64 = 9.0;
-
-// The bar at which the bands begin, and the producer symbol beside it.
-const BAR_WIDTH: f64 = 5.0;
-const MIN_BAR_HEIGHT: f64 = 7.0;
-const NARROW_PRODUCER_INSET: f64 = 12.0;
-const NARROW_PRODUCER_RADIUS: f64 = 6.5;
-const PRODUCER_RADIUS: f64 = 16.0;
-const PRODUCER_RISE: f64 = 38.0;
+// The route of a key that the user has typed.
+const TYPED_ROW_PADDING: f64 = 6.0;
+const TYPED_FONT: f64 = 13.0;
+const TYPED_DOT_RADIUS: f64 = 4.5;
+const TYPED_TILE_INDENT: f64 = 4.0;
+const TYPED_TILE_GAP: f64 = 6.0;
 
 const MAX_KEY_PITCH: f64 = 64.0;
+const ROW_PADDING: f64 = 4.0;
 const SALT_GAP: f64 = 3.0;
 
 /// Salted bands have fanned out after this share of the way to the gate.
@@ -70,6 +49,22 @@ pub(in crate::views::flow) struct PlacedBand {
 }
 
 impl PlacedBand {
+    /// The y of the centre line at the gate.
+    pub(super) fn gate_y(&self) -> f64 {
+        self.after_gate().y
+    }
+
+    fn after_gate(&self) -> Point {
+        let [_, _, after_gate, _] = self.points;
+        after_gate
+    }
+
+    /// The point at which the band enters its lane.
+    pub(super) fn entrance(&self) -> Point {
+        let [.., entrance] = self.points;
+        entrance
+    }
+
     /// Returns the point on the centre line at the fraction `share` of the band's length.
     pub(in crate::views::flow) fn at(&self, share: f64) -> Point {
         let [source, split, hashed, lane] = self.points;
@@ -93,126 +88,169 @@ impl PlacedBand {
 
 /// The minimum width at which a band is drawn.
 const THINNEST: f64 = 1.3;
-const ROW: f64 = 18.5;
 /// The distance between the bands of a salted key when each is labelled with its salt.
 const SALT_PITCH: f64 = 14.0;
 
-/// Where the bands of a key begin.
+/// Where the bands of a source leave the left column.
 #[derive(Clone, Copy)]
-struct KeyRow {
-    /// The centre line.
-    y: f64,
-    /// The total width of the bands.
-    width: f64,
+struct BandStart {
+    centre: f64,
+    /// The minimum distance between its bands at the gate, if they are salted.
+    salt_pitch: f64,
+}
+
+/// The rows of the left column.
+struct KeyRows {
+    /// The centre line of each source.
+    centres: Vec<f64>,
+    /// The centre line of the extra row for a typed key that has no band.
+    typed_y: Option<f64>,
+    /// The minimum distance between the bands of a salted key; `None` if there is no space to label them.
+    salt_pitch: Option<f64>,
 }
 
 impl FlowScene {
+    /// Draws the sources, their bands and the gate. `rates` has the rate of each band, source after source.
     pub(super) fn draw_bands(&mut self, rates: &[f64], motion: &mut Motion) {
         let model = self.model.clone();
-        let columns = self.columns;
-        let widths: Vec<f64> = rates.iter().map(|rate| rate * self.width_per_rate).collect();
-        let mut rest = &widths[..];
-        let of_source = |source: &FlowSource| rest.split_off(..source.bands.len()).unwrap_or_default();
-        let widths: Vec<&[f64]> = model.sources.iter().map(of_source).collect();
-        let own_row = model.typed.iter().find(|typed| self.typed_band(typed).is_none());
-
-        let rows = (columns.top, columns.keys_bottom);
-        let min_heights = |pitch: f64| {
-            let heights = model.sources.iter().zip(&widths).map(move |(source, widths)| {
-                let height: f64 = widths.iter().map(|width| slot(source, *width, pitch)).sum();
-                (height + 4.0).max(ROW)
-            });
-            own_row
-                .map(|_| ROW + 6.0)
-                .into_iter()
-                .chain(heights)
-                .collect::<Vec<f64>>()
-        };
-        let has_space = !columns.is_narrow && min_heights(SALT_PITCH).iter().sum::<f64>() <= rows.1 - rows.0;
-        let pitch = if has_space { SALT_PITCH } else { 0.0 };
-        let centres = spread(&min_heights(pitch), rows, MAX_KEY_PITCH);
-        let (typed_y, centres) = centres.split_at(usize::from(own_row.is_some()));
+        let all_widths: Vec<f64> = rates.iter().map(|rate| rate * self.width_per_rate).collect();
+        let mut rest = &all_widths[..];
+        let take_widths = |source: &FlowSource| rest.split_off(..source.bands.len()).unwrap_or_default();
+        let widths: Vec<&[f64]> = model.sources.iter().map(take_widths).collect();
+        let typed_without_band = model.typed.iter().find(|typed| self.typed_band(typed).is_none());
+        let rows = self.key_rows(&widths, typed_without_band.is_some());
 
         // The bands of a lane lie side by side, in the order of their sources.
-        let mut filled: Vec<f64> = self
-            .lanes
-            .iter()
-            .map(|lane| lane.goal_y - (lane.inflow + lane.gaps()) / 2.0)
-            .collect();
-        let mut fronts = Vec::new();
-        for ((source, widths), centre) in model.sources.iter().zip(widths).zip(centres) {
-            let whole: f64 = widths.iter().sum();
-            let apart: f64 = widths.iter().map(|width| slot(source, *width, pitch)).sum();
-            let mut start = centre - whole / 2.0;
-            let mut split = centre - apart / 2.0;
+        let first_free_y = |lane: &PlacedLane| lane.goal_y - (lane.inflow + lane.gaps()) / 2.0;
+        let mut free_ys: Vec<f64> = self.lanes.iter().map(first_free_y).collect();
+        let mut foreground = Vec::new();
+        for ((source, widths), &centre) in model.sources.iter().zip(widths).zip(&rows.centres) {
+            let first_band = self.bands.len();
+            let start = BandStart {
+                centre,
+                salt_pitch: rows.salt_pitch.unwrap_or(0.0),
+            };
+            self.place_bands(source, widths, start, &mut free_ys, motion);
+
             let mover = FlowPartId::Source(source.subject);
-            let first = self.bands.len();
-            for (band, width) in source.bands.iter().zip(widths) {
-                let band_id = FlowPartId::Band(band.id);
-                let slot = slot(source, *width, pitch);
-                let end = filled[band.lane] + width / 2.0;
-                let lane = &self.lanes[band.lane];
-                let at_lane = FlowPartId::BandEnd(band.id, lane.partition);
-                let end_y = lane.rect.centre().y + motion.ease(at_lane, "offset", end - lane.goal_y);
-                let sender_y = self.sender_y(lane.partition);
-                let start_y = sender_y.unwrap_or(start + width / 2.0);
-                let split_y = motion.ease_in_time(
-                    band_id,
-                    "split",
-                    (start_y, sender_y.unwrap_or(split + slot / 2.0)),
-                    SPLIT_MS,
-                );
-                let points = [
-                    Point::new(columns.source, motion.ease(band_id, "start", start_y)),
-                    Point::new(
-                        columns.source + SPLIT_SHARE * (columns.gate.left - columns.source),
-                        split_y,
-                    ),
-                    Point::new(columns.gate.right, split_y),
-                    Point::new(columns.lane.left, end_y),
-                ];
-                self.bands.push(PlacedBand {
-                    id: Some(band.id),
-                    lane: band.lane,
-                    width: motion.ease_from(at_lane, "width", 0.0, *width),
-                    points: if model.has_keys {
-                        points
-                    } else {
-                        [points[0], points[0], points[0], points[3]]
-                    },
-                });
-                (start, split) = (start + width, split + slot);
-                filled[band.lane] += width + self.lanes[band.lane].gap();
-            }
-            let y = motion.ease(mover, "y", *centre);
-            let height = motion.ease(mover, "width", whole);
-            self.draw_source(source, first);
-            fronts.extend(match model.senders.is_empty() {
-                true => self.draw_key(source, first, KeyRow { y, width: height }, has_space),
-                false => self.draw_senders(source),
+            let row = KeyRow {
+                y: motion.ease(mover, "y", centre),
+                width: motion.ease(mover, "width", widths.iter().sum()),
+            };
+            self.draw_source(source, first_band);
+            foreground.extend(if model.senders.is_empty() {
+                self.draw_key(source, first_band, row, rows.salt_pitch.is_some())
+            } else {
+                self.draw_senders(source)
             });
         }
+
         if model.has_keys {
             let sender_y = self.sender_cards().next().map(|(_, card)| card.y);
-            self.draw_gate(sender_y.or(centres.first().map(|y| typed_y.first().unwrap_or(y)).copied()));
+            let first_key_y = rows.centres.first().map(|y| rows.typed_y.unwrap_or(*y));
+            self.draw_gate(sender_y.or(first_key_y));
         }
         for typed in &model.typed {
-            fronts.extend(self.draw_typed(typed, typed_y.first().copied()));
+            foreground.extend(self.draw_typed(typed, rows.typed_y));
         }
-        if let Some((typed, y)) = own_row.zip(typed_y.first()).filter(|_| !columns.is_narrow) {
-            let name = text_at(columns.keys, *y, 13.0, &typed.text).strong();
-            fronts.push(Ink::Focus.text(name.fit(columns.source - columns.keys - 8.0)));
+        if !self.columns.is_narrow
+            && let (Some(typed), Some(y)) = (typed_without_band, rows.typed_y)
+        {
+            let name = text_at(self.columns.keys, y, TYPED_FONT, &typed.text).strong();
+            foreground.push(Ink::Focus.text(name.fit(self.columns.source - self.columns.keys - NAME_MARGIN)));
         }
-        fronts.extend(self.draw_backlog());
-        self.add_layer("keys", fronts);
+        foreground.extend(self.draw_backlog());
+        self.add_layer("keys", foreground);
+    }
+
+    /// Spreads the sources over the left column. `widths` has the widths of each source's bands.
+    fn key_rows(&self, widths: &[&[f64]], has_typed_row: bool) -> KeyRows {
+        let columns = self.columns;
+        let min_heights = |salt_pitch: f64| {
+            let mut heights = Vec::from_iter(has_typed_row.then_some(ROW + TYPED_ROW_PADDING));
+            for (source, widths) in self.model.sources.iter().zip(widths) {
+                let bands: f64 = widths.iter().map(|width| slot(source, *width, salt_pitch)).sum();
+                heights.push((bands + ROW_PADDING).max(ROW));
+            }
+            heights
+        };
+
+        let height_with_salts: f64 = min_heights(SALT_PITCH).iter().sum();
+        let fits_salts = !columns.is_narrow && height_with_salts <= columns.keys_bottom - columns.top;
+        let salt_pitch = fits_salts.then_some(SALT_PITCH);
+        let heights = min_heights(salt_pitch.unwrap_or(0.0));
+        let mut centres = spread(&heights, (columns.top, columns.keys_bottom), MAX_KEY_PITCH);
+        let typed_y = has_typed_row.then(|| centres.remove(0));
+        KeyRows {
+            centres,
+            typed_y,
+            salt_pitch,
+        }
+    }
+
+    /// Adds the bands of one source. `free_ys` has, for each lane, the y at which its next band enters.
+    fn place_bands(
+        &mut self,
+        source: &FlowSource,
+        widths: &[f64],
+        start: BandStart,
+        free_ys: &mut [f64],
+        motion: &mut Motion,
+    ) {
+        let columns = self.columns;
+        let split_x = columns.source + SPLIT_SHARE * (columns.gate.left - columns.source);
+
+        // The bands leave the key as one bundle, and salted ones have moved apart by the time they reach the gate.
+        let bundled_height: f64 = widths.iter().sum();
+        let split_height: f64 = widths.iter().map(|width| slot(source, *width, start.salt_pitch)).sum();
+        let mut bundled_top = start.centre - bundled_height / 2.0;
+        let mut split_top = start.centre - split_height / 2.0;
+
+        for (band, &width) in source.bands.iter().zip(widths) {
+            let lane = &self.lanes[band.lane];
+            let slot_height = slot(source, width, start.salt_pitch);
+            let band_id = FlowPartId::Band(band.id);
+            let end_id = FlowPartId::BandEnd(band.id, lane.partition);
+
+            // A band that starts at a producer's card runs straight to the gate.
+            let sender_y = self.sender_y(lane.partition);
+            let start_y = sender_y.unwrap_or(bundled_top + width / 2.0);
+            let split_y = sender_y.unwrap_or(split_top + slot_height / 2.0);
+            let end_offset = free_ys[band.lane] + width / 2.0 - lane.goal_y;
+
+            let end = Point::new(
+                columns.lane.left,
+                lane.rect.centre().y + motion.ease(end_id, "offset", end_offset),
+            );
+            let split = Point::new(
+                split_x,
+                motion.ease_in_time(band_id, "split", (start_y, split_y), SPLIT_MS),
+            );
+            let origin = Point::new(columns.source, motion.ease(band_id, "start", start_y));
+            self.bands.push(PlacedBand {
+                id: Some(band.id),
+                lane: band.lane,
+                width: motion.ease_from(end_id, "width", 0.0, width),
+                points: if self.model.has_keys {
+                    [origin, split, Point::new(columns.gate.right, split.y), end]
+                } else {
+                    [origin, origin, origin, end]
+                },
+            });
+
+            bundled_top += width;
+            split_top += slot_height;
+            free_ys[band.lane] += width + lane.gap();
+        }
     }
 
     /// Returns the index of the existing band for a typed key, if there is one.
     fn typed_band(&self, typed: &TypedKey) -> Option<usize> {
         let mut bands = self.model.sources.iter().flat_map(|source| &source.bands);
         bands.position(|band| {
-            let is_own = typed.subject.is_some() && (band.id.source, band.id.key) == (typed.subject, RouteKey::Own);
-            is_own && self.model.lanes[band.lane].partition == Some(typed.record.partition)
+            let is_unsalted =
+                typed.subject.is_some() && (band.id.source, band.id.key) == (typed.subject, RouteKey::Own);
+            is_unsalted && self.model.lanes[band.lane].partition == Some(typed.record.partition)
         })
     }
 
@@ -230,7 +268,7 @@ impl FlowScene {
             }
             if let Some(before) = band.moved_from.and_then(|partition| self.lane(partition)) {
                 left.add_curve(
-                    placed.points[2],
+                    placed.after_gate(),
                     Point::new(self.columns.lane.left, before.rect.centre().y),
                 );
             }
@@ -272,135 +310,45 @@ impl FlowScene {
         );
     }
 
-    /// Draws a key at the start of its bands. `first` is the index of its first band.
-    fn draw_key(&mut self, source: &FlowSource, first: usize, row: KeyRow, has_salts: bool) -> Vec<Shape> {
+    /// Draws a typed key's route to its lane: along its existing band, or along a line that begins at `row_y`.
+    fn draw_typed(&mut self, typed: &TypedKey, row_y: Option<f64>) -> Vec<Shape> {
         let columns = self.columns;
-        let KeyRow { y, width } = row;
-        let ink = if source.subject.is_some() {
-            Ink::Key(source.mark.colour)
-        } else {
-            Ink::Edge
-        };
-        let symptom = self.model.producers_symptom.as_ref().filter(|_| !self.model.has_keys);
-        let bar = symptom.map_or(ink, |symptom| severity_ink(symptom.severity));
-        let mut shapes = vec![bar.fill().rect(
-            around(
-                Point::new(columns.source - 2.0, y),
-                BAR_WIDTH,
-                width.max(MIN_BAR_HEIGHT),
-            ),
-            2.0,
-        )];
-        let mut x = columns.keys;
-
-        // Without their keys, the producers are one source.
-        if !self.model.has_keys {
-            let (centre, radius) = match columns.is_narrow {
-                true => (
-                    Point::new(columns.source - NARROW_PRODUCER_INSET, y),
-                    NARROW_PRODUCER_RADIUS,
-                ),
-                false => (Point::new(x + PRODUCER_RADIUS, y - PRODUCER_RISE), PRODUCER_RADIUS),
-            };
-            shapes.extend(symbols::producer(centre, radius, symptom.map_or(Ink::Soft, |_| bar)));
-            self.kept_clear.push(around(centre, 2.0 * radius, 2.0 * radius));
-        }
-        if source.subject.is_some() {
-            shapes.extend(key_chip(source, x, y));
-            x += NAME_INDENT;
-        }
-
-        let rate = rate_text(self.bands[first..].iter().map(|band| band.width).sum::<f64>() / self.width_per_rate);
-        if !columns.is_narrow {
-            let has_space = !self.model.is_lesson
-                && self.model.sources.len() as f64 * PITCH_FOR_RATE <= columns.keys_bottom - columns.top;
-            let space = columns.source - NAME_MARGIN - x;
-            let is_wide = width >= WIDE_BAND || !self.model.has_keys || has_space;
-            let is_strong = !source.is_quiet && (width >= WIDE_BAND || !self.model.highlights.keys.is_empty());
-            let name = text_at(x, if is_wide { y - NAME_RISE } else { y }, FONT, &source.name).strong_if(is_strong);
-            let others: Vec<&str> = self.model.sources.iter().map(|other| &*other.name).collect();
-            shapes.push(if is_strong { Ink::Text } else { Ink::Soft }.text(name.fit_among(space, &others)));
-            shapes.extend(is_wide.then(|| Ink::Soft.text(text_at(x, y + RATE_DROP, FONT, &rate).fit(space))));
-        }
-        if has_salts && !source.is_quiet {
-            shapes.extend(self.suffixes(source, &self.bands[first..], y));
-        }
-        if let ([band], false) = (&source.bands[..], columns.is_narrow)
-            && let (Some(from), Some(to)) = (band.moved_from, self.model.lanes[band.lane].partition)
-        {
-            shapes.extend(pill(columns.gate.left - 4.0, y, &format!("P{from}→P{to}"), ink));
-        }
-
-        self.add_key_hotspot(source, row, &rate);
-        shapes
-    }
-
-    fn add_key_hotspot(&mut self, source: &FlowSource, KeyRow { y, width }: KeyRow, rate: &str) {
-        let columns = self.columns;
-        let rect = Rect::new(
-            columns.keys - 3.0,
-            y - width.max(ROW) / 2.0,
-            columns.source - columns.keys + 6.0,
-            width.max(ROW),
-        );
-
-        let lanes = source
-            .bands
-            .iter()
-            .filter_map(|band| self.model.lanes[band.lane].partition);
-        let mut lanes: Vec<String> = lanes.map(|partition| format!("P{partition}")).collect();
-        lanes.dedup();
-        let to = if lanes.is_empty() {
-            String::new()
-        } else {
-            format!(" to {}", lanes.join(", "))
-        };
-        let (id, target) = match source.subject {
-            Some(key) => (format!("key-{}", source.name), Click::on(Target::Key(key))),
-            None => ("producers".to_owned(), Click::on(Target::Producers)),
-        };
-        self.add_hotspot(id, target, rect, format!("{}: {rate}{to}", source.name), None);
-    }
-
-    /// Draws a typed key's route to its lane: along its existing band, or along a line of its own that begins at `y`.
-    fn draw_typed(&mut self, typed: &TypedKey, y: Option<f64>) -> Vec<Shape> {
-        let columns = self.columns;
-        let Some(lane) = self
-            .lanes
-            .iter()
-            .position(|lane| lane.partition == Some(typed.record.partition))
-        else {
+        let is_destination = |lane: &PlacedLane| lane.partition == Some(typed.record.partition);
+        let Some(lane_index) = self.lanes.iter().position(is_destination) else {
             return Vec::new();
         };
-        let rect = self.lanes[lane].rect;
-        let tile = self.lanes[lane].tile_size();
-        let points = match (self.typed_band(typed), y) {
-            (Some(index), _) => self.bands[index].points,
-            (None, y) => {
-                let at = |x| Point::new(x, y.unwrap_or(columns.top));
+        let lane = &self.lanes[lane_index];
+
+        // The route is a line, without the width of a band, because no records are sent along it.
+        let points = match self.typed_band(typed) {
+            Some(band_index) => self.bands[band_index].points,
+            None => {
+                let on_row = |x| Point::new(x, row_y.unwrap_or(columns.top));
+                let entrance = Point::new(lane.rect.x, lane.rect.centre().y);
                 [
-                    at(columns.source),
-                    at(columns.gate.left),
-                    at(columns.gate.right),
-                    Point::new(rect.x, rect.centre().y),
+                    on_row(columns.source),
+                    on_row(columns.gate.left),
+                    on_row(columns.gate.right),
+                    entrance,
                 ]
             }
         };
-        let band = PlacedBand {
+        let route = PlacedBand {
             id: None,
-            lane,
+            lane: lane_index,
             width: 0.0,
             points,
         };
         let shapes = vec![
-            Ink::Focus.stroke(2.5).path(band.line()),
-            Ink::Focus.fill().circle(points[0], 4.5),
+            Ink::Focus.stroke(2.5).path(route.line()),
+            Ink::Focus.fill().circle(points[0], TYPED_DOT_RADIUS),
         ];
+        self.bands.push(route);
 
-        self.bands.push(band);
-        let mut tile = PlacedRecord::new(&typed.record, rect.centre(), tile);
-        tile.rect.x = self.lanes[lane].pile_range.left + 4.0;
-        self.lanes[lane].free.left = tile.rect.right() + 6.0;
+        // The key's tile rests just inside the lane. Dots must not run through it.
+        let mut tile = PlacedRecord::new(&typed.record, lane.rect.centre(), lane.tile_size());
+        tile.rect.x = lane.pile_range.left + TYPED_TILE_INDENT;
+        self.lanes[lane_index].free.left = tile.rect.right() + TYPED_TILE_GAP;
         self.add_tiles(vec![tile]);
         shapes
     }
@@ -428,23 +376,4 @@ fn slot(source: &FlowSource, width: f64, pitch: f64) -> f64 {
         (true, true) => width + 1.0,
         (true, false) => (width + SALT_GAP).max(pitch),
     }
-}
-
-/// Draws the letters of a key on its colour.
-fn key_chip(source: &FlowSource, left: f64, y: f64) -> [Shape; 2] {
-    let width = if source.mark.letters.chars().count() > 1 {
-        WIDE_CHIP_WIDTH
-    } else {
-        CHIP_WIDTH
-    };
-    let chip = Rect::new(left, y - CHIP_HEIGHT / 2.0, width, CHIP_HEIGHT);
-    let letters = text_at(chip.centre().x, y, CHIP_FONT, &source.mark.letters);
-    let opacity = if source.is_quiet { QUIET_CHIP_OPACITY } else { 1.0 };
-    [
-        Ink::Key(source.mark.colour)
-            .fill()
-            .faded(opacity)
-            .rect(chip, CHIP_RADIUS),
-        Ink::OnKey.text(letters.strong().middle().fit(MAX_LETTERS_WIDTH)),
-    ]
 }

@@ -8,13 +8,12 @@ use crate::views::flow::columns::{Columns, spread};
 use crate::views::flow::describe::consumer_text;
 use crate::views::flow::model::FlowConsumer;
 use crate::views::flow::mover::FlowPartId;
-use crate::views::flow::record::{FlowRecord, PlacedRecord};
+use crate::views::flow::record::{FlowRecord, PlacedRecord, TILE_ASPECT, tile_width};
 use partitura_draw::symbols::{CardLayout, ConsumerCard, ConsumerStatus, ConsumerSymbol, Workers};
 use partitura_draw::{Ink, Motion, Point, Rect, Shape, text_at};
 use partitura_engine::base::NodeId;
-use partitura_run::symptom::Heat;
-
 use partitura_lesson::ViewId;
+use partitura_run::symptom::Heat;
 
 // A card takes a share of its row, and a larger share where rows are tight.
 const HEIGHT_SHARE: f64 = 0.72;
@@ -27,8 +26,6 @@ const WORKERS_HEIGHT_SHARE: f64 = 0.94;
 
 const SLIDE_IN_DISTANCE: f64 = 60.0;
 const MIN_BUSY_CHANGE: f64 = 0.03;
-const TILE_ASPECT: f64 = 0.84;
-const MIN_TILE_WIDTH: f64 = 15.0;
 const NAMED_TILE_GAP: f64 = 3.0;
 const MESSAGE_FONT: f64 = 13.0;
 
@@ -47,7 +44,7 @@ impl PlacedCard {
     /// Lays out the consumer's last processed records, newest next to the dial, as far as they fit left of `right`.
     pub(super) fn trail(&self, records: &[FlowRecord], right: f64) -> Vec<PlacedRecord> {
         let strip = self.layout().strip(right);
-        let size = ((TILE_ASPECT * strip.h).round().max(MIN_TILE_WIDTH), strip.h);
+        let size = (tile_width(strip.h, TILE_ASPECT), strip.h);
         let mut x = strip.x;
         let y = strip.centre().y;
         let mut tiles = Vec::new();
@@ -92,34 +89,34 @@ impl FlowScene {
         let columns = self.columns;
         let consumers = &self.model.consumers;
         let pitch = columns.rows_height() / consumers.len().max(1) as f64;
-        let height = (HEIGHT_SHARE * pitch)
-            .clamp(
-                (TIGHT_HEIGHT_SHARE * pitch).min(MIN_HEIGHT),
-                if columns.is_narrow {
-                    NARROW_MAX_HEIGHT
-                } else {
-                    MAX_HEIGHT
-                },
-            )
-            .round();
+        let max_height = if columns.is_narrow {
+            NARROW_MAX_HEIGHT
+        } else {
+            MAX_HEIGHT
+        };
+        let min_height = (TIGHT_HEIGHT_SHARE * pitch).min(MIN_HEIGHT);
+        let plain_height = (HEIGHT_SHARE * pitch).clamp(min_height, max_height);
+
+        // All cards grow to fit the one with the most workers.
         let workers = consumers
             .iter()
             .map(|consumer| consumer.workers.len())
             .max()
             .unwrap_or(0);
-        let height = height.max(
-            (workers as f64 * Workers::PITCH + WORKERS_PADDING)
-                .min(WORKERS_HEIGHT_SHARE * pitch)
-                .round(),
-        );
-        let centres = match consumers.len() == self.lanes.len() {
-            true => self.lanes.iter().map(|lane| lane.goal_y).collect(),
-            false => spread(
+        let workers_height = (workers as f64 * Workers::PITCH + WORKERS_PADDING).min(WORKERS_HEIGHT_SHARE * pitch);
+        let height = plain_height.max(workers_height).round();
+
+        // With one consumer for each lane, the cards line up with the lanes.
+        let centres = if consumers.len() == self.lanes.len() {
+            self.lanes.iter().map(|lane| lane.goal_y).collect()
+        } else {
+            spread(
                 &vec![height; consumers.len()],
                 (columns.top, columns.bottom),
                 Columns::MAX_PITCH,
-            ),
+            )
         };
+
         for (consumer, y) in consumers.iter().zip(centres) {
             let mover = FlowPartId::Consumer(consumer.node);
             let y = motion.ease(mover, "y", y);

@@ -17,6 +17,13 @@ const CROSS_PITCH: f64 = 11.0;
 const MESH_TOP: f64 = 6.0;
 const MESH_INSET: f64 = 3.0;
 
+// The `#`, as multiples of the radius of its disc.
+const BAR_OFFSET: f64 = 0.22;
+const BAR_SLANT: f64 = 0.09;
+const HALF_HEIGHT: f64 = 0.55;
+const HALF_WIDTH: f64 = 0.52;
+const BAR_STROKE: f64 = 0.125;
+
 impl FlowScene {
     /// Draws the hash as a gate across the bands. `first_y` is the centre line of the first key.
     pub(super) fn draw_gate(&mut self, first_y: Option<f64>) {
@@ -62,8 +69,8 @@ impl FlowScene {
     fn gate_symbol(&self, gate: Rect) -> Vec<Shape> {
         let between = self.bands.windows(2).map(|two| {
             (
-                two[0].points[2].y + two[0].width / 2.0,
-                two[1].points[2].y - two[1].width / 2.0,
+                two[0].gate_y() + two[0].width / 2.0,
+                two[1].gate_y() - two[1].width / 2.0,
             )
         });
         let middle = gate.centre();
@@ -90,12 +97,12 @@ fn mesh(gate: Rect) -> PathData {
 fn hash_symbol(centre: Point, radius: f64) -> [Shape; 2] {
     let at = |x: f64, y: f64| (centre.x + x * radius, centre.y + y * radius);
     let mut symbol = PathData::default();
-    for side in [-0.22, 0.22] {
-        symbol.add_lines(&[at(side + 0.09, -0.55), at(side - 0.09, 0.55)]);
-        symbol.add_lines(&[at(-0.52, side), at(0.52, side)]);
+    for side in [-BAR_OFFSET, BAR_OFFSET] {
+        symbol.add_lines(&[at(side + BAR_SLANT, -HALF_HEIGHT), at(side - BAR_SLANT, HALF_HEIGHT)]);
+        symbol.add_lines(&[at(-HALF_WIDTH, side), at(HALF_WIDTH, side)]);
     }
     [
         Ink::Panel.fill().edged(Ink::Edge, 1.0).circle(centre, radius),
-        Ink::Text.stroke(radius / 8.0).path(symbol),
+        Ink::Text.stroke(BAR_STROKE * radius).path(symbol),
     ]
 }

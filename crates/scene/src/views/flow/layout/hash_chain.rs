@@ -197,7 +197,8 @@ fn draw_chain(chain: &HashChain, row: Rect, form: BoxLayout, is_open: bool, shap
 
 /// Draws the arrowhead in the gap before a box whose left edge is at `x`.
 fn arrow_to(x: f64, y: f64) -> Shape {
-    let arrow = [(x - 10.0, y - 5.0), (x - 4.0, y), (x - 10.0, y + 5.0)];
+    const CORNERS: [(f64, f64); 3] = [(-10.0, -5.0), (-4.0, 0.0), (-10.0, 5.0)];
+    let arrow = CORNERS.map(|(dx, dy)| (x + dx, y + dy));
     Ink::Edge.fill().path(PathData::lines(&arrow))
 }
 
@@ -235,13 +236,13 @@ fn width(one: &HashBox, form: BoxLayout) -> f64 {
 /// left.
 fn bit_bars(word: u32, left: f64, bottom: f64) -> PathData {
     let mut bars = PathData::default();
-    for index in 0..32 {
-        let height = if word >> (31 - index) & 1 == 1 {
+    for index in 0..u32::BITS {
+        let height = if word >> (u32::BITS - 1 - index) & 1 == 1 {
             SET_BIT_HEIGHT
         } else {
             1.0
         };
-        let x = left + BITS / 32.0 * f64::from(index);
+        let x = left + BITS / f64::from(u32::BITS) * f64::from(index);
         bars.add_box(Rect::new(x, bottom - height, BIT_WIDTH, height), 0.0);
     }
     bars

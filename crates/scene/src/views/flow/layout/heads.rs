@@ -47,7 +47,7 @@ impl FlowScene {
         for head in heads(&self.model) {
             let left = head.span.left;
             let width = head.span.width();
-            let leads = head.leads.filter(|_| !self.model.is_preview);
+            let leads = if self.model.is_preview { None } else { head.leads };
             // Text is narrower than its estimated width, and a heading may extend into the gap after it.
             let label = text_on_baseline(left, BASELINE, FONT, head.text).fit(MAX_OVERFLOW * width);
             let right = left + ACTUAL_WIDTH_SHARE * label.width();

@@ -10,6 +10,7 @@ use crate::views::flow::columns::{Columns, Span, spread};
 use crate::views::flow::describe::lane_text;
 use crate::views::flow::model::{FlowLane, FlowSource};
 use crate::views::flow::mover::FlowPartId;
+use crate::views::flow::record::{LANE_TILE_ASPECT, tile_width};
 use partitura_draw::symbols::Pile;
 use partitura_draw::{Ink, Motion, Point, Rect, Shape, around, symbols, text_at};
 use partitura_lesson::ViewId;
@@ -29,8 +30,11 @@ const PREFERRED_TILE_HEIGHT: f64 = 24.0;
 const MIN_TILE_HEIGHT: f64 = 14.0;
 const NARROW_MAX_TILE_HEIGHT: f64 = 20.0;
 const MAX_TILE_HEIGHT: f64 = 36.0;
-const TILE_ASPECT: f64 = 0.82;
-const MIN_TILE_WIDTH: f64 = 15.0;
+
+// The right part of a lane shows records that are already consumed. It is smaller where piles need the space.
+const READ_SHARE: f64 = 0.3;
+const READ_SHARE_WITH_LAG: f64 = 0.22;
+const WIDE_READ_SHARE: f64 = 0.45;
 const MIN_READ_WIDTH: f64 = 23.0;
 
 // The name and the rate at a lane's left end.
@@ -48,6 +52,8 @@ const RATE_WIDTH: f64 = 52.0;
 
 const MESSAGE_FONT: f64 = 13.0;
 const STRIPE_WIDTH: f64 = 5.0;
+const STRIPE_RADIUS: f64 = 1.5;
+const STACK_STEP: f64 = 3.0;
 const DOTS_INSET: f64 = 8.0;
 
 /// The lane of a partition with its position on screen.
@@ -122,33 +128,29 @@ impl FlowScene {
         );
 
         let Span { left, right } = columns.lane;
+        let max_tile_height = if columns.is_narrow {
+            NARROW_MAX_TILE_HEIGHT
+        } else {
+            MAX_TILE_HEIGHT
+        };
         let tile_height = (0.5 * plain)
             .max((plain - PADDING).min(PREFERRED_TILE_HEIGHT))
-            .clamp(
-                MIN_TILE_HEIGHT,
-                if columns.is_narrow {
-                    NARROW_MAX_TILE_HEIGHT
-                } else {
-                    MAX_TILE_HEIGHT
-                },
-            )
+            .clamp(MIN_TILE_HEIGHT, max_tile_height)
             .round();
-        let tile_width = (TILE_ASPECT * tile_height).round().max(MIN_TILE_WIDTH);
-        // The fraction of a lane that shows records already consumed.
-        let behind = match (has_marks, model.expects_lag) {
-            (false, true) => 0.22,
-            (false, false) if !columns.is_narrow => 0.45,
-            _ => 0.3,
+        let tile_width = tile_width(tile_height, LANE_TILE_ASPECT);
+
+        let read_share = match (has_marks, model.expects_lag) {
+            (false, true) => READ_SHARE_WITH_LAG,
+            (false, false) if !columns.is_narrow => WIDE_READ_SHARE,
+            _ => READ_SHARE,
         };
-        let front = right - (behind * (right - left)).max(MIN_READ_WIDTH);
-        let pile_range = Span::new(
-            left + if columns.is_narrow {
-                NARROW_TITLE_WIDTH
-            } else {
-                TITLE_WIDTH
-            },
-            front,
-        );
+        let front = right - (read_share * (right - left)).max(MIN_READ_WIDTH);
+        let title_width = if columns.is_narrow {
+            NARROW_TITLE_WIDTH
+        } else {
+            TITLE_WIDTH
+        };
+        let pile_range = Span::new(left + title_width, front);
         let scale = Pile::new(pile_range.width(), tile_width, model.half_lag);
 
         for (((lane, (inflow, bands)), height), y) in model.lanes.iter().zip(inflows).zip(heights).zip(centres) {
@@ -213,12 +215,11 @@ impl FlowScene {
         if lane.partition.is_none() {
             // The lane shared by all other partitions is drawn as a stack of lanes.
             let under = |depth: f64| {
-                Ink::Cell.fill().faded(0.6).rect(
-                    Rect::new(rect.x + 2.0 * depth, rect.y + depth, rect.w - 4.0 * depth, rect.h),
-                    RADIUS,
-                )
+                let inset = 2.0 * depth;
+                let lower = Rect::new(rect.x + inset, rect.y + depth, rect.w - 2.0 * inset, rect.h);
+                Ink::Cell.fill().faded(0.6).rect(lower, RADIUS)
             };
-            shapes.extend([under(6.0), under(3.0)]);
+            shapes.extend([under(2.0 * STACK_STEP), under(STACK_STEP)]);
         }
 
         let symptom = [&lane.read_symptom, &lane.write_symptom]
@@ -287,11 +288,11 @@ impl FlowScene {
         });
         let stripe = |((source, _), placed): ((&FlowSource, _), &PlacedBand)| {
             let stripe = around(
-                Point::new(rect.x + 0.5, placed.points[3].y),
+                Point::new(rect.x + 0.5, placed.entrance().y),
                 STRIPE_WIDTH,
                 placed.width.max(2.0),
             );
-            Ink::Key(source.mark.colour).fill().rect(stripe, 1.5)
+            Ink::Key(source.mark.colour).fill().rect(stripe, STRIPE_RADIUS)
         };
         entering.map(stripe).collect()
     }

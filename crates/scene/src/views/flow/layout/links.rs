@@ -15,6 +15,8 @@ const MIN_RIBBON_WIDTH: f64 = 2.5;
 const PLUG_RADIUS: f64 = 4.5;
 const CROSS_RADIUS: f64 = 4.5;
 const CROSS_HALO: f64 = 8.0;
+/// A growing link counts as connected once it has covered this share of the way.
+const CONNECTED_REACH: f64 = 0.99;
 
 // The loose end of a lane without a consumer hangs down.
 const LOOSE_REACH_SHARE: f64 = 0.3;
@@ -73,7 +75,7 @@ impl FlowScene {
                     Ink::Paper.fill().circle(middle, CROSS_HALO),
                     Ink::Bad.stroke(2.5).path(PathData::cross(middle, CROSS_RADIUS)),
                 ]);
-            } else if reach < 0.99 {
+            } else if reach < CONNECTED_REACH {
                 let plug = Ink::Focus.fill().circle(on_curve(from, to, reach), PLUG_RADIUS);
                 shapes.extend([Ink::Focus.stroke(2.5).path(partial_curve(from, to, reach)), plug]);
             } else {

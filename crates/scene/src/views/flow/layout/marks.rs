@@ -14,6 +14,8 @@ const STAGGER: f64 = 5.0;
 const COMMIT_MARGIN: f64 = 10.0;
 const HALF_LAG_FACTOR: f64 = 0.35;
 const SKIPPED_MARGIN: f64 = 6.0;
+const OUTLINE_MARGIN: f64 = 3.0;
+const OUTLINE_RADIUS: f64 = 4.0;
 
 // Their labels.
 const GAP_FOR_LABELS: f64 = 26.0;
@@ -69,7 +71,7 @@ impl FlowScene {
             (false, _) => vec![
                 if is_at_risk { skipped } else { Ink::Warn }
                     .stroke(2.0)
-                    .rect(stretch.inset(-3.0), 4.0),
+                    .rect(stretch.inset(-OUTLINE_MARGIN), OUTLINE_RADIUS),
             ],
         };
 

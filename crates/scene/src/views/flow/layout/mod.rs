@@ -8,6 +8,7 @@ mod entrance;
 mod gate;
 mod hash_chain;
 mod heads;
+mod keys;
 mod lanes;
 mod links;
 mod marks;

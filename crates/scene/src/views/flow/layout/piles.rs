@@ -5,7 +5,7 @@ use crate::symptom_marks::severity_ink;
 use crate::views::flow::columns::Span;
 use crate::views::flow::model::FlowLane;
 use crate::views::flow::record::PlacedRecord;
-use partitura_draw::{Ink, Point, Rect, Shape, text_at};
+use partitura_draw::{Ink, Label, Point, Rect, Shape, text_at};
 use partitura_format::{grouped, seconds_down};
 use partitura_run::symptom::{Symptom, SymptomKind};
 
@@ -15,6 +15,9 @@ const BAR_MARGIN: f64 = 10.0;
 const NAMED_GAP: f64 = 6.0;
 const TILE_GAP: f64 = 3.0;
 const ARRIVING_PITCH_SHARE: f64 = 0.6;
+const MAX_STACKED: usize = 5;
+/// A pile gets a count once its bar holds more records than this.
+const MIN_LABELLED_BAR: u64 = 5;
 
 // The count stands behind the pile, in a badge on it, or in a tab on the edge of the lane.
 const HEIGHT_FOR_FONT: f64 = 22.0;
@@ -83,7 +86,7 @@ impl FlowScene {
         tiles.extend(self.arriving_tiles(lane, placed));
 
         let pile_range = Span::new(placed.pile_range.left, front);
-        let count = self.count(
+        let count = self.lag_label(
             lane,
             &PlacedLane {
                 pile_range,
@@ -102,7 +105,7 @@ impl FlowScene {
             .bands
             .iter()
             .filter(|band| self.lanes[band.lane].partition == lane.partition);
-        let entrance = band.map(|band| band.points[3].x).next().unwrap_or(placed.rect.x);
+        let entrance = band.map(|band| band.entrance().x).next().unwrap_or(placed.rect.x);
         let y = placed.rect.centre().y;
 
         let mut tiles = Vec::new();
@@ -110,7 +113,7 @@ impl FlowScene {
             let x = entrance
                 - placed.tile_width / 2.0
                 - TILE_GAP
-                - (ARRIVING_PITCH_SHARE * placed.tile_width) * index.min(5) as f64;
+                - (ARRIVING_PITCH_SHARE * placed.tile_width) * index.min(MAX_STACKED) as f64;
             let x = x.max(placed.tile_width / 2.0 + 1.0);
             tiles.push(PlacedRecord::new(record, Point::new(x, y), placed.tile_size()));
         }
@@ -118,84 +121,89 @@ impl FlowScene {
     }
 
     /// Returns the label with a lane's lag or symptom: beside the pile, or on it if the pile is long.
-    fn count(&self, lane: &FlowLane, placed: &PlacedLane, tiles: &[PlacedRecord]) -> Vec<Shape> {
+    fn lag_label(&self, lane: &FlowLane, placed: &PlacedLane, tiles: &[PlacedRecord]) -> Vec<Shape> {
+        // While writes are stuck, their symptom is shown at the lane's entrance instead.
         let mut symptom = lane.read_symptom.as_ref();
         if symptom.is_none() && lane.stuck == 0 {
             symptom = lane.write_symptom.as_ref().or(lane.replica_symptom.as_ref());
         }
         let ink = symptom.map_or(Ink::Soft, |symptom| severity_ink(symptom.severity));
-        let texts = count_texts(lane, placed, symptom);
 
-        let left = placed.free.left;
-        let named = tiles
-            .iter()
-            .filter(|tile| tile.record.title.is_some() && tile.rect.x >= placed.rect.x);
-        let named = named.map(|tile| tile.rect.x - TILE_GAP).fold(f64::INFINITY, f64::min);
         let y = placed.rect.centre().y;
-        let size = if self.columns.is_narrow || placed.rect.h < HEIGHT_FOR_FONT {
+        let font = if self.columns.is_narrow || placed.rect.h < HEIGHT_FOR_FONT {
             SMALL_FONT
         } else {
             FONT
         };
-        let label = |text: &String| text_at(0.0, y, size, text).strong_if(symptom.is_some());
-        let back = placed.back().min(named) - TEXT_GAP;
-        let on_bar = (placed.pile_range.right - placed.scale.length(placed.scale.tiles)).min(named)
-            - placed.back().max(left)
-            - BADGE_MARGIN;
+        let texts = lag_texts(lane, placed, symptom);
+        let longest_first = || {
+            texts
+                .iter()
+                .map(|text| text_at(0.0, y, font, text).strong_if(symptom.is_some()))
+        };
 
-        // Moving records must not cover the number.
-        let is_crossed = self.model.highlights.is_slow && placed.rect.h >= HEIGHT_FOR_TAB;
-        for label in texts.iter().map(label) {
+        // From left to right, a lane has free space, the bar of the newer records, and the single tiles at the front. A
+        // named record can stand anywhere in the bar, and must stay visible.
+        let is_named_in_lane = |tile: &&PlacedRecord| tile.record.title.is_some() && tile.rect.x >= placed.rect.x;
+        let named_lefts = tiles.iter().filter(is_named_in_lane).map(|tile| tile.rect.x - TILE_GAP);
+        let first_named_x = named_lefts.fold(f64::INFINITY, f64::min);
+        let single_tiles_x = placed.pile_range.right - placed.scale.length(placed.scale.tiles);
+        let free = Span::new(placed.free.left, placed.back().min(first_named_x) - TEXT_GAP);
+        let bar = Span::new(placed.back().max(free.left), single_tiles_x.min(first_named_x));
+
+        // Tiles that move through the free space would cover the number.
+        let has_moving_tiles = self.model.highlights.is_slow && placed.rect.h >= HEIGHT_FOR_TAB;
+        for label in longest_first() {
             let baseline = label.at.y;
-            if label.width() <= back - left && !is_crossed {
-                return vec![ink.text(label.at(back, baseline).end())];
-            } else if label.width() <= on_bar {
-                let frame = Rect::new(
-                    placed.back().max(left) + BADGE_INDENT,
+            if label.width() <= free.width() && !has_moving_tiles {
+                return vec![ink.text(label.at(free.right, baseline).end())];
+            }
+            if label.width() <= bar.width() - BADGE_MARGIN {
+                let badge = Rect::new(
+                    bar.left + BADGE_INDENT,
                     y - BADGE_HEIGHT / 2.0,
                     label.width() + BADGE_PADDING,
                     BADGE_HEIGHT,
                 );
                 return vec![
-                    Ink::Paper.fill().rect(frame, BADGE_RADIUS),
-                    ink.text(label.at(frame.centre().x, baseline).middle()),
+                    Ink::Paper.fill().rect(badge, BADGE_RADIUS),
+                    ink.text(label.at(badge.centre().x, baseline).middle()),
                 ];
             }
         }
 
         // Nothing fits behind the pile or on it, so the text goes on the upper edge of the lane.
-        let Some(label) = texts
-            .iter()
-            .map(label)
-            .map(|label| label.size(TAB_FONT))
-            .find(|label| label.width() + TAB_MARGIN <= placed.pile_range.right - left)
-            .or(texts.last().map(label))
-        else {
-            return Vec::new();
-        };
-        let frame = Rect::new(
-            left,
-            placed.rect.y
-                - if placed.rect.h >= HEIGHT_FOR_INNER_TAB {
-                    1.0
-                } else {
-                    TAB_RISE
-                },
-            label.width() + BADGE_PADDING,
-            TAB_HEIGHT,
-        );
-        let label = label.at(frame.centre().x, frame.centre().y + BASELINE_DROP).middle();
-        vec![
-            Ink::Paper.fill().edged(Ink::Line, 1.0).rect(frame, BADGE_RADIUS),
-            ink.text(label),
-        ]
+        let fits_tab = |label: &Label| label.width() + TAB_MARGIN <= placed.pile_range.right - free.left;
+        let fitting = longest_first().map(|label| label.size(TAB_FONT)).find(fits_tab);
+        let label = fitting.or_else(|| longest_first().next_back());
+        label.map_or_else(Vec::new, |label| tab(label, ink, placed))
     }
 }
 
+/// Draws a label in a tab on the upper edge of a lane.
+fn tab(label: Label, ink: Ink, lane: &PlacedLane) -> Vec<Shape> {
+    let rise = if lane.rect.h >= HEIGHT_FOR_INNER_TAB {
+        1.0
+    } else {
+        TAB_RISE
+    };
+    let frame = Rect::new(
+        lane.free.left,
+        lane.rect.y - rise,
+        label.width() + BADGE_PADDING,
+        TAB_HEIGHT,
+    );
+    let label = label.at(frame.centre().x, frame.centre().y + BASELINE_DROP).middle();
+    vec![
+        Ink::Paper.fill().edged(Ink::Line, 1.0).rect(frame, BADGE_RADIUS),
+        ink.text(label),
+    ]
+}
+
 /// Returns the possible labels of a pile, longest first. A short pile without a symptom has none.
-fn count_texts(lane: &FlowLane, placed: &PlacedLane, symptom: Option<&Symptom>) -> Vec<String> {
+fn lag_texts(lane: &FlowLane, placed: &PlacedLane, symptom: Option<&Symptom>) -> Vec<String> {
     let count = grouped(lane.waiting);
-    let is_long = lane.waiting > placed.scale.tiles + 5;
+    let is_long = lane.waiting > placed.scale.tiles + MIN_LABELLED_BAR;
     match symptom {
         _ if lane.partition.is_none() && lane.waiting > 0 => {
             vec![format!("at most {count} wait in each"), format!("≤ {count}")]

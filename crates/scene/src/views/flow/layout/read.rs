@@ -24,7 +24,7 @@ impl FlowScene {
         let has_skipped_bar = lane.uncommitted.is_some() && lane.skipped > 0;
         let slots = slots.filter(|slot| slot.x > self.committed_x(lane, placed) && !has_skipped_bar);
         let tile = |(slot, (mark, offset)): (Rect, &(KeyMark, Option<Offset>))| Tile {
-            offset: offset.filter(|_| Tile::has_two_lines(slot)),
+            offset: if Tile::has_two_lines(slot) { *offset } else { None },
             ..Tile::new(TileId::default(), mark.clone(), slot).with_look(RecordLook::Read)
         };
         let mut shapes = draw_tiles(Vec::from_iter(slots.zip(&lane.read).map(tile)).iter());

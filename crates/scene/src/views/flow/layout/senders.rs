@@ -8,6 +8,7 @@ use crate::views::flow::model::{FlowSender, FlowSource};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, text_at};
 
 const CARD_GAP: f64 = 6.0;
+const CENTRE_SHARES: [f64; 2] = [0.25, 0.75];
 const HEIGHT_SHARE: f64 = 0.28;
 const MIN_HEIGHT: f64 = 50.0;
 const MAX_HEIGHT: f64 = 96.0;
@@ -27,7 +28,7 @@ impl FlowScene {
         let width = columns.source - columns.keys - CARD_GAP;
         let height = (HEIGHT_SHARE * space).clamp(MIN_HEIGHT, MAX_HEIGHT);
         let card = |share: f64| Rect::new(columns.keys, columns.top + share * space - height / 2.0, width, height);
-        self.model.senders.iter().zip([0.25, 0.75].map(card))
+        self.model.senders.iter().zip(CENTRE_SHARES.map(card))
     }
 
     /// The y at which the band to `partition` begins, if it starts at a producer's card.

@@ -6,7 +6,7 @@ use crate::drawing::Click;
 use crate::target::Target;
 use crate::views::flow::describe::side_lane_text;
 use crate::views::flow::model::SideLane;
-use crate::views::flow::record::{FlowRecordId, PlacedRecord, Station};
+use crate::views::flow::record::{FlowRecordId, PlacedRecord, Station, TILE_ASPECT, tile_width};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, between, symbols, text_at};
 use partitura_format::{grouped, time_exact};
 
@@ -22,6 +22,7 @@ const CHUTE_RIGHT: f64 = 16.0;
 const CHUTE_JOIN: f64 = 20.0;
 const CHUTE_BEND: f64 = 10.0;
 const CHUTE_ARROW: f64 = 4.5;
+const CHUTE_ARROW_SHARES: [f64; 3] = [0.2, 0.5, 0.8];
 const NARROW_REDRIVE_LEFT: f64 = 13.5;
 const REDRIVE_LEFT: f64 = 38.0;
 const REDRIVE_START_RISE: f64 = 9.0;
@@ -35,6 +36,10 @@ const MIN_SYMBOL_RADIUS: f64 = 6.0;
 const MAX_SYMBOL_RADIUS: f64 = 11.0;
 const SYMBOL_INDENT: f64 = 8.0;
 const LONGEST_DELAY_TURN: f64 = 0.75;
+const CLOCK_RIM: f64 = 2.5;
+const KNOB_SCALE: f64 = 0.3;
+const BIN_WIDTH_SCALE: f64 = 1.7;
+const BIN_HEIGHT_SCALE: f64 = 2.1;
 const NARROW_FONT: f64 = 10.0;
 const NARROW_DELAY_WIDTH: f64 = 40.0;
 const DELAY_FONT: f64 = 13.0;
@@ -49,11 +54,18 @@ const COUNT_DROP: f64 = 9.0;
 const WIDTH_FOR_STATUS: f64 = 70.0;
 const STATUS_RISE_SHARE: f64 = 0.22;
 
+// The badge on the dial of a retry topic's consumer, as multiples of the dial's radius.
+const BADGE_X: f64 = 0.8;
+const BADGE_Y: f64 = 0.7;
+const BADGE_SCALE: f64 = 0.45;
+const MIN_BADGE_SIZE: f64 = 5.5;
+
 // The waiting records.
 const MIN_TILE_HEIGHT: f64 = 14.0;
 const MAX_TILE_HEIGHT: f64 = 28.0;
-const TILE_ASPECT: f64 = 0.84;
-const MIN_TILE_WIDTH: f64 = 15.0;
+const SMALL_TILE: f64 = 9.0;
+const SMALL_COLUMN_GAP: f64 = 3.0;
+const SMALL_ROW_GAP: f64 = 2.0;
 const TILE_GAP: f64 = 9.0;
 const NARROW_TILES_INDENT: f64 = 56.0;
 const TILES_INDENT: f64 = 88.0;
@@ -228,7 +240,11 @@ impl FlowScene {
                 LONGEST_DELAY_TURN * delay_us as f64 / longest as f64,
                 symbol_ink,
             ),
-            None => symbols::bin(around(symbol, 1.7 * radius, 2.1 * radius), symbol_ink).to_vec(),
+            None => symbols::bin(
+                around(symbol, BIN_WIDTH_SCALE * radius, BIN_HEIGHT_SCALE * radius),
+                symbol_ink,
+            )
+            .to_vec(),
         });
 
         let text = lane
@@ -293,8 +309,8 @@ fn retry_consumer(lane: &SideLane, rect: Rect, card: PlacedCard) -> Vec<Shape> {
     shapes.extend(symbols::card(card.rect, false, None));
     shapes.extend(symbols::ConsumerSymbol::new(symbols::ConsumerStatus::Works).shapes(dial, radius));
 
-    let corner = Point::new(dial.x + 0.8 * radius, dial.y + 0.7 * radius);
-    let size = (0.45 * radius).max(5.5);
+    let corner = Point::new(dial.x + BADGE_X * radius, dial.y + BADGE_Y * radius);
+    let size = (BADGE_SCALE * radius).max(MIN_BADGE_SIZE);
     shapes.extend(if lane.departed > 0 {
         symbols::tick_symbol(corner, size)
     } else {
@@ -344,7 +360,7 @@ fn chute(lane: &SideLane, placed: &PlacedSideLane, above: &[Rect]) -> Vec<Shape>
         );
     }
 
-    for share in [0.2, 0.5, 0.8] {
+    for share in CHUTE_ARROW_SHARES {
         arrows.add_arrow(rail, between(rail, corner, share), CHUTE_ARROW);
     }
     arrows.add_arrow(side, entrance, CHUTE_ARROW);
@@ -354,11 +370,11 @@ fn chute(lane: &SideLane, placed: &PlacedSideLane, above: &[Rect]) -> Vec<Shape>
 
 /// Returns a stopwatch symbol for a retry delay, with the fraction `share` of its face filled.
 fn clock(centre: Point, radius: f64, share: f64, ink: Ink) -> Vec<Shape> {
-    let mut sector = PathData::arc(centre, radius - 2.5, share);
+    let mut sector = PathData::arc(centre, radius - CLOCK_RIM, share);
     sector.add('L', &[centre.x, centre.y]).add('z', &[]);
     let knob = PathData::lines(&[
-        (centre.x - 0.3 * radius, centre.y - radius - 2.5),
-        (centre.x + 0.3 * radius, centre.y - radius - 2.5),
+        (centre.x - KNOB_SCALE * radius, centre.y - radius - CLOCK_RIM),
+        (centre.x + KNOB_SCALE * radius, centre.y - radius - CLOCK_RIM),
     ]);
     vec![
         ink.stroke(1.8).circle(centre, radius),
@@ -370,9 +386,8 @@ fn clock(centre: Point, radius: f64, share: f64, ink: Ink) -> Vec<Shape> {
 /// Lays out the records in a retry or dead-letter lane: as large tiles if there are few, else as small tiles in several
 /// rows.
 fn waiting(lane: &SideLane, rect: Rect, is_narrow: bool) -> Vec<PlacedRecord> {
-    const SMALL: f64 = 9.0;
     let height = (0.5 * rect.h).clamp(MIN_TILE_HEIGHT, MAX_TILE_HEIGHT).round();
-    let width = (TILE_ASPECT * height).round().max(MIN_TILE_WIDTH);
+    let width = tile_width(height, TILE_ASPECT);
     let pitch = if lane.tier.is_some() {
         width.hypot(height) + TILE_GAP
     } else {
@@ -382,7 +397,7 @@ fn waiting(lane: &SideLane, rect: Rect, is_narrow: bool) -> Vec<PlacedRecord> {
     let right = rect.right() - TILES_END_MARGIN;
 
     let is_few = lane.records.len() <= SideLane::LARGE.min(((right - left) / pitch) as usize);
-    let rows = (((rect.h - TILES_MARGIN) / (SMALL + 2.0)) as usize).max(1);
+    let rows = (((rect.h - TILES_MARGIN) / (SMALL_TILE + SMALL_ROW_GAP)) as usize).max(1);
     let mut free = right;
     let mut tiles = Vec::new();
     for (index, (progress, record)) in lane.records.iter().enumerate() {
@@ -406,14 +421,17 @@ fn waiting(lane: &SideLane, rect: Rect, is_narrow: bool) -> Vec<PlacedRecord> {
         // Dead letters pile up, and so do records that are overdue.
         let (x, row) = match (lane.tier, record.id) {
             (Some(_), FlowRecordId::Record((subject, sequence))) if *progress < 1.0 => (
-                left + (right - left - SMALL) * progress,
+                left + (right - left - SMALL_TILE) * progress,
                 subject.index() + sequence as usize,
             ),
-            _ => (right - SMALL - (SMALL + 3.0) * (index / rows) as f64, index),
+            _ => (
+                right - SMALL_TILE - (SMALL_TILE + SMALL_COLUMN_GAP) * (index / rows) as f64,
+                index,
+            ),
         };
         let in_row = |row: usize| {
-            let y = rect.centre().y + (SMALL + 2.0) * ((row % rows) as f64 - (rows as f64 - 1.0) / 2.0);
-            PlacedRecord::new(record, Point::new(x + SMALL / 2.0, y), (SMALL, SMALL))
+            let y = rect.centre().y + (SMALL_TILE + SMALL_ROW_GAP) * ((row % rows) as f64 - (rows as f64 - 1.0) / 2.0);
+            PlacedRecord::new(record, Point::new(x + SMALL_TILE / 2.0, y), (SMALL_TILE, SMALL_TILE))
         };
         if x >= left {
             let mut tile = in_row(row);

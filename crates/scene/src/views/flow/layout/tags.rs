@@ -131,7 +131,11 @@ impl FlowScene {
             .iter()
             .filter_map(|hotspot| Some((hotspot.click.target?, hotspot.rect)));
         let all = targets.chain(hotspots.filter(|(target, _)| !matches!(target, Target::Record(_))));
-        let members = self.target_rect(Target::Group).filter(|_| self.model.is_shared);
+        let members = if self.model.is_shared {
+            self.target_rect(Target::Group)
+        } else {
+            None
+        };
         let named = all.filter_map(|(target, rect)| Some((target.mark_name(palette)?, rect)));
         named
             .chain(members.map(|rect| ("share groups".to_owned(), rect)))

@@ -5,7 +5,7 @@ use super::FlowScene;
 use crate::symptom_marks::intended_symptom_ink;
 use crate::views::flow::model::{FlowModel, FlowOutput, FlowSum};
 use crate::views::flow::record::{FlowRecord, PlacedRecord, Station};
-use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, text_at};
+use partitura_draw::{Ink, Label, PathData, Point, RecordLook, Rect, Shape, text_at};
 use partitura_format::grouped;
 use partitura_lesson::IntendedSymptom;
 use tiny_sort::stable::sort_by;
@@ -52,6 +52,8 @@ const ARROW_RISE: f64 = 3.5;
 const ARROW_HEAD: f64 = 5.0;
 const HIGH_SLOT: f64 = 50.0;
 const TILE_Y_SHARE: f64 = 0.32;
+const NAME_MARGIN: f64 = 3.0;
+const LATE_LABEL_MARGIN: f64 = 2.0;
 const NAME_INDENT: f64 = 8.0;
 const NAME_Y_SHARE: f64 = 0.8;
 const TILE_WIDTH: f64 = 22.0;
@@ -75,6 +77,39 @@ pub(super) fn left_edge(model: &FlowModel) -> f64 {
             } else {
                 LINES_SHARE
             }
+}
+
+/// A count that flows from a consumer's card into the sum.
+#[derive(Clone, Copy)]
+struct PartialCount<'s> {
+    card: Rect,
+    y: f64,
+    /// The salt that was counted; empty for all of the consumer's records, or for an unsalted key.
+    salt: &'s str,
+    count: u64,
+}
+
+impl PartialCount<'_> {
+    /// Returns the label right of the card. It names the salt if that fits into `space`.
+    fn label(&self, space: f64) -> Label {
+        let label = |text: String| text_at(self.card.right() + PILL_GAP, self.y, PILL_FONT, text).strong();
+        let count = grouped(self.count);
+        if self.salt.is_empty() {
+            return label(count);
+        }
+        label(format!("{}: {count}", self.salt)).or(label(count), space)
+    }
+}
+
+/// Draws a label on a pill whose centre line is `y`.
+fn count_pill(label: Label, y: f64, ink: Ink) -> [Shape; 2] {
+    let frame = Rect::new(
+        label.at.x - PILL_RADIUS,
+        y - PILL_HEIGHT / 2.0,
+        label.width() + PILL_PADDING,
+        PILL_HEIGHT,
+    );
+    [ink.fill().rect(frame, PILL_RADIUS), Ink::OnKey.text(label)]
 }
 
 impl FlowScene {
@@ -104,79 +139,86 @@ impl FlowScene {
 
     fn draw_sum(&mut self, sum: &FlowSum) {
         let columns = self.columns;
-        let left = left_edge(&self.model);
         let ink = Ink::Key(sum.mark.colour);
-        let y = columns.centre_y();
-        let full = (SUM_FLOW_SHARE * columns.rows_height()).min(MAX_SUM_FLOW);
-        let height = (full + SUM_PADDING).max(MIN_SUM_HEIGHT);
-        let frame = Rect::new(left, y - height / 2.0, columns.tail.right - left, height);
+        let total_thickness = (SUM_FLOW_SHARE * columns.rows_height()).min(MAX_SUM_FLOW);
+        let height = (total_thickness + SUM_PADDING).max(MIN_SUM_HEIGHT);
+        let left = left_edge(&self.model);
+        let frame = Rect::new(
+            left,
+            columns.centre_y() - height / 2.0,
+            columns.tail.right - left,
+            height,
+        );
 
+        // Each partial count is a band. The bands enter the box side by side, as thick as their share of the total.
         let mut bands = PathData::default();
-        let mut filled = y - full / 2.0;
-        let counts = sum.counts.iter();
-        let mut counts: Vec<_> = counts
-            .filter_map(|counts| Some((self.card(counts.node)?.rect, counts)))
-            .collect();
-        sort_by(&mut counts, |a, b| a.0.y.total_cmp(&b.0.y));
-        let pitch = columns.rows_height() / self.cards.len().max(1) as f64;
-        for (card, counts) in counts {
-            let whole = [(String::new(), counts.whole)];
-            // A lesson speaks of one count for each consumer.
-            let has_space =
-                !columns.is_narrow && !self.model.is_lesson && counts.parts.len() as f64 * COUNT_PITCH <= pitch;
-            let parts = if has_space { &counts.parts[..] } else { &whole };
-            for (row, (salt, count)) in parts.iter().enumerate() {
-                let width = full * *count as f64 / sum.total.max(*count) as f64;
-                let y = card.centre().y + COUNT_PITCH * (row as f64 - (parts.len() as f64 - 1.0) / 2.0);
-                let text =
-                    |text: &str| text_at(card.right() + PILL_GAP, y, PILL_FONT, text.trim_start_matches(": ")).strong();
-                let space = left - card.right() - PILL_MARGIN;
-                let mut label = text(&format!("{salt}: {}", grouped(*count))).or(text(&grouped(*count)), space);
+        let mut entry_top = columns.centre_y() - total_thickness / 2.0;
+        for partial in self.partial_counts(sum) {
+            let PartialCount { card, y, count, .. } = partial;
+            let label = partial.label(left - card.right() - PILL_MARGIN);
+            let (start_x, max_start_thickness) = if columns.is_narrow {
+                (card.right(), card.h - CARD_MARGIN)
+            } else {
+                (label.bounds().right(), COUNT_PITCH - BAND_GAP)
+            };
+            let thickness = total_thickness * count as f64 / sum.total.max(count) as f64;
+            bands.add_ribbon(&[
+                (Point::new(start_x, y), thickness.clamp(THINNEST, max_start_thickness)),
+                (
+                    Point::new(left, entry_top + thickness / 2.0),
+                    (thickness - 1.0).max(THINNEST),
+                ),
+            ]);
+            entry_top += thickness;
 
-                let from = Point::new(
-                    if columns.is_narrow {
-                        card.right()
-                    } else {
-                        label.bounds().right()
-                    },
-                    y,
-                );
-                let start_width = width.clamp(
-                    THINNEST,
-                    if columns.is_narrow {
-                        card.h - CARD_MARGIN
-                    } else {
-                        COUNT_PITCH - BAND_GAP
-                    },
-                );
-                bands.add_ribbon(&[
-                    (from, start_width),
-                    (Point::new(left, filled + width / 2.0), (width - 1.0).max(THINNEST)),
-                ]);
-                filled += width;
-
-                let pill_y = if columns.is_narrow { card.y } else { y };
-                if columns.is_narrow {
-                    // There is no space beside the card, so the count lies on its upper edge.
-                    label = text(&grouped(*count));
-                    label.at = Point::new(card.centre().x - label.width() / 2.0, label.at.y + pill_y - y);
-                }
-                if !columns.is_narrow || card.h >= 2.0 * COUNT_PITCH {
-                    let frame = Rect::new(
-                        label.at.x - PILL_RADIUS,
-                        pill_y - PILL_HEIGHT / 2.0,
-                        label.width() + PILL_PADDING,
-                        PILL_HEIGHT,
-                    );
-                    self.labels
-                        .extend([ink.fill().rect(frame, PILL_RADIUS), Ink::OnKey.text(label)]);
-                }
+            if !columns.is_narrow {
+                self.labels.extend(count_pill(label, y, ink));
+            } else if card.h >= 2.0 * COUNT_PITCH {
+                // There is no space beside the card, so the count lies on its upper edge.
+                let mut label = text_at(0.0, card.y, PILL_FONT, grouped(count)).strong();
+                label.at.x = card.centre().x - label.width() / 2.0;
+                self.labels.extend(count_pill(label, card.y, ink));
             }
         }
 
         let mut shapes = vec![ink.fill().faded(0.62).path(bands)];
         shapes.extend(self.total_box(sum, frame));
         self.add_layer("sum", shapes);
+    }
+
+    /// Lists the counts from top to bottom: one for each salt if there is space, else one for each consumer.
+    fn partial_counts<'s>(&self, sum: &'s FlowSum) -> Vec<PartialCount<'s>> {
+        let consumers = sum.counts.iter();
+        let mut consumers: Vec<_> = consumers
+            .filter_map(|counts| Some((self.card(counts.node)?.rect, counts)))
+            .collect();
+        sort_by(&mut consumers, |(a, _), (b, _)| a.y.total_cmp(&b.y));
+
+        let card_pitch = self.columns.rows_height() / self.cards.len().max(1) as f64;
+        let mut partials = Vec::new();
+        for (card, counts) in consumers {
+            let salts = counts.parts.len() as f64;
+            // A lesson speaks of one count for each consumer.
+            if self.columns.is_narrow || self.model.is_lesson || salts * COUNT_PITCH > card_pitch {
+                partials.push(PartialCount {
+                    card,
+                    y: card.centre().y,
+                    salt: "",
+                    count: counts.whole,
+                });
+                continue;
+            }
+            for (row, (salt, count)) in counts.parts.iter().enumerate() {
+                let y = card.centre().y + COUNT_PITCH * (row as f64 - (salts - 1.0) / 2.0);
+                partials.push(PartialCount {
+                    card,
+                    y,
+                    salt,
+                    count: *count,
+                });
+            }
+        }
+        partials
     }
 
     /// Draws the total, and how it compares with the number of records sent.
@@ -293,7 +335,7 @@ impl FlowScene {
         } else {
             (tile.rect.right() + pad, y)
         };
-        let space = slot.right() - 3.0 - x;
+        let space = slot.right() - NAME_MARGIN - x;
         let line = |y: f64, text: &str| text_at(x, y, size, text);
         let wraps = slot.h >= HEIGHT_FOR_TWO_LINES && line(0.0, name).width() > space;
         let lines = match middle_space(name) {
@@ -312,9 +354,9 @@ impl FlowScene {
 
         let is_late = record.look == RecordLook::Late;
         if is_late && is_high {
-            let text = |text| text_at(tile.rect.right() + pad + 2.0, y, size, text).strong();
-            shapes
-                .push(Ink::Warn.text(text("overtaken").or(text("late"), slot.right() - tile.rect.right() - pad - 4.0)));
+            let text = |text| text_at(tile.rect.right() + pad + LATE_LABEL_MARGIN, y, size, text).strong();
+            let space = slot.right() - tile.rect.right() - pad - 2.0 * LATE_LABEL_MARGIN;
+            shapes.push(Ink::Warn.text(text("overtaken").or(text("late"), space)));
         }
         tile
     }
