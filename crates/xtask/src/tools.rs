@@ -14,6 +14,8 @@ pub(crate) struct Tool {
     /// The name of its crate, and of its conda package.
     package: &'static str,
     version: &'static str,
+    /// A later release series, such as `0.22.`, that is used if it is already on the PATH.
+    newer_series: Option<&'static str>,
     /// How long the tool takes to compile on two cores, as text for a message.
     build_time: &'static str,
     /// The crates in which the tool spends its time. Only these are optimised when the tool is built from source.
@@ -25,7 +27,8 @@ pub(crate) struct Tool {
 pub(crate) const TRUNK: Tool = Tool {
     program: "trunk",
     package: "trunk",
-    version: "0.21.14",
+    version: "0.21.14", // 0.22 needs a newer Rust to compile than this project does
+    newer_series: Some("0.22."),
     build_time: "about three minutes",
     hot_crates: &[],
     features: "",
@@ -36,6 +39,7 @@ pub(crate) const WASM_BINDGEN: Tool = Tool {
     program: "wasm-bindgen",
     package: "wasm-bindgen-cli",
     version: "0.2.128",
+    newer_series: None,
     build_time: "about two minutes",
     // wasm-bindgen runs after each change to the page, on binaries of many megabytes.
     hot_crates: &["walrus", "wasm-bindgen-cli-support", "wasm-encoder", "wasmparser"],
@@ -47,6 +51,7 @@ pub(crate) const GECKODRIVER: Tool = Tool {
     program: "geckodriver",
     package: "geckodriver",
     version: "0.37.1",
+    newer_series: None,
     build_time: "a few minutes",
     hot_crates: &[],
     features: "",
@@ -56,6 +61,7 @@ pub(crate) const CARGO_MUTANTS: Tool = Tool {
     program: "cargo-mutants",
     package: "cargo-mutants",
     version: "27.1.0",
+    newer_series: None,
     build_time: "about two minutes",
     hot_crates: &[],
     features: "",
@@ -65,6 +71,7 @@ pub(crate) const CARGO_DENY: Tool = Tool {
     program: "cargo-deny",
     package: "cargo-deny",
     version: "0.19.0",
+    newer_series: None,
     build_time: "a few minutes",
     hot_crates: &[],
     features: "",
@@ -74,6 +81,7 @@ pub(crate) const CARGO_ABOUT: Tool = Tool {
     program: "cargo-about",
     package: "cargo-about",
     version: "0.9.3",
+    newer_series: None,
     build_time: "a few minutes",
     hot_crates: &["spdx"],
     features: "cli",
@@ -87,7 +95,7 @@ pub(crate) fn ensure(tool: &Tool) -> Outcome<PathBuf> {
         .filter(|file| tool.is_in(file))
         .or_else(|| tool.installed())
     {
-        println!("Using {program} {version}: {}", file.display());
+        println!("Using {}", file.display());
         return Ok(file);
     }
     for (manager, mut command) in tool.downloads() {
@@ -115,9 +123,14 @@ impl Tool {
         read(Command::new(file).args(name).arg("--version")).is_some_and(|printed| self.is_named_by(&printed))
     }
 
-    /// Whether `printed`, the output of `--version`, names this tool and its pinned version.
+    /// Whether `printed`, the output of `--version`, names this tool in a version that works.
     fn is_named_by(&self, printed: &str) -> bool {
-        printed.split_whitespace().take(2).eq([self.program, self.version])
+        let mut words = printed.split_whitespace();
+        let is_newer = |version: &str| self.newer_series.is_some_and(|series| version.starts_with(series));
+        words.next() == Some(self.program)
+            && words
+                .next()
+                .is_some_and(|version| version == self.version || is_newer(version))
     }
 
     fn installed(&self) -> Option<PathBuf> {
@@ -188,10 +201,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_the_pinned_version_is_taken() {
+    fn only_known_versions_are_taken() {
         assert!(TRUNK.is_named_by("trunk 0.21.14"));
         assert!(WASM_BINDGEN.is_named_by("wasm-bindgen 0.2.128 (1a2b3c4d5)"));
+        assert!(TRUNK.is_named_by("trunk 0.22.1"));
         assert!(!TRUNK.is_named_by("trunk 0.21.1"));
+        assert!(!TRUNK.is_named_by("trunk 0.23.0"));
+        assert!(!WASM_BINDGEN.is_named_by("wasm-bindgen 0.2.130"));
         // A linter has the same name.
         assert!(!TRUNK.is_named_by("1.25.0"));
     }
@@ -203,7 +219,8 @@ mod tests {
     }
 
     #[test]
-    fn trunk_accepts_its_own_version() {
-        assert!(include_str!("../../../Trunk.toml").contains(&format!("trunk-version = \">={},", TRUNK.version)));
+    fn trunk_toml_accepts_the_same_versions() {
+        let range = format!("trunk-version = \">={}, <0.23\"", TRUNK.version);
+        assert!(include_str!("../../../Trunk.toml").contains(&range));
     }
 }
