@@ -1,6 +1,6 @@
 //! The errors of the crate's public API.
 
-use crate::ActionError;
+use crate::{ActionError, ConditionNotMet};
 use std::io;
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -25,7 +25,7 @@ pub enum ServeError {
     /// The TLS certificate or its key cannot be used.
     #[error("{0}")]
     Tls(String),
-    /// The operating system has refused something, such as a temporary file.
+    /// An I/O operation failed, such as creating a temporary file.
     #[error("cannot {operation}: {source}")]
     Io {
         /// What the server tried to do.
@@ -39,10 +39,10 @@ pub enum ServeError {
     /// A condition still did not hold at the time limit.
     #[error("after {} ms, {state}", limit.as_millis())]
     Timeout {
-        /// How long the caller has waited.
+        /// How long the caller waited.
         limit: Duration,
-        /// A description of the actual state.
-        state: String,
+        /// The actual state.
+        state: ConditionNotMet,
     },
     /// The cluster's thread has ended.
     #[error("the cluster has stopped")]

@@ -27,7 +27,7 @@ mod verdict;
 
 pub use api::offered_versions;
 pub use error::ServeError;
-pub use gateway::{ActionError, Condition, Endpoint, ErrorInjection, Gateway, Outgoing};
+pub use gateway::{ActionError, Condition, ConditionNotMet, Endpoint, ErrorInjection, Gateway, Outgoing};
 pub use limits::ServeLimits;
 pub use security::Users;
 pub use server::{Certificate, ServeOptions, ServeOutcome, ServerAddresses, TestCluster, serve};

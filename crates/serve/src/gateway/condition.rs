@@ -2,7 +2,7 @@
 
 use super::Gateway;
 use partitura_engine::base::{Offset, PartitionId};
-use partitura_engine::server::broker::Replica;
+use partitura_engine::server::broker::{Broker, Replica};
 use partitura_engine::server::coordinator::Group;
 use partitura_engine::sim::World;
 use partitura_engine::trace::GroupStateName;
@@ -41,59 +41,76 @@ pub enum Condition {
     FaultHit {},
 }
 
+/// A [`Condition`] does not hold. The message describes the actual state.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("{0}")]
+pub struct ConditionNotMet(String);
+
 impl Gateway {
     /// Checks whether a condition holds now.
     ///
     /// # Errors
-    /// If it does not hold. The message describes the actual state.
-    pub fn check(&self, condition: &Condition) -> Result<(), String> {
+    /// Returns the actual state if it does not.
+    pub fn check(&self, condition: &Condition) -> Result<(), ConditionNotMet> {
         let world = &self.world;
-        match condition {
-            Condition::GroupStable { group, members } => {
-                let own = find_group(group, world)?;
-                let state = own.state();
-                let count = own.members().count();
-                let is_stable = state == GroupStateName::Stable && members.is_none_or(|wanted| wanted == count);
-                holds(is_stable, || {
-                    format!("the group {group} is {}, with {count} members", state.name())
-                })
-            }
-            Condition::NoLag { group, topic } => no_lag(find_group(group, world)?, topic.as_deref(), world),
-            Condition::LeaderChanged { topic, partition, from } => {
-                let id = partitions_of(topic, world)?
-                    .into_iter()
-                    .find(|id| id.index == *partition);
-                let id = id.ok_or_else(|| format!("the topic {topic} has no partition {partition}"))?;
-                leader(id, world)?;
-                let new = world.metadata().leader(id);
-                let mut running = world.brokers().filter(|own| world.running_broker(own.id()).is_some());
-                // A fenced broker may be cut off, and never learn of the new leader.
-                let is_fenced = |id| world.metadata().brokers.get(&id).is_none_or(|state| state.fenced);
-                let is_known = running.all(|own| own.image().leader(id) == new || is_fenced(own.id()));
-                let is_other = new.is_some_and(|new| world.setup().broker_ids.of(new) != *from);
-                holds(is_other && is_known, || {
-                    format!("broker {from} still leads {topic}-{partition}")
-                })
-            }
-            Condition::FaultHit {} => {
-                if let Some(order) = self.errors.waiting().first() {
-                    return Err(format!("{} has yet to get {}", order.request, order.error));
-                }
-                holds(!world.waits_to_lose_answer(), || "no answer is lost yet".to_owned())?;
-                let has_begun = world.setup().commands.is_empty() || crate::verdict::actions_played(world) > 0;
-                holds(has_begun, || "the script has not begun".to_owned())
-            }
+        let result = match condition {
+            Condition::GroupStable { group, members } => group_stable(group, *members, world),
+            Condition::NoLag { group, topic } => no_lag(group, topic.as_deref(), world),
+            Condition::LeaderChanged { topic, partition, from } => leader_changed(topic, *partition, *from, world),
+            Condition::FaultHit {} => self.fault_hit(),
+        };
+        result.map_err(ConditionNotMet)
+    }
+
+    fn fault_hit(&self) -> Result<(), String> {
+        let world = &self.world;
+        if let Some(injection) = self.errors.waiting().first() {
+            return Err(format!("{} has yet to get {}", injection.request, injection.error));
         }
+        holds(!world.waits_to_lose_answer(), || "no answer is lost yet".to_owned())?;
+        let has_begun = world.setup().commands.is_empty() || crate::verdict::actions_played(world) > 0;
+        holds(has_begun, || "the script has not begun".to_owned())
     }
 }
 
 fn holds(is_true: bool, instead: impl FnOnce() -> String) -> Result<(), String> {
-    is_true.then_some(()).ok_or_else(instead)
+    if is_true { Ok(()) } else { Err(instead()) }
+}
+
+fn running_brokers(world: &World) -> impl Iterator<Item = &Broker> {
+    world
+        .brokers()
+        .filter(|broker| world.running_broker(broker.id()).is_some())
+}
+
+fn group_stable(name: &str, members: Option<usize>, world: &World) -> Result<(), String> {
+    let group = find_group(name, world)?;
+    let state = group.state();
+    let count = group.members().count();
+    let is_stable = state == GroupStateName::Stable && members.is_none_or(|wanted| wanted == count);
+    holds(is_stable, || {
+        format!("the group {name} is {}, with {count} members", state.name())
+    })
+}
+
+fn leader_changed(topic: &str, index: u16, from: u32, world: &World) -> Result<(), String> {
+    let partition = partitions_of(topic, world)?.into_iter().find(|id| id.index == index);
+    let partition = partition.ok_or_else(|| format!("the topic {topic} has no partition {index}"))?;
+    leader(partition, world)?;
+    let new = world.metadata().leader(partition);
+
+    // A fenced broker may be cut off, and never learn of the new leader.
+    let is_fenced = |id| world.metadata().brokers.get(&id).is_none_or(|state| state.fenced);
+    let is_known =
+        running_brokers(world).all(|broker| broker.image().leader(partition) == new || is_fenced(broker.id()));
+    let is_other = new.is_some_and(|new| world.setup().broker_ids.of(new) != from);
+    holds(is_other && is_known, || {
+        format!("broker {from} still leads {topic}-{index}")
+    })
 }
 
 fn find_group<'w>(name: &str, world: &'w World) -> Result<&'w Group, String> {
-    let mut running = world.brokers().filter(|own| world.running_broker(own.id()).is_some());
-    let coordinator = running.find(|broker| broker.coordinates(name));
+    let coordinator = running_brokers(world).find(|broker| broker.coordinates(name));
     let group = coordinator.and_then(|broker| broker.coordinator().group(name));
     group.ok_or_else(|| format!("no running coordinator has a group {name}"))
 }
@@ -114,13 +131,14 @@ fn leader(partition: PartitionId, world: &World) -> Result<&Replica, String> {
     leader.ok_or_else(|| format!("{} has no leader that runs", name(partition, world)))
 }
 
-fn no_lag(group: &Group, topic: Option<&str>, world: &World) -> Result<(), String> {
-    let own = || {
+fn no_lag(group: &str, topic: Option<&str>, world: &World) -> Result<(), String> {
+    let group = find_group(group, world)?;
+    let consumed = || {
         let assigned = group.members().flat_map(|(.., partitions)| partitions.to_vec());
         let all = assigned.chain(group.offsets().map(|(partition, _)| partition));
         Ok(all.filter(|id| !world.metadata().is_deleted(id.topic)).collect())
     };
-    let partitions: Vec<PartitionId> = topic.map_or_else(own, |topic| partitions_of(topic, world))?;
+    let partitions: Vec<PartitionId> = topic.map_or_else(consumed, |topic| partitions_of(topic, world))?;
     holds(!partitions.is_empty(), || {
         format!("the group {} has no partition yet", group.id())
     })?;

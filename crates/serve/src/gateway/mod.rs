@@ -10,7 +10,7 @@ mod injected_errors;
 mod journal_file;
 mod storage;
 
-pub use condition::Condition;
+pub use condition::{Condition, ConditionNotMet};
 pub use connection::Endpoint;
 pub use injected_errors::ErrorInjection;
 pub(crate) use injected_errors::InjectedErrors;

@@ -16,7 +16,8 @@ fn inject(cluster: &mut Cluster, order: serde_json::Value) -> Result<(), String>
 }
 
 fn check(cluster: &Cluster, condition: serde_json::Value) -> Result<(), String> {
-    cluster.gateway.check(&serde_json::from_value(condition).unwrap())
+    let condition = serde_json::from_value(condition).unwrap();
+    cluster.gateway.check(&condition).map_err(|state| state.to_string())
 }
 
 #[test]
