@@ -33,8 +33,8 @@ pub(crate) fn refusal(client: &Client) -> Option<String> {
         setup.broker.groups.min_session_timeout_us,
         setup.broker.groups.max_session_timeout_us,
     ) = (1_000, 3_600_000_000);
-    if let Err((_, message)) = apply_all(&chosen(settings), &mut setup) {
-        return Some(format!("does not start: {message}"));
+    if let Err(error) = apply_all(&chosen(settings), &mut setup) {
+        return Some(format!("does not start: {error}"));
     }
     let problem = problems(&setup)
         .into_iter()

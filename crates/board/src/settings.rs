@@ -119,7 +119,7 @@ impl Board {
 
         // Compare with the setup before the challenge imposes its own values, because those could hide a difference.
         let mut setup = plan.scenario.setup.clone();
-        partitura_engine::setup::apply_all(&plan.settings, &mut setup).map_err(|(_, message)| message)?;
+        partitura_engine::setup::apply_all(&plan.settings, &mut setup)?;
         for (scope, slots) in [(Scope::Topic, &topics), (Scope::Group, &groups)] {
             let own = || Setting::all().filter(|setting| setting.scope() == scope && !setting.is_name());
             for (index, slot) in slots.iter().enumerate() {

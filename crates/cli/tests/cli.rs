@@ -363,8 +363,8 @@ fn run_refuses_bad_input_with_status_2() {
             .starts_with("partitura: no-such-file.toml: cannot read the file: No such file")
     );
     assert!(refused(&["run", env!("CARGO_MANIFEST_DIR")]).contains("cannot read the file"));
-    assert!(refused(&["run", WORLD_CUP, "--until", "soon"]).contains("has no unit that is known"));
-    assert!(refused(&["run", WORLD_CUP, "--until", "0s"]).contains("longer than nothing"));
+    assert!(refused(&["run", WORLD_CUP, "--until", "soon"]).contains("has an unknown unit"));
+    assert!(refused(&["run", WORLD_CUP, "--until", "0s"]).contains("greater than zero"));
     assert!(refused(&["run", WORLD_CUP, "--until=-5s"]).contains("is not a number"));
     assert!(refused(&["run", WORLD_CUP, "--until", "99h"]).contains("within 24h"));
     assert!(refused(&["run", WORLD_CUP, "--seed", "x"]).contains("a seed is a whole number"));

@@ -15,7 +15,7 @@ pub(crate) fn world_with(topic: &str, settings: &str) -> Result<World, String> {
     let settings: Vec<_> = parts
         .map(|(name, value)| (ScopedSetting::named(name).unwrap(), value.to_owned()))
         .collect();
-    apply_all(&settings, &mut setup).map_err(|(_, message)| message)?;
+    apply_all(&settings, &mut setup)?;
     validate(&setup).map_err(|problem| problem.message)?;
     Ok(World::new(&setup))
 }

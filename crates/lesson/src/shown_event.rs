@@ -120,7 +120,7 @@ impl EventPattern {
                     partitura_engine::setup::decimal::shorten(name),
                     suggestion_suffix(nearest(name, names()))
                 )),
-                Err(message) => Err(message),
+                Err(error) => Err(error.to_string()),
             };
         };
         if of.is_empty() {

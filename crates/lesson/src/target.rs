@@ -387,7 +387,7 @@ const READERS: [(&str, ReadRest); 13] = [
         };
         read().ok_or_else(|| "a record is written as record match-7:12, the twelfth about match-7".to_owned())
     }),
-    ("setting ", |rest| Setting::named(rest).map(Target::Setting)),
+    ("setting ", |rest| Ok(Target::Setting(Setting::named(rest)?))),
 ];
 
 impl FromStr for Target {

@@ -130,7 +130,7 @@ proptest! {
         let mut setup = Setup { brokers: 9, ..Setup::new(1, "topic") };
         match setting.apply(&value, &mut setup) {
             Ok(()) => prop_assert_eq!(setting.canonical(&value).unwrap(), setting.read(&setup)),
-            Err(message) => prop_assert!(message.starts_with(setting.name), "{}", message),
+            Err(error) => prop_assert!(error.to_string().starts_with(setting.name), "{}", error),
         }
     }
 }

@@ -14,7 +14,7 @@ const TWO: &str = "own.keys=a,b,c,d,e,f rate=50 partitions=3 more.topics=payment
 fn set(setup: &mut Setup, settings: &str) -> Result<(), String> {
     let pairs = settings.split_whitespace().map(|pair| pair.split_once('=').unwrap());
     let read = pairs.map(|(name, value)| Ok((ScopedSetting::named(name)?, value.to_owned())));
-    apply_all(&read.collect::<Result<Vec<_>, String>>()?, setup).map_err(|(_, message)| message)?;
+    apply_all(&read.collect::<Result<Vec<_>, String>>()?, setup)?;
     validate(setup).map_err(|problem| problem.message)
 }
 

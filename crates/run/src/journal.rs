@@ -55,7 +55,7 @@ impl JournalHeader {
         if Setting::BROKER_STARTUP_MS.read(setup) == Setting::BROKER_STARTUP_MS.default() {
             setup.broker.startup_us = 0;
         }
-        apply_all(&settings, setup).map_err(|(_, message)| message)?;
+        apply_all(&settings, setup)?;
         settings
             .iter()
             .try_for_each(|(setting, _)| setting.check_effect(setup))?;

@@ -136,7 +136,7 @@ impl Plan {
     pub(crate) fn check_effect(&self, setting: &Setting) -> Result<(), String> {
         let setup = self.configured()?;
         let mut chosen = self.settings.iter().filter(|(chosen, _)| chosen.setting == setting);
-        chosen.try_for_each(|(chosen, _)| chosen.check_effect(&setup))
+        Ok(chosen.try_for_each(|(chosen, _)| chosen.check_effect(&setup))?)
     }
 
     /// Drops the settings and actions of the topics and groups that `before` has, and the plan does not.
@@ -263,7 +263,7 @@ impl Plan {
 pub fn configured(scenario: &Scenario, settings: &[(ScopedSetting, String)], seed: u64) -> Result<Setup, String> {
     let mut setup = scenario.setup.clone();
     setup.seed = seed;
-    apply_all(settings, &mut setup).map_err(|(_, message)| message)?;
+    apply_all(settings, &mut setup)?;
     if let Some(challenge) = &scenario.challenge {
         let mut chosen = settings.iter();
         chosen.try_for_each(|(scoped, _)| Challenge::check_choice(scoped.setting))?;

@@ -1,6 +1,7 @@
 //! The scenario of a server, and the settings that differ from it.
 
-use partitura_engine::setup::{Area, Scope, ScopedSetting, Setting, Setup};
+use crate::ServeError;
+use partitura_engine::setup::{Area, Scope, ScopedSetting, Setting, SettingError, Setup};
 use partitura_engine::wire::ConfigDefinition;
 use partitura_run::journal::JournalHeader;
 
@@ -32,50 +33,60 @@ const REPLICA_COUNT_SETTINGS: [&Setting; 6] = [
     Setting::TRANSACTION_STATE_LOG_MIN_ISR,
 ];
 
-fn setup_of(text: &str, settings: &[(String, String)]) -> Result<Setup, String> {
+fn setup_of(text: &str, settings: &[(String, String)]) -> Result<Setup, ServeError> {
     let header = JournalHeader::new(text.to_owned(), settings.to_vec(), 0);
-    header.to_scenario().map(|scenario| scenario.setup)
+    let scenario = header.to_scenario().map_err(ServeError::InvalidInput)?;
+    Ok(scenario.setup)
 }
 
 /// Parses overrides such as `num.partitions=6` for the scenario in `text` into names and values. If they reduce the
 /// number of brokers, replication factors and minimum ISR sizes are lowered to fit.
 ///
 /// # Errors
-/// The message for the first invalid override, prefixed with that override.
-pub fn settings(text: &str, changes: &[&str]) -> Result<Vec<(String, String)>, String> {
+/// Returns [`ServeError::InvalidInput`] if the scenario or an override is invalid. The message starts with that
+/// override.
+pub fn settings(text: &str, changes: &[&str]) -> Result<Vec<(String, String)>, ServeError> {
     let setup = setup_of(text, &[])?;
-    let mut settings = Vec::<(String, String)>::new();
     let creates_topics = setup.topics.iter().any(|topic| !topic.is_created_by_client)
         || changes.iter().any(|change| change.contains(Setting::CREATED_BY.name));
+
+    let mut settings = Vec::<(String, String)>::new();
     for change in changes {
-        let bad = |message: String| format!("{change}: {message}");
-        let (name, value) = change
-            .split_once('=')
-            .ok_or_else(|| bad("write it as NAME=VALUE".to_owned()))?;
-        let unknown = |message| bad(how_to_set_default(name.trim()).unwrap_or(message));
-        let setting = ScopedSetting::named(name.trim()).map_err(unknown)?.setting;
-        setting.canonical(value).map_err(bad)?;
-        if let Some(instead) = instead_of(setting).filter(|_| !creates_topics) {
-            return Err(bad(format!(
-                "this has no effect, because your clients create the topics. {instead}"
-            )));
-        }
-        settings.retain(|(other, _)| other != name.trim());
-        settings.push((name.trim().to_owned(), value.to_owned()));
+        let (name, value) = parse_override(change, creates_topics)
+            .map_err(|reason| ServeError::InvalidInput(format!("{change}: {reason}")))?;
+        settings.retain(|(other, _)| other != name);
+        settings.push((name.to_owned(), value.to_owned()));
     }
-    let brokers = settings.iter().find(|(name, _)| name == Setting::BROKERS.name);
-    if let Some(brokers) = brokers.and_then(|(_, count)| count.trim().parse::<u8>().ok()) {
-        let is_above = |setting: &&Setting| {
-            setting
-                .read(&setup)
-                .parse()
-                .is_ok_and(|replicas: u8| replicas > brokers)
-        };
-        for setting in REPLICA_COUNT_SETTINGS.into_iter().filter(is_above) {
-            or_set(&mut settings, setting, &brokers.to_string());
-        }
-    }
+    cap_replica_counts(&mut settings, &setup);
     Ok(settings)
+}
+
+/// Splits `NAME=VALUE`, and checks both parts. `creates_topics` is whether the scenario has topics of its own.
+fn parse_override(change: &str, creates_topics: bool) -> Result<(&str, &str), String> {
+    let (name, value) = change.split_once('=').ok_or("write it as NAME=VALUE")?;
+    let name = name.trim();
+    let explain = |error: SettingError| how_to_set_default(name).unwrap_or_else(|| error.to_string());
+    let setting = ScopedSetting::named(name).map_err(explain)?.setting;
+    setting.canonical(value)?;
+    if !creates_topics && let Some(instead) = instead_of(setting) {
+        return Err(format!(
+            "this has no effect, because your clients create the topics. {instead}"
+        ));
+    }
+    Ok((name, value))
+}
+
+/// Lowers the replica counts that exceed an overridden number of brokers, unless they are overridden too.
+fn cap_replica_counts(settings: &mut Vec<(String, String)>, setup: &Setup) {
+    let brokers = settings.iter().find(|(name, _)| name == Setting::BROKERS.name);
+    let Some(brokers) = brokers.and_then(|(_, count)| count.trim().parse::<u8>().ok()) else {
+        return;
+    };
+    for setting in REPLICA_COUNT_SETTINGS {
+        if setting.read(setup).parse().is_ok_and(|replicas: u8| replicas > brokers) {
+            or_set(settings, setting, &brokers.to_string());
+        }
+    }
 }
 
 fn or_set(settings: &mut Vec<(String, String)>, setting: &Setting, value: &str) {
@@ -86,7 +97,7 @@ fn or_set(settings: &mut Vec<(String, String)>, setting: &Setting, value: &str) 
 
 /// Enables authentication, so that the brokers can apply ACLs and quotas per user. Unless the scenario or a setting
 /// says otherwise, a resource without an ACL is open to all users.
-pub(crate) fn with_authorizer((text, settings): &mut (String, Vec<(String, String)>)) -> Result<(), String> {
+pub(crate) fn with_authorizer((text, settings): &mut (String, Vec<(String, String)>)) -> Result<(), ServeError> {
     let is_given = settings.iter().any(|(name, _)| name == Setting::SECURITY_PROTOCOL.name);
     if !is_given && !setup_of(text, &[])?.broker.is_secured {
         or_set(settings, Setting::SECURITY_PROTOCOL, "SASL_SSL");
@@ -138,7 +149,9 @@ mod tests {
 
     #[test]
     fn a_default_for_topics_is_refused_with_two_ways_that_work() {
-        let message = settings(EMPTY_CLUSTER, &["log.retention.ms=5000"]).unwrap_err();
+        let message = settings(EMPTY_CLUSTER, &["log.retention.ms=5000"])
+            .unwrap_err()
+            .to_string();
         assert!(message.contains("Give retention.ms to the topic") && message.contains("kafka-configs"));
     }
 

@@ -119,7 +119,7 @@ impl Component for SettingRow {
         let shown = self.draft.as_ref().unwrap_or(&props.value);
         let problem = match setting.canonical(shown) {
             Err(_) if shown.trim().is_empty() => Some(nothing_typed(setting)),
-            Err(problem) => Some(problem),
+            Err(error) => Some(error.to_string()),
             Ok(_) => self.draft.as_ref().and(props.problem.clone()),
         };
         let changed = if props.value == props.original { "" } else { "changed" };

@@ -66,7 +66,7 @@ const LONGEST_US: Micros = 86_400_000_000;
 
 fn parse_until(text: &str) -> Result<Micros, String> {
     match parse_duration(text)? {
-        0 => Err("the run must last longer than nothing".to_owned()),
+        0 => Err("the duration must be greater than zero".to_owned()),
         until if until > LONGEST_US => Err("the run must end within 24h".to_owned()),
         until => Ok(until),
     }
@@ -132,20 +132,18 @@ fn play(run: &mut Run, link: Option<&Link>, args: &Args, trace: Option<&Path>) -
 
 /// Applies the `--set` arguments to the scenario. The error lists every invalid one.
 fn change_settings(scenario: &mut Scenario, changes: &[String]) -> Result<(), Failure> {
-    let read = |change: &String| {
-        let bad = |message: String| format!("--set {change}: {message}");
-        let (name, value) = change
-            .split_once('=')
-            .ok_or_else(|| bad("expected NAME=VALUE".to_owned()))?;
-        let setting = ScopedSetting::named(name.trim()).map_err(bad)?;
-        setting.setting.canonical(value).map_err(bad)?;
+    let parse = |change: &String| {
+        let (name, value) = change.split_once('=').ok_or("expected NAME=VALUE")?;
+        let setting = ScopedSetting::named(name.trim())?;
+        setting.setting.canonical(value)?;
         Ok((setting, value.to_owned()))
     };
+    let read = |change| parse(change).map_err(|message: String| format!("--set {change}: {message}"));
     let settings = all(changes.iter().map(read))?;
-    apply_all(&settings, &mut scenario.setup).map_err(|(_, message)| Failure::BadInput(message))?;
+    apply_all(&settings, &mut scenario.setup).map_err(|error| Failure::BadInput(error.to_string()))?;
     all(settings
         .iter()
-        .map(|(setting, _)| setting.check_effect(&scenario.setup)))?;
+        .map(|(setting, _)| Ok(setting.check_effect(&scenario.setup)?)))?;
     // The actions of the file must be possible with the new settings, too.
     let setup = &scenario.setup;
     let nodes = setup
@@ -163,11 +161,12 @@ fn add_actions(scenario: &mut Scenario, actions: &[String]) -> Result<(), Failur
         let bad = |message: String| format!("--do {action}: {message}");
         let parts = action.split_once('=');
         let (at, deed) = parts.ok_or_else(|| bad("expected TIME=ACTION, such as 12.5=crash:b3".to_owned()))?;
-        let at = parse_duration(at).map_err(bad)?;
+        let at = parse_duration(at).map_err(|error| bad(error.to_string()))?;
         if at > LONGEST_US {
             return Err(bad("the time is later than a day".to_owned()));
         }
-        let command = parse_action_for(deed, &scenario.setup.broker_ids, scenario.setup.brokers).map_err(bad)?;
+        let command = parse_action_for(deed, &scenario.setup.broker_ids, scenario.setup.brokers)
+            .map_err(|error| bad(error.to_string()))?;
         let checked = check_command(&command).and_then(|()| check_nodes(&command, &scenario.setup));
         checked.map_err(|problem| bad(problem.message))?;
         // A later action may name a broker that this one adds.

@@ -4,7 +4,7 @@
 use crate::access::USER;
 use crate::call::Call;
 use crate::thrown::{JavaException, Outcome, Stop, usage};
-use partitura_engine::base::ErrorCode;
+use partitura_engine::base::{ConfigError, ErrorCode};
 use partitura_engine::setup::Setting;
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::{AclOperation, AdminApi, ConfigDefinition, ResourceType};
@@ -46,11 +46,13 @@ pub(super) fn simulated(call: &Call, properties: &Fields, table: &'static str) -
                 let value = value.unwrap_or_default().trim();
                 let mut checked = definition.check(name, value);
                 if name == Setting::PARTITIONER_CLASS.name && checked.is_err() {
-                    checked = Err(format!(
-                        "Invalid value {value} for configuration {name}: Class {value} could not be found."
-                    ));
+                    let reason = format!("Class {value} could not be found.");
+                    checked = Err(ConfigError::invalid_value(name, value, &reason));
                 }
-                fields.set(name, &checked.map_err(|message| JavaException::config(&message))?);
+                fields.set(
+                    name,
+                    &checked.map_err(|error| JavaException::config(&error.to_string()))?,
+                );
             }
             None => others.push(name),
         }

@@ -53,9 +53,7 @@ impl Cluster {
         for setting in states::settings(description).split_whitespace() {
             let (name, value) = setting.split_once('=').expect("name=value");
             let setting = ScopedSetting::named(name).expect("a setting");
-            apply_all(&[(setting, value.to_owned())], &mut setup)
-                .map_err(|(_, why)| why)
-                .expect("a value");
+            apply_all(&[(setting, value.to_owned())], &mut setup).expect("a value");
         }
         states::lead_share_consumers(&mut setup);
         let mut cluster = Self {

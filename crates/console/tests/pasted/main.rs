@@ -29,7 +29,7 @@ impl Typist {
             ("security.protocol", protocol),
         ];
         let settings = settings.map(|(name, value)| (ScopedSetting::named(name).unwrap(), value.to_owned()));
-        apply_all(&settings, &mut setup).map_err(|(_, why)| why).unwrap();
+        apply_all(&settings, &mut setup).unwrap();
         let mut typist = Self {
             world: World::new(&setup),
             terminal: Terminal::default(),

@@ -1,6 +1,16 @@
 //! The mapping between the engine's broker numbers and the `node.id` that users see.
 
-use super::{BrokerId, NodeId};
+use super::{BrokerId, NodeId, into_message};
+
+/// No broker has the requested `node.id`.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("there is no broker {id}, only {known}")]
+pub struct UnknownBroker {
+    id: u32,
+    known: String,
+}
+
+into_message!(UnknownBroker);
 
 /// The `node.id` of each broker, ascending. Brokers beyond the list continue from its last id, or from 1.
 ///
@@ -25,11 +35,14 @@ impl BrokerIds {
     ///
     /// # Errors
     ///
-    /// Returns a message that lists the valid ids if none matches.
-    pub fn find(&self, id: u32, brokers: u8) -> Result<BrokerId, String> {
+    /// Fails if none matches. The message lists the valid ids.
+    pub fn find(&self, id: u32, brokers: u8) -> Result<BrokerId, UnknownBroker> {
         let mut all = (1..=brokers).map(BrokerId);
         let found = all.clone().find(|broker| self.of(*broker) == id);
-        found.ok_or_else(|| format!("there is no broker {id}, only {}", self.list(&mut all)))
+        found.ok_or_else(|| UnknownBroker {
+            id,
+            known: self.list(&mut all),
+        })
     }
 
     /// Brokers as Kafka's tools list them: `[3,1]`.

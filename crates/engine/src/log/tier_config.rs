@@ -1,6 +1,7 @@
 //! A topic's tiered storage settings: the effective limits that follow from them, and their validation.
 
 use super::LogConfig;
+use crate::base::ConfigError;
 
 /// A numeric setting whose values from `MIN` to -1 are sentinels, such as -2 in `local.retention.ms`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -51,8 +52,8 @@ impl LogConfig {
     /// topic was tiered before the change, and `has_store` is the brokers' `remote.log.storage.system.enable`.
     ///
     /// # Errors
-    /// The message of Kafka's `InvalidConfigurationException`.
-    pub fn check_tiers(&self, was_tiered: bool, has_store: bool) -> Result<(), String> {
+    /// Fails where Kafka throws an `InvalidConfigurationException`, with the same message.
+    pub(crate) fn check_tiers(&self, was_tiered: bool, has_store: bool) -> Result<(), ConfigError> {
         let refusal = match self.is_tiered {
             false if was_tiered && !self.deletes_on_disable => {
                 "It is invalid to disable remote storage without deleting remote data. If you want to keep the remote \
@@ -71,33 +72,43 @@ impl LogConfig {
             }
             true => return self.check_limits(1).and_then(|()| self.check_limits(0)),
         };
-        Err(refusal.to_owned())
+        Err(ConfigError::Other(refusal.to_owned()))
     }
 
-    fn check_limits(&self, index: usize) -> Result<(), String> {
+    fn check_limits(&self, index: usize) -> Result<(), ConfigError> {
         let unit = UNITS[index];
         let total = self.total_limits()[index];
         let local = self.local_limits()[index];
         let lag = [self.copy_lag_ms.0, self.copy_lag_bytes.0][index];
         let effective = if local == AS_TOTAL { total } else { local };
-        let invalid = format!("Invalid value {local} for configuration local.retention.{unit}: Value must not be");
-        Err(if total >= 0 && local == -1 {
-            format!("{invalid} -1 as retention.{unit} value is set as {total}.")
-        } else if total >= 0 && local > total {
-            format!("{invalid} more than retention.{unit} property value: {total}")
-        } else if self.is_copy_disabled && effective != total {
-            format!(
+
+        let invalid_local =
+            |reason: &str| ConfigError::invalid_value(&format!("local.retention.{unit}"), local, reason);
+        if total >= 0 && local == -1 {
+            return Err(invalid_local(&format!(
+                "Value must not be -1 as retention.{unit} value is set as {total}."
+            )));
+        }
+        if total >= 0 && local > total {
+            return Err(invalid_local(&format!(
+                "Value must not be more than retention.{unit} property value: {total}"
+            )));
+        }
+        if self.is_copy_disabled && effective != total {
+            return Err(ConfigError::Other(format!(
                 "When `remote.log.copy.disable` is set to true, the `local.retention.{unit}` and `retention.{unit}` \
                  must be set to the identical value because there will be no more logs copied to the remote storage."
-            )
-        } else if effective >= 0 && lag > effective {
-            format!(
-                "Invalid value {lag} for configuration remote.copy.lag.{unit}: Value must not exceed \
-                 local.retention.{unit} (effective value: {effective})"
-            )
-        } else {
-            return Ok(());
-        })
+            )));
+        }
+        if effective >= 0 && lag > effective {
+            let reason = format!("Value must not exceed local.retention.{unit} (effective value: {effective})");
+            return Err(ConfigError::invalid_value(
+                &format!("remote.copy.lag.{unit}"),
+                lag,
+                &reason,
+            ));
+        }
+        Ok(())
     }
 
     /// Validates the tiered storage settings as they would be after these config changes. A value of `None` deletes the
@@ -109,7 +120,7 @@ impl LogConfig {
         &self,
         changes: &mut dyn Iterator<Item = (&str, Option<&str>)>,
         has_store: bool,
-    ) -> Result<(), String> {
+    ) -> Result<(), ConfigError> {
         let mut changed = self.clone();
         changes.for_each(|(name, value)| changed.set_text(name, value));
         changed.check_tiers(self.is_tiered, has_store)

@@ -30,7 +30,7 @@ pub use configs::{ConfigSources, DescribedConfig};
 pub use drain::{Drain, DrainTime, NoDrainReason};
 pub use group_reads::GroupReads;
 pub use group_waits::GroupWaits;
-pub use measure::{Better, Condition, Measure, MeasureScope, Readings, Unit};
+pub use measure::{Better, Condition, Measure, MeasureScope, ParseConditionError, Readings, Unit, UnknownMeasure};
 pub use merge::MergedSubject;
 pub use quorum::QuorumReplica;
 pub use retries::{EffectMetrics, FailedView, RetriesView, TierPartitionView, TierView};

@@ -1,16 +1,16 @@
 //! Reads and writes actions for a cluster whose brokers have [custom ids](BrokerIds). The text of an action has these
 //! ids, while a command numbers the brokers from 1.
 
-use super::{ActionForm, parse_action, write_action};
-use crate::base::{BrokerId, BrokerIds, Limits};
+use super::{ActionForm, ParseActionError, parse_action, write_action};
+use crate::base::{BrokerId, BrokerIds, Limits, UnknownBroker};
 use crate::trace::Command;
 
 /// Parses an action that names brokers by their ids, such as `crash:b101`, for a cluster of `brokers` brokers.
 ///
 /// # Errors
 ///
-/// Returns the errors of [`parse_action`], and a message for an id that no broker has.
-pub fn parse_action_for(text: &str, ids: &BrokerIds, brokers: u8) -> Result<Command, String> {
+/// Fails like [`parse_action`], and for an id that no broker has.
+pub fn parse_action_for(text: &str, ids: &BrokerIds, brokers: u8) -> Result<Command, ParseActionError> {
     if ids == BrokerIds::PLAIN {
         return parse_action(text);
     }
@@ -26,7 +26,7 @@ pub fn write_action_for(command: &Command, ids: &BrokerIds) -> Option<String> {
 }
 
 /// Replaces the number of each broker in an action. The action's pattern says which values are brokers.
-fn renumber(text: &str, other: &dyn Fn(u32) -> Result<u32, String>) -> Result<String, String> {
+fn renumber(text: &str, other: &dyn Fn(u32) -> Result<u32, UnknownBroker>) -> Result<String, UnknownBroker> {
     let mut values: Vec<String> = text.split(':').map(str::to_owned).collect();
     let name = values[0].trim().rsplit('/').next().unwrap_or_default();
     let pattern = ActionForm::named(name).next().map_or("", |form| form.pattern);

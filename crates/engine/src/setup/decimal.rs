@@ -1,25 +1,52 @@
 //! Decimal numbers, read exactly: the engine uses integers only, and `0.1` must have the same value on every machine.
 
-use crate::base::Micros;
+use crate::base::{Micros, into_message};
 
-/// Reads a decimal number as an integer with `places` decimals: with 3 places, `12.5` is 12500. More decimals are an
-/// error rather than rounded.
-pub fn parse(text: &str, places: u32) -> Result<u64, String> {
+/// Why a text is not a valid number or duration. Each variant has the text, [shortened](shorten).
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+pub enum ParseNumberError {
+    /// The text is not a plain, non-negative decimal.
+    #[error("\"{0}\" is not a number")]
+    NotANumber(String),
+    /// The number has too many decimals.
+    #[error("{text} is too precise: the smallest step is {}", format(1, *places))]
+    TooPrecise {
+        /// The rejected text.
+        text: String,
+        /// How many decimals are allowed.
+        places: u32,
+    },
+    /// The value does not fit into 64 bits.
+    #[error("{0} is too large")]
+    TooLarge(String),
+    /// A duration has an unknown unit.
+    #[error("\"{0}\" has an unknown unit: use us, ms, s, m or h")]
+    UnknownUnit(String),
+    /// A duration has no number.
+    #[error("\"{0}\" is not a duration, such as 60s or 1500ms")]
+    NotADuration(String),
+}
+
+into_message!(ParseNumberError);
+
+/// Reads a decimal number as an integer with `places` decimals: with 3 places, `12.5` is 12500.
+///
+/// # Errors
+///
+/// Fails if the text is not a number, is too large, or has more decimals. It is never rounded.
+pub fn parse(text: &str, places: u32) -> Result<u64, ParseNumberError> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
     let digits = |part: &str| part.bytes().all(|b| b.is_ascii_digit());
     if whole.is_empty() || !digits(whole) || !digits(fraction) || text.ends_with('.') {
-        return Err(format!("\"{}\" is not a number", shorten(text)));
+        return Err(ParseNumberError::NotANumber(shorten(text)));
     }
     let fraction = fraction.trim_end_matches('0');
     if fraction.len() > places as usize {
-        let smallest_step = format(1, places);
-        return Err(format!(
-            "{} is too fine: the smallest step is {smallest_step}",
-            shorten(text)
-        ));
+        let text = shorten(text);
+        return Err(ParseNumberError::TooPrecise { text, places });
     }
     let padded = format!("{whole}{fraction:0<width$}", width = places as usize);
-    padded.parse().map_err(|_| format!("{} is too large", shorten(text)))
+    padded.parse().map_err(|_| ParseNumberError::TooLarge(shorten(text)))
 }
 
 /// Writes an integer with `places` decimals, the reverse of [`parse`]: with 3 places, 12500 is `12.5`.
@@ -43,12 +70,12 @@ pub fn shorten(text: &str) -> String {
     }
 }
 
-/// Reads a span of time: `60s`, `1500ms`, `250us`, `2m`, `1h`, or a number of seconds.
+/// Reads a duration: `60s`, `1500ms`, `250us`, `2m`, `1h`, or a number of seconds.
 ///
 /// # Errors
 ///
-/// Returns a message that describes the mistake.
-pub fn parse_duration(text: &str) -> Result<Micros, String> {
+/// Fails like [`parse`], and for an unknown unit.
+pub fn parse_duration(text: &str) -> Result<Micros, ParseNumberError> {
     let text = text.trim();
     let end = text
         .find(|c: char| c.is_ascii_alphabetic() || c == 'µ')
@@ -60,24 +87,16 @@ pub fn parse_duration(text: &str) -> Result<Micros, String> {
         "s" | "" => (6, 1),
         "m" | "min" => (6, 60),
         "h" => (6, 3600),
-        _ => {
-            return Err(format!(
-                "\"{}\" has no unit that is known: us, ms, s, m or h",
-                shorten(text)
-            ));
-        }
+        _ => return Err(ParseNumberError::UnknownUnit(shorten(text))),
     };
     let number = number.trim_end();
     if number.is_empty() {
-        return Err(format!(
-            "\"{}\" is not a span of time; write for example 60s or 1500ms",
-            shorten(text)
-        ));
+        return Err(ParseNumberError::NotADuration(shorten(text)));
     }
     let value = parse(number, places)?;
     value
         .checked_mul(times)
-        .ok_or_else(|| format!("{} is too large", shorten(text)))
+        .ok_or_else(|| ParseNumberError::TooLarge(shorten(text)))
 }
 
 /// Writes a time as seconds, without trailing zeros: `12.35`.
@@ -90,8 +109,8 @@ pub fn format_seconds(at: Micros) -> String {
 ///
 /// # Errors
 ///
-/// Returns a message that describes the mistake.
-pub fn parse_seconds(text: &str) -> Result<Micros, String> {
+/// Fails like [`parse`].
+pub fn parse_seconds(text: &str) -> Result<Micros, ParseNumberError> {
     parse(text, 6)
 }
 
@@ -105,13 +124,16 @@ mod tests {
         assert_eq!(parse("0.1", 6), Ok(100_000));
         assert_eq!(parse("7.000", 0), Ok(7));
         assert_eq!(
-            parse("0.0005", 3).unwrap_err(),
-            "0.0005 is too fine: the smallest step is 0.001"
+            parse("0.0005", 3).unwrap_err().to_string(),
+            "0.0005 is too precise: the smallest step is 0.001"
         );
         for wrong in ["", ".", "1.", ".5", "-1", "1e3", "1.2.3", "inf", "1_0", "٣"] {
             assert!(parse(wrong, 3).is_err(), "{wrong}");
         }
-        assert!(parse("99999999999999999999", 3).unwrap_err().contains("too large"));
+        assert!(matches!(
+            parse("99999999999999999999", 3),
+            Err(ParseNumberError::TooLarge(_))
+        ));
         assert_eq!(format(12_500, 3), "12.5");
         assert_eq!(format(12_000, 3), "12");
         assert_eq!(format(1, 6), "0.000001");

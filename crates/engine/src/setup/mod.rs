@@ -23,7 +23,7 @@ mod validate;
 
 pub use crate::base::{Limits, Scope};
 pub use crate::trace::ActionForm;
-pub use action::{parse_action, suggest_action, write_action};
+pub use action::{ParseActionError, parse_action, suggest_action, write_action};
 pub use broker_names::{parse_action_for, write_action_for};
 pub use group::GroupSetup;
 pub(crate) use group::group_settings;
@@ -32,8 +32,8 @@ pub use loose_part::{LoosePart, PartKind};
 pub(crate) use network::{LinkConfig, NetworkConfig, link_settings};
 pub use permissions::RequiredAcl;
 pub use setting::{
-    Area, MAX_KEY_BYTES, MAX_KEYS, OF_CLASSIC_GROUPS, Redeployment, ScopedSetting, Setting, SettingKind, apply_all,
-    check_key, settings_without_effect,
+    ApplyError, Area, KeyError, MAX_KEY_BYTES, MAX_KEYS, OF_CLASSIC_GROUPS, Redeployment, RedeploymentError,
+    ScopedSetting, Setting, SettingError, SettingKind, apply_all, check_key, settings_without_effect,
 };
 pub use suggest::{did_you_mean, nearest, suggestion_suffix};
 pub(crate) use tool_fields::checked_fields;
@@ -41,8 +41,8 @@ pub use tool_fields::{CONSUMER_PROPERTIES, PRODUCER_PROPERTIES};
 pub use topic::TopicSetup;
 pub(crate) use topic::topic_settings;
 pub use validate::{
-    SetupProblem, all_groups, check_command, check_group, check_group_count, check_nodes, find_named, notes,
-    notes_with_actions, problems, unknown_targets, validate,
+    LookupError, SetupProblem, all_groups, check_command, check_group, check_group_count, check_nodes, find_named,
+    notes, notes_with_actions, problems, unknown_targets, validate,
 };
 
 use crate::apps::systems::SystemsConfig;

@@ -31,7 +31,9 @@ mod writes;
 pub(crate) use causes::Causes;
 #[cfg(test)]
 pub(crate) use command::CommandTexts;
-pub use command::{ActionForm, AdminCall, Command, CommandFact, Fields, ProcessFault, RackFault, Region, Resource};
+pub use command::{
+    ActionForm, AdminCall, Command, CommandFact, Fields, ParseAclError, ProcessFault, RackFault, Region, Resource,
+};
 pub(crate) use command::{ActionParts, Argument, LeaderFault};
 pub(crate) use counters::Counters;
 pub use event::{Event, Trace};

@@ -1,16 +1,16 @@
 //! The checks of dynamic configs, for the controller and for the console's tools (`ControllerConfigurationValidator`).
 
 use super::{ConfigDefinition, ConfigEntry, parse_rounded_away_from_zero};
-use crate::base::ErrorCode;
+use crate::base::{ConfigError, ErrorCode};
 
 /// Validates a topic config, and returns its value normalised as Kafka shows it.
 ///
 /// # Errors
-/// Kafka's message for an unknown name or an invalid value.
-pub fn check_topic_config(name: &str, value: &str) -> Result<String, String> {
+/// Fails if the name is unknown or the value is invalid.
+pub fn check_topic_config(name: &str, value: &str) -> Result<String, ConfigError> {
     ConfigDefinition::of_topics()
         .find(|definition| definition.name == name)
-        .ok_or_else(|| format!("Unknown topic config name: {name}"))?
+        .ok_or_else(|| ConfigError::UnknownTopicConfig(name.to_owned()))?
         .check(name, value)
 }
 
@@ -18,8 +18,8 @@ pub fn check_topic_config(name: &str, value: &str) -> Result<String, String> {
 /// order of the compaction lags (`LogConfig.validate`).
 ///
 /// # Errors
-/// The message of Kafka's `InvalidConfigurationException`.
-pub fn check_topic_configs_together(configs: &[(&str, &str)]) -> Result<(), String> {
+/// Fails where Kafka throws an `InvalidConfigurationException`, with the same message.
+pub fn check_topic_configs_together(configs: &[(&str, &str)]) -> Result<(), ConfigError> {
     let is_replica = |one: &str| {
         one.trim()
             .split_once(':')
@@ -28,19 +28,22 @@ pub fn check_topic_configs_together(configs: &[(&str, &str)]) -> Result<(), Stri
     let wrong_list = configs.iter().find(|(name, list)| {
         name.ends_with("throttled.replicas") && *list != "*" && !list.split_terminator(',').all(is_replica)
     });
+    if let Some((name, list)) = wrong_list {
+        let reason = format!(
+            "{name} must be the literal '*' or a list of replicas in the following format: \
+             [partitionId]:[brokerId],[partitionId]:[brokerId],..."
+        );
+        return Err(ConfigError::invalid_value(name, format!("[{list}]"), &reason));
+    }
+
     let value = |wanted: &str| Some(configs.iter().rfind(|(name, _)| *name == wanted)?.1);
     let number = |name: &str| value(name)?.parse::<u64>().ok();
-    let lags = number("min.compaction.lag.ms").zip(number("max.compaction.lag.ms"));
-    Err(if let Some((name, list)) = wrong_list {
-        format!(
-            "Invalid value [{list}] for configuration {name}: {name} must be the literal '*' or a list of replicas in \
-             the following format: [partitionId]:[brokerId],[partitionId]:[brokerId],..."
-        )
-    } else if let Some((min, max)) = lags.filter(|(min, max)| min > max) {
-        format!("conflict topic config setting min.compaction.lag.ms ({min}) > max.compaction.lag.ms ({max})")
-    } else {
-        return Ok(());
-    })
+    match (number("min.compaction.lag.ms"), number("max.compaction.lag.ms")) {
+        (Some(min), Some(max)) if min > max => Err(ConfigError::Other(format!(
+            "conflict topic config setting min.compaction.lag.ms ({min}) > max.compaction.lag.ms ({max})"
+        ))),
+        _ => Ok(()),
+    }
 }
 
 /// Whether `name` is a valid quota or credential for `entity_type`, which is `clients`, `users` or `ips`.

@@ -1,5 +1,7 @@
 //! The configs that Kafka 4.4.0 knows, with their types, defaults and bounds (`LogConfig`, `GroupConfig`).
 
+use crate::base::ConfigError;
+
 /// The definition of a Kafka config, parsed from a table line `name TYPE default valid synonym`. A `_` is an empty
 /// field, and `MAX` is `Long.MAX_VALUE`. `valid` is a range such as `0..`, or a list. `synonym` is the broker config
 /// that provides the default: `+` stands for the config's own name, and a trailing `?` means that the broker config has
@@ -186,9 +188,9 @@ impl ConfigDefinition {
     /// normalised as Kafka shows it.
     ///
     /// # Errors
-    /// The message of Kafka's `ConfigException`, which calls the config `name`.
-    pub fn check(&self, name: &str, value: &str) -> Result<String, String> {
-        let wrong = |shown: &str, why: &str| Err(format!("Invalid value {shown} for configuration {name}: {why}"));
+    /// Fails where Kafka throws a `ConfigException`. The message calls the config `name`.
+    pub fn check(&self, name: &str, value: &str) -> Result<String, ConfigError> {
+        let wrong = |shown: &str, why: &str| Err(ConfigError::invalid_value(name, shown, why));
         let (min, max) = self.bounds().unwrap_or_default();
         let value = value.trim();
         if let Some(plain) = without_exponent(value).filter(|_| self.kind == "DOUBLE") {
@@ -199,7 +201,9 @@ impl ConfigDefinition {
                 return wrong(value, "Value must be between 1 and 9 or equal to -1");
             }
             "LIST" if !self.valid.is_empty() && !value.is_empty() && value.split(',').any(str::is_empty) => {
-                return Err(format!("Configuration '{name}' values must not be empty."));
+                return Err(ConfigError::Other(format!(
+                    "Configuration '{name}' values must not be empty."
+                )));
             }
             "INT" => value.parse::<i32>().ok().map(i64::from),
             "LONG" => value.parse().ok(),

@@ -91,7 +91,7 @@ pub use share::{
 pub(crate) use share::{AcquiredRecords, ShareFetchResponse, ShareGroupHeartbeatResponse};
 pub use share_config::AcquireMode;
 pub(crate) use share_config::{ShareConfig, share_settings};
-pub use topic_name::{check_new_topic, check_topic_name};
+pub use topic_name::{TopicNameError, check_new_topic, check_topic_name};
 pub use transaction::{
     AddOffsetsRequest, AddPartitionsRequest, EndTransactionRequest, InitTransactionsRequest, Transactional,
     TransactionalCommitRequest, WriteMarkersRequest,

@@ -3,6 +3,25 @@
 use super::{AdminRefusal, MetadataImage};
 use crate::base::ErrorCode;
 
+const MAX_NAME_LENGTH: usize = 249;
+
+/// Why a topic name is invalid. The message is what follows `Topic name is invalid: ` in Kafka's.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+pub enum TopicNameError {
+    /// The name is empty.
+    #[error("the empty string is not allowed")]
+    Empty,
+    /// The name is `.` or `..`.
+    #[error("'{0}' is not allowed")]
+    Reserved(String),
+    /// The name has more than 249 bytes.
+    #[error("the length of '{0}' is longer than the max allowed length {MAX_NAME_LENGTH}")]
+    TooLong(String),
+    /// The name has an illegal character.
+    #[error("'{0}' contains one or more characters other than ASCII alphanumerics, '.', '_' and '-'")]
+    IllegalCharacter(String),
+}
+
 /// Checks whether a cluster can get a topic with this name (`ReplicationControlManager.validateNewTopicNames`).
 ///
 /// # Errors
@@ -30,14 +49,14 @@ pub fn check_new_topic(name: &str, image: &MetadataImage) -> Result<(), AdminRef
 /// Checks the name of a topic.
 ///
 /// # Errors
-/// The reason, as it follows `Topic name is invalid: ` in Kafka's message.
-pub fn check_topic_name(name: &str) -> Result<(), String> {
+/// Returns the rule that the name breaks.
+pub fn check_topic_name(name: &str) -> Result<(), TopicNameError> {
     let is_legal = |byte: u8| byte.is_ascii_alphanumeric() || b"._-".contains(&byte);
-    Err(match name {
-        "" => "the empty string is not allowed".to_owned(),
-        "." | ".." => format!("'{name}' is not allowed"),
-        _ if name.len() > 249 => format!("the length of '{name}' is longer than the max allowed length 249"),
-        _ if name.bytes().all(is_legal) => return Ok(()),
-        _ => format!("'{name}' contains one or more characters other than ASCII alphanumerics, '.', '_' and '-'"),
-    })
+    match name {
+        "" => Err(TopicNameError::Empty),
+        "." | ".." => Err(TopicNameError::Reserved(name.to_owned())),
+        _ if name.len() > MAX_NAME_LENGTH => Err(TopicNameError::TooLong(name.to_owned())),
+        _ if !name.bytes().all(is_legal) => Err(TopicNameError::IllegalCharacter(name.to_owned())),
+        _ => Ok(()),
+    }
 }

@@ -122,7 +122,7 @@ impl FaultRole {
             Some(nodes) => Some(nodes.iter().map(ToString::to_string).collect::<Vec<_>>().join(",")),
         };
         let words: Option<Vec<String>> = action.split(':').map(filled).collect();
-        words.map(|words| parse_action(&words.join(":"))).transpose()
+        Ok(words.map(|words| parse_action(&words.join(":"))).transpose()?)
     }
 }
 

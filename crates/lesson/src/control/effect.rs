@@ -50,10 +50,11 @@ impl ControlChange {
                 partition: None,
             }));
         }
-        match ScopedSetting::named(name) {
-            Ok(scoped) => scoped.setting.canonical(rest).map(|value| Self::Setting(scoped, value)),
-            Err(_) => parse_action_for(text, &setup.broker_ids, setup.brokers).map(Self::Action),
+        if let Ok(scoped) = ScopedSetting::named(name) {
+            let value = scoped.setting.canonical(rest)?;
+            return Ok(Self::Setting(scoped, value));
         }
+        Ok(Self::Action(parse_action_for(text, &setup.broker_ids, setup.brokers)?))
     }
 
     /// Checks that the change is valid for a run with this setup.

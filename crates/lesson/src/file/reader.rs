@@ -261,8 +261,8 @@ impl<'a> Value<'a> {
     }
 
     /// Creates an error at the value.
-    pub(crate) fn error(&self, message: String) -> Box<ScenarioError> {
-        error_at(self.source, &self.span, message)
+    pub(crate) fn error(&self, message: impl Into<String>) -> Box<ScenarioError> {
+        error_at(self.source, &self.span, message.into())
     }
 
     /// Creates an error at the field's name.

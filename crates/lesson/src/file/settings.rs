@@ -7,7 +7,7 @@ use super::parse::{FIELDS, SCRIPT};
 use super::reader::{Table, Value};
 use partitura_engine::setup::decimal::shorten;
 use partitura_engine::setup::{
-    ScopedSetting, Setting, SettingKind, Setup, SetupProblem, apply_all, check_key, problems,
+    ApplyError, ScopedSetting, Setting, SettingKind, Setup, SetupProblem, apply_all, check_key, problems,
 };
 
 /// Settings, with their values as text.
@@ -37,10 +37,14 @@ pub(crate) fn apply(
             Err(_) => doubts.add(setting.setting.name),
         }
     }
-    if let Err((index, message)) = apply_all(&settings, setup) {
+    if let Err(ApplyError { index, reason }) = apply_all(&settings, setup) {
         let name = settings[index].0.to_string();
         let value = values.iter().find(|value| value.name() == name);
-        faults.add(value.map_or_else(FilePosition::default, Value::position).error(message));
+        faults.add(
+            value
+                .map_or_else(FilePosition::default, Value::position)
+                .error(reason.to_string()),
+        );
     }
     settings
 }

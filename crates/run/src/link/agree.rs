@@ -74,7 +74,8 @@ fn playable(base: &Settings, settings: &Settings, scenario: &Scenario, seed: u64
     whole.retain(|one| settings.contains(one) || one.0.index(&lists).is_ok());
     let setup = configured(scenario, &whole, seed)?;
     validate(&setup).map_err(|problem| problem.message)?;
-    settings
-        .iter()
-        .try_for_each(|(setting, _)| setting.check_effect(&setup))
+    for (setting, _) in settings {
+        setting.check_effect(&setup)?;
+    }
+    Ok(())
 }

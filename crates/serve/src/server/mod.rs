@@ -74,10 +74,7 @@ impl ServeOptions {
     pub fn for_test(settings: &[&str]) -> Result<Self, ServeError> {
         let text = scenario::EMPTY_CLUSTER;
         Ok(Self {
-            scenario: (
-                text.to_owned(),
-                scenario::settings(text, settings).map_err(ServeError::InvalidInput)?,
-            ),
+            scenario: (text.to_owned(), scenario::settings(text, settings)?),
             host: Ipv4Addr::LOCALHOST.into(),
             advertised_host: None,
             port: 0,
@@ -152,7 +149,7 @@ struct Server {
 impl Server {
     async fn open(mut options: ServeOptions) -> Result<Self, ServeError> {
         if options.users.must_authenticate() {
-            scenario::with_authorizer(&mut options.scenario).map_err(ServeError::InvalidInput)?;
+            scenario::with_authorizer(&mut options.scenario)?;
         }
         let names = ["localhost", "127.0.0.1", "::1", &options.host.to_string()].map(str::to_owned);
         let names = names.into_iter().chain(options.advertised_host.clone()).collect();

@@ -6,6 +6,7 @@ use super::{Entity, illegal, listeners, quotas, resource};
 use crate::call::Call;
 use crate::hash_order::first_duplicate;
 use crate::thrown::{JavaException, Outcome, Stop};
+use partitura_engine::base::ConfigError;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::World;
 use partitura_engine::trace::{AdminCall, Fields};
@@ -99,10 +100,9 @@ pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
 
 /// Validates a topic config, and returns its value as Kafka displays it.
 pub(crate) fn check_topic_config(name: &str, value: &str) -> Result<String, JavaException> {
-    let is_known = ConfigDefinition::of_topics().any(|definition| definition.name == name);
-    wire::check_topic_config(name, value).map_err(|message| match is_known {
-        true => JavaException::config(&message),
-        false => JavaException::api("InvalidConfiguration", &message),
+    wire::check_topic_config(name, value).map_err(|error| match error {
+        ConfigError::UnknownTopicConfig(_) => JavaException::api("InvalidConfiguration", &error.to_string()),
+        _ => JavaException::config(&error.to_string()),
     })
 }
 
@@ -117,7 +117,7 @@ pub(crate) fn check_together(call: &Call, topic: &str, configs: &Fields) -> Resu
     let has_store = call.world().setup().broker.has_remote_store;
     check_topic_configs_together(&set)
         .and_then(|()| log.unwrap_or_default().check_tiers_with(&mut configs.iter(), has_store))
-        .map_err(|message| JavaException::api("InvalidConfiguration", &message))
+        .map_err(|error| JavaException::api("InvalidConfiguration", &error.to_string()))
 }
 
 /// Prints a hint about the changed configs that have no effect on the simulation.
@@ -194,7 +194,7 @@ fn check_group_config(name: &str, value: &str) -> Result<String, JavaException> 
     }
     definition
         .check(name, value)
-        .map_err(|message| match definition.bounds() {
+        .map_err(|error| match definition.bounds() {
             _ if name == Setting::SHARE_AUTO_OFFSET_RESET.name => JavaException::config(&format!(
                 "Invalid value {value} for configuration {name}: Invalid value `{value}` for configuration {name}. \
                  The value must be either 'earliest', 'latest' or of the format 'by_duration:<PnDTnHnMn.nS>'."
@@ -202,7 +202,7 @@ fn check_group_config(name: &str, value: &str) -> Result<String, JavaException> 
             Some((min, max)) if !max.is_empty() && value.parse::<u32>().is_ok() => {
                 JavaException::config(&format!("{name} must be in the range {min} to {max} inclusive."))
             }
-            _ => JavaException::config(&message),
+            _ => JavaException::config(&error.to_string()),
         })
 }
 

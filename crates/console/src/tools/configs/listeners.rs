@@ -85,7 +85,7 @@ pub(super) fn value_to_store(name: &str, value: &str) -> Result<String, JavaExce
         Some(_) if is_for_security(name) => Ok(if PLAIN.contains(&value) { value } else { HIDDEN }.to_owned()),
         Some(definition) => definition
             .check(name, value)
-            .map_err(|message| JavaException::config(&message)),
+            .map_err(|error| JavaException::config(&error.to_string())),
         None => Ok(HIDDEN.to_owned()),
     }
 }

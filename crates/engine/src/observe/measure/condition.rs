@@ -1,7 +1,7 @@
 //! A comparison of a measure with a number, as a person types it: `lag > 100`, `lag P2 = 0`.
 
-use super::{Measure, MeasureScope};
-use crate::setup::decimal;
+use super::{Measure, MeasureScope, UnknownMeasure};
+use crate::setup::decimal::{self, ParseNumberError};
 use crate::sim::Focus;
 use std::cmp::Ordering::{self, Equal, Greater, Less};
 
@@ -15,6 +15,32 @@ const OPERATORS: [(&str, &[Ordering]); 7] = [
     ("<", &[Less]),
     ("=", &[Equal]),
 ];
+
+/// Why a text is not a valid [`Condition`].
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+pub enum ParseConditionError {
+    /// The text has no comparison operator.
+    #[error("a condition needs >, < or =, as in lag > 100")]
+    MissingOperator,
+    /// The left side is not a measure.
+    #[error(transparent)]
+    Measure(#[from] UnknownMeasure),
+    /// The right side is not a whole number.
+    #[error(transparent)]
+    Number(#[from] ParseNumberError),
+    /// The topic has no such partition.
+    #[error("there is no partition {0}")]
+    UnknownPartition(String),
+    /// The measure only exists per key.
+    #[error("{0} is counted for each key, and a condition cannot name a key")]
+    NeedsKey(&'static str),
+    /// The measure only exists per partition, but the text names none.
+    #[error("{0} needs a partition, as in {0} P0")]
+    NeedsPartition(&'static str),
+    /// The text names a partition, but the measure only exists for the whole run.
+    #[error("{0} is not counted for each partition")]
+    UnexpectedPartition(&'static str),
+}
 
 /// A comparison of a measure with a number, such as `lag > 100`.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -31,23 +57,23 @@ impl Condition {
     ///
     /// # Errors
     ///
-    /// Returns a message that names the wrong part. `partitions` is the number of partitions that exist.
-    pub fn parse(text: &str, partitions: u16) -> Result<Self, String> {
+    /// Returns the part that is wrong. `partitions` is the number of partitions that exist.
+    pub fn parse(text: &str, partitions: u16) -> Result<Self, ParseConditionError> {
         let split = |(operator, accepts): &(&str, _)| Some((text.split_once(operator)?, *accepts));
         let found = OPERATORS.iter().find_map(split);
-        let ((left, bound), accepts) = found.ok_or("a condition needs >, < or =, as in lag > 100")?;
+        let ((left, bound), accepts) = found.ok_or(ParseConditionError::MissingOperator)?;
         let (name, partition) = left.trim().split_once(' ').unwrap_or((left.trim(), ""));
         let measure = Measure::named(name)?;
         let index = |text: &str| text.strip_prefix(['P', 'p'])?.parse().ok().filter(|n| *n < partitions);
         let partition = match partition.trim() {
             "" => None,
-            text => Some(index(text).ok_or_else(|| format!("there is no partition {}", decimal::shorten(text)))?),
+            text => Some(index(text).ok_or_else(|| ParseConditionError::UnknownPartition(decimal::shorten(text)))?),
         };
         if !measure.allows(partition.is_some(), false) {
             return Err(match measure.of {
-                MeasureScope::Key => format!("{name} is counted for each key, and a condition cannot name a key"),
-                MeasureScope::Partition => format!("{name} needs a partition, as in {name} P0"),
-                _ => format!("{name} is not counted for each partition"),
+                MeasureScope::Key => ParseConditionError::NeedsKey(measure.name),
+                MeasureScope::Partition => ParseConditionError::NeedsPartition(measure.name),
+                _ => ParseConditionError::UnexpectedPartition(measure.name),
             });
         }
         Ok(Self {
@@ -110,7 +136,7 @@ mod tests {
             ("skew P0 > 1", "not counted for each partition"),
             ("aggregate > 1", "for each key"),
         ] {
-            let message = Condition::parse(text, 3).unwrap_err();
+            let message = Condition::parse(text, 3).unwrap_err().to_string();
             assert!(message.contains(expected), "{text}: {message}");
         }
     }

@@ -7,11 +7,23 @@ mod condition;
 mod readings;
 mod table;
 
-pub use condition::Condition;
+pub use condition::{Condition, ParseConditionError};
 pub use readings::Readings;
 
-use crate::setup::did_you_mean;
+use crate::base::into_message;
+use crate::setup::decimal::shorten;
+use crate::setup::{nearest, suggestion_suffix};
 use crate::sim::Focus;
+
+/// No measure has the requested name.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("nothing to observe is called \"{name}\"{}", suggestion_suffix(*suggestion))]
+pub struct UnknownMeasure {
+    name: String,
+    suggestion: Option<&'static str>,
+}
+
+into_message!(UnknownMeasure);
 
 /// A named metric that can be read from a run.
 pub struct Measure {
@@ -116,14 +128,12 @@ impl Measure {
     ///
     /// # Errors
     ///
-    /// Returns a message with the most similar name if there is no such measure.
-    pub fn named(name: &str) -> Result<&'static Measure, String> {
-        Self::all().find(|measure| measure.name == name).ok_or_else(|| {
-            let hint = did_you_mean(name, Self::all().map(|measure| measure.name));
-            format!(
-                "nothing to observe is called \"{}\"{hint}",
-                crate::setup::decimal::shorten(name)
-            )
+    /// Fails if there is no such measure. The message suggests the most similar name.
+    pub fn named(name: &str) -> Result<&'static Measure, UnknownMeasure> {
+        let found = Self::all().find(|measure| measure.name == name);
+        found.ok_or_else(|| UnknownMeasure {
+            name: shorten(name),
+            suggestion: nearest(name, Self::all().map(|measure| measure.name)),
         })
     }
 
@@ -237,7 +247,7 @@ mod tests {
 
     #[test]
     fn an_unknown_name_gets_a_suggestion() {
-        let wrong = Measure::named("out_of_oder").unwrap_err();
+        let wrong = Measure::named("out_of_oder").unwrap_err().to_string();
         assert_eq!(
             wrong,
             "nothing to observe is called \"out_of_oder\"; did you mean out_of_order?"

@@ -1,6 +1,7 @@
 //! The settings of share groups in Kafka 4.4: defaults and valid values (`GroupConfig`,
 //! `ShareGroupConfig`, `ConsumerConfig`).
 
+use crate::base::ConfigError;
 use crate::wire::AcquireMode;
 
 /// A setting, as Kafka documents it.
@@ -161,7 +162,7 @@ pub fn bounds(of: &str, broker: impl Fn(&str) -> Option<u64>) -> Option<(u64, u6
 }
 
 impl KafkaSetting {
-    fn check(&self, value: &str) -> Result<(), String> {
+    fn check(&self, value: &str) -> Result<(), ConfigError> {
         let Some(valid) = self.valid else { return Ok(()) };
         let inner = valid.trim_matches(['[', ']']);
         let parts: Vec<&str> = inner.split(',').map(str::trim).collect();
@@ -179,7 +180,9 @@ impl KafkaSetting {
         if is_valid {
             Ok(())
         } else {
-            Err(format!("{name} takes {valid}, by default {default}, not {value:?}"))
+            Err(ConfigError::Other(format!(
+                "{name} takes {valid}, by default {default}, not {value:?}"
+            )))
         }
     }
 }
@@ -187,15 +190,16 @@ impl KafkaSetting {
 /// Checks a group setting against its valid values and the brokers' bounds.
 ///
 /// # Errors
-/// Returns a message in the cases where Kafka throws an `InvalidConfigurationException`.
-pub fn check_of_group(name: &str, value: &str, broker: impl Fn(&str) -> Option<u64>) -> Result<(), String> {
-    let setting = find(OF_GROUPS, name).ok_or_else(|| format!("share groups have no setting {name}"))?;
+/// Fails where Kafka throws an `InvalidConfigurationException`.
+pub fn check_of_group(name: &str, value: &str, broker: impl Fn(&str) -> Option<u64>) -> Result<(), ConfigError> {
+    let setting =
+        find(OF_GROUPS, name).ok_or_else(|| ConfigError::Other(format!("share groups have no setting {name}")))?;
     setting.check(value)?;
     let bounds = name.strip_prefix("share.").and_then(|of| bounds(of, broker));
     match (bounds, value.parse::<u64>()) {
-        (Some((min, max)), Ok(number)) if !(min..=max).contains(&number) => {
-            Err(format!("{name} must be {min} to {max}, not {number}"))
-        }
+        (Some((min, max)), Ok(number)) if !(min..=max).contains(&number) => Err(ConfigError::Other(format!(
+            "{name} must be {min} to {max}, not {number}"
+        ))),
         _ => Ok(()),
     }
 }
@@ -203,10 +207,10 @@ pub fn check_of_group(name: &str, value: &str, broker: impl Fn(&str) -> Option<u
 /// Checks a setting of a share consumer.
 ///
 /// # Errors
-/// Returns a message in the cases where Kafka throws a `ConfigException`.
-pub fn check_of_client(name: &str, value: &str) -> Result<(), String> {
+/// Fails where Kafka throws a `ConfigException`.
+pub fn check_of_client(name: &str, value: &str) -> Result<(), ConfigError> {
     if REFUSED_BY_CLIENTS.contains(&name) {
-        return Err(format!("{name} cannot be set for a share consumer"));
+        return Err(ConfigError::Other(format!("{name} cannot be set for a share consumer")));
     }
     let setting = find(OF_CLIENTS, name);
     setting.map_or(Ok(()), |setting| setting.check(&value.to_ascii_lowercase()))
@@ -234,6 +238,7 @@ mod tests {
         assert!(
             check_of_group("share.delivery.count.limit", "11", none)
                 .unwrap_err()
+                .to_string()
                 .contains("2 to 10")
         );
         assert!(check_of_group("share.delivery.count.limit", "1", none).is_err());

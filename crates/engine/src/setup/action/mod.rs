@@ -5,10 +5,14 @@
 //! Links use a different form for a record that the user sends manually, because they must keep its key and value
 //! apart.
 
+mod error;
+
+pub use error::ParseActionError;
+
 use super::decimal::{self, shorten};
+use super::nearest;
 use super::nodes::{parse_node, parse_node_set, too_high};
 use super::setting::Setting;
-use super::{nearest, suggestion_suffix};
 use crate::apps::application::CallName;
 use crate::base::{BrokerId, NodeId, NodeSet, System};
 use crate::trace::{ActionForm, ActionParts, Argument, Command, Region};
@@ -19,14 +23,14 @@ use crate::wire::KafkaVersion;
 ///
 /// # Errors
 ///
-/// Returns a message with the mistake and, if there is one, the most likely correction.
-pub fn parse_action(text: &str) -> Result<Command, String> {
+/// Returns the mistake and, if there is one, the most likely correction.
+pub fn parse_action(text: &str) -> Result<Command, ParseActionError> {
     // Keep a trailing newline: it distinguishes one key that contains a comma from two keys.
     let text = text.trim_start().trim_end_matches(' ');
     let (name, rest) = text.split_once(':').unwrap_or((text, ""));
     if let Some((of, action)) = name.split_once('/') {
         if action.contains('/') {
-            return Err("an action has at most one name in front, as in payments/rate:500".to_owned());
+            return Err(ParseActionError::TooManyPrefixes);
         }
         return Ok(parse_action(&text[of.len() + 1..])?.given_to(of));
     }
@@ -39,12 +43,14 @@ pub fn parse_action(text: &str) -> Result<Command, String> {
             }) if name == "slow-disk" => Err("a disk that takes nothing is full, which is full-disk".to_owned()),
             read => read,
         };
-        return read.map_err(|message| format!("{message}: write it as {example}"));
+        return read.map_err(|reason| ParseActionError::InvalidArguments { reason, example });
     }
     match Setting::find(name) {
-        Some(_) if !text.contains(':') => Err("an action is name:value, such as rate:500".to_owned()),
-        Some(setting) => setting.command(rest),
-        None => Err(format!("no such action{}", suggestion_suffix(suggest_action(name)))),
+        Some(_) if !text.contains(':') => Err(ParseActionError::MissingValue),
+        Some(setting) => Ok(setting.command(rest)?),
+        None => Err(ParseActionError::Unknown {
+            suggestion: suggest_action(name),
+        }),
     }
 }
 
@@ -147,7 +153,7 @@ fn read_number(text: &str, name: &str, action: &str) -> Result<u64, String> {
         };
     }
     if name.ends_with("_us") {
-        return decimal::parse(text, 3);
+        return Ok(decimal::parse(text, 3)?);
     }
     let is_plain = text.bytes().all(|b| b.is_ascii_digit());
     let number = text.parse().ok().filter(|_| is_plain);

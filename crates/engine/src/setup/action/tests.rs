@@ -68,6 +68,10 @@ fn commands() -> impl Iterator<Item = (&'static str, Command)> {
     examples.chain(MORE).map(|text| (text, parse_action(text).unwrap()))
 }
 
+fn message_for(invalid: &str) -> String {
+    parse_action(invalid).unwrap_err().to_string()
+}
+
 #[test]
 fn every_form_is_read_as_it_is_written() {
     for (text, command) in commands() {
@@ -267,7 +271,7 @@ fn invalid_actions_are_reported() {
         ),
     ];
     for (text, message) in cases {
-        assert_eq!(parse_action(text).unwrap_err(), message, "{text}");
+        assert_eq!(message_for(text), message, "{text}");
     }
 }
 
@@ -276,8 +280,8 @@ fn numbers_out_of_range_are_reported() {
     let wrong = |text: &str| check_command(&parse_action(text).unwrap()).unwrap_err().message;
     assert_eq!(wrong("crash:b13"), "b13 is none of b1 to b12");
     assert_eq!(wrong("stop:ctrl6"), "ctrl6 is none of ctrl1 to ctrl5");
-    assert!(parse_action("cut:b1:p25").unwrap_err().contains("is no node"));
-    assert!(parse_action("slow-disk:b1:0").unwrap_err().contains("full-disk"));
+    assert!(message_for("cut:b1:p25").contains("is no node"));
+    assert!(message_for("slow-disk:b1:0").contains("full-disk"));
     assert_eq!(wrong("impair:b:p:10001:0"), "impair must add 0 to 10 000 ms, not 10001");
     assert_eq!(
         wrong("impair:b:p:0:1001"),
@@ -294,7 +298,7 @@ fn numbers_out_of_range_are_reported() {
     );
     assert_eq!(wrong("reassign:0:1,2,1"), "reassign names a broker twice");
     assert_eq!(wrong("reassign:0:0"), "b0 is none of b1 to b12");
-    assert!(parse_action("min.insync.replicas:13").unwrap_err().contains("1 to 12"));
+    assert!(message_for("min.insync.replicas:13").contains("1 to 12"));
 }
 
 #[test]
@@ -312,4 +316,24 @@ fn missing_nodes_are_reported() {
     for fine in ["cut:b:all", "cut:c9:ctrl", "impair:b1,b2:p:1:1", "heal", "rate:5"] {
         assert_eq!(check_nodes(&parse_action(fine).unwrap(), &setup), Ok(()), "{fine}");
     }
+}
+
+#[test]
+fn a_caller_can_tell_the_errors_apart() {
+    let error = |text| parse_action(text).unwrap_err();
+    assert_eq!(
+        error("crahs:b1"),
+        ParseActionError::Unknown {
+            suggestion: Some("crash")
+        }
+    );
+    assert_eq!(error("rate"), ParseActionError::MissingValue);
+    assert!(matches!(
+        error("crash:everything"),
+        ParseActionError::InvalidArguments { .. }
+    ));
+    assert!(matches!(
+        error("rate:fast"),
+        ParseActionError::Setting(crate::setup::SettingError::InvalidValue { setting: "rate", .. })
+    ));
 }

@@ -1,12 +1,12 @@
 //! The default keys for a topic that has traffic but no configured keys.
 
-use super::Setting;
+use super::{Setting, SettingError};
 use crate::setup::Setup;
 
 const DEFAULT_KEYS: &str = "key-1,key-2,key-3,key-4,key-5,key-6,key-7,key-8,key-9,key-10,key-11,key-12";
 
 /// Gives the default keys to each topic with a rate and without keys.
-pub(super) fn apply_default_keys(setup: &mut Setup) -> Result<(), String> {
+pub(super) fn apply_default_keys(setup: &mut Setup) -> Result<(), SettingError> {
     for index in 0..setup.topics.len() {
         let topic = &setup.topics[index];
         let rate = &topic.workload.rate;

@@ -4,7 +4,7 @@ use super::kind::{Field, SettingForm, SettingKind, SettingValue, is_group_name, 
 use crate::apps::application::{Poison, PoisonTarget, RetryDelays};
 use crate::apps::workload::{KeyDistribution, KeyRule, SendLimit, ZipfExponent};
 use crate::assignor::Strategy;
-use crate::base::Micros;
+use crate::base::{Micros, into_message};
 use crate::client::producer::partitioner_class::PartitionerClass;
 use crate::setup::{Limits, decimal};
 use partitura_format::grouped_ascii;
@@ -94,18 +94,30 @@ pub(super) fn are_distinct<T: PartialEq>(list: &[T]) -> bool {
     items.all(|(index, item)| !list[..index].contains(item))
 }
 
-/// Checks that a key is a single line and not too long. The error message continues a sentence that begins with the
-/// setting's name.
-pub fn check_key(key: &str) -> Result<(), String> {
+/// Why a key is invalid. The message continues a sentence that begins with the name of a setting or an action.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+pub enum KeyError {
+    /// The key is longer than [`MAX_KEY_BYTES`].
+    #[error("has a key of {} bytes, and at most {MAX_KEY_BYTES} are allowed: {}", .0.len(), decimal::shorten(.0))]
+    TooLong(String),
+    /// The key contains a control character, such as a line break.
+    #[error("has a key with a control character")]
+    ControlCharacter,
+}
+
+into_message!(KeyError);
+
+/// Checks that a key is a single line and not too long.
+///
+/// # Errors
+///
+/// Returns the rule that the key breaks.
+pub fn check_key(key: &str) -> Result<(), KeyError> {
     if key.len() > MAX_KEY_BYTES {
-        let start = decimal::shorten(key);
-        return Err(format!(
-            "has a key of {} bytes, and at most {MAX_KEY_BYTES} are allowed: {start}",
-            key.len()
-        ));
+        return Err(KeyError::TooLong(key.to_owned()));
     }
     if key.chars().any(char::is_control) {
-        return Err("has a key with a control character".to_owned());
+        return Err(KeyError::ControlCharacter);
     }
     Ok(())
 }

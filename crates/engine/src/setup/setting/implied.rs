@@ -1,6 +1,6 @@
 //! The defaults of a client library that depend on other settings, as `acks` of aiokafka depends on idempotence.
 
-use super::{ScopedSetting, Setting};
+use super::{ScopedSetting, Setting, SettingError};
 use crate::client::defaults::ClientLibrary;
 use crate::setup::Setup;
 
@@ -9,7 +9,7 @@ const CAUSES: [&str; 3] = ["producer.client", "enable.idempotence", "transaction
 
 /// Applies the library defaults that follow from the `chosen` settings, which must already be applied. Keeps values
 /// that were chosen explicitly, or that differ from the library's default.
-pub(super) fn apply_implied(chosen: &[(ScopedSetting, String)], setup: &mut Setup) -> Result<(), String> {
+pub(super) fn apply_implied(chosen: &[(ScopedSetting, String)], setup: &mut Setup) -> Result<(), SettingError> {
     let is_chosen = |name: &str, topic: usize| {
         let mut named = chosen.iter().filter(|(scoped, _)| scoped.setting.name == name);
         named.any(|(scoped, _)| scoped.targets(setup).contains(&topic))

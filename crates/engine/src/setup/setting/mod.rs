@@ -6,6 +6,7 @@
 
 mod catalogue;
 mod default_keys;
+mod error;
 mod forms;
 mod implied;
 mod kind;
@@ -21,14 +22,15 @@ mod simulator_only;
 mod slow_records;
 mod spelling;
 
-pub use forms::{MAX_KEY_BYTES, MAX_KEYS, check_key};
+pub use error::{ApplyError, SettingError};
+pub use forms::{KeyError, MAX_KEY_BYTES, MAX_KEYS, check_key};
 pub(super) use kind::is_group_name;
 pub use kind::{Area, SettingKind};
 pub use needs::settings_without_effect;
-pub use redeployment::Redeployment;
+pub use redeployment::{Redeployment, RedeploymentError};
 pub use scoped::{ScopedSetting, apply_all};
 
-use super::{nearest, suggestion_suffix};
+use super::nearest;
 use crate::client::consumer::Protocol;
 use crate::setup::{Scope, Setup};
 use crate::trace::Command;
@@ -199,10 +201,11 @@ impl Setting {
     ///
     /// # Errors
     ///
-    /// Returns a message with the most similar name if there is no such setting.
-    pub fn named(name: &str) -> Result<&'static Setting, String> {
-        let meant = || suggestion_suffix(Self::suggest(name).map(|setting| setting.name));
-        Self::find(name).ok_or_else(|| format!("no such setting{}", meant()))
+    /// Returns [`SettingError::Unknown`], with the most similar name, if there is no such setting.
+    pub fn named(name: &str) -> Result<&'static Setting, SettingError> {
+        Self::find(name).ok_or_else(|| SettingError::Unknown {
+            suggestion: Self::suggest(name).map(|setting| setting.name),
+        })
     }
 
     /// The setting that a misspelled name most likely stands for.
@@ -215,13 +218,13 @@ impl Setting {
     ///
     /// # Errors
     ///
-    /// Returns a message with the allowed values if `value` is not one of them.
-    pub fn apply(&self, value: &str, setup: &mut Setup) -> Result<(), String> {
+    /// Returns [`SettingError::InvalidValue`] if `value` is not allowed. The message lists the allowed values.
+    pub fn apply(&self, value: &str, setup: &mut Setup) -> Result<(), SettingError> {
         self.apply_to(None, value, setup)
     }
 
     /// Sets the value for the topic or group at index `only`. With `None`, acts like [`Setting::apply`].
-    fn apply_to(&self, only: Option<usize>, value: &str, setup: &mut Setup) -> Result<(), String> {
+    fn apply_to(&self, only: Option<usize>, value: &str, setup: &mut Setup) -> Result<(), SettingError> {
         match (self.via, self.parse(value)?, only.zip(self.per_topic)) {
             (Some(via), SettingValue::Number(n), _) => (via.write)(setup, n),
             (_, value, Some((topic, (_, own)))) => own(setup, Some(topic)).set(&value),
@@ -330,8 +333,8 @@ impl Setting {
     ///
     /// # Errors
     ///
-    /// Returns a message with the allowed values if `value` is not one of them, as [`Setting::apply`] does.
-    pub fn canonical(&self, value: &str) -> Result<String, String> {
+    /// Fails like [`Setting::apply`].
+    pub fn canonical(&self, value: &str) -> Result<String, SettingError> {
         self.parse(value).map(|value| self.kind.write(value))
     }
 
@@ -345,13 +348,13 @@ impl Setting {
     ///
     /// # Errors
     ///
-    /// Returns a message if the setting cannot be changed during a run, or if the value is invalid.
-    pub fn command(&self, value: &str) -> Result<Command, String> {
+    /// Fails like [`Setting::apply`], and with [`SettingError::NotLive`] if the setting cannot change during a run.
+    pub fn command(&self, value: &str) -> Result<Command, SettingError> {
         let mut setup = Setup::new(0, "topic");
         self.apply(value, &mut setup)?;
         match &self.live {
             Some(live) => Ok((live.command)(&setup, Some(0))),
-            None => Err(format!("{} cannot be changed during a run", self.name)),
+            None => Err(SettingError::NotLive { setting: self.name }),
         }
     }
 
@@ -377,10 +380,13 @@ impl Setting {
         }
     }
 
-    fn parse(&self, value: &str) -> Result<SettingValue, String> {
+    fn parse(&self, value: &str) -> Result<SettingValue, SettingError> {
         self.kind
             .parse(&spelling::normalize(self, value))
-            .map_err(|message| format!("{} {message}", self.name))
+            .map_err(|reason| SettingError::InvalidValue {
+                setting: self.name,
+                reason,
+            })
     }
 }
 

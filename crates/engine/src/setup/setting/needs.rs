@@ -1,6 +1,6 @@
 //! Settings that have an effect only together with another one.
 
-use super::{ScopedSetting, Setting};
+use super::{ScopedSetting, Setting, SettingError};
 use crate::base::System;
 use crate::client::defaults::ClientLibrary;
 use crate::setup::{Scope, Setup};
@@ -183,8 +183,8 @@ impl ScopedSetting {
     ///
     /// # Errors
     ///
-    /// Returns a message that names the setting which switches it off.
-    pub fn check_effect(&self, setup: &Setup) -> Result<(), String> {
+    /// Returns [`SettingError::NoEffect`], which names the setting that switches it off.
+    pub fn check_effect(&self, setup: &Setup) -> Result<(), SettingError> {
         let mut needs = NEEDS.iter().filter(|need| need.covers(self.setting.name));
         let unmet = needs.find_map(|need| Some((need.switch, self.value_that_is_off(need, setup)?)));
         let reason = match unmet {
@@ -196,7 +196,10 @@ impl ScopedSetting {
                 .map(|condition| condition.reason.to_owned()),
         };
         match reason.filter(|_| self.read(setup) != self.setting.default()) {
-            Some(reason) => Err(format!("{self} has no effect {reason}")),
+            Some(reason) => Err(SettingError::NoEffect {
+                setting: self.clone(),
+                reason,
+            }),
             None => Ok(()),
         }
     }
@@ -236,8 +239,8 @@ pub fn settings_without_effect(setup: &Setup) -> Vec<(ScopedSetting, String)> {
             let is_of_library = setup.groups.iter().any(|group| {
                 ClientLibrary::consumer_defaults(group.consumer.library.name()).contains(&(setting.name, &value))
             });
-            if let Some(reason) = scoped.check_effect(setup).err().filter(|_| !is_of_library) {
-                found.push((scoped, reason));
+            if !is_of_library && let Err(error) = scoped.check_effect(setup) {
+                found.push((scoped, error.to_string()));
             }
         }
     }

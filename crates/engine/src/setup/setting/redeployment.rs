@@ -1,9 +1,9 @@
 //! The settings that a client gets by a redeployment, in the middle of a run.
 
-use super::{ScopedSetting, Setting, apply_all, catalogue};
+use super::{ScopedSetting, Setting, SettingError, apply_all, catalogue};
 use crate::apps::application::StreamOperation;
-use crate::base::System;
-use crate::setup::{Scope, Setup, problems};
+use crate::base::{System, into_message};
+use crate::setup::{Scope, Setup, SetupProblem, problems};
 use crate::trace::{Command, Fields};
 
 /// The client settings that say who a client is, or how it is wired. A run keeps them from its start to its end.
@@ -32,6 +32,30 @@ impl Setting {
     }
 }
 
+/// Why clients cannot be redeployed with the requested settings.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+pub enum RedeploymentError {
+    /// No setting was given.
+    #[error("a redeployment needs at least one setting")]
+    Empty,
+    /// The setting is fixed for the whole run, or belongs to other clients.
+    #[error("a redeployment of the {clients} cannot change {setting}")]
+    NotRedeployable {
+        /// `producers` or `consumers`.
+        clients: &'static str,
+        /// The rejected setting.
+        setting: &'static Setting,
+    },
+    /// A value is invalid, or would have no effect.
+    #[error(transparent)]
+    Setting(#[from] SettingError),
+    /// A value contradicts another setting.
+    #[error(transparent)]
+    Conflict(SetupProblem),
+}
+
+into_message!(RedeploymentError);
+
 /// New settings for the producers of a topic, or for the consumers of a group.
 #[derive(Debug, Clone)]
 pub struct Redeployment {
@@ -44,10 +68,10 @@ impl Redeployment {
     ///
     /// # Errors
     ///
-    /// Returns a message if there is no setting, if one is not for these clients, or if a value is invalid.
-    pub fn new(scope: Scope, values: &[(&'static Setting, &str)]) -> Result<Self, String> {
+    /// Fails if there is no setting, if one is not for these clients, or if a value is invalid.
+    pub fn new(scope: Scope, values: &[(&'static Setting, &str)]) -> Result<Self, RedeploymentError> {
         if values.is_empty() {
-            return Err("a redeployment needs at least one setting".to_owned());
+            return Err(RedeploymentError::Empty);
         }
         let clients = if scope == Scope::Topic {
             "producers"
@@ -56,7 +80,7 @@ impl Redeployment {
         };
         let checked = |&(setting, value): &(&'static Setting, &str)| {
             if !setting.is_redeployable() || setting.scope() != scope {
-                return Err(format!("a redeployment of the {clients} cannot change {setting}"));
+                return Err(RedeploymentError::NotRedeployable { clients, setting });
             }
             Ok((setting, setting.canonical(value)?))
         };
@@ -71,7 +95,7 @@ impl Redeployment {
             let setting = Setting::named(name).map_err(|problem| format!("{name}: {problem}"))?;
             values.push((setting, value.ok_or_else(|| format!("{name} needs a value"))?));
         }
-        Self::new(scope, &values)
+        Ok(Self::new(scope, &values)?)
     }
 
     /// Returns the command that carries out the redeployment.
@@ -98,8 +122,8 @@ impl Redeployment {
     ///
     /// # Errors
     ///
-    /// Returns a message if a value contradicts another setting, or would have no effect.
-    pub fn applied_to(&self, setup: &Setup, index: usize) -> Result<Setup, String> {
+    /// Fails if a value contradicts another setting, or would have no effect.
+    pub fn applied_to(&self, setup: &Setup, index: usize) -> Result<Setup, RedeploymentError> {
         let name = setup.names(self.scope)[index];
         let scoped = self
             .values
@@ -107,13 +131,13 @@ impl Redeployment {
             .map(|(setting, value)| (setting.of(name), value.clone()));
         let scoped: Vec<(ScopedSetting, String)> = scoped.collect();
         let mut next = setup.clone();
-        apply_all(&scoped, &mut next).map_err(|(_, message)| message)?;
+        apply_all(&scoped, &mut next).map_err(|error| error.reason)?;
         scoped.iter().try_for_each(|(setting, _)| setting.check_effect(&next))?;
 
         // Topics and groups that were created during the run need not pass the checks for a scenario.
         let known = problems(setup);
         match problems(&next).into_iter().find(|problem| !known.contains(problem)) {
-            Some(problem) => Err(problem.message),
+            Some(problem) => Err(RedeploymentError::Conflict(problem)),
             None => Ok(next),
         }
     }

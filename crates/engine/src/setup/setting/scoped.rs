@@ -1,6 +1,6 @@
 //! A setting of one topic or one group: `payments/acks`, `billing/max.poll.records`.
 
-use super::{Setting, is_group_name};
+use super::{ApplyError, Setting, SettingError, is_group_name};
 use crate::client::producer::ProducerConfig;
 use crate::setup::decimal::shorten;
 use crate::setup::validate::find_in;
@@ -51,21 +51,20 @@ impl ScopedSetting {
     ///
     /// # Errors
     ///
-    /// Returns a message if there is no such setting, or if it cannot be set for a single topic or group.
-    pub fn named(text: &str) -> Result<Self, String> {
+    /// Fails if there is no such setting, or if it cannot be set for a single topic or group.
+    pub fn named(text: &str) -> Result<Self, SettingError> {
         let Some((of, name)) = text.split_once('/') else {
             return Setting::named(text).map(Self::from);
         };
         let setting = Setting::named(name)?;
         if setting.scope() == Scope::Run || setting.is_name() {
-            return Err(format!("{name} cannot be set for one topic or group"));
+            return Err(SettingError::UnexpectedPrefix { setting: setting.name });
         }
         if !is_group_name(of) {
-            return Err(format!(
-                "\"{}\" is no name of a {}",
-                shorten(of),
-                setting.scope().name()
-            ));
+            return Err(SettingError::InvalidPrefix {
+                prefix: shorten(of),
+                scope: setting.scope(),
+            });
         }
         Ok(Self {
             setting,
@@ -84,8 +83,8 @@ impl ScopedSetting {
     ///
     /// # Errors
     ///
-    /// Returns a message if the setup has no topic or group of that name.
-    pub fn index(&self, setup: &Setup) -> Result<Option<usize>, String> {
+    /// Fails if the setup has no topic or group of that name.
+    pub fn index(&self, setup: &Setup) -> Result<Option<usize>, SettingError> {
         let scope = self.setting.scope();
         let read_by = |name: &str| {
             let group = find_in(setup, Scope::Group, name)
@@ -93,9 +92,12 @@ impl ScopedSetting {
                 .filter(|_| self.setting.was_of_group())?;
             setup.topics_of(group).first().copied()
         };
-        let find = |name: &String| find_in(setup, scope, name).or_else(|message| read_by(name).ok_or(message));
+        let find = |name: &String| find_in(setup, scope, name).or_else(|error| read_by(name).ok_or(error));
         let found = self.of.as_ref().map(find);
-        found.transpose().map_err(|message| format!("{self}: {message}"))
+        found.transpose().map_err(|reason| SettingError::UnknownPrefix {
+            setting: self.clone(),
+            reason,
+        })
     }
 
     /// Sets the value in `setup`.
@@ -103,7 +105,7 @@ impl ScopedSetting {
     /// # Errors
     ///
     /// Returns the errors of [`Setting::apply`] and [`ScopedSetting::index`].
-    pub fn apply(&self, value: &str, setup: &mut Setup) -> Result<(), String> {
+    pub fn apply(&self, value: &str, setup: &mut Setup) -> Result<(), SettingError> {
         self.setting.apply_to(self.index(setup)?, value, setup)
     }
 
@@ -123,7 +125,7 @@ impl ScopedSetting {
     /// # Errors
     ///
     /// Returns the errors of [`Setting::command`].
-    pub fn command(&self, value: &str) -> Result<Command, String> {
+    pub fn command(&self, value: &str) -> Result<Command, SettingError> {
         let command = self.setting.command(value)?;
         Ok(match &self.of {
             Some(name) => command.given_to(name),
@@ -172,14 +174,14 @@ impl ScopedSetting {
 
     /// Sets the value for the whole run. Removes the script's commands that change this setting, and those for topics
     /// and groups that no longer exist afterwards.
-    fn choose(&self, value: &str, setup: &mut Setup) -> Result<(), String> {
+    fn choose(&self, value: &str, setup: &mut Setup) -> Result<(), SettingError> {
         let scope = self.setting.scope();
         if self.of.is_none() && self.targets(setup).is_empty() {
-            let kind = scope.name();
-            let example = setup.default_name(scope);
-            return Err(format!(
-                "each {kind} has its own {self}: write the {kind} in front, as {example}/{self}"
-            ));
+            return Err(SettingError::MissingPrefix {
+                setting: self.setting.name,
+                scope,
+                example: setup.default_name(scope).to_owned(),
+            });
         }
         let has_address = |command: &Command, setup: &Setup| {
             let (name, action) = command.split();
@@ -206,18 +208,17 @@ impl ScopedSetting {
 ///
 /// # Errors
 ///
-/// Returns the index in `settings` of the first one that cannot be set, and the reason.
-pub fn apply_all(settings: &[(ScopedSetting, String)], setup: &mut Setup) -> Result<(), (usize, String)> {
+/// Returns the first setting that cannot be applied.
+pub fn apply_all(settings: &[(ScopedSetting, String)], setup: &mut Setup) -> Result<(), ApplyError> {
+    let failed_at = |index| move |reason| ApplyError { index, reason };
     let mut indexes: Vec<usize> = (0..settings.len()).collect();
     sort_by_key(&mut indexes, |setting_index| settings[*setting_index].0.sort_key());
     for &setting_index in &indexes {
         let (setting, value) = &settings[setting_index];
-        setting
-            .choose(value, setup)
-            .map_err(|message| (setting_index, message))?;
+        setting.choose(value, setup).map_err(failed_at(setting_index))?;
     }
-    super::implied::apply_implied(settings, setup).map_err(|message| (0, message))?;
-    super::default_keys::apply_default_keys(setup).map_err(|message| (0, message))?;
+    super::implied::apply_implied(settings, setup).map_err(failed_at(0))?;
+    super::default_keys::apply_default_keys(setup).map_err(failed_at(0))?;
     for setting_index in indexes {
         let chosen = &settings[setting_index].0;
         for index in chosen.targets(setup) {
@@ -226,7 +227,7 @@ pub fn apply_all(settings: &[(ScopedSetting, String)], setup: &mut Setup) -> Res
                 "enable.idempotence" => keeps_idempotence(&setup.topics[index].producer),
                 _ => Ok(()),
             };
-            done.map_err(|message| (setting_index, message))?;
+            done.map_err(failed_at(setting_index))?;
         }
     }
     Ok(())
@@ -238,7 +239,7 @@ fn leave_other_protocol(
     group: usize,
     settings: &[(ScopedSetting, String)],
     setup: &mut Setup,
-) -> Result<(), String> {
+) -> Result<(), SettingError> {
     let protocol = setup.groups[group].consumer.protocol;
     for setting in Setting::all().filter(|setting| setting.is_refused_with(protocol)) {
         let own = setting
@@ -258,8 +259,8 @@ fn leave_other_protocol(
 /// Checks the settings that an explicit `enable.idempotence` requires. By default Kafka turns idempotence off if they
 /// are missing; if it is set explicitly, the producer does not start
 /// (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`).
-fn keeps_idempotence(producer: &ProducerConfig) -> Result<(), String> {
-    let (wrong, remedy) = if !producer.enable_idempotence {
+fn keeps_idempotence(producer: &ProducerConfig) -> Result<(), SettingError> {
+    let (conflict, remedy) = if !producer.enable_idempotence {
         return Ok(());
     } else if producer.acks != Acks::All {
         (format!("acks={}", producer.acks.as_str()), "set acks to all")
@@ -268,7 +269,5 @@ fn keeps_idempotence(producer: &ProducerConfig) -> Result<(), String> {
     } else {
         return Ok(());
     };
-    Err(format!(
-        "Kafka refuses enable.idempotence=true together with {wrong}: {remedy}, or enable.idempotence to false"
-    ))
+    Err(SettingError::IdempotenceConflict { conflict, remedy })
 }

@@ -134,7 +134,7 @@ mod tests {
                 "org.apache.kafka.clients.consumer.FairAssignor",
             ),
         ] {
-            let message = Setting::named(name).unwrap().canonical(wrong).unwrap_err();
+            let message = Setting::named(name).unwrap().canonical(wrong).unwrap_err().to_string();
             assert!(
                 message.contains(&format!("not {}", &wrong[..4.min(wrong.len())])),
                 "{message}"

@@ -53,14 +53,20 @@ fn both_ends_of_every_range_fit_their_field() {
 #[test]
 fn values_out_of_range_are_reported_with_the_setting() {
     let mut setup = Setup::new(0, "topic");
-    let mut wrong = |name: &str, value| Setting::find(name).unwrap().apply(value, &mut setup).unwrap_err();
+    let mut wrong = |name: &str, value| {
+        Setting::find(name)
+            .unwrap()
+            .apply(value, &mut setup)
+            .unwrap_err()
+            .to_string()
+    };
     assert_eq!(wrong("partitions", "0"), "partitions must be 1 to 128, not 0");
     assert_eq!(wrong("partitions", "-3"), "partitions must be 1 to 128, not -3");
     assert_eq!(wrong("acks", "2"), "acks must be 0, 1 or all, not 2");
     assert_eq!(wrong("rate", ""), "rate must be 0 to 1 000 000, not empty");
     assert_eq!(setup, Setup::new(0, "topic"));
     assert_eq!(
-        Setting::named("partitons").unwrap_err(),
+        Setting::named("partitons").unwrap_err().to_string(),
         "no such setting; did you mean partitions?"
     );
 }
@@ -75,7 +81,8 @@ fn only_live_settings_have_a_command() {
         }
     }
     let wrong = Setting::find("partitions").unwrap().command("8").unwrap_err();
-    assert_eq!(wrong, "partitions cannot be changed during a run");
+    assert_eq!(wrong, SettingError::NotLive { setting: "partitions" });
+    assert_eq!(wrong.to_string(), "partitions cannot be changed during a run");
 }
 
 #[test]
@@ -311,7 +318,7 @@ fn values_of_another_form_are_rejected_with_the_allowed_form() {
         let setting = Setting::find(name).unwrap();
         let refusal = format!("{name} must be {}, not ", setting.kind.allowed());
         for value in values {
-            let message = setting.canonical(value).unwrap_err();
+            let message = setting.canonical(value).unwrap_err().to_string();
             assert!(message.starts_with(&refusal), "{value}: {message}");
         }
     }
@@ -339,7 +346,7 @@ fn other_mistakes_have_specific_messages() {
         ),
         ("own.keys", "a\u{0}b", "has a key with a control character"),
     ] {
-        let message = Setting::find(name).unwrap().canonical(value).unwrap_err();
+        let message = Setting::find(name).unwrap().canonical(value).unwrap_err().to_string();
         assert!(message.starts_with(&format!("{name} {told}")), "{message}");
     }
 }

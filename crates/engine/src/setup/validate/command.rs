@@ -24,7 +24,7 @@ pub fn check_command(command: &Command) -> Result<(), SetupProblem> {
     if let Some(name) = name {
         let shown = decimal::shorten(name);
         if !setting::is_group_name(name) {
-            return wrong(format!("\"{shown}\" is no name of a topic or a group"));
+            return wrong(format!("\"{shown}\" is not a valid topic or group name"));
         }
         if command.fact().scope() == Scope::Run {
             return wrong(format!("this action is not for one topic or group: leave out {shown}/"));
@@ -43,7 +43,7 @@ pub fn check_command(command: &Command) -> Result<(), SetupProblem> {
     if let Some((setting, value)) = Setting::of_command(command) {
         return match setting.canonical(&value) {
             Ok(_) => Ok(()),
-            Err(message) => problem([setting.name], message),
+            Err(error) => problem([setting.name], error.to_string()),
         };
     }
     match command {
@@ -158,7 +158,7 @@ pub fn check_nodes(command: &Command, setup: &Setup) -> Result<(), SetupProblem>
     match topic.map_or(Ok(0), |name| find_in(setup, Scope::Topic, name)) {
         Ok(topic) => super::keying::live(command, setup, topic)?,
         Err(_) if setup.commands.iter().any(|(_, other)| other.created_topic() == topic) => {}
-        Err(message) => return problem(["more.topics", "topic"], message),
+        Err(error) => return problem(["more.topics", "topic"], error.to_string()),
     }
     if let Command::Process {
         node: NodeId::System(system),

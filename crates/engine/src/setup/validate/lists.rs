@@ -2,31 +2,61 @@
 
 use super::{SetupProblem, problem};
 use crate::apps::application::ConsumerRole;
+use crate::base::into_message;
 use crate::server::coordinator::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC};
 use crate::setup::decimal::shorten;
-use crate::setup::{Limits, Scope, Setup, did_you_mean};
+use crate::setup::{Limits, Scope, Setup, nearest, suggestion_suffix};
 use crate::trace::Command;
 
 /// The maximum number of consumers of retry topics and dead-letter topics. Consumer numbers end at 255, and some must
 /// be left for consumers that start later.
 const MAX_SIDE_CONSUMERS: usize = 64;
 
-/// Returns the index of a topic or group in `names`. The error suggests the most similar name.
-pub fn find_named(scope: Scope, name: &str, names: &[&str]) -> Result<usize, String> {
-    names.iter().position(|known| *known == name).ok_or_else(|| {
-        let hint = did_you_mean(name, names.iter().copied());
-        format!("there is no {} {}{hint}", scope.name(), shorten(name))
+/// Why a name does not refer to a topic or a group.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[allow(missing_docs)] // The messages explain the fields.
+pub enum LookupError {
+    /// Nothing has this name.
+    #[error("there is no {} {name}{}", scope.name(), suggestion_suffix(suggestion.as_deref()))]
+    Unknown {
+        scope: Scope,
+        name: String,
+        suggestion: Option<String>,
+    },
+    /// A topic is needed, but the name is a group's.
+    #[error("{0} is a group, but this needs a topic")]
+    IsGroup(String),
+    /// A group is needed, but the name is a topic's.
+    #[error("{0} is a topic, but this needs a group")]
+    IsTopic(String),
+    /// The group is only a placeholder for a topic that no group reads, so it has no settings of its own.
+    #[error("add {0} to more.groups to give it settings")]
+    UndeclaredGroup(String),
+}
+
+into_message!(LookupError);
+
+/// Returns the index of a topic or group in `names`.
+///
+/// # Errors
+///
+/// Returns [`LookupError::Unknown`], with the most similar name.
+pub fn find_named(scope: Scope, name: &str, names: &[&str]) -> Result<usize, LookupError> {
+    let index = names.iter().position(|known| *known == name);
+    index.ok_or_else(|| LookupError::Unknown {
+        scope,
+        name: shorten(name),
+        suggestion: nearest(name, names.iter().copied()).map(str::to_owned),
     })
 }
 
-/// Returns the index of a topic or group in the setup. The error says so if the name is that of a group instead of a
-/// topic, or the reverse.
-pub(crate) fn find_in(setup: &Setup, scope: Scope, name: &str) -> Result<usize, String> {
-    find_named(scope, name, &setup.names(scope)).map_err(|message| match scope {
-        Scope::Topic if setup.find_group(name).is_some() => format!("{name} is a group, but this needs a topic"),
-        Scope::Group if setup.find_topic(name).is_some() => format!("{name} is a topic, but this needs a group"),
-        Scope::Group if is_missing_group(setup, name) => format!("add {name} to more.groups to give it settings"),
-        _ => message,
+/// Returns the index of a topic or group in the setup.
+pub(crate) fn find_in(setup: &Setup, scope: Scope, name: &str) -> Result<usize, LookupError> {
+    find_named(scope, name, &setup.names(scope)).map_err(|unknown| match scope {
+        Scope::Topic if setup.find_group(name).is_some() => LookupError::IsGroup(name.to_owned()),
+        Scope::Group if setup.find_topic(name).is_some() => LookupError::IsTopic(name.to_owned()),
+        Scope::Group if is_missing_group(setup, name) => LookupError::UndeclaredGroup(name.to_owned()),
+        _ => unknown,
     })
 }
 
@@ -188,9 +218,9 @@ pub fn check_group(command: &Command, setup: &Setup) -> Result<(), SetupProblem>
         && !all_groups(setup).contains(&name)
         && !is_missing_group(setup, name)
         && !setup.commands.iter().any(|(_, other)| may_create_group(other, name))
-        && let Err(message) = find_in(setup, Scope::Group, name)
+        && let Err(error) = find_in(setup, Scope::Group, name)
     {
-        return problem(["more.groups", "group.id"], message);
+        return problem(["more.groups", "group.id"], error.to_string());
     }
     Ok(())
 }

@@ -20,7 +20,7 @@ mod zones;
 
 pub use command::{check_command, check_nodes};
 pub(super) use lists::find_in;
-pub use lists::{all_groups, check_group, check_group_count, find_named};
+pub use lists::{LookupError, all_groups, check_group, check_group_count, find_named};
 pub use notes::{notes, notes_with_actions};
 pub use unknown_targets::unknown_targets;
 
@@ -32,10 +32,10 @@ use crate::client::consumer::Protocol;
 use crate::client::producer::ProducerConfig;
 use crate::setup::{Limits, LinkConfig, Scope, Setup, TopicSetup};
 use partitura_format::grouped_ascii;
-use std::fmt;
 
 /// A reason why a setup cannot be played.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("{message}")]
 pub struct SetupProblem {
     /// The settings that contradict each other. The one that is most likely wrong comes first.
     pub settings: Vec<&'static str>,
@@ -44,14 +44,6 @@ pub struct SetupProblem {
     /// The topic or group that has the problem, if the run has several.
     pub of: Option<String>,
 }
-
-impl fmt::Display for SetupProblem {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.message)
-    }
-}
-
-impl std::error::Error for SetupProblem {}
 
 fn problem<const N: usize>(settings: [&'static str; N], message: String) -> Result<(), SetupProblem> {
     Err(SetupProblem {
@@ -121,16 +113,19 @@ pub fn problems(setup: &Setup) -> Vec<SetupProblem> {
         (Scope::Run, |setup, _| links(setup)),
     ];
     let mut problems = out_of_range(setup);
+    let mut reported: Vec<String> = problems.iter().map(|problem| problem.message.clone()).collect();
     for (scope, check) in CHECKS {
         let names = setup.names(*scope);
         for (index, name) in names.iter().enumerate() {
             let Err(mut problem) = check(setup, index) else {
                 continue;
             };
-            // A problem of inherited settings is reported once.
-            if problems.iter().any(|told| told.message.ends_with(&problem.message)) {
+            // Topics or groups that inherit a setting all have the same problem. Report it once.
+            if reported.contains(&problem.message) {
                 continue;
             }
+            reported.push(problem.message.clone());
+
             if names.len() > 1 {
                 problem.message = format!("{} {name}: {}", scope.name(), problem.message);
                 problem.of = Some((*name).to_owned());
@@ -146,8 +141,8 @@ fn out_of_range(setup: &Setup) -> Vec<SetupProblem> {
     let settings = Setting::all().filter(|setting| !matches!(setting.kind, SettingKind::Keys));
     let wrong = settings.filter_map(|setting| {
         let mut each = 0..setup.names(setting.scope()).len();
-        let message = each.find_map(|index| setting.canonical(&setting.read_of(Some(index), setup)).err())?;
-        problem([setting.name], message).err()
+        let error = each.find_map(|index| setting.canonical(&setting.read_of(Some(index), setup)).err())?;
+        problem([setting.name], error.to_string()).err()
     });
     wrong.collect()
 }

@@ -83,7 +83,7 @@ fn settings_with_which_kafka_does_not_start_are_rejected() {
             &mut setup,
         );
         match applied {
-            Err((_, message)) => Some(message),
+            Err(error) => Some(error.to_string()),
             Ok(()) => validate(&setup).err().map(|problem| problem.message),
         }
     };

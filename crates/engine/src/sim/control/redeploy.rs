@@ -101,8 +101,9 @@ impl World {
             return Err(reason);
         }
         Redeployment::from_fields(scope, fields)
-            .and_then(|redeployment| redeployment.applied_to(&self.setup, index))
-            .map_err(|_| "the new settings do not fit the other settings of these clients")
+            .ok()
+            .and_then(|redeployment| redeployment.applied_to(&self.setup, index).ok())
+            .ok_or("the new settings do not fit the other settings of these clients")
     }
 
     fn would_abandon_records(&self, group: usize, next: &Setup) -> bool {

@@ -33,17 +33,39 @@ impl Command {
     }
 }
 
+/// Why the fields of an action do not describe an ACL.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+pub enum ParseAclError {
+    /// The operation is missing or unknown.
+    #[error("an ACL needs an operation, such as operation=Read or operation=Write")]
+    MissingOperation,
+    /// The fields name no resource, or several.
+    #[error("an ACL needs one resource, such as topic=orders or group=billing")]
+    NotOneResource,
+    /// A flag has a value.
+    #[error("{0} takes no value")]
+    UnexpectedValue(String),
+    /// A field that is not a flag has no value.
+    #[error("{0} needs a value")]
+    MissingValue(String),
+    /// ACLs have no such field.
+    #[error("an ACL has the fields operation, topic, group, transactional-id, cluster, prefixed, deny and host")]
+    UnknownField,
+}
+
+crate::base::into_message!(ParseAclError);
+
 impl Fields {
     /// The ACL that the fields describe. `user` is a user's name, or a principal such as `User:alice`.
     ///
     /// # Errors
-    /// A message that names a wrong field, or what is missing.
-    pub fn acl(&self, user: &str) -> Result<Acl, String> {
+    /// Fails if a field is wrong or missing.
+    pub fn acl(&self, user: &str) -> Result<Acl, ParseAclError> {
         let wanted = self.get("operation").unwrap_or_default();
         let operation = AclOperation::ALL
             .into_iter()
             .find(|one| one.name().eq_ignore_ascii_case(wanted));
-        let operation = operation.ok_or("an ACL needs an operation, such as operation=Read or operation=Write")?;
+        let operation = operation.ok_or(ParseAclError::MissingOperation)?;
         let mut acl = Acl::allow(user, operation, ResourceType::Cluster, Acl::CLUSTER);
         if user.contains(':') {
             acl.principal = user.into();
@@ -56,21 +78,18 @@ impl Fields {
                 ("prefixed", None, _) => acl.is_prefixed = true,
                 ("deny", None, _) => acl.is_deny = true,
                 ("cluster", None, _) => resources += 1,
-                ("prefixed" | "deny" | "cluster", ..) => return Err(format!("{field} takes no value")),
+                ("prefixed" | "deny" | "cluster", ..) => return Err(ParseAclError::UnexpectedValue(field.to_owned())),
                 ("host", Some(host), _) => acl.host = host.into(),
                 (_, Some(name), Some(resource_type)) => {
                     (acl.resource_type, acl.name, resources) = (resource_type, name.into(), resources + 1);
                 }
-                ("host", ..) | (.., Some(_)) => return Err(format!("{field} needs a value")),
-                _ => return Err(
-                    "an ACL has the fields operation, topic, group, transactional-id, cluster, prefixed, deny and host"
-                        .to_owned(),
-                ),
+                ("host", ..) | (.., Some(_)) => return Err(ParseAclError::MissingValue(field.to_owned())),
+                _ => return Err(ParseAclError::UnknownField),
             }
         }
         match resources {
             1 => Ok(acl),
-            _ => Err("an ACL needs one resource, such as topic=orders or group=billing".to_owned()),
+            _ => Err(ParseAclError::NotOneResource),
         }
     }
 }
@@ -109,7 +128,11 @@ mod tests {
             ("operation=Read,topic=a,deny=no", "deny takes no value"),
             ("operation=Read,queue=a", "has the fields"),
         ] {
-            let message = Fields::read(fields, "", "").unwrap().acl("alice").unwrap_err();
+            let message = Fields::read(fields, "", "")
+                .unwrap()
+                .acl("alice")
+                .unwrap_err()
+                .to_string();
             assert!(message.contains(word), "{fields}: {message}");
         }
     }

@@ -22,6 +22,7 @@ mod acl;
 mod admin_call;
 mod table;
 
+pub use acl::ParseAclError;
 pub use admin_call::{AdminCall, Fields, Resource};
 pub use table::{Command, CommandFact};
 

@@ -164,7 +164,7 @@ impl<'a> Player<'a> {
     /// The broker with this `node.id`.
     fn broker(&self, id: &Value) -> Result<BrokerId, Needs> {
         let setup = self.program.world.setup();
-        setup.broker_ids.find(id.as_u64().unwrap_or(0) as u32, setup.brokers)
+        Ok(setup.broker_ids.find(id.as_u64().unwrap_or(0) as u32, setup.brokers)?)
     }
 
     /// The process with this `node.id`. A controller that shares its process goes by its broker.

@@ -90,7 +90,8 @@ impl Settings {
             };
             Setting::find(name).ok_or_else(|| Refusal::Unknown(format!("the setting {name}")))?;
             let text = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
-            let setting = ScopedSetting::named(&format!("{in_front}{name}")).map_err(Refusal::Unknown)?;
+            let setting = ScopedSetting::named(&format!("{in_front}{name}"))
+                .map_err(|error| Refusal::Unknown(error.to_string()))?;
             setting.apply(&text, &mut self.0).map_err(|_| Refusal::Invalid)?;
         }
         Ok(())

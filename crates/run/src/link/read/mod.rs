@@ -500,7 +500,7 @@ pub fn command(action: &str, ids: &BrokerIds) -> Result<Command, String> {
         return record(sent, None);
     }
     let Some((partition, sent)) = action.strip_prefix("send-to:").and_then(|rest| rest.split_once(':')) else {
-        return parse_action_for(&decoded(action)?, ids, Limits::MAX_BROKERS);
+        return Ok(parse_action_for(&decoded(action)?, ids, Limits::MAX_BROKERS)?);
     };
     // Keys and texts may contain colons. The usual parser reads the partition number.
     match parse_action(&format!("send-to:{partition}:-"))? {
