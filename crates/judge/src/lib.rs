@@ -68,7 +68,7 @@ impl Design {
     /// Returns a message if the plan's scenario is not a challenge, or if it cannot be simulated.
     pub fn new(plan: &Plan) -> Result<Self, String> {
         let challenge = plan.scenario.challenge.clone();
-        let challenge = challenge.ok_or_else(|| format!("{} is no challenge", plan.scenario.id))?;
+        let challenge = challenge.ok_or_else(|| format!("{} is not a challenge", plan.scenario.id))?;
         let setup = plan.only_settings().setup()?;
         Ok(Self {
             board: Board::new(&setup, Some(&challenge)),

@@ -116,7 +116,7 @@ impl EventPattern {
             return match parse_action_for(text, &known.setup().broker_ids, known.setup().brokers) {
                 Ok(command) => Ok(Self::Action(text.to_owned(), command.split().1.fact())),
                 Err(_) if nearest(name, names()).is_some() || suggest_action(name).is_none() => Err(format!(
-                    "nothing that happens is called \"{}\"{}",
+                    "there is no event \"{}\"{}",
                     partitura_engine::setup::decimal::shorten(name),
                     suggestion_suffix(nearest(name, names()))
                 )),

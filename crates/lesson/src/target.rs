@@ -172,7 +172,7 @@ impl<'a> ReferenceScope<'a> {
         }
         let hint = did_you_mean(key, keys.iter().copied());
         Err(format!(
-            "\"{}\" is none of own.keys and of the events' keys{hint}",
+            "\"{}\" is neither in own.keys nor the key of an event{hint}",
             decimal::shorten(key)
         ))
     }

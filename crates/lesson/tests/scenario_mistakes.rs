@@ -162,7 +162,7 @@ fn every_error_is_reported_with_line_and_column() {
         (
             "[script]",
             "",
-            "16:1: events is no setting: write it below a line [script]",
+            "16:1: events is not a setting: write it below a line [script]",
         ),
         (
             "at = 1\ntitle",
@@ -178,7 +178,7 @@ fn every_error_is_reported_with_line_and_column() {
         (
             "leader of c",
             "leader of d",
-            "29:14: \"d\" is none of own.keys and of the events' keys",
+            "29:14: \"d\" is neither in own.keys nor the key of an event",
         ),
         (
             "leader of c",
@@ -188,7 +188,7 @@ fn every_error_is_reported_with_line_and_column() {
         (
             "\"sent\"",
             "\"snet\"",
-            "30:23: nothing to observe is called \"snet\"; did you mean sent?",
+            "30:23: there is no measure \"snet\"; did you mean sent?",
         ),
         (
             "at_least = 1",
@@ -278,7 +278,7 @@ fn all_errors_of_a_file_are_reported_at_once_without_consequential_errors() {
         "28:13: this code has no closing `",
         "29:30: there is no broker 5: they are 1 to 4",
         "29:42: nothing is called \"keys\"",
-        "31:15: nothing to observe is called \"lagg\"; did you mean lag?",
+        "31:15: there is no measure \"lagg\"; did you mean lag?",
         "32:38: a checkpoint has no field \"atleast\"; did you mean at_least?",
         "33:15: log_end is asked of one partition: with partition, or with a key that goes there",
         "39:21: linger: no such setting; did you mean linger.ms?",

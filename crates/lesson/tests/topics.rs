@@ -388,7 +388,11 @@ fn a_mistake_in_a_table_is_told_once_at_its_line() {
             "write the name in front of the action",
         ),
         ("acks = 1", "brokers = 5", "write it below [settings]"),
-        ("consumers = 2", "linger.ms = 2", "linger.ms is no setting of one group"),
+        (
+            "consumers = 2",
+            "linger.ms = 2",
+            "linger.ms is not a setting of a single group",
+        ),
         ("[\"clicks\"]", "[\"click\"]", "there is no topic click"),
         ("clicks/rate:50", "click/rate:50", "there is no topic click"),
         ("clicks/rate:50", "biling/consumers:1", "there is no group biling"),

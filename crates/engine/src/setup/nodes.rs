@@ -46,7 +46,7 @@ pub(crate) fn parse_node_set(text: &str) -> Result<NodeSet, String> {
         let all = (part == "all").then_some(NodeSet::ALL);
         let Some(nodes) = one.or(all).or_else(whole) else {
             return Err(format!(
-                "\"{}\" is no node: write b3, p1, c2 or ctrl1, or b, p, c, ctrl or all for all of them",
+                "\"{}\" is not a node: write b3, p1, c2 or ctrl1, or b, p, c, ctrl or all for all of them",
                 decimal::shorten(part)
             ));
         };
@@ -88,7 +88,7 @@ mod tests {
         for wrong in [
             "", "b0", "b17", "x1", "b-1", "b01", "user", "b1,,b2", "b1b2", "B1", "ctrl9", "c256", "p999",
         ] {
-            assert!(parse_node_set(wrong).unwrap_err().contains("is no node"), "{wrong}");
+            assert!(parse_node_set(wrong).unwrap_err().contains("is not a node"), "{wrong}");
         }
         assert_eq!(parse_node("b3"), Some(NodeId::Broker(3)));
         assert_eq!((parse_node("b"), parse_node("all")), (None, None));

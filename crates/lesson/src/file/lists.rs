@@ -80,7 +80,7 @@ fn misplaced(setting: &Setting, table: Scope) -> Option<String> {
         Scope::Group => "write it below [[group]] or [settings]",
     };
     Some(format!(
-        "{} is no setting of one {}: {remedy}",
+        "{} is not a setting of a single {}: {remedy}",
         setting.name,
         table.name()
     ))

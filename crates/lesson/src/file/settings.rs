@@ -73,7 +73,7 @@ pub(crate) fn take_misplaced(
             let Some(name) = misplaced_names.next() else {
                 return true;
             };
-            let mistake = || value.name_error(format!("{name} is no setting: write it {home}"));
+            let mistake = || value.name_error(format!("{name} is not a setting: write it {home}"));
             let reported = *reported.get_or_insert_with(|| faults.add(mistake()));
             misplaced.push((name, reported));
             false

@@ -142,7 +142,7 @@ fn change(entry: &asked::EntryData, cx: &Context) -> Result<ForwardedRequest, Ad
         .iter()
         .find(|op| op.key.starts_with("SCRAM") || !keys.insert(&op.key))
     {
-        return invalid(format!("The key {} is no quota, or is there twice.", op.key));
+        return invalid(format!("The key {} is not a quota, or is given twice.", op.key));
     }
     // These quotas are integers in Kafka, although they are doubles on the wire.
     let is_wrong = |op: &asked::OpData| match op.key.as_str() {

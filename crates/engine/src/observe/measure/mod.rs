@@ -17,7 +17,7 @@ use crate::sim::Focus;
 
 /// No measure has the requested name.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("nothing to observe is called \"{name}\"{}", suggestion_suffix(*suggestion))]
+#[error("there is no measure \"{name}\"{}", suggestion_suffix(*suggestion))]
 pub struct UnknownMeasure {
     name: String,
     suggestion: Option<&'static str>,
@@ -248,10 +248,7 @@ mod tests {
     #[test]
     fn an_unknown_name_gets_a_suggestion() {
         let wrong = Measure::named("out_of_oder").unwrap_err().to_string();
-        assert_eq!(
-            wrong,
-            "nothing to observe is called \"out_of_oder\"; did you mean out_of_order?"
-        );
+        assert_eq!(wrong, "there is no measure \"out_of_oder\"; did you mean out_of_order?");
     }
 
     #[test]

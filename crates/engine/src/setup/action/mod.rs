@@ -104,7 +104,7 @@ fn misfit(forms: &[&ActionForm], rest: &str) -> String {
     let first = if min == max { 0 } else { min - 1 };
     let value_count = max - first;
     let found = rest.split(':').count().saturating_sub(first).max(1);
-    format!("it takes {value_count} values with colons between, not {found}")
+    format!("it takes {value_count} colon-separated values, not {found}")
 }
 
 /// Name of the action that a misspelled text most likely stands for.
@@ -137,19 +137,23 @@ fn shown(text: &str) -> String {
     }
 }
 
+fn expected(what: &str, found: &str) -> String {
+    format!("expected {what}, found {}", shown(found))
+}
+
 /// Reads a number: a consumer such as `c1`, milliseconds, or a plain number.
 fn read_number(text: &str, name: &str, action: &str) -> Result<u64, String> {
     let text = text.trim();
     if name == "consumer" {
         return match parse_node(text) {
             Some(NodeId::Consumer(number)) => Ok(number.into()),
-            _ => Err(format!("{} is no consumer", shown(text))),
+            _ => Err(expected("a consumer", text)),
         };
     }
     if name == "producer" {
         return match parse_node(text) {
             Some(NodeId::Producer(number)) => Ok(number.into()),
-            _ => Err(format!("{} is no producer", shown(text))),
+            _ => Err(expected("a producer", text)),
         };
     }
     if name.ends_with("_us") {
@@ -201,12 +205,7 @@ impl Argument for String {
 impl Argument for CallName {
     fn read(text: &str, _: &str, _: &str) -> Result<Self, String> {
         let found = Self::ALL.into_iter().find(|call| call.name() == text);
-        found.ok_or_else(|| {
-            format!(
-                "{} is none of poll, begin, process, send, send-offsets and commit",
-                shown(text)
-            )
-        })
+        found.ok_or_else(|| expected("one of poll, begin, process, send, send-offsets or commit", text))
     }
 
     fn write(&self, _: &str) -> String {
@@ -217,7 +216,7 @@ impl Argument for CallName {
 impl Argument for Region {
     fn read(text: &str, _: &str, _: &str) -> Result<Self, String> {
         let found = Self::ALL.into_iter().find(|region| region.name() == text);
-        found.ok_or_else(|| format!("{} is neither east nor west", shown(text)))
+        found.ok_or_else(|| expected("east or west", text))
     }
 
     fn write(&self, _: &str) -> String {
@@ -228,7 +227,7 @@ impl Argument for Region {
 impl Argument for KafkaVersion {
     fn read(text: &str, _: &str, _: &str) -> Result<Self, String> {
         let found = Self::ALL.into_iter().find(|version| version.name() == text);
-        found.ok_or_else(|| format!("{} is none of 3.9, 4.0 and 4.4", shown(text)))
+        found.ok_or_else(|| expected("one of 3.9, 4.0 or 4.4", text))
     }
 
     fn write(&self, _: &str) -> String {
@@ -251,8 +250,8 @@ impl Argument for NodeId {
             Some(node @ (NodeId::Consumer(_) | NodeId::ShareConsumer(_) | NodeId::System(_))) if !is_machine => {
                 Ok(node)
             }
-            _ if is_machine => Err(format!("{} is no broker or controller", shown(text))),
-            _ => Err(format!("{} is no broker, controller or consumer", shown(text))),
+            _ if is_machine => Err(expected("a broker or controller", text)),
+            _ => Err(expected("a broker, controller or consumer", text)),
         }
     }
 
@@ -269,7 +268,7 @@ impl Argument for BrokerId {
     fn read(text: &str, _: &str, _: &str) -> Result<Self, String> {
         match parse_node(text) {
             Some(NodeId::Broker(n)) => Ok(BrokerId(n)),
-            _ => Err(format!("{} is no broker", shown(text))),
+            _ => Err(expected("a broker", text)),
         }
     }
 

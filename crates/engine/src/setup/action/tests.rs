@@ -221,27 +221,27 @@ fn invalid_actions_are_reported() {
         ("brokers:5", "brokers cannot be changed during a run"),
         (
             "crash",
-            "nothing is no broker, controller or consumer: write it as crash:b3",
+            "expected a broker, controller or consumer, found nothing: write it as crash:b3",
         ),
         (
             "crash:p1",
-            "\"p1\" is no broker, controller or consumer: write it as crash:b3",
+            "expected a broker, controller or consumer, found \"p1\": write it as crash:b3",
         ),
         (
             "lose-disk:c1",
-            "\"c1\" is no broker or controller: write it as lose-disk:b3",
+            "expected a broker or controller, found \"c1\": write it as lose-disk:b3",
         ),
         (
             "stop:b3:now",
-            "\"b3:now\" is no broker, controller or consumer: write it as stop:b3",
+            "expected a broker, controller or consumer, found \"b3:now\": write it as stop:b3",
         ),
         (
             "slow-disk:b3",
-            "it takes 2 values with colons between, not 1: write it as slow-disk:b3:5000",
+            "it takes 2 colon-separated values, not 1: write it as slow-disk:b3:5000",
         ),
         (
             "slow-disk:ctrl1:5",
-            "\"ctrl1\" is no broker: write it as slow-disk:b3:5000",
+            "expected a broker, found \"ctrl1\": write it as slow-disk:b3:5000",
         ),
         (
             "slow-disk:b3:-5",
@@ -249,7 +249,7 @@ fn invalid_actions_are_reported() {
         ),
         (
             "cut:b3:everyone",
-            "\"everyone\" is no node: write b3, p1, c2 or ctrl1, or b, p, c, ctrl or all for all of them: write it as \
+            "\"everyone\" is not a node: write b3, p1, c2 or ctrl1, or b, p, c, ctrl or all for all of them: write it as \
              cut:b1,b2:b3,p",
         ),
         (
@@ -278,9 +278,9 @@ fn invalid_actions_are_reported() {
 #[test]
 fn numbers_out_of_range_are_reported() {
     let wrong = |text: &str| check_command(&parse_action(text).unwrap()).unwrap_err().message;
-    assert_eq!(wrong("crash:b13"), "b13 is none of b1 to b12");
-    assert_eq!(wrong("stop:ctrl6"), "ctrl6 is none of ctrl1 to ctrl5");
-    assert!(message_for("cut:b1:p25").contains("is no node"));
+    assert_eq!(wrong("crash:b13"), "b13 is not in the range b1 to b12");
+    assert_eq!(wrong("stop:ctrl6"), "ctrl6 is not in the range ctrl1 to ctrl5");
+    assert!(message_for("cut:b1:p25").contains("is not a node"));
     assert!(message_for("slow-disk:b1:0").contains("full-disk"));
     assert_eq!(wrong("impair:b:p:10001:0"), "impair must add 0 to 10 000 ms, not 10001");
     assert_eq!(
@@ -297,7 +297,7 @@ fn numbers_out_of_range_are_reported() {
         "send-to must name a partition of 0 to 127, not 128"
     );
     assert_eq!(wrong("reassign:0:1,2,1"), "reassign names a broker twice");
-    assert_eq!(wrong("reassign:0:0"), "b0 is none of b1 to b12");
+    assert_eq!(wrong("reassign:0:0"), "b0 is not in the range b1 to b12");
     assert!(message_for("min.insync.replicas:13").contains("1 to 12"));
 }
 

@@ -30,7 +30,7 @@ pub fn check_command(command: &Command) -> Result<(), SetupProblem> {
             return wrong(format!("this action is not for one topic or group: leave out {shown}/"));
         }
     }
-    no_higher_than(command, "is none of", BrokerIds::PLAIN, |node| match node {
+    no_higher_than(command, "is not in the range", BrokerIds::PLAIN, |node| match node {
         NodeId::User | NodeId::Queue | NodeId::External(_) => 0,
         NodeId::System(_) => u8::MAX,
         NodeId::Worker(_) => WorkQueueConfig::MAX_WORKERS,
@@ -214,11 +214,11 @@ fn check_rack(command: &Command, setup: &Setup) -> Result<(), SetupProblem> {
     problem(["racks"], format!("{action}: {wrong}"))
 }
 
-/// Checks that each node of the command has a number from 1 to `have(node)`. `is_none_of` is the message text between
+/// Checks that each node of the command has a number from 1 to `have(node)`. `predicate` is the message text between
 /// the node and the valid range. If it is empty, the message quotes the command instead.
 fn no_higher_than(
     command: &Command,
-    is_none_of: &str,
+    predicate: &str,
     ids: &BrokerIds,
     have: impl Fn(NodeId) -> u8,
 ) -> Result<(), SetupProblem> {
@@ -233,17 +233,17 @@ fn no_higher_than(
     } else {
         format!("{first} to {last}")
     };
-    let message = if is_none_of.is_empty() && have(node) == 0 {
+    let message = if predicate.is_empty() && have(node) == 0 {
         let action = write_action_for(command, ids).unwrap_or_default();
         format!(
             "{action}: there is no {}, and no other node of its kind",
             ids.node(node)
         )
-    } else if is_none_of.is_empty() {
+    } else if predicate.is_empty() {
         let action = write_action_for(command, ids).unwrap_or_default();
         format!("{action}: there is no {}, only {range}", ids.node(node))
     } else {
-        format!("{node} {is_none_of} {range}")
+        format!("{node} {predicate} {range}")
     };
     match node {
         NodeId::Broker(_) => problem(["brokers"], message),

@@ -285,7 +285,7 @@ fn every_kind_of_problem_is_reported() {
         ),
         (
             "v1;@1=crash:b44",
-            "part 2 \"@1=crash:b44\": \"b44\" is no broker, controller or consumer: write it as crash:b3",
+            "part 2 \"@1=crash:b44\": expected a broker, controller or consumer, found \"b44\": write it as crash:b3",
         ),
         (
             "v1;@1=raet:5",
