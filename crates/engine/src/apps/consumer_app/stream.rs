@@ -114,6 +114,11 @@ impl ConsumerApp {
             let final_counts = store.unwritten.on_window_close(update, stream, ctx.now());
             if stream.restore == Restore::Internal && stream.cache_bytes > 0 {
                 store.unwritten.put(update, key_bytes);
+                if self.is_cache_full() {
+                    // Unlike a commit, an eviction does not search for closed windows (`ThreadCache.maybeEvict`).
+                    let evicted = self.state.stores[store_index].unwritten.take_cached();
+                    self.write_changelog(from, &evicted, ctx);
+                }
             } else {
                 self.write_changelog(from, &[update], ctx);
             }

@@ -1,0 +1,33 @@
+//! The record cache of Kafka Streams, between a state store and its changelog.
+
+use crate::played::play;
+
+/// Returns the length of the changelog shortly before the first commit.
+fn changelog_length(emit: &str, cache_bytes: &str) -> u64 {
+    let settings = [
+        ("own.keys", "anna,ben,cleo,dan"),
+        ("group.id", "counter"),
+        ("consumers", "1"),
+        ("more.topics", "counts"),
+        ("counts/producers", "0"),
+        ("output.topic", "counts"),
+        ("stream.operation", "count"),
+        ("kafka.streams", "true"),
+        ("state.restore", "internal"),
+        ("window.size.ms", "60000"),
+        ("window.emit", emit),
+        ("statestore.cache.max.bytes", cache_bytes),
+    ];
+    let world = play(1, &settings, &[], 20_000);
+    let (topic, _) = world.metadata().topic("counter-store-changelog").unwrap();
+    let (partition, state) = world.metadata().partitions_of(topic).next().unwrap();
+    world.replica_at(state.leader.unwrap(), partition).unwrap().log().end()
+}
+
+#[test]
+fn a_full_cache_writes_to_the_changelog_with_any_emit_strategy() {
+    for emit in ["updates", "suppress", "onWindowClose"] {
+        assert_eq!(changelog_length(emit, "10485760"), 0, "{emit}, with space for all keys");
+        assert!(changelog_length(emit, "100") > 0, "{emit}, with space for one key");
+    }
+}
