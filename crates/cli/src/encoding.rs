@@ -17,6 +17,6 @@ fn about(encoding: KeyEncoding) -> &'static str {
         KeyEncoding::Int => "a whole number in 4 bytes, as IntegerSerializer writes it",
         KeyEncoding::Long => "a whole number in 8 bytes, as LongSerializer writes it",
         KeyEncoding::Uuid => "the 16 bytes of a UUID; Java's UUIDSerializer writes text instead",
-        KeyEncoding::Escaped => r"text with escapes for the bytes that are none: \x00\x2a",
+        KeyEncoding::Escaped => r"text, with escapes for non-text bytes: \x00\x2a",
     }
 }

@@ -30,11 +30,11 @@ Examples:
   partitura size --rate 50000 --record-bytes 1000 --groups 2 --processing-ms 2
   partitura size --rate 5e6 --record-bytes 20 --retention-days 0.5 --whiteboard
 
-A kB is 1000 bytes. Exit status: 0 on success, 2 on invalid input.";
+1 kB is 1000 bytes. Exit status: 0 on success, 2 on invalid input.";
 
 const JSON: &str = "
 
-The object of --json:
+Fields in the --json output:
   inputs                          the value of each option, with - replaced by _ in its name
   verdict                         the opening sentences of the text output
   brokers, partitions, consumers  the result; the consumer count is per group
@@ -46,7 +46,7 @@ The object of --json:
   dollars_per_month               disk cost
   formulas                        each step: name, value, words, numbers
   whiteboard                      each step: write, say
-  play                            summary, and a link for the page or partitura run; link is null if no run fits";
+  play                            summary, and a link for the page or partitura run (null if it cannot be simulated)";
 
 /// The inputs of the sizing calculator as command-line options, one for each `SizingInput`.
 #[derive(Debug)]

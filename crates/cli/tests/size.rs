@@ -64,7 +64,7 @@ fn json_has_the_result_and_help_describes_each_field() {
     let help = printed("size --help");
     let counts = ["brokers", "partitions", "consumers", "brokers_set_by", "stored_bytes"].map(|name| &result[name]);
     assert_eq!(json!(counts), json!([20, 200, 200, "disk space", 90.72e12]));
-    let (_, described) = help.split_once("The object of --json").unwrap();
+    let (_, described) = help.split_once("Fields in the --json output").unwrap();
     for name in result.as_object().unwrap().keys() {
         assert!(described.contains(name), "{name}");
     }

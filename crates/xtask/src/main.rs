@@ -42,7 +42,7 @@ Development tasks. Each one installs the tools it needs.
 
 cargo xtask serve [--port N] [--release] [--open]
                      build the app, serve it, and reload the page on every change; options go to `trunk serve`
-cargo xtask build    the production build in dist/, with the offline copy and the single file; prints its size
+cargo xtask build    the production build in dist/, with the offline copy and the single HTML file; prints its size
 cargo xtask install [OPTION…]
                      build the `partitura` binary with the page embedded; options go to `cargo install`
 cargo xtask release [page | program | checksums]
@@ -61,7 +61,7 @@ cargo xtask test browsers
 cargo xtask test clients [NAME…]
                      `partitura serve` with Java, Kafka's tools, librdkafka, Go and Spring
 cargo xtask test suites [--all] [NAME…]
-                     `partitura serve` under the test suites of franz-go, sarama and kafka-go, alongside real Kafka
+                     the test suites of franz-go, sarama and kafka-go, against `partitura serve` and real Kafka
 cargo xtask test kafka [--record] [--reuse] [LESSON | FILE | LINK]…
                      play scenarios on real Kafka and in the engine, and compare them; --record saves the results for
                      the tests, and --reuse re-evaluates the last real run

@@ -27,7 +27,7 @@ impl InputSection {
     pub fn title(self) -> &'static str {
         match self {
             Self::Load => "Load",
-            Self::Margins => "Room and price",
+            Self::Margins => "Headroom and cost",
             Self::Broker => "One broker",
             Self::Partition => "One partition, one consumer",
         }
@@ -110,19 +110,19 @@ inputs! {
     groups: Load, "Consumer groups", whole(1.0, 1000.0) = 1.0, "";
     processing_ms: Load, "Time per record, ms", decimal(0.0, 3.6e6) = 0.0, "";
 
-    peak: Margins, "Peak ÷ average", decimal(1.0, 1000.0) = 2.0, "50 % average use, as at", GOOGLE;
-    compression: Margins, "Compression ratio", decimal(1.0, 100.0) = 1.0, "1 is none. 4 leaves a quarter.";
-    free_disk_percent: Margins, "Free disk space, %", decimal(0.0, 90.0) = 40.0, "The first alert of", MSK_ALERTS;
+    peak: Margins, "Peak ÷ average", decimal(1.0, 1000.0) = 2.0, "Assumes 50 % utilisation, like", GOOGLE;
+    compression: Margins, "Compression ratio", decimal(1.0, 100.0) = 1.0, "1 is uncompressed; 4 is a quarter of the size.";
+    free_disk_percent: Margins, "Free disk space, %", decimal(0.0, 90.0) = 40.0, "The first disk alert in", MSK_ALERTS;
     local_days: Margins, "Days on disk, if tiered", decimal(0.0, 3650.0) = 1.0, "A guess for local.retention.ms.";
-    price_per_gb: Margins, "$ per GB and month", decimal(0.0, 10.0) = 0.08, "A gp3 disk of", EBS;
+    price_per_gb: Margins, "$ per GB-month", decimal(0.0, 10.0) = 0.08, "A gp3 volume on", EBS;
 
     vcpus: Broker, "vCPUs", whole(1.0, 1024.0) = 16.0, "A guess.";
-    vcpu_mb_per_s: Broker, "MB/s per vCPU", decimal(0.1, 1e4) = 20.0, "The estimate of", GOOGLE;
+    vcpu_mb_per_s: Broker, "MB/s per vCPU", decimal(0.1, 1e4) = 20.0, "An estimate from", GOOGLE;
     broker_rate: Broker, "Record limit, per s", whole(1000.0, 1e9) = 500_000.0, "A guess. Measure yours.";
     network_mb_per_s: Broker, "Network, MB/s", decimal(1.0, 1e6) = 1250.0, "A guess: 10 Gbit/s.";
     disk_mb_per_s: Broker, "Disk speed, MB/s", decimal(10.0, 1e6) = 250.0, "A guess. Measure yours.";
     disk_tb: Broker, "Disk space, TB", decimal(0.01, 1e4) = 8.0, "A guess.";
-    partition_limit: Broker, "Partition limit", whole(100.0, 1e6) = 4000.0, "Large brokers in", MSK_PARTITIONS;
+    partition_limit: Broker, "Partition limit", whole(100.0, 1e6) = 4000.0, "The limit for large brokers in", MSK_PARTITIONS;
 
     partition_mb_per_s: Partition, "MB/s per partition", decimal(0.1, 1e4) = 10.0, "“10s of MB/sec”, says", RAO;
     consumer_mb_per_s: Partition, "MB/s per consumer", decimal(0.1, 1e6) = 125.0, "A guess: 1 Gbit/s.";

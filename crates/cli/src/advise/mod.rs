@@ -40,10 +40,10 @@ pub(crate) struct Args {
     /// Also answer the "What if" questions for this topic
     #[arg(long, value_name = "TOPIC", conflicts_with = "json")]
     what_if: Option<String>,
-    /// Consumer group to simulate fixes and "What if" for [default: the one with the largest lag]
+    /// Consumer group to use when simulating fixes and "What if" [default: the one with the largest lag]
     #[arg(long, value_name = "NAME")]
     group: Option<String>,
-    /// Print a Compose file with the brokers and this topic instead of the report
+    /// Instead of the report, print a Compose file for the brokers and this topic
     #[arg(long, value_name = "TOPIC", conflicts_with_all = ["json", "what_if"])]
     compose: Option<String>,
 }

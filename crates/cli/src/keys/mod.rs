@@ -66,7 +66,7 @@ Weights use the file's units; share_permille is a share of the total key weight,
   rows_without_key      records without a key; excluded from all computed shares
   records_per_second    based on the file's timestamps; null if it has none (rows_per_s: the same as an integer)
   partitions            the partition count used in the calculation
-  now                   each partition's share: from the file if it lists partitions, otherwise the same as computed
+  now                   each partition's share: from the file if it lists partitions, otherwise a copy of the computed field
   in_file               sentences describing the partitions in the file; empty if it has none
   large_key             a note on a key whose share of bytes far exceeds its share of records; otherwise null
   keys_in_several       how many keys appear in more than one partition in the file
@@ -81,7 +81,7 @@ Weights use the file's units; share_permille is a share of the total key weight,
   placed                the same result as a sentence, with an explanation if no partitioner matches
   sample_warning        why the file may not be representative of the topic, and a command to take an unbiased sample;
                         otherwise null
-  ask                   a question if the file has two similarly likely interpretations; otherwise null
+  ask                   a question if the file has two equally plausible interpretations; otherwise null
   assumed, alternative  assumptions about the file, and the arguments that select the other interpretation;
                         null if nothing was assumed
   format, pattern, has_header, charset, key_field, key_encoding, weight_field, timestamp_field, partition_field

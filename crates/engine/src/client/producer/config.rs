@@ -25,7 +25,7 @@ config! {
         /// writes take longer. With 0 or 1, acknowledged records can be lost.
         #[setting(610, acks, Producers, Choice(&["0", "1", "all"]))]
         pub acks: Acks = Acks::All,
-        /// How long a batch waits for more records. Longer means larger batches and fewer requests, but later records.
+        /// How long a batch waits for more records. Longer means larger batches and fewer requests, but more latency.
         // 5 ms since Kafka 4.0 (KIP-1030).
         #[setting(620, linger.ms, Producers, millis(0, HOUR_MS))]
         pub linger_us: Micros = 5_000,
