@@ -319,7 +319,7 @@ impl FlowScene {
         };
         let lane = &self.lanes[lane_index];
 
-        // The route is a line, without the width of a band, because no records are sent along it.
+        // The route has no throughput, so it is a line without width.
         let points = match self.typed_band(typed) {
             Some(band_index) => self.bands[band_index].points,
             None => {
