@@ -6,6 +6,7 @@ mod cli;
 mod import;
 mod keys;
 mod links;
+mod program;
 mod report;
 mod retries;
 mod share_cases;

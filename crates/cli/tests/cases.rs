@@ -1,16 +1,13 @@
 //! Incidents from public reports, rebuilt in `cases/`. Each file states its expected outcome at the top.
 
+use crate::program::{program, status_and_text};
 use serde_json::Value;
 use std::path::Path;
-use std::process::Command;
 
 /// Runs a command on a case. Returns the exit status, and all that the command has printed.
 pub(crate) fn partitura(command: &str, case: &str, arguments: &[&str]) -> (i32, String) {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/cases").join(case);
-    let mut program = Command::new(env!("CARGO_BIN_EXE_partitura"));
-    let output = program.arg(command).arg(path).args(arguments).output().unwrap();
-    let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
-    (output.status.code().unwrap(), text)
+    status_and_text(&program().arg(command).arg(path).args(arguments).output().unwrap())
 }
 
 pub(crate) fn run(case: &str, arguments: &[&str]) -> Value {

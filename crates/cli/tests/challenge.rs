@@ -1,9 +1,10 @@
 //! `partitura challenge ID DESIGN`.
 
+use crate::program::program;
 use partitura_run::link::{Link, Origin};
 use serde_json::{Value, json};
 use std::path::Path;
-use std::process::{Command, Output};
+use std::process::Output;
 use std::rc::Rc;
 
 const ORDERS: &str = include_str!("../../../challenges/orders.toml");
@@ -18,7 +19,7 @@ const DESIGN: &str = "service.writes=outbox;partitions=2;replication.factor=3;or
 
 /// Plays one seed, which is enough for the command line.
 fn challenge(arguments: &[&str]) -> Output {
-    Command::new(env!("CARGO_BIN_EXE_partitura"))
+    program()
         .arg("challenge")
         .args(arguments)
         .args(["--seeds", "7..8"])

@@ -1,40 +1,12 @@
 //! Runs the command as a user does, and checks its output and exit status.
 
+use crate::program::{Temporary, partitura, program, stderr, stdout, with_input};
 use serde_json::Value;
 use std::fs;
 use std::io::Write as _;
-use std::path::PathBuf;
-use std::process::{Command, Output, Stdio};
+use std::process::Stdio;
 
 const WORLD_CUP: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../scenarios/world-cup.toml");
-
-fn partitura(arguments: &[&str]) -> Output {
-    Command::new(env!("CARGO_BIN_EXE_partitura"))
-        .args(arguments)
-        .output()
-        .unwrap()
-}
-
-fn with_input(arguments: &[&str], input: &[u8]) -> Output {
-    let mut child = Command::new(env!("CARGO_BIN_EXE_partitura"))
-        .args(arguments)
-        .stdin(Stdio::piped())
-        .stdout(Stdio::piped())
-        .stderr(Stdio::piped())
-        .spawn()
-        .unwrap();
-    // The command may end before it has read all input.
-    let _ = child.stdin.take().unwrap().write_all(input);
-    child.wait_with_output().unwrap()
-}
-
-fn stdout(output: &Output) -> &str {
-    std::str::from_utf8(&output.stdout).unwrap()
-}
-
-fn stderr(output: &Output) -> &str {
-    std::str::from_utf8(&output.stderr).unwrap()
-}
 
 /// Checks that the command ends with status 2 and without output. Returns its error message.
 fn refused(arguments: &[&str]) -> String {
@@ -42,27 +14,6 @@ fn refused(arguments: &[&str]) -> String {
     assert_eq!(output.status.code(), Some(2), "{arguments:?}: {}", stderr(&output));
     assert_eq!(stdout(&output), "", "{arguments:?}");
     stderr(&output).to_owned()
-}
-
-/// A temporary file for one test.
-struct Temporary(PathBuf);
-
-impl Temporary {
-    fn new(name: &str, content: &[u8]) -> Self {
-        let path = std::env::temp_dir().join(format!("partitura-{}-{name}", std::process::id()));
-        fs::write(&path, content).unwrap();
-        Self(path)
-    }
-
-    fn path(&self) -> &str {
-        self.0.to_str().unwrap()
-    }
-}
-
-impl Drop for Temporary {
-    fn drop(&mut self) {
-        let _ = fs::remove_file(&self.0);
-    }
 }
 
 #[test]
@@ -344,7 +295,7 @@ fn the_trace_has_each_event_once() {
     let out = Temporary::new("trace.jsonl", b"");
     let output = partitura(&["run", WORLD_CUP, "--until", "3s", "--trace", out.path(), "--json"]);
     let summary: Value = serde_json::from_slice(&output.stdout).unwrap();
-    let text = fs::read_to_string(&out.0).unwrap();
+    let text = fs::read_to_string(out.path()).unwrap();
     for (line, id) in text.lines().zip(1..) {
         let event: Value = serde_json::from_str(line).unwrap();
         assert_eq!(event["id"], id);
@@ -382,7 +333,7 @@ fn a_mistake_in_a_file_is_reported_with_line_and_column() {
         .unwrap()
         .replace("\npartitions = 4", "\npartitions = 0");
     let line = wrong.lines().position(|line| line == "partitions = 0").unwrap() + 1;
-    let file = Temporary::new("wrong.toml", wrong.as_bytes());
+    let file = Temporary::new("wrong.toml", wrong);
     let message = format!("{}:{line}:14: partitions must be 1 to 128, not 0\n", file.path());
     assert_eq!(refused(&["check", file.path()]), format!("partitura: {message}"));
     assert_eq!(refused(&["run", file.path()]), format!("partitura: {message}"));
@@ -398,7 +349,7 @@ fn all_mistakes_in_all_files_are_listed() {
     let wrong = text
         .replace("\npartitions = 4", "\npartitions = 0")
         .replace("\nacks = \"all\"", "\nacks = \"most\"");
-    let first = Temporary::new("first.toml", wrong.as_bytes());
+    let first = Temporary::new("first.toml", wrong);
     let second = Temporary::new("second.toml", b"format = 1\n");
     let output = partitura(&["check", first.path(), second.path()]);
     assert_eq!(output.status.code(), Some(2));
@@ -623,7 +574,7 @@ fn hash_refuses_bad_input_with_status_2() {
 fn a_key_that_is_not_text_is_refused() {
     use std::ffi::OsStr;
     use std::os::unix::ffi::OsStrExt as _;
-    let mut command = Command::new(env!("CARGO_BIN_EXE_partitura"));
+    let mut command = program();
     let output = command
         .args(["hash", "--partitions", "4"])
         .arg(OsStr::from_bytes(b"b\xffd"))
@@ -635,7 +586,7 @@ fn a_key_that_is_not_text_is_refused() {
 
 #[test]
 fn a_closed_output_is_not_an_error() {
-    let mut child = Command::new(env!("CARGO_BIN_EXE_partitura"))
+    let mut child = program()
         .args(["hash", "--partitions", "4", "-"])
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
@@ -655,7 +606,7 @@ fn keys_reports_shares_moves_and_salting() {
         text.push_str(&format!("ad-{ad},1\n"));
     }
     text.push_str("celebrity,60\n");
-    let file = Temporary::new("clicks.csv", text.as_bytes());
+    let file = Temporary::new("clicks.csv", text);
     let output = partitura(&[
         "keys",
         file.path(),
@@ -811,8 +762,7 @@ fn the_name_of_a_built_in_lesson_works_in_any_folder() {
         &["steps", "retention"],
         &["picture", "retention"],
     ] {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_partitura"));
-        let output = command
+        let output = program()
             .args(arguments)
             .current_dir(std::env::temp_dir())
             .output()
@@ -843,7 +793,7 @@ fn picture_writes_a_whole_svg_in_each_theme_and_at_each_size() {
 fn picture_refuses_a_table_a_missing_step_and_a_wrong_size() {
     let lesson = include_str!("../../../scenarios/queue-or-stream.toml");
     let lesson = lesson.replace(r#"view = "other-brokers""#, r#"view = "queue""#);
-    let lesson = Temporary::new("table.toml", lesson.as_bytes());
+    let lesson = Temporary::new("table.toml", lesson);
     assert!(refused(&["picture", lesson.path()]).contains("its view, Queue, is a table"));
     assert!(refused(&["picture", "retention", "--step", "9"]).contains("its steps are 1 to 4"));
     assert!(refused(&["picture", "retention", "--size", "big"]).contains("390x320"));

@@ -1,26 +1,13 @@
 //! `partitura import`: its output and its exit status.
 
-use std::io::Write;
-use std::process::{Command, Stdio};
+use crate::program::{status_and_text, with_input};
 
 const HEALTHY: &str = "Topic: t PartitionCount: 1 ReplicationFactor: 2 Configs:\n\
                        Topic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2\n";
 const BROKER_DOWN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../import/tests/outputs/broker-down.txt");
 
-/// Returns the exit status, and the output followed by the errors.
 fn import(arguments: &[&str], input: &str) -> (i32, String) {
-    let mut child = Command::new(env!("CARGO_BIN_EXE_partitura"))
-        .arg("import")
-        .args(arguments)
-        .stdin(Stdio::piped())
-        .stdout(Stdio::piped())
-        .stderr(Stdio::piped())
-        .spawn()
-        .unwrap();
-    child.stdin.take().unwrap().write_all(input.as_bytes()).unwrap();
-    let output = child.wait_with_output().unwrap();
-    let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
-    (output.status.code().unwrap(), text)
+    status_and_text(&with_input(&[&["import"], arguments].concat(), input.as_bytes()))
 }
 
 #[test]

@@ -1,8 +1,9 @@
 //! `partitura keys` on the output files of many tools, compared with the expected results.
 
+use crate::program::{Temporary, program};
 use serde_json::Value;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Output};
+use std::process::Output;
 
 fn file(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR"))
@@ -11,21 +12,13 @@ fn file(name: &str) -> PathBuf {
 }
 
 fn keys(file: &Path, arguments: &[&str]) -> Output {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_partitura"));
-    command.arg("keys").arg(file).args(arguments).output().unwrap()
+    program().arg("keys").arg(file).args(arguments).output().unwrap()
 }
 
 fn report(file: &Path, arguments: &[&str]) -> Value {
     let output = keys(file, &[&["--json"], arguments].concat());
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     serde_json::from_slice(&output.stdout).unwrap()
-}
-
-/// Writes a file to the directory for temporary files.
-fn temporary(name: &str, text: &str) -> PathBuf {
-    let path = std::env::temp_dir().join(format!("partitura-{}-{name}", std::process::id()));
-    std::fs::write(&path, text).unwrap();
-    path
 }
 
 #[test]
@@ -80,7 +73,7 @@ fn the_suggested_arguments_answer_the_question() {
 #[test]
 fn keys_that_are_not_text_are_hashed_as_bytes() {
     // The partitions that Java's producer chose for the number 42 among 6: 4 as text, 0 in 4 bytes, 4 in 8 bytes.
-    let numbers = temporary("numbers.txt", "42\n42\nx\n");
+    let numbers = Temporary::new("numbers.txt", "42\n42\nx\n");
     for (encoding, partition, bad) in [("text", 4, 0), ("int", 0, 1), ("long", 4, 1)] {
         let report = report(&numbers, &["--as", encoding, "--partitions", "6"]);
         assert_eq!(
@@ -95,13 +88,11 @@ fn keys_that_are_not_text_are_hashed_as_bytes() {
         "has a key that is not a whole number of 4 bytes"
     );
     assert_eq!(int["bad_shown"][0]["line"], 3);
-    std::fs::remove_file(numbers).unwrap();
 
-    let avro = temporary("avro.txt", "000000002a0c636172742d31\n000000002a0c636172742d32\n");
+    let avro = Temporary::new("avro.txt", "000000002a0c636172742d31\n000000002a0c636172742d32\n");
     let report = report(&avro, &["--as", "hex"]);
     assert_eq!(report["schema_ids"], serde_json::json!([42]));
     assert!(report["schema"].as_str().unwrap().contains("another partition"));
-    std::fs::remove_file(avro).unwrap();
 }
 
 #[test]
@@ -120,7 +111,7 @@ fn the_default_number_of_partitions_comes_from_the_file() {
 
 #[test]
 fn a_pattern_can_be_an_argument() {
-    let text = temporary("pattern.txt", "4/cart-1/x\n3/cart-2/y\n");
+    let text = Temporary::new("pattern.txt", "4/cart-1/x\n3/cart-2/y\n");
     let report = report(&text, &["--format", "%p/%k/%s"]);
     assert_eq!(
         (&report["keys"], &report["pattern"], &report["top"][0]["key"]),
@@ -129,7 +120,6 @@ fn a_pattern_can_be_an_argument() {
     let refused = keys(&text, &["--format", "%q"]);
     assert_eq!(refused.status.code(), Some(2));
     assert!(String::from_utf8_lossy(&refused.stderr).contains("%q is not a field"));
-    std::fs::remove_file(text).unwrap();
 }
 
 #[test]
@@ -147,7 +137,7 @@ fn report_of_records(name: &str, records: impl Iterator<Item = (u32, String)>) -
     let text: String = records
         .map(|(partition, key)| format!("Partition:{partition}\t{key}\tv\n"))
         .collect();
-    let path = temporary(name, &text);
+    let path = Temporary::new(name, text);
     let arguments = ["--partitions", "12"];
     (
         report(&path, &arguments),
@@ -214,7 +204,10 @@ fn keys_in_several_partitions_are_named() {
 #[test]
 fn protobuf_keys_are_refused_with_the_way_out() {
     let record = |index| format!("Partition:{index}\t\0\0\0\0-\0\n\x06user-{index}\tv\n");
-    let output = keys(&temporary("protobuf", &(1..10).map(record).collect::<String>()), &[]);
+    let output = keys(
+        &Temporary::new("protobuf", (1..10).map(record).collect::<String>()),
+        &[],
+    );
     assert_eq!(output.status.code(), Some(2));
     assert!(String::from_utf8_lossy(&output.stderr).contains("BytesDeserializer"));
 }
@@ -250,7 +243,7 @@ fn records_with_blank_lines_need_their_format() {
 
 #[test]
 fn the_option_in_a_refusal_confirms_unusual_keys() {
-    let dump = temporary("labels", &"Key: a\nKey: b\n".repeat(5));
+    let dump = Temporary::new("labels", "Key: a\nKey: b\n".repeat(5));
     assert!(refusal(&dump).contains("add --key 1."));
     assert_eq!(report(&dump, &["--key", "1"])["top"][0]["key"], "Key: a");
 }
@@ -279,7 +272,7 @@ fn large_records_show_as_skew_in_bytes() {
 
 #[test]
 fn counted_pairs_of_partition_and_key_are_not_keys() {
-    let dump = temporary(
+    let dump = Temporary::new(
         "pairs",
         "    477 8 anna\n    225 15 anna\n     20 8 ben\n     18 2 cleo\n",
     );
@@ -310,7 +303,7 @@ fn a_part_of_a_key_is_refused_because_its_partitions_differ() {
             index % 5
         )
     };
-    let dump = temporary("names", &(0..40).map(record).collect::<String>());
+    let dump = Temporary::new("names", (0..40).map(record).collect::<String>());
     assert!(refusal(&dump).contains("unclear which part"));
 }
 
@@ -318,7 +311,7 @@ fn a_part_of_a_key_is_refused_because_its_partitions_differ() {
 fn compound_keys_are_not_columns() {
     for (name, value) in [("list", ""), ("colon", ":{\"n\":1}"), ("tab", "\tpaid")] {
         let record = |index: usize| format!("{}:us:{}{value}\n", ["acme", "initech"][index % 2], 1000 + index % 10);
-        let dump = temporary(name, &(0..40).map(record).collect::<String>());
+        let dump = Temporary::new(name, (0..40).map(record).collect::<String>());
         assert_eq!(report(&dump, &[])["top"][0]["key"], "acme:us:1000", "{name}");
     }
 }
@@ -334,6 +327,6 @@ fn headers_are_not_taken_for_keys_after_grep_has_numbered_the_lines() {
                 headers[index % 2]
             )
         };
-        refusal(&temporary("grep", &(0..40).map(record).collect::<String>()));
+        refusal(&Temporary::new("grep", (0..40).map(record).collect::<String>()));
     }
 }

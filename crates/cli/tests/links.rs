@@ -1,14 +1,11 @@
 //! `partitura run LINK`.
 
+use crate::program::program;
 use serde_json::{Value, json};
-use std::process::{Command, Output};
+use std::process::Output;
 
 fn run(arguments: &[&str]) -> Output {
-    Command::new(env!("CARGO_BIN_EXE_partitura"))
-        .arg("run")
-        .args(arguments)
-        .output()
-        .unwrap()
+    program().arg("run").args(arguments).output().unwrap()
 }
 
 fn summary(arguments: &[&str]) -> Value {
@@ -117,7 +114,7 @@ fn a_link_is_exported_into_a_folder_and_replaces_no_file_unasked() {
     let folder = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("exported-link");
     let _ = std::fs::remove_dir_all(&folder);
     let export = |more: &[&str]| {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_partitura"));
+        let mut command = program();
         command.args(["export", "v1;scenario=empty-cluster;@3=add-partitions:5", "--to"]);
         command.arg(&folder).args(more).output().unwrap().status.code()
     };

@@ -1,12 +1,11 @@
 //! The report of `partitura run` names all that was lost or has died, and nothing else.
 
-use std::process::Command;
+use crate::program::program;
 
 /// The report of a file in the repository, with single spaces between its words.
 fn report(file: &str, options: &[&str]) -> String {
     let file = format!("{}/../../{file}.toml", env!("CARGO_MANIFEST_DIR"));
-    let mut command = Command::new(env!("CARGO_BIN_EXE_partitura"));
-    let output = command.args(["run", &file]).args(options).output().unwrap();
+    let output = program().args(["run", &file]).args(options).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let text = String::from_utf8(output.stdout).unwrap();
     text.split_whitespace().collect::<Vec<_>>().join(" ")

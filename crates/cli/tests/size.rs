@@ -1,18 +1,16 @@
 //! `partitura size`.
 
+use crate::program::program;
 use partitura_format::THIN_SPACE;
 use partitura_sizing::{ClusterSize, SizingInput, SizingInputs};
 use serde_json::{Value, json};
-use std::process::{Command, Output};
+use std::process::Output;
 
 /// The example of `docs/handbook/sizing.md`.
 const EXAMPLE: &str = "size --rate 50000 --groups 2 --processing-ms 2";
 
 fn partitura(line: &str) -> Output {
-    Command::new(env!("CARGO_BIN_EXE_partitura"))
-        .args(line.split(' '))
-        .output()
-        .unwrap()
+    program().args(line.split(' ')).output().unwrap()
 }
 
 fn printed(line: &str) -> String {
