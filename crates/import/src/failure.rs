@@ -93,7 +93,7 @@ impl BrokerFailure {
     /// Describes the failure, with the worst effect first.
     pub fn statements(&self) -> Vec<Statement> {
         if self.is_down {
-            let text = "None of its replicas is in sync, so it is assumed to be down already.";
+            let text = "The output has no in-sync replica on it, so it is assumed to be down already.";
             return vec![Statement::new(Severity::Warning, text)];
         }
         let unclean = "an unclean leader, and can lose acknowledged records.";
