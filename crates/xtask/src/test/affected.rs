@@ -15,12 +15,15 @@ use std::path::Path;
 /// The folder with a module for each view.
 const VIEWS: &str = "crates/scene/src/views/";
 
+/// The package that reads and plays the lessons.
+const LESSON: &str = "partitura-lesson";
+
 /// The packages whose tests read the docs or the examples.
 const READERS_OF_DOCS: [&str; 7] = [
     "partitura-sizing",
     "partitura-cli",
     "partitura-engine-tests",
-    "partitura-lesson",
+    LESSON,
     "partitura-handbook",
     "partitura-scene",
     "partitura-serve",
@@ -53,6 +56,8 @@ pub(super) struct Affected<'w> {
     patterns: BTreeSet<String>,
     build: PageBuild,
     has_clients: bool,
+    /// Whether a lesson has changed. Only the sweeps check the promises of every lesson.
+    has_lesson: bool,
 }
 
 impl<'w> Affected<'w> {
@@ -65,6 +70,7 @@ impl<'w> Affected<'w> {
             patterns: BTreeSet::new(),
             build: PageBuild::Development,
             has_clients: false,
+            has_lesson: false,
         })
     }
 
@@ -95,11 +101,12 @@ impl<'w> Affected<'w> {
             }
             self.add_view(&view);
         } else if let Some(lesson) = lesson_of(path) {
-            self.add_with_dependents("partitura-lesson");
+            self.add_with_dependents(LESSON);
+            self.has_lesson = true;
             self.patterns.insert(tag_pattern(&format!("@lesson-{lesson}")));
             self.add_specs_with(&[lesson]);
         } else if is_in(&["scenarios/", "challenges/"]) {
-            self.add_crate("partitura-lesson");
+            self.add_crate(LESSON);
         } else if path == "static/css/theme.css" {
             self.add_crate("partitura-draw");
         } else if path == "index.html" {
@@ -167,6 +174,10 @@ impl<'w> Affected<'w> {
     pub(super) fn into_selection(self) -> Selection {
         let mut native = NativeTests::all(self.workspace).without_sweeps();
         native.packages.retain(|package| self.packages.contains(&package.name));
+        if self.has_lesson {
+            let lesson = native.packages.iter().filter(|package| package.name == LESSON);
+            native.with_sweeps = lesson.cloned().collect();
+        }
         let browser = BrowserTests {
             build: self.build,
             pattern: Some(Vec::from_iter(self.patterns.iter().map(String::as_str)).join("|")),
@@ -176,9 +187,9 @@ impl<'w> Affected<'w> {
         Selection {
             native: Some(native),
             browser: (!self.patterns.is_empty()).then_some(browser),
-            other_browsers: false,
             clients: self.has_clients.then(Vec::new),
             left_out: Some(left_out.to_owned()),
+            ..Selection::default()
         }
     }
 }
@@ -208,13 +219,17 @@ mod tests {
     use super::*;
     use crate::run::enter_project;
 
-    /// Returns the packages, and the pattern for the browser, that a changed file selects.
-    fn selected(path: &str) -> (Vec<String>, Option<BrowserTests>) {
+    fn selection(path: &str) -> Selection {
         enter_project().unwrap();
         let workspace = Workspace::read().unwrap();
         let mut affected = Affected::new(&workspace).unwrap();
         affected.add(path);
-        let selection = affected.into_selection();
+        affected.into_selection()
+    }
+
+    /// Returns the packages, and the pattern for the browser, that a changed file selects.
+    fn selected(path: &str) -> (Vec<String>, Option<BrowserTests>) {
+        let selection = selection(path);
         let packages = selection.native.unwrap().packages.into_iter();
         let mut names: Vec<String> = packages.map(|package| package.name.replace("partitura-", "")).collect();
         names.sort();
@@ -255,6 +270,16 @@ mod tests {
     fn a_lesson_selects_its_own_part_of_the_sweeps() {
         assert!(pattern("scenarios/retention.toml").contains("@lesson-retention( |$)"));
         assert_eq!(pattern("scenarios/index.toml"), "^(?!.*@sweep)");
+    }
+
+    #[test]
+    fn only_a_lesson_selects_native_sweeps() {
+        let with_sweeps = |path| -> Vec<String> {
+            let packages = selection(path).native.unwrap().with_sweeps;
+            packages.into_iter().map(|package| package.name).collect()
+        };
+        assert_eq!(with_sweeps("scenarios/retention.toml"), [LESSON]);
+        assert!(with_sweeps("crates/lesson/src/lib.rs").is_empty());
     }
 
     #[test]

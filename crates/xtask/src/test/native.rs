@@ -26,6 +26,8 @@ pub(super) struct NativeTests {
     pub(super) packages: Vec<Package>,
     /// The arguments for each test program.
     filters: Vec<String>,
+    /// The packages whose integration tests run their sweeps, although the filters leave those out.
+    pub(super) with_sweeps: Vec<Package>,
     /// Whether it is fine that the filters match no test.
     pub(super) may_be_none: bool,
 }
@@ -36,6 +38,7 @@ impl NativeTests {
         Self {
             packages: workspace.tested().cloned().collect(),
             filters: Vec::new(),
+            with_sweeps: Vec::new(),
             may_be_none: false,
         }
     }
@@ -56,31 +59,36 @@ impl NativeTests {
     fn commands(&self, runner: &str) -> Vec<Command> {
         let is_special = |package: &&Package| UNOPTIMISED_UNIT_TESTS.contains(&package.name.as_str());
         let (special, others): (Vec<&Package>, Vec<&Package>) = self.packages.iter().partition(is_special);
-        let with_integration_tests = special.iter().filter(|package| package.has_integration_tests);
-        let with_doc_tests = special.iter().filter(|package| package.has_doc_tests);
+        let with_integration_tests = special.iter().copied().filter(|package| package.has_integration_tests);
+        let with_doc_tests = special.iter().copied().filter(|package| package.has_doc_tests);
         let mut commands = vec![
-            self.command(&others, &[runner]),
-            self.command(with_integration_tests, &[runner, "--test=*"]),
-            self.command(with_doc_tests, &[runner, "--doc"]),
+            cargo_test(others, &[runner], &self.filters),
+            cargo_test(with_integration_tests, &[runner, "--test=*"], &self.filters),
+            cargo_test(with_doc_tests, &[runner, "--doc"], &self.filters),
         ];
-        for package in &special {
+        for package in special {
             let unoptimised = format!("--config=profile.test.package.{}.opt-level=0", package.name);
-            commands.push(self.command([package], &[runner, "--lib", &unoptimised]));
+            commands.push(cargo_test([package], &[runner, "--lib", &unoptimised], &self.filters));
         }
-        commands.into_iter().flatten().collect()
+        let sweeps = cargo_test(&self.with_sweeps, &[runner, "--test=*"], &[SWEEP.to_owned()]);
+        commands.into_iter().chain([sweeps]).flatten().collect()
     }
+}
 
-    /// Returns `cargo test` for these packages; `None` if there are none.
-    fn command<'p>(&self, packages: impl IntoIterator<Item = &'p &'p Package>, options: &[&str]) -> Option<Command> {
-        let to_option = |package: &&Package| format!("--package={}", package.name);
-        let packages: Vec<String> = packages.into_iter().map(to_option).collect();
-        if packages.is_empty() {
-            return None;
-        }
-        let mut command = cargo(["test", "--no-fail-fast"]);
-        command.args(packages).args(options).arg("--").args(&self.filters);
-        Some(command)
+/// Returns `cargo test` for these packages; `None` if there are none.
+fn cargo_test<'p>(
+    packages: impl IntoIterator<Item = &'p Package>,
+    options: &[&str],
+    filters: &[String],
+) -> Option<Command> {
+    let to_option = |package: &Package| format!("--package={}", package.name);
+    let packages: Vec<String> = packages.into_iter().map(to_option).collect();
+    if packages.is_empty() {
+        return None;
     }
+    let mut command = cargo(["test", "--no-fail-fast"]);
+    command.args(packages).args(options).arg("--").args(filters);
+    Some(command)
 }
 
 /// Runs the tests as one part, and notes the command that replays each failed test.
