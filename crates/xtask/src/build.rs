@@ -7,6 +7,8 @@ use crate::tally::Tally;
 use crate::trunk::trunk;
 use crate::{Outcome, site};
 
+/// The folder of the production build, which is Trunk's default.
+pub(crate) const PRODUCTION_SITE: &str = "dist";
 /// The folder of the development build for the browser tests. `tests/browser/server.mjs` names it, too.
 const DEVELOPMENT_SITE: &str = "target/browser/site";
 
@@ -41,7 +43,9 @@ impl PageBuild {
         }
         let built = parts.run("production build", || build_with(&["build", "--release"]));
         if built {
-            parts.run("hashed names, relative paths, strict policy", || site::check("dist"));
+            parts.run("hashed names, relative paths, strict policy", || {
+                site::check(PRODUCTION_SITE)
+            });
         }
         built
     }

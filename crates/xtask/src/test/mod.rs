@@ -52,13 +52,14 @@ fn run(selection: &Selection) -> bool {
     // Each of the two sequences often leaves a core idle: a build is a chain of crates, and a real client waits.
     thread::scope(|scope| {
         if let Some(tests) = &selection.browser {
-            scope.spawn(|| run_in_browser(tests, &mut page));
+            scope.spawn(|| run_in_browser(tests, selection.is_page_built, &mut page));
+        }
+        // The clients come first, so that they wait while the browser has work to do.
+        if let Some(names) = &selection.clients {
+            clients::run(names, &mut parts);
         }
         if let Some(tests) = &selection.native {
             native::run(tests, &mut parts);
-        }
-        if let Some(names) = &selection.clients {
-            clients::run(names, &mut parts);
         }
     });
     parts.append(page);
@@ -71,9 +72,9 @@ fn run(selection: &Selection) -> bool {
     parts.close()
 }
 
-/// Builds the page, and runs the browser tests on it.
-fn run_in_browser(tests: &BrowserTests, parts: &mut Parts) {
-    let built = tests.build.run_parts(parts);
+/// Builds the page unless it `is_built`, and runs the browser tests on it.
+fn run_in_browser(tests: &BrowserTests, is_built: bool, parts: &mut Parts) {
+    let built = is_built || tests.build.run_parts(parts);
     let name = match tests.build {
         PageBuild::Development => "browser tests, development build",
         PageBuild::Production => "browser tests, production build",

@@ -3,15 +3,18 @@
 use super::native::{NativeTests, SWEEP};
 use crate::Outcome;
 use crate::browser::{self, BUILD_VARIABLE, BrowserTests, SMOKE_TAG};
-use crate::build::PageBuild;
+use crate::build::{PRODUCTION_SITE, PageBuild};
 use crate::workspace::Workspace;
 use std::env;
+use std::path::Path;
 
 /// The tests that one command runs.
 #[derive(Debug, Default)]
 pub(super) struct Selection {
     pub(super) native: Option<NativeTests>,
     pub(super) browser: Option<BrowserTests>,
+    /// Whether the command before this one has built the page for the browser tests.
+    pub(super) is_page_built: bool,
     /// Whether the smoke test runs in Firefox and WebKit.
     pub(super) other_browsers: bool,
     /// The tests of the server with real clients: parts of their names, or an empty list for all.
@@ -38,7 +41,7 @@ impl Selection {
     }
 
     /// All that [`Selection::smoke`] leaves out, except Firefox and WebKit. That includes the smoke tests on the
-    /// production build, unless it has run them there.
+    /// production build, unless it has run them there. In that case, its build is used again.
     pub(super) fn rest(workspace: &Workspace) -> Self {
         let has_run_there = build_for_smoke_tests() == PageBuild::Production;
         Self {
@@ -47,6 +50,7 @@ impl Selection {
                 build: PageBuild::Production,
                 pattern: has_run_there.then(|| format!("^(?!.*{SMOKE_TAG})")),
             }),
+            is_page_built: has_run_there && Path::new(PRODUCTION_SITE).exists(),
             other_browsers: false,
             ..Self::all(workspace)
         }
