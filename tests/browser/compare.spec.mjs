@@ -92,3 +92,27 @@ test("a phone shows one part at a time: the left run, the right run or the table
   await expectNothingSticksOut(page);
   await expectAccessibleInBothThemes(page);
 });
+
+test("a suggested setting can be tried side by side", async ({ page }) => {
+  await arrived(
+    page,
+    `${plan};processing.ms=10;own.keys=anna,bob,carla,dan,eve,finn,gus,hana,ida,jo,kim,leo;at=4.500`,
+    "00:04.500",
+  );
+  if ((await id(page, "panel-tab-3").count()) === 0) await id(page, "fold-panel").click();
+  await id(page, "panel-tab-3").click();
+  await id(page, "trial").selectOption({ label: "consumers=6" });
+  await id(page, "try-beside").click();
+  await expect(id(page, "title-left")).toHaveText(/^consumers = [1-5]$/);
+  await expect(id(page, "title-right")).toHaveText("consumers = 6");
+});
+
+test("Compare asks what should differ", async ({ page }) => {
+  await arrived(page, `${plan};at=5.000`, "00:05.000");
+  await id(page, "compare").getByText("Compare").click();
+  await page
+    .getByRole("menu", { name: "What should differ?" })
+    .getByRole("menuitem", { name: /^acks=1/ })
+    .click();
+  await expect(id(page, "title-right")).toHaveText("acks = 1");
+});

@@ -97,3 +97,21 @@ test("Tab completes, the arrows recall, Ctrl-C ends a consumer, and an old comma
   await page.getByRole("region", { name: "Console" }).getByRole("button", { name: "Close" }).click();
   await expect(input(page)).toHaveCount(0);
 });
+
+test("a click on Console before the app is there opens it, and Back leads to the start page", async ({ page }) => {
+  let release;
+  const held = new Promise((done) => {
+    release = done;
+  });
+  await page.route(/\.wasm$/, (route) => held.then(() => route.continue()));
+  await page.goto("./", { waitUntil: "domcontentloaded" });
+  await unfold(page);
+  await page.getByRole("link", { name: "Console" }).click();
+  await expect(page.locator("#loading")).toBeVisible();
+  release();
+  await expect(input(page)).toBeFocused();
+  await expect(page).toHaveURL(/scenario=empty-cluster/);
+  await page.goBack();
+  await expect(page.getByRole("link", { name: "Console" })).toBeVisible();
+  await expect(input(page)).toBeHidden();
+});

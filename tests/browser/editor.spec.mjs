@@ -79,9 +79,11 @@ test("a lesson is built, recorded, written, previewed, saved, reopened and hande
 });
 
 /** Records a step of two seconds. */
-async function recordStep(page, title) {
+async function recordStep(page, title, act) {
   await press(page, "Record a step");
-  await frames(page, 20);
+  await frames(page, 3);
+  await act?.();
+  await frames(page, 17);
   await press(page, "End the step");
   await arrive(page);
   await field(page, "Title of the step").fill(title);
@@ -161,4 +163,71 @@ test("a draft outlasts a wrong click, a second tab and a full storage", async ({
   await unfold(page, "Drafts");
   await press(page, "Delete this draft");
   await expect(field(page, "Title of the lesson")).toHaveValue("There");
+});
+
+test("the author chooses the view, the details and the control, and sees what the class will see", async ({ page }) => {
+  const shown = async () =>
+    Promise.all(["data-view", "data-draw"].map((name) => page.locator(".page").getAttribute(name)));
+  const record = async (title) => {
+    await press(page, "Record a step");
+    await frames(page, 3);
+    await press(page, "End the step");
+    await field(page, "Title of the step").last().fill(title);
+    await field(page, "Text").last().fill("Six consumers.");
+  };
+  await write(page);
+  await expect.poll(shown).toEqual(["brokers", "lag sync load"]);
+  await record("One");
+  await unfold(page, "What it shows");
+  await editorOf(page).getByLabel("View").selectOption("flow");
+  await field(page, "hash").check();
+  await field(page, "sync").uncheck();
+  await expect.poll(shown).toEqual(["flow", "lag load hash"]);
+  await unfold(page, /^Control/);
+  await press(page, "Slider");
+  await field(page, "To").fill("4");
+  await expectAccessible(page);
+
+  await unfold(page, "1. One");
+  await record("Two");
+  await expect.poll(shown).toEqual(["flow", "lag load hash"]);
+  await press(page, "Preview");
+  await expect(id(page, "step-title")).toHaveText("Two");
+  await expect.poll(shown).toEqual(["flow", "lag load hash"]);
+  await id(page, "back").click();
+  await id(page, "play-clip").click();
+  await expect(id(page, "control-slider")).toHaveAttribute("max", "3");
+});
+
+test("a metric and a question take their number from what changes in the step", async ({ page }) => {
+  const changes = editorOf(page).getByRole("group", { name: "These change in this step" }).filter({ visible: true });
+  await write(page);
+  await set(page, "rate", 60);
+  await recordStep(page, "One key is hot", async () => {
+    await id(page, "setting-keys").selectOption({ label: "one hot key" });
+    await set(page, "processing-ms", 200);
+  });
+  await expect(id(page, "setting-keys").locator(":checked")).toHaveText("one hot key");
+  await expect(id(page, "setting-processing-ms")).toHaveValue("200");
+
+  await unfold(page, /^Metric/);
+  await changes.getByRole("button", { name: /^lag \d/ }).click();
+  await expect(field(page, "Name of the metric")).toHaveValue("Lag");
+  await field(page, "Name of the metric").fill("Waiting");
+  await expectAccessible(page);
+  await unfold(page, /^Metric/);
+  await press(page, "Ask for a number");
+  await changes.getByRole("button", { name: /^lag \d/ }).click();
+  await expect(editorOf(page).getByLabel("The number that decides")).toHaveValue("lag");
+  expect(await changes.getByRole("button").count()).toBeLessThanOrEqual(8);
+  await press(page, "Remove the question");
+
+  await press(page, "Preview");
+  await expect(id(page, "step-title")).toHaveText("One key is hot");
+  await page.keyboard.press("p");
+  await id(page, "play-clip").click();
+  await frames(page, 30);
+  await expect(id(page, "slide").getByTestId("figure")).toContainText(/Waiting[1-9]/);
+  await expect(id(page, "caption").locator("strong")).toHaveText("One key is hot");
+  await expect(id(page, "caption").locator("small")).not.toBeEmpty();
 });

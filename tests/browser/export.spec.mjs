@@ -14,11 +14,11 @@ async function download(page, name) {
   return readFileSync(await file.path());
 }
 
-/** The colour of the first key, as ABGR. */
-const ORANGE = 0xff009fe6;
+/** The colours of the first two keys, as ABGR. */
+const [ORANGE, BLUE] = [0xff009fe6, 0xffe9b456];
 
-/** Saves the picture in both formats. Returns the texts of the SVG, and the PNG's orange pixels. */
-async function exportPicture(page) {
+/** Saves the picture in both formats. Returns the texts of the SVG, and the PNG's pixels of that colour. */
+async function exportPicture(page, colour) {
   const files = [String(await download(page, "SVG")), (await download(page, "PNG")).toString("base64")];
   // An image in the file is text in Base64, which can have any three letters.
   expect(files[0].replace(/base64,[^"]*/g, "")).not.toMatch(/var\(|foreignObject|NaN/);
@@ -36,7 +36,7 @@ async function exportPicture(page) {
         coloured: pixels.filter((pixel) => pixel === colour).length,
       };
     },
-    [...files, ORANGE],
+    [...files, colour],
   );
   expect(found.errors).toBe(0);
   return found;
@@ -72,7 +72,7 @@ const NAMED = `${HOT};at=10;@9=send:anna:GOAL%20Messi`;
 test("an exported flow has its lanes, its keys and its named records, also while it plays", async ({ page }) => {
   await openFlow(page, NAMED);
   for (const state of ["paused", "playing"]) {
-    const { texts, coloured } = await exportPicture(page);
+    const { texts, coloured } = await exportPicture(page, ORANGE);
     expect(texts, state).toEqual(expect.arrayContaining(["P0", "P1", "P2", "P3", "anna", "GOAL Messi"]));
     expect(texts.join("\n"), state).not.toMatch(/Type a key|›|Records flow through/);
     expect(coloured, state).toBeGreaterThan(2_000);
@@ -162,4 +162,38 @@ test("a dialog shows the embed code if the browser does not copy it", async ({ p
   );
   await page.keyboard.press("Escape");
   await expect(code).toHaveCount(0);
+});
+
+test("exported Brokers and Log have their texts, and the colours of the keys", async ({ page }) => {
+  for (const [link, text, colour] of [
+    ["at=15.000", "Broker 1 now leads P0", BLUE],
+    ["at=15.000;room=log", "match-events P0", ORANGE],
+  ]) {
+    await open(page, `./#v1;scenario=broker-dies;${link}`);
+    const found = await exportPicture(page, colour);
+    expect(found.texts).toContain(text);
+    // Buttons, and text for screen readers.
+    expect(found.texts.join("\n")).not.toMatch(/^(Crash|Add it to this run)$|the same records three times|^At 15/m);
+    expect(found.coloured).toBeGreaterThan(500);
+  }
+});
+
+test("a playing flow prints on one page, dark on white, with its lanes and its named records", async ({ page }) => {
+  await page.emulateMedia({ colorScheme: "dark" });
+  await openFlow(page, NAMED);
+  await playInRealTime(page);
+  await frames(page, 3);
+  for (const landscape of [true, false]) {
+    const pdf = await page.pdf({ format: "A4", landscape });
+    expect(pdf.toString("latin1").match(/\/Type \/Page\b/g)).toHaveLength(1);
+  }
+
+  await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+  await page.emulateMedia({ media: "print" });
+  const picture = page.locator(".drawing-picture");
+  for (const part of [layer(page, "lane-3"), layer(page, "consumer-4"), picture.getByText("GOAL Messi")])
+    await expect(part).toBeInViewport({ ratio: 0.99 });
+  await expect(picture.getByText("P0", { exact: true })).toHaveCSS("fill", "rgb(27, 31, 36)");
+  await expect(id(page, "flow-key")).toBeHidden();
+  await page.emulateMedia({ media: null });
 });

@@ -2,6 +2,7 @@
 // bench` measures the time.
 
 import { countDrawing } from "./drawing.mjs";
+import { openFlow, POISON } from "./flow.mjs";
 import { oneRun } from "./scenes.mjs";
 import { expect, frames, id, open, pass, playUntil, test, visit } from "./support.mjs";
 
@@ -142,4 +143,15 @@ test("a frame ends at its time limit, even if there is more to simulate", async 
   for (let frame = 0; frame < 5; frame++) await pass(page, 16);
   await expect(id(page, "clock")).not.toHaveText("00:03.000");
   await expect(id(page, "clock")).toHaveText(/^00:03\./);
+});
+
+test("a paused flow draws nothing after a key is typed, while a retry waits and its history is open", async ({
+  page,
+}) => {
+  await page.addInitScript(countDrawing);
+  await openFlow(page, `${POISON};at=5`);
+  await id(page, "flow-key").fill("pasta");
+  await page.getByRole("button", { name: /waits in retry topic/ }).click();
+  await expect(id(page, "journey")).toBeVisible();
+  await expectRest(page);
 });

@@ -120,3 +120,23 @@ test("an opened file is in the link and stays in the list", async ({ page }) => 
   await visit(page, link);
   await expect(header).toContainText("Mine?");
 });
+
+test("the densest codes can be read from the back row, and a longer link gets none", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await visit(page, "./#v1;scenario=empty-cluster;title=A;task=B");
+  await id(page, "share").click();
+  const [dialog, link] = [page.getByRole("dialog"), () => field(page, "Link").inputValue()];
+  const rest = (await link()).length - 1;
+  for (const [length, height, warnings] of [
+    [520, 280, 0],
+    [1273, 560, 1],
+  ]) {
+    await field(page, "Task").fill(`${noise(length - rest - 1)}x`);
+    expect(await link()).toHaveLength(length);
+    await expect(dialog.getByText("has to zoom in")).toHaveCount(warnings);
+    expect(await scan(page, height)).toBe(await link());
+  }
+  await field(page, "Task").fill(noise(1274 - rest));
+  await expect(dialog).toContainText("Too long for a QR code");
+  await expect(dialog.getByRole("img")).toHaveCount(0);
+});

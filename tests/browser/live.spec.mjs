@@ -146,3 +146,20 @@ test("the page waits for the first topic, says when the server is gone, and foll
     await next.stop();
   }
 });
+
+test.describe(() => {
+  // A route does not see what passes through a service worker.
+  test.use({ serviceWorkers: "block" });
+
+  test("the picture ends when the journal is too large for the page, and says so", async ({ page, server }) => {
+    await expectAgreement(page, server);
+    // The start of one entry, so that the page has nothing to play.
+    const body = Buffer.alloc(50_000_000);
+    body.writeUInt32LE(body.length);
+    await page.route("**/api/journal*", async (route) => route.fulfill({ response: await route.fetch(), body }), {
+      times: 1,
+    });
+    await expect(id(page, "live")).toContainText("The picture ends here: the journal has more than 50 MB.");
+    await expect(id(page, "live")).toHaveAttribute("data-state", "broken");
+  });
+});

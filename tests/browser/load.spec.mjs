@@ -3,7 +3,7 @@
 import { readdir, readFile } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { dist } from "./server.mjs";
-import { expect, expectAccessible, holdWasm, id, open, playUntil, test } from "./support.mjs";
+import { expect, expectAccessible, holdWasm, id, open, playUntil, test, unfold } from "./support.mjs";
 import { production } from "./tags.mjs";
 
 const loading = (page) => page.locator("#loading");
@@ -157,4 +157,21 @@ test("the server for these tests serves only the build", async ({ request, site 
   ]) {
     expect((await request.get(site.origin + path)).status(), path).toBe(404);
   }
+});
+
+test("a question can be chosen before the first lesson has arrived", async ({ page }) => {
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  await page.route("**/empty-cluster.toml", async (route) => {
+    await released;
+    await route.continue();
+  });
+  const wanted = page.waitForRequest("**/empty-cluster.toml");
+  await page.goto("./");
+  await wanted;
+  await unfold(page);
+  await page.getByRole("link", { name: /Do more consumers make a group faster/ }).click();
+  release();
+  await expect(id(page, "step-title").or(id(page, "question"))).toBeVisible();
+  await expect(page.locator("#app .lesson-top")).toContainText("Do more consumers make a group faster?");
 });

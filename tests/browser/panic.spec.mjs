@@ -58,3 +58,21 @@ for (const [lesson, steps] of lessonsWith(/^fast = /m)) {
     await expect(id(page, "slide-place")).toBeVisible();
   });
 }
+
+test("the key of a remote control reloads a slide", async ({ page, complaints }) => {
+  await visit(page, "./#v1;scenario=broker-dies;step=3");
+  await page.keyboard.press("p");
+  await plantPanic(page, complaints);
+  await Promise.all([page.waitForEvent("load"), page.keyboard.press("PageDown")]);
+  await expect(id(page, "slide-place")).toContainText("3 of 4");
+});
+
+test("a lesson in the editor survives a panic", async ({ page, complaints }) => {
+  await visit(page);
+  await page.getByRole("button", { name: "Write a lesson" }).click();
+  await page.getByLabel("Title of the lesson").fill("My first lesson");
+  await frames(page, 10);
+  await plantPanic(page, complaints);
+  await choose(page, "Reload");
+  await expect(page.getByLabel("Title of the lesson")).toHaveValue("My first lesson");
+});

@@ -195,3 +195,35 @@ test("a lesson ends with its score, a missed guess comes back at once, and a fil
   await expect(title(page)).toContainText("Flashcards");
   await expect(id(page, "missed-guesses")).toHaveCount(0);
 });
+
+test("answers count in another tab, and the keys of a run do nothing here", async ({ page, context }) => {
+  await visit(page, "./#practice");
+  await expect(page).toHaveTitle(/interview practice/);
+  await expect(title(page)).toBeFocused();
+  await page.keyboard.press("Space");
+  await expect(title(page)).not.toBeInViewport();
+
+  const other = await context.newPage();
+  await visit(other, "./#practice;question=acks");
+  await answer(other, false);
+  await expect(button(page, "Repeat the 1 you missed")).toBeVisible();
+  await link(page, "Partitura").click();
+  await expect(page).toHaveTitle(/see how Kafka works/);
+});
+
+test("a missing file, an unknown question and damaged answers do not stop the practice", async ({
+  page,
+  complaints,
+}) => {
+  complaints.allow(/Failed to load resource/);
+  await page.route(/questions\/keys/, (route) => route.abort());
+  await visit(page, "./#practice;question=nothing");
+  await expect(page.getByRole("alert")).toContainText("The questions could not be opened");
+  await page.unroute(/questions\/keys/);
+  const damaged = { options: { level: "chief" }, owed: { acks: 2, gone: 1 }, round: { waiting: 7 }, card: null };
+  await page.evaluate((text) => localStorage.setItem("partitura.practice", text), JSON.stringify(damaged));
+  await button(page, "Try again").click();
+  await expect(page.getByRole("alert")).toContainText("There is no question “nothing”");
+  await button(page, "Repeat the 1 you missed").click();
+  expect(await asked(page)).toBe("acks");
+});

@@ -65,3 +65,14 @@ test("what was typed before the app is searched, also if some texts do not arriv
   await expectStatus(page, /^\d+ results\.$/);
   await expect(hits(page, "Handbook").first()).toBeVisible();
 });
+
+test("in the practice, what is typed into it answers no question", async ({ page }) => {
+  await visit(page, "./#practice;question=tf-push");
+  await expect(page.getByRole("button", { name: "False" })).toBeVisible();
+  await id(page, "open-search").click();
+  await expect(id(page, "search")).toBeFocused();
+  await page.keyboard.type("offset");
+  await expect(id(page, "search")).toHaveValue("offset");
+  await page.keyboard.press("Enter");
+  await expect(page).toHaveURL(/scenario=before-or-after/);
+});

@@ -1,9 +1,12 @@
 // The start page: its text, its choices, and that it can be read before the app has arrived.
 
+import { readFile } from "node:fs/promises";
+import { fileURLToPath } from "node:url";
 import {
   expect,
   expectAccessible,
   expectNothingSticksOut,
+  frames,
   id,
   phone,
   playUntil,
@@ -123,4 +126,36 @@ test("no dialog blocks the start page unseen", async ({ page }) => {
   await expect(page.locator("dialog[open]")).toHaveCount(0);
   await question(page, "How long is data kept?").click();
   await expect(page.locator(".lesson-top")).toContainText("How long is data kept?");
+});
+
+test("the calculator opens from the start page, more than once", async ({ page }) => {
+  await visit(page);
+  await unfold(page);
+  for (let time = 0; time < 2; time++) {
+    await question(page, "Size a cluster").click();
+    await expect(page.getByRole("dialog", { name: "How big a cluster?" })).toBeVisible();
+    await page.keyboard.press("Escape");
+    await expect(page).not.toHaveURL(/calculator/);
+  }
+  await visit(page, "./#calculator");
+  await question(page, "Play it").click();
+  await expect(page.locator(".page")).toBeVisible();
+});
+
+test("a file can be opened from the start page and shared, and an invalid one is explained", async ({ page }) => {
+  const file = (text) => ({ name: "mine.toml", mimeType: "text/plain", buffer: Buffer.from(text) });
+  const text = await readFile(fileURLToPath(new URL("../../scenarios/said-twice.toml", import.meta.url)), "utf8");
+  await visit(page);
+  const [chooser] = await Promise.all([
+    page.waitForEvent("filechooser"),
+    page.getByRole("button", { name: "Open a file" }).click(),
+  ]);
+  await chooser.setFiles(file("format = 1\nid = 7"));
+  await expect(id(page, "problems")).toContainText("line 2, column 6");
+  await id(page, "file").setInputFiles(file(text));
+  await frames(page);
+  await expect(page.locator("#start")).toBeHidden();
+  await expect(id(page, "step-number")).toContainText(/step 1/i);
+  await id(page, "share").click();
+  await expect(page.getByLabel("Link", { exact: true })).toHaveValue(/where\/#v1z;/);
 });

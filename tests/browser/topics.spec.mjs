@@ -37,3 +37,16 @@ test("a second topic can be changed by itself, shared in a link, and removed", a
   await expect(id(page, "topics")).toHaveCount(0);
   await expect(page).not.toHaveURL(/payments/);
 });
+
+test("of twelve topics, four have a button and the others are in a list", async ({ page }) => {
+  const more = Array.from({ length: 11 }, (_, number) => `topic-${number}`).join(",");
+  await open(page, `./#v1;scenario=empty-cluster;more.topics=${more};at=5`);
+  const list = id(page, "topics").getByRole("combobox");
+  await expect(id(page, "topics").getByRole("button")).toHaveCount(4);
+  await expect(list).toBeInViewport({ ratio: 1 });
+  await expect(list.getByRole("option").first()).toHaveText("8 more topics");
+  await list.selectOption("topic-9");
+  await arrive(page);
+  await expect(id(page, "topic-topic-9")).toHaveAttribute("aria-pressed", "true");
+  await expectAccessible(page);
+});

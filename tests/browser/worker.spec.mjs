@@ -1,7 +1,8 @@
 // The Web Worker that plays runs without a picture. offline.spec.mjs has it without a network and in the single file.
 
-import { exported, press } from "./handouts.mjs";
-import { expect, id, open, test } from "./support.mjs";
+import { readFileSync } from "node:fs";
+import { exported, press, saved } from "./handouts.mjs";
+import { arrive, expect, id, open, pass, test } from "./support.mjs";
 import { smoke } from "./tags.mjs";
 
 const RUN = "./#v1;scenario=empty-cluster;rate=5;at=5.000";
@@ -67,4 +68,32 @@ test("an export shows its progress, and Cancel stops its worker", smoke, async (
   await exported(page, "CSV");
   expect(downloads).toEqual(["empty-cluster.csv"]);
   await expect.poll(() => page.workers()).toEqual([]);
+});
+
+test("a worker that does not start is reported after a while", async ({ page }) => {
+  await open(page, RUN);
+  await page.route(/partitura-worker\.js$/, (route) =>
+    route.fulfill({ body: "const wasm_bindgen = { initSync() {} };" }),
+  );
+  const started = page.waitForEvent("worker");
+  await choose(page, "more", "CSV");
+  await started;
+  await pass(page, 30_000);
+  await expect(id(page, "toast")).toContainText("has stopped");
+});
+
+test("a lesson that cannot be checked can be saved unfinished, and is checked the next time", async ({
+  page,
+  complaints,
+}) => {
+  complaints.allow(/ERR_FAILED/);
+  await open(page, RUN);
+  await choose(page, "lessons", "Edit a copy");
+  await arrive(page);
+  await page.route(WASM, (route) => route.abort(), { times: 1 });
+  await press(page, "Save as a file");
+  await expect(page.getByRole("region", { name: "Editor" })).toContainText(/not checked.*did not arrive/);
+  const unchecked = readFileSync(await saved(page, "Save it unfinished"), "utf8");
+  expect(unchecked).toContain("rate = 5");
+  expect(readFileSync(await saved(page), "utf8")).toBe(unchecked);
 });
