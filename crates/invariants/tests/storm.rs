@@ -123,13 +123,13 @@ macro_rules! noticed {
 }
 
 noticed! {
-    no_truncation: NoTruncation by "log-matching", "leader-completeness", "all-is-well-again";
+    no_truncation: NoTruncation from 2 by "log-matching", "leader-completeness", "all-is-well-again";
     truncation_to_the_high_watermark: TruncateToHighWatermark by "leader-completeness", "log-matching";
     a_single_lookup_of_the_epoch: SingleEpochLookup from 264 by "log-matching", "leader-completeness";
     no_fencing_of_fetches: NoFetchFencing from 25 by "consumers-notice-truncation", "all-is-well-again";
     elections_outside_the_isr: ElectOutsideIsr by "leader-completeness", "acknowledged-survive";
-    an_isr_that_never_shrinks: IsrNeverShrinks by "lagging-leaves-isr";
-    an_isr_that_expands_early: IsrExpandsEarly by "leader-completeness";
+    an_isr_that_never_shrinks: IsrNeverShrinks from 2 by "lagging-leaves-isr";
+    an_isr_that_expands_early: IsrExpandsEarly from 2 by "leader-completeness";
     acks_all_by_the_leader_alone: AcksAllByLeaderAlone by "acknowledged-survive";
     a_high_watermark_from_the_log_end: HighWatermarkFromLogEnd by "leader-completeness";
     a_high_watermark_below_the_minimum_isr: HighWatermarkBelowMinIsr
@@ -137,31 +137,32 @@ noticed! {
     no_look_at_sequences: NoSequenceCheck by "no-duplicates", "producer-order";
     duplicates_that_are_appended: DuplicatesAppended by "no-duplicates";
     an_epoch_that_is_not_bumped: EpochNotBumped by "one-leader-per-epoch", "log-matching";
-    reads_beyond_the_high_watermark: ReadsBeyondHighWatermark by "committed-reads-only";
+    reads_beyond_the_high_watermark: ReadsBeyondHighWatermark from 2 by "committed-reads-only";
     a_fenced_broker_in_the_isr: FencedStaysInIsr by "fenced-in-no-isr";
     no_look_at_the_partition_epoch: NoPartitionEpochCheck from 277 by "isr-within-maximal", "leader-completeness";
     votes_for_stale_logs: VoteForStaleLog from 30 by "metadata-logs-match";
     an_unclean_shutdown_that_keeps_the_isr: UncleanShutdownKeepsIsr
         by "acknowledged-survive", "leader-completeness", "fenced-in-no-isr";
-    a_generation_that_is_not_bumped: GenerationNotBumped by "one-owner-per-generation", "commits-go-forward";
-    commits_of_former_members: StaleCommitAccepted by "commits-go-forward";
-    partitions_handed_out_early: HandedOutBeforeRevoked by "one-owner-per-generation", "commits-go-forward";
+    a_generation_that_is_not_bumped: GenerationNotBumped from 1 by "one-owner-per-generation", "commits-go-forward";
+    commits_of_former_members: StaleCommitAccepted from 4 by "commits-go-forward";
+    partitions_handed_out_early: HandedOutBeforeRevoked from 4 by "one-owner-per-generation", "commits-go-forward";
     commits_before_the_record_is_stored: CommittedBeforeStored from 27 by "nothing-passed-over";
-    a_sink_that_forgets: DedupForgets by "effects-once";
-    locks_that_nobody_minds: LockIgnored by "shared-with-one-at-a-time";
-    reads_of_open_transactions: ReadsOpenTransactions by "stable-before-open", "aborted-stays-unread";
-    aborted_records_that_are_delivered: AbortedDelivered by "aborted-stays-unread";
-    a_marker_that_is_given_up: MarkerNotRetried by "transactions-are-atomic";
-    no_fencing_of_producers: ProducerNotFenced by "fenced-writes-abort", "transactions-are-atomic", "no-duplicates";
+    a_sink_that_forgets: DedupForgets from 1 by "effects-once";
+    locks_that_nobody_minds: LockIgnored from 5 by "shared-with-one-at-a-time";
+    reads_of_open_transactions: ReadsOpenTransactions from 1 by "stable-before-open", "aborted-stays-unread";
+    aborted_records_that_are_delivered: AbortedDelivered from 1 by "aborted-stays-unread";
+    a_marker_that_is_given_up: MarkerNotRetried from 2 by "transactions-are-atomic";
+    no_fencing_of_producers: ProducerNotFenced from 2
+        by "fenced-writes-abort", "transactions-are-atomic", "no-duplicates";
     unclean_elections_without_permission: UncleanWithoutPermission by "unclean-only-if-allowed";
-    a_roll_that_forgets_batches: RollForgetsBatches from 38 by "no-duplicates";
-    retention_that_comes_early: RetentionTooEarly by "retention-keeps-records";
-    a_cleaner_that_passes_open_transactions: CleanerPassesOpenTransactions by "compaction-keeps-latest";
-    tombstones_and_markers_that_go_early: DeleteRetentionIgnored by "compaction-keeps-latest";
+    a_roll_that_forgets_batches: RollForgetsBatches from 45 by "no-duplicates";
+    retention_that_comes_early: RetentionTooEarly from 2 by "retention-keeps-records";
+    a_cleaner_that_passes_open_transactions: CleanerPassesOpenTransactions from 2 by "compaction-keeps-latest";
+    tombstones_and_markers_that_go_early: DeleteRetentionIgnored from 2 by "compaction-keeps-latest";
     offsets_of_aborted_transactions: AbortedOffsetsApplied from 44 by "result-for-each-input", "nothing-passed-over";
     transactional_commits_of_former_members: TransactionalCommitNotFenced from 807
         by "results-once", "commits-go-forward", "all-is-well-again";
-    a_coordinator_that_loads_too_little: LastBatchNotLoaded by "coordinator-loads-commits";
+    a_coordinator_that_loads_too_little: LastBatchNotLoaded from 1 by "coordinator-loads-commits";
     a_revocation_that_is_not_awaited: RevocationNotAwaited by "assignment-is-legal";
     describe_that_is_enough: DescribeIsEnough from 37 by "only-with-the-right";
 }
