@@ -75,13 +75,11 @@ pub(super) fn rack(name: &str) -> String {
     }
 }
 
-/// Formats a group's generation: `gen 3`, or `epoch 3` with the consumer protocol.
-pub(super) fn generation(group: &GroupView) -> String {
-    format!(
-        "{} {}",
-        if group.protocol == "consumer" { "epoch" } else { "gen" },
-        group.generation
-    )
+/// Formats a group's generation: `gen 3`, or `epoch 3` with the consumer protocol. `None` without a coordinator, because
+/// only that knows it.
+pub(super) fn generation(group: &GroupView) -> Option<String> {
+    let name = if group.protocol == "consumer" { "epoch" } else { "gen" };
+    group.coordinator.map(|_| format!("{name} {}", group.generation))
 }
 
 pub(super) fn of_broker(view: &ClusterView, broker: &BrokerView) -> String {
@@ -303,7 +301,8 @@ pub(super) fn of_group(view: &ClusterView) -> String {
     let others = others
         .map(|others| format!(" Other groups on the topic: {others}."))
         .unwrap_or_default();
-    format!("Group {}: {members}, {state}, {}.{others}", group.id, generation(group))
+    let generation = generation(group).map_or_else(String::new, |generation| format!(", {generation}"));
+    format!("Group {}: {members}, {state}{generation}.{others}", group.id)
 }
 
 pub(super) fn of_consumer(sheet: &Sheet, consumer: &ConsumerView) -> String {

@@ -103,6 +103,16 @@ fn after_a_crash_the_ring_runs_down_the_buffer_fills_and_the_crown_moves() {
 }
 
 #[test]
+fn without_a_coordinator_no_generation_is_shown() {
+    let crashes = "@8=crash:b1;@8=crash:b2;@8=crash:b3";
+    let mut playback = open(&format!("empty-cluster;rate=20;consumers=2;{crashes}"), 7 * SECOND);
+    assert!(picture(&playback).says("gen 1 · Stable"));
+    go_to(&mut playback, 9 * SECOND);
+    let after = picture(&playback);
+    assert!(!after.says("gen 0 · ") && !after.says("gen 0"));
+}
+
+#[test]
 fn nothing_moves_when_something_breaks() {
     let mut playback = open("empty-cluster;rate=20;consumers=2;@5=crash:b1;@5=crash:c1", 4 * SECOND);
     let positions = |picture: Drawing| {

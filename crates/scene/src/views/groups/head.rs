@@ -46,10 +46,10 @@ pub fn metrics(
 ) -> Vec<GroupMetric> {
     let is_modern = group.protocol == "consumer";
     let state = if group.state.is_empty() { UNKNOWN } else { group.state };
-    // Only the coordinator knows the members.
-    let members = match group.coordinator {
-        Some(_) => counted(group.members.into(), "member"),
-        None => "no coordinator".to_owned(),
+    // Only the coordinator knows the members and the generation.
+    let (members, generation) = match group.coordinator {
+        Some(_) => (counted(group.members.into(), "member"), group.generation.to_string()),
+        None => ("no coordinator".to_owned(), UNKNOWN.to_owned()),
     };
     let mut standing = metric("state", "State", state, members);
     standing.is_bad = !matches!(group.state, "Stable" | "");
@@ -68,7 +68,7 @@ pub fn metrics(
     } else {
         ("Generation", "")
     };
-    let generation = metric("generation", epoch, group.generation.to_string(), of);
+    let generation = metric("generation", epoch, generation, of);
     let coordinator = group.coordinator.map_or_else(
         || "none".to_owned(),
         |broker| format!("broker {}", run.world().setup().broker_ids.of(broker)),
@@ -211,6 +211,14 @@ mod tests {
     use partitura_lesson::Scenario;
     use partitura_run::Plan;
     use std::rc::Rc;
+
+    #[test]
+    fn without_a_coordinator_the_generation_is_unknown() {
+        let run = Run::open(Plan::new(Rc::new(Scenario::built_in("world-cup").unwrap()))).unwrap();
+        let all = metrics(&GroupView::default(), None, &run, &[], 0);
+        let generation = all.iter().find(|metric| metric.id == "generation").unwrap();
+        assert_eq!(generation.value, UNKNOWN);
+    }
 
     #[test]
     fn range_is_the_default_and_each_other_assignor_is_a_trial() {
