@@ -1,6 +1,6 @@
 // The console on the page. `crates/console/tests/console` compares the output of its tools with that of the real ones.
 
-import { expect, expectAccessibleEverywhere, id, open, playUntil, test, unfold, visit } from "./support.mjs";
+import { expect, expectAccessibleEverywhere, holdWasm, id, open, playUntil, test, unfold, visit } from "./support.mjs";
 
 const SERVER = "--bootstrap-server $BOOTSTRAP";
 const input = (page) => page.getByLabel("Command", { exact: true });
@@ -99,11 +99,7 @@ test("Tab completes, the arrows recall, Ctrl-C ends a consumer, and an old comma
 });
 
 test("a click on Console before the app is there opens it, and Back leads to the start page", async ({ page }) => {
-  let release;
-  const held = new Promise((done) => {
-    release = done;
-  });
-  await page.route(/\.wasm$/, (route) => held.then(() => route.continue()));
+  const release = await holdWasm(page);
   await page.goto("./", { waitUntil: "domcontentloaded" });
   await unfold(page);
   await page.getByRole("link", { name: "Console" }).click();
