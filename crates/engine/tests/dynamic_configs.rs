@@ -4,11 +4,16 @@ use crate::played::play;
 use partitura_engine::base::{BrokerId, ErrorCode};
 use partitura_engine::log::LogConfig;
 use partitura_engine::sim::World;
+use std::borrow::Cow;
 
 /// The error and the reason of each entry that the action leaves.
-fn not_done(action: &str) -> Vec<(Option<ErrorCode>, &'static str)> {
+fn not_done(action: &str) -> Vec<(Option<ErrorCode>, Cow<'static, str>)> {
     let world = play(1, &[], &[(2_000, action)], 2_100);
-    world.not_done().iter().map(|entry| (entry.error, entry.why)).collect()
+    world
+        .not_done()
+        .iter()
+        .map(|entry| (entry.error, entry.why.clone()))
+        .collect()
 }
 
 #[test]
@@ -61,7 +66,11 @@ fn a_config_that_is_only_stored_is_listed() {
         ("topics/orders:preallocate=true", World::NOT_SIMULATED),
         ("topics/orders:flush.ms=5", World::NO_FLUSHER),
     ] {
-        assert_eq!(not_done(&format!("alter-configs:{action}")), [(None, why)], "{action}");
+        assert_eq!(
+            not_done(&format!("alter-configs:{action}")),
+            [(None, why.into())],
+            "{action}"
+        );
     }
     assert_eq!(not_done("alter-configs:brokers/:log.retention.ms=5000"), []);
 }

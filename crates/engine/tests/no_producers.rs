@@ -17,7 +17,7 @@ fn a_topic_without_producers_ignores_the_rate_of_the_others() {
 fn a_run_without_any_producer_has_all_metrics_and_reports_what_it_cannot_send() {
     let actions = [(2_000, "rate:5"), (2_500, "send-to:0:anna:hello"), (3_000, "rate:0")];
     let world = play(1, &[("producers", "0"), ("consumers", "1")], &actions, 5_000);
-    let reasons: Vec<&str> = world.not_done().iter().map(|not_done| not_done.why).collect();
+    let reasons: Vec<&str> = world.not_done().iter().map(|not_done| &*not_done.why).collect();
     assert_eq!(reasons, ["the topic has no producers"; 2]);
     assert_eq!((metric(&world, "sent"), world.first().rate()), (0, 0));
     let metrics = Measure::all().map(|measure| measure.read(world.first(), None, None));

@@ -37,12 +37,6 @@ fn a_new_coordinator_finds_the_offsets_in_a_compacted_log() {
     assert_commits_survive_failover(Played::new("broker-dies", &settings, &[(15_000, "rate:0")]).until(20));
 }
 
-#[test]
-fn a_new_coordinator_finds_the_offsets_after_early_compaction() {
-    let settings = [("rate", "1000"), ("offsets.topic.num.partitions", "1")];
-    assert_commits_survive_failover(Played::new("empty-cluster", &settings, &[(50_000, "rate:0")]).until(55));
-}
-
 /// Checks that the commits are compacted, crashes the coordinator, and compares the offsets that the next one loads.
 fn assert_commits_survive_failover(mut run: Played) {
     let (topic, _) = run.0.metadata().topic("__consumer_offsets").unwrap();

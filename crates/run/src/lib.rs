@@ -59,12 +59,11 @@ pub use side::{Side, Sides, TargetSides};
 
 use crate::why::{Labels, command_label};
 use partitura_engine::base::Micros;
-use partitura_engine::setup::{ScopedSetting, Setting, Setup, check_command, check_nodes};
+use partitura_engine::setup::{Scope, ScopedSetting, Setting, Setup, check_command, check_nodes};
 use partitura_engine::sim::{Command, Selection, World};
 use partitura_lesson::Scenario;
 use projections::Projections;
 use std::rc::Rc;
-use tiny_sort::stable::sort_by_key;
 use travel::SeekCache;
 
 #[cfg(test)]
@@ -363,7 +362,13 @@ impl Run {
         if let Ok(index) = setting.index(current) {
             let index = index.unwrap_or(0);
             if setting.setting.is_redeployable() {
-                return setting.setting.read_of(Some(index), current);
+                let is_of_group = setting.setting.scope() == Scope::Group;
+                let desired = if is_of_group {
+                    self.world.desired_setup(index)
+                } else {
+                    current
+                };
+                return setting.setting.read_of(Some(index), desired);
             }
             if setting.setting == Setting::PARTITIONS && self.is_continuous() {
                 let count = self.world.on_topic(index).partition_count();
@@ -371,30 +376,23 @@ impl Run {
             }
         }
 
-        let yours = self
-            .plan
-            .actions
-            .iter()
-            .take(self.done)
-            .map(|action| (action.at_us, &action.command));
-        let hold = yours.clone().find(|(_, command)| **command == Command::HoldScript);
-        let script_end = hold.map_or(self.now(), |(at, _)| at);
-        let mut commands: Vec<(Micros, &Command)> = scripted(&self.setup, script_end).chain(yours).collect();
-        sort_by_key(&mut commands, |(at, _)| *at);
         // Only the world has the groups that were created during the run.
         let setup = if setting.of.is_some() || self.is_live() {
-            self.world.setup()
+            current
         } else {
             &*self.setup
         };
-        last_value(setting, &commands, setup)
+        let commanded = self.world.commanded_value(setting);
+        commanded.unwrap_or_else(|| setting.read(setup))
     }
 
     /// The value of a setting at this moment without the actions of the person.
     pub fn original_value(&self, setting: &'static Setting) -> String {
         let own = &self.plan.scenario.setup;
-        let commands: Vec<(Micros, &Command)> = scripted(own, self.now()).collect();
-        last_value(&self.scoped(setting), &commands, own)
+        let setting = self.scoped(setting);
+        let mut latest_first = own.commands.iter().rev().filter(|(at, _)| *at <= self.now());
+        let commanded = latest_first.find_map(|(_, command)| setting.value_of(command, own));
+        commanded.unwrap_or_else(|| setting.read(own))
     }
 
     /// The time of the next event or action; `None` at the end of the run.
@@ -450,18 +448,6 @@ impl Run {
         self.done += 1;
         true
     }
-}
-
-/// Returns the scenario's scripted commands up to and including `now`.
-fn scripted(setup: &Setup, now: Micros) -> impl Iterator<Item = (Micros, &Command)> {
-    let done = setup.commands.iter().filter(move |(at, _)| *at <= now);
-    done.map(|(at, command)| (*at, command))
-}
-
-fn last_value(setting: &ScopedSetting, commands: &[(Micros, &Command)], setup: &Setup) -> String {
-    let mut latest_first = commands.iter().rev();
-    let commanded = latest_first.find_map(|(_, command)| setting.value_of(command, setup));
-    commanded.unwrap_or_else(|| setting.read(setup))
 }
 
 /// The effect of a change on a run.

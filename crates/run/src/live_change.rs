@@ -78,7 +78,11 @@ pub fn live_commands(focus: Focus, values: &[(&'static Setting, &str)]) -> Resul
         of_clients.retain(|(setting, _)| setting.is_redeployable() && setting.scope() == scope);
         if !of_clients.is_empty() {
             let redeployment = Redeployment::new(scope, &of_clients)?;
-            redeployment.applied_to(focus.setup(), index(focus, scope))?;
+            let current = match scope {
+                Scope::Group => focus.desired_setup(focus.group),
+                Scope::Topic | Scope::Run => focus.setup(),
+            };
+            redeployment.applied_to(current, index(focus, scope))?;
             commands.push(redeployment.command());
         }
     }

@@ -162,7 +162,7 @@ pub(super) struct Request {
     pub(super) asked: String,
     pub(super) error: &'static str,
     pub(super) error_code: i16,
-    pub(super) reason: &'static str,
+    pub(super) reason: String,
 }
 
 /// An action of the scenario or the user that had no effect, with the reason.
@@ -170,7 +170,7 @@ pub(super) struct Request {
 pub(super) struct Action {
     pub(super) at_us: Micros,
     pub(super) action: String,
-    pub(super) reason: &'static str,
+    pub(super) reason: String,
 }
 
 /// The results of one consumer group or share group in a run.
@@ -409,7 +409,7 @@ impl Request {
             asked: write_action_for(&not_done.command, ids).unwrap_or_default(),
             error: error.name(),
             error_code: error as i16,
-            reason: not_done.why,
+            reason: not_done.why.to_string(),
         })
     }
 }
@@ -419,7 +419,7 @@ impl Action {
         not_done.error.is_none().then(|| Self {
             at_us: not_done.at_us,
             action: write_action_for(&not_done.command, ids).unwrap_or_default(),
-            reason: not_done.why,
+            reason: not_done.why.to_string(),
         })
     }
 }

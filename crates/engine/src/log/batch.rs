@@ -14,7 +14,7 @@ use std::rc::Rc;
 /// share one instance.
 ///
 /// Ordinary traffic has one or two records per batch, so the size of this struct decides the memory of a run.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq)]
 pub struct Batch {
     /// The producer, or the broker for a coordinator's records and a share group's dead letters.
     pub producer: NodeId,
@@ -40,7 +40,7 @@ pub struct Batch {
 const _: () = assert!(size_of::<Batch>() <= 64, "a rarely used field belongs in `Extras`");
 
 /// The rarely used fields of a batch, kept separately. Each list is empty or has one item per record.
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone, Default, PartialEq)]
 pub(super) struct Extras {
     pub(super) coordinator_records: Vec<CoordinatorRecord>,
     pub(super) headers: Vec<RetryHeaders>,
@@ -62,11 +62,11 @@ pub(super) struct Extras {
 }
 
 impl Extras {
-    /// Whether all fields but `timestamps` are empty.
-    pub(super) fn has_only_timestamps(&self) -> bool {
+    /// Whether all fields but `timestamps` and `coordinator_records` are empty.
+    pub(super) fn has_only_packable_fields(&self) -> bool {
         // The pattern names each field, so a new one cannot be forgotten here.
         matches!(self, Self {
-            coordinator_records,
+            coordinator_records: _,
             headers,
             dead_letter_headers,
             timestamps: _,
@@ -79,8 +79,7 @@ impl Extras {
             marker: None,
             delete_horizon: None,
             payload: None,
-        } if coordinator_records.is_empty()
-            && headers.is_empty()
+        } if headers.is_empty()
             && dead_letter_headers.is_empty()
             && offset_deltas.is_empty())
     }

@@ -102,8 +102,8 @@ impl Log {
             let last = self.last_of_group(first, count);
             let base = self.segments[first].base;
             let from = kept.len();
-            let entries = self.entries_between(base, self.segment_end(last));
-            kept.extend(entries.filter_map(|entry| pass.filter(entry, removed)));
+            let entries = self.scan_between(base, self.segment_end(last));
+            kept.extend(entries.filter_map(|entry| pass.filter(&entry, removed)));
             let (mut segment, _) = Segment::from_entries(base, &mut kept[from..].iter().cloned(), true, &self.config);
             segment.modified = self.segments[last].largest_timestamp();
             segments.push(segment);
@@ -132,8 +132,8 @@ impl Log {
     fn latest_offsets(&self, cleanable: &Cleanable) -> BTreeMap<Key, Offset> {
         let mut latest = BTreeMap::new();
         let mut transactions = CleanedTransactionMetadata::from_log(self);
-        for entry in self.entries_between(cleanable.first_dirty, cleanable.first_uncleanable) {
-            if transactions.can_discard(entry) {
+        for entry in self.scan_between(cleanable.first_dirty, cleanable.first_uncleanable) {
+            if transactions.can_discard(&entry) {
                 continue;
             }
             for (index, (offset, _)) in entry.records().enumerate() {

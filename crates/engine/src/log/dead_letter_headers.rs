@@ -6,7 +6,7 @@ use crate::base::{GroupId, Offset, PartitionId};
 use std::sync::Arc;
 
 /// The headers of a share group's dead letter. They replace those of the original record.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq)]
 pub struct DeadLetterHeaders {
     /// The topic of the original record.
     pub topic: Arc<str>,
@@ -25,7 +25,7 @@ pub struct DeadLetterHeaders {
 }
 
 /// The location of a real client's record, whose bytes are stored outside the engine.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone, Copy, PartialEq)]
 pub struct PayloadRecord {
     /// The record's batch.
     pub payload: PayloadId,

@@ -86,13 +86,18 @@ impl Entries {
         }
     }
 
+    /// Whether the log is long enough to be packed.
+    pub(super) fn is_long(&self) -> bool {
+        self.chunks.len() >= MIN_CHUNKS_TO_PACK
+    }
+
     /// Packs chunks of a long log. The entries stay the same.
     pub(super) fn pack(&mut self, which: Pack) {
         let plain_chunks = match which {
             Pack::Old => 2,
             Pack::All => 0,
         };
-        if self.chunks.len() >= MIN_CHUNKS_TO_PACK {
+        if self.is_long() {
             self.chunks.iter_mut().rev().skip(plain_chunks).for_each(Chunk::pack);
         }
     }

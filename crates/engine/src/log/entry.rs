@@ -5,7 +5,7 @@ use crate::base::{LeaderEpoch, Offset};
 use std::rc::Rc;
 
 /// A batch in a log. The leader sets offset and epoch, and followers copy them.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq)]
 #[allow(missing_docs)] // Plain data.
 pub struct LogEntry {
     /// The first offset of the batch. Compaction may have removed the record there.

@@ -114,7 +114,7 @@ fn length(bytes: &[u8]) -> u32 {
 }
 
 /// The data that a [`Batch`] keeps of a real client's batch. The records are listed in their order before compaction.
-#[derive(Debug)]
+#[derive(Debug, PartialEq)]
 pub struct Payload {
     /// The handle to the batch's bytes.
     pub id: PayloadId,

@@ -3,7 +3,8 @@
 use super::batch::Extras;
 use super::delta::DeltaCodec;
 use super::records::Records;
-use super::{Batch, LogEntry, Record};
+use super::{Batch, CoordinatorRecord, LogEntry, Record};
+use crate::base::{GroupId, OffsetAndMetadata, TopicId};
 use std::rc::Rc;
 
 /// Larger batches have little overhead per record, so packing them is not worth the time.
@@ -69,13 +70,38 @@ impl PackedEntries {
 }
 
 fn is_packable(batch: &Batch) -> bool {
-    (1..=MAX_RECORDS).contains(&batch.len()) && batch.extras.as_deref().is_none_or(Extras::has_only_timestamps)
+    let has_packable_extras = |extras: &Extras| {
+        let is_commit = |record| match record {
+            &CoordinatorRecord::Offset {
+                ref group, ref offset, ..
+            } => Some(group) == committing_group(batch) && offset.metadata.is_none(),
+            _ => false,
+        };
+        let contents = &extras.coordinator_records;
+        extras.has_only_packable_fields()
+            && (contents.is_empty() || contents.len() == batch.records.len() && contents.iter().all(is_commit))
+    };
+    (1..=MAX_RECORDS).contains(&batch.len()) && batch.extras.as_deref().is_none_or(has_packable_extras)
+}
+
+/// The group whose offset commit a batch of `__consumer_offsets` is. Nearly all of that log consists of such batches.
+fn committing_group(batch: &Batch) -> Option<&GroupId> {
+    match batch.coordinator_records().first()? {
+        CoordinatorRecord::Offset { group, .. } => Some(group),
+        _ => None,
+    }
 }
 
 fn template_of(batch: &Batch) -> Rc<Batch> {
+    // The first commit stays in the template, for the name of its group.
+    let extras = batch.coordinator_records().first().map(|commit| {
+        let mut extras = Box::<Extras>::default();
+        extras.coordinator_records.push(commit.clone());
+        extras
+    });
     Rc::new(Batch {
         records: Records::Plain(Box::default()),
-        extras: None,
+        extras,
         ..*batch
     })
 }
@@ -86,6 +112,7 @@ fn is_alike(template: &Batch, batch: &Batch) -> bool {
         && template.has_sequence == batch.has_sequence
         && template.producer_id == batch.producer_id
         && template.format() == batch.format()
+        && committing_group(template) == committing_group(batch)
 }
 
 struct EntryCodec {
@@ -93,6 +120,7 @@ struct EntryCodec {
     batches: DeltaCodec<7>,
     records: DeltaCodec<6>,
     timestamps: DeltaCodec<1>,
+    commits: DeltaCodec<5>,
 }
 
 impl EntryCodec {
@@ -102,6 +130,7 @@ impl EntryCodec {
             batches: DeltaCodec::new(),
             records: DeltaCodec::new(),
             timestamps: DeltaCodec::new(),
+            commits: DeltaCodec::new(),
         }
     }
 
@@ -135,6 +164,34 @@ impl EntryCodec {
         for timestamp in batch.extras.iter().flat_map(|extras| &extras.timestamps) {
             self.timestamps.write([timestamp.cast_unsigned()], bytes);
         }
+        for record in batch.coordinator_records() {
+            if let CoordinatorRecord::Offset {
+                partition,
+                offset,
+                at_us,
+                ..
+            } = record
+            {
+                let row = [
+                    offset.offset,
+                    at_us.wrapping_sub(batch.base_timestamp_us),
+                    partition.index.into(),
+                    partition.topic.0.into(),
+                    offset.leader_epoch.map_or(0, |epoch| u64::from(epoch) + 1),
+                ];
+                self.commits.write(row, bytes);
+            }
+        }
+    }
+
+    fn read_commit(&mut self, group: &GroupId, sent_us: u64, bytes: &mut &[u8]) -> CoordinatorRecord {
+        let [offset, after_us, index, topic, epoch] = self.commits.read(bytes);
+        CoordinatorRecord::Offset {
+            group: group.clone(),
+            partition: TopicId(topic as _).partition_at(index as _),
+            offset: OffsetAndMetadata::new(offset, epoch.checked_sub(1).map(|epoch| epoch as _)),
+            at_us: sent_us.wrapping_add(after_us),
+        }
     }
 
     fn read_entry(&mut self, batches: &[Rc<Batch>], bytes: &mut &[u8]) -> LogEntry {
@@ -161,13 +218,17 @@ impl EntryCodec {
             has_timestamps,
         ] = self.batches.read(bytes);
         let records = (0..count).map(|_| Record::from_row(self.records.read(bytes))).collect();
-        let extras = (has_timestamps != 0).then(|| {
+        let mut extras = (has_timestamps != 0).then(|| {
             let mut extras = Box::<Extras>::default();
             extras.timestamps = (0..count)
                 .map(|_| self.timestamps.read(bytes)[0].cast_signed())
                 .collect();
             extras
         });
+        if let Some(group) = committing_group(template) {
+            let commits = (0..count).map(|_| self.read_commit(group, sent_us, bytes));
+            extras.get_or_insert_default().coordinator_records = commits.collect();
+        }
 
         Batch {
             base_timestamp_us: sent_us,
@@ -193,7 +254,7 @@ mod tests {
     prop_compose! {
         fn any_entry()(
             records in 0..4_u32,
-            flags in prop::array::uniform7(prop::bool::weighted(0.2)),
+            flags in prop::array::uniform10(prop::bool::weighted(0.2)),
             numbers in any::<[u32; 5]>(),
             (base_offset, sent_us, epoch) in any::<(u64, u64, u16)>(),
             timestamps in any::<[i64; 3]>(),
@@ -211,8 +272,20 @@ mod tests {
                 producer_epoch: epoch,
                 ..Rc::unwrap_or_clone(Batch::sample(numbers[3], records))
             };
-            if flags[5] {
+            if flags[5] && records > 0 {
                 batch.extras.get_or_insert_default().timestamps = timestamps[..records as usize].to_vec();
+            }
+            if flags[7] {
+                let commit = |index| CoordinatorRecord::Offset {
+                    group: if flags[8] && index == 1 { "audit" } else { "billing" }.into(),
+                    partition: TopicId(epoch).partition_at(index),
+                    offset: OffsetAndMetadata {
+                        metadata: flags[9].then(|| "3-5".into()),
+                        ..OffsetAndMetadata::new(base_offset, flags[0].then_some(numbers[0]))
+                    },
+                    at_us: timestamps[1].cast_unsigned(),
+                };
+                batch.extras.get_or_insert_default().coordinator_records = (0..records as u16).map(commit).collect();
             }
             let batch = if flags[6] { batch.appended_at(timestamps[0]) } else { Rc::new(batch) };
             LogEntry { base_offset, leader_epoch: numbers[4], batch }
@@ -222,7 +295,7 @@ mod tests {
     proptest! {
         #[test]
         fn entries_round_trip(entries in prop::collection::vec(any_entry(), 0..30)) {
-            prop_assert_eq!(format!("{:?}", PackedEntries::pack(&entries).unpack()), format!("{entries:?}"));
+            prop_assert_eq!(PackedEntries::pack(&entries).unpack(), entries);
         }
     }
 

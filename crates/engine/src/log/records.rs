@@ -55,6 +55,12 @@ impl Records {
     }
 }
 
+impl PartialEq for Records {
+    fn eq(&self, other: &Self) -> bool {
+        self.peek() == other.peek()
+    }
+}
+
 impl Deref for Records {
     type Target = [Record];
 

@@ -13,10 +13,6 @@ pub const NO_HEADER_BYTES: u32 = 1;
 /// (`DefaultRecord.MAX_RECORD_OVERHEAD`).
 const MAX_RECORD_OVERHEAD: u32 = 21;
 
-/// The maximum bytes that [`estimate_upper_bound`] adds to the key and the value of a record without headers. The
-/// length prefixes of key and value take at most five bytes each.
-pub(crate) const MAX_OVERHEAD: u64 = (RECORD_BATCH_OVERHEAD + MAX_RECORD_OVERHEAD + 2 * 5 + NO_HEADER_BYTES) as u64;
-
 /// Size of a record with its length prefix (`DefaultRecord.sizeInBytes`).
 ///
 /// A length of `None` stands for null. `offset_delta` and `timestamp_delta_ms` are relative to the first record of the

@@ -1,6 +1,6 @@
 //! A test bench for a single node.
 
-use super::{Bug, Ctx, Outbox};
+use super::{Bug, Ctx, Outbox, Shortcuts};
 use crate::base::{Dictionary, Micros, NodeId, Random};
 use crate::log::RemoteStore;
 use crate::server::share::ShareStates;
@@ -16,6 +16,7 @@ pub(crate) struct Bench {
     pub(crate) bug: Option<Bug>,
     share_states: ShareStates,
     remote_store: RemoteStore,
+    shortcuts: Shortcuts,
 }
 
 impl Bench {
@@ -32,6 +33,7 @@ impl Bench {
             bug: None,
             share_states: ShareStates::default(),
             remote_store: RemoteStore::default(),
+            shortcuts: Shortcuts::new(true),
         }
     }
 
@@ -47,6 +49,7 @@ impl Bench {
             dictionary: &self.dictionary,
             share_states: &mut self.share_states,
             remote_store: &mut self.remote_store,
+            shortcuts: &mut self.shortcuts,
             record_limit: u64::MAX,
             bug: self.bug,
         }

@@ -1,6 +1,6 @@
 //! The context of a node: everything that it may do while it handles one input.
 
-use super::{Bug, Timer};
+use super::{Bug, Shortcuts, Timer};
 use crate::base::{BrokerId, Dictionary, EventId, KeyId, Micros, NodeId, PartitionId, Random};
 use crate::local_call::LocalCall;
 use crate::log::{Batch, RemoteStore};
@@ -53,6 +53,7 @@ pub struct Ctx<'w> {
     pub(crate) dictionary: &'w Dictionary,
     pub(crate) share_states: &'w mut ShareStates,
     pub(crate) remote_store: &'w mut RemoteStore,
+    pub(crate) shortcuts: &'w mut Shortcuts,
     pub(crate) record_limit: u64,
     pub(crate) bug: Option<Bug>,
 }
@@ -97,8 +98,8 @@ impl<'w> Ctx<'w> {
 
     /// An inlined version of [`Ctx::record`], for events that occur once per record.
     #[inline(always)]
-    pub(crate) fn record_often(&mut self, fact: Fact) -> EventId {
-        self.trace.record_often(self.now, self.me, self.cause, fact)
+    pub(crate) fn record_inlined(&mut self, fact: Fact) -> EventId {
+        self.trace.record_inlined(self.now, self.me, self.cause, fact)
     }
 
     /// Reports that the record with this subject and sequence number will never be sent, so that order repair does not
@@ -181,6 +182,7 @@ impl<'w> Ctx<'w> {
             trace: &mut Trace::new(1),
             share_states: &mut ShareStates::default(),
             remote_store: &mut RemoteStore::default(),
+            shortcuts: &mut self.shortcuts.clone(),
             ..*self
         })
     }

@@ -10,6 +10,7 @@ mod bench;
 mod bug;
 mod command;
 mod ctx;
+mod shortcut;
 mod timer;
 
 pub(crate) use alarm::Alarm;
@@ -20,6 +21,8 @@ pub use bug::Bug;
 pub use command::ConsumerCall;
 pub(crate) use command::{ConsumerFault, NodeCommand};
 pub(crate) use ctx::{Ctx, Outbox, ReplyTo};
+pub use shortcut::Shortcut;
+pub(crate) use shortcut::Shortcuts;
 pub(crate) use timer::{AppTimer, BrokerTimer, ClientTimer, ControllerTimer, CoordinatorTimer, Timer};
 
 pub(crate) use crate::wire::NewTopic;

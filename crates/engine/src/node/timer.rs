@@ -45,8 +45,6 @@ pub enum BrokerTimer {
     LogRetention,
     /// Compact logs.
     LogCleaner,
-    /// Compact busy internal topics, sooner than Kafka does.
-    EarlyCompaction,
     /// Let the coordinator delete old committed offsets.
     OffsetsRetention,
     /// Retry transaction requests to other brokers.

@@ -73,6 +73,13 @@ impl GroupSetup {
         roles
     }
 
+    /// The `group.id` of the group, and then those of the groups that read its retries and dead letters.
+    #[must_use]
+    pub fn ids(&self) -> Vec<String> {
+        let roles = [ConsumerRole::Main].into_iter().chain(self.side_roles());
+        roles.map(|role| self.name_for(role)).collect()
+    }
+
     /// Returns whether the name is that of the group, or of a group that reads its retries or dead letters.
     pub(crate) fn is_called(&self, name: &str) -> bool {
         self.name() == name || self.side_roles().into_iter().any(|role| self.name_for(role) == name)

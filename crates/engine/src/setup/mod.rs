@@ -31,9 +31,11 @@ pub(crate) use list::List;
 pub use loose_part::{LoosePart, PartKind};
 pub(crate) use network::{LinkConfig, NetworkConfig, link_settings};
 pub use permissions::RequiredAcl;
+pub(crate) use setting::DEFAULT_KEYS;
 pub use setting::{
-    ApplyError, Area, KeyError, MAX_KEY_BYTES, MAX_KEYS, OF_CLASSIC_GROUPS, Redeployment, RedeploymentError,
-    ScopedSetting, Setting, SettingError, SettingKind, apply_all, check_key, settings_without_effect,
+    ApplyError, Area, Deployments, KeyError, MAX_KEY_BYTES, MAX_KEYS, OF_CLASSIC_GROUPS, Redeployment,
+    RedeploymentError, ScopedSetting, Setting, SettingError, SettingKind, apply_all, apply_default_keys, check_key,
+    settings_without_effect,
 };
 pub use suggest::{did_you_mean, nearest, suggestion_suffix};
 pub(crate) use tool_fields::checked_fields;
@@ -101,6 +103,8 @@ config! {
         pub controller: ControllerConfig = ControllerConfig::default(),
         /// A bug to inject, for tests of the invariants.
         pub bug: Option<Bug> = None,
+        /// Whether the run takes [shortcuts](crate::node::Shortcut). Only tests turn them off.
+        pub takes_shortcuts: bool = true,
         /// Number of racks that the brokers are spread over; 0 for none. Replicas of a partition go to different racks,
         /// so a lost rack does not take them all.
         #[setting(

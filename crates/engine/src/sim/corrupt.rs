@@ -1,4 +1,4 @@
-//! Ways to corrupt a world on purpose. The tests of the `check` crate use them to show that each invariant can fail.
+//! Ways to corrupt a world on purpose. The tests of the `invariants` crate use them to show that each invariant can fail.
 //!
 //! They are hidden from the documentation, and not behind a feature: a feature would compile the engine twice.
 

@@ -1,9 +1,10 @@
-//! Read-only access to the inside of nodes, for the invariants of the `check` crate.
+//! Read-only access to the inside of nodes, for the invariants of the `invariants` crate.
 
 use super::World;
 use crate::base::{BrokerId, GroupId, NodeId, NodeSet, Offset, TopicId};
 use crate::client::producer::Producer;
 use crate::log::RemoteStore;
+use crate::node::Shortcut;
 use crate::server::broker::Broker;
 use crate::trace::FatalErrors;
 use crate::wire::MetadataImage;
@@ -28,6 +29,12 @@ impl World {
     #[must_use]
     pub fn fatal_errors(&self) -> &[FatalErrors] {
         &self.trace.statistics.fatal_errors
+    }
+
+    /// Whether the run has taken this shortcut so far.
+    #[must_use]
+    pub fn has_taken(&self, shortcut: Shortcut) -> bool {
+        self.shortcuts.has_taken(shortcut)
     }
 
     /// The nodes that the last step changed.

@@ -3,6 +3,8 @@
 use super::World;
 use crate::base::Micros;
 use crate::log::Pack;
+use crate::node::Shortcut;
+use crate::server::broker::Broker;
 
 /// The virtual time between two passes.
 const INTERVAL_US: Micros = 2_000_000;
@@ -13,6 +15,14 @@ impl World {
     #[cold]
     pub(super) fn shrink_logs(&mut self) {
         self.next_log_shrink_us = self.now + INTERVAL_US;
+        if self.shortcuts.take(Shortcut::SharedChunks) {
+            self.deduplicate_logs();
+        }
+        // Packing comes second, so that a shared chunk is packed only once.
+        self.pack_logs(Pack::Old);
+    }
+
+    fn deduplicate_logs(&mut self) {
         let mut brokers = self.nodes.brokers.as_mut_slice();
         while let [(first, _), others @ ..] = brokers {
             for (other, _) in others.iter_mut() {
@@ -21,13 +31,15 @@ impl World {
             }
             brokers = others;
         }
-
-        // Packing comes second, so that a shared chunk is packed only once.
-        self.pack_logs(Pack::Old);
     }
 
     pub(super) fn pack_logs(&mut self, which: Pack) {
-        if self.now < PACK_FROM_US {
+        let has_long_log = || {
+            self.brokers()
+                .flat_map(Broker::replicas)
+                .any(|(_, replica)| replica.log.is_long())
+        };
+        if self.now < PACK_FROM_US || !has_long_log() || !self.shortcuts.take(Shortcut::PackedBatches) {
             return;
         }
         for (broker, _) in &mut self.nodes.brokers {

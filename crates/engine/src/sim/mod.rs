@@ -21,6 +21,7 @@ mod nodes;
 mod power;
 pub(crate) mod processes;
 pub(crate) mod queue;
+mod settings_history;
 mod start;
 pub(crate) mod unread;
 mod zones;
@@ -46,7 +47,7 @@ use crate::apps::workload::Subjects;
 use crate::base::{Dictionary, EventId, Micros, NodeId, NodeSet, QuorumEpoch, TopicId, grown};
 use crate::local_call::LocalCall;
 use crate::log::RemoteStore;
-use crate::node::{AppCtx, AppTimer, ConsumerFault, Ctx, Input, NodeCommand, Outbox, Timer};
+use crate::node::{AppCtx, AppTimer, ConsumerFault, Ctx, Input, NodeCommand, Outbox, Shortcut, Shortcuts, Timer};
 use crate::server::share::ShareStates;
 use crate::setup::Setup;
 use crate::trace::{Fact, Names, ProcessFault, Trace};
@@ -63,6 +64,7 @@ use network::{Network, SendOutcome};
 use nodes::{Node, Nodes};
 use processes::{Processes, Reachability};
 use queue::{Queue, QueuedEvent};
+use settings_history::SettingsHistory;
 use std::sync::Arc;
 
 /// A run: all nodes, the messages between them, and the trace.
@@ -71,6 +73,8 @@ use std::sync::Arc;
 #[derive(Debug, Clone)]
 pub struct World {
     pub(crate) setup: Arc<Setup>,
+    settings_history: SettingsHistory,
+    shortcuts: Shortcuts,
     pub(crate) now: Micros,
     pub(crate) queue: Queue,
     pub(crate) network: Network,
@@ -330,6 +334,7 @@ impl World {
             dictionary: &self.dictionary,
             share_states: &mut self.share_states,
             remote_store: &mut self.remote_store,
+            shortcuts: &mut self.shortcuts,
             record_limit: self.setup.limits.records,
             bug: self.setup.bug,
         };
@@ -396,7 +401,9 @@ impl World {
             let at = *at;
             let timer = *timer;
             let cause = *cause;
-            if let (NodeId::Producer(producer), Timer::App(AppTimer::Arrival(schedule))) = (from, timer) {
+            if let (NodeId::Producer(producer), Timer::App(AppTimer::Arrival(schedule))) = (from, timer)
+                && self.shortcuts.take(Shortcut::ArrivalList)
+            {
                 self.queue.push_arrival(at, producer, schedule, cause);
                 continue;
             }

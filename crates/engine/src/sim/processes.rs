@@ -48,8 +48,6 @@ pub(crate) struct Processes {
     share_consumers: u8,
     /// Whether controller *n* shares a process with broker *n*.
     combined: bool,
-    /// Whether no process has had a fault yet, so that checks can be skipped.
-    is_fault_free: bool,
 }
 
 /// A process, and the nodes in it.
@@ -61,6 +59,8 @@ pub(crate) struct Process {
     pub(super) before_pause: ProcessState,
     /// The event of a stop signal that arrived during a pause. The process stops when it resumes.
     pub(super) pending_stop: Option<EventId>,
+    /// The event of a start that was requested while a consumer was shutting down. It starts when it has stopped.
+    pub(super) pending_start: Option<EventId>,
     /// The nodes in the process, the broker first.
     pub(super) residents: Vec<Resident>,
     /// Inputs that arrived during a pause. Bounded by the requests that peers have in flight: after a timeout, they
@@ -117,6 +117,7 @@ impl Process {
             since_us: 0,
             before_pause: ProcessState::Running,
             pending_stop: None,
+            pending_start: None,
             residents: residents.into_iter().map(resident).collect(),
             waiting: VecDeque::new(),
         }
@@ -125,6 +126,12 @@ impl Process {
     pub(super) fn enter(&mut self, state: ProcessState, now: Micros) {
         self.state = state;
         self.since_us = now;
+    }
+
+    /// Whether this is a consumer that is shutting down. That takes as long as the rest of its poll.
+    pub(super) fn is_closing_consumer(&self) -> bool {
+        let is_consumer = |resident: &Resident| matches!(resident.node, NodeId::Consumer(_));
+        self.state == ProcessState::ShuttingDown && self.residents.iter().any(is_consumer)
     }
 
     /// Returns whether the process exists, running or paused.
@@ -163,7 +170,6 @@ impl Processes {
             controllers: setup.controllers,
             consumers: 0,
             combined: setup.combined,
-            is_fault_free: true,
         }
     }
 
@@ -202,11 +208,6 @@ impl Processes {
         let clients = usize::from(self.consumers) + usize::from(self.share_consumers);
         self.all.insert(self.all.len() - clients, process);
         self.systems.push(system);
-    }
-
-    /// Ends the shortcut for runs without faults. Must be called before the state of any process first changes.
-    pub(super) fn disturb(&mut self) {
-        self.is_fault_free = false;
     }
 
     /// The index of a node's process, and the node's index in it. `None` for producers, and for nodes that do not
@@ -254,9 +255,6 @@ impl Processes {
 
     /// The current incarnation of a node.
     pub(super) fn incarnation(&self, node: NodeId) -> Incarnation {
-        if self.is_fault_free {
-            return 0;
-        }
         self.resident(node).map_or(0, |resident| resident.incarnation)
     }
 
@@ -264,9 +262,6 @@ impl Processes {
     /// input `connects` and was sent while the node was dead, it reaches the node's next incarnation, or is refused if
     /// that has not begun. It never reaches a later one, because a death closes all connections.
     pub(super) fn reach(&self, node: NodeId, incarnation: Incarnation, connects: bool) -> Reachability {
-        if self.is_fault_free {
-            return Reachability::Handled;
-        }
         let Some((process, index)) = self.indices_of(node) else {
             return Reachability::Handled;
         };
@@ -288,7 +283,7 @@ impl Processes {
 
     /// Returns whether a node handles inputs now.
     pub(super) fn is_running(&self, node: NodeId) -> bool {
-        let Some((process, index)) = self.indices_of(node).filter(|_| !self.is_fault_free) else {
+        let Some((process, index)) = self.indices_of(node) else {
             return true;
         };
         let process = &self.all[process];
@@ -298,7 +293,7 @@ impl Processes {
 
     /// Returns whether a node's process is running or paused.
     pub(crate) fn is_there(&self, node: NodeId) -> bool {
-        self.is_fault_free || self.resident(node).is_none_or(Resident::is_there)
+        self.resident(node).is_none_or(Resident::is_there)
     }
 
     /// Returns `set` plus all nodes that share a process with one of its nodes, because a network or power cut affects
@@ -382,7 +377,6 @@ mod tests {
     #[test]
     fn inputs_for_an_earlier_life_are_void() {
         let mut processes = processes(1, false);
-        processes.disturb();
         let live =
             |processes: &mut Processes, incarnation| processes.resident_mut(B1).unwrap().incarnation = incarnation;
         assert_eq!(processes.reach(B1, 0, true), Reachability::Handled);

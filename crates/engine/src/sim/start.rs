@@ -18,7 +18,7 @@ use crate::client::consumer::ConsumerConfig;
 use crate::client::producer::Producer;
 use crate::client::share_consumer::{ShareConsumer, ShareConsumerConfig};
 use crate::log::RemoteStore;
-use crate::node::{Input, NodeCommand, Outbox};
+use crate::node::{Input, NodeCommand, Outbox, Shortcuts};
 use crate::server::broker::Broker;
 use crate::server::controller::Controller;
 use crate::server::share::ShareStates;
@@ -57,6 +57,8 @@ impl World {
         }
         let sources = setup.topics.iter().map(|topic| Source::new(topic, &mut dictionary));
         let mut world = Self {
+            settings_history: Default::default(),
+            shortcuts: Shortcuts::new(setup.takes_shortcuts),
             now: 0,
             queue: Queue::default(),
             network: Network::new(setup),

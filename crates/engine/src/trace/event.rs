@@ -1,7 +1,6 @@
 //! Events, and the trace that keeps the latest of them.
 
 use super::latest::RingBuffer;
-use super::ledger::SentLine;
 use super::statistics::Statistics;
 use super::{Counters, Fact, Groups, digest::Digest};
 use crate::base::{EventId, Micros, NodeId};
@@ -65,10 +64,10 @@ impl Trace {
         event.id
     }
 
-    /// A fast path of [`Trace::record`] for the two facts that occur once per record, `RecordSent` and
-    /// `RecordProcessed`. Inlined into its callers, which know the fact, so that only the affected sums are updated.
+    /// [`Trace::record`] as a copy in its caller, for the two facts that occur once per record. The compiler knows the
+    /// fact there, and leaves out the sums that it does not affect.
     #[inline(always)]
-    pub(crate) fn record_often(&mut self, at: Micros, node: NodeId, cause: EventId, fact: Fact) -> EventId {
+    pub(crate) fn record_inlined(&mut self, at: Micros, node: NodeId, cause: EventId, fact: Fact) -> EventId {
         let event = Event {
             id: self.next,
             at,
@@ -76,68 +75,24 @@ impl Trace {
             cause,
             fact,
         };
-        match (node, fact) {
-            (
-                NodeId::Producer(_),
-                Fact::RecordSent {
-                    partition,
-                    key,
-                    subject,
-                    sequence,
-                },
-            ) if !self.statistics.has_merges()
-                && let Some(writes) = self.statistics.writes_of(node) =>
-            {
-                self.digest.add(&event);
-                self.counters.sent += 1;
-                writes.add_sent(at, partition.index, subject);
-                writes.ledger.add_sent(SentLine {
-                    producer: node,
-                    partition: partition.index,
-                    ordinal: 0,
-                    key,
-                    subject,
-                    sequence,
-                    sent_us: at,
-                    event: event.id,
-                });
-            }
-            (
-                NodeId::Consumer(_),
-                Fact::RecordProcessed {
-                    partition,
-                    subject,
-                    sequence,
-                    latency_us,
-                    ..
-                },
-            ) if let Some(reads) = self.statistics.reads_of(node, partition)
-                && reads.merge.is_none()
-                && reads.journeys.is_empty() =>
-            {
-                self.digest.add(&event);
-                reads.add_processed(at, partition, (subject, sequence), latency_us);
-            }
-            _ => return self.record(at, node, cause, fact),
-        }
-        self.next += 1;
-        self.events.push(event);
+        self.keep_inlined(&event);
         event.id
     }
 
     #[inline(never)]
     fn keep(&mut self, event: &Event) {
-        self.next += 1;
-        self.account_for(event);
-        self.events.push(*event);
+        self.keep_inlined(event);
     }
 
-    /// Updates the digest and all sums.
-    fn account_for(&mut self, event: &Event) {
+    /// Stores the event, and updates the digest and all sums.
+    #[inline(always)]
+    fn keep_inlined(&mut self, event: &Event) {
+        self.next += 1;
         self.digest.add(event);
         self.counters.add(event);
         self.groups.add(event);
         self.statistics.add(event);
+        self.events.push(*event);
     }
 
     /// Number of events so far.

@@ -68,11 +68,6 @@ impl Journeys {
     /// Highest number of steps per record. Later steps are dropped.
     pub(super) const STEPS: usize = 100;
 
-    /// Returns whether no record has failed.
-    pub(super) fn is_empty(&self) -> bool {
-        self.order.is_empty()
-    }
-
     #[inline(always)]
     pub(super) fn add(&mut self, event: &Event) {
         match event.fact {

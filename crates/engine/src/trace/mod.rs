@@ -44,7 +44,7 @@ pub(crate) use groups::Groups;
 pub use journeys::{JourneyStep, JourneyStepKind};
 pub(crate) use latency::LatencyHistogram;
 pub use ledger::{DeliveryOutcome, DuplicateKind, LedgerColumn, LedgerLine, LedgerMetrics, OutcomeCounts};
-pub(crate) use ledger::{Ledger, SlowestAck};
+pub(crate) use ledger::{Ledger, OrdinalOutcomes, SlowestAck};
 pub(crate) use merge::MergeMetrics;
 pub use partials::PartialCount;
 pub use permission::{Permission, ResourceName};

@@ -154,7 +154,7 @@ impl Statistics {
     }
 
     #[inline]
-    pub(super) fn writes_of(&mut self, producer: NodeId) -> Option<&mut TopicWrites> {
+    fn writes_of(&mut self, producer: NodeId) -> Option<&mut TopicWrites> {
         let topic = self.topic_of(producer)?;
         self.writes.get_mut(topic)
     }
@@ -162,17 +162,12 @@ impl Statistics {
     /// Returns the read counters of the consumer's group for the topic of `partition`. If the group reads only one
     /// topic, every partition counts for that topic, because only such a group has retry topics.
     #[inline]
-    pub(super) fn reads_of(&mut self, consumer: NodeId, partition: PartitionId) -> Option<&mut Reads> {
+    fn reads_of(&mut self, consumer: NodeId, partition: PartitionId) -> Option<&mut Reads> {
         let part = self.part_of(consumer);
         match &mut self.reads[part] {
             [only] => Some(only),
             several => several.iter_mut().find(|reads| reads.topic == Some(partition.topic)),
         }
-    }
-
-    /// Returns whether any group has a merge step.
-    pub(super) fn has_merges(&self) -> bool {
-        self.has_merges
     }
 
     /// Makes the groups of a topic count processed records by key.

@@ -156,11 +156,21 @@ impl TopicWrites {
     }
 
     /// Counts an event of the topic or of one of its producers.
-    #[inline(never)]
+    #[inline(always)]
     pub(super) fn add(&mut self, event: &Event) {
+        if let Fact::RecordSent { partition, subject, .. } = event.fact {
+            self.ledger.add(event);
+            self.add_sent(event.at, partition.index, subject);
+        } else {
+            self.add_result(event);
+        }
+    }
+
+    /// Counts an event about records that were sent before.
+    #[inline(never)]
+    fn add_result(&mut self, event: &Event) {
         self.ledger.add(event);
         match event.fact {
-            Fact::RecordSent { partition, subject, .. } => self.add_sent(event.at, partition.index, subject),
             Fact::BatchAcknowledged { partition, records, .. } => {
                 self.acknowledged += u64::from(records);
                 grown(&mut self.partitions, partition.index.into()).acknowledged += u64::from(records);
@@ -221,7 +231,7 @@ impl TopicWrites {
 
     /// Counts a record that `send()` accepted.
     #[inline(always)]
-    pub(super) fn add_sent(&mut self, at: Micros, index: u16, subject: KeyId) {
+    fn add_sent(&mut self, at: Micros, index: u16, subject: KeyId) {
         self.sent += 1;
         let about = grown(&mut self.subjects, subject.index());
         about.partitions[usize::from(index % Limits::MAX_PARTITIONS / 64)] |= 1 << (index % 64);

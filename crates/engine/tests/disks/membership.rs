@@ -50,7 +50,7 @@ fn a_broker_leaves_only_without_replicas_and_a_rolling_restart_leaves_it_out() {
         (25, "rolling-restart"),
     ];
     let world = play("", &actions, 90);
-    let whys: Vec<&str> = world.not_done().iter().map(|one| one.why).collect();
+    let whys: Vec<&str> = world.not_done().iter().map(|one| &*one.why).collect();
     assert!(matches!(whys[..], [first, second] if first.contains("reassign them") && second.contains("own topics")));
     assert_eq!(world.first().view().brokers[0].process, ProcessState::Removed);
     assert!(!world.metadata().brokers.contains_key(&BrokerId(1)));

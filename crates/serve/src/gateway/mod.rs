@@ -283,8 +283,8 @@ impl Gateway {
         let before = not_done(&self.world);
         self.record(JournalInput::Action(action.to_owned()));
         match self.world.last_not_done().filter(|_| not_done(&self.world) > before) {
-            Some(last) => Err(ActionError::NotNow(last.why.to_owned())),
-            None => Ok(()),
+            Some(last) if !last.is_stored => Err(ActionError::NotNow(last.why.to_string())),
+            _ => Ok(()),
         }
     }
 

@@ -7,7 +7,7 @@ use crate::apps::application::{AttemptOutcome, CallName, CommitStrategy, Consume
 use crate::base::{LeaderEpoch, Micros, Offset, PartitionId};
 use crate::client::consumer::RecordRange;
 use crate::log::{FailureWhy, Record, RetryHeaders};
-use crate::node::{AppCtx, AppTimer, Bug};
+use crate::node::{AppCtx, AppTimer, Bug, Shortcut};
 use crate::trace::{Fact, FatalError};
 
 /// A polled record that the application is processing, with its partition, offset and headers.
@@ -82,7 +82,7 @@ impl ConsumerApp {
                 self.redrive_polled(ctx);
                 continue;
             }
-            if !self.is_plain(ctx) {
+            if self.may_hold_up_record(ctx) {
                 if self.maybe_sleep_until_due(ctx) {
                     return;
                 }
@@ -99,14 +99,6 @@ impl ConsumerApp {
                 return;
             }
         }
-    }
-
-    /// Whether the current record is certain to be processed successfully, which allows the fast path.
-    fn is_plain(&self, ctx: &AppCtx) -> bool {
-        self.config.role == ConsumerRole::Main
-            && self.state.failed.is_none()
-            && !self.config.has_registry
-            && ctx.downstream.is_failure_free()
     }
 
     /// Schedules the next attempt at the current record.
@@ -131,31 +123,54 @@ impl ConsumerApp {
         }
     }
 
-    /// Processes the next record or batch, or the whole first range if processing takes no time. Returns whether the
-    /// application continues immediately.
+    /// Tries to process the next record or batch. Returns whether the application continues immediately.
     fn handle_front(&mut self, ctx: &mut AppCtx) -> bool {
         if self.has_batches() {
-            return self.attempt_batch(ctx);
+            self.attempt_batch(ctx)
+        } else {
+            self.attempt(ctx)
         }
-        if !self.is_plain(ctx) {
-            return self.attempt(ctx);
-        }
-        let takes_no_time = self.config.application.slow_records.is_none() && self.next_call_us(ctx) == 0;
-        let whole = takes_no_time && !self.commits_by_itself(CommitStrategy::EachRecord);
-        let record = if whole {
+    }
+
+    /// Removes a record that has succeeded from the unprocessed ones. The rest of its range comes with it if nothing
+    /// can happen between two records.
+    fn take_done(&mut self, ctx: &mut AppCtx) -> Option<RecordRange> {
+        let is_whole = self.next_call_us(ctx) == 0
+            && self.config.application.slow_records.is_none()
+            && !self.may_hold_up_record(ctx)
+            && !self.has_step_after_record(ctx)
+            && ctx.shortcuts.take(Shortcut::WholeRange);
+        if is_whole {
             self.state.work.pop_front()
         } else {
             self.take_one()
-        };
-        if let Some(record) = record {
-            self.process(&record, ctx);
         }
-        self.survives_record(ctx)
+    }
+
+    /// Whether a record may have to wait, or may fail.
+    fn may_hold_up_record(&self, ctx: &AppCtx) -> bool {
+        self.config.role != ConsumerRole::Main || self.config.has_registry || !ctx.downstream.is_failure_free()
+    }
+
+    /// Whether the application does more with a record than to apply its effect.
+    fn has_step_after_record(&self, ctx: &AppCtx) -> bool {
+        self.has_results(ctx)
+            || self.commits_by_itself(CommitStrategy::EachRecord)
+            || self.state.transform.maybe_crash_after.is_some()
+    }
+
+    fn has_results(&self, ctx: &AppCtx) -> bool {
+        self.config.application.stream.operation != StreamOperation::None
+            || ctx.downstream.migration.is_some()
+            || self.guarantee().is_some()
     }
 
     /// Finishes a processed record, unless a crash is injected at this point. Returns whether the process is still
     /// alive.
     pub(super) fn survives_record(&mut self, ctx: &mut AppCtx) -> bool {
+        if !self.has_step_after_record(ctx) {
+            return true;
+        }
         let dies = self.maybe_crash_after(CallName::Process, ctx);
         if !dies {
             self.after_record();
@@ -195,16 +210,20 @@ impl ConsumerApp {
         let Some(current) = self.current_record() else {
             return true;
         };
-        let outcome = match self.deserialize(current.partition.topic, &current.record, ctx) {
-            None => return false,
-            Some(AttemptOutcome::Done) => ctx.attempt(&current.record, current.original_position()),
-            Some(failed) => failed,
+        let outcome = if self.may_hold_up_record(ctx) {
+            match self.deserialize(current.partition.topic, &current.record, ctx) {
+                None => return false,
+                Some(AttemptOutcome::Done) => ctx.attempt(&current.record, current.original_position()),
+                Some(failed) => failed,
+            }
+        } else {
+            AttemptOutcome::Done
         };
         match outcome {
             AttemptOutcome::Done => {
                 self.forget_failures(&current);
                 ctx.downstream.keys.leave(current.record.id());
-                if let Some(record) = self.take_one() {
+                if let Some(record) = self.take_done(ctx) {
                     self.process(&record, ctx);
                 }
                 self.survives_record(ctx)
@@ -256,7 +275,7 @@ impl ConsumerApp {
                 Some(headers) => ctx.now().saturating_sub(headers.sent_us),
                 None => age_us.saturating_sub(u64::from(record.timestamp_delta_us)),
             };
-            ctx.record_often(Fact::RecordProcessed {
+            ctx.record_inlined(Fact::RecordProcessed {
                 partition,
                 offset,
                 subject: record.subject,
@@ -281,6 +300,9 @@ impl ConsumerApp {
             .handled
             .processed(partition, run.entry.leader_epoch, first..offset);
 
+        if !self.has_results(ctx) {
+            return;
+        }
         let operation = self.config.application.stream.operation;
         if operation != StreamOperation::None || ctx.downstream.migration.is_some() {
             self.operate(partition, run, ctx);

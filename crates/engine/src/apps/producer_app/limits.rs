@@ -57,11 +57,6 @@ impl Limit {
 }
 
 impl SourceLimits {
-    /// Returns whether there are no limits.
-    pub(super) fn is_empty(&self) -> bool {
-        self.limits.is_empty()
-    }
-
     /// Number of records that wait for a limit.
     pub(super) fn waiting(&self) -> u64 {
         self.waiting
@@ -132,6 +127,7 @@ impl ProducerApp {
     }
 
     /// Handles a new record of the source: passes it to `send()`, queues it for its limit, or drops it.
+    #[inline(always)]
     pub(super) fn offer(&mut self, pending: PendingSend, producer: &mut Producer, ctx: &mut Ctx) {
         let now = ctx.now();
         let piles_up = self.kind == SourceKind::Queues && producer.is_blocked();

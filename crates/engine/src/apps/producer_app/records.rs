@@ -31,10 +31,6 @@ impl ProducerApp {
     /// Restarts the schedule of arrivals at the current time.
     pub(super) fn schedule_arrivals(&mut self, ctx: &mut Ctx) {
         self.next_ns = ctx.now() * 1000;
-        self.schedule_next_arrival(ctx);
-    }
-
-    fn schedule_next_arrival(&mut self, ctx: &mut Ctx) {
         if let Some((at, schedule)) = self.draw_arrival(ctx) {
             ctx.timer(at, AppTimer::Arrival(schedule));
         }
@@ -56,9 +52,8 @@ impl ProducerApp {
         }
     }
 
-    /// Sends the application's next record when its arrival timer expires. This is the hot path: most records need only
-    /// the next arrival timer, so its time and schedule number are returned for the caller to set. `None` if the caller
-    /// has no timer to set.
+    /// Sends the application's next record when its arrival timer expires. Returns the time and the schedule number of
+    /// the next arrival, for which the caller must set a timer. `None` if there is none.
     #[inline(always)]
     pub(crate) fn send_next(
         &mut self,
@@ -69,27 +64,22 @@ impl ProducerApp {
     ) -> Option<(Micros, u32)> {
         let (sampler, _) = self.source.as_ref().filter(|_| schedule == self.schedule)?;
         let subject = sampler.draw(ctx.random());
-        let last_sequence = subjects.last(subject);
         let record = Record {
             key: self.keying.key(subject, ctx.now(), ctx.random()),
             subject,
-            sequence: *last_sequence + 1,
+            sequence: 0,
             value: None,
             value_bytes: self.value_bytes,
             timestamp_delta_us: 0,
         };
-        let is_plain = self.limits.is_empty() && !self.skips_kafka && self.timestamps.is_none() && !self.awaits_answers;
-        let may_send = !producer.is_blocked() && !self.stopped && !ctx.is_record_limit_reached();
-        if is_plain && may_send && self.captured.is_none() && producer.append_at_once(record, self, ctx) {
-            *last_sequence += 1;
-            return self.draw_arrival(ctx);
-        }
         self.send(PendingSend::new(record, ctx.cause()), producer, subjects, ctx);
-        if !self.is_source_paused(producer) {
-            self.schedule_next_arrival(ctx);
-        }
+        let next = if self.is_source_paused(producer) {
+            None
+        } else {
+            self.draw_arrival(ctx)
+        };
         producer.wake_blocked(self, ctx);
-        None
+        next
     }
 
     pub(super) fn on_listed(&mut self, producer: &mut Producer, subjects: &mut Subjects, ctx: &mut Ctx) {
@@ -107,7 +97,7 @@ impl ProducerApp {
 
     /// Assigns a record its sequence number and timestamp, and offers it to the producer. A record that `send()` would
     /// reject at once gets no sequence number.
-    #[inline(never)]
+    #[inline(always)]
     pub(super) fn send(
         &mut self,
         mut pending: PendingSend,

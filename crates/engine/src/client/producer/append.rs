@@ -6,7 +6,6 @@ use super::blocking::{Caller, PendingSend, SendAttempt};
 use super::partitioner::{PartitionChoice, UnpartitionedRecord};
 use super::relay::MAIN_TOPIC;
 use crate::base::{EventId, KeyId, Micros};
-use crate::log::size::MAX_OVERHEAD;
 use crate::log::{Record, Timestamp};
 use crate::node::Ctx;
 use crate::trace::Fact;
@@ -44,6 +43,7 @@ impl Producer {
 
     /// Chooses the partition and appends the record. While there is no memory, `pending` keeps the chosen partition:
     /// Kafka's `send()` blocks after it has called the partitioner, which is called only once.
+    #[inline(always)]
     pub(super) fn try_send(
         &mut self,
         pending: &mut PendingSend,
@@ -96,33 +96,6 @@ impl Producer {
         SendAttempt::Done
     }
 
-    /// Appends a record by the fast path that most records take: the key decides the partition, and the record fits
-    /// into the last batch there. Returns whether the record was appended; if not, the caller must still send it.
-    #[inline(always)]
-    pub(crate) fn append_at_once(&mut self, record: Record, caller: &mut impl Caller, ctx: &mut Ctx) -> bool {
-        let Some(key) = record.key else { return false };
-        if self.transactions.is_some() {
-            return false;
-        }
-        let max_bytes = u64::from(record.value_bytes) + u64::from(ctx.dictionary.key_bytes(key)) + MAX_OVERHEAD;
-        if max_bytes > self.config.buffer_memory.min(self.config.max_request_size.into()) {
-            return false;
-        }
-        let by_key = self
-            .partitioner
-            .by_key(Some(key), self.metadata.partitions(), ctx.dictionary);
-        let Some(partition) = by_key else { return false };
-        let to_tail = self
-            .accumulator
-            .append_to_tail(partition, record, ctx.now, ctx.dictionary);
-        let Some(appended) = to_tail else { return false };
-        let sent = self.note_inlined(AppendResult { partition, appended }, record, ctx);
-        caller.on_sent(record, sent, ctx);
-        self.wake_sender(appended, sent, ctx);
-        self.accumulator.take_released();
-        true
-    }
-
     /// Runs the sender if the append opened a batch or filled the last one.
     #[inline(always)]
     fn wake_sender(&mut self, appended: Appended, sent: EventId, ctx: &mut Ctx) {
@@ -134,7 +107,7 @@ impl Producer {
         }
     }
 
-    #[inline]
+    #[inline(always)]
     fn choose(&mut self, pending: &PendingSend, ctx: &mut Ctx) -> Option<PartitionChoice> {
         let topic = self.metadata.reachable();
         let record = UnpartitionedRecord {
@@ -156,6 +129,7 @@ impl Producer {
 
     /// Appends to the chosen partition. If that needs a new batch and the partitioner implements `onNewBatch`, the
     /// partition is chosen again first.
+    #[inline(always)]
     fn append_chosen(
         &mut self,
         partition: u32,
@@ -177,6 +151,7 @@ impl Producer {
 
     /// Calls `onNewBatch` and chooses the partition again, as partitioners of KIP-480 do. A keyed record that opens a
     /// batch in the sticky partition changes the sticky partition, too.
+    #[inline(never)]
     fn choose_again(&mut self, partition: u32, pending: &PendingSend, ctx: &mut Ctx) -> u32 {
         let topic = self.metadata.reachable();
         if let Some(sticky) = self.partitioner.on_new_batch(partition, topic, ctx.random) {
@@ -190,6 +165,7 @@ impl Producer {
     }
 
     /// Appends to the partition's last batch, or to a new one. Returns `None` if there is no memory for a new one.
+    #[inline(always)]
     pub(super) fn append(
         &mut self,
         partition: u32,
@@ -202,9 +178,8 @@ impl Producer {
         Some(AppendResult { partition, appended })
     }
 
-    /// Appends to the partition's last batch, or returns `None` if the record needs a new one. All callers except the
-    /// fast path share this one copy of the code.
-    #[inline(never)]
+    /// Appends to the partition's last batch, or returns `None` if the record needs a new one.
+    #[inline(always)]
     fn append_to_tail(
         &mut self,
         partition: u32,
@@ -222,6 +197,7 @@ impl Producer {
             .append_to_tail(partition, record, ctx.now, ctx.dictionary)
     }
 
+    #[inline(never)]
     fn append_new(
         &mut self,
         partition: u32,
@@ -245,6 +221,7 @@ impl Producer {
 
     /// Appends a record without a key to the sticky partition. Checks whether to switch partitions before the append,
     /// and again before it opens a batch (`RecordAccumulator.append`, `partitionChanged`).
+    #[inline(never)]
     pub(super) fn append_sticky(
         &mut self,
         record: Record,
@@ -285,13 +262,8 @@ impl Producer {
     }
 
     /// Records the append in the trace and returns its event.
-    #[inline(never)]
-    pub(super) fn note_appended(&mut self, result: AppendResult, record: Record, ctx: &mut Ctx) -> EventId {
-        self.note_inlined(result, record, ctx)
-    }
-
     #[inline(always)]
-    fn note_inlined(&mut self, result: AppendResult, record: Record, ctx: &mut Ctx) -> EventId {
+    pub(super) fn note_appended(&mut self, result: AppendResult, record: Record, ctx: &mut Ctx) -> EventId {
         let AppendResult { partition, appended } = result;
         let Some(id) = self.metadata.partition_id(partition) else {
             return ctx.cause();
@@ -299,7 +271,7 @@ impl Producer {
         let Record {
             key, subject, sequence, ..
         } = record;
-        let sent = ctx.record_often(Fact::RecordSent {
+        let sent = ctx.record_inlined(Fact::RecordSent {
             partition: id,
             key,
             subject,

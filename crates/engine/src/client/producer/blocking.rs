@@ -130,6 +130,7 @@ impl Producer {
     }
 
     /// Calls `send()`, or queues the record if `send()` is blocked.
+    #[inline]
     pub(crate) fn send(&mut self, mut pending: PendingSend, caller: &mut dyn Caller, ctx: &mut Ctx) {
         let awaits_answer = self.is_awaited_by(caller);
         if awaits_answer {
@@ -153,6 +154,7 @@ impl Producer {
     }
 
     /// Tries to send. Returns whether `send()` blocks, and notes whether memory was the reason.
+    #[inline(never)]
     fn blocks(&mut self, pending: &mut PendingSend, caller: &mut dyn Caller, ctx: &mut Ctx) -> bool {
         let attempt = self.try_send(pending, caller, ctx);
         self.blocked.starved = matches!(attempt, SendAttempt::NoMemory);
@@ -161,6 +163,7 @@ impl Producer {
 
     /// Returns whether the record exceeds `max.request.size` or `buffer.memory`
     /// (`KafkaProducer.ensureValidRecordSize`).
+    #[inline(always)]
     pub(crate) fn is_too_large(&mut self, key: Option<KeyId>, value_bytes: u32, ctx: &mut Ctx) -> bool {
         let key_bytes = key.map(|key| ctx.dictionary().key_bytes(key));
         let bytes = estimate_upper_bound(key_bytes, Some(value_bytes), NO_HEADER_BYTES);
@@ -183,6 +186,7 @@ impl Producer {
     }
 
     /// Retries blocked records after memory was released, for as long as each round releases more.
+    #[inline]
     pub(crate) fn wake_blocked(&mut self, caller: &mut dyn Caller, ctx: &mut Ctx) {
         while self.accumulator.take_released() && self.is_blocked() {
             self.send_blocked(caller, ctx);

@@ -265,6 +265,20 @@ impl Log {
         self.entries.deduplicate(&other.entries);
     }
 
+    /// Whether both logs have the same segments with the same batches, and a power cut at `now` would leave the same.
+    #[must_use]
+    pub fn has_same_contents(&self, other: &Self, now: Micros) -> bool {
+        let durability = |log: &Self| (log.on_disk(now), log.write_back_us(now), log.unflushed());
+        (self.start, self.end, &self.segments) == (other.start, other.end, &other.segments)
+            && durability(self) == durability(other)
+            && self.scan_from(0).eq(other.scan_from(0))
+    }
+
+    /// Whether [`Log::pack`] has any effect.
+    pub(crate) fn is_long(&self) -> bool {
+        self.entries.is_long()
+    }
+
     /// Stores batches in less memory. The log's contents stay the same.
     pub(crate) fn pack(&mut self, which: Pack) {
         self.entries.pack(which);

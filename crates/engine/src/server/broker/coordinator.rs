@@ -98,7 +98,7 @@ impl Broker {
             return;
         };
         let effects = {
-            let mut entries = replica.log.entries_from(replica.log.start());
+            let mut entries = replica.log.scan_from(replica.log.start());
             let event = CoordinatorEvent::Elected {
                 partition,
                 log: &mut entries,

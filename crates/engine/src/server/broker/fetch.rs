@@ -5,7 +5,7 @@ use super::purgatory::ParkedFetch;
 use super::remote_read::RemoteResult;
 use super::replica::{Readable, Replica};
 use crate::base::{BrokerId, ErrorCode, Offset, PartitionId};
-use crate::node::{Bug, Ctx, ReplyTo};
+use crate::node::{Bug, Ctx, ReplyTo, Shortcut};
 use crate::wire::{FetchPartition, FetchRequest, FetchResponse, FetchedPartition, IsolationLevel, ServedBy};
 
 /// The result of reading the logs for a fetch request.
@@ -74,6 +74,13 @@ impl Broker {
     pub(super) fn fetch(&mut self, to: ReplyTo, mut request: FetchRequest, ctx: &mut Ctx) {
         request.max_bytes = self.fetch_max_bytes(to, &request);
         request.min_bytes = request.min_bytes.min(request.max_bytes);
+        if !ctx.shortcuts.take(Shortcut::IdlePartitions) {
+            let active = |wanted: &FetchPartition| FetchPartition {
+                is_idle: false,
+                ..*wanted
+            };
+            request.partitions = request.partitions.iter().map(active).collect();
+        }
         self.replicas.begin_fetch(to, &request, ctx);
 
         let mut read = self.read(to, &request, &[], ctx.bug);

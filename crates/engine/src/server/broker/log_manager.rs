@@ -14,7 +14,6 @@ use std::sync::Arc;
 pub(super) struct LogTasks {
     retention: Alarm,
     cleaner: Alarm,
-    pub(super) early_compaction: Alarm,
     offsets_retention: Alarm,
     pub(super) flusher: Alarm,
     pub(super) remote_log: Alarm,
@@ -125,7 +124,6 @@ impl Broker {
         let now = ctx.now();
         let at = now + self.config.log_cleaner_backoff_us;
         self.log_tasks.cleaner.arm(at, BrokerTimer::LogCleaner, ctx);
-        self.maybe_start_early_compaction(ctx);
 
         let has_closed_segments = |(partition, replica): (_, &Replica)| {
             (self.has_caught_up && replica.log.segments().len() > 1).then_some(partition)
@@ -206,7 +204,7 @@ impl Broker {
 
 impl Replica {
     /// Compacts the log, and returns the number of removed records. They do not count as lost.
-    pub(super) fn clean(&mut self, partition: PartitionId, cleanable: &Cleanable, ctx: &mut Ctx) -> u32 {
+    fn clean(&mut self, partition: PartitionId, cleanable: &Cleanable, ctx: &mut Ctx) -> u32 {
         let mut records = 0;
         let (now, dictionary) = (ctx.now(), ctx.dictionary());
         self.log.clean(cleanable, now, dictionary, &mut |(batch, index)| {

@@ -25,7 +25,6 @@ mod connections;
 mod controller_link;
 mod coordinator;
 mod disk;
-mod early_compaction;
 mod fall_behind;
 mod fetch;
 mod fetch_session;

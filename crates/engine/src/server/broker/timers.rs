@@ -36,7 +36,6 @@ impl Broker {
             BrokerTimer::Throttle => self.on_throttle_timer(ctx),
             BrokerTimer::HighWatermarkCheckpoint => self.on_checkpoint_timer(ctx),
             BrokerTimer::LogRetention => self.on_retention_timer(ctx),
-            BrokerTimer::EarlyCompaction => self.on_early_compaction_timer(ctx),
             BrokerTimer::LogCleaner => self.on_cleaner_timer(ctx),
             BrokerTimer::LogFlusher => self.on_flusher_timer(ctx),
             BrokerTimer::RemoteLogTask => self.on_remote_log_timer(ctx),

@@ -45,7 +45,7 @@ config! {
         #[setting(200, offsets.topic.replication.factor, Group, number(1, Limits::MAX_BROKERS as u64))]
         pub offsets_topic_replication_factor: u8 = 3,
         /// Size of a segment of __consumer_offsets. Only closed segments are compacted, and a new coordinator has to
-        /// read the rest. To save memory, the simulation compacts early once a segment has 1 MiB.
+        /// read the rest.
         #[setting(202, offsets.topic.segment.bytes, Group, number(10_000, INT))]
         pub offsets_topic_segment_bytes: u32 = 100 << 20,
         /// How long a group without members keeps its committed offsets. After that, auto.offset.reset decides again.

@@ -121,9 +121,14 @@ impl Shard for GroupShard {
         }
     }
 
-    fn load(&mut self, partition: PartitionId, log: &[&LogEntry], turn: &mut ShardContext) {
-        let unread = usize::from(turn.ctx.has_bug(Bug::LastBatchNotLoaded));
-        let found = replay(&log[..log.len().saturating_sub(unread)]);
+    fn load(&mut self, partition: PartitionId, log: &mut dyn Iterator<Item = LogEntry>, turn: &mut ShardContext) {
+        let found = if turn.ctx.has_bug(Bug::LastBatchNotLoaded) {
+            let mut entries: Vec<LogEntry> = log.collect();
+            entries.pop();
+            replay(&mut entries.into_iter())
+        } else {
+            replay(log)
+        };
         // Most of the fifty partitions have no group.
         if found.is_empty() {
             return;
@@ -132,7 +137,7 @@ impl Shard for GroupShard {
         let cause = turn.ctx.cause();
         turn.ctx.record_as_cause(Fact::CoordinatorLoaded { partition, groups });
         for (id, found) in found {
-            let index = self.create(id, partition);
+            let index = self.create(&id, partition);
             self.all[index].restore(found, turn);
         }
         turn.ctx.set_cause(cause);

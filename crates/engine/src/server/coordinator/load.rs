@@ -14,14 +14,14 @@ use std::sync::Arc;
 
 /// The state of a group as replayed from `__consumer_offsets`. Later records override earlier ones.
 #[derive(Debug, Default)]
-pub(super) struct ReplayedGroup<'a> {
-    metadata: Option<&'a GroupMetadata>,
+pub(super) struct ReplayedGroup {
+    metadata: Option<GroupMetadata>,
     offsets: ShortMap<PartitionId, (OffsetAndMetadata, Micros)>,
     pending_offsets: Vec<(PendingOffset, Micros)>,
     consumer_protocol: Option<Box<ConsumerGroup>>,
 }
 
-impl ReplayedGroup<'_> {
+impl ReplayedGroup {
     fn is_there(&self) -> bool {
         self.metadata.is_some()
             || self.consumer_protocol.is_some()
@@ -56,9 +56,9 @@ impl ReplayedGroup<'_> {
 
 /// Replays a partition of `__consumer_offsets`, and returns its groups. A group that was in a rebalance returns to its
 /// previous generation, and its members get `ILLEGAL_GENERATION`.
-pub(super) fn replay<'a>(log: &[&'a LogEntry]) -> ShortMap<&'a GroupId, ReplayedGroup<'a>> {
-    let mut found: ShortMap<&GroupId, ReplayedGroup> = ShortMap::new();
-    for batch in log.iter().map(|entry| &entry.batch) {
+pub(super) fn replay(log: &mut dyn Iterator<Item = LogEntry>) -> ShortMap<GroupId, ReplayedGroup> {
+    let mut found: ShortMap<GroupId, ReplayedGroup> = ShortMap::new();
+    for batch in log.map(|entry| entry.batch) {
         if let Some(marker) = batch.marker() {
             found.values_mut().for_each(|group| group.end_transaction(marker));
         }
@@ -70,16 +70,16 @@ pub(super) fn replay<'a>(log: &[&'a LogEntry]) -> ShortMap<&'a GroupId, Replayed
     found
 }
 
-fn replay_record<'a>(
-    record: &'a CoordinatorRecord,
+fn replay_record(
+    record: &CoordinatorRecord,
     transaction: Option<ProducerId>,
-    found: &mut ShortMap<&'a GroupId, ReplayedGroup<'a>>,
+    found: &mut ShortMap<GroupId, ReplayedGroup>,
 ) {
     match record {
         CoordinatorRecord::Transaction { .. } => {}
         CoordinatorRecord::Metadata(metadata) => {
-            let found = found.or_default(&metadata.group);
-            found.metadata = Some(metadata);
+            let found = found.or_default(metadata.group.clone());
+            found.metadata = Some(metadata.clone());
             found.consumer_protocol = None;
         }
         CoordinatorRecord::Offset {
@@ -89,7 +89,9 @@ fn replay_record<'a>(
             at_us,
         } => {
             let Some(producer_id) = transaction else {
-                return found.or_default(group).commit(*partition, offset.clone(), *at_us);
+                return found
+                    .or_default(group.clone())
+                    .commit(*partition, offset.clone(), *at_us);
             };
             let pending = PendingOffset {
                 producer_id,
@@ -97,10 +99,10 @@ fn replay_record<'a>(
                 offset: Some(offset.clone()),
                 decision: None,
             };
-            found.or_default(group).pending_offsets.push((pending, *at_us));
+            found.or_default(group.clone()).pending_offsets.push((pending, *at_us));
         }
         CoordinatorRecord::Consumer { group, record } => {
-            let found = found.or_default(group);
+            let found = found.or_default(group.clone());
             found.metadata = None;
             let consumer_protocol = found
                 .consumer_protocol
@@ -108,10 +110,10 @@ fn replay_record<'a>(
             consumer_protocol.replay(record);
         }
         CoordinatorRecord::OffsetTombstone { group, partition } => {
-            found.or_default(group).offsets.remove(partition);
+            found.or_default(group.clone()).offsets.remove(partition);
         }
         CoordinatorRecord::GroupTombstone { group } => {
-            let found = found.or_default(group);
+            let found = found.or_default(group.clone());
             (found.metadata, found.consumer_protocol) = (None, None);
         }
     }

@@ -40,7 +40,7 @@ pub(super) trait Shard {
     /// Handles a timer, or ignores it if it belongs to another shard.
     fn on_timer(&mut self, timer: CoordinatorTimer, turn: &mut ShardContext);
     /// Restores the state of a partition from its records.
-    fn load(&mut self, _partition: PartitionId, _log: &[&LogEntry], _turn: &mut ShardContext) {}
+    fn load(&mut self, _partition: PartitionId, _log: &mut dyn Iterator<Item = LogEntry>, _turn: &mut ShardContext) {}
     /// Drops the state of a partition. A shard that writes must call [`ShardContext::fail_writes`].
     fn unload(&mut self, partition: PartitionId, turn: &mut ShardContext);
     /// Handles the result of a write to the shard's topic, before the response is sent.
@@ -49,7 +49,7 @@ pub(super) trait Shard {
 }
 
 /// An input of the coordinator (`CoordinatorEvent`).
-pub enum CoordinatorEvent<'a, 'log> {
+pub enum CoordinatorEvent<'a> {
     /// A request for one of the shards.
     Request(ReplyTo, RequestBody),
     /// A timer that a shard has set.
@@ -60,7 +60,7 @@ pub enum CoordinatorEvent<'a, 'log> {
         /// The partition that the broker now leads. The event is ignored if no shard uses its topic.
         partition: PartitionId,
         /// All records, committed or not (`CoordinatorLoaderImpl.doLoad` reads to the log end).
-        log: &'a mut dyn Iterator<Item = &'log LogEntry>,
+        log: &'a mut dyn Iterator<Item = LogEntry>,
         /// The log end offset, if it is above the high watermark. Responses wait until it is committed.
         uncommitted_end: Option<Offset>,
     },
@@ -175,8 +175,7 @@ impl Coordinator {
                     if let Some(end) = uncommitted_end {
                         turn.writes.unsettled.insert(partition, end);
                     }
-                    let log: Vec<&LogEntry> = log.collect();
-                    shards.for_each(|shard| shard.load(partition, &log, &mut turn));
+                    shards.for_each(|shard| shard.load(partition, log, &mut turn));
                 }
             }
             CoordinatorEvent::Resigned(partition) => {

@@ -22,12 +22,14 @@ mod simulator_only;
 mod slow_records;
 mod spelling;
 
+pub(crate) use default_keys::DEFAULT_KEYS;
+pub use default_keys::apply_default_keys;
 pub use error::{ApplyError, SettingError};
 pub use forms::{KeyError, MAX_KEY_BYTES, MAX_KEYS, check_key};
 pub(super) use kind::is_group_name;
 pub use kind::{Area, SettingKind};
 pub use needs::settings_without_effect;
-pub use redeployment::{Redeployment, RedeploymentError};
+pub use redeployment::{Deployments, Redeployment, RedeploymentError};
 pub use scoped::{ScopedSetting, apply_all};
 
 use super::nearest;

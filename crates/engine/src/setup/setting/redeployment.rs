@@ -2,9 +2,12 @@
 
 use super::{ScopedSetting, Setting, SettingError, apply_all, catalogue};
 use crate::apps::application::StreamOperation;
-use crate::base::{System, into_message};
+use crate::base::{Micros, System, into_message};
 use crate::setup::{Scope, Setup, SetupProblem, problems};
 use crate::trace::{Command, Fields};
+use RedeploymentError::Malformed;
+use std::borrow::Cow;
+use tiny_sort::stable::sort_by_key;
 
 /// The client settings that say who a client is, or how it is wired. A run keeps them from its start to its end.
 const FIXED: [&Setting; 10] = [
@@ -46,6 +49,12 @@ pub enum RedeploymentError {
         /// The rejected setting.
         setting: &'static Setting,
     },
+    /// The simulation cannot redeploy this kind of client.
+    #[error("{0}")]
+    NotSimulated(&'static str),
+    /// A field of the command names no setting, or has no value.
+    #[error("{0}")]
+    Malformed(String),
     /// A value is invalid, or would have no effect.
     #[error(transparent)]
     Setting(#[from] SettingError),
@@ -89,13 +98,16 @@ impl Redeployment {
     }
 
     /// Reads the fields of a command. Fails like [`Redeployment::new`], and for an unknown setting.
-    pub(crate) fn from_fields(scope: Scope, fields: &Fields) -> Result<Self, String> {
+    pub(crate) fn from_fields(scope: Scope, fields: &Fields) -> Result<Self, RedeploymentError> {
         let mut values = Vec::new();
         for (name, value) in fields.iter() {
-            let setting = Setting::named(name).map_err(|problem| format!("{name}: {problem}"))?;
-            values.push((setting, value.ok_or_else(|| format!("{name} needs a value"))?));
+            let setting = Setting::named(name).map_err(|problem| Malformed(format!("{name}: {problem}")))?;
+            values.push((
+                setting,
+                value.ok_or_else(|| Malformed(format!("{name} needs a value")))?,
+            ));
         }
-        Ok(Self::new(scope, &values)?)
+        Self::new(scope, &values)
     }
 
     /// Returns the command that carries out the redeployment.
@@ -122,8 +134,11 @@ impl Redeployment {
     ///
     /// # Errors
     ///
-    /// Fails if a value contradicts another setting, or would have no effect.
+    /// Fails if these clients cannot be redeployed, or if a value contradicts another setting or would have no effect.
     pub fn applied_to(&self, setup: &Setup, index: usize) -> Result<Setup, RedeploymentError> {
+        if let Some(reason) = setup.why_not_redeployable(self.scope, index) {
+            return Err(RedeploymentError::NotSimulated(reason));
+        }
         let name = setup.names(self.scope)[index];
         let scoped = self
             .values
@@ -143,7 +158,42 @@ impl Redeployment {
     }
 }
 
+/// The setups that a script leads through, if none of its redeployments is refused at run time.
+#[derive(Debug, Clone)]
+pub struct Deployments<'s> {
+    /// The setup at the start, and after each redeployment that fits.
+    pub setups: Vec<Cow<'s, Setup>>,
+    /// The redeployments that do not fit, each with its time and the reason.
+    pub refused: Vec<(Micros, &'s Command, RedeploymentError)>,
+}
+
 impl Setup {
+    /// Follows the redeployments of the script.
+    #[must_use]
+    pub fn deployments(&self) -> Deployments<'_> {
+        let mut script: Vec<&(Micros, Command)> = self.commands.iter().collect();
+        sort_by_key(&mut script, |(at_us, _)| *at_us);
+        let mut setups = vec![Cow::Borrowed(self)];
+        let mut refused = Vec::new();
+        for (at_us, command) in script {
+            let (name, action) = command.split();
+            let (Command::RedeployProducers(fields) | Command::RedeployConsumers(fields)) = action else {
+                continue;
+            };
+            let scope = action.fact().scope();
+            // A group that an action creates exists only in the run.
+            let Some(index) = self.addressee(scope, name) else {
+                continue;
+            };
+            let current = &setups[setups.len() - 1];
+            match Redeployment::from_fields(scope, fields).and_then(|next| next.applied_to(current, index)) {
+                Ok(next) => setups.push(Cow::Owned(next)),
+                Err(error) => refused.push((*at_us, command, error)),
+            }
+        }
+        Deployments { setups, refused }
+    }
+
     /// Says why the clients of the topic or group at `index` cannot be redeployed, if they cannot.
     #[must_use]
     pub fn why_not_redeployable(&self, scope: Scope, index: usize) -> Option<&'static str> {

@@ -58,7 +58,7 @@ pub fn check_command(command: &Command) -> Result<(), SetupProblem> {
             }
         }
         Command::RedeployProducers(fields) | Command::RedeployConsumers(fields) => {
-            if let Err(message) = Redeployment::from_fields(command.fact().scope(), fields) {
+            if let Err(message) = Redeployment::from_fields(command.fact().scope(), fields).map_err(String::from) {
                 return wrong(message);
             }
         }

@@ -30,6 +30,7 @@ impl World {
         let (topic, group) = if scope == Scope::Group { (0, index) } else { (index, 0) };
         let fact = self.fact_of(action);
         let cause = self.note(fact, named);
+        self.note_setting_change(command);
         self.share_command(action, cause);
         let topic_name: Arc<str> = self.setup.topics[topic].name.as_str().into();
         let request = match action {
@@ -115,7 +116,7 @@ impl World {
             }
             Command::RedeployConsumers(fields) => {
                 return self
-                    .redeploy_consumers(group, fields, cause)
+                    .redeploy_consumers(group, fields, command, cause)
                     .unwrap_or_else(|why| self.had_no_effect(command, why));
             }
             Command::ClientRack(rack) => return self.set_client_rack(group, rack, command),
@@ -214,7 +215,7 @@ impl World {
             Command::HoldScript => return self.hold_script(),
             Command::Poison(rules) => {
                 if self.is_past_all(group, rules) {
-                    self.had_no_effect(
+                    self.stored_without_effect(
                         command,
                         "the group is past that offset, so the record fails only in a replay",
                     );

@@ -3,6 +3,7 @@
 use crate::base::{ErrorCode, Micros, NodeId};
 use crate::sim::{Command, ProcessState, World};
 use crate::trace::{AdminCall, ProcessFault};
+use std::borrow::Cow;
 
 /// A command that was refused or had no effect.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -14,7 +15,9 @@ pub struct FailedCommand {
     /// Kafka's error; `None` for an action that had no effect.
     pub error: Option<ErrorCode>,
     /// The reason, in a few words.
-    pub why: &'static str,
+    pub why: Cow<'static, str>,
+    /// Whether the action has changed the cluster all the same, such as a config that is stored but not simulated.
+    pub is_stored: bool,
 }
 
 /// The log of commands that were refused or had no effect: the first entries, the last one, and the total counts.
@@ -57,22 +60,39 @@ impl World {
     /// Records that a request of an administrator was refused.
     pub(crate) fn refused(&mut self, command: &Command, error: ErrorCode) {
         self.not_done.refused += 1;
-        self.note_not_done(command, Some(error), why_refused(command, error));
+        self.note_not_done(FailedCommand {
+            error: Some(error),
+            ..self.failed(command, why_refused(command, error).into())
+        });
     }
 
     /// Records that an action had no effect.
-    pub(crate) fn had_no_effect(&mut self, command: &Command, why: &'static str) {
+    pub(crate) fn had_no_effect(&mut self, command: &Command, why: impl Into<Cow<'static, str>>) {
         self.not_done.without_effect += 1;
-        self.note_not_done(command, None, why);
+        self.note_not_done(self.failed(command, why.into()));
     }
 
-    fn note_not_done(&mut self, command: &Command, error: Option<ErrorCode>, why: &'static str) {
-        let entry = self.not_done.last.insert(FailedCommand {
+    /// Records that an action has stored something that has no effect, or none yet.
+    pub(crate) fn stored_without_effect(&mut self, command: &Command, why: &'static str) {
+        self.not_done.without_effect += 1;
+        self.note_not_done(FailedCommand {
+            is_stored: true,
+            ..self.failed(command, why.into())
+        });
+    }
+
+    fn failed(&self, command: &Command, why: Cow<'static, str>) -> FailedCommand {
+        FailedCommand {
             at_us: self.now,
             command: command.clone(),
-            error,
+            error: None,
             why,
-        });
+            is_stored: false,
+        }
+    }
+
+    fn note_not_done(&mut self, failed: FailedCommand) {
+        let entry = self.not_done.last.insert(failed);
         if self.not_done.first.len() < Self::MAX_NOT_DONE {
             self.not_done.first.push(entry.clone());
         }
@@ -89,10 +109,11 @@ impl World {
         let is_up = process.is_up();
         let is_paused = process.state == ProcessState::Paused;
         match fault {
-            ProcessFault::Start if is_up => Some("it runs already"),
             ProcessFault::Start if self.is_being_redeployed(node) => {
-                Some("it starts when the other consumers have stopped")
+                Some("it starts when all old consumers have stopped")
             }
+            ProcessFault::Start if process.pending_start.is_some() => Some("it starts when it has stopped"),
+            ProcessFault::Start if is_up && !process.is_closing_consumer() => Some("it runs already"),
             ProcessFault::Resume if !is_paused => Some("it is not paused"),
             ProcessFault::LoseDisk if process.state == ProcessState::DiskLost => Some("its disk is lost already"),
             ProcessFault::PowerCut if process.state == ProcessState::PoweredOff => Some("it has no power already"),
@@ -101,7 +122,9 @@ impl World {
             }
             ProcessFault::Crash | ProcessFault::Stop | ProcessFault::Pause if !is_up => Some("it does not run"),
             ProcessFault::Pause if is_paused => Some("it is paused already"),
-            ProcessFault::Stop if process.state == ProcessState::ShuttingDown => Some("it is about to stop already"),
+            ProcessFault::Stop if process.state == ProcessState::ShuttingDown && process.pending_start.is_none() => {
+                Some("it is about to stop already")
+            }
             _ => None,
         }
     }

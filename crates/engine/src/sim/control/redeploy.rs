@@ -3,34 +3,46 @@
 //! All old consumers stop before the first new one starts, as with the strategy `Recreate` of Kubernetes.
 
 use crate::apps::application::ConsumerRole;
+use crate::apps::consumer_app::ConsumerApp;
 use crate::base::{EventId, NodeId};
+use crate::local_call::Destination;
 use crate::node::{NewTopic, NodeCommand};
 use crate::setup::{Redeployment, Scope, Setup};
 use crate::sim::apps::applications::new_application;
 use crate::sim::nodes::Node;
 use crate::sim::start::producers_of;
-use crate::sim::{ProcessState, World};
+use crate::sim::{Command, ProcessState, World};
 use crate::trace::{Fields, ProcessFault};
-use std::mem::replace;
 use std::sync::Arc;
 
-/// A redeployment that waits for the old consumers to stop.
+const WOULD_ABANDON: &str = "records still wait in a retry topic or a DLQ that the new consumers would not read";
+
+/// The redeployments of a group that wait for the old consumers to stop.
 #[derive(Debug, Clone)]
 pub(in crate::sim) struct PendingRedeployment {
     group: usize,
+    /// The changes so far, each with its command.
+    changes: Vec<(Redeployment, Command)>,
+    /// The setup with these changes.
+    desired: Arc<Setup>,
+    /// The consumers that were told to stop.
     consumers: Vec<u8>,
     cause: EventId,
 }
 
 impl World {
+    /// The setup that a group will have when its redeployment is over. Until then, [`World::setup`] has the settings of
+    /// the old consumers.
+    #[must_use]
+    pub fn desired_setup(&self, group: usize) -> &Setup {
+        let pending = self.redeployments.iter().find(|pending| pending.group == group);
+        pending.map_or(&self.setup, |pending| &pending.desired)
+    }
+
     /// Redeploys a topic's producers. Returns the reason if that has no effect.
-    pub(super) fn redeploy_producers(
-        &mut self,
-        topic: usize,
-        fields: &Fields,
-        cause: EventId,
-    ) -> Result<(), &'static str> {
-        self.setup = Arc::new(self.redeployed_setup(Scope::Topic, topic, fields)?);
+    pub(super) fn redeploy_producers(&mut self, topic: usize, fields: &Fields, cause: EventId) -> Result<(), String> {
+        let next = Redeployment::from_fields(Scope::Topic, fields)?.applied_to(&self.setup, topic)?;
+        self.replace_setup(next);
         for (number, (next, _)) in self.setup.producers_of(topic).zip(producers_of(&self.setup, topic)) {
             self.visit(NodeId::Producer(number), cause, |node, _, ctx| {
                 if let Node::Producer(application, producer) = node {
@@ -49,74 +61,105 @@ impl World {
         &mut self,
         group: usize,
         fields: &Fields,
+        command: &Command,
         cause: EventId,
-    ) -> Result<(), &'static str> {
-        let next = self.redeployed_setup(Scope::Group, group, fields)?;
-        if self.would_abandon_records(group, &next) {
-            return Err("records still wait in a retry topic or a DLQ that the new consumers would not read");
+    ) -> Result<(), String> {
+        let change = Redeployment::from_fields(Scope::Group, fields)?;
+        let desired = change.applied_to(self.desired_setup(group), group)?;
+        if self.would_abandon_records(group, &desired) {
+            return Err(WOULD_ABANDON.to_owned());
         }
-        let before = replace(&mut self.setup, Arc::new(next));
-        self.create_side_topics(&before, cause);
-        self.grant_acls(&|setup| setup.permissions_of_group(group), cause);
 
-        self.redeployments.retain(|pending| pending.group != group);
-        let consumers = self.deployed_consumers(group);
-        for node in consumers.iter().copied().map(NodeId::Consumer) {
-            let fault = match self.process_state(node) {
-                // A frozen process cannot handle SIGTERM.
-                ProcessState::Paused => ProcessFault::Crash,
-                _ => ProcessFault::Stop,
-            };
-            self.fault(node, fault, cause);
-        }
-        self.redeployments.push(PendingRedeployment {
+        let earlier = self.redeployments.iter().position(|pending| pending.group == group);
+        let mut changes = earlier.map_or_else(Vec::new, |index| self.redeployments.remove(index).changes);
+        changes.push((change, command.clone()));
+        self.stop_old_consumers(PendingRedeployment {
             group,
-            consumers,
+            changes,
+            desired: Arc::new(desired),
+            consumers: Vec::new(),
             cause,
         });
         self.finish_redeployments();
         Ok(())
     }
 
+    fn stop_old_consumers(&mut self, mut pending: PendingRedeployment) {
+        pending.consumers = self.deployed_consumers(pending.group);
+        for node in pending.consumers.iter().copied().map(NodeId::Consumer) {
+            let fault = match self.process_state(node) {
+                // A frozen process cannot handle SIGTERM.
+                ProcessState::Paused => ProcessFault::Crash,
+                _ => ProcessFault::Stop,
+            };
+            self.fault(node, fault, pending.cause);
+        }
+        self.redeployments.push(pending);
+    }
+
     /// Starts the new consumers of each group whose old ones have all stopped.
     pub(in crate::sim) fn finish_redeployments(&mut self) {
         while let Some(index) = self.redeployments.iter().position(|pending| self.has_stopped(pending)) {
-            let PendingRedeployment {
-                group,
-                consumers,
-                cause,
-            } = self.redeployments.remove(index);
-            for number in self.with_role(&consumers, ConsumerRole::Main) {
+            let pending = self.redeployments.remove(index);
+            let PendingRedeployment { group, cause, .. } = pending;
+            if pending.consumers != self.deployed_consumers(group) {
+                // The group has grown meanwhile, by consumers with the old settings.
+                self.stop_old_consumers(pending);
+                continue;
+            }
+
+            if let Err(why) = self.adopt_settings(&pending) {
+                for (_, command) in &pending.changes {
+                    self.had_no_effect(command, why.clone());
+                }
+            }
+            for number in self.with_role(&pending.consumers, ConsumerRole::Main) {
                 self.replace_application(group, ConsumerRole::Main, number);
                 if self.is_wanted(number) {
                     self.fault(NodeId::Consumer(number), ProcessFault::Start, cause);
                 }
             }
-            self.start_side_consumers(group, &consumers, cause);
+            self.start_side_consumers(group, &pending.consumers, cause);
         }
     }
 
-    fn redeployed_setup(&self, scope: Scope, index: usize, fields: &Fields) -> Result<Setup, &'static str> {
-        if let Some(reason) = self.setup.why_not_redeployable(scope, index) {
-            return Err(reason);
+    /// Gives a group whose consumers have stopped its new settings. Returns the reason if it must keep the old ones.
+    fn adopt_settings(&mut self, pending: &PendingRedeployment) -> Result<(), String> {
+        let group = pending.group;
+        // Other parts of the setup may have changed since the commands.
+        let mut next = Setup::clone(&self.setup);
+        for (change, _) in &pending.changes {
+            next = change.applied_to(&next, group)?;
         }
-        Redeployment::from_fields(scope, fields)
-            .ok()
-            .and_then(|redeployment| redeployment.applied_to(&self.setup, index).ok())
-            .ok_or("the new settings do not fit the other settings of these clients")
+        // Records can fail while the old consumers finish their polls.
+        if self.would_abandon_records(group, &next) {
+            return Err(WOULD_ABANDON.to_owned());
+        }
+        let before = self.setup.clone();
+        self.replace_setup(next);
+        self.create_side_topics(&before, pending.cause);
+        self.grant_acls(&|setup| setup.permissions_of_group(group), pending.cause);
+        Ok(())
     }
 
+    /// Whether records are in, or on their way to, a retry topic or DLQ that the group does not read with `next`.
     fn would_abandon_records(&self, group: usize, next: &Setup) -> bool {
         let focus = self.on(self.setup.topics_of(group)[0], group);
         let kept = next.groups[group].side_roles();
-        let dropped = focus
-            .group()
-            .side_roles()
-            .into_iter()
-            .filter(|role| !kept.contains(role));
-        dropped
-            .flat_map(|role| focus.unread_ranges(role))
-            .any(|unread| unread.records_from(0).next().is_some())
+        let mut dropped = focus.group().side_roles();
+        dropped.retain(|role| !kept.contains(role));
+
+        let consumers = self.deployed_consumers(group).into_iter();
+        let mut in_flight = consumers
+            .filter_map(|number| self.consumer_app(number))
+            .flat_map(ConsumerApp::forwards_in_flight);
+        let is_on_its_way = in_flight.any(|(relayed, _)| match relayed.to {
+            Destination::Tier(tier) => dropped.contains(&ConsumerRole::Retry(tier)),
+            Destination::DeadLetters => dropped.contains(&ConsumerRole::DeadLetter),
+            Destination::Main | Destination::Output(_) => false,
+        });
+        let mut unread = dropped.iter().flat_map(|role| focus.unread_ranges(*role));
+        is_on_its_way || unread.any(|range| range.records_from(0).next().is_some())
     }
 
     /// Creates the retry topics and DLQs that the setup `before` did not have.

@@ -25,9 +25,12 @@ impl World {
         let Some(process) = self.processes.of(node) else { return };
         let state = process.state;
         let is_up = process.is_up();
+        let is_closing_consumer = process.is_closing_consumer();
         let residents = process.residents.iter().map(|resident| resident.node);
         self.touched = self.touched.union(residents.collect());
-        self.processes.disturb();
+        if fault == ProcessFault::Stop {
+            self.change(node, |process| process.pending_start = None);
+        }
         match fault {
             ProcessFault::Crash if is_up => self.kill(node, ProcessState::Crashed, cause),
             ProcessFault::LoseDisk if state != ProcessState::DiskLost => self.lose_disk(node, cause),
@@ -38,6 +41,9 @@ impl World {
             ProcessFault::Stop if state == ProcessState::Running => self.stop(node, cause),
             ProcessFault::Pause if is_up && state != ProcessState::Paused => self.pause(node, cause),
             ProcessFault::Resume if state == ProcessState::Paused => self.resume(node, cause),
+            ProcessFault::Start if is_closing_consumer => {
+                self.change(node, |process| process.pending_start = Some(cause));
+            }
             ProcessFault::Start if !is_up => self.start_again(node, cause),
             _ => {}
         }
@@ -74,6 +80,7 @@ impl World {
         self.change(node, |process| {
             process.waiting.clear();
             process.pending_stop = None;
+            process.pending_start = None;
         });
         for resident in &residents {
             let died = self.trace.record(self.now, *resident, cause, Fact::ProcessCrashed);
@@ -107,7 +114,7 @@ impl World {
     }
 
     /// SIGTERM: stops the broker first, then the controller of the same process (`KafkaRaftServer.shutdown`). A
-    /// consumer's application calls `close()`.
+    /// consumer's application finishes its poll, and calls `close()`.
     fn stop(&mut self, node: NodeId, cause: EventId) {
         self.enter(node, ProcessState::ShuttingDown);
         if let Some(first) = self.residents(node).first() {
@@ -121,7 +128,6 @@ impl World {
 
     /// Handles the exit of a node: closes its sockets, then stops the next node of its process, or ends the process.
     pub(super) fn exited(&mut self, node: NodeId, cause: EventId) {
-        self.processes.disturb();
         if !self.processes.resident(node).is_some_and(Resident::is_there) {
             return;
         }
@@ -131,6 +137,10 @@ impl World {
         self.tell_killed(node, true);
         if self.residents(node).is_empty() {
             self.enter(node, ProcessState::Stopped);
+            let pending_start = self.processes.of_mut(node).and_then(|it| it.pending_start.take());
+            if let Some(cause) = pending_start {
+                self.start_again(NodeId::Consumer(node.number()), cause);
+            }
         } else {
             self.stop(node, stopped);
         }

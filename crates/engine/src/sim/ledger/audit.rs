@@ -22,6 +22,8 @@ struct PartitionAudit {
     read_to: Offset,
     /// The value of [`Log::rewrites`] when the log was last read.
     rewrites: u32,
+    /// The log start offset when the log was last read.
+    start: Offset,
     /// The records found of each producer, indexed by its number minus 1.
     lanes: Vec<StoredOrdinals>,
     /// The records that applications and systems have written.
@@ -118,8 +120,8 @@ impl Audit {
 
 impl PartitionAudit {
     fn has_read(&self, authoritative_replica: AuthoritativeReplica, log: &Log) -> bool {
-        (self.authoritative_replica, self.read_to, self.rewrites)
-            == (Some(authoritative_replica), log.end(), log.rewrites())
+        (self.authoritative_replica, self.start..self.read_to, self.rewrites)
+            == (Some(authoritative_replica), log.start()..log.end(), log.rewrites())
     }
 
     /// Reads the new records of the log. Returns whether it had to start over from the beginning.
@@ -131,20 +133,21 @@ impl PartitionAudit {
         let is_other = self.authoritative_replica != Some(authoritative_replica)
             || !authoritative_replica.leads
             || log.end() < self.read_to
-            || self.rewrites != log.rewrites();
+            || (self.start, self.rewrites) != (log.start(), log.rewrites());
         if is_other {
             self.lanes.clear();
             self.relayed = RecordSet::default();
-            (self.read_to, self.rewrites) = (0, log.rewrites());
+            (self.start, self.read_to, self.rewrites) = (log.start(), log.start(), log.rewrites());
             self.authoritative_replica = Some(authoritative_replica);
         }
-        // Real clients have a ledger of their own.
+        // Real clients have a ledger of their own. No one can read a record before the log start offset, although its
+        // segment may still be there.
         for entry in log
             .scan_from(self.read_to)
             .filter(|entry| entry.batch.payload().is_none())
         {
             let NodeId::Producer(number) = entry.batch.producer else {
-                for record in entry.batch.records() {
+                for (_, record) in entry.records().filter(|(offset, _)| *offset >= self.start) {
                     self.relayed.insert(record.subject, record.sequence);
                 }
                 continue;
@@ -157,7 +160,7 @@ impl PartitionAudit {
             let first = entry.batch.ordinal;
             let ordinal = |offset: Offset| first.saturating_add((offset - entry.base_offset) as u32);
             for offsets in entry.offset_ranges() {
-                let ordinals = ordinal(offsets.start)..ordinal(offsets.end);
+                let ordinals = ordinal(offsets.start.max(self.start).min(offsets.end))..ordinal(offsets.end);
                 for again in found.stored.common(&ordinals) {
                     found.twice.add(again);
                 }

@@ -25,9 +25,10 @@ pub(super) use real_repeats::RecentRecords;
 pub(super) use real_write::RealWrite;
 
 use crate::base::{EventId, Intervals, NodeId, Offset, PartitionId, RecordSet, grown};
+use crate::node::Shortcut;
 use crate::sim::queue::QueuedEvent;
 use crate::sim::{Focus, World};
-use crate::trace::{LedgerColumn, LedgerLine, LedgerMetrics, OutcomeCounts};
+use crate::trace::{LedgerColumn, LedgerLine, LedgerMetrics, OrdinalOutcomes, OutcomeCounts};
 use crate::wire::{Acks, Message, RequestBody};
 use std::borrow::Cow;
 use std::cell::LazyCell;
@@ -117,6 +118,18 @@ impl Focus<'_> {
             (metrics.outcomes.lost, metrics.lost_relayed) = (metrics.outcomes.lost + lost, lost);
         }
         partitions
+    }
+
+    /// Counts the records whose `send()` has failed, and that a leader has stored all the same. An application that sends
+    /// them again writes duplicates.
+    #[must_use]
+    pub fn refused_but_stored(&self) -> u64 {
+        let audit = self.audited();
+        let stored = self.writes().ledger.lanes().map(|(producer, partition, lane)| {
+            let absent = absent_among(&lane.refused, &audit, (producer, partition, lane));
+            lane.refused.count() - absent.into_iter().map(length).sum::<u64>()
+        });
+        stored.sum()
     }
 
     /// Adds the counts of real clients to each partition. A real client's retry counts as another sent record, because
@@ -226,18 +239,10 @@ impl Focus<'_> {
 
     /// Returns the ordinals of a producer's acknowledged records that are neither in the leader's log nor expired.
     fn absent_ordinals(&self, audit: &Audit, producer: NodeId, partition: u16) -> Vec<Range<u32>> {
-        let Some(lane) = self.writes().ledger.lane(producer, partition) else {
-            return Vec::new();
-        };
-        let mut gone = Intervals::default();
-        match audit.found(producer, partition) {
-            Some(found) => lane
-                .acknowledged
-                .without(&found.stored)
-                .for_each(|range| _ = gone.add(range)),
-            None => gone.clone_from(&lane.acknowledged),
-        }
-        gone.without(&lane.expired).collect()
+        let lane = self.writes().ledger.lane(producer, partition);
+        lane.map_or_else(Vec::new, |lane| {
+            absent_among(&lane.acknowledged, audit, (producer, partition, lane))
+        })
     }
 
     /// Returns the ordinals that are in flight although they count as acknowledged, which needs `acks=0`.
@@ -285,7 +290,8 @@ impl Focus<'_> {
     fn lost_by(&self, id: RecordId) -> Option<EventId> {
         let (index, producer, ordinal) = id;
         let ledger = &self.writes().ledger;
-        if self.topic().producer.acks == Acks::None {
+        let sent_us = ledger.line(producer, index, ordinal)?.sent_us;
+        if self.producer_during(sent_us..=sent_us).any(|it| it.acks == Acks::None) {
             return self.told_of(LedgerColumn::Acknowledged, id);
         }
         let mut told = ledger.results(LedgerColumn::Acknowledged);
@@ -322,6 +328,20 @@ impl Focus<'_> {
     }
 }
 
+/// Returns those of a producer's `ordinals` in a partition that are neither in the leader's log nor expired.
+fn absent_among(
+    ordinals: &Intervals,
+    audit: &Audit,
+    (producer, partition, lane): (NodeId, u16, &OrdinalOutcomes),
+) -> Vec<Range<u32>> {
+    let mut gone = Intervals::default();
+    match audit.found(producer, partition) {
+        Some(found) => ordinals.without(&found.stored).for_each(|range| _ = gone.add(range)),
+        None => gone.clone_from(ordinals),
+    }
+    gone.without(&lane.expired).collect()
+}
+
 fn length(range: Range<u32>) -> u64 {
     u64::from(range.end - range.start)
 }
@@ -338,6 +358,9 @@ fn cut(range: Range<u32>, without: &Range<u32>) -> impl Iterator<Item = Range<u3
 impl World {
     /// Reads the new records in the logs, so that later queries need not.
     pub(crate) fn audit(&mut self) {
+        if !self.shortcuts.take(Shortcut::IncrementalAudit) {
+            return;
+        }
         let mut audits = std::mem::take(&mut self.audits);
         for (audit, topic) in audits.iter_mut().zip(self.topics()) {
             audit.refresh(topic);

@@ -227,7 +227,7 @@ impl Ledger {
 
     /// Adds a record that `send()` accepted, and sets its ordinal.
     #[inline(always)]
-    pub(super) fn add_sent(&mut self, line: SentLine) {
+    fn add_sent(&mut self, line: SentLine) {
         let Some(lane) = lane_of(&mut self.lanes, line.producer, line.partition) else {
             return;
         };

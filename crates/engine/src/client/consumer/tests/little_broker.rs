@@ -166,6 +166,7 @@ impl LittleWorld {
             dictionary: &self.dictionary,
             share_states: &mut crate::server::share::ShareStates::default(),
             remote_store: &mut crate::log::RemoteStore::default(),
+            shortcuts: &mut crate::node::Shortcuts::new(true),
             record_limit: u64::MAX,
             bug: None,
         };

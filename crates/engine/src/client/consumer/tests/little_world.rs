@@ -139,7 +139,7 @@ impl LittleWorld {
         let log = self.offsets_log.clone();
         self.coordinate(CoordinatorEvent::Elected {
             partition: offsets_partition(),
-            log: &mut [crate::log::LogEntry::of_coordinator(log.clone())].iter(),
+            log: &mut [crate::log::LogEntry::of_coordinator(log.clone())].into_iter(),
             uncommitted_end: None,
         });
     }
@@ -300,6 +300,7 @@ impl LittleWorld {
             dictionary: &self.dictionary,
             share_states: &mut crate::server::share::ShareStates::default(),
             remote_store: &mut crate::log::RemoteStore::default(),
+            shortcuts: &mut crate::node::Shortcuts::new(true),
             record_limit: u64::MAX,
             bug: None,
         };

@@ -114,6 +114,7 @@ impl Partitioner {
     /// Returns the decision for a record, or `None` if the topic has no partitions. As in Kafka,
     /// `partitioner.ignore.keys` has no effect on a configured class. `is_connected` returns whether the producer has a
     /// connection to a partition's leader.
+    #[inline(always)]
     pub(super) fn choose(
         &mut self,
         record: UnpartitionedRecord,
@@ -126,7 +127,19 @@ impl Partitioner {
         if let Some(partition) = self.by_key(record.key, topic.partitions, dictionary) {
             return Some(PartitionChoice::Partition(partition));
         }
+        self.choose_without_key(record, topic, is_connected, now, random, dictionary)
+    }
 
+    #[inline(never)]
+    fn choose_without_key(
+        &mut self,
+        record: UnpartitionedRecord,
+        topic: PartitionAvailability,
+        is_connected: impl Fn(u32) -> bool,
+        now: Micros,
+        random: &mut Random,
+        dictionary: &Dictionary,
+    ) -> Option<PartitionChoice> {
         self.weigh();
         match self.class.without_key() {
             Keyless::StickyByBatchSize => Some(PartitionChoice::Sticky),

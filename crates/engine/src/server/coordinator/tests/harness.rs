@@ -78,7 +78,7 @@ impl Harness {
         let log = [crate::log::LogEntry::of_coordinator(self.log.clone())];
         self.turn(CoordinatorEvent::Elected {
             partition: offsets_partition(),
-            log: &mut log.iter(),
+            log: &mut log.into_iter(),
             uncommitted_end: end,
         });
     }

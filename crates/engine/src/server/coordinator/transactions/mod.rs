@@ -148,9 +148,9 @@ impl Shard for TransactionShard {
         self.schedule_checks(turn);
     }
 
-    fn load(&mut self, partition: PartitionId, log: &[&LogEntry], turn: &mut ShardContext) {
-        for record in log.iter().flat_map(|entry| entry.batch.coordinator_records()) {
-            match record {
+    fn load(&mut self, partition: PartitionId, log: &mut dyn Iterator<Item = LogEntry>, turn: &mut ShardContext) {
+        for record in log.flat_map(|entry| entry.batch.coordinator_records().to_vec()) {
+            match &record {
                 CoordinatorRecord::Transaction { id, metadata: None } => _ = self.ids.remove(id),
                 CoordinatorRecord::Transaction { id, metadata } => {
                     let entry = Entry {
