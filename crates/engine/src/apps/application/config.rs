@@ -160,6 +160,11 @@ config! {
         /// and its partitions are not read until max.poll.interval.ms is over.
         #[setting(890, close.on.exception, Consumers, Switch)]
         pub closes_on_exception: bool = true,
+        /// What the application does with its polled records when it is told to stop. finish-poll: it processes them,
+        /// and then closes its consumer; a record that fails or hangs is left to the next owner. drop-poll: it closes
+        /// at once, so with enable.auto.commit they are committed and never processed.
+        #[setting(892, on.shutdown, Consumers, Choice(&["drop-poll", "finish-poll"]))]
+        pub finishes_poll: bool = true,
         /// What an application does with a record that fails. stop: it tries again forever, and the partition waits.
         /// skip: the record is skipped, and lost. in-place: it tries again after each delay, while later records wait
         /// and max.poll.interval.ms runs. retry-topics: the record goes to a retry topic for each delay, and later

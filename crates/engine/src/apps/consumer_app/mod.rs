@@ -28,6 +28,7 @@ mod restore;
 mod results;
 mod revoked;
 mod seek_back;
+mod shutdown;
 mod store;
 mod stream;
 mod stream_failure;
@@ -151,7 +152,7 @@ impl ConsumerApp {
             Input::Timer(Timer::App(AppTimer::Reopen)) => self.call_next(ProducerCall::Reopen),
             Input::Timer(Timer::App(AppTimer::Commit)) => _ = self.state.interval.alarm.rang(ctx.now()),
             Input::Timer(Timer::Client(timer)) => self.consumer.on_timer(timer, ctx),
-            Input::Command(NodeCommand::Close) => self.close(),
+            Input::Command(NodeCommand::Close) => self.on_stop_signal(),
             Input::Command(NodeCommand::Redrive(requests)) => self.state.redrive.request(requests),
             Input::Command(NodeCommand::Stall(stalled)) => self.stall(stalled, ctx),
             Input::Command(NodeCommand::Slow(processing_us)) => self.state.pace.processing_us = processing_us,
@@ -189,6 +190,9 @@ impl ConsumerApp {
             }
             self.follow_assignment();
             self.run_thread(ctx);
+            if self.state.is_stopping && self.maybe_interrupt(ctx) {
+                self.run_thread(ctx);
+            }
         }
     }
 
@@ -230,7 +234,7 @@ impl ConsumerApp {
         }
     }
 
-    /// Stops the application, which commits the processed offsets and then calls `close()`.
+    /// Ends the loop at once. The application commits the processed offsets, and then calls `close()`.
     fn close(&mut self) {
         if self.consumer.is_open() {
             self.consumer.prepare_close();

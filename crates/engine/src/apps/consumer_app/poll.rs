@@ -78,6 +78,8 @@ pub(super) struct AppState {
     pub(super) awaited_schema: Option<(TopicId, u8)>,
     /// The earliest time of the next `poll()`, after an authorization or authentication error.
     pub(super) next_poll_us: Micros,
+    /// Whether the application was told to stop, and finishes its poll first.
+    pub(super) is_stopping: bool,
 }
 
 impl ConsumerApp {
@@ -140,7 +142,13 @@ impl ConsumerApp {
     /// Polls as many records as the workers have capacity for, and then commits what they have finished.
     fn poll_for_workers(&mut self, ctx: &mut AppCtx) {
         loop {
-            let max_records = self.max_poll_records().min(self.state.workers.free_capacity());
+            // An application that waits for its workers before it stops has paused all its partitions.
+            let capacity = if self.state.is_stopping {
+                0
+            } else {
+                self.state.workers.free_capacity()
+            };
+            let max_records = self.max_poll_records().min(capacity);
             let has_records = self.consumer.poll_records(max_records, &mut self.state.work, ctx);
             self.handle_events(ctx);
             if !has_records || self.maybe_crash_after(CallName::Poll, ctx) {
@@ -171,6 +179,9 @@ impl ConsumerApp {
     /// Runs the first part of `poll()`: group membership, fetch positions and state restores. Returns whether `poll()`
     /// may return records now.
     fn prepare_poll(&mut self, ctx: &mut AppCtx) -> bool {
+        if self.state.is_stopping && self.maybe_leave_loop(ctx) {
+            return false;
+        }
         if !self.may_poll(ctx) || self.is_kafka_streams() && self.maybe_begin_commit(ctx) {
             return false;
         }

@@ -98,6 +98,12 @@ impl Workers {
         unfinished.map(|task| &task.run)
     }
 
+    /// Whether a worker is at a first attempt, or waits for its retry record or dead letter to be stored.
+    pub(super) fn are_making_progress(&self) -> bool {
+        let is_promising = |task: &Task| task.state == TaskState::Forwarding || task.has_worker() && !task.is_failing();
+        self.tasks.iter().any(is_promising)
+    }
+
     /// Forgets all records, because the application stops.
     pub(super) fn clear(&mut self) {
         self.tasks.clear();

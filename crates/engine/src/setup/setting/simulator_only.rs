@@ -81,6 +81,7 @@ const LABELS: &[(&str, &str)] = &[
     ("truncation.detection", "truncation detection"),
     ("auto.commit.when", "moment of the auto-commit"),
     ("committed.offset", "offset to commit"),
+    ("on.shutdown", "polled records at a stop"),
     ("close.on.exception", "close on an exception"),
     ("commit", "commit"),
     ("poison", "poison"),

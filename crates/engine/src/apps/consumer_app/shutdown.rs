@@ -1,0 +1,79 @@
+//! A clean stop (SIGTERM). The application's shutdown hook sets a flag and calls `wakeup()`, as in the documentation of
+//! `KafkaConsumer`. So the loop finishes the records of its poll, and closes the consumer instead of polling again.
+//!
+//! It does not wait for a record that fails or hangs. It seeks back to that record, so that the next owner reads it.
+
+use super::ConsumerApp;
+use super::poll::Phase;
+use crate::apps::application::{CommitStrategy, ConsumerRole};
+use crate::base::{Offset, PartitionId};
+use crate::node::AppCtx;
+
+impl ConsumerApp {
+    /// Handles the signal to stop.
+    pub(super) fn on_stop_signal(&mut self) {
+        // The others commit only what they have processed, and leave the rest to the next owner.
+        let has_poll_loop = self.by_hand.is_none()
+            && self.config.printing.is_none()
+            && self.config.role != ConsumerRole::DeadLetter
+            && !self.is_kafka_streams();
+        if has_poll_loop && self.config.application.finishes_poll {
+            self.state.is_stopping = true;
+        } else {
+            self.close();
+        }
+    }
+
+    /// Interrupts the thread of a stopping application if it waits for anything but the end of a first attempt. Returns
+    /// whether it did.
+    pub(super) fn maybe_interrupt(&mut self, ctx: &mut AppCtx) -> bool {
+        let state = &self.state;
+        let is_held_up = state.work.is_empty()
+            || state.failed.is_some()
+            || state.back_off.is_some()
+            || state.awaited_schema.is_some()
+            || self.is_stalled();
+        if !is_held_up || self.phase() != Phase::Processing || !self.consumer.is_open() {
+            return false;
+        }
+        self.state.timer += 1;
+        self.state.failed = None;
+        self.seek_back(ctx);
+        self.flush_and_commit();
+        true
+    }
+
+    /// Takes the place of the next `poll()` of a stopping application, once its workers are done. Returns whether it
+    /// has begun a last `commitSync()`.
+    #[cold]
+    pub(super) fn maybe_leave_loop(&mut self, ctx: &mut AppCtx) -> bool {
+        if !self.consumer.is_open() || self.state.workers.are_making_progress() && !self.is_stalled() {
+            return false;
+        }
+        self.state.work.extend(self.state.workers.unfinished().cloned());
+        for run in &mut self.state.work {
+            run.slot = self.consumer.slot(run.partition).unwrap_or(run.slot);
+        }
+        self.seek_back(ctx);
+
+        let offsets = self.last_offsets();
+        self.close();
+        let commits = !offsets.is_empty();
+        if commits {
+            self.consumer.commit_sync(offsets);
+        }
+        commits
+    }
+
+    /// The processed offsets of the partitions whose commit is overdue, or has run ahead of the work.
+    fn last_offsets(&self) -> Vec<(PartitionId, Offset)> {
+        let commits_ahead =
+            self.consumer.config().commits_unfinished() || self.commits_by_itself(CommitStrategy::BeforeProcessing);
+        if !commits_ahead {
+            return self.consumer.deferred_offsets();
+        }
+        let positioned = self.consumer.owned().filter(|owned| owned.has_position);
+        let ahead = positioned.filter(|owned| owned.committed > Some(owned.processed));
+        ahead.map(|owned| (owned.partition, owned.processed)).collect()
+    }
+}
