@@ -61,7 +61,9 @@ fn times_processed(world: &World) -> BTreeMap<(u16, u64), u32> {
 #[test]
 fn the_remaining_consumers_take_over_after_a_dead_consumers_session_timeout() {
     let world = play(&setup(1), &[(4_000_000, "crash:c1")], 9_000_000);
-    let removed = first(&world, |event| event.fact == Fact::MemberRemoved { consumer: C1 });
+    let removed = first(&world, |event| {
+        matches!(event.fact, Fact::MemberRemoved { consumer: C1, .. })
+    });
     let silence_us = removed.at - 4_000_000;
     assert!(
         (1_400_000..=2_010_000).contains(&silence_us),
@@ -240,7 +242,9 @@ fn a_dynamic_member_that_returns_as_quickly_causes_a_rebalance() {
 #[test]
 fn a_static_member_that_does_not_return_in_time_is_removed() {
     let world = play(&workers(7), &[(4_000_000, "stop:c1")], 9_000_000);
-    let removed = first(&world, |event| event.fact == Fact::MemberRemoved { consumer: C1 });
+    let removed = first(&world, |event| {
+        matches!(event.fact, Fact::MemberRemoved { consumer: C1, .. })
+    });
     assert!(removed.at > 5_400_000, "close() says no good bye: {}", removed.at);
     assert_eq!(consumer(&world, C2).owned.len(), 4);
 }

@@ -308,6 +308,7 @@ fn a_rebalance_is_recorded_with_its_reason_and_cost() {
     let last = history.rebalances().last().unwrap();
     let reason = world.trace().get(last.reason).unwrap();
     let removed = Fact::MemberRemoved {
+        has_successor: false,
         consumer: NodeId::Consumer(1),
     };
     assert_eq!(reason.fact, removed);

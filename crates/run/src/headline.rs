@@ -294,7 +294,7 @@ fn rank_tone_and_text(event: &Event, wording: &Labels) -> Option<(u8, HeadlineTo
                 format!("The group{name} is ready: {}", counted(members.into(), "consumer")),
             )
         }
-        Fact::MemberRemoved { consumer } => {
+        Fact::MemberRemoved { consumer, .. } => {
             let who = capitalised(&node(consumer));
             (6, HeadlineTone::Bad, format!("{who} is out of the group"))
         }

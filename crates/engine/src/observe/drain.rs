@@ -78,7 +78,8 @@ impl Focus<'_> {
 
     fn owned_partitions(&self) -> Vec<OwnedPartition> {
         let consumers = self.consumers_of(&self.group().consumer.group);
-        consumers.flat_map(|(_, consumer)| consumer.owned()).collect()
+        let members = consumers.filter(|(_, consumer)| consumer.is_member_or_assigned());
+        members.flat_map(|(_, consumer)| consumer.owned()).collect()
     }
 
     fn drains(

@@ -48,11 +48,15 @@ impl Groups {
                     history.add(event);
                 }
             }
-            Fact::MemberRemoved { consumer } => self.add_of(consumer, event),
+            Fact::MemberRemoved {
+                consumer,
+                has_successor: false,
+            } => self.add_of(consumer, event),
             Fact::PartitionAssigned { .. }
             | Fact::NothingAssigned { .. }
             | Fact::PartitionRevoked { .. }
             | Fact::PartitionLost { .. }
+            | Fact::PollTimedOut
             | Fact::ConsumerStarted
             | Fact::ConsumerClosed
             | Fact::ProcessCrashed

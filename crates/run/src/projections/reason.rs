@@ -70,7 +70,7 @@ impl Reason {
     fn from(event: &Event, why: Option<EpochWhy>, trace: &Trace) -> Option<Self> {
         let of = |what| Some(Self("", Some(event.node), what));
         match event.fact {
-            Fact::MemberRemoved { consumer } => Some(Self("", Some(consumer), " timed out")),
+            Fact::MemberRemoved { consumer, .. } => Some(Self("", Some(consumer), " timed out")),
             Fact::CoordinatorLoaded { .. } => Some(Self("new coordinator", None, "")),
             Fact::Sent(sent) if !sent.response => match (sent.api, why) {
                 (Api::JoinGroup, _) if is_member(event, trace) => of(" joined again"),

@@ -37,7 +37,7 @@ fn silent(event: &Event, heard_last: Option<&Event>) -> Vec<NodeId> {
             let gone = from.iter().filter(|broker| !to.contains(*broker));
             gone.map(NodeId::from).collect()
         }
-        Fact::MemberRemoved { consumer } => vec![consumer],
+        Fact::MemberRemoved { consumer, .. } => vec![consumer],
         Fact::Disconnected { from } => vec![from],
         Fact::ConnectionLost { with } => vec![with],
         Fact::BatchRetried {

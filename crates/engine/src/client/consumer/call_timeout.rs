@@ -52,6 +52,7 @@ impl Consumer {
             return;
         }
         if self.leaves_at().is_some_and(|at| at <= ctx.now()) {
+            ctx.record_as_cause(Fact::PollTimedOut);
             self.leave_group(ctx);
         }
         let closes_at = match self.lifecycle {

@@ -88,7 +88,8 @@ impl Consumer {
         self.is_member_or_assigned() && !self.membership.is_rebalancing()
     }
 
-    fn is_member_or_assigned(&self) -> bool {
+    /// Whether the consumer is a member of its group, or has its partitions from `assign()`.
+    pub(crate) fn is_member_or_assigned(&self) -> bool {
         self.membership.generation.is_some() || !self.is_subscribed
     }
 

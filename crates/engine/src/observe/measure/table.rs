@@ -204,8 +204,11 @@ measures! { |s|
         = s.view().consumers.iter().filter(|consumer| runs(consumer.process)).count() as u64;
     consumers_with_work (Run) "consumers that own a partition"
         = s.view().consumers.iter().filter(|consumer| !consumer.owned.is_empty()).count() as u64;
-    partitions_owned (Run) "partitions that a consumer owns"
-        = s.view().consumers.iter().map(|consumer| consumer.owned.len() as u64).sum::<u64>();
+    partitions_owned (Run) "partitions that a member of the group owns"
+        = {
+            let members = s.view().consumers.iter().filter(|consumer| consumer.generation.is_some());
+            members.map(|consumer| consumer.owned.len() as u64).sum::<u64>()
+        };
     groups (Run) "groups that have a member" = s.view().groups.iter().filter(|group| group.members > 0).count() as u64;
     lag_elsewhere (RunOrPartition) "records between the committed offsets of the other groups and the high watermarks"
         = s.other_groups().map(|row| row.lag).sum::<u64>();

@@ -119,12 +119,12 @@ impl Focus<'_> {
         owned.max().or_else(|| Some(self.last_commit(name, id)?.offset))
     }
 
-    /// Returns the number of the consumer that believes it owns the partition. If two do, the higher generation wins:
+    /// Returns the number of the member that believes it owns the partition. If two do, the higher generation wins:
     /// the other has not yet noticed that it lost the partition.
     fn owner(&self, group: &str, partition: PartitionId) -> Option<u8> {
         let owners = self.consumers_of(group).filter(|(_, consumer)| {
             let mut owned = consumer.owned();
-            owned.any(|owned| owned.partition == partition)
+            consumer.is_member_or_assigned() && owned.any(|owned| owned.partition == partition)
         });
         let latest = owners.max_by_key(|(_, consumer)| consumer.generation());
         latest.map(|(number, _)| number)

@@ -295,7 +295,10 @@ impl Group {
             .map(|m| m.number)
             .collect();
         for member in numbers.into_iter().filter_map(|number| self.remove(number)) {
-            turn.ctx.record_as_cause(Fact::MemberRemoved { consumer: member.node });
+            turn.ctx.record_as_cause(Fact::MemberRemoved {
+                consumer: member.node,
+                has_successor: false,
+            });
         }
     }
 

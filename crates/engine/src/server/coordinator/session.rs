@@ -79,7 +79,10 @@ impl Group {
         };
         if member.session.has_run_out(group, number, turn.ctx) && !member.counts_as_alive() {
             let node = member.node;
-            turn.ctx.record_as_cause(Fact::MemberRemoved { consumer: node });
+            turn.ctx.record_as_cause(Fact::MemberRemoved {
+                consumer: node,
+                has_successor: false,
+            });
             self.remove_member(number, turn);
         }
     }

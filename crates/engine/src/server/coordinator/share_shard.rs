@@ -234,7 +234,10 @@ impl Shard for ShareShard {
         for (_, group) in &mut self.groups {
             let gone = group.expire(turn.ctx.now());
             for consumer in &gone {
-                turn.ctx.record(Fact::MemberRemoved { consumer: *consumer });
+                turn.ctx.record(Fact::MemberRemoved {
+                    consumer: *consumer,
+                    has_successor: false,
+                });
             }
             if !gone.is_empty() {
                 record_change(group, turn);

@@ -43,12 +43,19 @@ macro_rules! groups { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next
     82 GroupProtocolChosen { group: Option<KeyId>, protocol: &'static str } is MILESTONE | OF_GROUP =>
         trace "the group uses {protocol}",
         page "chose an assignor that all members know: {protocol}",
-    /// Coordinator: removed a member, because its session timed out or it did not join or sync in time.
-    57 MemberRemoved { consumer: NodeId } is MILESTONE | OF_GROUP =>
+    /// Coordinator: removed a member, because its session timed out or it did not join or sync in time. With
+    /// `has_successor`, the consumer has restarted and is in the group again, as another member.
+    57 MemberRemoved { consumer: NodeId, has_successor: bool } is MILESTONE | OF_GROUP =>
         trace "removed {consumer} from the group",
         page "removed {consumer} from the group: it did not answer in time",
         settings &["session.timeout.ms", "max.poll.interval.ms"],
         event "member removed" "a consumer was silent for too long, and is no member any more",
+    /// Consumer: gives up its membership, because the application has not called `poll()` for `max.poll.interval.ms`
+    /// (KIP-62).
+    252 PollTimedOut is MILESTONE | OF_GROUP =>
+        trace "leaves the group: no poll() for max.poll.interval.ms",
+        page "leaves the group: its application did not poll in time",
+        settings &["max.poll.interval.ms", "max.poll.records"],
     /// Coordinator: a process joined with the `group.instance.id` of member `was`, and replaces it. Usually it is the
     /// same process after a restart.
     79 StaticMemberReplaced { consumer: NodeId, was: NodeId } is MILESTONE | OF_GROUP =>

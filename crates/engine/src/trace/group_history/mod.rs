@@ -31,7 +31,7 @@ pub enum SpanEnd {
     Open,
     /// The consumer gave the partition up in a rebalance (`onPartitionsRevoked`).
     Revoked,
-    /// The group removed the member (`onPartitionsLost`), which may not have noticed yet.
+    /// The member has left or was removed (`onPartitionsLost`). Its application may not have noticed yet.
     Lost,
     /// The process was killed.
     Crashed,
@@ -208,7 +208,8 @@ impl GroupHistory {
                 members,
                 ..
             } => self.enter(state, generation, members, event),
-            Fact::MemberRemoved { consumer } => self.end_all(consumer.number(), SpanEnd::Lost, now),
+            Fact::MemberRemoved { consumer, .. } => self.end_all(consumer.number(), SpanEnd::Lost, now),
+            Fact::PollTimedOut => self.end_all(event.node.number(), SpanEnd::Lost, now),
             Fact::PartitionAssigned { partition, generation } => self.assigned(event.node, partition, generation, now),
             Fact::PartitionRevoked { partition } => self.end(event.node, partition, SpanEnd::Revoked, now),
             Fact::PartitionLost { partition } => self.end(event.node, partition, SpanEnd::Lost, now),

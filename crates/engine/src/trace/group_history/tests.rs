@@ -146,6 +146,7 @@ fn time_without_an_owner_is_summed() {
 #[test]
 fn a_removed_member_loses_its_partitions() {
     let removed = Fact::MemberRemoved {
+        has_successor: false,
         consumer: NodeId::Consumer(1),
     };
     let history = history(&[(5, 1, assigned(0, 1)), (50, 0, removed)]);

@@ -94,6 +94,7 @@ impl Consumer {
         }
         if poll_deadline.is_some_and(|until| until <= ctx.now()) {
             modern.state = State::Stale;
+            ctx.record_as_cause(Fact::PollTimedOut);
             return self.leave_modern(ctx);
         }
         modern.is_due = true;

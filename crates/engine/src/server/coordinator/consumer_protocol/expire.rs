@@ -61,7 +61,11 @@ impl ConsumerGroup {
         let Some((id, node)) = self.numbered(number).map(|member| (member.id.clone(), member.node)) else {
             return false;
         };
-        turn.ctx.record_as_cause(Fact::MemberRemoved { consumer: node });
+        let has_successor = self.members.values().any(|it| it.node == node && it.number > number);
+        turn.ctx.record_as_cause(Fact::MemberRemoved {
+            consumer: node,
+            has_successor,
+        });
         self.fence(&id, why, changes, turn);
         self.update_state(turn);
         true

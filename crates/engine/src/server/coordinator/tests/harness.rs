@@ -319,7 +319,7 @@ impl Harness {
     /// The removed members, in order.
     pub(super) fn removed(&self) -> Vec<NodeId> {
         let removed = |fact| match fact {
-            Fact::MemberRemoved { consumer } => Some(consumer),
+            Fact::MemberRemoved { consumer, .. } => Some(consumer),
             _ => None,
         };
         self.bench
