@@ -90,7 +90,7 @@ mod tests {
             partition: 3,
             lag: 1_412,
             in_per_s: 90,
-            out_per_s: 60,
+            out_per_s: 60.0,
             when: NEVER,
         };
         assert_eq!(

@@ -1,6 +1,7 @@
 //! The main results of a run, as lines of text.
 
 use super::fatal_errors::EndedProcess;
+use super::ordering::{COMPOUND_KEY, Reordered};
 use super::outcome::{FailedCommits, Group, Outcome, Refused, Regions};
 use super::summary::Partition;
 use super::waits::Waits;
@@ -9,7 +10,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::setup::Setting;
 use partitura_engine::setup::decimal::format_seconds;
 use partitura_engine::trace::DeliveryOutcome;
-use partitura_format::time_exact;
+use partitura_format::{joined, time_exact};
 
 /// The largest number of partitions named in one result. `--json` has all of them.
 const NAMED: usize = 3;
@@ -74,7 +75,7 @@ pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Summar
             lost(by_partition(|p| p.lost), outcome.lost_in_retry),
         ),
         count_of(DeliveryOutcome::StoredTwice, by_partition(|p| p.stored_twice)),
-        count_of(DeliveryOutcome::Refused, reasons(&outcome.refused_because)),
+        count_of(DeliveryOutcome::Refused, about_refused(outcome)),
     ];
     // A group without any records is shown only if there is no other group.
     let is_idle = |group: &&Group| {
@@ -192,19 +193,21 @@ fn retry_problems(outcome: &Outcome) -> impl Iterator<Item = SummaryLine> {
     ))
 }
 
-fn out_of_order(group: &Group, of_group: &str) -> Option<SummaryLine> {
-    let records = group.reordered.iter().map(|part| part.records).sum();
-    let causes: Vec<String> = group
-        .reordered
-        .iter()
-        .map(|part| format!("{} because of {}", part.records, part.cause))
-        .collect();
-    SummaryLine::if_any(
-        &format!("out of order{of_group}"),
-        records,
-        "record",
-        &causes.join(", "),
-    )
+/// Returns the lines for records that came after a later one of the same key, and of the same subject only.
+fn out_of_order(group: &Group, of_group: &str) -> impl Iterator<Item = SummaryLine> {
+    let line = |name: &str, parts: &[Reordered]| {
+        let records = parts.iter().map(|part| part.records).sum();
+        let causes = parts.iter().map(|it| format!("{} because of {}", it.records, it.cause));
+        SummaryLine::if_any(&format!("{name}{of_group}"), records, "record", &joined(causes, ", "))
+    };
+    let across = group.reordered_across_keys.as_slice();
+    let across_keys = line("out of order across keys", across).map(|line| SummaryLine {
+        // A salt gives up an order that the application had. A compound key says which order it needs.
+        is_quiet: across.iter().all(|part| part.cause == COMPOUND_KEY),
+        about: format!("{}; each came in order for its own key", line.about),
+        ..line
+    });
+    line("out of order", &group.reordered).into_iter().chain(across_keys)
 }
 
 fn failed_commits(failed: &FailedCommits, of_group: &str) -> SummaryLine {
@@ -231,7 +234,7 @@ fn waits(waits: &Waits, of_group: &str) -> [SummaryLine; 4] {
     let growing = waits.growing.first().map(|lag| {
         let partition = lag.partition;
         let arriving = lag.in_per_s;
-        let done = lag.out_per_s;
+        let done = &lag.out_per_s;
         format!("partition {partition} gets {arriving} a second, and {done} are processed")
     });
     [
@@ -457,7 +460,7 @@ fn never_read(group: &Group) -> String {
     format!("{skipped}{partitions}").trim_end_matches([':', ' ']).to_owned()
 }
 
-fn reasons(refused: &[Refused]) -> String {
+fn about_refused(outcome: &Outcome) -> String {
     let reason = |refused: &Refused| {
         let label = match refused.reason {
             "REQUEST_TIMED_OUT" => "not acknowledged in time (REQUEST_TIMED_OUT)",
@@ -470,7 +473,11 @@ fn reasons(refused: &[Refused]) -> String {
         };
         format!("{} {label}", refused.records)
     };
-    refused.iter().map(reason).collect::<Vec<_>>().join(", ")
+    let reasons = joined(outcome.refused_because.iter().map(reason), ", ");
+    match outcome.refused_but_stored {
+        0 => reasons,
+        stored => format!("{reasons}; {stored} of them stored all the same"),
+    }
 }
 
 /// Lists partitions with their counts, the largest first: `12 in partition 3, 2 in partition 5 and more in 4 others`.

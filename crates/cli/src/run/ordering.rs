@@ -1,9 +1,12 @@
 //! Explains why a group has processed records out of order.
 
-use partitura_engine::apps::application::{ConsumerRole, WorkerOrder};
+use partitura_engine::apps::application::{ApplicationConfig, ConsumerRole, WorkerOrder};
 use partitura_engine::apps::workload::KeyRule;
+use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::sim::Focus;
 use serde::Serialize;
+
+pub(super) const COMPOUND_KEY: &str = "a compound key";
 
 /// The number of records that were processed out of order for one cause.
 #[derive(Debug, Serialize)]
@@ -14,27 +17,27 @@ pub(super) struct Reordered {
 }
 
 impl Reordered {
-    /// Splits a group's count of records out of order by cause.
+    /// Splits a group's count of records that came after a later one of the same key by cause.
     pub(super) fn all_in(group: Focus) -> Vec<Self> {
         let reads = group.reads();
-        let in_topic = reads.out_of_order - reads.late_after_retry - reads.late_after_redrive;
+        let in_topic: u64 = reads.subjects.iter().map(|subject| subject.late_in_topic).sum();
+        let moves = causes_of_moved_keys(group);
         let subjects = reads.subjects.iter().zip(&group.writes().subjects);
-        let spread = subjects
-            .filter(|(_, writes)| writes.partitions() > 1)
+        let moved = subjects
+            .filter(|(_, writes)| writes.partitions() > 1 && !moves.is_empty())
             .map(|(reads, _)| reads.late_in_topic)
             .sum();
 
         let mut in_partition = causes_within_a_partition(group);
-        let across_partitions = [causes_of_spread(group), in_partition.clone()].concat();
+        let across_partitions = [moves.clone(), in_partition.clone()].concat();
         if in_partition.is_empty() {
             in_partition.push("the order of the writes");
         }
 
         // Ordered retries only keep the order of one key in one partition.
-        let is_spread =
-            group.key_rule().spreads() || group.writes().subjects.iter().any(|writes| writes.partitions() > 1);
-        let after_retry = if group.group().application.keep_order && is_spread {
-            format!("a retry topic and {}", causes_of_spread(group).join(" or "))
+        let mut with_retry_topics = applications(group).filter(|it| it.tiers() > 0);
+        let after_retry = if with_retry_topics.all(|it| it.keep_order) && !moves.is_empty() {
+            format!("a retry topic and {}", moves.join(" or "))
         } else {
             "a retry topic".to_owned()
         };
@@ -42,14 +45,28 @@ impl Reordered {
         let counts = [
             (reads.late_after_retry, after_retry),
             (reads.late_after_redrive, "a redrive".to_owned()),
-            (spread, across_partitions.join(" or ")),
-            (in_topic - spread, in_partition.join(" or ")),
+            (moved, across_partitions.join(" or ")),
+            (in_topic - moved, in_partition.join(" or ")),
         ];
         counts
             .into_iter()
             .filter(|(records, _)| *records > 0)
             .map(|(records, cause)| Self { records, cause })
             .collect()
+    }
+
+    /// Returns the count of records that only records with other keys have overtaken, or `None` if there are none.
+    pub(super) fn across_keys(group: Focus) -> Option<Self> {
+        let records = group.reads().late_across_keys;
+        let mut causes = Vec::new();
+        if key_rules(group).any(|rule| matches!(rule, KeyRule::Salt { .. } | KeyRule::TimeSalt { .. })) {
+            causes.push("a salted key");
+        }
+        if key_rules(group).any(|rule| matches!(rule, KeyRule::Compound { .. })) {
+            causes.push(COMPOUND_KEY);
+        }
+        let cause = causes.join(" or ");
+        (records > 0).then_some(Self { records, cause })
     }
 
     /// Returns the count of the topic's share group with this index, or `None` if it has kept the order.
@@ -65,49 +82,63 @@ impl Reordered {
 
 /// Whether the group has sent dead letters back to the main topic, where all other groups get them, too.
 fn has_redriven_to_topic(group: Focus) -> bool {
-    group.group().application.redrives_to() == ConsumerRole::Main && group.reads().retries.redriven > 0
+    let mut settings = group.group_so_far();
+    group.reads().retries.redriven > 0 && settings.any(|it| it.application.redrives_to() == ConsumerRole::Main)
 }
 
-/// Names what has sent the records of one key to several partitions.
-fn causes_of_spread(group: Focus) -> Vec<&'static str> {
-    let rules = [&group.topic().workload.key, group.key_rule()];
-    let mut causes: Vec<&str> = rules
-        .into_iter()
-        .filter_map(|rule| match rule {
-            KeyRule::Subject => None,
-            KeyRule::None => Some("records without a key"),
-            KeyRule::Salt { .. } | KeyRule::TimeSalt { .. } => Some("a salted key"),
-            KeyRule::Compound { .. } => Some("a compound key"),
-        })
-        .collect();
-    causes.dedup();
+/// The key rules that the topic had until the last late record. Later ones explain nothing.
+fn key_rules(group: Focus<'_>) -> impl Iterator<Item = &KeyRule> {
+    group.key_rules_until(group.reads().last_late_us)
+}
 
+/// The settings that the application had until the last late record.
+fn applications(group: Focus<'_>) -> impl Iterator<Item = &ApplicationConfig> {
+    let settings = group.group_during(0..=group.reads().last_late_us);
+    settings.map(|group| &group.application)
+}
+
+/// Names what has sent the records of one key to several partitions. Empty if nothing has.
+fn causes_of_moved_keys(group: Focus) -> Vec<&'static str> {
+    if group.writes().subjects.iter().all(|writes| writes.partitions() <= 1) {
+        return Vec::new();
+    }
+    let mut causes = Vec::new();
+    if key_rules(group).any(|rule| *rule == KeyRule::None) {
+        causes.push("records without a key");
+    }
     if group.partition_count() > group.topic().partitions {
         causes.push("added partitions");
     }
-    if causes.is_empty() {
+
+    // With several keys, a subject is in several partitions anyway. Only another partitioner can then move a key.
+    let mut producers = group.producer_during(0..=group.reads().last_late_us);
+    let is_default = |it: &ProducerConfig| it.partitioners == [Default::default()] && !it.partitioner_ignore_keys;
+    if causes.is_empty() && (!producers.all(is_default) || !key_rules(group).any(KeyRule::spreads)) {
         causes.push("a key in several partitions");
     }
     causes
 }
 
-/// Names what in this run can reorder the records of one partition.
+/// Names what in this run can reorder the records of one key in one partition.
 fn causes_within_a_partition(group: Focus) -> Vec<&'static str> {
-    let application = &group.group().application;
     let effects = group.effects();
-    let workers_keep_order = match application.worker_order {
-        WorkerOrder::Partition => true,
-        WorkerOrder::Key => !group.key_rule().spreads(),
-        WorkerOrder::None => false,
+    let workers_reorder = |application: &ApplicationConfig| {
+        let keeps_order = match application.worker_order {
+            WorkerOrder::Partition => true,
+            WorkerOrder::Key => key_rules(group).all(|rule| *rule != KeyRule::None),
+            WorkerOrder::None => false,
+        };
+        application.workers > 1 && !keeps_order
     };
+    let mut producers = group.producer_during(0..=group.reads().last_late_us);
     let has_redriven = |other: Focus| other.group().name() != group.group().name() && has_redriven_to_topic(other);
     let candidates = [
         ("another group's redrive", group.groups().any(has_redriven)),
-        ("parallel workers", application.workers > 1 && !workers_keep_order),
+        ("parallel workers", applications(group).any(workers_reorder)),
         ("duplicates", effects.repeated + effects.ignored > 0),
         (
             "producer retries without idempotence",
-            group.writes().retried > 0 && !group.topic().producer.is_idempotent(),
+            group.writes().retried > 0 && producers.any(|producer| !producer.is_idempotent()),
         ),
     ];
     candidates

@@ -20,6 +20,8 @@ pub(crate) struct Outcome {
     #[serde(flatten)]
     pub(crate) outcomes: OutcomeCounts,
     pub(super) refused_because: Vec<Refused>,
+    /// The refused records that a leader has stored all the same.
+    pub(super) refused_but_stored: u64,
     /// Records that were lost in a retry topic or the DLQ, or on the way there. They also count in `lost`.
     pub(super) lost_in_retry: u64,
     pub(super) never_read: u64,
@@ -191,8 +193,10 @@ pub(crate) struct Group {
     pub(crate) balance: Option<Balance>,
     /// The group's failed offset commits. `None` if there were none.
     pub(super) failed_commits: Option<FailedCommits>,
-    /// The records that were processed out of order, by cause.
+    /// The records that were processed after a later one of the same key, by cause.
     pub(super) reordered: Vec<Reordered>,
+    /// The records that were in order for their key, but came after a later one about the same subject.
+    pub(super) reordered_across_keys: Option<Reordered>,
     pub(super) partitions: Vec<GroupPartition>,
 }
 
@@ -286,6 +290,7 @@ impl Outcome {
                 ..outcomes
             },
             refused_because: refused_because(origin),
+            refused_but_stored: origin.refused_but_stored(),
             never_read: sum(|group| group.never_read),
             skipped_by_reset: sum(|group| group.skipped_by_reset),
             regions: world.in_both_regions().map(|(region, records)| {
@@ -430,6 +435,7 @@ impl Group {
             waits: group.waits().map(Waits::from),
             failed_commits: FailedCommits::of(group),
             reordered: Reordered::all_in(group),
+            reordered_across_keys: Reordered::across_keys(group),
             ..Self::of(reads, group.balance())
         }
     }
@@ -451,6 +457,7 @@ impl Group {
             balance,
             failed_commits: None,
             reordered: Vec::new(),
+            reordered_across_keys: None,
             partitions: (0..).zip(&reads.partitions).map(partition).collect(),
         }
     }

@@ -4,6 +4,7 @@
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{Drain, GroupWaits};
 use serde::Serialize;
+use serde_json::Number;
 
 /// A group's [`GroupWaits`], with the keys of the JSON report.
 #[derive(Debug, Serialize)]
@@ -23,18 +24,20 @@ pub(super) struct Waits {
 pub(super) struct GrowingLag {
     pub(super) partition: u16,
     pub(super) in_per_s: u32,
-    pub(super) out_per_s: u32,
+    /// A whole number, unless it is below 1.
+    pub(super) out_per_s: Number,
 }
 
 impl From<GroupWaits> for Waits {
     fn from(mut waits: GroupWaits) -> Self {
-        waits
-            .growing
-            .sort_by_key(|drain| std::cmp::Reverse(drain.in_per_s - drain.out_per_s));
+        let growth = |drain: &Drain| f64::from(drain.in_per_s) - drain.out_per_s;
+        waits.growing.sort_by(|a, b| growth(b).total_cmp(&growth(a)));
         let growing = |drain: &Drain| GrowingLag {
             partition: drain.partition,
             in_per_s: drain.in_per_s,
-            out_per_s: drain.out_per_s,
+            out_per_s: Number::from_f64(drain.out_per_s)
+                .filter(|_| drain.out_per_s.fract() > 0.0)
+                .unwrap_or_else(|| (drain.out_per_s as u64).into()),
         };
         Self {
             longest_us: waits.longest_us,

@@ -3,7 +3,7 @@
 use super::{Bug, Shortcuts, Timer};
 use crate::base::{BrokerId, Dictionary, EventId, KeyId, Micros, NodeId, PartitionId, Random};
 use crate::local_call::LocalCall;
-use crate::log::{Batch, RemoteStore};
+use crate::log::{Batch, Record, RemoteStore};
 use crate::server::share::ShareStates;
 use crate::trace::{Fact, FatalError, Sent, ShareCounters, Trace};
 use crate::wire::{AdminRequest, Channel, Message, Request, RequestBody, Response, ResponseBody, WorkMessage};
@@ -154,8 +154,14 @@ impl<'w> Ctx<'w> {
     }
 
     /// Counts a processed record under its key, or under its subject if it has none.
-    pub(crate) fn count_partial(&mut self, partition: PartitionId, key: Option<KeyId>, subject: KeyId) {
-        self.trace.statistics.count_partial(self.me, partition, key, subject);
+    pub(crate) fn count_partial(&mut self, partition: PartitionId, record: &Record) {
+        self.trace.statistics.count_partial(self.me, partition, record);
+    }
+
+    /// Reports a batch that a partition's leader is about to append.
+    #[inline]
+    pub(crate) fn count_append(&mut self, partition: PartitionId, batch: &Batch) {
+        self.trace.statistics.count_append(partition, batch);
     }
 
     /// Records an event, which becomes the cause of everything that follows in this handler.

@@ -114,7 +114,7 @@ impl<'w> Focus<'w> {
 
         // What the group has done with a record, or still will.
         balance.in_dlq = classes.count_new(self.skipped_with_stream_dead_letter().iter());
-        let has_retry_topics = self.group().application.tiers() > 0;
+        let has_retry_topics = self.group_so_far().any(|group| group.application.tiers() > 0);
         for (topic, skipped) in self.downstreams[self.group].handled.all_skipped() {
             if has_retry_topics || Some(*topic) == self.topic_id() {
                 balance.skipped += classes.count_new(skipped.iter());
@@ -210,12 +210,13 @@ impl<'w> Focus<'w> {
     fn stored_and_aborted(self) -> (RecordSet, RecordSet) {
         let mut stored = Vec::new();
         let mut aborted = Vec::new();
+        let has_read_committed = self.has_read_committed();
         for (_, log) in self.logs_for(ConsumerRole::Main) {
             // A log that loses an abort marker has an open transaction again, which the group has passed.
             let stable_end = log.last_stable(log.end());
             for entry in log.scan_from(log.start()) {
                 let is_uncommitted = log.is_aborted(&entry) || entry.base_offset >= stable_end;
-                let is_hidden = self.group().reads_committed() && is_uncommitted;
+                let is_hidden = has_read_committed && is_uncommitted;
                 let ids = if is_hidden { &mut aborted } else { &mut stored };
                 let records = entry.records().filter(|(offset, _)| *offset >= log.start());
                 ids.extend(records.map(|(_, record)| record.id()));

@@ -6,7 +6,7 @@ use crate::sim::Focus;
 use crate::wire::PartitionState;
 
 /// A partition's lag, and when it reaches zero.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Drain {
     /// Index of the partition.
     pub partition: u16,
@@ -14,8 +14,9 @@ pub struct Drain {
     pub lag: u64,
     /// Records per second sent to the partition, averaged over the last seconds.
     pub in_per_s: u32,
-    /// Records per second of the partition that the group processed, averaged over the last seconds.
-    pub out_per_s: u32,
+    /// Records per second of the partition that the group processed, averaged over the last seconds. A whole number,
+    /// unless it is below 1.
+    pub out_per_s: f64,
     /// Time until the lag is zero.
     pub when: DrainTime,
 }
@@ -61,7 +62,7 @@ impl Focus<'_> {
             let processed = owner.map_or(committed, |owned| owned.processed.max(committed));
             let left = high_watermark.saturating_sub(processed);
             let in_per_s = counted.map_or(0, |counted| counted.in_per_s(self.now));
-            let out_per_s = self.reads().out_per_s(id.index, self.now);
+            let out_per_s = self.reads().out_rate(id.index, self.now);
             // No broker knows how fast a real client works, so there is no forecast for it.
             let is_real = real.iter().any(|member| member.partitions.contains(&id));
             let (is_owned, left) = if is_real { (true, 0) } else { (owner.is_some(), left) };
@@ -76,6 +77,7 @@ impl Focus<'_> {
         drains.collect()
     }
 
+    /// The partitions that the members own. A consumer that has left its group may still believe that it has some.
     fn owned_partitions(&self) -> Vec<OwnedPartition> {
         let consumers = self.consumers_of(&self.group().consumer.group);
         let members = consumers.filter(|(_, consumer)| consumer.is_member_or_assigned());
@@ -88,7 +90,7 @@ impl Focus<'_> {
         state: &PartitionState,
         (owned, lag): (bool, u64),
         left: u64,
-        (in_per_s, out_per_s): (u32, u32),
+        (in_per_s, out_per_s): (u32, f64),
     ) -> DrainTime {
         let lives = state.leader.is_some_and(|leader| self.is_alive(leader.into()));
         let has_some = lag > 0 || in_per_s > 0;
@@ -103,7 +105,7 @@ impl Focus<'_> {
             <= self
                 .group()
                 .application
-                .usual_batch_backlog(in_per_s.min(out_per_s).into())
+                .usual_batch_backlog(in_per_s.min(out_per_s as u32).into())
         {
             return DrainTime::Empty;
         }
@@ -113,17 +115,17 @@ impl Focus<'_> {
 
 /// Estimates the time to process the `left` records plus those that arrive meanwhile. `left` excludes processed
 /// records: they only wait for the next commit, whatever the rates.
-pub(super) fn at_rates(left: u64, in_per_s: u32, out_per_s: u32) -> DrainTime {
+pub(super) fn at_rates(left: u64, in_per_s: u32, out_per_s: f64) -> DrainTime {
     if left <= u64::from(in_per_s) {
         return DrainTime::Empty;
     }
-    match (out_per_s, out_per_s.saturating_sub(in_per_s)) {
-        (0, _) => DrainTime::Never(NoDrainReason::Stalled),
-        (_, 0) => DrainTime::Never(NoDrainReason::NotFaster),
-        (_, faster) => {
-            let us = u128::from(left) * 1_000_000 / u128::from(faster);
-            DrainTime::In(Micros::try_from(us).unwrap_or(Micros::MAX))
-        }
+    let gain_per_s = out_per_s - f64::from(in_per_s);
+    if out_per_s == 0.0 {
+        DrainTime::Never(NoDrainReason::Stalled)
+    } else if gain_per_s <= 0.0 {
+        DrainTime::Never(NoDrainReason::NotFaster)
+    } else {
+        DrainTime::In((left as f64 * 1e6 / gain_per_s) as Micros)
     }
 }
 
@@ -133,22 +135,22 @@ mod tests {
 
     #[test]
     fn a_lag_shrinks_at_the_difference_of_the_rates() {
-        assert_eq!(at_rates(1_000, 0, 100), DrainTime::In(10_000_000));
-        assert_eq!(at_rates(1_000, 60, 100), DrainTime::In(25_000_000));
-        assert_eq!(at_rates(1_000, 100, 100), DrainTime::Never(NoDrainReason::NotFaster));
-        assert_eq!(at_rates(1_000, 100, 99), DrainTime::Never(NoDrainReason::NotFaster));
-        assert_eq!(at_rates(1_000, 100, 0), DrainTime::Never(NoDrainReason::Stalled));
+        assert_eq!(at_rates(1_000, 0, 100.0), DrainTime::In(10_000_000));
+        assert_eq!(at_rates(1_000, 60, 100.0), DrainTime::In(25_000_000));
+        assert_eq!(at_rates(1_000, 100, 100.0), DrainTime::Never(NoDrainReason::NotFaster));
+        assert_eq!(at_rates(1_000, 100, 99.0), DrainTime::Never(NoDrainReason::NotFaster));
+        assert_eq!(at_rates(1_000, 100, 0.0), DrainTime::Never(NoDrainReason::Stalled));
     }
 
     #[test]
     fn records_in_flight_are_not_lag() {
-        assert_eq!(at_rates(0, 0, 0), DrainTime::Empty);
+        assert_eq!(at_rates(0, 0, 0.0), DrainTime::Empty);
         assert_eq!(
-            at_rates(100, 100, 100),
+            at_rates(100, 100, 100.0),
             DrainTime::Empty,
             "no more than comes in a second"
         );
-        assert_eq!(at_rates(101, 100, 100), DrainTime::Never(NoDrainReason::NotFaster));
-        assert_eq!(at_rates(1, 0, 0), DrainTime::Never(NoDrainReason::Stalled));
+        assert_eq!(at_rates(101, 100, 100.0), DrainTime::Never(NoDrainReason::NotFaster));
+        assert_eq!(at_rates(1, 0, 0.0), DrainTime::Never(NoDrainReason::Stalled));
     }
 }

@@ -8,7 +8,7 @@ use crate::base::Micros;
 use crate::sim::Focus;
 
 /// How well a group has kept up with a topic, over the run so far.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq)]
 pub struct GroupWaits {
     /// The longest time from `send()` to the end of processing, or until now for a record that still waits.
     pub longest_us: Micros,
@@ -129,7 +129,7 @@ impl Focus<'_> {
 
             let writes = self.writes().partitions.get(usize::from(partition));
             let in_per_s = writes.map_or(0, |writes| writes.in_per_s(self.now));
-            let out_per_s = counters.map_or(0, |own| own.out_per_s(partition, self.now));
+            let out_per_s = counters.map_or(0.0, |own| own.out_rate(partition, self.now));
             let drain = Drain {
                 partition,
                 lag: shared.lag,
@@ -146,5 +146,5 @@ impl Focus<'_> {
 }
 
 fn grows(drain: &Drain) -> bool {
-    matches!(drain.when, DrainTime::Never(_)) && drain.in_per_s > drain.out_per_s
+    matches!(drain.when, DrainTime::Never(_)) && f64::from(drain.in_per_s) > drain.out_per_s
 }

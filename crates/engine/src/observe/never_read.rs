@@ -170,7 +170,7 @@ impl Search<'_> {
         // A group beyond the end of the log will be reset.
         for reused in handled.reused(id, log).filter(|_| next <= log.end()) {
             // The group may have passed these records as aborted. Without their marker, the next commit includes them.
-            let from = if focus.group().reads_committed() {
+            let from = if focus.has_read_committed() {
                 start_of_unfinished_transactions(log, reused.start)
             } else {
                 reused.start
@@ -196,7 +196,7 @@ impl Search<'_> {
     ) -> NeverRead {
         self.budget = self.budget.saturating_sub(length(&offsets));
         let handled = &focus.downstreams[focus.group].handled;
-        let skips_aborted = focus.group().reads_committed() || role != ConsumerRole::Main;
+        let skips_aborted = focus.has_read_committed() || role != ConsumerRole::Main;
         let entries = log.entries_between(offsets.start, offsets.end);
         let mut never = NeverRead::default();
         for entry in entries.filter(|entry| !(skips_aborted && log.is_aborted(entry))) {

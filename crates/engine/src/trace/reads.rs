@@ -5,8 +5,9 @@ use super::merge::Merge;
 use super::partials::Partials;
 use super::recent::Recent;
 use super::{Event, Fact, JourneyStep, LatencyHistogram, MergeMetrics};
-use crate::base::{ErrorCode, KeyId, Micros, PartitionId, RecordId, RecordSet, TopicId, grown};
+use crate::base::{ErrorCode, KeyId, Micros, NodeId, PartitionId, RecordId, RecordSet, TopicId, grown};
 use crate::local_call::Destination;
+use crate::log::Record;
 use crate::wire::Api;
 
 /// Sums over a group's work on a topic, including its retry topics.
@@ -16,10 +17,15 @@ pub struct Reads {
     pub processed: u64,
     /// Records that were processed after a later one about the same subject.
     pub out_of_order: u64,
+    /// The part of `out_of_order` that was in order by key: only records with other keys have overtaken them. The
+    /// other parts count records that came after a later one of the same key.
+    pub late_across_keys: u64,
     /// The part of `out_of_order` that came from a retry topic.
     pub late_after_retry: u64,
     /// The part of `out_of_order` that a redrive had sent back.
     pub late_after_redrive: u64,
+    /// When the last record was processed out of order.
+    pub last_late_us: Micros,
     /// Sum of the latencies of processed records, from `send()` to the end of processing.
     pub latency_sum_us: u64,
     /// The distribution of the latencies of processed records, from `send()` to the end of processing.
@@ -48,6 +54,8 @@ pub struct Reads {
     pub(super) merge: Option<Box<Merge>>,
     /// Partial counts, once a rule has spread a subject over several keys.
     pub(super) partials: Option<Box<Partials>>,
+    /// The highest processed sequence number of each key, by its index in the dictionary. Kept along with `partials`.
+    pub(super) highest_by_key: Vec<u32>,
 }
 
 /// Sums over the processed records of a partition.
@@ -65,7 +73,7 @@ pub struct SubjectReads {
     pub processed: u64,
     /// The number of the subject's records that were processed after a later one.
     pub out_of_order: u64,
-    /// The part of `out_of_order` that neither a retry topic nor a redrive explains.
+    /// The part of `out_of_order` that neither other keys, a retry topic nor a redrive explain.
     pub late_in_topic: u64,
     highest: u32,
 }
@@ -117,6 +125,13 @@ impl Reads {
         self.partitions
             .get(usize::from(partition))
             .map_or(0, |read| read.recent.per_s(now))
+    }
+
+    /// Like [`Reads::out_per_s`], but a fraction if less than one record is processed per second.
+    #[must_use]
+    pub fn out_rate(&self, partition: u16, now: Micros) -> f64 {
+        let read = self.partitions.get(usize::from(partition));
+        read.map_or(0.0, |read| read.recent.rate(now))
     }
 
     /// Returns the number of processed records about a subject, and how many partial counts (one per consumer and key)
@@ -175,13 +190,31 @@ impl Reads {
 
     /// Starts to count processed records by key.
     pub(super) fn count_partials(&mut self) {
-        let before = self.subjects.iter().map(|subject| subject.processed);
-        self.partials
-            .get_or_insert_with(|| Box::new(Partials::beginning(before)));
+        if self.partials.is_none() {
+            let before = self.subjects.iter().map(|subject| subject.processed);
+            self.partials = Some(Box::new(Partials::beginning(before)));
+            self.highest_by_key = self.subjects.iter().map(|subject| subject.highest).collect();
+        }
+    }
+
+    /// Counts a record under its key, after [`Reads::add`] has counted it under its subject.
+    pub(super) fn add_by_key(&mut self, consumer: NodeId, partition: PartitionId, record: &Record) {
+        let Some(partials) = &mut self.partials else { return };
+        partials.add(consumer, record.key, record.subject);
+
+        let highest = grown(&mut self.highest_by_key, record.key.unwrap_or(record.subject).index());
+        if record.sequence < *highest {
+            return;
+        }
+        *highest = record.sequence;
+        if record.sequence < self.about(record.subject).highest {
+            *self.late_count(partition, record.id()) -= 1;
+            self.late_across_keys += 1;
+        }
     }
 
     /// Counts an event of one of the group's consumers.
-    #[inline(never)]
+    #[inline(always)]
     pub(super) fn add(&mut self, event: &Event) {
         match event.fact {
             Fact::RecordProcessed {
@@ -191,6 +224,17 @@ impl Reads {
                 latency_us,
                 ..
             } => self.add_processed(event.at, partition, (subject, sequence), latency_us),
+            _ => self.add_commit_or_failure(event),
+        }
+        self.journeys.add(event);
+        if let Some(merge) = &mut self.merge {
+            merge.add(event);
+        }
+    }
+
+    #[inline(never)]
+    fn add_commit_or_failure(&mut self, event: &Event) {
+        match event.fact {
             Fact::AutoCommitted { .. } => self.auto_commits += 1,
             Fact::CommitTimedOut { .. } => self.commits_timed_out += 1,
             Fact::CoordinatorRefused {
@@ -219,15 +263,11 @@ impl Reads {
             }
             _ => {}
         }
-        self.journeys.add(event);
-        if let Some(merge) = &mut self.merge {
-            merge.add(event);
-        }
     }
 
     /// Counts a processed record, which is identified by subject and sequence number.
     #[inline(always)]
-    pub(super) fn add_processed(
+    fn add_processed(
         &mut self,
         at: Micros,
         partition: PartitionId,
@@ -245,7 +285,7 @@ impl Reads {
         let about = grown(&mut self.subjects, subject.index());
         about.processed += 1;
         if sequence < about.highest {
-            self.add_late(partition, (subject, sequence));
+            self.add_late(at, partition, (subject, sequence));
         } else {
             about.highest = sequence;
         }
@@ -253,16 +293,21 @@ impl Reads {
 
     /// Counts a record that was processed after a later one about the same subject.
     #[inline(never)]
-    fn add_late(&mut self, partition: PartitionId, (subject, sequence): RecordId) {
-        let about = &mut self.subjects[subject.index()];
-        about.out_of_order += 1;
+    fn add_late(&mut self, at: Micros, partition: PartitionId, id: RecordId) {
+        self.subjects[id.0.index()].out_of_order += 1;
         self.out_of_order += 1;
+        self.last_late_us = at;
+        *self.late_count(partition, id) += 1;
+    }
+
+    /// The part of `out_of_order` for a late record that was read from this partition.
+    fn late_count(&mut self, partition: PartitionId, (subject, sequence): RecordId) -> &mut u64 {
         if self.redriven.contains(subject, sequence) {
-            self.late_after_redrive += 1;
+            &mut self.late_after_redrive
         } else if self.topic != Some(partition.topic) {
-            self.late_after_retry += 1;
+            &mut self.late_after_retry
         } else {
-            about.late_in_topic += 1;
+            &mut self.subjects[subject.index()].late_in_topic
         }
     }
 }

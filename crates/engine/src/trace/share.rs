@@ -90,10 +90,10 @@ pub struct ShareGroupCounters {
 
 impl ShareGroupCounters {
     /// Records per second of a partition that the group has processed, averaged over the seconds before `now`.
-    pub(crate) fn out_per_s(&self, partition: u16, now: Micros) -> u32 {
+    pub(crate) fn out_rate(&self, partition: u16, now: Micros) -> f64 {
         self.recent
             .get(usize::from(partition))
-            .map_or(0, |recent| recent.per_s(now))
+            .map_or(0.0, |recent| recent.rate(now))
     }
 }
 

@@ -182,18 +182,9 @@ impl Statistics {
     }
 
     /// Counts a record that a consumer's application processed, under its key.
-    pub(crate) fn count_partial(
-        &mut self,
-        consumer: NodeId,
-        partition: PartitionId,
-        key: Option<KeyId>,
-        subject: KeyId,
-    ) {
-        if let Some(partials) = self
-            .reads_of(consumer, partition)
-            .and_then(|reads| reads.partials.as_mut())
-        {
-            partials.add(consumer, key, subject);
+    pub(crate) fn count_partial(&mut self, consumer: NodeId, partition: PartitionId, record: &Record) {
+        if let Some(reads) = self.reads_of(consumer, partition) {
+            reads.add_by_key(consumer, partition, record);
         }
     }
 
@@ -220,6 +211,18 @@ impl Statistics {
                 sent_us,
                 acknowledged_us: now,
             });
+        }
+    }
+
+    /// Counts a batch of a consumer's application or of a system around Kafka when its leader appends it. The writer may
+    /// die before it gets the response.
+    #[inline]
+    pub(crate) fn count_append(&mut self, partition: PartitionId, batch: &Batch) {
+        if matches!(batch.producer, NodeId::Relay(_) | NodeId::System(_))
+            && batch.marker().is_none()
+            && let Some(topic) = self.topic_with(partition.topic)
+        {
+            self.writes[topic].add_relayed(partition.index, batch.len());
         }
     }
 
@@ -280,9 +283,8 @@ impl Statistics {
         fatal_errors::add(&mut self.fatal_errors, node, error, now);
     }
 
-    /// Adds an event to the counters of its topic or group. Records that a consumer forwards were counted before, so
-    /// they have a separate counter.
-    #[inline]
+    /// Adds an event to the counters of its topic or group.
+    #[inline(always)]
     pub(super) fn add(&mut self, event: &Event) {
         match (event.node, event.fact) {
             (_, Fact::Sent(_)) => {}
@@ -292,11 +294,6 @@ impl Statistics {
                 }
                 if self.has_merges {
                     self.merges(event.node).for_each(|merge| merge.add(event));
-                }
-            }
-            (NodeId::Relay(_) | NodeId::System(_), Fact::BatchAcknowledged { partition, records, .. }) => {
-                if let Some(topic) = self.topic_with(partition.topic) {
-                    self.writes[topic].add_relayed(partition.index, records);
                 }
             }
             // A real client can name any partition.

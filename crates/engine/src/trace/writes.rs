@@ -135,7 +135,7 @@ impl TopicWrites {
     /// Number of subjects that are counted per partition. Records of later subjects count only in the totals.
     pub(crate) const COUNTED_SUBJECTS: usize = 4096;
 
-    /// Counts acknowledged records of a consumer's application.
+    /// Counts appended records of a consumer's application.
     pub(super) fn add_relayed(&mut self, partition: u16, records: u32) {
         self.relayed += u64::from(records);
         grown(&mut self.partitions, partition.into()).relayed += u64::from(records);

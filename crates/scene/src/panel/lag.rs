@@ -2,7 +2,7 @@
 
 use crate::drains;
 use partitura_engine::observe::{Drain, DrainTime, NoDrainReason};
-use partitura_format::{grouped, time_up};
+use partitura_format::{grouped, round_to_digits, time_up};
 
 /// A row of the lag table.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -22,12 +22,16 @@ pub struct LagRow {
 }
 
 impl LagRow {
-    fn new(name: String, (lag, in_per_s, out_per_s): (u64, u64, u64), when: DrainTime) -> Self {
+    fn new(name: String, (lag, in_per_s, out_per_s): (u64, u64, f64), when: DrainTime) -> Self {
         Self {
             name,
             lag: grouped(lag),
             in_per_s: grouped(in_per_s),
-            out_per_s: grouped(out_per_s),
+            out_per_s: if out_per_s < 1.0 {
+                round_to_digits(out_per_s, 2).to_string()
+            } else {
+                grouped(out_per_s.round() as u64)
+            },
             gone: match when {
                 DrainTime::Empty => "–".to_owned(),
                 DrainTime::In(us) => time_up(us),
@@ -45,7 +49,7 @@ impl LagRow {
 #[must_use]
 pub fn rows(drains: &[Drain]) -> Vec<LagRow> {
     let row = |drain: &Drain| {
-        let metrics = (drain.lag, drain.in_per_s.into(), drain.out_per_s.into());
+        let metrics = (drain.lag, drain.in_per_s.into(), drain.out_per_s);
         LagRow::new(format!("P{}", drain.partition), metrics, drain.when)
     };
     drains.iter().map(row).collect()
@@ -55,15 +59,15 @@ pub fn rows(drains: &[Drain]) -> Vec<LagRow> {
 /// says `never`, without a reason.
 #[must_use]
 pub fn sum(all: &[Drain]) -> LagRow {
-    let add = |sum: (u64, u64, u64), drain: &Drain| {
+    let add = |sum: (u64, u64, f64), drain: &Drain| {
         (
             sum.0 + drain.lag,
             sum.1 + u64::from(drain.in_per_s),
-            sum.2 + u64::from(drain.out_per_s),
+            sum.2 + drain.out_per_s,
         )
     };
     let when = drains::longest(all.iter().map(|drain| drain.when));
-    let row = LagRow::new("group".to_owned(), all.iter().fold((0, 0, 0), add), when);
+    let row = LagRow::new("group".to_owned(), all.iter().fold((0, 0, 0.0), add), when);
     LagRow { reason: None, ..row }
 }
 
@@ -104,7 +108,7 @@ mod tests {
             partition,
             lag,
             in_per_s: 90,
-            out_per_s: 60,
+            out_per_s: 60.0,
             when,
         }
     }

@@ -283,7 +283,7 @@ impl ConsumerApp {
                 latency_us,
             });
             if counts_partials {
-                ctx.count_partial(partition, record.key, record.subject);
+                ctx.count_partial(partition, record);
             }
             offset += 1;
         }

@@ -158,6 +158,7 @@ impl Broker {
             return Ok(base_offset);
         }
 
+        ctx.count_append(partition, &batch);
         let records = batch.offsets();
         let segments = replica.log.segments().len();
         let marker = batch.marker();
