@@ -10,7 +10,7 @@ use crate::target::ReferenceScope;
 use crate::text::Text;
 use crate::{IntendedSymptoms, Scenario, basis, challenge, variant, view};
 use partitura_engine::base::Micros;
-use partitura_engine::setup::{Scope, Setup, SetupProblem, check_group_count};
+use partitura_engine::setup::{Scope, Setup, SetupProblem, apply_default_keys, check_group_count};
 use std::sync::Arc;
 
 /// The supported version of the file format.
@@ -69,10 +69,13 @@ fn read(mut root: Table, faults: &mut ErrorCollector) -> Result<Scenario, ErrorR
         script::read_bursts(script, &mut setup, &doubts, faults);
         script::read_events(script, &mut setup, &mut doubts, faults);
     }
+    // Traffic that only the script has needs keys, too. A topic for which they fail is reported as one without keys.
+    _ = apply_default_keys(&mut setup);
     let locate = |problem: &SetupProblem| settings::locate_problem(&root, &settings, problem);
     settings::report_problems(&setup, &mut doubts, faults, locate);
     if let Some(script) = &script {
         setup.commands = script::read_actions(script, &setup, &mut doubts, faults);
+        _ = apply_default_keys(&mut setup);
         if let Err(problem) = check_group_count(&setup) {
             faults.add(locate(&problem));
         }

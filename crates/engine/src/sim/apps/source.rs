@@ -6,7 +6,7 @@ use crate::apps::workload::{Burst, KeyDistribution, KeyGenerator, KeyRule, KeySa
 use crate::base::{Dictionary, EventId, KeyId, Micros, NodeId};
 use crate::log::timestamp_from_millis;
 use crate::node::NodeCommand;
-use crate::setup::{Limits, Scope, TopicSetup};
+use crate::setup::{DEFAULT_KEYS, Limits, Scope, Setting, TopicSetup};
 use crate::sim::queue::QueuedEvent;
 use crate::sim::{Focus, World};
 use crate::trace::{CommandFact, Fact};
@@ -177,6 +177,19 @@ impl World {
         self.script_held_us.get_or_insert(self.now);
         for source in &mut self.sources {
             source.bursts.retain(|burst| burst.from_us <= self.now);
+        }
+    }
+
+    /// Gives a topic without keys the default ones, so that a rate has something to send. `address` is the topic's name
+    /// in the command that sets the rate.
+    pub(crate) fn ensure_keys(&mut self, topic: usize, address: Option<&str>) {
+        if self.sources[topic].keys.is_empty()
+            && let Ok(keys) = Setting::OWN_KEYS.command(DEFAULT_KEYS)
+        {
+            self.execute(&match address {
+                Some(name) => keys.given_to(name),
+                None => keys,
+            });
         }
     }
 

@@ -38,7 +38,12 @@ impl World {
             Command::Rate(1..) | Command::Send { .. } if self.setup.topics[topic].producers == 0 => {
                 return self.had_no_effect(command, "the topic has no producers");
             }
-            Command::Rate(per_second) => return self.set_rate(topic, *per_second, cause),
+            Command::Rate(per_second) => {
+                if *per_second > 0 {
+                    self.ensure_keys(topic, name);
+                }
+                return self.set_rate(topic, *per_second, cause);
+            }
             Command::Distribution(distribution) => {
                 self.sources[topic].distribution = *distribution;
                 return self.resample(topic, cause);
