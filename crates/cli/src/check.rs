@@ -2,7 +2,8 @@
 
 use crate::end::Failure;
 use crate::input::read_scenario;
-use partitura_engine::setup::notes;
+use partitura_engine::setup::decimal::format_seconds;
+use partitura_engine::setup::{notes, write_action_for};
 use partitura_format::counted;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
@@ -37,6 +38,18 @@ pub(crate) fn check(args: &Args) -> Result<(), Failure> {
 fn check_file(path: &Path) -> Result<(), Failure> {
     let name = path.display();
     let scenario = read_scenario(path)?;
+    let refused = scenario.setup.deployments().refused;
+    for (at_us, command, error) in &refused {
+        let action = write_action_for(command, &scenario.setup.broker_ids).unwrap_or_default();
+        eprintln!(
+            "{name}: at {} s: {action} would have no effect: {error}",
+            format_seconds(*at_us)
+        );
+    }
+    if !refused.is_empty() {
+        return Err(Failure::CheckFailed);
+    }
+
     match scenario.verify() {
         Ok(report) => {
             let steps = counted(report.steps.len() as u64, "step");

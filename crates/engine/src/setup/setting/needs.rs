@@ -5,8 +5,8 @@ use crate::base::System;
 use crate::client::defaults::ClientLibrary;
 use crate::setup::{Scope, Setup};
 
-/// Settings that have an effect only if another setting, the switch, enables them. No switch can change during a run,
-/// so the check holds for the whole run.
+/// Settings that have an effect only if another setting, the switch, enables them. Only a redeployment can change a
+/// switch during a run.
 struct Need {
     /// The names of the dependent settings. An entry that ends with a dot is a prefix.
     settings: &'static [&'static str],
@@ -134,7 +134,7 @@ const NEEDS: &[Need] = &[
     need(&["pulsar."], "pulsar.subscription", &["off"]),
 ];
 
-/// A setting whose effect depends on several other settings, none of which can change during a run.
+/// A setting whose effect depends on several other settings.
 struct Condition {
     setting: &'static str,
     /// The end of the sentence "It has no effect …".
@@ -179,12 +179,22 @@ impl Need {
 }
 
 impl ScopedSetting {
-    /// Checks whether the setting can have an effect in this setup. Its default always passes.
+    /// Checks whether the setting can have an effect in this setup, or after a redeployment in its script. Its default
+    /// always passes.
     ///
     /// # Errors
     ///
     /// Returns [`SettingError::NoEffect`], which names the setting that switches it off.
     pub fn check_effect(&self, setup: &Setup) -> Result<(), SettingError> {
+        self.check_effect_now(setup).or_else(|error| {
+            let mut later = setup.deployments().setups.into_iter().skip(1);
+            let applies = later.any(|it| self.read(&it) == self.read(setup) && self.check_effect_now(&it).is_ok());
+            if applies { Ok(()) } else { Err(error) }
+        })
+    }
+
+    /// Like [`Self::check_effect`], but ignores the script.
+    pub(super) fn check_effect_now(&self, setup: &Setup) -> Result<(), SettingError> {
         let mut needs = NEEDS.iter().filter(|need| need.covers(self.setting.name));
         let unmet = needs.find_map(|need| Some((need.switch, self.value_that_is_off(need, setup)?)));
         let reason = match unmet {
@@ -252,7 +262,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_need_names_settings_and_values_that_exist_and_a_switch_that_is_not_live() {
+    fn each_need_names_settings_and_values_that_exist_and_a_switch_that_only_a_redeployment_changes() {
         for need in NEEDS {
             let switch = Setting::named(need.switch).unwrap();
             assert!(!switch.is_live(), "{}", need.switch);

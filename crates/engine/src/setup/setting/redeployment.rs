@@ -147,7 +147,9 @@ impl Redeployment {
         let scoped: Vec<(ScopedSetting, String)> = scoped.collect();
         let mut next = setup.clone();
         apply_all(&scoped, &mut next).map_err(|error| error.reason)?;
-        scoped.iter().try_for_each(|(setting, _)| setting.check_effect(&next))?;
+        scoped
+            .iter()
+            .try_for_each(|(setting, _)| setting.check_effect_now(&next))?;
 
         // Topics and groups that were created during the run need not pass the checks for a scenario.
         let known = problems(setup);

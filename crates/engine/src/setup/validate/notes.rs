@@ -11,6 +11,28 @@ use std::borrow::Cow;
 /// Returns notes about settings with an unexpected effect, one sentence each. The setup can be played nevertheless.
 #[must_use]
 pub fn notes(setup: &Setup) -> Vec<String> {
+    let setups = setup.deployments().setups;
+    let mut notes: Vec<String> = Vec::new();
+    for note in setups.iter().flat_map(|setup| warnings(setup)) {
+        if !notes.contains(&note) {
+            notes.push(note);
+        }
+    }
+
+    // A setting has no effect only if no redeployment gives it one.
+    for note_of in [
+        delays_beside_preset,
+        jitter_without_backoff,
+        slow_records_without_effect,
+    ] {
+        notes.extend(note_of(setup).filter(|_| setups.iter().all(|setup| note_of(setup).is_some())));
+    }
+    notes.extend(settings_without_effect(setup).into_iter().map(|(_, reason)| reason));
+    notes
+}
+
+/// Returns the notes that matter if they are true at any time of a run.
+fn warnings(setup: &Setup) -> Vec<String> {
     let mut notes = Vec::new();
     notes.extend(
         setup
@@ -23,9 +45,6 @@ pub fn notes(setup: &Setup) -> Vec<String> {
     notes.extend(rare_heartbeats(setup));
     notes.extend(nothing_is_flushed(setup));
     notes.extend(registry_without_service(setup));
-    notes.extend(delays_beside_preset(setup));
-    notes.extend(jitter_without_backoff(setup));
-    notes.extend(slow_records_without_effect(setup));
     notes.extend(super::share_groups::notes(setup));
     notes.extend(super::unknown_targets(setup));
     notes.extend(super::zones::rack_without_selector(setup));
@@ -48,7 +67,6 @@ pub fn notes(setup: &Setup) -> Vec<String> {
             topic.name
         ));
     }
-    notes.extend(settings_without_effect(setup).into_iter().map(|(_, reason)| reason));
     notes.extend(super::libraries::not_played(setup));
     notes.extend(RANGES.iter().filter_map(|range| range.note(setup)));
     notes
