@@ -106,7 +106,7 @@ fn after_a_request_timeout_the_client_disconnects_and_the_broker_drops_its_reque
     setup.limits.records = 200;
     setup.topics[0].producer.request_timeout_us = 5_000;
     setup.topics[0].producer.retry_backoff_us = 1_000;
-    setup.topics[0].producer.delivery_timeout_us = 2_000_000;
+    setup.topics[0].producer.delivery_timeout_us = Some(2_000_000);
     setup.network.broker.latency_us = 60_000_000; // acks=all waits for followers that are far away
     let world = run(&setup, 30);
     let view = world.first().view();
@@ -144,7 +144,7 @@ fn delivery_timeout_ms_applies_to_sent_and_queued_records() {
         timestamp_ms: None,
     }];
     setup.network.broker.latency_us = 400_000;
-    setup.topics[0].producer.delivery_timeout_us = 100_000;
+    setup.topics[0].producer.delivery_timeout_us = Some(100_000);
     setup.topics[0].producer.request_timeout_us = 90_000;
     let world = run(&setup, 5);
     let failed = world

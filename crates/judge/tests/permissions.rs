@@ -41,7 +41,7 @@ fn exercise(design: &Setup) -> Setup {
         application.delays = RetryDelays::Listed(vec![10_000; application.delays.count().into()]);
         let stream = &mut application.stream;
         (stream.window_us, stream.grace_us) = (stream.window_us.min(SECOND), 0);
-        stream.commit_interval_us = 200_000;
+        stream.commit_interval_us = Some(200_000);
         let mut faults = Vec::new();
         if application.tiers() > 0 {
             faults.extend([(3, true), (5, false)].map(|(at, down)| (at, Command::Downstream { down })));

@@ -173,7 +173,9 @@ impl SettingRow {
                     { self.slider(ctx, Scale { min, max }, shown.parse().unwrap_or(min), |n| n.to_string()) }
                 </>
             },
-            SettingKind::Millis { min_us, max_us } => html! {
+            // A slider cannot show that a value is not set.
+            SettingKind::Millis { is_optional: true, .. } => line(self.number(ctx, id, shown, wrong)),
+            SettingKind::Millis { min_us, max_us, .. } => html! {
                 <>
                     { line(self.number(ctx, id, shown, wrong)) }
                     { self.slider(ctx, whole_millis(min_us, max_us), whole(shown), |n| n.to_string()) }
@@ -241,6 +243,7 @@ impl SettingRow {
             setting.kind,
             SettingKind::Name | SettingKind::Keys | SettingKind::Form(_)
         );
+        let is_optional = matches!(setting.kind, SettingKind::Millis { is_optional: true, .. });
         html! {
             <input
                 class="field"
@@ -248,7 +251,7 @@ impl SettingRow {
                 inputmode={if numeric { "decimal" } else { "text" }}
                 autocomplete="off"
                 spellcheck="false"
-                placeholder={example_of(setting)}
+                placeholder={example_of(setting).or(is_optional.then_some("not set"))}
                 data-testid={id.to_owned()}
                 aria-label={setting.label()}
                 aria-invalid={wrong.then_some("true")}

@@ -107,7 +107,7 @@ const OF_PRODUCERS: &[DefaultsRow] = &[
     ),
     (
         "delivery.timeout.ms",
-        "120000",
+        "",
         &[
             (ConfluentKafka, "300000"),
             (Aiokafka, "40000"),
@@ -135,6 +135,19 @@ const OF_PRODUCERS: &[DefaultsRow] = &[
             (FranzGo, "10"),
             (Sarama, "0"),
             (KafkaGo, "1000"),
+        ],
+    ),
+    (
+        // kafkajs and platformatic make a batch of each call of `send()`, and the simulated application passes one record.
+        "batch.size",
+        "16384",
+        &[
+            (ConfluentKafka, "1000000"),
+            (Kafkajs, "0"),
+            (Platformatic, "0"),
+            (FranzGo, "1000012"),
+            (Sarama, "1048576"),
+            (KafkaGo, "1048576"),
         ],
     ),
     // `WriteMessages` blocks until the response for its batch has arrived.
@@ -302,9 +315,11 @@ const OF_CONSUMERS: &[DefaultsRow] = &[
     ),
 ];
 
-/// A way in which a library differs from the Java client after an authorization or authentication error.
+/// A way in which a library differs from the Java client after an error.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Quirk {
+    /// After `MESSAGE_TOO_LARGE` a producer fails all records of the batch, instead of splitting it.
+    NeverSplitsBatches,
     /// A consumer stops at its first authorization or authentication error.
     ConsumerEnds,
     /// After its first authorization error, an idempotent producer fails every record.
@@ -326,9 +341,11 @@ pub(crate) enum Quirk {
 }
 
 impl ClientLibrary {
-    /// Whether the library has the quirk. `tests/stories/recorded/security.json` records what each library did.
+    /// Whether the library has the quirk. `tests/stories/recorded/security.json` records what each library did after
+    /// authorization and authentication errors.
     pub(crate) fn has(self, quirk: Quirk) -> bool {
         match quirk {
+            Quirk::NeverSplitsBatches => !matches!(self, Self::None | Self::Java | KafkaPython),
             Quirk::ConsumerEnds => matches!(self, Kafkajs | Platformatic),
             Quirk::ProducerEnds => self == KafkaPython,
             Quirk::WaitsForAuthentication => matches!(self, ConfluentKafka | KafkaPython | Aiokafka | FranzGo),

@@ -20,7 +20,8 @@ config! {
         /// How long a message takes one way, on every link. acks=all waits for it four times: to the leader, for two
         /// fetches of a follower, and back.
         #[setting(
-            500, network.latency.ms, Network, Millis { min_us: LinkConfig::MIN_LATENCY_US, max_us: 10_000_000 },
+            500, network.latency.ms, Network,
+            Millis { min_us: LinkConfig::MIN_LATENCY_US, max_us: 10_000_000, is_optional: false },
             then(|setup| setup.network.copy(|link, broker| link.latency_us = broker.latency_us))
         )]
         pub latency_us: Micros = 500,

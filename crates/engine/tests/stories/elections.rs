@@ -95,7 +95,7 @@ fn setup(story: &Value, steps: &[Value], names: &[String]) -> Result<Setup, Stri
     let producer = ProducerConfig {
         linger_us: 0,
         enable_idempotence: false,
-        delivery_timeout_us: PATIENCE,
+        delivery_timeout_us: Some(PATIENCE),
         request_timeout_us: PATIENCE - SECOND,
         max_block_us: PATIENCE,
         metadata_max_age_us: SECOND,

@@ -266,7 +266,7 @@ fn producers(setup: &mut Setup, theme: Theme, draw: &mut StormRng) {
     producer.linger_us = draw.one_of(&[0, 5_000, 50_000]);
     producer.batch_size = draw.one_of(&[300, 1_000, 16_384]);
     producer.request_timeout_us = draw.millis(500, 4_000);
-    producer.delivery_timeout_us = producer.request_timeout_us + producer.linger_us + draw.millis(500, 20_000);
+    producer.delivery_timeout_us = Some(producer.request_timeout_us + producer.linger_us + draw.millis(500, 20_000));
     producer.retry_backoff_us = draw.millis(20, 200);
     producer.retry_backoff_max_us = producer.retry_backoff_us * draw.between(1, 8);
     producer.reconnect_backoff_us = draw.millis(20, 100);

@@ -91,10 +91,10 @@ config! {
         /// group.protocol=streams, does it refuse a join of topics with different numbers of partitions.
         #[setting(1791, topology.has.repartition, Streams, Switch)]
         pub has_repartition: bool = false,
-        /// With Kafka Streams: time between two commits. With exactly_once_v2 the default is 100. Longer writes fewer
-        /// counts, but results come later, and more records are read again after a crash.
-        #[setting(1761, commit.interval.ms, Streams, millis(0, HOUR_MS))]
-        pub commit_interval_us: Micros = Self::COMMIT_INTERVAL_US,
+        /// With Kafka Streams: time between two commits. If not set: 30000, or 100 with exactly_once_v2. Longer
+        /// writes fewer counts, but results come later, and more records are read again after a crash.
+        #[setting(1761, commit.interval.ms, Streams, optional_millis(0, HOUR_MS))]
+        pub commit_interval_us: Option<Micros> = None,
         /// With Kafka Streams: memory for counts that are not written yet. They leave it at a commit, or when it is
         /// full. With 0, each new count is written at once.
         #[setting(1781, statestore.cache.max.bytes, Streams, number(0, 1 << 40))]
@@ -139,8 +139,9 @@ impl StreamConfig {
     /// `commit.interval.ms`, whose default depends on the guarantee (`StreamsConfig`).
     pub fn commit_interval(&self, guarantee: Guarantee) -> Micros {
         match (self.commit_interval_us, guarantee) {
-            (Self::COMMIT_INTERVAL_US, Guarantee::ExactlyOnce) => 100_000,
-            (interval_us, _) => interval_us,
+            (Some(interval_us), _) => interval_us,
+            (None, Guarantee::ExactlyOnce) => 100_000,
+            (None, _) => Self::COMMIT_INTERVAL_US,
         }
     }
 }

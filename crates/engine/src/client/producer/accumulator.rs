@@ -1,5 +1,6 @@
 //! Batches that are being filled or wait to be sent: one queue for each partition.
 
+use super::ProducerConfig;
 use super::compressor::Compressor;
 use super::queued_batch::{BatchState, QueuedBatch};
 use crate::base::{Dictionary, EventId, LeaderEpoch, Micros};
@@ -23,6 +24,8 @@ pub(super) struct Accumulator {
     opened: Vec<bool>,
     /// The format of new batches, including their compression codec.
     pub(super) format: BatchFormat,
+    /// The memory that a new batch takes at least.
+    pub(super) reserved_bytes: u32,
     compressor: Compressor,
     buffered_bytes: u64,
     /// Whether memory was released since the last call of `take_released`.
@@ -50,9 +53,10 @@ pub(super) enum Readiness {
 }
 
 impl Accumulator {
-    pub(super) fn new(format: BatchFormat) -> Self {
+    pub(super) fn new(config: &ProducerConfig) -> Self {
         Self {
-            format,
+            format: config.format(),
+            reserved_bytes: config.reserved_batch_bytes(),
             ..Self::default()
         }
     }
@@ -115,7 +119,7 @@ impl Accumulator {
         dictionary: &Dictionary,
     ) -> Option<Appended> {
         let key_bytes = record.key.map(|key| dictionary.key_bytes(key));
-        let held_bytes = batch_size.max(estimate_upper_bound(
+        let held_bytes = self.reserved_bytes.max(estimate_upper_bound(
             key_bytes,
             Some(record.value_bytes),
             NO_HEADER_BYTES,
@@ -206,7 +210,9 @@ impl Accumulator {
         }
         let key_bytes = record.key.map(|key| dictionary.key_bytes(key));
         let header_bytes = headers.0.map_or(NO_HEADER_BYTES, |headers| headers.bytes);
-        let held_bytes = batch_size.max(estimate_upper_bound(key_bytes, Some(record.value_bytes), header_bytes));
+        let held_bytes =
+            self.reserved_bytes
+                .max(estimate_upper_bound(key_bytes, Some(record.value_bytes), header_bytes));
         if self.buffered_bytes > 0 && self.buffered_bytes + u64::from(held_bytes) > buffer_memory {
             return None;
         }

@@ -32,7 +32,7 @@ config! {
         /// Largest batch, in bytes; one record always fits. Records without a key stay with a partition until about
         /// this many bytes are sent.
         #[setting(630, batch.size, Producers, number(0, 100_000_000))]
-        pub batch_size: u32 = 16_384,
+        pub batch_size: u32 = Self::BATCH_SIZE,
         /// The name by which brokers know the producers. A quota belongs to this name, so producers with the same name
         /// share one quota. Empty for the name of their topic.
         #[setting(397, client.id, Producers, OPTIONAL_NAME)]
@@ -89,9 +89,9 @@ config! {
         #[setting(710, request.timeout.ms, Producers, millis(1, HOUR_MS), then(Setup::share_client_settings))]
         pub request_timeout_us: Micros = 30_000_000,
         /// How long a record may take before it fails, from the first record of its batch on. At least linger.ms plus
-        /// request.timeout.ms; the default grows with them.
-        #[setting(720, delivery.timeout.ms, Producers, millis(1, HOUR_MS))]
-        pub delivery_timeout_us: Micros = Self::DELIVERY_TIMEOUT_US,
+        /// request.timeout.ms. If not set: 120000, or that sum if it is higher.
+        #[setting(720, delivery.timeout.ms, Producers, optional_millis(1, HOUR_MS))]
+        pub delivery_timeout_us: Option<Micros> = None,
         /// Whether batches are numbered, so that brokers drop duplicates and keep the order. It needs acks=all and
         /// retries. Without them it is off, or refused if you set it to true. It allows at most 5 requests in flight.
         // See `ProducerConfig::is_idempotent`.
@@ -195,14 +195,28 @@ impl ProducerConfig {
     /// (`ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION_FOR_IDEMPOTENCE`).
     pub const MAX_IN_FLIGHT: u32 = 5;
 
-    /// The effective `delivery.timeout.ms`. The default value is raised to at least `linger.ms` plus
+    /// The effective `delivery.timeout.ms`. If it is not set, the default is raised to at least `linger.ms` plus
     /// `request.timeout.ms` (`KafkaProducer.configureDeliveryTimeout`).
     #[must_use]
     pub fn delivery_timeout(&self) -> Micros {
-        if self.delivery_timeout_us == Self::DELIVERY_TIMEOUT_US {
-            self.delivery_timeout_us.max(self.min_delivery_timeout())
-        } else {
-            self.delivery_timeout_us
+        let default = || Self::DELIVERY_TIMEOUT_US.max(self.min_delivery_timeout());
+        self.delivery_timeout_us.unwrap_or_else(default)
+    }
+
+    /// Whether the library refuses `delivery.timeout.ms` as too short. Only Java and kafka-python check it. For most
+    /// others it only stands for a timeout of their own.
+    pub(crate) fn has_short_delivery_timeout(&self) -> bool {
+        use ClientLibrary::{Java, KafkaPython};
+        matches!(self.library, ClientLibrary::None | Java | KafkaPython)
+            && self.delivery_timeout() < self.min_delivery_timeout()
+    }
+
+    /// The part of `buffer.memory` that a batch takes from its first record on. Only Java allocates all of `batch.size`.
+    /// The other libraries count what is in their large batches, which Java's default stands for.
+    pub(super) fn reserved_batch_bytes(&self) -> u32 {
+        match self.library {
+            ClientLibrary::None | ClientLibrary::Java => self.batch_size,
+            _ => self.batch_size.min(Self::BATCH_SIZE),
         }
     }
 
@@ -212,6 +226,7 @@ impl ProducerConfig {
         self.linger_us.saturating_add(self.request_timeout_us)
     }
 
+    const BATCH_SIZE: u32 = 16_384;
     const DELIVERY_TIMEOUT_US: Micros = 120_000_000;
 
     /// The format of the producer's batches: codec, kind of content, and whether they are transactional.

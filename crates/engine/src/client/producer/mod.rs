@@ -93,7 +93,7 @@ impl Producer {
             last_sent: None,
             metadata: ProducerMetadata::new(bootstrap, config.metadata_max_age_us),
             partitioner: Partitioner::new(&config, config.partitioner_of(number)),
-            accumulator: Accumulator::new(config.format()),
+            accumulator: Accumulator::new(&config),
             sender: Sender::default(),
             idempotence: Idempotence::new(!id.is_empty()),
             transactions: (!id.is_empty()).then(|| Box::new(TransactionManager::new(id.clone()))),

@@ -4,6 +4,7 @@ use super::Producer;
 use super::queued_batch::{BatchState, QueuedBatch};
 use crate::base::{ErrorCode, NodeId, Offset};
 use crate::client::common::InFlightRequest;
+use crate::client::defaults::Quirk;
 use crate::node::Ctx;
 use crate::trace::Fact;
 use crate::wire::{Acks, ProduceResponse};
@@ -47,9 +48,10 @@ impl Producer {
         if error.refreshes_metadata() {
             self.metadata.request_update();
         }
+        let can_split = batch.records() > 1 && !self.config.library.has(Quirk::NeverSplitsBatches);
         if written {
             self.acknowledge(partition, &batch, base_offset, ctx);
-        } else if error == ErrorCode::MessageTooLarge && batch.records() > 1 {
+        } else if error == ErrorCode::MessageTooLarge && can_split {
             self.split(partition, batch, ctx);
         } else if self.is_too_old(&batch, ctx.now()) {
             self.expire(partition, &batch, error, ctx);

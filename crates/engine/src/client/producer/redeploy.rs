@@ -31,6 +31,7 @@ impl Producer {
 
         // The ledger identifies a record by its ordinal in the accumulator, so the count must continue.
         old.accumulator.format = self.accumulator.format;
+        old.accumulator.reserved_bytes = self.accumulator.reserved_bytes;
         self.accumulator = old.accumulator;
         self.requests.continue_from(&old.requests);
         self.last_sent = old.last_sent;

@@ -3,7 +3,7 @@
 use super::Setting;
 use super::forms::{OPTIONAL_NAME, TOPIC_NAMES, form};
 use super::kind::SettingKind::{Choice, Distribution, Keys, Millis, Name, Switch};
-use super::kind::{Area, millis, number};
+use super::kind::{Area, millis, number, optional_millis};
 use super::lists::{MoreGroup, MoreTopics};
 use super::other_brokers::BINDING_KEY;
 use crate::apps::application::{

@@ -55,8 +55,12 @@ pub enum Area {
 pub enum SettingKind {
     /// A whole number.
     Number { min: u64, max: u64 },
-    /// Milliseconds, written with up to three decimals.
-    Millis { min_us: Micros, max_us: Micros },
+    /// Milliseconds, written with up to three decimals. An optional one is empty while it is not set.
+    Millis {
+        min_us: Micros,
+        max_us: Micros,
+        is_optional: bool,
+    },
     /// `true` or `false`.
     Switch,
     /// One of these words.
@@ -89,6 +93,16 @@ pub(super) const fn millis(min: u64, max: u64) -> SettingKind {
     SettingKind::Millis {
         min_us: min * 1000,
         max_us: max * 1000,
+        is_optional: false,
+    }
+}
+
+/// The kind of a time whose default depends on other settings.
+pub(super) const fn optional_millis(min: u64, max: u64) -> SettingKind {
+    SettingKind::Millis {
+        min_us: min * 1000,
+        max_us: max * 1000,
+        is_optional: true,
     }
 }
 
@@ -107,7 +121,7 @@ impl SettingKind {
     pub fn allowed(&self) -> String {
         match self {
             SettingKind::Number { min, max } => format!("{} to {}", grouped_ascii(*min), grouped_ascii(*max)),
-            SettingKind::Millis { min_us, max_us } => {
+            SettingKind::Millis { min_us, max_us, .. } => {
                 format!("{} to {} ms", grouped_millis(*min_us), grouped_millis(*max_us))
             }
             SettingKind::Switch => "true or false".to_owned(),
@@ -139,7 +153,10 @@ impl SettingKind {
     fn parse_one(&self, text: &str) -> Option<SettingValue> {
         let (number, min, max) = match *self {
             SettingKind::Number { min, max } => (decimal::parse(text, 0).ok()?, min, max),
-            SettingKind::Millis { min_us, max_us } => (decimal::parse(text, 3).ok()?, min_us, max_us),
+            SettingKind::Millis { is_optional: true, .. } if text.is_empty() => {
+                return Some(SettingValue::Text(String::new()));
+            }
+            SettingKind::Millis { min_us, max_us, .. } => (decimal::parse(text, 3).ok()?, min_us, max_us),
             SettingKind::Switch => (option_index(&["false", "true"], text)?, 0, 1),
             SettingKind::Choice(options) => (option_index(options, text)?, 0, u64::MAX),
             _ => return is_legal_name(text).then(|| SettingValue::Text(text.to_owned())),
@@ -317,7 +334,8 @@ variants!(
     ServiceWrites
 );
 
-/// Implements [`Field`] for a topic's override of a cluster default. No override reads as an empty text.
+/// Implements [`Field`] for a value that need not be set, such as a topic's override of a cluster default. It then
+/// reads as an empty text.
 macro_rules! optional {
     ($($type:ty),+) => {$(
         impl Field for Option<$type> {
@@ -326,10 +344,13 @@ macro_rules! optional {
             }
 
             fn set(&mut self, value: &SettingValue) {
-                self.get_or_insert_default().set(value);
+                match value {
+                    SettingValue::Number(_) => self.get_or_insert_default().set(value),
+                    SettingValue::Text(_) => *self = None,
+                }
             }
         }
     )+};
 }
 
-optional!(u8, bool);
+optional!(u8, u64, bool);

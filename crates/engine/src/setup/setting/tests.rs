@@ -31,7 +31,7 @@ fn both_ends_of_every_range_fit_their_field() {
     for setting in Setting::all() {
         let ends = match setting.kind {
             SettingKind::Number { min, max } => vec![min.to_string(), max.to_string()],
-            SettingKind::Millis { min_us, max_us } => {
+            SettingKind::Millis { min_us, max_us, .. } => {
                 [min_us, max_us].map(|us| crate::setup::decimal::format(us, 3)).into()
             }
             SettingKind::Switch => vec!["true".to_owned(), "false".to_owned()],

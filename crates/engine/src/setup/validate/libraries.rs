@@ -10,6 +10,7 @@ use crate::client::defaults::ClientLibrary::{
     self, Aiokafka, ConfluentKafka, FranzGo, Java, KafkaGo, KafkaPython, Kafkajs, Platformatic, Sarama,
 };
 use crate::client::producer::ProducerConfig;
+use crate::log::Codec;
 use crate::setup::{GroupSetup, Setting, Setup, TopicSetup};
 use crate::wire::{Acks, OffsetSpec};
 
@@ -105,7 +106,21 @@ const NOT_PLAYED_OF_PRODUCERS: &[NotSimulated<TopicSetup>] = &[
     (&[KafkaGo], "also loses records when its leader is killed", |_| true),
     (&[ConfluentKafka, FranzGo], "skips linger.ms in flush() or ProduceSync: set linger.ms=0 for that",
         |topic| topic.workload.awaits_answers && topic.producer.linger_us > 0),
+    (&[FranzGo], "compresses with snappy by default, so its batches may fit into max.message.bytes",
+        |topic| batches_may_be_too_large(topic) && topic.producer.compression == Codec::None),
+    (&[KafkaGo], "closes a batch at 100 records by default, so its batches may fit into max.message.bytes",
+        batches_may_be_too_large),
+    (&[Aiokafka], "fails the next records with OUT_OF_ORDER_SEQUENCE_NUMBER after a batch that is too large",
+        |topic| batches_may_be_too_large(topic) && topic.producer.is_idempotent()),
+    (&[ConfluentKafka, KafkaPython, Aiokafka, Kafkajs, Platformatic, FranzGo, Sarama, KafkaGo],
+        "limits its unsent records in its own way. The run plays Java's buffer.memory",
+        |topic| topic.producer.buffer_memory != ProducerConfig::default().buffer_memory),
 ];
+
+fn batches_may_be_too_large(topic: &TopicSetup) -> bool {
+    let limit = topic.log.max_message_bytes.0;
+    limit.is_some_and(|limit| limit < topic.producer.batch_size.into())
+}
 
 fn assigns_by(config: &ConsumerConfig, strategy: Strategy) -> bool {
     config.protocol == Protocol::Classic && config.strategies.contains(&strategy)

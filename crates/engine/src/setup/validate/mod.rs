@@ -93,6 +93,7 @@ pub fn problems(setup: &Setup) -> Vec<SetupProblem> {
         (Scope::Group, streams::operation),
         (Scope::Group, merge::inputs),
         (Scope::Group, streams::library),
+        (Scope::Group, streams::commit_interval),
         (Scope::Group, streams::dead_letters),
         (Scope::Run, |setup, _| systems::service(setup)),
         (Scope::Run, |setup, _| systems::regions(setup)),
@@ -236,10 +237,10 @@ fn controllers(setup: &Setup) -> Result<(), SetupProblem> {
 fn delivery(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
     let producer = &setup.topics[topic].producer;
     let min = producer.min_delivery_timeout();
-    if producer.delivery_timeout() < min {
+    if producer.has_short_delivery_timeout() {
         let message = format!(
             "delivery.timeout.ms is {}, but must be at least linger.ms + request.timeout.ms = {}",
-            millis(producer.delivery_timeout_us),
+            millis(producer.delivery_timeout()),
             millis(min)
         );
         return problem(["delivery.timeout.ms", "request.timeout.ms", "linger.ms"], message);

@@ -31,10 +31,10 @@ pub(super) fn retries(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
     }
     let producer = setup.retry_producer(group);
     let min = producer.min_delivery_timeout();
-    if has_producer && producer.delivery_timeout() < min {
+    if has_producer && producer.has_short_delivery_timeout() {
         let message = format!(
             "retry.producer has delivery.timeout.ms = {}, but it must be at least linger.ms + request.timeout.ms = {}",
-            millis(producer.delivery_timeout_us),
+            millis(producer.delivery_timeout()),
             millis(min)
         );
         return problem(["retry.producer"], message);

@@ -1,7 +1,7 @@
 //! Checks of the settings of stream applications.
 
 use super::outputs::feeds;
-use super::{SetupProblem, problem};
+use super::{SetupProblem, millis, problem};
 use crate::apps::application::{Emit, Guarantee, Restore, StreamConfig, StreamOperation};
 use crate::client::consumer::Protocol;
 use crate::setup::{GroupSetup, Setting, Setup};
@@ -100,6 +100,25 @@ pub(super) fn dead_letters(setup: &Setup, group: usize) -> Result<(), SetupProbl
         [DEAD_LETTERS, "output.topic", "rate"],
         format!("{DEAD_LETTERS} is {name}, but {wrong}"),
     )
+}
+
+/// Refuses a commit interval that no transaction would last (`StreamsConfig.verifyEOSTransactionTimeoutCompatibility`).
+pub(super) fn commit_interval(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
+    let application = &setup.groups[group].application;
+    if !application.stream.is_kafka_streams() || !application.has_transactions() {
+        return Ok(());
+    }
+    let interval_us = application.stream.commit_interval(application.guarantee);
+    let timeout_us = setup.topics[setup.topics_of(group)[0]].producer.transaction_timeout_us;
+    if interval_us <= timeout_us {
+        return Ok(());
+    }
+    let message = format!(
+        "commit.interval.ms is {}, but with exactly_once_v2 it must be at most transaction.timeout.ms = {}",
+        millis(interval_us),
+        millis(timeout_us)
+    );
+    problem(["commit.interval.ms", "transaction.timeout.ms"], message)
 }
 
 /// Refuses settings of Kafka Streams that would have no effect. A group may inherit one that another group needs.

@@ -41,7 +41,7 @@ fn contradicting_settings_are_reported_by_name() {
         message(|setup| setup.commands = vec![(0, crash.clone())]),
         "crash:b4: there is no b4, only b1 to b3"
     );
-    let delivery = message(|setup| setup.topics[0].producer.delivery_timeout_us = 30_000_000);
+    let delivery = message(|setup| setup.topics[0].producer.delivery_timeout_us = Some(30_000_000));
     assert_eq!(
         delivery,
         "delivery.timeout.ms is 30000, but must be at least linger.ms + request.timeout.ms = 30005"

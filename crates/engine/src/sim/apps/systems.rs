@@ -90,7 +90,7 @@ impl World {
         let patient = ProducerConfig {
             enable_idempotence: false,
             max_in_flight: 1,
-            delivery_timeout_us: i32::MAX as u64 * 1_000,
+            delivery_timeout_us: Some(i32::MAX as u64 * 1_000),
             max_block_us: i32::MAX as u64 * 1_000,
             ..ProducerConfig::default()
         };

@@ -52,7 +52,9 @@ pub(super) fn set_producer_properties(config: &mut ProducerConfig, fields: &Fiel
     }
     set_time(fields, "linger.ms", &mut config.linger_us, 0);
     set_time(fields, "request.timeout.ms", &mut config.request_timeout_us, 1);
-    set_time(fields, "delivery.timeout.ms", &mut config.delivery_timeout_us, 1);
+    if fields.number("delivery.timeout.ms").is_some() {
+        set_time(fields, "delivery.timeout.ms", config.delivery_timeout_us.insert(0), 1);
+    }
     set_time(fields, "retry.backoff.ms", &mut config.retry_backoff_us, 1);
     set_time(fields, "max.block.ms", &mut config.max_block_us, 0);
     set_count(fields, "retries", &mut config.retries, 0);

@@ -107,7 +107,7 @@ pub(super) fn minimum(story: &Value, setup: &Setup, results: &mut Results) -> Re
     let with = |acks| ProducerConfig {
         acks,
         enable_idempotence: false,
-        delivery_timeout_us: 4 * SECOND,
+        delivery_timeout_us: Some(4 * SECOND),
         request_timeout_us: 3 * SECOND,
         linger_us: 0,
         ..setup.topics[0].producer.clone()

@@ -47,7 +47,8 @@ pub(super) static RULES: [Rule; 5] = [
         check: Check::Producer(|client| can_duplicate(client).then(|| with_idempotence(Change::default(), client))),
         inject_faults: |context| {
             // A short timeout keeps the run short. It must leave time to send again.
-            let timeout_ms = (context.client.number_or_default(DELIVERY) / 4).clamp(1, 2_000);
+            let delivery_ms = context.client.number(DELIVERY);
+            let timeout_ms = delivery_ms.map_or(2_000, |ms| (ms / 4).clamp(1, 2_000));
             let given = context
                 .script
                 .value(Setting::REQUEST_TIMEOUT_MS)

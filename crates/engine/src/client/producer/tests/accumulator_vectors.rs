@@ -73,14 +73,14 @@ impl Replay {
         let mut config = ProducerConfig::new("orders");
         config.batch_size = small(&settings["batch.size"]);
         config.linger_us = micros(&settings["linger.ms"]);
-        config.delivery_timeout_us = micros(&settings["delivery.timeout.ms"]);
+        config.delivery_timeout_us = Some(micros(&settings["delivery.timeout.ms"]));
         config.adaptive_partitioning = settings["adaptive"] == json!(true);
         config.enable_idempotence = false;
         if settings["guarantee_message_order_mute"] == json!(true) {
             config.max_in_flight = 1;
         }
         let max_in_flight = config.max_in_flight;
-        let delivery_timeout_us = config.delivery_timeout_us;
+        let delivery_timeout_us = config.delivery_timeout();
         let leaders = list(&case["leader_of_partition"]);
         let mut producer = Producer::new(1, Arc::new(config), [BrokerId(0)].into());
         producer.metadata.update(&image(leaders), "orders", 0);
@@ -156,6 +156,7 @@ impl Replay {
             dictionary: &self.dictionary,
             share_states: &mut crate::server::share::ShareStates::default(),
             remote_store: &mut crate::log::RemoteStore::default(),
+            shortcuts: &mut crate::node::Shortcuts::new(true),
             record_limit: u64::MAX,
             bug: None,
         };

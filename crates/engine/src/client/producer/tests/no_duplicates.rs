@@ -94,7 +94,7 @@ fn fair(treatment: Treatment, max_in_flight: u32) -> Treatment {
 
 fn play(course: &Course) -> LittleBrokers {
     let mut brokers = LittleBrokers::new(3, |config| {
-        config.delivery_timeout_us = 4 * SECOND;
+        config.delivery_timeout_us = Some(4 * SECOND);
         config.request_timeout_us = SECOND;
         config.max_in_flight = course.max_in_flight;
         // Running out of retries is a permanent error, too.

@@ -124,7 +124,7 @@ fn a_duplicate_without_a_known_offset_counts_as_acknowledged() {
 /// Gives up a batch after two attempts, the second without a response, while another batch waits behind it.
 fn given_up_in_doubt(second: Treatment) -> LittleBrokers {
     let mut brokers = ready(|config| {
-        config.delivery_timeout_us = SECOND;
+        config.delivery_timeout_us = Some(SECOND);
         config.request_timeout_us = 900 * MILLI;
     });
     brokers.send("kick-off");
@@ -154,7 +154,7 @@ fn after_a_batch_in_doubt_the_epoch_is_new_and_nothing_is_stored_twice() {
 #[test]
 fn a_batch_in_doubt_that_was_written_needs_no_new_epoch() {
     let mut brokers = ready(|config| {
-        config.delivery_timeout_us = SECOND;
+        config.delivery_timeout_us = Some(SECOND);
         config.request_timeout_us = 900 * MILLI;
     });
     brokers.treatments = [

@@ -164,7 +164,7 @@ fn backoff_doubles_with_a_jitter_of_20_percent() {
 
 #[test]
 fn delivery_timeout_ends_the_retries() {
-    let mut brokers = ready(|config| config.delivery_timeout_us = 2 * SECOND);
+    let mut brokers = ready(|config| config.delivery_timeout_us = Some(2 * SECOND));
     brokers.treatments = [REFUSED; 100].into();
     let sent = brokers.now;
     brokers.send("goal");
