@@ -25,6 +25,8 @@ pub(crate) struct NetworkClient {
     last_correlation: u32,
     timeout_alarm: Alarm,
     reconnect_alarm: Alarm,
+    /// Whether this is a producer that has sent no batch yet. Its connections stand for those to `bootstrap.servers`.
+    is_bootstrapping: bool,
 }
 
 #[derive(Debug, Clone, Copy, Default)]
@@ -90,6 +92,7 @@ pub(crate) struct InFlightRequest {
 impl NetworkClient {
     pub(crate) fn new(config: ClientConfig) -> Self {
         Self {
+            is_bootstrapping: config.kind == ClientKind::Producer,
             config,
             client_id: None,
             connections: ShortMap::new(),
@@ -149,6 +152,9 @@ impl NetworkClient {
         ctx: &mut Ctx,
     ) -> u32 {
         let api = body.api();
+        if self.is_bootstrapping && api == Api::Produce {
+            self.forget_bootstrap_connections(Some(to));
+        }
         let now = ctx.now();
         let timeout_us = timeout_of(&body, self.config.request_timeout_us);
         let has_response = !matches!(&body, RequestBody::Produce(request) if request.acks == Acks::None);
@@ -315,11 +321,13 @@ impl NetworkClient {
     }
 
     /// Stops counting the idle connections to `bootstrap.servers` as connections to brokers. Java's client gives those
-    /// addresses node ids of their own, so it never prefers a broker only because it bootstrapped from it.
-    pub(crate) fn forget_bootstrap_connections(&mut self) {
-        for ((broker, _), connection) in self.connections.iter_mut() {
-            let is_idle = self.in_flight.iter().all(|request| request.to != *broker);
-            if is_idle && connection.state == ConnectionState::Open {
+    /// addresses node ids of their own, so it never prefers a broker only because it bootstrapped from it. `kept` is a
+    /// broker that the client is about to use anyway.
+    pub(crate) fn forget_bootstrap_connections(&mut self, kept: Option<BrokerId>) {
+        self.is_bootstrapping = false;
+        for ((broker, channel), connection) in self.connections.iter_mut() {
+            let is_idle = kept != Some(*broker) && self.in_flight.iter().all(|request| request.to != *broker);
+            if is_idle && *channel == Channel::Data && connection.state == ConnectionState::Open {
                 *connection = Connection::default();
             }
         }
@@ -446,7 +454,13 @@ impl NetworkClient {
         let (state, can_send) = match self.config.kind {
             ClientKind::Producer if self.is_ready(broker) => {
                 let is_throttled = connection.throttled_until > now;
-                (ConnectionState::Open, !is_throttled && self.can_send_more(broker))
+                // No bootstrap server is preferred. With `acks=0`, no response ever shows that a connection is open.
+                let state = if self.is_bootstrapping || connection.was_written {
+                    ConnectionState::Open
+                } else {
+                    connection.state
+                };
+                (state, !is_throttled && self.can_send_more(broker))
             }
             ClientKind::Producer => {
                 let is_closed = connection.state == ConnectionState::Closed;

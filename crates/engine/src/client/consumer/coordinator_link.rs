@@ -30,7 +30,7 @@ impl Consumer {
         if found.is_some_and(|broker| self.requests.can_send(broker, Channel::Coordinator, now)) {
             self.membership.heard_of_coordinator(now);
             if std::mem::take(&mut self.is_bootstrapping) {
-                self.requests.forget_bootstrap_connections();
+                self.requests.forget_bootstrap_connections(None);
             }
         } else {
             self.coordinator.forget();
