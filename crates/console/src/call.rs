@@ -320,12 +320,12 @@ impl Call<'_> {
                     self.note("No client that this quota limits has this client.id now.");
                     Ok(Ok(()))
                 }
-                None if last.why == World::NO_FLUSHER => {
+                // The tool itself reports which configs are not simulated.
+                None if last.why == World::NOT_SIMULATED => Ok(Ok(())),
+                None if last.is_stored => {
                     self.note(&format!("The cluster stores this, but {}.", last.why));
                     Ok(Ok(()))
                 }
-                // The tool itself reports which configs are not simulated.
-                None if last.why == World::NOT_SIMULATED => Ok(Ok(())),
                 _ => Err(Stop::Unsupported(format!("Nothing was done: {}.", last.why))),
             },
         }

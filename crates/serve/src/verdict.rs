@@ -18,6 +18,9 @@ pub struct ServeVerdict {
     pub refused_at_limit: u64,
     /// The requested error injections that were not used up. `times` is the remaining count of each.
     pub not_injected: Vec<ErrorInjection>,
+    /// The configs that the cluster has stored, but that the simulation does not follow, such as
+    /// `brokers/3: cordoned.log.dirs`.
+    pub configs_not_followed: Vec<String>,
     /// The digest of the trace, as 16 hexadecimal digits. A replay of the journal gives the same digest.
     pub digest: String,
 }
@@ -31,6 +34,9 @@ impl ServeVerdict {
             actions_in_script: world.setup().commands.len(),
             refused_at_limit: 0,
             not_injected: Vec::new(),
+            configs_not_followed: World::configs_not_simulated(world.authoritative_image().configs.all())
+                .map(|entry| format!("{}: {}", entry.resource, entry.name))
+                .collect(),
             digest: format!("{:016x}", world.trace().digest()),
         }
     }

@@ -46,6 +46,12 @@ pub(super) fn of(verdict: &ServeVerdict) -> String {
             format!("{error} for {requests} that did not come"),
         ));
     }
+    for config in &verdict.configs_not_followed {
+        lines.push(line(
+            "not followed",
+            format!("{config} is stored, but has no effect here"),
+        ));
+    }
     lines.extend(report.clients.iter().map(client));
     let played = verdict.actions_played;
     let actions = verdict.actions_in_script;

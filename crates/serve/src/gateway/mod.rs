@@ -271,7 +271,7 @@ impl Gateway {
     /// Performs an action now, such as `crash:b2`.
     ///
     /// # Errors
-    /// If the action is invalid, is rejected or has no effect.
+    /// If the action is invalid, is rejected or changes nothing.
     pub fn act(&mut self, action: &str) -> Result<(), ActionError> {
         if self.users.must_authenticate() && Scram::ALL.iter().any(|scram| action.contains(scram.name())) {
             let why = "the journal would keep this password: change a user with Kafka's admin client";

@@ -182,6 +182,16 @@ fn an_action_that_is_not_done_says_why() {
 }
 
 #[test]
+fn a_stored_config_is_done_and_the_verdict_names_it_if_it_is_not_followed() {
+    let mut cluster = Cluster::new(&[]);
+    let actions = ["clients/shop:producer_byte_rate=1500", "brokers/3:cordoned.log.dirs=*"];
+    for action in actions {
+        assert_eq!(cluster.gateway.act(&format!("alter-configs:{action}")), Ok(()));
+    }
+    assert_eq!(cluster.finish().configs_not_followed, ["brokers/3: cordoned.log.dirs"]);
+}
+
+#[test]
 fn equal_records_are_a_repeat_only_in_two_transactions() {
     let mut cluster = Cluster::new(&[]);
     let id = m::TransactionalId(StrBytes::from("x"));

@@ -24,12 +24,16 @@ impl World {
                     .is_some_and(|id| !id.is_empty() && !self.has_client(*of, id))
             })
         {
-            self.had_no_effect(command, Self::NO_CLIENT_WITH_ID);
+            self.stored_without_effect(command, Self::NO_CLIENT_WITH_ID);
         }
     }
 
     /// Whether a client to which this type of quota applies has this `client.id`.
     fn has_client(&self, quota: QuotaType, id: &str) -> bool {
+        // A real client can write and fetch.
+        if self.dictionary.client_ids().contains(&id) {
+            return true;
+        }
         let nodes = &self.nodes;
         match quota {
             QuotaType::Produce => {

@@ -16,9 +16,9 @@ impl World {
         let sets_flush_ms =
             |entry: &ConfigEntry| entry.value.is_some() && matches!(&*entry.name, "flush.ms" | "log.flush.interval.ms");
         if Self::configs_not_simulated(entries).next().is_some() {
-            self.had_no_effect(command, Self::NOT_SIMULATED);
+            self.stored_without_effect(command, Self::NOT_SIMULATED);
         } else if self.setup.broker.log_flush_scheduler_interval.0.is_none() && entries.iter().any(sets_flush_ms) {
-            self.had_no_effect(command, Self::NO_FLUSHER);
+            self.stored_without_effect(command, Self::NO_FLUSHER);
         }
     }
 
