@@ -8,6 +8,7 @@ use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::{BrokerId, EventId, NodeId, NodeSet, Offset, PartitionId};
 use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::server::broker::{Broker, Replica};
+use partitura_engine::setup::GroupSetup;
 use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::Event;
 use std::cell::RefCell;
@@ -69,7 +70,7 @@ pub(super) struct CheckContext<'a> {
     pub(super) checks: &'a RefCell<CheckCount>,
 }
 
-impl CheckContext<'_> {
+impl<'a> CheckContext<'a> {
     /// Counts a check as applied or as waived. Returns whether the check must be made, which is when `waiver` is
     /// `None`.
     pub(super) fn applies(&self, waiver: Option<Waiver>) -> bool {
@@ -91,9 +92,9 @@ impl CheckContext<'_> {
         self.world.names().partition(partition)
     }
 
-    /// Returns the config of a producer node. A relay (the producer inside a consumer application) has the producer
-    /// config of its group's first topic.
-    pub(super) fn producer(&self, node: NodeId) -> &ProducerConfig {
+    /// Whether all configs that a producer node has had pass the test. A relay (the producer inside a consumer
+    /// application) has the producer config of its group's first topic.
+    pub(super) fn has_always(&self, node: NodeId, test: impl FnMut(&ProducerConfig) -> bool) -> bool {
         let world = self.world;
         let setup = self.world.setup();
         let topic = world
@@ -104,7 +105,14 @@ impl CheckContext<'_> {
                     .filter(|_| matches!(node, NodeId::System(_)))
             })
             .or_else(|| Some(setup.topics_of(world.application_of(node)?)[0]));
-        &setup.topics[topic.unwrap_or(0)].producer
+        world.on_topic(topic.unwrap_or(0)).producer_so_far().all(test)
+    }
+
+    /// All settings that a consumer's application has had, the oldest first.
+    pub(super) fn settings_so_far(&self, consumer: NodeId) -> impl Iterator<Item = &'a GroupSetup> + use<'a> {
+        let world = self.world;
+        let group = world.application_of(consumer).unwrap_or(0);
+        world.on(world.setup().topics_of(group)[0], group).group_so_far()
     }
 
     /// Whether a node is a consumer with `isolation.level=read_committed`. Consumers of retry and dead-letter topics

@@ -38,6 +38,10 @@ pub(super) struct Script {
     moved: BTreeSet<String>,
     /// The groups in which an action has stopped, crashed or paused a consumer.
     interrupted: BTreeSet<String>,
+    /// The groups in which an action has crashed, paused or hung a consumer, so that it could not finish its poll.
+    cut_short: BTreeSet<String>,
+    /// The groups and topics whose clients an action has stopped cleanly, scaled or redeployed.
+    stopped: BTreeSet<String>,
 }
 
 /// The settings and actions of a storm that weaken the guarantees of one topic. A request can be delayed or lost, so a
@@ -98,7 +102,8 @@ impl Script {
         }
         // Retry topics, dead-letter topics and internal changelogs inherit `unclean.leader.election.enable` from their
         // group's topic.
-        for (index, group) in setup.groups.iter().enumerate() {
+        let setups = setup.deployments().setups;
+        for index in 0..setup.groups.len() {
             if let Some(name) = setup.internal_changelog(index) {
                 let inputs = setup.topics_of(index).into_iter().map(|topic| &setup.topics[topic]);
                 let widest = inputs.max_by_key(|input| input.partitions);
@@ -108,7 +113,7 @@ impl Script {
                     TopicScript::new(setup.internal_changelog_config(index), enables_unclean),
                 );
             }
-            for role in group.side_roles() {
+            for role in setups.iter().flat_map(|own| own.groups[index].side_roles()) {
                 let like = &setup.topics[setup.topics_of(index)[0]];
                 let script = TopicScript::new(LogConfig::default(), like.unclean_leader_election.unwrap_or(unclean));
                 topics.entry(setup.topic_for(index, role)).or_insert(script);
@@ -134,6 +139,8 @@ impl Script {
             power_cuts: BrokerSet::default(),
             moved: BTreeSet::new(),
             interrupted: BTreeSet::new(),
+            cut_short: BTreeSet::new(),
+            stopped: BTreeSet::new(),
         }
     }
 
@@ -175,11 +182,52 @@ impl Script {
         self.interrupted.contains(group)
     }
 
+    /// Whether an action has crashed, paused or hung a consumer of the group.
+    pub(super) fn has_cut_short(&self, group: &str) -> bool {
+        self.cut_short.contains(group)
+    }
+
+    /// Whether an action has cleanly stopped, scaled or redeployed the consumers of the group, or the producers of the
+    /// topic.
+    pub(super) fn has_stopped_clients(&self, group: &str, topic: &str) -> bool {
+        self.stopped.contains(group) || self.stopped.contains(topic)
+    }
+
     /// Records all actions that are scheduled up to and including the time `until`.
     pub(super) fn advance(&mut self, until: Micros, world: &World) {
         while let Some((at, command)) = self.coming.pop_if(|(at, _)| *at <= until) {
             self.note(at, &command, world);
+            self.note_stop(&command, world);
         }
+    }
+
+    /// Records an action that ends or holds up clients.
+    fn note_stop(&mut self, command: &Command, world: &World) -> Option<()> {
+        let setup = world.setup();
+        let (name, action) = command.split();
+        let ids_of = |node| Some(setup.groups[world.application_of(node)?].ids());
+        let addressed_ids = || Some(setup.groups[setup.addressee(Scope::Group, name)?].ids());
+        match action {
+            Command::RedeployProducers(_) => {
+                let topic = setup.addressee(Scope::Topic, name)?;
+                self.stopped.insert(setup.topics[topic].name.clone());
+            }
+            Command::RedeployConsumers(_) | Command::Consumers(_) => {
+                self.stopped.extend(addressed_ids()?);
+                self.interrupted.extend(addressed_ids()?);
+            }
+            Command::Process { node, fault } => match fault {
+                ProcessFault::Stop => self.stopped.extend(ids_of(*node)?),
+                ProcessFault::Crash | ProcessFault::Pause => self.cut_short.extend(ids_of(*node)?),
+                _ => {}
+            },
+            Command::Stall { consumer, .. } | Command::CrashAfter { consumer, .. } => {
+                self.cut_short.extend(ids_of(NodeId::Consumer(*consumer))?);
+            }
+            Command::Poison(rules) if rules.iter().any(|rule| rule.crash) => self.cut_short.extend(addressed_ids()?),
+            _ => {}
+        }
+        Some(())
     }
 
     /// Records an admin call that lets a topic remove records. Only these calls can name a retry topic or a DLQ.

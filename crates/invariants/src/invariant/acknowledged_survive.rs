@@ -82,7 +82,7 @@ impl Rule {
         let is_committed = entry.is_some_and(|entry| is_it(entry.base_offset, &entry.batch, &batch));
         // A coordinator that has lost its log reuses a producer epoch. The leader then mistakes new batches for
         // duplicates.
-        let waiver = (moment.producer(event.node).acks != Acks::All)
+        let waiver = (!moment.has_always(event.node, |config| config.acks == Acks::All))
             .then_some(Waiver::Settings)
             .or(history.loss())
             .or_else(|| moment.history.transactions().coordinator_loss_of(event.node))

@@ -147,13 +147,16 @@ fn may_have_put_back(event: &Event, moment: &CheckContext) -> bool {
     }
 }
 
-/// Returns how far a consumer has processed each of its partitions. Empty unless the application commits before
-/// processing, so that its commits may be ahead.
+/// Returns how far a consumer has processed each of its partitions. Empty unless its commits may be ahead of the
+/// work.
 fn processed(group: &GroupId, node: NodeId, moment: &CheckContext) -> Vec<(PartitionId, Offset)> {
     let mut members = moment.world.consumer_apps_of(group);
     let member = members.find(|(number, _)| node == NodeId::Consumer(*number));
     let app = member.map(|(_, app)| app);
-    let app = app.filter(|it| it.config().application.commit == CommitStrategy::BeforeProcessing);
+    let app = app.filter(|it| {
+        it.config().application.commit == CommitStrategy::BeforeProcessing
+            || it.consumer().config().commits_unfinished()
+    });
     app.map_or_else(Vec::new, |app| {
         app.consumer()
             .owned()

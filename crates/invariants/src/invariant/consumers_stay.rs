@@ -40,7 +40,12 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
                 by_settings(levels_of(Feature::Group, moment.world.setup()).contains(&0))
             }
             FatalError::Refused(error) => by_settings(error.is_auth_error() && config.login.is_some()),
-            FatalError::NoOffset(_) => by_settings(config.auto_offset_reset.is_none()),
+            FatalError::NoOffset(_) => {
+                let mut settings = moment.settings_so_far(errors.node);
+                by_settings(
+                    config.auto_offset_reset.is_none() || settings.any(|it| it.consumer.auto_offset_reset.is_none()),
+                )
+            }
             _ => continue,
         };
         if moment.applies(waiver) {

@@ -4,6 +4,8 @@ use super::commits::{Commit, Commits};
 use crate::{CheckContext, Invariant, InvariantError, PartitionHistory, Waiver};
 use partitura_engine::apps::application::CommitStrategy;
 use partitura_engine::base::{GroupId, Intervals, KeyId, NodeId, Offset, PartitionId};
+use partitura_engine::client::consumer::ConsumerConfig;
+use partitura_engine::setup::GroupSetup;
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Fact, PositionWhy};
 use partitura_engine::wire::OffsetSpec;
@@ -171,7 +173,9 @@ impl Invariant for Rule {
 /// Returns the highest offset to which a consumer may legitimately set its position without a committed offset.
 fn may_skip_to(group: &str, partition: PartitionId, moment: &CheckContext) -> Offset {
     let mut members = moment.world.consumers_of(group);
-    let starts_late = members.any(|(_, own)| own.config().auto_offset_reset == Some(OffsetSpec::Latest));
+    let is_late = |config: &ConsumerConfig| config.auto_offset_reset == Some(OffsetSpec::Latest);
+    let starts_late = members.any(|(_, own)| is_late(own.config()))
+        || settings_so_far(group, moment).any(|own| own.name() == group && is_late(&own.consumer));
     let history = moment.history.partition(partition);
     if starts_late || moment.history.script().has_moved(group) || moment.history.loss(partition).is_some() {
         return Offset::MAX;
@@ -179,14 +183,18 @@ fn may_skip_to(group: &str, partition: PartitionId, moment: &CheckContext) -> Of
     history.map_or(0, PartitionHistory::deleted_before)
 }
 
+/// All settings that the application behind a `group.id` has had.
+fn settings_so_far<'c>(group: &str, moment: &'c CheckContext) -> impl Iterator<Item = &'c GroupSetup> + use<'c> {
+    let member = moment.world.consumers_of(group).next();
+    moment.settings_so_far(NodeId::Consumer(member.map_or(0, |(number, _)| number)))
+}
+
 fn commits_after_processing(group: &str, moment: &CheckContext) -> bool {
-    let world = moment.world;
-    let member = world.consumers_of(group).next();
-    let group = member.and_then(|(number, _)| world.application_of(NodeId::Consumer(number)));
-    let group = &world.setup().groups[group.unwrap_or(0)];
-    !group.consumer.commits_unfinished()
-        && !group.application.commits_before_ack
-        && group.application.commit != CommitStrategy::BeforeProcessing
+    settings_so_far(group, moment).all(|group| {
+        !group.consumer.commits_unfinished()
+            && !group.application.commits_before_ack
+            && group.application.commit != CommitStrategy::BeforeProcessing
+    })
 }
 
 #[cfg(test)]

@@ -3,6 +3,7 @@
 use crate::{CheckContext, GroupInvariant, InvariantError, Waiver};
 use partitura_engine::apps::application::{CommitStrategy, WorkerOrder};
 use partitura_engine::base::{EventId, KeyId, NodeId, Offset, PartitionId};
+use partitura_engine::setup::GroupSetup;
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::Fact;
 use partitura_engine::wire::OffsetSpec;
@@ -105,11 +106,14 @@ impl GroupInvariant for Rule {
 fn waiver(moment: &CheckContext, focus: Focus, partition: PartitionId, producer: NodeId) -> Option<Waiver> {
     let group = focus.group();
     let history = moment.history;
-    let is_promised = moment.producer(producer).is_idempotent()
-        && !group.consumer.commits_unfinished()
-        && (group.application.workers == 1 || group.application.worker_order != WorkerOrder::None)
-        && group.application.commit != CommitStrategy::BeforeProcessing
-        && group.consumer.auto_offset_reset == Some(OffsetSpec::Earliest);
+    let keeps_order = |group: &GroupSetup| {
+        !group.consumer.commits_unfinished()
+            && (group.application.workers == 1 || group.application.worker_order != WorkerOrder::None)
+            && group.application.commit != CommitStrategy::BeforeProcessing
+            && group.consumer.auto_offset_reset == Some(OffsetSpec::Earliest)
+    };
+    let is_promised =
+        moment.has_always(producer, |config| config.is_idempotent()) && focus.group_so_far().all(keeps_order);
     let is_unordered = history.numbering().may_be_unordered(partition, producer);
     (!is_promised)
         .then_some(Waiver::Settings)

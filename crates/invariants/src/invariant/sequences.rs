@@ -22,7 +22,7 @@ impl<T: Default> Sequences<T> {
         for (id, entry, follows) in &moment.history.numbering().committed {
             let producer = entry.batch.producer;
             let remembered = self.0.entry((*id, producer)).or_default();
-            let waiver = (!moment.producer(producer).is_idempotent())
+            let waiver = (!moment.has_always(producer, |config| config.is_idempotent()))
                 .then_some(Waiver::Settings)
                 .or(moment.history.loss(*id))
                 .or((*follows != Follows::Directly).then_some(Waiver::ForgottenBatch));

@@ -259,14 +259,13 @@ impl Applications {
 
 /// The number of consumers at the start, over all groups, retry topics and dead letter topics.
 pub(super) fn consumers(setup: &Setup) -> u8 {
-    let beside = |group: &GroupSetup| {
-        group
-            .side_roles()
-            .into_iter()
-            .map(|role| group.consumers_for(role))
-            .sum::<u8>()
-    };
-    setup.groups.iter().map(|group| group.consumers + beside(group)).sum()
+    setup.groups.iter().map(consumers_of).sum()
+}
+
+/// The number of a group's consumers at the start, with those of its retry topics and its DLQ.
+pub(super) fn consumers_of(group: &GroupSetup) -> u8 {
+    let roles = group.side_roles().into_iter();
+    group.consumers + roles.map(|role| group.consumers_for(role)).sum::<u8>()
 }
 
 /// Returns the commands that end all faults of applications, so that every record can be processed.
@@ -308,7 +307,15 @@ pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> Vec<Command
 
 /// Returns the commands that redrive the dead letters of all groups. They are meant for when all records can be
 /// processed again.
-pub(super) fn redrive(setup: &Setup) -> impl Iterator<Item = Command> {
-    let groups = (0..setup.groups.len()).filter(|group| setup.groups[*group].application.has_dead_letters());
-    groups.map(|group| setup.addressed(Command::Redrive(None), group))
+pub(super) fn redrives(setup: &Setup) -> Vec<Command> {
+    let setups = setup.deployments().setups;
+    let has_dlq = |group: &usize| {
+        setups
+            .iter()
+            .any(|own| own.groups[*group].application.has_dead_letters())
+    };
+    let groups = (0..setup.groups.len()).filter(has_dlq);
+    groups
+        .map(|group| setup.addressed(Command::Redrive(None), group))
+        .collect()
 }

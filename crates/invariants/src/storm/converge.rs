@@ -1,6 +1,7 @@
 //! Whether a cluster has recovered from a storm.
 
 use super::balance::{unbalanced, unbalanced_share_group};
+use super::clean_stops::dropped_records;
 use super::retried::{unretried, unshared, unworked};
 use super::settled::unsettled;
 use super::share_counts::miscounted_share_group;
@@ -14,6 +15,7 @@ use partitura_engine::log::{LogConfig, TransactionMetadata, TransactionState};
 use partitura_engine::observe::{ClusterView, ConsumerView, GroupPartitionView};
 use partitura_engine::server::broker::{Broker, Replica};
 use partitura_engine::server::coordinator::{OFFSETS_TOPIC, is_internal_topic, partition_of};
+use partitura_engine::setup::GroupSetup;
 use partitura_engine::sim::{Command, Focus, ProcessState, World};
 use partitura_engine::trace::Fact;
 use partitura_engine::wire::{Acks, Api, OffsetSpec, PartitionState};
@@ -64,6 +66,7 @@ pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
             .or_else(|| unshared(topic))
             .or_else(|| lost_acknowledged(topic, checker))
             .or_else(|| topic.groups().find_map(|focus| unbalanced(focus, checker)))
+            .or_else(|| topic.groups().find_map(|focus| dropped_records(focus, checker)))
             .or_else(|| unbalanced_share_group(topic, checker))
             .or_else(|| miscounted_share_group(topic, checker))
     };
@@ -372,7 +375,7 @@ fn judges_by_position(world: Focus, checker: &Checker) -> bool {
 /// Whether an offset commit by one of the group's consumers was denied for a missing permission.
 fn lacked_permission_to_commit(focus: Focus) -> bool {
     let world = focus.world();
-    let ids = group_ids(focus);
+    let ids = focus.group().ids();
     world.trace().since(0).any(|event| match event.fact {
         Fact::CoordinatorRefused {
             api: Api::OffsetCommit,
@@ -384,17 +387,10 @@ fn lacked_permission_to_commit(focus: Focus) -> bool {
     })
 }
 
-/// The ids of a group, and of those that read its retry topics and its dead letters.
-fn group_ids(focus: Focus) -> Vec<String> {
-    let group = focus.group();
-    let beside = group.side_roles().into_iter().map(|role| group.name_for(role));
-    beside.chain([group.name().to_owned()]).collect()
-}
-
 /// Returns the partitions of `__consumer_offsets` for the group and for the groups that read its retry and dead-letter
 /// topics.
 fn logs_of(focus: Focus<'_>) -> impl Iterator<Item = PartitionId> {
-    let ids = group_ids(focus).into_iter();
+    let ids = focus.group().ids().into_iter();
     ids.filter_map(move |id| partition_of(&id, OFFSETS_TOPIC, focus.authoritative_image()))
 }
 
@@ -407,7 +403,7 @@ fn has_lost_retries(focus: Focus, checker: &Checker) -> bool {
 /// Whether a commit of the group was stored after a later one, which can happen on two connections.
 fn was_overtaken(focus: Focus) -> bool {
     let world = focus.world();
-    let ids = group_ids(focus);
+    let ids = focus.group().ids();
     let keys: Vec<_> = ids.iter().map(|id| world.dictionary().find_key(id)).collect();
     let mut last: BTreeMap<_, (Offset, EventId)> = BTreeMap::new();
     world.trace().since(0).any(|event| {
@@ -451,9 +447,10 @@ fn is_incomplete(focus: Focus, checker: &Checker) -> bool {
 fn skips(world: Focus) -> bool {
     let setup = world.setup();
     let seeks = |(_, command): &(Micros, Command)| matches!(command.split().1, Command::Seek { .. });
-    world.group().consumer.auto_offset_reset != Some(OffsetSpec::Earliest)
-        || world.group().application.retries_start_at_latest
-        || setup.commands.iter().any(seeks)
+    let starts_late = |group: &GroupSetup| {
+        group.consumer.auto_offset_reset != Some(OffsetSpec::Earliest) || group.application.retries_start_at_latest
+    };
+    world.group_so_far().any(starts_late) || setup.commands.iter().any(seeks)
 }
 
 fn unmerged(world: Focus) -> Option<String> {
@@ -467,7 +464,7 @@ fn lost_acknowledged(focus: Focus, checker: &Checker) -> Option<String> {
     let history = checker.history();
     let topic = focus.topic_id()?;
     let mut producers = focus.setup().producers_of(focus.topic).map(NodeId::Producer);
-    let of_producers = (focus.topic().producer.acks != Acks::All)
+    let of_producers = (focus.producer_so_far().any(|producer| producer.acks != Acks::All))
         .then_some(Waiver::Settings)
         .or_else(|| producers.find_map(|producer| history.transactions().coordinator_loss_of(producer)));
     (0..).zip(focus.ledger_by_partition()).find_map(|(index, metrics)| {

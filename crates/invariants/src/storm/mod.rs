@@ -4,6 +4,7 @@
 
 mod applications;
 mod balance;
+mod clean_stops;
 mod clients;
 mod converge;
 mod draw;
@@ -18,6 +19,7 @@ mod permissions;
 mod pipelines;
 mod play;
 mod quirks;
+mod redeployments;
 mod removals;
 mod results;
 mod retried;
@@ -38,6 +40,7 @@ mod upgrades;
 
 pub use draw::Theme;
 pub use play::{StormOutcome, play};
+pub use redeployments::redeploy_all;
 pub use shrink::shrink;
 
 use partitura_engine::base::{BrokerId, Micros, NodeId};
@@ -46,6 +49,7 @@ use partitura_engine::setup::Setup;
 use partitura_engine::sim::Command;
 use partitura_engine::trace::ProcessFault;
 use partitura_engine::wire::QuotaType;
+use target::StormTarget;
 
 /// A random run: a setup, faults, and the time when the faults end.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -75,10 +79,32 @@ impl Storm {
     const REDRIVEN_AFTER_US: [Micros; 3] = [12_000_000, 25_000_000, Self::LAST_REDRIVEN_AFTER_US];
     const LAST_REDRIVEN_AFTER_US: Micros = 40_000_000;
 
+    /// How long a long storm runs before its faults, and at how many records a second.
+    const BUSY_US: Micros = 32_000_000;
+    const BUSY_PER_S: u32 = 400;
+
     /// Generates the storm with that seed.
     pub fn from_seed(seed: u64) -> Self {
         let mut storm = draw::storm(seed, false);
         pacing::add(&mut storm.calm_setup);
+        redeployments::add(&mut storm);
+        storm
+    }
+
+    /// Like [`Storm::from_seed`], but every tenth storm is long and busy before its first fault, so that the faults hit
+    /// packed logs. Such a cluster may be overloaded, and so need not recover.
+    pub fn of_any_length(seed: u64) -> Self {
+        let mut storm = Self::from_seed(seed);
+        if seed.is_multiple_of(10) {
+            let setup = &mut storm.calm_setup;
+            let topic = setup.stormy_topic().name.clone();
+            topics::set(setup, &topic, "rate", &Self::BUSY_PER_S);
+            topics::set(setup, &topic, "linger.ms", &0);
+            let times = storm.faults.iter_mut().map(|(at, _)| at);
+            for at in times.chain([&mut storm.calm_us, &mut storm.until_us]) {
+                *at += Self::BUSY_US;
+            }
+        }
         storm
     }
 
@@ -89,6 +115,7 @@ impl Storm {
         retry_topics::add_failures(&mut storm);
         retry_topics::add_lasting_damage(&mut storm);
         pacing::add(&mut storm.calm_setup);
+        redeployments::add(&mut storm);
         storm
     }
 
@@ -121,11 +148,10 @@ impl Storm {
                 .commands
                 .extend(commands.map(|command| (self.calm_us + later, command)));
         }
+        let redrives = applications::redrives(&setup);
         for later in Self::REDRIVEN_AFTER_US {
-            let redrive = applications::redrive(&self.calm_setup);
-            setup
-                .commands
-                .extend(redrive.map(|command| (self.calm_us + later, command)));
+            let timed = redrives.iter().map(|command| (self.calm_us + later, command.clone()));
+            setup.commands.extend(timed);
         }
         // After a change of `min.insync.replicas` a partition may have no eligible leader. Then an administrator has
         // to force an election.

@@ -128,7 +128,7 @@ fn play_out(storm: &Storm, world: &mut World, checker: &mut Checker) -> Result<(
             {
                 redrives += 1;
                 // This includes the records that became dead letters since the last redrive.
-                for command in applications::redrive(&storm.calm_setup) {
+                for command in applications::redrives(world.setup()) {
                     world.schedule(look_at, command);
                 }
             }

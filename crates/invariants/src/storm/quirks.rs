@@ -50,7 +50,7 @@ pub(super) fn add(setup: &mut Setup) {
 }
 
 /// Applies a setting, unless it would make the setup invalid or have no effect.
-fn set_if_it_fits(setup: &mut Setup, name: &str, value: &str) {
+pub(super) fn set_if_it_fits(setup: &mut Setup, name: &str, value: &str) {
     let mut tried = setup.clone();
     let setting = ScopedSetting::named(name);
     let applied = setting.and_then(|setting| setting.apply(value, &mut tried).map(|()| setting));

@@ -5,7 +5,7 @@ use super::converge::catch_up_waiver;
 use super::retried::refuses_redrives;
 use super::settled::has_consumer;
 use crate::history::History;
-use crate::invariant::exactly_once::{RecordId, is_input, results_of, waiver};
+use crate::invariant::exactly_once::{RecordId, results_of, waiver};
 use crate::{Checker, Waiver};
 use partitura_engine::apps::application::{ConsumerRole, FailurePolicy, StreamOperation};
 use partitura_engine::apps::consumer_app::Windows;
@@ -32,7 +32,9 @@ pub(super) fn unwritten(focus: Focus, checker: &Checker) -> Option<String> {
     let application = &focus.group().application;
     let history = checker.history();
     let setup = focus.setup();
-    let skips = application.policy != FailurePolicy::Stop && !application.has_dead_letters();
+    let mut applications = focus.group_so_far().map(|group| &group.application);
+    let skips = applications.any(|it| it.policy != FailurePolicy::Stop && !it.has_dead_letters());
+    let has_read_committed = focus.group_so_far().any(|group| group.reads_committed());
     if !application.has_output() || application.stream.is_stateful() || skips || !is_at_work(focus) {
         return None;
     }
@@ -63,11 +65,12 @@ pub(super) fn unwritten(focus: Focus, checker: &Checker) -> Option<String> {
         results.sort_unstable();
         let read = inputs().flat_map(|(_, own)| {
             let all = own.committed_between(0, Offset::MAX);
-            all.filter(move |entry| is_input(entry, own, focus))
+            let read = all.filter(move |entry| !(has_read_committed && own.removal().is_aborted(entry)));
+            // Compaction may remove a record before the group gets to it.
+            read.flat_map(LogEntry::records)
+                .filter(move |(offset, _)| !own.may_have_removed(*offset, focus.now()))
         });
-        let mut records = read
-            .flat_map(|entry| entry.batch.records())
-            .map(|record| (record.subject, record.sequence));
+        let mut records = read.map(|(_, record)| (record.subject, record.sequence));
         if let Some((subject, sequence)) = records.find(|id| results.binary_search(id).is_err() && !exempt.contains(id))
         {
             let subject = focus.dictionary().key_text(subject);

@@ -83,11 +83,11 @@ fn unmirrored(world: &World, checker: &Checker) -> Option<String> {
     })
 }
 
-/// Whether a failover can close a consumer between a poll and the end of its processing, while auto-commit is on.
+/// Whether a failover can close a careless application in the middle of its poll, while auto-commit is on.
 /// `close()` then commits the position, which is past the records that the application has dropped.
 fn commits_polled_records(group: &GroupSetup) -> bool {
     let holds_records = group.consumer.heartbeats_between_records || group.application.processing_us > 0;
-    holds_records && group.consumer.commits_unfinished()
+    holds_records && group.consumer.commits_unfinished() && !group.application.finishes_poll
 }
 
 /// Whether MirrorMaker's task has failed in a region whose remote topic limits the age of records. The remote topic

@@ -1,0 +1,61 @@
+//! Whether clean stops and redeployments have lost a record when a storm is over.
+
+use crate::{Checker, Waiver};
+use partitura_engine::apps::application::CommitStrategy;
+use partitura_engine::setup::GroupSetup;
+use partitura_engine::sim::Focus;
+use partitura_engine::wire::{Acks, OffsetSpec};
+
+/// **Clean stops and redeployments lose no record, and leave none unread.** Holds with `acks=all`,
+/// `auto.offset.reset=earliest` and an application that finishes its poll, as long as Kafka may lose nothing. The check
+/// that groups catch up covers the records that still wait.
+///
+/// Describes the problem, or returns `None` if there is none.
+pub(super) fn dropped_records(focus: Focus, checker: &Checker) -> Option<String> {
+    let group = focus.group().name();
+    if !checker
+        .history()
+        .script()
+        .has_stopped_clients(group, &focus.topic().name)
+    {
+        return None;
+    }
+    let balance = focus.balance()?;
+    let is_wrong =
+        checker.applies("clean-stops-lose-nothing", waiver(focus, checker)) && balance.never_read + balance.lost > 0;
+    is_wrong.then(|| format!("{group} has lost records, or left them unread: {balance:?}"))
+}
+
+fn waiver(focus: Focus, checker: &Checker) -> Option<Waiver> {
+    let history = checker.history();
+    let script = history.script();
+    let is_careful = |group: &GroupSetup| {
+        group.application.finishes_poll
+            && !group.application.retries_start_at_latest
+            && group.consumer.auto_offset_reset == Some(OffsetSpec::Earliest)
+    };
+    let has_all_acks = focus.producer_so_far().all(|producer| producer.acks == Acks::All);
+    if !has_all_acks || !focus.group_so_far().all(is_careful) {
+        return Some(Waiver::Settings);
+    }
+
+    // A commit that runs ahead of the work is at-most-once delivery. It loses what is in hand when a consumer dies or
+    // hangs, and a record that fails when its partition moves. A commit that has failed may be stored all the same, and
+    // the application then puts back records that are committed.
+    let commits_ahead = |group: &GroupSetup| {
+        group.consumer.commits_unfinished() || group.application.commit == CommitStrategy::BeforeProcessing
+    };
+    let mut names = focus.group_so_far().flat_map(GroupSetup::ids);
+    let reads = focus.reads();
+    let has_failures = reads.retries.failed_attempts + reads.failed_commits() > 0;
+    let is_cut_short = names.any(|name| script.has_cut_short(&name)) || has_failures;
+    if is_cut_short && focus.group_so_far().any(commits_ahead) {
+        return Some(Waiver::Settings);
+    }
+
+    let mut names = focus.group_so_far().flat_map(GroupSetup::ids);
+    let moved = names.any(|name| script.has_moved(&name)).then_some(Waiver::Moved);
+    moved
+        .or_else(|| super::balance::may_lose_retries(focus, checker))
+        .or_else(|| history.commit_waiver(focus.group().name(), focus.world()))
+}
