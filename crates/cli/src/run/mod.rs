@@ -6,7 +6,7 @@ mod ordering;
 pub(crate) mod outcome;
 mod played;
 mod questions;
-mod summary;
+pub(crate) mod summary;
 mod text;
 mod waits;
 

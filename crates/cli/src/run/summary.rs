@@ -40,7 +40,7 @@ pub(super) struct Summary {
 /// The summary of a topic and its first group. For the remote topic that mirrors a topic of the region west, the totals
 /// are those of the source topic.
 #[derive(Debug, Serialize)]
-pub(super) struct Topic {
+pub(crate) struct Topic {
     pub(super) topic: String,
     /// Records that `send()` accepted.
     pub(super) produced: u64,
@@ -114,7 +114,7 @@ impl Summary {
 }
 
 impl Topic {
-    fn of(world: Focus) -> Self {
+    pub(crate) fn of(world: Focus) -> Self {
         let origin = world.origin();
         let mut readings = Readings::new(origin);
         let partitions = origin.view().partitions.into_iter().map(|row| {

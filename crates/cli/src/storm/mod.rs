@@ -1,7 +1,10 @@
 //! `partitura storm`: random clusters, settings and faults, with all invariants checked.
 
+mod both_ways;
 mod bug;
 mod coverage;
+mod differences;
+mod idle_redeployment;
 mod many;
 mod one;
 mod screen;
@@ -40,8 +43,14 @@ pub(crate) struct Args {
     #[arg(long, value_name = "FILE", requires = "seed")]
     out: Option<PathBuf>,
     /// Inject processing failures, and check the numbers in the report and the UI against the logs
-    #[arg(long)]
+    #[arg(long, group = "check")]
     screen: bool,
+    /// Play each storm with and without the engine's shortcuts, and compare the traces, logs and reports
+    #[arg(long, group = "check")]
+    both_ways: bool,
+    /// Redeploy the idle clients after each storm, and check that the report stays the same
+    #[arg(long, group = "check")]
+    redeploy: bool,
     /// Inject a bug to test that the invariants catch it
     #[arg(long, value_name = "NAME", value_parser = bug::parse, hide = true)]
     bug: Option<Bug>,
@@ -51,6 +60,8 @@ impl Args {
     fn storm(&self, seed: u64) -> Storm {
         let mut storm = if self.screen {
             Storm::with_failures(seed)
+        } else if self.both_ways {
+            Storm::of_any_length(seed)
         } else {
             Storm::from_seed(seed)
         };
@@ -60,12 +71,20 @@ impl Args {
 
     /// Returns the function that plays and checks a storm.
     fn check(&self) -> fn(&Storm) -> StormOutcome {
-        if self.screen { screen::play } else { play }
+        if self.screen {
+            screen::play
+        } else if self.both_ways {
+            both_ways::play
+        } else if self.redeploy {
+            idle_redeployment::play
+        } else {
+            play
+        }
     }
 }
 
 pub(crate) fn storm(args: &Args) -> Result<(), Failure> {
-    if !args.screen {
+    if !(args.screen || args.both_ways || args.redeploy) {
         // A panic is reported as a broken invariant, so the usual message is not needed.
         std::panic::set_hook(Box::new(|_| {}));
     }

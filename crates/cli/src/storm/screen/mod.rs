@@ -10,12 +10,13 @@ mod logs;
 #[cfg(test)]
 mod tests;
 
+use super::differences::outcome;
 use compare::Comparison;
 use events::EventCounts;
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
 use partitura_invariants::storm::StormOutcome;
-use partitura_invariants::{Coverage, Storm, Violation};
+use partitura_invariants::{Coverage, Storm};
 use partitura_lesson::Scenario;
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
@@ -45,24 +46,10 @@ pub(super) fn play(storm: &Storm) -> StormOutcome {
     });
 
     let world = checked.playback.run().world();
-    let seed = storm.calm_setup.seed;
-    let violation = Violation {
-        invariant: "screen-matches-logs",
-        seed,
-        at: world.now(),
-        message: checked.mismatches.join("\n"),
-        chain: Vec::new(),
-        lines: Vec::new(),
-    };
+    let problem = (!checked.mismatches.is_empty()).then(|| checked.mismatches.join("\n"));
     StormOutcome {
-        seed,
-        theme: storm.theme,
-        faults: storm.faults.len(),
-        events: world.trace().count(),
-        records: world.trace().counters().sent,
-        ended_us: world.now(),
-        violation: (!checked.mismatches.is_empty()).then(|| Box::new(violation)),
         coverage: checked.coverage,
+        ..outcome(storm, world, "screen-matches-logs", problem)
     }
 }
 
