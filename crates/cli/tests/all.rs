@@ -7,6 +7,7 @@ mod import;
 mod keys;
 mod links;
 mod program;
+mod redeployments;
 mod report;
 mod retries;
 mod share_cases;

@@ -104,3 +104,121 @@ fn a_note_says_how_librdkafkas_sticky_assignor_differs() {
         "{notes}"
     );
 }
+
+#[test]
+fn lost_commits_do_not_depend_on_the_size_of_the_offsets_log() {
+    let twice = |case| run(case, &[])["processed_again"].clone();
+    assert_eq!(twice("power-cut-loses-commits.toml"), 16_944);
+    assert_eq!(twice("power-cut-with-flushed-records.toml"), 5_686);
+    assert_eq!(twice("unclean-election-loses-commits.toml"), 3_009);
+}
+
+#[test]
+fn a_compound_key_is_not_marked_for_the_order_that_it_gives_up() {
+    let group = &run("compound-key.toml", &[])["groups"][0];
+    assert_eq!(group["reordered"].as_array().map(Vec::len), Some(0));
+    assert_eq!(group["reordered_across_keys"]["records"], 304);
+    let (_, text) = partitura("run", "compound-key.toml", &[]);
+    assert!(text.contains("\n  out of order across keys"), "{text}");
+}
+
+#[test]
+fn a_member_that_has_left_owns_no_partition() {
+    for protocol in ["group.protocol=classic", "group.protocol=consumer"] {
+        let report = run("stalled-member-leaves.toml", &["--set", protocol]);
+        assert_eq!(report["observables"]["partitions_owned"], 0);
+        let unowned_us = report["groups"][0]["waits"]["unowned_us"].as_u64().unwrap();
+        assert!((34_000_000..=40_000_000).contains(&unowned_us), "{unowned_us}");
+    }
+}
+
+#[test]
+fn the_unacknowledged_writes_of_a_crashed_redrive_are_counted() {
+    let report = run("crash-in-a-redrive.toml", &[]);
+    for partition in report["partitions"].as_array().unwrap() {
+        assert_eq!(partition["records"], partition["log_end"]);
+    }
+}
+
+#[test]
+fn a_very_slow_consumer_is_told_from_a_stuck_one() {
+    for (processing, per_s) in [("processing.ms=2500", 0.4), ("processing.ms=10000", 0.1)] {
+        let report = run("very-slow-consumer.toml", &["--set", processing]);
+        assert_eq!(report["groups"][0]["waits"]["growing"][0]["out_per_s"], per_s);
+    }
+}
+
+#[test]
+fn failed_records_that_are_stored_are_counted() {
+    let report = run("quota-fails-records.toml", &[]);
+    assert_eq!([&report["refused"], &report["refused_but_stored"]], [7_472, 1_456]);
+}
+
+#[test]
+fn an_explicit_default_counts_as_set() {
+    let results = |set| {
+        let report = run("explicit-commit-interval.toml", &["--set", set]);
+        report["more_topics"][0]["observables"]["written_by_applications"].as_u64()
+    };
+    assert_eq!(results("commit.interval.ms=30000"), Some(0));
+    assert!(results("commit.interval.ms=") > Some(200));
+
+    let timeouts = ["--set", "linger.ms=100000", "--set", "delivery.timeout.ms=120000"];
+    assert_eq!(partitura("run", "compound-key.toml", &timeouts[..2]).0, 0);
+    assert_eq!(partitura("run", "compound-key.toml", &timeouts).0, 2);
+}
+
+#[test]
+fn traffic_from_a_script_or_a_user_gets_the_default_keys() {
+    for case in ["burst-without-keys.toml", "rate-without-keys.toml"] {
+        assert_eq!(run(case, &[])["produced"], 994, "{case}");
+    }
+    let by_user = run("rate-without-keys.toml", &["--set", "rate=0", "--do", "5=rate:100"]);
+    assert_eq!(by_user["produced"], 994);
+}
+
+/// Measured on Kafka 4.4.0, with the version of each library that the simulation names.
+#[test]
+fn only_java_and_kafka_python_split_a_batch_that_is_too_large() {
+    for client in [
+        "java",
+        "kafka-python",
+        "aiokafka",
+        "confluent-kafka",
+        "franz-go",
+        "sarama",
+    ] {
+        let client_and_batches = [
+            ["--set", &format!("producer.client={client}")],
+            ["--set", "linger.ms=500"],
+            ["--set", "batch.size=100000"],
+        ];
+        let report = run("batch-too-large.toml", client_and_batches.as_flattened());
+        let outcome = if matches!(client, "java" | "kafka-python") {
+            "acknowledged"
+        } else {
+            "failed"
+        };
+        assert!(report["produced"].as_u64() > Some(190), "{client}");
+        assert_eq!(report[outcome], report["produced"], "{client}");
+    }
+}
+
+#[test]
+fn a_library_has_its_own_batch_size_and_checks() {
+    assert_eq!(run("default-batch-size.toml", &[])["failed"], 200);
+    assert_eq!(
+        run("default-batch-size.toml", &["--set", "batch.size=16384"])["failed"],
+        0
+    );
+    assert_eq!(run("aiokafka-with-linger.toml", &[])["produced"], 97);
+}
+
+#[test]
+fn a_producer_with_one_partition_stays_with_a_deposed_leader() {
+    for seed in ["1", "2", "3", "4"] {
+        let report = run("producer-stays-with-deposed-leader.toml", &["--seed", seed]);
+        let lost = report["lost"].as_u64().unwrap();
+        assert!((320..370).contains(&lost), "seed {seed}: {lost}");
+    }
+}

@@ -143,7 +143,7 @@ fn lost_ordering_is_marked_with_its_cause() {
             &[&["--set", "processing.ms=60"], more].concat(),
         )
     };
-    assert!(slow(&["--set", "key=salt:8"]).ends_with("because of a salted key"));
+    assert!(slow(&["--set", "key=salt:8"]).contains("because of a salted key;"));
     let grown = [
         "--set",
         "key=subject",

@@ -77,3 +77,8 @@ fn a_rejected_write_does_not_count_as_followed() {
 fn the_balance_adds_up_after_retention() {
     assert_matches("topic-expires-before-its-dlq", "balance: in the DLQ");
 }
+
+#[test]
+fn a_record_that_only_a_follower_has_below_the_log_start_is_not_stored() {
+    assert_matches("divergence-below-the-log-start", "balance: sum");
+}
