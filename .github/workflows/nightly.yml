@@ -51,6 +51,11 @@ jobs:
         run: |
           first=$(($(date --utc +%Y%m%d) * STORMS))
           $PARTITURA storm --screen --seeds "$first..$((first + 2000))" --minutes 10
+      - name: Compare runs without shortcuts, and after a redeployment
+        run: |
+          first=$(($(date --utc +%Y%m%d) * STORMS))
+          $PARTITURA storm --both-ways --seeds "$first..$((first + 2000))" --minutes 10
+          $PARTITURA storm --redeploy --seeds "$first..$((first + 2000))" --minutes 5
       - name: Print the commands that replay the failed storms
         if: failure()
         run: |
