@@ -19,7 +19,7 @@ pub(crate) fn run(case: &str, arguments: &[&str]) -> Value {
 fn records_that_a_retry_topic_loses_are_counted() {
     let report = run("retry-records-lost.toml", &[]);
     let balance = &report["groups"][0]["balance"];
-    assert_eq!([&report["acknowledged"], &balance["processed"]], [290, 242]);
+    assert_eq!([&report["acknowledged"], &balance["processed"]], [292, 244]);
     assert_eq!([&report["lost"], &report["lost_in_retry"], &balance["lost"]], [48; 3]);
     let (_, text) = partitura("run", "retry-records-lost.toml", &[]);
     assert!(text.contains("! acknowledged and lost"), "{text}");
@@ -110,7 +110,7 @@ fn lost_commits_do_not_depend_on_the_size_of_the_offsets_log() {
     let twice = |case| run(case, &[])["processed_again"].clone();
     assert_eq!(twice("power-cut-loses-commits.toml"), 16_944);
     assert_eq!(twice("power-cut-with-flushed-records.toml"), 5_686);
-    assert_eq!(twice("unclean-election-loses-commits.toml"), 3_009);
+    assert_eq!(twice("unclean-election-loses-commits.toml"), 2_998);
 }
 
 #[test]

@@ -69,7 +69,7 @@ fn a_released_record_waits_for_the_fetch_to_time_out() {
 #[test]
 fn records_that_are_skipped_after_an_unclean_election_are_reported() {
     let workers = group("share-unclean-election.toml", &[]);
-    assert_eq!([&workers["never_read"], &workers["balance"]["never_read"]], [20, 20]);
+    assert_eq!([&workers["never_read"], &workers["balance"]["never_read"]], [21, 21]);
     assert_eq!(workers["balance"]["lost"], 0, "the lost records had been processed");
 }
 

@@ -3,9 +3,9 @@
 
 use partitura_engine::apps::workload::{KeyDistribution, KeyRule, Rate, ZipfExponent};
 use partitura_engine::base::{BrokerId, NodeId, NodeSet};
+use partitura_engine::command::ProcessFault;
 use partitura_engine::setup::{Setting, Setup, parse_action};
 use partitura_engine::sim::{Command, World};
-use partitura_engine::trace::ProcessFault;
 
 /// A run with many features: Zipf-distributed keys, bursts, rebalances, records with and without keys, a crash, a
 /// network cut, a pause and a slow disk.
@@ -128,12 +128,12 @@ fn is_digest_of(world: &World, seed: u64, expected: &str) {
 
 #[test]
 fn seed_1_has_the_digest_on_file() {
-    assert_digest(1, "d33c52b85efc9112");
+    assert_digest(1, "ce72230256d48a1e");
 }
 
 #[test]
 fn seed_5_has_its_own_digest_on_file() {
-    assert_digest(5, "edaf6414396467b5");
+    assert_digest(5, "635c8e1e25a3fad3");
 }
 
 #[test]

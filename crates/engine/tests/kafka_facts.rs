@@ -6,7 +6,7 @@ use partitura_engine::setup::Setting;
 use std::collections::BTreeMap;
 
 /// Settings with a default that differs from Kafka's, and the reasons.
-const OTHERWISE: [(&str, &str); 7] = [
+const OTHERWISE: [(&str, &str); 9] = [
     (
         "auto.offset.reset",
         "a run begins with its topic, and its readers should see all of it",
@@ -15,6 +15,8 @@ const OTHERWISE: [(&str, &str); 7] = [
         "enable.auto.commit",
         "the application commits what it has processed: the page can show when",
     ),
+    ("commit.interval.ms", "its default depends on processing.guarantee"),
+    ("delivery.timeout.ms", "its default grows with linger.ms"),
     ("group.id", "the groups of a run have names"),
     (
         "group.remote.assignor",

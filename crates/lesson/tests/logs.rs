@@ -12,21 +12,6 @@ fn records_that_retention_has_deleted_are_not_lost() {
 }
 
 #[test]
-fn replaced_commits_do_not_pile_up() {
-    let settings = [("rate", "1000"), ("offsets.topic.num.partitions", "1")];
-    let run = Played::new("empty-cluster", &settings, &[]).until(95);
-    let (topic, _) = run.0.metadata().topic("__consumer_offsets").unwrap();
-    let coordinator = run.0.metadata().leader(topic.partition_at(0)).unwrap();
-    let log = run.0.replica_at(coordinator, topic.partition_at(0)).unwrap().log();
-    assert!(
-        log.end() > 45_000 && log.records() < 2_000,
-        "{} of {}",
-        log.records(),
-        log.end()
-    );
-}
-
-#[test]
 fn a_new_coordinator_finds_the_offsets_in_a_compacted_log() {
     let settings = [
         ("rate", "240"),

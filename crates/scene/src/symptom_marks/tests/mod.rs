@@ -7,8 +7,9 @@ use crate::shown::ShownRun;
 use looks::{Moment, VIEWS};
 use partitura_draw::{Layer, Shape};
 use partitura_engine::base::Micros;
+use partitura_engine::command::ActionForm;
 use partitura_engine::setup::parse_action;
-use partitura_engine::trace::{ActionForm, MemberActivity};
+use partitura_engine::trace::MemberActivity;
 use partitura_run::link::Link;
 use partitura_run::playback::Playback;
 use partitura_run::symptom::SymptomKind::{self, *};
@@ -176,8 +177,8 @@ fn without_brokers_the_records_stay_and_the_consumers_wait() {
         queue.rows[1].cells.iter().flatten().count(),
         crate::views::queue::topic::CELLS
     );
-    assert_eq!(queue.marks.title.unwrap().label, "611 wait in producers");
-    assert_eq!(groups.mark.unwrap().label, "611 wait in producers");
+    assert_eq!(queue.marks.title.unwrap().label, "595 wait in producers");
+    assert_eq!(groups.mark.unwrap().label, "595 wait in producers");
     assert_eq!(groups.metrics[0].note, "no coordinator");
     let past = moment.past();
     let states: Vec<&str> = past.members.iter().map(|person| &*person.state).collect();

@@ -83,16 +83,18 @@ fn a_rebalance_waits_until_the_records_in_hand_are_processed_and_committed() {
 }
 
 #[test]
-fn a_member_that_closes_commits_and_leaves_its_partitions_to_the_others() {
+fn a_member_that_stops_finishes_its_poll_and_leaves_its_partitions_to_the_others() {
     let mut world = LittleWorld::new(4);
     world.start_slow(&[1, 2], 100 * MILLI, |_| {});
     world.pass(7 * SECOND);
     world.write(2, 10);
     world.pass(350 * MILLI);
     world.close(2);
-    world.pass(10 * MILLI);
+    world.pass(600 * MILLI);
+    assert_eq!(world.consumers[&2].consumer().state(), ConsumerState::Stable);
+    world.pass(100 * MILLI);
     assert_eq!(world.consumers[&2].consumer().state(), ConsumerState::Closed);
-    assert_eq!(world.committed(2), Some(3), "three were done, the fourth was not");
+    assert_eq!(world.committed(2), Some(10));
     assert_eq!(world.group(), "PreparingRebalance 1 1");
     world.pass(5 * SECOND);
     assert_eq!(world.owned(1), [0, 1, 2, 3]);
