@@ -4,7 +4,6 @@
 
 use crate::apps::application::ConsumerRole;
 use crate::base::{Chunked, GroupId, RecordId};
-use crate::server::share::DEAD_LETTER_PREFIX;
 use crate::sim::Focus;
 use crate::sim::unread::{IndexScope, ShareLetterFilter, UnreadRange};
 use std::collections::BTreeSet;
@@ -77,12 +76,6 @@ impl<'w> Focus<'w> {
     pub(super) fn stream_dlq_ranges(self) -> Vec<UnreadRange<'w>> {
         let dlq = self.group().application.stream_dlq();
         self.world().dead_letter_ranges(|name| dlq == Some(name), None)
-    }
-
-    /// The logs of all dead-letter topics of share groups, with only the records that pass the filter.
-    pub(super) fn share_dlq_ranges(self, filter: &ShareLetterFilter) -> Vec<UnreadRange<'w>> {
-        self.world()
-            .dead_letter_ranges(|name| name.starts_with(DEAD_LETTER_PREFIX), Some(filter))
     }
 
     /// Returns the filter for a share group's dead letters of this topic. `None` until the topic exists.

@@ -1,7 +1,7 @@
 //! Records that each group will never read, and records that it has processed again.
 
 use crate::apps::application::NeverRead;
-use crate::base::{Offset, PartitionId, RecordId};
+use crate::base::RecordId;
 use crate::sim::Focus;
 
 /// Totals of what a group has processed, repeated and missed, over the run so far. A record counts by its
@@ -49,13 +49,6 @@ impl Focus<'_> {
             }
         });
         groups.collect()
-    }
-
-    /// Whether the group has received the record at this offset, or has passed the offset because it held no record to
-    /// deliver.
-    #[must_use]
-    pub fn has_handled(&self, partition: PartitionId, offset: Offset) -> bool {
-        self.downstreams[self.group].handled.has(partition, offset)
     }
 
     /// Whether the group's failure policy has skipped this record, and no replay has processed it since.

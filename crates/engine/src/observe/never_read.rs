@@ -4,8 +4,7 @@
 //! the group has received it from another offset, from a retry topic, or in the other region.
 
 use crate::apps::application::{ConsumerRole, NeverRead, Sink};
-use crate::base::{NodeId, Offset, PartitionId, RecordSet, grown};
-use crate::client::consumer::OwnedPartition;
+use crate::base::{Offset, PartitionId, RecordSet, grown};
 use crate::log::Log;
 use crate::sim::Focus;
 use std::ops::Range;
@@ -102,35 +101,6 @@ impl<'w> Focus<'w> {
                 (from > 0 || self.reads().processed > 0).then_some(unread)
             });
         partitions.sum()
-    }
-
-    /// The next offset that a group would read, also after a crash.
-    pub(crate) fn next_to_read(self, group: &str, id: PartitionId, log_start: Offset) -> Offset {
-        let reset_to = self.downstreams[self.group].handled.reset_to(id);
-        let coordinator = self.group_named(group).map(|(_, group)| group);
-        let resumes = match self.committed_by(group, coordinator, id) {
-            // A committed offset before the log start is out of range, so the reset position applies until the next
-            // commit.
-            Some(committed) if committed < log_start => committed.max(reset_to),
-            committed => committed.unwrap_or(reset_to),
-        };
-        // Records that the owner has fetched are not lost yet.
-        let owner = self.owner_with_position(group, id);
-        owner.map_or(resumes, |owned| owned.processed.min(resumes))
-    }
-
-    /// Returns the owner's state for the partition, if the owner has a position. If two consumers claim the partition,
-    /// the one with the later generation wins.
-    pub(crate) fn owner_with_position(self, group: &str, id: PartitionId) -> Option<OwnedPartition> {
-        let running = self
-            .consumers_of(group)
-            .filter(|(number, _)| self.is_alive(NodeId::Consumer(*number)));
-        let owners = running.filter_map(|(_, consumer)| {
-            let mut owned = consumer.owned();
-            Some((consumer.generation(), owned.find(|owned| owned.partition == id)?))
-        });
-        let latest = owners.max_by_key(|(generation, _)| *generation);
-        latest.map(|(_, owned)| owned).filter(|owned| owned.has_position)
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::apps::application::{ConsumerRole, SinkMetrics};
 use crate::apps::consumer_app::FailedRetryWrite;
-use crate::base::{KeyId, Micros, NodeId, Offset, PartitionId, RecordId, TopicId};
+use crate::base::{KeyId, Micros, NodeId, Offset, PartitionId, RecordId};
 use crate::log::RetryHeaders;
 use crate::sim::Focus;
 use crate::trace::RetryCounters;
@@ -183,14 +183,5 @@ impl Focus<'_> {
             .iter()
             .position(|topic| *topic == self.topic);
         self.downstreams[self.group].metrics(subscription.unwrap_or(0))
-    }
-
-    pub(crate) fn partitions_for(&self, role: ConsumerRole) -> impl Iterator<Item = PartitionId> {
-        let name = self.topic_for(role);
-        let (topic, partitions) = self
-            .image()
-            .topic(&name)
-            .map_or((TopicId(0), 0), |(topic, state)| (topic, state.partitions));
-        (0..partitions).map(move |index| topic.partition_at(index))
     }
 }

@@ -4,7 +4,6 @@ use crate::apps::application::{Migration, Sink, StreamMetrics};
 use crate::apps::consumer_app::ConsumerApp;
 use crate::base::{KeyId, Micros, NodeId, System};
 use crate::log::LogEntry;
-use crate::server::broker::Replica;
 use crate::sim::{Focus, World};
 
 /// A comparison of the rows in the service's database with the events in its topic.
@@ -88,22 +87,6 @@ impl World {
 }
 
 impl<'w> Focus<'w> {
-    /// Returns one replica of each partition: the leader's, or without a leader the one with the longest log.
-    pub fn longest_logs(self) -> impl Iterator<Item = &'w Replica> {
-        (0..self.partition_count()).filter_map(move |index| {
-            let partition = self.topic_id()?.partition_at(index);
-            let replicas = self
-                .world()
-                .nodes
-                .brokers
-                .iter()
-                .filter_map(|(broker, _)| broker.replica(partition));
-            self.world()
-                .leader_replica(partition)
-                .or_else(|| replicas.max_by_key(|replica| replica.log().end()))
-        })
-    }
-
     /// Whether retention or compaction has deleted the record with this subject and sequence number.
     #[must_use]
     pub fn has_expired(self, subject: KeyId, sequence: u32) -> bool {
@@ -139,16 +122,5 @@ impl<'w> Focus<'w> {
             .filter(move |(number, _)| self.is_alive(NodeId::Consumer(*number)));
         let stores = running.flat_map(|(_, app)| app.stores());
         stores.map(move |store| store.total(subject)).filter(|count| *count > 0)
-    }
-
-    /// Returns the sink that tracks which of the topic's records the group has processed. `None` if the group does not
-    /// read the topic.
-    pub(crate) fn applied(self) -> Option<&'w Sink> {
-        let index = self
-            .setup
-            .topics_of(self.group)
-            .iter()
-            .position(|topic| *topic == self.topic)?;
-        self.world().downstreams[self.group].sink(index)
     }
 }

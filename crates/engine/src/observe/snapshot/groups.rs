@@ -80,14 +80,10 @@ impl Focus<'_> {
         real.retain(|member| **member.at_coordinator.id() == *name);
         let real_owner = |id| Some(real.iter().find(|member| member.partitions.contains(&id))?.number);
         let of_topic = self.topic_partitions().map(|(id, _)| {
-            let is_led = self
-                .image()
-                .leader(id)
-                .is_some_and(|broker| self.is_alive(broker.into()));
-            let leader = self.leader_replica(id).filter(|_| is_led);
+            let leader = self.running_leader(id);
             let end = leader.map(|replica| replica.high_watermark);
             let committed = self.committed_by(name, group, id);
-            let lag = end.unwrap_or(0).saturating_sub(committed.unwrap_or(0));
+            let lag = self.lag_of(name, group, id);
             GroupPartitionView {
                 partition: id.index,
                 committed,
@@ -104,19 +100,6 @@ impl Focus<'_> {
             }
         });
         of_topic.collect()
-    }
-
-    /// Returns the group's committed offset from its coordinator. While the group has no coordinator, returns the
-    /// highest one that its consumers know.
-    pub(crate) fn committed_by(&self, name: &str, group: Option<&Group>, id: PartitionId) -> Option<Offset> {
-        if let Some(group) = group {
-            return group.committed(id);
-        }
-        let owned = self.consumers_of(name).filter_map(|(_, consumer)| {
-            let mut owned = consumer.owned();
-            owned.find(|owned| owned.partition == id)?.committed
-        });
-        owned.max().or_else(|| Some(self.last_commit(name, id)?.offset))
     }
 
     /// Returns the number of the member that believes it owns the partition. If two do, the higher generation wins:

@@ -6,7 +6,7 @@ mod partitions;
 mod servers;
 
 use super::{ClusterView, RecordView};
-use crate::base::{BrokerId, KeyId, Micros, NodeId, Offset, PartitionId};
+use crate::base::{BrokerId, KeyId, Micros, Offset, PartitionId};
 use crate::server::broker::{Broker, Replica};
 use crate::sim::{Focus, World};
 
@@ -34,13 +34,6 @@ impl Focus<'_> {
             view.replicas = self.replica_views(topic);
         }
         view
-    }
-
-    /// Number of partitions of the topic.
-    #[must_use]
-    pub fn partition_count(&self) -> u16 {
-        let partitions = self.topic_id().map(|topic| self.image().partitions_of(topic).count());
-        partitions.map_or(0, |count| u16::try_from(count).unwrap_or(u16::MAX))
     }
 
     /// The leader's replica of a partition of the topic.
@@ -92,19 +85,6 @@ impl World {
             .map(Broker::next_log_tasks)
     }
 
-    pub(crate) fn broker(&self, id: BrokerId) -> Option<&Broker> {
-        self.nodes
-            .brokers
-            .get(usize::from(id.0).checked_sub(1)?)
-            .map(|(broker, _)| broker)
-    }
-
-    /// Returns whether a node's process is running or paused.
-    #[must_use]
-    pub fn is_alive(&self, node: NodeId) -> bool {
-        self.processes.is_there(node)
-    }
-
     /// Returns the partition's high watermark. Without a live leader, returns the highest one among its replicas,
     /// because committed records do not disappear.
     pub(crate) fn readable_end(&self, partition: PartitionId) -> Offset {
@@ -120,11 +100,5 @@ impl World {
             .iter()
             .filter_map(|(broker, _)| broker.replica(partition));
         replicas.map(|replica| replica.high_watermark).max().unwrap_or(0)
-    }
-
-    /// The leader's replica, with the leader from the authoritative metadata.
-    pub(crate) fn leader_replica(&self, partition: PartitionId) -> Option<&Replica> {
-        let leader = self.image().leader(partition)?;
-        self.broker(leader)?.replica(partition)
     }
 }

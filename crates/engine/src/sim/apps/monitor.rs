@@ -64,14 +64,7 @@ impl World {
     #[must_use]
     pub fn metric(&self, metric: Metric) -> u64 {
         match metric {
-            Metric::Lag => {
-                let groups = self.topics().flat_map(|topic| topic.view().groups);
-                groups
-                    .flat_map(|group| group.partitions)
-                    .map(|partition| partition.lag)
-                    .max()
-                    .unwrap_or(0)
-            }
+            Metric::Lag => self.topics().map(Focus::highest_lag).max().unwrap_or(0),
             Metric::Disk => (1..=self.setup.brokers)
                 .filter_map(|n| self.disk_percent(BrokerId(n)))
                 .max()
@@ -133,6 +126,17 @@ impl World {
 }
 
 impl Focus<'_> {
+    /// The highest lag of any group in any of the topic's partitions.
+    fn highest_lag(self) -> u64 {
+        let highest_of = |name: &String| {
+            let group = self.group_named(name).map(|(_, group)| group);
+            self.topic_partitions()
+                .map(|(id, _)| self.lag_of(name, group, id))
+                .max()
+        };
+        self.group_names().iter().filter_map(highest_of).max().unwrap_or(0)
+    }
+
     /// Counts the topic's partitions that a metric includes. Leaders report the three ISR metrics, so a partition
     /// without a leader counts only as offline.
     fn partitions_with(self, metric: Metric) -> u64 {

@@ -4,6 +4,7 @@ use crate::apps::application::{ConsumerRole, RedriveRequest};
 use crate::base::{EventId, NodeId, Offset};
 use crate::node::NodeCommand;
 use crate::sim::World;
+use crate::sim::unread::{ShareLetterFilter, UnreadRange};
 
 impl World {
     /// Redrives a group's dead letters: all of them, or `only` the one at a partition and offset.
@@ -21,7 +22,9 @@ impl World {
         if application.stream_dlq().is_some() {
             return Err("Kafka Streams has no redrive: its DLQ is a topic for another group to read");
         }
-        if focus.dead_letters() == 0 && focus.share_dead_letters() > 0 {
+        let of_share_groups = focus.share_dlq_ranges(&ShareLetterFilter::Topic(focus.topic().name.clone()));
+        let has_letters = |dlq: &[UnreadRange]| dlq.iter().any(UnreadRange::has_records);
+        if !has_letters(&focus.unread_ranges(ConsumerRole::DeadLetter)) && has_letters(&of_share_groups) {
             return Err("share groups have no redrive: another group must read their DLQ");
         }
         if !application.has_dead_letters() {

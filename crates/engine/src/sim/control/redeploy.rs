@@ -159,7 +159,7 @@ impl World {
             Destination::Main | Destination::Output(_) => false,
         });
         let mut unread = dropped.iter().flat_map(|role| focus.unread_ranges(*role));
-        is_on_its_way || unread.any(|range| range.records_from(0).next().is_some())
+        is_on_its_way || unread.any(|range| range.has_records())
     }
 
     /// Creates the retry topics and DLQs that the setup `before` did not have.

@@ -13,6 +13,7 @@ use crate::apps::consumer_app::ConsumerApp;
 use crate::base::{GroupId, NodeId, Offset, OffsetAndMetadata, PartitionId, TopicId};
 use crate::log::{Batch, CoordinatorRecord, Log, LogEntry, Record};
 use crate::server::coordinator::{OFFSETS_TOPIC, partition_of};
+use crate::server::share::DEAD_LETTER_PREFIX;
 
 /// The records of one partition that a group would read after a crash.
 #[derive(Debug)]
@@ -61,6 +62,10 @@ impl<'w> UnreadRange<'w> {
             .filter(move |(offset, _)| *offset >= from)
     }
 
+    pub(crate) fn has_records(&self) -> bool {
+        self.records_from(0).next().is_some()
+    }
+
     fn includes(&self, entry: &LogEntry, offset: Offset) -> bool {
         !self.redriven.contains(offset) && self.filter.as_ref().is_none_or(|filter| filter.accepts(entry, offset))
     }
@@ -79,6 +84,12 @@ impl<'w> Focus<'w> {
         self.partitions_for(role)
             .filter_map(|partition| self.unread_range(&group, role, partition))
             .collect()
+    }
+
+    /// The logs of all dead-letter topics of share groups, with only the records that pass the filter.
+    pub(crate) fn share_dlq_ranges(self, filter: &ShareLetterFilter) -> Vec<UnreadRange<'w>> {
+        self.world()
+            .dead_letter_ranges(|name| name.starts_with(DEAD_LETTER_PREFIX), Some(filter))
     }
 
     fn unread_range(self, group: &str, role: ConsumerRole, partition: PartitionId) -> Option<UnreadRange<'w>> {

@@ -1,0 +1,61 @@
+//! Finds brokers, replicas and partitions in the world.
+
+use super::{Focus, World};
+use crate::apps::application::ConsumerRole;
+use crate::base::{BrokerId, NodeId, PartitionId, TopicId};
+use crate::server::broker::{Broker, Replica};
+
+impl World {
+    /// Returns whether a node's process is running or paused.
+    #[must_use]
+    pub fn is_alive(&self, node: NodeId) -> bool {
+        self.processes.is_there(node)
+    }
+
+    pub(crate) fn broker(&self, id: BrokerId) -> Option<&Broker> {
+        self.nodes
+            .brokers
+            .get(usize::from(id.0).checked_sub(1)?)
+            .map(|(broker, _)| broker)
+    }
+
+    /// The leader's replica, with the leader from the authoritative metadata.
+    pub(crate) fn leader_replica(&self, partition: PartitionId) -> Option<&Replica> {
+        let leader = self.image().leader(partition)?;
+        self.broker(leader)?.replica(partition)
+    }
+}
+
+impl<'w> Focus<'w> {
+    /// Number of partitions of the topic.
+    #[must_use]
+    pub fn partition_count(&self) -> u16 {
+        let partitions = self.topic_id().map(|topic| self.image().partitions_of(topic).count());
+        partitions.map_or(0, |count| u16::try_from(count).unwrap_or(u16::MAX))
+    }
+
+    pub(crate) fn partitions_for(&self, role: ConsumerRole) -> impl Iterator<Item = PartitionId> {
+        let name = self.topic_for(role);
+        let (topic, partitions) = self
+            .image()
+            .topic(&name)
+            .map_or((TopicId(0), 0), |(topic, state)| (topic, state.partitions));
+        (0..partitions).map(move |index| topic.partition_at(index))
+    }
+
+    /// Returns one replica of each partition: the leader's, or without a leader the one with the longest log.
+    pub fn longest_logs(self) -> impl Iterator<Item = &'w Replica> {
+        (0..self.partition_count()).filter_map(move |index| {
+            let partition = self.topic_id()?.partition_at(index);
+            let replicas = self
+                .world()
+                .nodes
+                .brokers
+                .iter()
+                .filter_map(|(broker, _)| broker.replica(partition));
+            self.world()
+                .leader_replica(partition)
+                .or_else(|| replicas.max_by_key(|replica| replica.log().end()))
+        })
+    }
+}
