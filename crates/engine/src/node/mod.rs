@@ -4,7 +4,6 @@
 //! other access to the world. So failures result from missing messages and are never scripted.
 
 mod alarm;
-mod app_ctx;
 #[cfg(test)]
 mod bench;
 mod bug;
@@ -14,12 +13,10 @@ mod shortcut;
 mod timer;
 
 pub(crate) use alarm::Alarm;
-pub(crate) use app_ctx::AppCtx;
 #[cfg(test)]
 pub(crate) use bench::Bench;
 pub use bug::Bug;
-pub use command::ConsumerCall;
-pub(crate) use command::{ConsumerFault, NodeCommand};
+pub(crate) use command::NodeCommand;
 pub(crate) use ctx::{Ctx, Outbox, ReplyTo};
 pub use shortcut::Shortcut;
 pub(crate) use shortcut::Shortcuts;

@@ -107,7 +107,7 @@ impl Focus<'_> {
             .find(|broker| self.is_alive(broker.id().into()) && broker.coordinates(name));
         let group = coordinator.and_then(|broker| broker.coordinator().share_group(name));
         let members = consumers.filter_map(|index| {
-            let (consumer, _) = self.nodes.share_consumers.get(index)?;
+            let (app, _) = self.nodes.share_consumers.get(index)?;
             let node = NodeId::ShareConsumer(u8::try_from(index + 1).ok()?);
             let mut joined = group.into_iter().flat_map(ShareGroup::members);
             Some(ShareMemberView {
@@ -117,10 +117,10 @@ impl Focus<'_> {
                     .of(node)
                     .map_or(ProcessState::Stopped, |process| process.state),
                 is_member: joined.any(|member| member.member.node == node),
-                partitions: consumer.assignment().iter().map(|id| id.index).collect(),
-                holds: consumer.holds(),
-                busy: consumer.is_busy(),
-                closed: consumer.is_closed(),
+                partitions: app.consumer.assignment().iter().map(|id| id.index).collect(),
+                holds: app.holds(),
+                busy: app.is_busy(),
+                closed: app.consumer.is_closed(),
             })
         });
         ShareGroupView {

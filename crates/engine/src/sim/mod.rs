@@ -45,11 +45,14 @@ pub use processes::ProcessState;
 pub use crate::trace::Command;
 
 use crate::apps::application::Downstream;
+use crate::apps::command::AppCommand;
+use crate::apps::command::ConsumerFault;
+use crate::apps::ctx::AppCtx;
 use crate::apps::workload::Subjects;
 use crate::base::{Dictionary, EventId, Micros, NodeId, NodeSet, QuorumEpoch, TopicId, grown};
 use crate::local_call::LocalCall;
 use crate::log::RemoteStore;
-use crate::node::{AppCtx, AppTimer, ConsumerFault, Ctx, Input, NodeCommand, Outbox, Shortcut, Shortcuts, Timer};
+use crate::node::{AppTimer, Ctx, Input, Outbox, Shortcut, Shortcuts, Timer};
 use crate::server::share::ShareStates;
 use crate::setup::Setup;
 use crate::trace::{Fact, Names, ProcessFault, Trace};
@@ -317,6 +320,17 @@ impl World {
         });
     }
 
+    /// Hands a command to the application of a node, and carries out the effects that it requests.
+    fn tell_app(&mut self, to: NodeId, command: AppCommand, cause: EventId) {
+        self.visit(to, cause, |node, outside, ctx| match node {
+            Node::Producer(application, producer) => application.on_command(command, producer, outside.subjects, ctx),
+            Node::Consumer(node) => node.on_command(command, &mut AppCtx::new(ctx, outside.downstream)),
+            Node::Worker(node) => node.on_command(&command, &mut AppCtx::new(ctx, outside.downstream)),
+            Node::System(node) => node.on_command(&command, &mut AppCtx::new(ctx, outside.downstream)),
+            _ => {}
+        });
+    }
+
     /// Runs `act` on a node, and carries out the effects that the node requests.
     #[inline(always)]
     fn visit(&mut self, id: NodeId, cause: EventId, act: impl FnOnce(Node, Outside, &mut Ctx)) {
@@ -487,7 +501,7 @@ impl World {
             .trace
             .record(self.now, NodeId::User, 0, Fact::RecordLimitReached { records });
         for number in 1..=self.setup.producer_count() {
-            self.tell(NodeId::Producer(number), Input::Command(NodeCommand::Stop), cause);
+            self.tell_app(NodeId::Producer(number), AppCommand::Stop, cause);
         }
     }
 

@@ -3,12 +3,12 @@
 use super::apps::work_queue::WorkNodes;
 use crate::apps::consumer_app::ConsumerApp;
 use crate::apps::producer_app::ProducerApp;
+use crate::apps::share_app::ShareApp;
 use crate::apps::systems::SystemNode;
 use crate::apps::work_queue::{WorkQueue, Worker};
 use crate::base::{NodeId, Random, System};
 use crate::client::admin::AdminClient;
 use crate::client::producer::Producer;
-use crate::client::share_consumer::ShareConsumer;
 use crate::server::broker::Broker;
 use crate::server::controller::Controller;
 
@@ -26,7 +26,7 @@ pub(crate) struct Nodes {
     /// The producer in each consumer's process, if its application sends records to retry topics.
     pub(crate) relays: Vec<Option<(Producer, Random)>>,
     /// The members of share groups.
-    pub(crate) share_consumers: Vec<(ShareConsumer, Random)>,
+    pub(crate) share_consumers: Vec<(ShareApp, Random)>,
     /// The nodes of the work queue, if `queue.workers` is set.
     pub(super) work: Option<Box<WorkNodes>>,
     /// The systems around Kafka, in the order of their kinds.
@@ -60,7 +60,7 @@ pub(super) enum Node<'a> {
     Producer(&'a mut ProducerApp, &'a mut Producer),
     Relay(&'a mut Producer),
     Consumer(&'a mut ConsumerApp),
-    ShareConsumer(&'a mut ShareConsumer),
+    ShareConsumer(&'a mut ShareApp),
     Queue(&'a mut WorkQueue),
     Worker(&'a mut Worker),
     System(&'a mut SystemNode),

@@ -2,6 +2,7 @@
 //!
 //! **Invariant:** this module only tracks which nodes are running; `faults` carries out the consequences.
 
+use crate::apps::command::AppCommand;
 use crate::base::{BrokerId, EventId, Micros, NodeId, NodeSet, System};
 use crate::node::Input;
 use crate::setup::Setup;
@@ -82,8 +83,15 @@ pub(super) struct Resident {
 pub(super) struct WaitingInput {
     pub(super) node: NodeId,
     pub(super) incarnation: Incarnation,
-    pub(super) input: Input,
+    pub(super) input: Delivery,
     pub(super) cause: EventId,
+}
+
+/// An input for a node, or a command for its application.
+#[derive(Debug, Clone)]
+pub(super) enum Delivery {
+    ToNode(Input),
+    ToApp(AppCommand),
 }
 
 /// Whether a message or a timer reaches its node, given the state of the node's process.

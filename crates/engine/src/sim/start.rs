@@ -12,6 +12,7 @@ use super::queue::{Queue, QueuedEvent};
 use super::{Nodes, World};
 use crate::apps::application::ConsumerRole;
 use crate::apps::producer_app::ProducerApp;
+use crate::apps::share_app::ShareApp;
 use crate::base::{BrokerId, Dictionary, Micros, NodeId, NodeSet, Random};
 use crate::client::admin::AdminClient;
 use crate::client::consumer::ConsumerConfig;
@@ -262,11 +263,11 @@ fn assert_bounds(setup: &Setup) {
 }
 
 /// The consumers of all share groups, group after group.
-fn share_consumers(setup: &Setup) -> Vec<(ShareConsumer, Random)> {
+fn share_consumers(setup: &Setup) -> Vec<(ShareApp, Random)> {
     let mut consumers = Vec::new();
     for (topic, group) in setup.share_groups() {
         let of_topic = &setup.topics[topic];
-        let number = of_topic
+        let group_number = of_topic
             .share_groups
             .iter()
             .take_while(|other| other.name != group.name)
@@ -277,12 +278,11 @@ fn share_consumers(setup: &Setup) -> Vec<(ShareConsumer, Random)> {
                 group: group.name.as_str().into(),
                 ..like.consumer.clone()
             },
-            application: like.application.clone(),
             acknowledgement_mode: of_topic.acknowledgement_mode,
             acquire_mode: of_topic.acquire_mode,
             is_led: false,
-            group_number: number as u8,
         };
+        let application = Arc::new(like.application.clone());
         for _ in 0..group.consumers {
             let number = u8::try_from(consumers.len() + 1).unwrap_or(u8::MAX);
             let node = NodeId::ShareConsumer(number);
@@ -291,7 +291,8 @@ fn share_consumers(setup: &Setup) -> Vec<(ShareConsumer, Random)> {
             let mut config = own.map_or(&config, |(_, own)| own).clone();
             config.consumer.login = config.consumer.login.or(setup.login(&group.name, Credentials::Valid));
             config.consumer.topics = vec![of_topic.name.as_str().into()];
-            consumers.push((ShareConsumer::new(number, Arc::new(config), bootstrap(setup)), random));
+            let consumer = ShareConsumer::new(number, Arc::new(config), bootstrap(setup));
+            consumers.push((ShareApp::new(consumer, application.clone(), group_number as u8), random));
         }
     }
     consumers

@@ -1,11 +1,11 @@
 //! The permissions that the calls of a producer and of a consumer need, and the exception without each of them.
 
+use partitura_engine::apps::ConsumerCall;
 use partitura_engine::base::{ErrorCode, Micros, NodeId, PartitionId};
 use partitura_engine::client::consumer::{ConsumerConfig, Protocol};
 use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::local_call::{Destination, Exception, LocalCall, Partitioning, ProducerCall, RelayedRecord};
 use partitura_engine::log::Record;
-use partitura_engine::node::ConsumerCall;
 use partitura_engine::setup::{Setting, Setup, parse_action};
 use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::FatalError;

@@ -1,13 +1,13 @@
 //! The Java programs that ran beside the recorded commands.
 
 use crate::cluster::{Cluster, SECOND};
-use partitura_engine::apps::application::{ApplicationConfig, Destination};
+use partitura_engine::apps::ConsumerCall;
+use partitura_engine::apps::application::Destination;
 use partitura_engine::client::consumer::ConsumerConfig;
 use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::client::share_consumer::ShareConsumerConfig;
 use partitura_engine::local_call::{LocalCall, Partitioning, ProducerCall, RelayedRecord};
 use partitura_engine::log::Record;
-use partitura_engine::node::ConsumerCall;
 use partitura_engine::server::share::{AcknowledgementMode, ShareCall};
 use partitura_engine::setup::Setup;
 use partitura_engine::wire::{AcknowledgeType, AcquireMode};
@@ -77,21 +77,15 @@ pub(super) fn transaction(cluster: &mut Cluster, id: &str, end: Option<ProducerC
 /// Lets the share consumers of a setup wait for their calls.
 pub(crate) fn lead_share_consumers(setup: &mut Setup) {
     let mut own = Vec::new();
-    for (topic, group) in setup.share_groups() {
+    for (_, group) in setup.share_groups() {
         let config = ShareConsumerConfig {
             consumer: ConsumerConfig {
                 group: group.name.as_str().into(),
                 ..ConsumerConfig::default()
             },
-            application: ApplicationConfig::default(),
             acknowledgement_mode: AcknowledgementMode::Explicit,
             acquire_mode: AcquireMode::BatchOptimized,
             is_led: true,
-            group_number: setup.topics[topic]
-                .share_groups
-                .iter()
-                .take_while(|other| other.name != group.name)
-                .count() as u8,
         };
         own.extend(std::iter::repeat_n(config, group.consumers.into()));
     }

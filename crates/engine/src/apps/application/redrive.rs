@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 /// A request to redrive dead letters from one partition of the DLQ.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct RedriveRequest {
+pub(crate) struct RedriveRequest {
     pub(crate) partition: PartitionId,
     /// The offsets to redrive. They end within the log, so a record that fails again is not redriven in a loop.
     pub(crate) offsets: Range<Offset>,

@@ -6,8 +6,8 @@
 use super::ConsumerApp;
 use super::processing::CurrentRecord;
 use crate::apps::application::AttemptOutcome;
+use crate::apps::ctx::AppCtx;
 use crate::log::FailureWhy;
-use crate::node::AppCtx;
 
 impl ConsumerApp {
     pub(super) fn has_batches(&self) -> bool {

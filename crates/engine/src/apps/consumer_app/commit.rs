@@ -4,9 +4,9 @@
 use super::ConsumerApp;
 use super::poll::Phase;
 use crate::apps::application::{CommitStrategy, ConsumerRole};
+use crate::apps::ctx::AppCtx;
 use crate::base::{Offset, PartitionId};
 use crate::client::consumer::CommitResult;
-use crate::node::AppCtx;
 
 impl ConsumerApp {
     /// Whether the application uses this commit strategy. Always false with `enable.auto.commit`.

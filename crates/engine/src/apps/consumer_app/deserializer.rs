@@ -3,9 +3,9 @@
 
 use super::ConsumerApp;
 use crate::apps::application::AttemptOutcome;
+use crate::apps::ctx::AppCtx;
 use crate::base::{Micros, NodeId, System, TopicId};
 use crate::log::{FailureWhy, Record};
-use crate::node::AppCtx;
 use crate::trace::Fact;
 use crate::wire::{Schema, WorkMessage};
 use std::sync::Arc;

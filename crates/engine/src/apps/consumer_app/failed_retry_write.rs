@@ -4,9 +4,9 @@
 
 use super::ConsumerApp;
 use super::poll::Phase;
+use crate::apps::ctx::AppCtx;
 use crate::base::{ErrorCode, Micros, Offset, PartitionId};
 use crate::local_call::Destination;
-use crate::node::AppCtx;
 use crate::trace::PauseWhy;
 
 /// The delay before a record is read again after its retry write has failed. Spring seeks at once, and then waits this

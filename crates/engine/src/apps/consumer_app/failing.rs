@@ -4,10 +4,10 @@ use super::ConsumerApp;
 use super::processing::CurrentRecord;
 use super::seek_back::BackOff;
 use crate::apps::application::{ConsumerRole, FailedAttempt, FailurePolicy, KeyQueue, RetryStep};
+use crate::apps::ctx::AppCtx;
 use crate::base::{Micros, PartitionId};
 use crate::local_call::Destination;
 use crate::log::{FailureWhy, Record};
-use crate::node::AppCtx;
 use crate::trace::{Fact, PauseWhy};
 
 impl ConsumerApp {

@@ -10,12 +10,13 @@ use super::poll::Phase;
 use super::processing::CurrentRecord;
 use super::{ConsumerApp, FailedRetryWrite};
 use crate::apps::application::{ConsumerRole, KeyQueue};
+use crate::apps::ctx::AppCtx;
 use crate::base::{ErrorCode, LeaderEpoch, Micros, NodeId, Offset, PartitionId};
 use crate::client::consumer::RecordRange;
 use crate::local_call::{Destination, Exception, LocalCall, Partitioning, RelayedRecord};
 use crate::log::size::estimate_upper_bound;
 use crate::log::{FailureWhy, Record, RetryHeaders};
-use crate::node::{AppCtx, Bug};
+use crate::node::Bug;
 use crate::trace::Fact;
 
 /// The forwarded records that the producer has not acknowledged yet. These are at most the records of one poll.

@@ -2,9 +2,10 @@
 //! flushes the caches, waits for the producer, and then commits the offsets of all tasks.
 
 use super::ConsumerApp;
+use crate::apps::ctx::AppCtx;
 use crate::base::{Micros, Offset, PartitionId};
 use crate::local_call::ProducerCall;
-use crate::node::{Alarm, AppCtx, AppTimer};
+use crate::node::{Alarm, AppTimer};
 
 /// The schedule of the periodic commits of Kafka Streams.
 #[derive(Debug, Clone, Default)]

@@ -2,10 +2,12 @@
 
 use super::ConsumerApp;
 use super::poll::Phase;
+use crate::apps::command::ConsumerCall;
+use crate::apps::ctx::AppCtx;
 use crate::base::{ErrorCode, Micros, Offset, PartitionId};
 use crate::local_call::{Exception, LocalCall, ProducerCall, ThrownException};
 use crate::log::{Record, Timestamp};
-use crate::node::{AppCtx, ConsumerCall};
+
 use crate::wire::OffsetFetchResponse;
 
 /// A record that `poll()` has returned.

@@ -45,11 +45,13 @@ pub use store::{StateStore, Windows};
 pub use workers::WorkerTask;
 
 use crate::apps::application::ConsumerRole;
+use crate::apps::command::AppCommand;
+use crate::apps::ctx::AppCtx;
 use crate::base::{BrokerId, NodeId};
 use crate::client::common::TopicReader;
 use crate::client::consumer::{Consumer, ConsumerEvent};
 use crate::local_call::{LocalCall, ProducerCall};
-use crate::node::{AppCtx, AppTimer, Input, NodeCommand, Timer};
+use crate::node::{AppTimer, Input, NodeCommand, Timer};
 use crate::wire::{Message, WorkMessage};
 use poll::{AppState, Phase};
 use std::sync::Arc;
@@ -153,12 +155,6 @@ impl ConsumerApp {
             Input::Timer(Timer::App(AppTimer::Commit)) => _ = self.state.interval.alarm.rang(ctx.now()),
             Input::Timer(Timer::Client(timer)) => self.consumer.on_timer(timer, ctx),
             Input::Command(NodeCommand::Close) => self.on_stop_signal(),
-            Input::Command(NodeCommand::Redrive(requests)) => self.state.redrive.request(requests),
-            Input::Command(NodeCommand::Stall(stalled)) => self.stall(stalled, ctx),
-            Input::Command(NodeCommand::Slow(processing_us)) => self.state.pace.processing_us = processing_us,
-            Input::Command(NodeCommand::Seek(to, topic)) => self.consumer.seek(to, topic),
-            Input::Command(NodeCommand::Call(call)) => self.on_call(call, ctx),
-            Input::Command(NodeCommand::CrashAfter(call)) => self.state.transform.maybe_crash_after = Some(call),
             Input::LocalCall(local_call) if self.by_hand.is_some() => self.keep_result(local_call),
             Input::LocalCall(LocalCall::Returned(call, result)) => self.on_returned(call, result, ctx),
             Input::LocalCall(LocalCall::Sent { ticket, stored })
@@ -176,6 +172,23 @@ impl ConsumerApp {
             Input::Message { .. } | Input::Timer(_) | Input::Command(_) | Input::LocalCall(_) => return,
         }
 
+        self.make_progress(ctx);
+    }
+
+    /// Handles a command for the application, and then continues its thread.
+    pub(crate) fn on_command(&mut self, command: AppCommand, ctx: &mut AppCtx) {
+        if self.consumer.is_closed() {
+            return;
+        }
+        match command {
+            AppCommand::Redrive(requests) => self.state.redrive.request(requests),
+            AppCommand::Stall(stalled) => self.stall(stalled, ctx),
+            AppCommand::Slow(processing_us) => self.state.pace.processing_us = processing_us,
+            AppCommand::Seek(to, topic) => self.consumer.seek(to, topic),
+            AppCommand::Call(call) => self.on_call(call, ctx),
+            AppCommand::CrashAfter(call) => self.state.transform.maybe_crash_after = Some(call),
+            _ => return,
+        }
         self.make_progress(ctx);
     }
 

@@ -1,9 +1,9 @@
 //! The application's speed, and whether it hangs. Users can change both during a run.
 
 use super::ConsumerApp;
+use crate::apps::ctx::AppCtx;
 use crate::base::Micros;
 use crate::log::Record;
-use crate::node::AppCtx;
 use crate::trace::Fact;
 
 /// The number of records after which older ones count half in the average processing time.

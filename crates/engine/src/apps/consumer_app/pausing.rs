@@ -3,8 +3,8 @@
 
 use super::ConsumerApp;
 use super::processing::CurrentRecord;
+use crate::apps::ctx::AppCtx;
 use crate::base::{Micros, Offset, PartitionId};
-use crate::node::AppCtx;
 use crate::trace::{Fact, PauseWhy};
 
 impl ConsumerApp {

@@ -1,9 +1,10 @@
 //! The application of `kafka-console-consumer`: it prints each record, and ends after `--max-messages`.
 
 use super::ConsumerApp;
+use crate::apps::ctx::AppCtx;
 use crate::base::{Micros, PartitionId};
 use crate::log::LogEntry;
-use crate::node::{AppCtx, ClientTimer};
+use crate::node::ClientTimer;
 use crate::wire::SeekTo;
 use std::collections::VecDeque;
 use std::ops::Range;

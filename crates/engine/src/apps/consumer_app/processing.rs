@@ -4,10 +4,11 @@ use super::ConsumerApp;
 use super::poll::Phase;
 use super::seek_back::BackOff;
 use crate::apps::application::{AttemptOutcome, CallName, CommitStrategy, ConsumerRole, StreamOperation};
+use crate::apps::ctx::AppCtx;
 use crate::base::{LeaderEpoch, Micros, Offset, PartitionId};
 use crate::client::consumer::RecordRange;
 use crate::log::{FailureWhy, Record, RetryHeaders};
-use crate::node::{AppCtx, AppTimer, Bug, Shortcut};
+use crate::node::{AppTimer, Bug, Shortcut};
 use crate::trace::{Fact, FatalError};
 
 /// A polled record that the application is processing, with its partition, offset and headers.

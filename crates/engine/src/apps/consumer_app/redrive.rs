@@ -7,11 +7,11 @@
 use super::ConsumerApp;
 use super::processing::CurrentRecord;
 use crate::apps::application::{RedriveRequest, RedrivenOffsets};
+use crate::apps::ctx::AppCtx;
 use crate::base::{Micros, Offset, OffsetAndMetadata, PartitionId, ShortMap};
 use crate::client::consumer::OwnedPartition;
 use crate::local_call::Destination;
 use crate::log::RetryHeaders;
-use crate::node::AppCtx;
 use crate::trace::Fact;
 
 /// The redrive in progress.

@@ -1,9 +1,10 @@
 //! Handles authorization and authentication errors that a consumer call throws.
 
 use super::ConsumerApp;
+use crate::apps::ctx::AppCtx;
 use crate::base::{ErrorCode, Micros};
 use crate::local_call::Exception;
-use crate::node::{AppCtx, ClientTimer};
+use crate::node::ClientTimer;
 use crate::trace::FatalError;
 
 /// How long the application waits after an authorization or authentication error before it polls again.

@@ -4,10 +4,10 @@
 use super::store::Windows;
 use super::{ConsumerApp, StateStore};
 use crate::apps::application::{Emit, RepartitionTopic, Restore, StreamOperation, StreamRefusal};
+use crate::apps::ctx::AppCtx;
 use crate::base::{BrokerId, Micros};
 use crate::client::common::TopicReader;
 use crate::client::consumer::Protocol;
-use crate::node::AppCtx;
 use crate::trace::{Fact, FatalError};
 use crate::wire::Message;
 

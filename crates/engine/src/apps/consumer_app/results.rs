@@ -1,11 +1,11 @@
 //! Routes a result to each topic of `output.topic`: chooses its partition there, and the name of its source.
 
 use super::ConsumerApp;
+use crate::apps::ctx::AppCtx;
 use crate::base::murmur2::to_positive;
 use crate::base::{Dictionary, NodeId, PartitionId};
 use crate::local_call::{Destination, LocalCall, Partitioning, RelayedRecord};
 use crate::log::{Record, Timestamp};
-use crate::node::AppCtx;
 use std::sync::Arc;
 
 /// A topic that an application writes its results to.

@@ -7,9 +7,9 @@
 
 use super::ConsumerApp;
 use super::processing::CurrentRecord;
+use crate::apps::ctx::AppCtx;
 use crate::base::Micros;
 use crate::log::FailureWhy;
-use crate::node::AppCtx;
 use crate::trace::Fact;
 
 /// A wait of the thread before the next attempt at a failed record.

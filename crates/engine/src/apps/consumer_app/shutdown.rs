@@ -6,8 +6,8 @@
 use super::ConsumerApp;
 use super::poll::Phase;
 use crate::apps::application::{CommitStrategy, ConsumerRole};
+use crate::apps::ctx::AppCtx;
 use crate::base::{Offset, PartitionId};
-use crate::node::AppCtx;
 
 impl ConsumerApp {
     /// Handles the signal to stop.

@@ -4,11 +4,11 @@ use super::ConsumerApp;
 use super::emit::CountUpdate;
 use super::store::Windows;
 use crate::apps::application::{Emit, MigrationSide, Restore, StreamOperation};
+use crate::apps::ctx::AppCtx;
 use crate::base::{KeyId, PartitionId};
 use crate::client::consumer::RecordRange;
 use crate::local_call::Partitioning;
 use crate::log::{Record, Timestamp};
-use crate::node::AppCtx;
 use crate::trace::Fact;
 
 /// The size of the value of a record that carries a count.

@@ -3,8 +3,8 @@
 
 use super::ConsumerApp;
 use super::processing::CurrentRecord;
+use crate::apps::ctx::AppCtx;
 use crate::local_call::Partitioning;
-use crate::node::AppCtx;
 use crate::trace::FatalError;
 
 impl ConsumerApp {

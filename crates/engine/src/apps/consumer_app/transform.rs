@@ -8,10 +8,11 @@
 use super::ConsumerApp;
 use super::poll::Phase;
 use crate::apps::application::{CallName, Guarantee};
+use crate::apps::ctx::AppCtx;
 use crate::base::{ErrorCode, NodeId, OffsetAndMetadata, PartitionId};
 use crate::local_call::{Exception, LocalCall, Partitioning, ProducerCall, ThrownException};
 use crate::log::Record;
-use crate::node::{AppCtx, AppTimer};
+use crate::node::AppTimer;
 use crate::trace::{Fact, FatalError};
 use crate::wire::OffsetCommitRequest;
 

@@ -8,10 +8,11 @@
 use super::ConsumerApp;
 use super::processing::CurrentRecord;
 use crate::apps::application::{AttemptOutcome, CallName, FailurePolicy, WorkerOrder};
+use crate::apps::ctx::AppCtx;
 use crate::base::{EventId, KeyId, Micros, Offset, PartitionId, ShortMap};
 use crate::client::consumer::RecordRange;
 use crate::log::{FailureWhy, Record};
-use crate::node::{Alarm, AppCtx, AppTimer};
+use crate::node::{Alarm, AppTimer};
 use std::collections::VecDeque;
 use std::ops::Range;
 

@@ -4,6 +4,7 @@
 mod limits;
 mod records;
 
+use crate::apps::command::AppCommand;
 use crate::apps::workload::{Interval, KeyGenerator, KeySampler, SourceKind, Subjects, TimestampRule, Workload};
 use crate::base::{EventId, KeyId, Micros, NodeId, ValueId};
 use crate::client::producer::{Caller, Producer};
@@ -102,12 +103,28 @@ impl ProducerApp {
                 return;
             }
             Input::Timer(Timer::App(AppTimer::Listed)) => return self.on_listed(producer, subjects, ctx),
-            &Input::Command(NodeCommand::Send {
+            Input::Timer(Timer::App(AppTimer::SourceLimit)) => self.on_source_limit(producer, ctx),
+            _ => {}
+        }
+        // A blocked `send()` or `flush()` may continue even after an input that is not for the producer.
+        producer.on_for(input, self, ctx);
+    }
+
+    /// Handles a command for the application.
+    pub(crate) fn on_command(
+        &mut self,
+        command: AppCommand,
+        producer: &mut Producer,
+        subjects: &mut Subjects,
+        ctx: &mut Ctx,
+    ) {
+        match command {
+            AppCommand::Send {
                 key,
                 subject,
                 value,
                 partition,
-            }) => {
+            } => {
                 // The application salts this key like any other, unless the partition is given. It keeps the key even
                 // if its own records have none.
                 let key = match key {
@@ -118,18 +135,16 @@ impl ProducerApp {
                 pending.partition = partition;
                 return self.send(pending, producer, subjects, ctx);
             }
-            Input::Timer(Timer::App(AppTimer::SourceLimit)) => self.on_source_limit(producer, ctx),
-            Input::Command(NodeCommand::SetSource(source)) => self.set_source(source.clone(), producer, ctx),
-            Input::Command(NodeCommand::SetKeying(keying)) => self.keying = keying.clone(),
-            Input::Command(NodeCommand::SetLimits(limits)) => self.set_limits(limits, producer, ctx),
-            Input::Command(NodeCommand::SetDestinations(others, skips_kafka)) => {
-                (self.destinations, self.skips_kafka) = (others.to_vec(), *skips_kafka);
+            AppCommand::SetSource(source) => self.set_source(source, producer, ctx),
+            AppCommand::SetKeying(keying) => self.keying = keying,
+            AppCommand::SetLimits(limits) => self.set_limits(&limits, producer, ctx),
+            AppCommand::SetDestinations(others, skips_kafka) => {
+                (self.destinations, self.skips_kafka) = (others.to_vec(), skips_kafka);
             }
-            Input::Command(NodeCommand::Stop) => self.stop(producer, ctx),
+            AppCommand::Stop => self.stop(producer, ctx),
             _ => {}
         }
-        // A blocked `send()` or `flush()` may continue even after an input that is not for the producer.
-        producer.on_for(input, self, ctx);
+        producer.on_for(Input::Command(NodeCommand::Wake), self, ctx);
     }
 
     /// The number of records that wait for `send()` or for a rate limit, including the one that is blocked in `send()`.

@@ -34,8 +34,10 @@ pub(crate) use registry::Registry;
 pub use service::Service;
 pub(crate) use writer::SystemClient;
 
+use crate::apps::command::AppCommand;
+use crate::apps::ctx::AppCtx;
 use crate::base::{BrokerId, NodeId};
-use crate::node::{AppCtx, Ctx, Input, NodeCommand};
+use crate::node::{Ctx, Input, NodeCommand};
 use crate::trace::Fact;
 use crate::wire::Message;
 
@@ -78,6 +80,15 @@ impl SystemNode {
             Self::Console(node) => node.on(input, ctx),
             Self::Link => pass_on(input, ctx),
             Self::OtherBroker(node) => node.on(&input, ctx),
+        }
+    }
+
+    /// Handles a command for the system.
+    pub(crate) fn on_command(&mut self, command: &AppCommand, ctx: &mut AppCtx) {
+        match (self, command) {
+            (Self::Service(node), AppCommand::CrashBetweenWrites) => node.crash_between_writes(),
+            (Self::OtherBroker(node), _) => node.on_command(command, ctx),
+            _ => {}
         }
     }
 

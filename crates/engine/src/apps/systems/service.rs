@@ -5,7 +5,7 @@ use super::{ServiceWrites, SystemsConfig};
 use crate::apps::workload::Subjects;
 use crate::base::{KeyId, Micros, NodeId, System, ValueId};
 use crate::log::Record;
-use crate::node::{Alarm, AppTimer, Ctx, Input, NodeCommand, Timer};
+use crate::node::{Alarm, AppTimer, Ctx, Input, Timer};
 use crate::trace::Fact;
 use crate::wire::{Message, Schema, WorkItem, WorkMessage};
 
@@ -104,6 +104,11 @@ impl Service {
         last.map_or(self.first_writes, |(_, writes)| *writes)
     }
 
+    /// Makes the process die after the first write of its next request.
+    pub(super) fn crash_between_writes(&mut self) {
+        self.memory.dies_between = true;
+    }
+
     pub(super) fn on(&mut self, input: Input, ctx: &mut Ctx) {
         match input {
             Input::Timer(Timer::App(AppTimer::Request)) if self.memory.next_request.rang(ctx.now()) => {
@@ -112,7 +117,6 @@ impl Service {
             Input::Timer(Timer::App(AppTimer::Registry)) if self.memory.registry_alarm.rang(ctx.now()) => {
                 self.fail_unserialized("the registry does not answer", ctx);
             }
-            Input::Command(NodeCommand::CrashBetweenWrites) => self.memory.dies_between = true,
             Input::Message {
                 message: Message::Work(message),
                 ..

@@ -1,9 +1,11 @@
 //! A worker of the work queue: it requests a message, processes it, acknowledges it and requests the next one.
 
 use crate::apps::application::AttemptOutcome;
+use crate::apps::command::AppCommand;
+use crate::apps::ctx::AppCtx;
 use crate::base::{Micros, NodeId, Offset, PartitionId, TopicId};
 use crate::log::Record;
-use crate::node::{AppCtx, AppTimer, Ctx, Input, NodeCommand, Timer};
+use crate::node::{AppTimer, Ctx, Input, Timer};
 use crate::trace::{Fact, WorkFact, WorkStep};
 use crate::wire::{Channel, Message, Receipt, WorkItem, WorkMessage};
 
@@ -70,13 +72,19 @@ impl Worker {
         }
     }
 
+    /// Handles a command for the application.
+    pub(crate) fn on_command(&mut self, command: &AppCommand, ctx: &mut AppCtx) {
+        if matches!(command, AppCommand::Crash) && self.is_up {
+            self.crash(ctx);
+        }
+    }
+
     /// Handles one input.
     #[allow(clippy::needless_pass_by_value)] // All nodes have the same signature.
     #[inline(never)]
     pub(crate) fn on(&mut self, input: Input, ctx: &mut AppCtx) {
         match input {
             Input::Start if !self.is_up => self.start(ctx),
-            Input::Command(NodeCommand::Crash) if self.is_up => self.crash(ctx),
             Input::Message {
                 message:
                     Message::Work(WorkMessage::Delivered {

@@ -96,7 +96,7 @@ impl KeyRule {
 
 /// A key rule with all its keys precomputed in the dictionary, so that a producer only has to pick one.
 #[derive(Debug, Clone)]
-pub struct KeyGenerator {
+pub(crate) struct KeyGenerator {
     rule: Arc<KeyRule>,
     /// The keys, grouped by subject.
     keys: Arc<Vec<KeyId>>,
@@ -127,7 +127,7 @@ impl KeyGenerator {
     ///
     /// # Errors
     /// The number of keys needed, if that is too large ([`KeyRule::MAX_KEYS`], [`Dictionary::LIMIT`]).
-    pub fn new(rule: &KeyRule, subjects: &[KeyId], dictionary: &mut Dictionary) -> Result<Self, u64> {
+    pub(crate) fn new(rule: &KeyRule, subjects: &[KeyId], dictionary: &mut Dictionary) -> Result<Self, u64> {
         let mut keying = Self::plain(rule.clone());
         let each = rule.keys_per_subject();
         if each == 0 {
@@ -165,12 +165,12 @@ impl KeyGenerator {
         Ok(keying)
     }
 
-    pub fn rule(&self) -> &KeyRule {
+    pub(crate) fn rule(&self) -> &KeyRule {
         &self.rule
     }
 
     /// Returns the salted or compound keys of a subject, or an empty slice if it has none.
-    pub fn keys_of(&self, subject: KeyId) -> &[KeyId] {
+    pub(crate) fn keys_of(&self, subject: KeyId) -> &[KeyId] {
         let first = self.first.get(subject.index()).copied().unwrap_or(0) as usize;
         let each = self.rule.keys_per_subject() as usize;
         let keys = first
@@ -190,7 +190,7 @@ impl KeyGenerator {
     /// number only if there is a choice.
     #[must_use]
     #[inline(always)]
-    pub fn key(&self, subject: KeyId, now: Micros, random: &mut Random) -> Option<KeyId> {
+    pub(crate) fn key(&self, subject: KeyId, now: Micros, random: &mut Random) -> Option<KeyId> {
         match *self.rule {
             KeyRule::None => None,
             KeyRule::Subject => Some(subject),

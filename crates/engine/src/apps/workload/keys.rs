@@ -50,7 +50,7 @@ impl ZipfExponent {
 
 /// Draws keys by a distribution, in constant time.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct KeySampler {
+pub(crate) struct KeySampler {
     keys: Vec<KeyId>,
     table: AliasTable,
     /// The total weight of this sampler's keys. `whole` is the total weight of all producers' keys.
@@ -60,13 +60,13 @@ pub struct KeySampler {
 
 impl KeySampler {
     /// The maximum number of keys in a distribution. Beyond this rank, integer weights would be too inexact.
-    pub const MAX_KEYS: usize = 1_000_000;
+    pub(crate) const MAX_KEYS: usize = 1_000_000;
 
     /// Creates one sampler per producer; `None` for a producer without keys. With [`SubjectRouting::Dealt`] all records
     /// of a key come from one producer ([`KeySampler::producer_of`]), because Kafka keeps the order of records only
     /// within a producer. With [`SubjectRouting::All`] each producer has all keys and an equal part of the rate.
     /// `given` are the weights for [`KeyDistribution::Weights`].
-    pub fn split(
+    pub(crate) fn split(
         keys: &[KeyId],
         distribution: KeyDistribution,
         given: &[u32],
@@ -106,19 +106,14 @@ impl KeySampler {
 
     /// Returns the mean time between the records of this sampler's producer, given the rate of all producers together.
     /// `None` if it sends nothing.
-    pub fn interval(&self, per_second: u32) -> Option<Interval> {
+    pub(crate) fn interval(&self, per_second: u32) -> Option<Interval> {
         Interval::from_rate(per_second, self.part, self.whole)
-    }
-
-    /// The sampler's keys, in the order of their rank in the distribution.
-    pub fn keys(&self) -> &[KeyId] {
-        &self.keys
     }
 
     /// Draws the next key.
     #[must_use]
     #[inline]
-    pub fn draw(&self, random: &mut Random) -> KeyId {
+    pub(crate) fn draw(&self, random: &mut Random) -> KeyId {
         self.keys[self.table.draw(random)]
     }
 }
@@ -223,7 +218,7 @@ mod tests {
         let keys: Vec<KeyId> = (0..5).map(|i| dictionary.key(&format!("k{i}")).unwrap()).collect();
         let samplers = KeySampler::split(&keys, KeyDistribution::Hot { percent: 60 }, &[], SubjectRouting::All, 4);
         for sampler in samplers.iter().flatten() {
-            assert_eq!(sampler.keys().len(), 5);
+            assert_eq!(sampler.keys.len(), 5);
             assert_eq!(sampler.interval(1000).unwrap().mean_ns, 4_000_000);
         }
         assert_eq!(samplers.iter().flatten().count(), 4);

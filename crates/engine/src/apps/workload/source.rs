@@ -77,7 +77,7 @@ pub struct Burst {
 
 /// The mean time between two records of a producer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Interval {
+pub(crate) struct Interval {
     /// The mean interval in nanoseconds, because whole microseconds are too coarse for high rates.
     pub mean_ns: u64,
 }

@@ -1,6 +1,5 @@
 //! A share consumer's settings.
 
-use crate::apps::application::ApplicationConfig;
 use crate::client::consumer::ConsumerConfig;
 use crate::server::share::AcknowledgementMode;
 use crate::wire::AcquireMode;
@@ -10,8 +9,6 @@ use crate::wire::AcquireMode;
 pub struct ShareConsumerConfig {
     /// Group, topic, and settings for fetching.
     pub consumer: ConsumerConfig,
-    /// The processing time, and the handling of records that fail.
-    pub application: ApplicationConfig,
     /// `share.acknowledgement.mode`.
     pub acknowledgement_mode: AcknowledgementMode,
     /// `share.acquire.mode`.
@@ -19,6 +16,4 @@ pub struct ShareConsumerConfig {
     /// Whether the application is driven from outside, call by call: see
     /// [`ShareCall`](crate::server::share::ShareCall).
     pub is_led: bool,
-    /// Index of its group among the run's share groups, from 0.
-    pub group_number: u8,
 }

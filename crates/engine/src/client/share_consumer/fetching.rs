@@ -49,7 +49,7 @@ impl ShareConsumer {
 
     /// Requests new metadata while an assigned partition has no known leader (`ShareConsumeRequestManager.poll`:
     /// `metadata.requestUpdate`).
-    pub(super) fn look_for_leaders(&mut self, ctx: &mut Ctx) {
+    pub(crate) fn look_for_leaders(&mut self, ctx: &mut Ctx) {
         let Some(image) = self.metadata.image() else { return };
         let is_leaderless = |partition: &PartitionId| image.leader(*partition).is_none();
         if !self.metadata.is_update_requested() && self.assignment().iter().any(is_leaderless) {

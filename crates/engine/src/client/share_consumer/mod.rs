@@ -1,8 +1,7 @@
 //! A share consumer (KIP-932, `ShareConsumerImpl`): a member of a share group, which acquires records instead of
 //! partitions.
 //!
-//! Its application polls, processes record after record, and acknowledges each with the result. Acknowledgements are
-//! sent with the next fetch to the same broker. In `implicit` mode the next `poll()` accepts all records that the last
+//! Acknowledgements are sent with the next fetch to the same broker. In `implicit` mode the next `poll()` accepts all records that the last
 //! one returned, and `close()` accepts none of them.
 
 mod config;
@@ -14,13 +13,11 @@ pub use config::ShareConsumerConfig;
 pub(crate) use driver::ShareDriver;
 pub use driver::{Acknowledged, Delivered, IllegalCall};
 
-use crate::apps::application::AttemptOutcome;
-use crate::base::{BrokerId, ErrorCode, KeyId, Micros, NodeId, Offset, PartitionId, ShortMap};
+use crate::base::{BrokerId, ErrorCode, GroupId, KeyId, Micros, NodeId, Offset, PartitionId, ShortMap};
 use crate::client::common::{InFlightRequest, Metadata, NetworkClient};
-use crate::log::{FailureWhy, Record};
-use crate::node::{AppCtx, AppTimer, ClientTimer, Ctx, Input, NodeCommand, Timer};
+use crate::node::{ClientTimer, Ctx, Input, NodeCommand, Timer};
 use crate::server::share::AcknowledgementMode;
-use crate::trace::{Fact, FatalError, Permission};
+use crate::trace::{Fact, Permission};
 use crate::wire::AclOperation::Read;
 use crate::wire::{
     AcknowledgeType, AcknowledgementBatch, Api, Channel, Message, ResourceType, Response, ResponseBody, ShareMember,
@@ -42,8 +39,6 @@ pub struct ShareConsumer {
     membership: Membership,
     /// Acquired records that `poll()` has not returned yet.
     buffer: VecDeque<AcquiredRecord>,
-    /// Records that `poll()` has returned and the application has not processed yet.
-    unprocessed: VecDeque<AcquiredRecord>,
     /// In implicit mode: processed records, which the next `poll()` accepts.
     done: Vec<AcquiredRecord>,
     /// Acknowledgements that were not sent yet.
@@ -52,22 +47,20 @@ pub struct ShareConsumer {
     fetch_target: Option<BrokerId>,
     /// With `record_limit`: the partitions whose leaders have been asked, least recent first.
     fetch_order: Vec<PartitionId>,
-    /// The number of the processing timer for the current record. Timers with older numbers are ignored.
-    round: u32,
     /// The state of an externally driven application. `None` if the application polls and processes by itself.
     driver: Option<Box<ShareDriver>>,
 }
 
 /// A record that the share consumer has fetched and acquired.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-struct AcquiredRecord {
-    partition: PartitionId,
-    offset: Offset,
-    delivery_count: u16,
-    subject: KeyId,
-    sequence: u32,
+pub(crate) struct AcquiredRecord {
+    pub(crate) partition: PartitionId,
+    pub(crate) offset: Offset,
+    pub(crate) delivery_count: u16,
+    pub(crate) subject: KeyId,
+    pub(crate) sequence: u32,
     /// When `send()` first took the record, before any retry topic or redrive.
-    sent_us: Micros,
+    pub(crate) sent_us: Micros,
     /// Whether this is the last acquired record of its batch.
     ends_batch: bool,
 }
@@ -87,12 +80,10 @@ impl ShareConsumer {
             metadata: Metadata::new(bootstrap),
             membership: Membership::default(),
             buffer: VecDeque::new(),
-            unprocessed: VecDeque::new(),
             done: Vec::new(),
             acknowledgements: ShortMap::new(),
             fetch_target: None,
             fetch_order: Vec::new(),
-            round: 0,
             driver: config.is_led.then(Box::default),
             config,
         }
@@ -110,12 +101,10 @@ impl ShareConsumer {
         next
     }
 
-    /// Handles one input of the simulation: the start, a message, a timer or a command.
+    /// Handles one input of the simulation: the start, a message, a timer or a command. Returns whether the input
+    /// was of a kind that concerns the consumer. [`ShareConsumer::go_on`] must follow then.
     #[inline(never)]
-    pub fn on(&mut self, input: Input, ctx: &mut AppCtx) {
-        if self.is_closed {
-            return;
-        }
+    pub(crate) fn on(&mut self, input: Input, ctx: &mut Ctx) -> bool {
         match input {
             Input::Start => self.metadata.request_update(),
             Input::Message {
@@ -131,17 +120,12 @@ impl ShareConsumer {
                 message: Message::Accepted(channel),
             } => self.requests.accepted(BrokerId(broker), channel),
             Input::Timer(Timer::Client(timer)) => self.on_timer(timer, ctx),
-            Input::Timer(Timer::App(AppTimer::Processed(round))) if round == self.round => self.finish_record(ctx),
             Input::Timer(_) => {}
             Input::Command(NodeCommand::Close) if !self.is_closing => self.close(ctx),
             Input::Command(NodeCommand::ShareConsumerCall(call)) => self.execute(call, ctx),
-            Input::Message { .. } | Input::Command(_) | Input::LocalCall(_) => return,
+            Input::Message { .. } | Input::Command(_) | Input::LocalCall(_) => return false,
         }
-        if self.is_closing {
-            self.finish_close(ctx);
-        } else if !self.is_closed {
-            self.go_on(ctx);
-        }
+        true
     }
 
     fn on_response(&mut self, response: Response, ctx: &mut Ctx) {
@@ -219,11 +203,15 @@ impl ShareConsumer {
         }
     }
 
-    /// Advances the consumer after an input: refreshes metadata, finds the coordinator, sends a heartbeat and polls,
-    /// each as needed.
-    fn go_on(&mut self, ctx: &mut Ctx) {
+    /// Advances the consumer after an input: refreshes metadata, finds the coordinator, sends a heartbeat, or
+    /// closes, each as needed. Returns whether an application that polls by itself may do so now.
+    pub(crate) fn go_on(&mut self, ctx: &mut Ctx) -> bool {
+        if self.is_closing {
+            self.finish_close(ctx);
+            return false;
+        }
         if self.driver.as_ref().is_some_and(|driver| !driver.has_begun) {
-            return; // The first poll() joins the group.
+            return false; // The first poll() joins the group.
         }
         let config = &self.config.consumer;
         let is_topic_known = self.metadata.knows(&config.topics);
@@ -232,32 +220,26 @@ impl ShareConsumer {
         }
         self.metadata.refresh(&mut self.requests, ctx);
         if !is_topic_known {
-            return;
+            return false;
         }
         let coordinator = &mut self.membership.coordinator;
         coordinator.find(&config.group, 0, &self.metadata, &mut self.requests, ctx);
         self.send_heartbeat(ctx);
         if self.driver.is_some() {
             self.advance_driver(ctx);
-        } else if self.unprocessed.is_empty() {
-            self.poll(ctx);
+            self.look_for_leaders(ctx);
         }
-        self.look_for_leaders(ctx);
+        self.driver.is_none()
     }
 
     /// `poll()`: in implicit mode, accepts the records of the last poll. Then returns the buffered records, or fetches
     /// more.
-    fn poll(&mut self, ctx: &mut Ctx) {
+    pub(crate) fn poll(&mut self, ctx: &mut Ctx) -> VecDeque<AcquiredRecord> {
         for record in std::mem::take(&mut self.done) {
             self.queue_acknowledgement(&record, AcknowledgeType::Accept);
         }
-        if self.buffer.is_empty() {
-            self.send_fetches(true, ctx);
-            return;
-        }
-        self.send_fetches(false, ctx);
-        self.unprocessed = self.take_buffered(ctx);
-        self.begin_record(ctx);
+        self.send_fetches(self.buffer.is_empty(), ctx);
+        self.take_buffered(ctx)
     }
 
     /// Removes and returns the buffered records for one `poll()`: whole batches, until there are at least
@@ -278,94 +260,9 @@ impl ShareConsumer {
         self.buffer.drain(..count).collect()
     }
 
-    fn begin_record(&mut self, ctx: &mut Ctx) {
-        self.round = self.round.wrapping_add(1);
-        let application = &self.config.application;
-        let usual_us = application.processing_us;
-        let work_us = self.unprocessed.front().map_or(usual_us, |record| {
-            application.record_us((record.subject, record.sequence), usual_us, ctx.dictionary())
-        });
-        ctx.timer_in(work_us, AppTimer::Processed(self.round));
-    }
-
-    /// Ends the processing of the current record, which succeeds, fails or crashes the application. Then begins the
-    /// next one.
-    fn finish_record(&mut self, ctx: &mut AppCtx) {
-        let Some(record) = self.unprocessed.pop_front() else {
-            return;
-        };
-        let about = Record {
-            key: None,
-            subject: record.subject,
-            sequence: record.sequence,
-            value: None,
-            value_bytes: 0,
-            timestamp_delta_us: 0,
-        };
-        let first_at = (record.partition, record.offset);
-        match ctx.attempt(&about, first_at) {
-            AttemptOutcome::Done => {
-                ctx.record_as_cause(Fact::ShareProcessed {
-                    group: self.config.group_number,
-                    partition: record.partition,
-                    offset: record.offset,
-                    subject: record.subject,
-                    sequence: record.sequence,
-                    delivery_count: record.delivery_count,
-                });
-                let now = ctx.now();
-                if let Some(counters) = ctx.share_counters(record.partition) {
-                    counters.add_wait(self.config.group_number, record.partition.index, record.sent_us, now);
-                }
-                self.settle(record, AcknowledgeType::Accept);
-            }
-            AttemptOutcome::Failed(why) => {
-                // In implicit mode no broker learns of the failure, so none can report it.
-                if self.config.acknowledgement_mode == AcknowledgementMode::Implicit
-                    && let Some(counters) = ctx.share_counters(record.partition)
-                {
-                    counters.add_given_up(&self.config.consumer.group, about.id(), false);
-                }
-                self.fail(record, why, ctx);
-            }
-            AttemptOutcome::Crash => {
-                ctx.record_as_cause(Fact::ApplicationCrashed {
-                    partition: record.partition,
-                    offset: record.offset,
-                    subject: record.subject,
-                    sequence: record.sequence,
-                });
-                ctx.fatal_error(FatalError::Record(record.partition, record.offset));
-                self.is_closed = true;
-                return ctx.crash();
-            }
-        }
-        if !self.unprocessed.is_empty() {
-            self.begin_record(ctx);
-        }
-    }
-
-    /// Handles a failed attempt. In explicit mode the application releases a record that may succeed later, and rejects
-    /// one that cannot. In implicit mode the next `poll()` accepts the record like all others, and it is lost.
-    fn fail(&mut self, record: AcquiredRecord, why: FailureWhy, ctx: &mut Ctx) {
-        ctx.record_as_cause(Fact::ShareFailed {
-            partition: record.partition,
-            offset: record.offset,
-            subject: record.subject,
-            sequence: record.sequence,
-            delivery_count: record.delivery_count,
-            why,
-        });
-        let kind = match why {
-            FailureWhy::Poison => AcknowledgeType::Reject,
-            _ => AcknowledgeType::Release,
-        };
-        self.settle(record, kind);
-    }
-
     /// Finishes a processed record. Explicit mode acknowledges it with `kind`; implicit mode leaves it for the next
     /// `poll()` to accept.
-    fn settle(&mut self, record: AcquiredRecord, kind: AcknowledgeType) {
+    pub(crate) fn settle(&mut self, record: AcquiredRecord, kind: AcknowledgeType) {
         match self.config.acknowledgement_mode {
             AcknowledgementMode::Implicit => self.done.push(record),
             AcknowledgementMode::Explicit => self.queue_acknowledgement(&record, kind),
@@ -390,7 +287,6 @@ impl ShareConsumer {
     fn close(&mut self, ctx: &mut Ctx) {
         self.done.clear();
         self.buffer.clear();
-        self.unprocessed.clear();
         self.queue_all_acknowledgements();
         self.send_final(ctx);
         self.is_closing = true;
@@ -406,16 +302,28 @@ impl ShareConsumer {
         }
     }
 
-    /// Number of acquired records without an acknowledgement.
+    /// Number of acquired records without an acknowledgement, apart from those that the application is working on.
     #[must_use]
     pub fn holds(&self) -> u64 {
-        (self.buffer.len() + self.unprocessed.len() + self.done.len()) as u64
+        (self.buffer.len() + self.done.len()) as u64
     }
 
-    /// Whether the application is processing records.
-    #[must_use]
-    pub fn is_busy(&self) -> bool {
-        !self.unprocessed.is_empty()
+    /// Whether `close()` was called.
+    pub(crate) fn is_closing(&self) -> bool {
+        self.is_closing
+    }
+
+    /// Stops the consumer abruptly, because its process was killed.
+    pub(crate) fn kill(&mut self) {
+        self.is_closed = true;
+    }
+
+    pub(crate) fn acknowledgement_mode(&self) -> AcknowledgementMode {
+        self.config.acknowledgement_mode
+    }
+
+    pub(crate) fn group(&self) -> &GroupId {
+        &self.config.consumer.group
     }
 
     /// Whether the consumer has closed or crashed.

@@ -1,8 +1,8 @@
 //! The action `redrive`. Like an operator, it looks up what the DLQ has, and asks the redrive client to send that back.
 
 use crate::apps::application::{ConsumerRole, RedriveRequest};
+use crate::apps::command::AppCommand;
 use crate::base::{EventId, NodeId, Offset};
-use crate::node::NodeCommand;
 use crate::sim::World;
 use crate::sim::unread::{ShareLetterFilter, UnreadRange};
 
@@ -66,7 +66,7 @@ impl World {
         match only {
             _ if is_any_new => {
                 self.downstreams[group].last_redrive.clone_from(&requests);
-                self.send_command(NodeId::Consumer(number), NodeCommand::Redrive(requests), cause);
+                self.send_app_command(NodeId::Consumer(number), AppCommand::Redrive(requests), cause);
                 Ok(())
             }
             _ if !requests.is_empty() => Err("the dead letters are being sent back already"),

@@ -1,11 +1,11 @@
 //! The workload of a topic: its rate, its keys and subjects (the entities that records are about), and the commands
 //! that change them.
 
+use crate::apps::command::AppCommand;
 use crate::apps::producer_app::ListedRecord;
 use crate::apps::workload::{Burst, KeyDistribution, KeyGenerator, KeyRule, KeySampler, Rate, SendLimit, Subjects};
 use crate::base::{Dictionary, EventId, KeyId, Micros, NodeId};
 use crate::log::timestamp_from_millis;
-use crate::node::NodeCommand;
 use crate::setup::{DEFAULT_KEYS, Limits, Scope, Setting, TopicSetup};
 use crate::sim::queue::QueuedEvent;
 use crate::sim::{Focus, World};
@@ -226,13 +226,13 @@ impl World {
         self.sources[topic].last_sent_rate = Some(per_second);
         for (number, sampler) in self.setup.producers_of(topic).zip(self.sources[topic].samplers.clone()) {
             let source = sampler.and_then(|sampler| Some((sampler.clone(), sampler.interval(per_second)?)));
-            self.send_command(NodeId::Producer(number), NodeCommand::SetSource(source), cause);
+            self.send_app_command(NodeId::Producer(number), AppCommand::SetSource(source), cause);
         }
     }
 
-    fn tell_producers(&mut self, topic: usize, command: &NodeCommand, cause: EventId) {
+    fn tell_producers(&mut self, topic: usize, command: &AppCommand, cause: EventId) {
         for number in self.setup.producers_of(topic) {
-            self.send_command(NodeId::Producer(number), command.clone(), cause);
+            self.send_app_command(NodeId::Producer(number), command.clone(), cause);
         }
     }
 
@@ -240,7 +240,7 @@ impl World {
     pub(crate) fn set_key_rule(&mut self, topic: usize, rule: &KeyRule, cause: EventId) {
         if self.make_keys(topic, rule) {
             let keying = self.sources[topic].keying.clone();
-            self.tell_producers(topic, &NodeCommand::SetKeying(keying), cause);
+            self.tell_producers(topic, &AppCommand::SetKeying(keying), cause);
         }
     }
 
@@ -292,7 +292,7 @@ impl World {
     /// Sets the send limits of the applications.
     pub(crate) fn set_send_limits(&mut self, topic: usize, limits: &[SendLimit], cause: EventId) {
         let limits = self.resolve_limits(limits);
-        self.tell_producers(topic, &NodeCommand::SetLimits(limits), cause);
+        self.tell_producers(topic, &AppCommand::SetLimits(limits), cause);
     }
 
     /// Replaces the subjects of limits by their ids. Adds unknown subjects to the dictionary.
@@ -336,13 +336,13 @@ impl World {
         }
         let index = KeySampler::producer_of(subject, self.setup.topics[topic].producers);
         if let Some(producer) = self.setup.producers_of(topic).nth(index) {
-            let send = NodeCommand::Send {
+            let send = AppCommand::Send {
                 key,
                 subject,
                 value,
                 partition,
             };
-            self.send_command(NodeId::Producer(producer), send, cause);
+            self.send_app_command(NodeId::Producer(producer), send, cause);
         }
     }
 }

@@ -2,6 +2,8 @@
 
 use super::operations::ScheduledTask;
 use crate::apps::application::{Migration, MigrationSide, MigrationStep};
+use crate::apps::command::AppCommand;
+use crate::apps::command::ConsumerFault;
 use crate::apps::systems::{
     CONNECT_OFFSETS_TOPIC, Connect, Database, Mirror, OtherBroker, Registry, SCHEMAS_TOPIC, Service, ServiceWrites,
     SystemClient, SystemNode,
@@ -9,7 +11,7 @@ use crate::apps::systems::{
 use crate::base::{EventId, KeyId, NodeId, Random, System};
 use crate::client::producer::ProducerConfig;
 use crate::log::{CleanupPolicy, LogConfig};
-use crate::node::{ConsumerFault, NewTopic, NodeCommand};
+use crate::node::{NewTopic, NodeCommand};
 use crate::sim::queue::QueuedEvent;
 use crate::sim::start::bootstrap;
 use crate::sim::{Command, Focus, Node, ProcessState, World};
@@ -216,7 +218,7 @@ impl World {
         match *command {
             Command::ServiceRate(per_second) => service.set_rate(per_second),
             Command::Deploy(schema) => service.deploy(schema),
-            _ => return self.send_command(node, NodeCommand::CrashBetweenWrites, cause),
+            _ => return self.send_app_command(node, AppCommand::CrashBetweenWrites, cause),
         }
         self.send_command(node, NodeCommand::Wake, cause);
     }
@@ -295,9 +297,9 @@ impl World {
             return;
         };
         for product in System::OTHER_BROKERS {
-            self.send_command(
+            self.send_app_command(
                 NodeId::System(product),
-                NodeCommand::ApplyConsumerFault(index as u8, fault),
+                AppCommand::ApplyConsumerFault(index as u8, fault),
                 cause,
             );
         }
@@ -379,8 +381,8 @@ impl World {
         }
         let skips_kafka = step.is_some_and(|step| !step.writes_to(MigrationSide::Kafka));
         for number in self.setup.producers_of(topic) {
-            let command = NodeCommand::SetDestinations(others.as_slice().into(), skips_kafka);
-            self.send_command(NodeId::Producer(number), command, cause);
+            let command = AppCommand::SetDestinations(others.as_slice().into(), skips_kafka);
+            self.send_app_command(NodeId::Producer(number), command, cause);
         }
     }
 }

@@ -1,8 +1,9 @@
 //! The work queue that is compared with a Kafka topic: its nodes, their faults, and snapshots of its state.
 
+use crate::apps::command::AppCommand;
 use crate::apps::work_queue::{WaitingMessage, WorkQueue, Worker, WorkerState};
 use crate::base::{EventId, Micros, NodeId, Random};
-use crate::node::{Input, NodeCommand};
+use crate::node::Input;
 use crate::setup::Setup;
 use crate::sim::{Focus, World};
 use crate::trace::{ProcessFault, WorkCounters};
@@ -110,7 +111,7 @@ impl World {
     /// Kills or restarts a worker. Workers have no other faults.
     pub(crate) fn fault_worker(&mut self, node: NodeId, fault: ProcessFault, cause: EventId) {
         match fault {
-            ProcessFault::Crash => self.tell(node, Input::Command(NodeCommand::Crash), cause),
+            ProcessFault::Crash => self.tell_app(node, AppCommand::Crash, cause),
             ProcessFault::Start => self.tell(node, Input::Start, cause),
             _ => {}
         }

@@ -1,11 +1,13 @@
 //! Manual control of clients and topics, for programs that replay what was done to a real cluster.
 
+use crate::apps::command::AppCommand;
+use crate::apps::command::ConsumerCall;
 use crate::apps::consumer_app::ConsumerApp;
 use crate::base::{ErrorCode, NodeId, Offset, PartitionId, Random};
 use crate::client::consumer::{Consumer, ConsumerConfig};
 use crate::client::producer::{Producer, ProducerConfig};
 use crate::local_call::LocalCall;
-use crate::node::{ConsumerCall, Input, NodeCommand};
+use crate::node::{Input, NodeCommand};
 use crate::server::broker::Replica;
 use crate::sim::start::bootstrap;
 use crate::sim::{Node, World};
@@ -43,7 +45,7 @@ impl World {
 
     /// Calls a method on the consumer of a client that `open_client` has started.
     pub fn call_consumer(&mut self, client: u8, call: ConsumerCall) {
-        self.send_command(NodeId::Consumer(client), NodeCommand::Call(call), 0);
+        self.send_app_command(NodeId::Consumer(client), AppCommand::Call(call), 0);
     }
 
     /// Calls the producer of a client, with [`LocalCall::Send`] or [`LocalCall::Call`].

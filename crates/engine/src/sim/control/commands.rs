@@ -1,6 +1,7 @@
 //! Executes commands, as an administrator at a terminal would.
 
 use crate::apps::application::ConsumerRole;
+use crate::apps::command::AppCommand;
 use crate::base::{BrokerId, ErrorCode, EventId, KeyId, Micros, NodeId, System};
 use crate::client::admin::GroupOperation;
 use crate::local_call::ProducerCall;
@@ -88,7 +89,7 @@ impl World {
                 return self.admin_call(*call, &resource.0, value, command, cause);
             }
             Command::Stall { consumer, stalled } => {
-                return self.order_consumer(*consumer, NodeCommand::Stall(*stalled), command, cause);
+                return self.order_consumer(*consumer, AppCommand::Stall(*stalled), command, cause);
             }
             Command::CrashAfter { consumer, call } => {
                 if self
@@ -97,7 +98,7 @@ impl World {
                 {
                     return self.had_no_effect(command, "its application never makes that call");
                 }
-                return self.order_consumer(*consumer, NodeCommand::CrashAfter(*call), command, cause);
+                return self.order_consumer(*consumer, AppCommand::CrashAfter(*call), command, cause);
             }
             Command::Transaction { producer, end } => {
                 let found = self.nodes.producers.get(usize::from(*producer).wrapping_sub(1));
@@ -128,14 +129,14 @@ impl World {
             Command::Slow {
                 consumer,
                 processing_us,
-            } => return self.order_consumer(*consumer, NodeCommand::Slow(*processing_us), command, cause),
+            } => return self.order_consumer(*consumer, AppCommand::Slow(*processing_us), command, cause),
             Command::Seek { consumer, to } => {
                 // A consumer of retries reads a topic that has no name in the setup.
                 let has_choice = self
                     .consumer_app(*consumer)
                     .is_some_and(|app| app.role() == ConsumerRole::Main);
                 let topic = name.filter(|_| has_choice).and(self.trace.statistics.id(topic));
-                return self.order_consumer(*consumer, NodeCommand::Seek(*to, topic), command, cause);
+                return self.order_consumer(*consumer, AppCommand::Seek(*to, topic), command, cause);
             }
             Command::Send { key, value, partition } => {
                 return self.send_by_hand(topic, key.as_deref(), value, *partition, cause);
@@ -315,12 +316,12 @@ impl World {
     }
 
     /// Sends a command to a consumer's application.
-    fn order_consumer(&mut self, consumer: u8, order: NodeCommand, command: &Command, cause: EventId) {
+    fn order_consumer(&mut self, consumer: u8, order: AppCommand, command: &Command, cause: EventId) {
         let node = NodeId::Consumer(consumer);
         if self.consumer(consumer).is_none() || !self.is_alive(node) {
             return self.had_no_effect(command, "no such consumer runs");
         }
-        self.send_command(node, order, cause);
+        self.send_app_command(node, order, cause);
     }
 
     /// Limits the throughput of a broker's disk, or lifts the limit with `None`. The limit stays when the broker

@@ -1,10 +1,10 @@
 //! Topics that are created or deleted during a run. A new topic is added to the setup if the setup's limits allow, so
 //! that the page can show it.
 
+use crate::apps::command::AppCommand;
 use crate::apps::workload::Workload;
 use crate::base::{ErrorCode, EventId, NodeId};
 use crate::log::LogConfig;
-use crate::node::NodeCommand;
 use crate::server::coordinator::is_internal_topic;
 use crate::setup::{Limits, Setup};
 use crate::sim::World;
@@ -164,7 +164,7 @@ impl World {
             .find_topic(name)
             .map_or(0..0, |topic| self.setup.producers_of(topic))
         {
-            self.send_command(NodeId::Producer(number), NodeCommand::Stop, cause);
+            self.send_app_command(NodeId::Producer(number), AppCommand::Stop, cause);
         }
     }
 }

@@ -124,7 +124,7 @@ impl World {
         while self.members[group].len() > count
             && let Some(&number) = self.members[group].last()
         {
-            self.share_fault(number, crate::node::ConsumerFault::Retire, cause);
+            self.share_fault(number, crate::apps::command::ConsumerFault::Retire, cause);
             self.members[group].pop();
             self.retired.push(number);
             self.fault(NodeId::Consumer(number), ProcessFault::Stop, cause);

@@ -33,7 +33,7 @@ impl World {
     /// it is not driven manually.
     pub fn manual_share_consumer(&mut self, consumer: u8) -> Option<&mut ShareDriver> {
         let index = usize::from(consumer).checked_sub(1)?;
-        self.nodes.share_consumers.get_mut(index)?.0.driver_mut()
+        self.nodes.share_consumers.get_mut(index)?.0.consumer.driver_mut()
     }
 
     /// The settings of a share group: its own, or else those of the brokers.

@@ -5,10 +5,11 @@
 
 use super::network::link::Parcel;
 use super::network::{Impairment, Network};
-use super::processes::{Process, Reachability, Resident, WaitingInput};
+use super::processes::{Delivery, Process, Reachability, Resident, WaitingInput};
 use super::queue::QueuedEvent;
 use super::start::bootstrap;
 use super::{CutView, Node, ProcessState, World, post};
+use crate::apps::command::AppCommand;
 use crate::base::{BrokerId, EventId, NodeId, NodeSet, System};
 use crate::node::{CoordinatorTimer, Input, NodeCommand, Timer};
 use crate::trace::{Fact, ProcessFault};
@@ -181,10 +182,10 @@ impl World {
         let mut waiting = Vec::from(waiting);
         sort_by_key(&mut waiting, |waiting| match waiting.input {
             // The group coordinator's timer has a thread of its own. On Kafka 4.4.0 it beat the waiting heartbeats.
-            Input::Timer(Timer::Coordinator(CoordinatorTimer::Session { .. })) => 0,
+            Delivery::ToNode(Input::Timer(Timer::Coordinator(CoordinatorTimer::Session { .. }))) => 0,
             // A client reads its sockets before it checks timeouts, so a response that has arrived is not late
             // (`NetworkClient.poll`: completed receives come before timed-out requests).
-            Input::Message { .. } => 1,
+            Delivery::ToNode(Input::Message { .. }) => 1,
             _ => 2,
         });
         for WaitingInput {
@@ -195,7 +196,10 @@ impl World {
         } in waiting
         {
             if self.processes.reach(node, incarnation, false) == Reachability::Handled {
-                self.hand_over(node, input, cause);
+                match input {
+                    Delivery::ToNode(input) => self.hand_over(node, input, cause),
+                    Delivery::ToApp(command) => self.tell_app(node, command, cause),
+                }
             }
         }
         // The process may have ended meanwhile, if it was already shutting down.
@@ -268,7 +272,7 @@ impl World {
             Some((Node::Controller(controller), _)) => controller.killed(),
             Some((Node::Consumer(app), _)) => app.killed(node.number(), bootstrap),
             Some((Node::System(system), _)) => system.killed(),
-            Some((Node::ShareConsumer(consumer), _)) => *consumer = consumer.restarted(node.number(), bootstrap),
+            Some((Node::ShareConsumer(app), _)) => app.killed(node.number(), bootstrap),
             _ => {}
         }
     }
@@ -355,8 +359,21 @@ impl World {
         }
     }
 
+    /// Like [`World::send_command`], for the node's application.
+    pub(super) fn send_app_command(&mut self, node: NodeId, command: AppCommand, cause: EventId) {
+        match self.processes.reach(node, self.processes.incarnation(node), false) {
+            Reachability::Handled => self.tell_app(node, command, cause),
+            Reachability::Waits => self.keep_until_resumed(node, Delivery::ToApp(command), cause),
+            Reachability::Void | Reachability::Refused(_) => {}
+        }
+    }
+
     /// Keeps an input until the paused process resumes.
     pub(super) fn wait(&mut self, node: NodeId, input: Input, cause: EventId) {
+        self.keep_until_resumed(node, Delivery::ToNode(input), cause);
+    }
+
+    fn keep_until_resumed(&mut self, node: NodeId, input: Delivery, cause: EventId) {
         let incarnation = self.processes.incarnation(node);
         self.change(node, |process| {
             process.waiting.push_back(WaitingInput {

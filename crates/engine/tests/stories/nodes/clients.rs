@@ -2,10 +2,10 @@
 
 use super::Player;
 use crate::program::{MS, Needs, Outgoing, Refusal, Sent, Settings, class_name, items, text};
+use partitura_engine::apps::ConsumerCall;
 use partitura_engine::apps::consumer_app::PolledRecord;
 use partitura_engine::base::Offset;
 use partitura_engine::local_call::Exception;
-use partitura_engine::node::ConsumerCall;
 use partitura_engine::wire::SeekTo;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;

@@ -49,11 +49,9 @@ pub(super) fn add_versions(story: &Value, setup: &mut Setup) -> Result<(), Needs
         let name = text(&step["config"]["group.id"]).to_owned();
         let mut config = ShareConsumerConfig {
             consumer: setup.groups[0].consumer.clone(),
-            application: setup.groups[0].application.clone(),
             acknowledgement_mode: setup.topics[0].acknowledgement_mode,
             acquire_mode: setup.topics[0].acquire_mode,
             is_led: true,
-            group_number: 0,
         };
         config.consumer.group = name.as_str().into();
         setup.own_share_consumers = vec![(1, config)];

@@ -1,10 +1,10 @@
 //! The calls of a consumer.
 
 use super::{MS, Program, SECOND};
+use partitura_engine::apps::ConsumerCall;
 use partitura_engine::apps::consumer_app::PolledRecord;
 use partitura_engine::base::{ErrorCode, Micros, NodeId, Offset, PartitionId};
 use partitura_engine::local_call::Exception;
-use partitura_engine::node::ConsumerCall;
 use partitura_engine::trace::{Fact, ProcessFault};
 use std::sync::Arc;
 

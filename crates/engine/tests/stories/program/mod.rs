@@ -10,10 +10,10 @@ pub(crate) use exceptions::{class_name, classes, thrown_names};
 pub(crate) use producers::{Outgoing, Sent};
 pub(crate) use settings::{Refusal, Settings};
 
+use partitura_engine::apps::ConsumerCall;
 use partitura_engine::apps::consumer_app::{CallResults, ConsumerApp};
 use partitura_engine::base::{BrokerId, ErrorCode, Micros, NodeId, Offset, PartitionId};
 use partitura_engine::client::consumer::Consumer;
-use partitura_engine::node::ConsumerCall;
 use partitura_engine::server::broker::Replica;
 use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::ProcessFault;

@@ -3,10 +3,10 @@
 
 use super::{node_of, partition, set};
 use crate::program::{MS, Needs, class_name, fields, items, text};
+use partitura_engine::apps::ConsumerCall;
 use partitura_engine::base::{ErrorCode, Micros, NodeId, PartitionId};
 use partitura_engine::local_call::{Destination, Exception, LocalCall, Partitioning, ProducerCall, RelayedRecord};
 use partitura_engine::log::Record;
-use partitura_engine::node::ConsumerCall;
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::World;
 use partitura_engine::trace::{Fact, FatalError};

@@ -93,7 +93,7 @@ impl<'a> Clients<'a> {
         let mut coming: Vec<(usize, Opened)> = Vec::new();
         let mut own = Vec::new();
         for ((index, group, step), number) in numbered.iter().zip(1..) {
-            let config = config(step, &setup, u8::try_from(place_of(group)).unwrap_or(0))?;
+            let config = config(step, &setup)?;
             own.push((number, config));
             let name = step["name"].as_str().unwrap_or_default().to_owned();
             let group = group.clone();
@@ -380,14 +380,12 @@ impl<'a> Clients<'a> {
     }
 }
 
-fn config(step: &Value, setup: &Setup, group_number: u8) -> Result<ShareConsumerConfig, String> {
+fn config(step: &Value, setup: &Setup) -> Result<ShareConsumerConfig, String> {
     let mut config = ShareConsumerConfig {
         consumer: setup.groups[0].consumer.clone(),
-        application: setup.groups[0].application.clone(),
         acknowledgement_mode: AcknowledgementMode::Implicit,
         acquire_mode: AcquireMode::default(),
         is_led: true,
-        group_number,
     };
     for (name, value) in settings_of(step) {
         match name.as_str() {

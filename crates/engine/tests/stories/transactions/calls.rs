@@ -4,9 +4,9 @@ use super::Player;
 use crate::program::{
     MS, Needs, Outgoing, Refusal, SECOND, Sent, Settings, class_name, classes, fields, items, text, thrown_names,
 };
+use partitura_engine::apps::ConsumerCall;
 use partitura_engine::base::{NodeId, Offset, PartitionId};
 use partitura_engine::local_call::{Exception, ProducerCall, ThrownException};
-use partitura_engine::node::ConsumerCall;
 use partitura_engine::trace::ProcessFault;
 use partitura_engine::wire::{OffsetCommitRequest, OffsetSpec};
 use serde_json::{Value, json};

@@ -4,9 +4,11 @@
 use super::rules::{Delivery, Subscriber};
 use super::{OtherBroker, Product};
 use crate::apps::application::{AttemptOutcome, MigrationSide};
+use crate::apps::command::ConsumerFault;
+use crate::apps::ctx::AppCtx;
 use crate::apps::work_queue::attempt;
 use crate::base::{EventId, Micros};
-use crate::node::{AppCtx, AppTimer, ConsumerFault, Ctx};
+use crate::node::{AppTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::WorkItem;
 

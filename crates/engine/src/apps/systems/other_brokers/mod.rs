@@ -23,8 +23,10 @@ pub use pulsar::{PulsarOutage, PulsarTopic};
 pub use rabbitmq::RabbitMqQueue;
 pub use rules::{BrokerNotice, DeliveryRules, DeliveryTag, Publication, Subscriber};
 
+use crate::apps::command::AppCommand;
+use crate::apps::ctx::AppCtx;
 use crate::base::{EventId, KeyId, Micros, Random, System};
-use crate::node::{Alarm, AppCtx, AppTimer, Ctx, Input, NodeCommand};
+use crate::node::{Alarm, AppTimer, Ctx, Input};
 use crate::trace::Fact;
 use crate::wire::{Message, WorkItem, WorkMessage};
 use sqs::SqsQueue;
@@ -103,24 +105,31 @@ impl OtherBroker {
     }
 
     pub(super) fn on(&mut self, input: &Input, ctx: &mut AppCtx) {
-        let now = ctx.now();
-        match (input, &mut self.product) {
-            (
-                Input::Message {
-                    message: Message::Work(WorkMessage::Put(item)),
-                    ..
-                },
-                _,
-            ) => self.publish(*item, ctx),
-            (Input::Command(NodeCommand::ApplyConsumerFault(index, fault)), _) => {
-                self.apply_fault((*index).into(), *fault, ctx);
-            }
-            (Input::Command(NodeCommand::Crash), Product::Pulsar(topic)) => {
+        if let Input::Message {
+            message: Message::Work(WorkMessage::Put(item)),
+            ..
+        } = input
+        {
+            self.publish(*item, ctx);
+        }
+        self.make_progress(ctx);
+    }
+
+    pub(super) fn on_command(&mut self, command: &AppCommand, ctx: &mut AppCtx) {
+        match (command, &mut self.product) {
+            (AppCommand::ApplyConsumerFault(index, fault), _) => self.apply_fault((*index).into(), *fault, ctx),
+            (AppCommand::Crash, Product::Pulsar(topic)) => {
                 ctx.record_as_cause(Fact::ProcessCrashed);
-                topic.lose_broker(now);
+                topic.lose_broker(ctx.now());
             }
             _ => {}
         }
+        self.make_progress(ctx);
+    }
+
+    /// Ends the work that is due, and begins the next.
+    fn make_progress(&mut self, ctx: &mut AppCtx) {
+        let now = ctx.now();
         self.alarm.rang(now);
         for index in 0..self.consumers.len() {
             self.record_notices(ctx);

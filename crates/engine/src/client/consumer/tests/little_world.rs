@@ -5,10 +5,11 @@
 
 use super::little_broker::led_by;
 use crate::apps::consumer_app::{ConsumerApp, ConsumerAppConfig};
+use crate::apps::ctx::AppCtx;
 use crate::base::{BrokerId, Dictionary, Micros, NodeId, Offset, PartitionId, Random, TopicId};
 use crate::client::consumer::{Consumer, ConsumerConfig};
 use crate::log::{BatchBuilder, CoordinatorRecord, Log, Record};
-use crate::node::{AppCtx, CoordinatorTimer, Ctx, Input, NodeCommand, Outbox, Timer};
+use crate::node::{CoordinatorTimer, Ctx, Input, NodeCommand, Outbox, Timer};
 use crate::server::coordinator::partition_for::partition_for;
 use crate::server::coordinator::tests::harness::coordinator;
 use crate::server::coordinator::{Coordinator, CoordinatorEvent, GroupCoordinatorConfig};

@@ -3,12 +3,13 @@
 //! The brokers share one log per partition, like replicas that are always in sync. They handle the requests of a
 //! connection one at a time, in order.
 
+use crate::apps::command::AppCommand;
 use crate::apps::producer_app::ProducerApp;
 use crate::apps::workload::Subjects;
 use crate::base::{BrokerId, Dictionary, ErrorCode, LeaderEpoch, Micros, NodeId, PartitionId, Random, TopicId};
 use crate::client::producer::{Producer, ProducerConfig};
 use crate::log::{Batch, Log};
-use crate::node::{Ctx, Input, NodeCommand, Outbox, Timer};
+use crate::node::{Ctx, Input, Outbox, Timer};
 use crate::trace::{Event, Fact, Trace};
 use crate::wire::{
     Channel, InitProducerIdResponse, Message, MetadataImage, MetadataRecord, PartitionState, ProduceRequest,
@@ -184,12 +185,13 @@ impl LittleBrokers {
     pub(super) fn send_to(&mut self, key: Option<&str>, partition: Option<u16>) {
         let subject = self.dictionary.key(key.unwrap_or("(no key)")).unwrap();
         let value = self.dictionary.value("some text");
-        self.tell(Input::Command(NodeCommand::Send {
+        let send = AppCommand::Send {
             key: key.map(|_| subject),
             subject,
             value,
             partition,
-        }));
+        };
+        self.visit(|application, producer, subjects, ctx| application.on_command(send, producer, subjects, ctx));
     }
 
     pub(super) fn send_at(&mut self, at: Micros, key: &'static str) {
@@ -383,6 +385,10 @@ impl LittleBrokers {
     }
 
     fn tell(&mut self, input: Input) {
+        self.visit(|application, producer, subjects, ctx| application.on(input, producer, subjects, ctx));
+    }
+
+    fn visit(&mut self, act: impl FnOnce(&mut ProducerApp, &mut Producer, &mut Subjects, &mut Ctx)) {
         let mut ctx = Ctx {
             now: self.now,
             me: ME,
@@ -397,8 +403,7 @@ impl LittleBrokers {
             record_limit: u64::MAX,
             bug: None,
         };
-        self.application
-            .on(input, &mut self.producer, &mut self.subjects, &mut ctx);
+        act(&mut self.application, &mut self.producer, &mut self.subjects, &mut ctx);
         for (to, message, ..) in std::mem::take(&mut self.outbox.messages) {
             let NodeId::Broker(broker) = to else { continue };
             let open = self.open.entry(BrokerId(broker)).or_default();

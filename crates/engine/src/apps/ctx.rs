@@ -1,9 +1,9 @@
 //! The context of a node that runs an application.
 
-use super::Ctx;
 use crate::apps::application::{AttemptOutcome, Downstream};
 use crate::base::{Offset, PartitionId};
 use crate::log::Record;
+use crate::node::Ctx;
 use std::ops::{Deref, DerefMut};
 
 /// The context of a node that runs an application: a [`Ctx`], plus the downstream systems that the application calls.
