@@ -5,7 +5,7 @@
 use crate::apps::application::ConsumerRole;
 use crate::base::{Chunked, GroupId, RecordId};
 use crate::sim::Focus;
-use crate::sim::unread::{IndexScope, ShareLetterFilter, UnreadRange};
+use crate::sim::accounting::unread::{IndexScope, ShareLetterFilter, UnreadRange};
 use std::collections::BTreeSet;
 
 impl<'w> Focus<'w> {

@@ -4,7 +4,7 @@ use super::{Flight, FlightKind};
 use crate::base::{KeyId, Micros, NodeId, PartitionId, TopicId};
 use crate::log::Batch;
 use crate::sim::Focus;
-use crate::sim::queue::QueuedEvent;
+use crate::sim::event_loop::queue::QueuedEvent;
 use crate::wire::{Message, RequestBody, ResponseBody};
 
 impl Focus<'_> {

@@ -6,7 +6,7 @@ use crate::apps::consumer_app::ConsumerApp;
 use crate::base::{Micros, Offset, RecordId};
 use crate::log::{Record, RetryHeaders};
 use crate::sim::Focus;
-use crate::sim::unread::{IndexScope, UnreadIndex, UnreadRange};
+use crate::sim::accounting::unread::{IndexScope, UnreadIndex, UnreadRange};
 use serde::Serialize;
 use std::cell::RefMut;
 use std::collections::BTreeSet;

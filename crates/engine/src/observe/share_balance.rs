@@ -6,7 +6,7 @@ use crate::apps::application::{ConsumerRole, NeverRead};
 use crate::base::{GroupId, RecordId, RecordSet, grown};
 use crate::server::share::{AcknowledgementMode, ShareGroupSetup};
 use crate::sim::Focus;
-use crate::sim::unread::PassedRange;
+use crate::sim::accounting::unread::PassedRange;
 use crate::wire::IsolationLevel;
 
 /// What has become of a topic's records in one share group.

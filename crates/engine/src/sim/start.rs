@@ -1,14 +1,14 @@
 //! Creates a world from its setup.
 
+use super::accounting::availability::Availability;
+use super::accounting::ledger::Audit;
 use super::apps::operations::Operations;
 use super::apps::source::Source;
 use super::apps::work_queue::WorkNodes;
-use super::availability::Availability;
 use super::control::not_done::FailedCommandLog;
-use super::ledger::Audit;
-use super::network::Network;
-use super::processes::Processes;
-use super::queue::{Queue, QueuedEvent};
+use super::event_loop::network::Network;
+use super::event_loop::processes::Processes;
+use super::event_loop::queue::{Queue, QueuedEvent};
 use super::{Nodes, World};
 use crate::apps::application::ConsumerRole;
 use crate::apps::producer_app::ProducerApp;

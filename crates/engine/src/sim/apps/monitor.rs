@@ -2,7 +2,7 @@
 
 use super::operations::ScheduledTask;
 use crate::base::{BrokerId, EventId, Micros, NodeId, System};
-use crate::sim::queue::QueuedEvent;
+use crate::sim::event_loop::queue::QueuedEvent;
 use crate::sim::{Focus, World};
 use crate::trace::Fact;
 use partitura_format::table;

@@ -8,7 +8,7 @@ use super::operator::Operator;
 use super::regions::RegionLink;
 use crate::setup::Setup;
 use crate::sim::World;
-use crate::sim::access::GrantedAcls;
+use crate::sim::control::access::GrantedAcls;
 
 /// The state of each feature.
 #[derive(Debug, Clone, Default)]

@@ -3,7 +3,7 @@
 use super::operations::ScheduledTask;
 use crate::apps::systems::RestartOrder;
 use crate::base::{BrokerId, EventId, Micros, NodeId, System};
-use crate::sim::queue::QueuedEvent;
+use crate::sim::event_loop::queue::QueuedEvent;
 use crate::sim::{Command, World};
 use crate::trace::{Fact, ProcessFault};
 use crate::wire::KafkaVersion;

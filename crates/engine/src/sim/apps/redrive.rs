@@ -4,7 +4,7 @@ use crate::apps::application::{ConsumerRole, RedriveRequest};
 use crate::apps::command::AppCommand;
 use crate::base::{EventId, NodeId, Offset};
 use crate::sim::World;
-use crate::sim::unread::{ShareLetterFilter, UnreadRange};
+use crate::sim::accounting::unread::{ShareLetterFilter, UnreadRange};
 
 impl World {
     /// Redrives a group's dead letters: all of them, or `only` the one at a partition and offset.

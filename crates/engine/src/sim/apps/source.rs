@@ -7,7 +7,7 @@ use crate::apps::workload::{Burst, KeyDistribution, KeyGenerator, KeyRule, KeySa
 use crate::base::{Dictionary, EventId, KeyId, Micros, NodeId};
 use crate::log::timestamp_from_millis;
 use crate::setup::{DEFAULT_KEYS, Limits, Scope, Setting, TopicSetup};
-use crate::sim::queue::QueuedEvent;
+use crate::sim::event_loop::queue::QueuedEvent;
 use crate::sim::{Focus, World};
 use crate::trace::{CommandFact, Fact};
 use std::collections::BTreeSet;

@@ -12,7 +12,7 @@ use crate::base::{EventId, KeyId, NodeId, Random, System};
 use crate::client::producer::ProducerConfig;
 use crate::log::{CleanupPolicy, LogConfig};
 use crate::node::{NewTopic, NodeCommand};
-use crate::sim::queue::QueuedEvent;
+use crate::sim::event_loop::queue::QueuedEvent;
 use crate::sim::start::bootstrap;
 use crate::sim::{Command, Focus, Node, ProcessState, World};
 use crate::trace::{Fact, ProcessFault};

@@ -4,7 +4,7 @@
 use crate::base::{ErrorCode, EventId, Micros, NodeId, Offset, PartitionId, QuorumEpoch};
 use crate::client::admin::{API_TIMEOUT_US, AdminTask, GroupOperation, RETRY_BACKOFF_US};
 use crate::node::NodeCommand;
-use crate::sim::queue::QueuedEvent;
+use crate::sim::event_loop::queue::QueuedEvent;
 use crate::sim::{Command, Node, World};
 use crate::trace::Fact;
 use crate::wire::AdminRequest;

@@ -4,7 +4,7 @@ use crate::base::{BrokerId, ErrorCode, EventId, NodeId};
 use crate::server::controller::java_random::JavaRandom;
 use crate::server::controller::striped_replica_placer::{UsableBroker, place};
 use crate::setup::Limits;
-use crate::sim::queue::QueuedEvent;
+use crate::sim::event_loop::queue::QueuedEvent;
 use crate::sim::start::new_broker;
 use crate::sim::{Command, ProcessState, World};
 use crate::trace::ProcessFault;

@@ -7,7 +7,7 @@ use crate::client::admin::GroupOperation;
 use crate::local_call::ProducerCall;
 use crate::node::NodeCommand;
 use crate::setup::{Limits, Redeployment, Scope};
-use crate::sim::network::Impairment;
+use crate::sim::event_loop::network::Impairment;
 use crate::sim::{Command, World};
 use crate::trace::{CommandFact, Fact};
 use crate::wire::{AdminRequest, Feature, LogChange, UpgradeType};

@@ -10,7 +10,7 @@ use crate::client::producer::partitioner_class::{NamedPartitioner, PartitionerCl
 use crate::log::{Codec, Record};
 use crate::node::Ctx;
 use crate::setup::Limits;
-use crate::sim::queue::QueuedEvent;
+use crate::sim::event_loop::queue::QueuedEvent;
 use crate::sim::start::bootstrap;
 use crate::sim::{Node, World};
 use crate::trace::Fields;

@@ -12,7 +12,7 @@ use crate::server::broker::Broker;
 use crate::server::coordinator::Group;
 use crate::setup::Limits;
 use crate::sim::apps::applications::new_application;
-use crate::sim::queue::QueuedEvent;
+use crate::sim::event_loop::queue::QueuedEvent;
 use crate::sim::{Command, Focus, World};
 use crate::trace::ProcessFault;
 use std::sync::Arc;

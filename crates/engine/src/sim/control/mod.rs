@@ -1,5 +1,6 @@
 //! Control of a run from outside: commands, the calls of Kafka's tools, and clients that are driven call by call.
 
+pub(super) mod access;
 pub(super) mod admin;
 pub(super) mod admin_calls;
 mod brokers;
@@ -15,3 +16,4 @@ pub(super) mod redeploy;
 pub(super) mod share_by_hand;
 mod stored_configs;
 mod versions;
+mod zones;

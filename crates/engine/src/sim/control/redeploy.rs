@@ -9,7 +9,7 @@ use crate::local_call::Destination;
 use crate::node::{NewTopic, NodeCommand};
 use crate::setup::{Redeployment, Scope, Setup};
 use crate::sim::apps::applications::new_application;
-use crate::sim::nodes::Node;
+use crate::sim::event_loop::nodes::Node;
 use crate::sim::start::producers_of;
 use crate::sim::{Command, ProcessState, World};
 use crate::trace::{Fields, ProcessFault};

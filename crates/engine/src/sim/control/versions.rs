@@ -2,7 +2,7 @@
 
 use crate::base::{BrokerId, ErrorCode, EventId, Micros, NodeId};
 use crate::server::controller::Controller;
-use crate::sim::queue::QueuedEvent;
+use crate::sim::event_loop::queue::QueuedEvent;
 use crate::sim::{Node, ProcessState, World};
 use crate::trace::{Fields, ProcessFault};
 use crate::wire::{AdminRequest, Feature, FeatureLevels, FeatureUpdate, KafkaVersion, UpgradeType};

@@ -3,7 +3,7 @@
 use crate::base::{Offset, PartitionId};
 use crate::log::Log;
 use crate::sim::World;
-use crate::sim::ledger::{PartitionLedger, RecentRecords};
+use crate::sim::accounting::ledger::{PartitionLedger, RecentRecords};
 use crate::trace::Fact;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -6,7 +6,7 @@
 
 use crate::base::{Micros, Offset};
 use crate::sim::World;
-use crate::sim::ledger::RealWrite;
+use crate::sim::accounting::ledger::RealWrite;
 
 /// How long after a late response a write can count as its retry: the default of `delivery.timeout.ms`.
 const RETRIED_WITHIN_US: Micros = 120_000_000;

@@ -26,13 +26,13 @@ pub use report::{
     InjectedErrorReport,
 };
 
-use super::ledger::{PartitionLedger, RealWrite, RecentRecords};
-use super::network::Network;
-use super::network::link::Parcel;
+use super::accounting::ledger::{PartitionLedger, RealWrite, RecentRecords};
+use super::event_loop::network::Network;
+use super::event_loop::network::link::Parcel;
 use super::{Focus, World};
 use crate::base::{BrokerId, Dictionary, EventId, Micros, NodeId, Offset, PartitionId, ShortMap, TopicId};
 use crate::log::BatchArrival;
-use crate::sim::access::learn_names;
+use crate::sim::control::access::learn_names;
 use crate::trace::{Fact, Sent};
 use crate::wire::{
     Acks, AuthenticationFailure, Channel, ExternalInput, ExternalOutput, ExternalProduce, ExternalRequest,
@@ -348,6 +348,6 @@ impl World {
             sent: self.now,
             incarnation: self.processes.incarnation(to),
         };
-        super::post(&mut self.network, &mut self.queue, parcel, bytes, Network::hold);
+        super::event_loop::post(&mut self.network, &mut self.queue, parcel, bytes, Network::hold);
     }
 }

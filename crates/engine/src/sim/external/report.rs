@@ -4,7 +4,7 @@ use super::RealRecordLocation;
 use crate::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId, ShortMap};
 use crate::log::{Batch, LogEntry};
 use crate::sim::World;
-use crate::sim::ledger::PartitionLedger;
+use crate::sim::accounting::ledger::PartitionLedger;
 use crate::trace::{DuplicateKind, OutcomeCounts};
 use serde::{Serialize, Serializer};
 use std::ops::AddAssign;

@@ -5,7 +5,7 @@
 
 use crate::setup::Limits;
 use crate::sim::World;
-use crate::sim::ledger::Audit;
+use crate::sim::accounting::ledger::Audit;
 use std::sync::Arc;
 
 /// The slots in the setup that the topics and groups of real clients occupy.

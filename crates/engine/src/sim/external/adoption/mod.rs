@@ -7,8 +7,8 @@ use crate::base::{KeyId, TopicId};
 use crate::server::coordinator::is_internal_topic;
 use crate::setup::Limits;
 use crate::sim::World;
+use crate::sim::accounting::ledger::Audit;
 use crate::sim::apps::source::Source;
-use crate::sim::ledger::Audit;
 use std::sync::Arc;
 
 impl World {

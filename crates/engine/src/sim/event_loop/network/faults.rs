@@ -2,7 +2,7 @@
 
 use super::Network;
 use crate::base::{Micros, NodeId, NodeSet};
-use crate::sim::network::link::{Direction, Link, Parcel};
+use crate::sim::event_loop::network::link::{Direction, Link, Parcel};
 
 /// A one-way cut of the network: messages from `from` to `to` do not arrive.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

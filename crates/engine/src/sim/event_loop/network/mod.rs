@@ -10,7 +10,7 @@ use crate::setup::{LinkConfig, NetworkConfig, Setup};
 use crate::wire::{Channel, Message};
 pub use faults::CutView;
 use faults::Faults;
-pub(super) use faults::Impairment;
+pub(in crate::sim) use faults::Impairment;
 use link::{Channels, Direction, Link, Parcel};
 use tiny_sort::stable::sort;
 
@@ -34,7 +34,7 @@ struct LinkParameters {
 
 /// The outcome of a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum SendOutcome {
+pub(in crate::sim) enum SendOutcome {
     /// The message arrives at this time.
     Arrives(Micros),
     /// The link is cut, so the message must be [held](Network::hold).
@@ -51,7 +51,7 @@ const WITHIN_A_PROCESS: LinkConfig = LinkConfig {
 };
 
 impl Network {
-    pub(super) fn new(setup: &Setup) -> Self {
+    pub(in crate::sim) fn new(setup: &Setup) -> Self {
         Self {
             parameters: LinkParameters {
                 config: setup.network.clone(),
@@ -64,7 +64,14 @@ impl Network {
     }
 
     /// Sends a message, and tracks open connections: a request opens one, and a disconnect closes it.
-    pub(super) fn send(&mut self, now: Micros, from: NodeId, to: NodeId, bytes: u32, message: &Message) -> SendOutcome {
+    pub(in crate::sim) fn send(
+        &mut self,
+        now: Micros,
+        from: NodeId,
+        to: NodeId,
+        bytes: u32,
+        message: &Message,
+    ) -> SendOutcome {
         if let Message::Disconnect(channel) = message {
             self.link(to, from).closed(*channel);
         }
@@ -96,7 +103,7 @@ impl Network {
     }
 
     /// Holds a message that was sent into a cut, or was already in flight there.
-    pub(super) fn hold(&mut self, parcel: Parcel) {
+    pub(in crate::sim) fn hold(&mut self, parcel: Parcel) {
         self.link(parcel.from, parcel.to).faults().hold(parcel);
     }
 
@@ -104,7 +111,7 @@ impl Network {
     /// seen is dropped instead. (If a process dies, [`Network::hold`] is used, because its peers' connections close as
     /// well.)
     #[cold]
-    pub(super) fn hold_or_give_up(&mut self, parcel: Parcel) {
+    pub(in crate::sim) fn hold_or_give_up(&mut self, parcel: Parcel) {
         let from = parcel.from;
         let to = parcel.to;
         if let Message::Disconnect(channel) = parcel.message
@@ -118,7 +125,7 @@ impl Network {
 
     /// Closes all connections of a node. Returns each peer that must get a disconnect, with the channel. Messages that
     /// the peers send before the disconnect arrives are dropped.
-    pub(super) fn close(&mut self, node: NodeId) -> Vec<(NodeId, Channel)> {
+    pub(in crate::sim) fn close(&mut self, node: NodeId) -> Vec<(NodeId, Channel)> {
         let mut told = Vec::new();
         for (Direction { from, to, .. }, link) in self.links.iter_mut() {
             if *from == node {
@@ -140,7 +147,7 @@ impl Network {
 
     /// Refuses a request to a node that is not running. Returns whether the sender needs a disconnect: only the first
     /// refused request of a connection does.
-    pub(super) fn refuse(&mut self, from: NodeId, to: NodeId, channel: Channel) -> bool {
+    pub(in crate::sim) fn refuse(&mut self, from: NodeId, to: NodeId, channel: Channel) -> bool {
         let link = self.link(from, to);
         let is_open = link.open.contains(channel);
         if is_open {
@@ -151,12 +158,12 @@ impl Network {
     }
 
     /// Records that a disconnect reached a node that is no longer running.
-    pub(super) fn never_heard(&mut self, from: NodeId, to: NodeId, channel: Channel) {
+    pub(in crate::sim) fn never_heard(&mut self, from: NodeId, to: NodeId, channel: Channel) {
         self.link(to, from).know_closed(channel);
     }
 
     /// Records that a node has received a disconnect.
-    pub(super) fn heard(&mut self, from: NodeId, to: NodeId, channel: Channel) {
+    pub(in crate::sim) fn heard(&mut self, from: NodeId, to: NodeId, channel: Channel) {
         let back = self.link(to, from);
         back.know_closed(channel);
         back.stale.remove(channel);

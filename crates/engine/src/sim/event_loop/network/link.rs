@@ -2,7 +2,7 @@
 
 use crate::base::{EventId, Micros, NodeId, Random};
 use crate::setup::LinkConfig;
-use crate::sim::processes::Incarnation;
+use crate::sim::event_loop::processes::Incarnation;
 use crate::wire::{Channel, Message};
 use std::cmp::Ordering;
 use std::collections::VecDeque;

@@ -32,7 +32,7 @@ pub enum ProcessState {
 
 /// A counter of the starts and deaths of a node: even while the node runs, odd while it is dead. Inputs for an earlier
 /// incarnation are dropped. A producer has only one incarnation.
-pub(super) type Incarnation = u32;
+pub(in crate::sim) type Incarnation = u32;
 
 /// All processes that can have faults, in this order: the brokers, the controllers with their own process, the systems,
 /// the share consumers, and all consumers that ever started.
@@ -57,46 +57,46 @@ pub(crate) struct Process {
     pub(crate) state: ProcessState,
     pub(crate) since_us: Micros,
     /// The state before the process was paused.
-    pub(super) before_pause: ProcessState,
+    pub(in crate::sim) before_pause: ProcessState,
     /// The event of a stop signal that arrived during a pause. The process stops when it resumes.
-    pub(super) pending_stop: Option<EventId>,
+    pub(in crate::sim) pending_stop: Option<EventId>,
     /// The event of a start that was requested while a consumer was shutting down. It starts when it has stopped.
-    pub(super) pending_start: Option<EventId>,
+    pub(in crate::sim) pending_start: Option<EventId>,
     /// The nodes in the process, the broker first.
-    pub(super) residents: Vec<Resident>,
+    pub(in crate::sim) residents: Vec<Resident>,
     /// Inputs that arrived during a pause. Bounded by the requests that peers have in flight: after a timeout, they
     /// close the connection.
-    pub(super) waiting: VecDeque<WaitingInput>,
+    pub(in crate::sim) waiting: VecDeque<WaitingInput>,
 }
 
 /// A simulated node that runs inside a process, with its incarnation.
 #[derive(Debug, Clone)]
-pub(super) struct Resident {
-    pub(super) node: NodeId,
-    pub(super) incarnation: Incarnation,
+pub(in crate::sim) struct Resident {
+    pub(in crate::sim) node: NodeId,
+    pub(in crate::sim) incarnation: Incarnation,
     /// The event that ended the node's last incarnation.
-    pub(super) died: EventId,
+    pub(in crate::sim) died: EventId,
 }
 
 /// An input that a paused process handles when it resumes.
 #[derive(Debug, Clone)]
-pub(super) struct WaitingInput {
-    pub(super) node: NodeId,
-    pub(super) incarnation: Incarnation,
-    pub(super) input: Delivery,
-    pub(super) cause: EventId,
+pub(in crate::sim) struct WaitingInput {
+    pub(in crate::sim) node: NodeId,
+    pub(in crate::sim) incarnation: Incarnation,
+    pub(in crate::sim) input: Delivery,
+    pub(in crate::sim) cause: EventId,
 }
 
 /// An input for a node, or a command for its application.
 #[derive(Debug, Clone)]
-pub(super) enum Delivery {
+pub(in crate::sim) enum Delivery {
     ToNode(Input),
     ToApp(AppCommand),
 }
 
 /// Whether a message or a timer reaches its node, given the state of the node's process.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Reachability {
+pub(in crate::sim) enum Reachability {
     /// The node handles the input now.
     Handled,
     /// The input waits until the process resumes.
@@ -108,7 +108,7 @@ pub(super) enum Reachability {
 }
 
 impl Resident {
-    pub(super) fn is_there(&self) -> bool {
+    pub(in crate::sim) fn is_there(&self) -> bool {
         self.incarnation.is_multiple_of(2)
     }
 }
@@ -131,19 +131,19 @@ impl Process {
         }
     }
 
-    pub(super) fn enter(&mut self, state: ProcessState, now: Micros) {
+    pub(in crate::sim) fn enter(&mut self, state: ProcessState, now: Micros) {
         self.state = state;
         self.since_us = now;
     }
 
     /// Whether this is a consumer that is shutting down. That takes as long as the rest of its poll.
-    pub(super) fn is_closing_consumer(&self) -> bool {
+    pub(in crate::sim) fn is_closing_consumer(&self) -> bool {
         let is_consumer = |resident: &Resident| matches!(resident.node, NodeId::Consumer(_));
         self.state == ProcessState::ShuttingDown && self.residents.iter().any(is_consumer)
     }
 
     /// Returns whether the process exists, running or paused.
-    pub(super) fn is_up(&self) -> bool {
+    pub(in crate::sim) fn is_up(&self) -> bool {
         matches!(
             self.state,
             ProcessState::Running | ProcessState::ShuttingDown | ProcessState::Paused
@@ -152,7 +152,7 @@ impl Process {
 }
 
 impl Processes {
-    pub(super) fn new(setup: &Setup) -> Self {
+    pub(in crate::sim) fn new(setup: &Setup) -> Self {
         let with_broker = |n| setup.combined && n <= setup.controllers;
         let brokers = (1..=setup.brokers).map(|n| {
             let mate = with_broker(n).then_some(NodeId::Controller(n));
@@ -182,13 +182,13 @@ impl Processes {
     }
 
     /// Adds the process of the next consumer. `residents` are its nodes, the consumer first.
-    pub(super) fn add_consumer(&mut self, residents: Vec<NodeId>) {
+    pub(in crate::sim) fn add_consumer(&mut self, residents: Vec<NodeId>) {
         self.consumers = self.consumers.saturating_add(1);
         self.all.push(Process::new(residents));
     }
 
     /// Sets whether the process of a stopped consumer has a relay when it starts again.
-    pub(super) fn set_relay(&mut self, consumer: u8, has_relay: bool) {
+    pub(in crate::sim) fn set_relay(&mut self, consumer: u8, has_relay: bool) {
         let Some(process) = self.of_mut(NodeId::Consumer(consumer)) else {
             return;
         };
@@ -202,7 +202,7 @@ impl Processes {
     }
 
     /// Adds the process of the next broker.
-    pub(super) fn add_broker(&mut self, now: Micros) {
+    pub(in crate::sim) fn add_broker(&mut self, now: Micros) {
         let mut process = Process::new(vec![NodeId::Broker(self.brokers + 1)]);
         process.since_us = now;
         self.all.insert(self.brokers.into(), process);
@@ -210,7 +210,7 @@ impl Processes {
     }
 
     /// Adds the process of a system that the run did not have at its start.
-    pub(super) fn add_system(&mut self, system: System, now: Micros) {
+    pub(in crate::sim) fn add_system(&mut self, system: System, now: Micros) {
         let mut process = Process::new(vec![NodeId::System(system)]);
         process.since_us = now;
         let clients = usize::from(self.consumers) + usize::from(self.share_consumers);
@@ -247,29 +247,29 @@ impl Processes {
     }
 
     /// Returns the process of a node, or `None` if the node cannot have faults.
-    pub(super) fn of_mut(&mut self, node: NodeId) -> Option<&mut Process> {
+    pub(in crate::sim) fn of_mut(&mut self, node: NodeId) -> Option<&mut Process> {
         self.indices_of(node).map(|(process, _)| &mut self.all[process])
     }
 
-    pub(super) fn resident(&self, node: NodeId) -> Option<&Resident> {
+    pub(in crate::sim) fn resident(&self, node: NodeId) -> Option<&Resident> {
         self.indices_of(node)
             .and_then(|(process, index)| self.all[process].residents.get(index))
     }
 
-    pub(super) fn resident_mut(&mut self, node: NodeId) -> Option<&mut Resident> {
+    pub(in crate::sim) fn resident_mut(&mut self, node: NodeId) -> Option<&mut Resident> {
         let (process, index) = self.indices_of(node)?;
         self.all[process].residents.get_mut(index)
     }
 
     /// The current incarnation of a node.
-    pub(super) fn incarnation(&self, node: NodeId) -> Incarnation {
+    pub(in crate::sim) fn incarnation(&self, node: NodeId) -> Incarnation {
         self.resident(node).map_or(0, |resident| resident.incarnation)
     }
 
     /// Decides what happens to an input that is due now, and was sent or scheduled in `incarnation` of the node. If the
     /// input `connects` and was sent while the node was dead, it reaches the node's next incarnation, or is refused if
     /// that has not begun. It never reaches a later one, because a death closes all connections.
-    pub(super) fn reach(&self, node: NodeId, incarnation: Incarnation, connects: bool) -> Reachability {
+    pub(in crate::sim) fn reach(&self, node: NodeId, incarnation: Incarnation, connects: bool) -> Reachability {
         let Some((process, index)) = self.indices_of(node) else {
             return Reachability::Handled;
         };
@@ -290,7 +290,7 @@ impl Processes {
     }
 
     /// Returns whether a node handles inputs now.
-    pub(super) fn is_running(&self, node: NodeId) -> bool {
+    pub(in crate::sim) fn is_running(&self, node: NodeId) -> bool {
         let Some((process, index)) = self.indices_of(node) else {
             return true;
         };
@@ -306,7 +306,7 @@ impl Processes {
 
     /// Returns `set` plus all nodes that share a process with one of its nodes, because a network or power cut affects
     /// the whole machine.
-    pub(super) fn with_colocated(&self, set: NodeSet) -> NodeSet {
+    pub(in crate::sim) fn with_colocated(&self, set: NodeSet) -> NodeSet {
         let in_it = self
             .all
             .iter()

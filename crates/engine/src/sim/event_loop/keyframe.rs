@@ -2,8 +2,8 @@
 //!
 //! Trace events take up most of a world's own memory, so a keyframe leaves them out. A replay can restore them.
 
-use super::World;
 use crate::log::Pack;
+use crate::sim::World;
 
 /// The number of recent events that a keyframe keeps: enough to hold the causes of the next events.
 const EVENTS: usize = 256;

@@ -14,14 +14,14 @@ const ACL_PROPAGATION_US: Micros = 250_000;
 
 /// The ACLs that the operator has granted to clients. Each is granted only once, so a revoked ACL stays revoked.
 #[derive(Debug, Clone, Default)]
-pub(super) struct GrantedAcls {
+pub(in crate::sim) struct GrantedAcls {
     acls: Vec<Acl>,
     /// When the most recently granted ACL should have reached the brokers.
     ready_us: Micros,
 }
 
 impl GrantedAcls {
-    pub(super) fn at_start(setup: &Setup) -> Self {
+    pub(in crate::sim) fn at_start(setup: &Setup) -> Self {
         let acls = if setup.broker.is_secured {
             setup.required_acls()
         } else {
@@ -34,7 +34,7 @@ impl GrantedAcls {
 impl World {
     /// Creates the user and the ACLs of a client that joins a secured cluster. Returns the time at which the client may
     /// start.
-    pub(super) fn grant_acls(&mut self, permissions: &dyn Fn(&Setup) -> Vec<Acl>, cause: EventId) -> Micros {
+    pub(in crate::sim) fn grant_acls(&mut self, permissions: &dyn Fn(&Setup) -> Vec<Acl>, cause: EventId) -> Micros {
         if !self.setup.broker.is_secured {
             return self.now;
         }
@@ -64,7 +64,7 @@ impl World {
 
     /// Returns the request that adds or removes an ACL. Without an authorizer in the cluster, records that `command`
     /// had no effect and returns `None`.
-    pub(super) fn acl_request(&mut self, acl: Acl, is_added: bool, command: &Command) -> Option<AdminRequest> {
+    pub(in crate::sim) fn acl_request(&mut self, acl: Acl, is_added: bool, command: &Command) -> Option<AdminRequest> {
         if !self.setup.broker.is_secured {
             self.had_no_effect(command, "only a cluster with security.protocol=SASL_SSL has ACLs");
             return None;
@@ -80,7 +80,7 @@ impl World {
     }
 
     /// Gives the producers of a topic whatever they lack: a valid login, its password in the cluster, and their ACLs.
-    pub(super) fn fix_credentials(&mut self, topic: usize, command: &Command, cause: EventId) {
+    pub(in crate::sim) fn fix_credentials(&mut self, topic: usize, command: &Command, cause: EventId) {
         let user = self.setup.user_of_producers(topic);
         let Some(valid) = self.setup.login(&user, Credentials::Valid) else {
             return self.had_no_effect(command, "the producers have valid credentials");
@@ -109,7 +109,7 @@ impl World {
 
     /// Adds to the dictionary the user and resource names of the authenticated requests that a node has just sent.
     #[cold]
-    pub(super) fn learn_names_in_requests(&mut self) {
+    pub(in crate::sim) fn learn_names_in_requests(&mut self) {
         for (_, message, ..) in &self.outbox.messages {
             if let Message::Request(request) = message
                 && let Some(login) = &request.login
@@ -122,7 +122,7 @@ impl World {
 
 /// Adds to the dictionary the names that a broker needs to record a denial of this request. A node cannot add names
 /// itself.
-pub(super) fn learn_names(dictionary: &mut Arc<Dictionary>, user: &str, request: &RequestBody) {
+pub(in crate::sim) fn learn_names(dictionary: &mut Arc<Dictionary>, user: &str, request: &RequestBody) {
     let of_acl = match request {
         RequestBody::Envelope(envelope) if let ForwardedRequest::AlterAcl { acl, .. } = &envelope.request => {
             Some([acl.user(), &acl.name])

@@ -1,10 +1,10 @@
 //! Saves memory in the logs: replicas share their equal parts, and old batches are packed. No node can notice that.
 
-use super::World;
 use crate::base::Micros;
 use crate::log::Pack;
 use crate::node::Shortcut;
 use crate::server::broker::Broker;
+use crate::sim::World;
 
 /// The virtual time between two passes.
 const INTERVAL_US: Micros = 2_000_000;
@@ -13,7 +13,7 @@ const PACK_FROM_US: Micros = 30_000_000;
 
 impl World {
     #[cold]
-    pub(super) fn shrink_logs(&mut self) {
+    pub(in crate::sim) fn shrink_logs(&mut self) {
         self.next_log_shrink_us = self.now + INTERVAL_US;
         if self.shortcuts.take(Shortcut::SharedChunks) {
             self.deduplicate_logs();
@@ -33,7 +33,7 @@ impl World {
         }
     }
 
-    pub(super) fn pack_logs(&mut self, which: Pack) {
+    pub(in crate::sim) fn pack_logs(&mut self, which: Pack) {
         let has_long_log = || {
             self.brokers()
                 .flat_map(Broker::replicas)

@@ -7,13 +7,13 @@ pub(crate) use index::{IndexScope, UnreadIndex, UnreadIndexes};
 pub(crate) use passed::PassedRange;
 
 use super::ledger::AuthoritativeReplica;
-use super::{Focus, World};
 use crate::apps::application::{ConsumerRole, RedrivenOffsets};
 use crate::apps::consumer_app::ConsumerApp;
 use crate::base::{GroupId, NodeId, Offset, OffsetAndMetadata, PartitionId, TopicId};
 use crate::log::{Batch, CoordinatorRecord, Log, LogEntry, Record};
 use crate::server::coordinator::{OFFSETS_TOPIC, partition_of};
 use crate::server::share::DEAD_LETTER_PREFIX;
+use crate::sim::{Focus, World};
 
 /// The records of one partition that a group would read after a crash.
 #[derive(Debug)]

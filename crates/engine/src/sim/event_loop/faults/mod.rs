@@ -5,13 +5,15 @@
 
 use super::network::link::Parcel;
 use super::network::{Impairment, Network};
+use super::nodes::Node;
+use super::post;
 use super::processes::{Delivery, Process, Reachability, Resident, WaitingInput};
 use super::queue::QueuedEvent;
-use super::start::bootstrap;
-use super::{CutView, Node, ProcessState, World, post};
 use crate::apps::command::AppCommand;
 use crate::base::{BrokerId, EventId, NodeId, NodeSet, System};
 use crate::node::{CoordinatorTimer, Input, NodeCommand, Timer};
+use crate::sim::start::bootstrap;
+use crate::sim::{CutView, ProcessState, World};
 use crate::trace::{Fact, ProcessFault};
 use crate::wire::{Channel, Message, RequestBody};
 use std::collections::VecDeque;
@@ -19,7 +21,7 @@ use tiny_sort::stable::sort_by_key;
 
 impl World {
     /// Applies a fault to the process of `node`. Ignores faults that make no sense, such as starting a running process.
-    pub(super) fn fault(&mut self, node: NodeId, fault: ProcessFault, cause: EventId) {
+    pub(in crate::sim) fn fault(&mut self, node: NodeId, fault: ProcessFault, cause: EventId) {
         if let NodeId::Worker(_) | NodeId::System(System::Pulsar) = node {
             return self.fault_worker(node, fault, cause);
         }
@@ -59,7 +61,7 @@ impl World {
         }
     }
 
-    pub(super) fn enter(&mut self, node: NodeId, state: ProcessState) {
+    pub(in crate::sim) fn enter(&mut self, node: NodeId, state: ProcessState) {
         let now = self.now;
         self.change(node, |process| process.enter(state, now));
     }
@@ -75,7 +77,7 @@ impl World {
     }
 
     /// `kill -9`: messages that were already sent still arrive, and the operating system closes the sockets.
-    pub(super) fn kill(&mut self, node: NodeId, state: ProcessState, cause: EventId) {
+    pub(in crate::sim) fn kill(&mut self, node: NodeId, state: ProcessState, cause: EventId) {
         let residents = self.residents(node);
         self.enter(node, state);
         self.change(node, |process| {
@@ -128,7 +130,7 @@ impl World {
     }
 
     /// Handles the exit of a node: closes its sockets, then stops the next node of its process, or ends the process.
-    pub(super) fn exited(&mut self, node: NodeId, cause: EventId) {
+    pub(in crate::sim) fn exited(&mut self, node: NodeId, cause: EventId) {
         if !self.processes.resident(node).is_some_and(Resident::is_there) {
             return;
         }
@@ -316,7 +318,7 @@ impl World {
     }
 
     /// Handles a message that has arrived.
-    pub(super) fn arrive(&mut self, parcel: Parcel) {
+    pub(in crate::sim) fn arrive(&mut self, parcel: Parcel) {
         let Parcel {
             from,
             to,
@@ -350,7 +352,7 @@ impl World {
     }
 
     /// Sends a command to a node. The command waits if the node is paused, and is dropped if the node is dead.
-    pub(super) fn send_command(&mut self, node: NodeId, command: NodeCommand, cause: EventId) {
+    pub(in crate::sim) fn send_command(&mut self, node: NodeId, command: NodeCommand, cause: EventId) {
         let input = Input::Command(command);
         match self.processes.reach(node, self.processes.incarnation(node), false) {
             Reachability::Handled => self.tell(node, input, cause),
@@ -360,7 +362,7 @@ impl World {
     }
 
     /// Like [`World::send_command`], for the node's application.
-    pub(super) fn send_app_command(&mut self, node: NodeId, command: AppCommand, cause: EventId) {
+    pub(in crate::sim) fn send_app_command(&mut self, node: NodeId, command: AppCommand, cause: EventId) {
         match self.processes.reach(node, self.processes.incarnation(node), false) {
             Reachability::Handled => self.tell_app(node, command, cause),
             Reachability::Waits => self.keep_until_resumed(node, Delivery::ToApp(command), cause),
@@ -369,7 +371,7 @@ impl World {
     }
 
     /// Keeps an input until the paused process resumes.
-    pub(super) fn wait(&mut self, node: NodeId, input: Input, cause: EventId) {
+    pub(in crate::sim) fn wait(&mut self, node: NodeId, input: Input, cause: EventId) {
         self.keep_until_resumed(node, Delivery::ToNode(input), cause);
     }
 
@@ -386,7 +388,7 @@ impl World {
     }
 
     /// Delivers an input to a node, after updating what the world tracks of connections and heartbeats.
-    pub(super) fn hand_over(&mut self, to: NodeId, input: Input, cause: EventId) {
+    pub(in crate::sim) fn hand_over(&mut self, to: NodeId, input: Input, cause: EventId) {
         if let NodeId::External(_) = to {
             if let Input::Message { message, .. } = input {
                 self.deliver_to_external(message, cause);
@@ -413,7 +415,7 @@ impl World {
     }
 
     /// Cuts the network. Messages that are already in flight across the cut are held, too.
-    pub(super) fn cut(&mut self, from: NodeSet, to: NodeSet) {
+    pub(in crate::sim) fn cut(&mut self, from: NodeSet, to: NodeSet) {
         let whole_from = self.processes.with_colocated(from);
         let whole_to = self.processes.with_colocated(to);
         self.network.cut(CutView { from, to }, whole_from, whole_to);
@@ -430,7 +432,7 @@ impl World {
     }
 
     /// Adds delay and loss to the links between two sets of nodes.
-    pub(super) fn impair(&mut self, impairment: Impairment) {
+    pub(in crate::sim) fn impair(&mut self, impairment: Impairment) {
         self.network.impair(Impairment {
             from: self.processes.with_colocated(impairment.from),
             to: self.processes.with_colocated(impairment.to),
@@ -439,7 +441,7 @@ impl World {
     }
 
     /// Ends all network faults. Messages that were held arrive.
-    pub(super) fn heal(&mut self) {
+    pub(in crate::sim) fn heal(&mut self) {
         for (at, parcel) in self.network.heal(self.now) {
             self.queue.push(at, QueuedEvent::Message(parcel));
         }

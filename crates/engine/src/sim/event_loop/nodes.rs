@@ -1,6 +1,5 @@
 //! The nodes of a world, by their ids.
 
-use super::apps::work_queue::WorkNodes;
 use crate::apps::consumer_app::ConsumerApp;
 use crate::apps::producer_app::ProducerApp;
 use crate::apps::share_app::ShareApp;
@@ -11,12 +10,13 @@ use crate::client::admin::AdminClient;
 use crate::client::producer::Producer;
 use crate::server::broker::Broker;
 use crate::server::controller::Controller;
+use crate::sim::apps::work_queue::WorkNodes;
 
 /// The nodes, each with its random stream.
 #[derive(Debug)]
 pub(crate) struct Nodes {
-    pub(super) admin: (AdminClient, Random),
-    pub(super) controllers: Vec<(Controller, Random)>,
+    pub(in crate::sim) admin: (AdminClient, Random),
+    pub(in crate::sim) controllers: Vec<(Controller, Random)>,
     pub(crate) brokers: Vec<(Broker, Random)>,
     pub(crate) producers: Vec<(Producer, Random)>,
     /// The application in each producer's process, in the order of `producers`.
@@ -28,9 +28,9 @@ pub(crate) struct Nodes {
     /// The members of share groups.
     pub(crate) share_consumers: Vec<(ShareApp, Random)>,
     /// The nodes of the work queue, if `queue.workers` is set.
-    pub(super) work: Option<Box<WorkNodes>>,
+    pub(in crate::sim) work: Option<Box<WorkNodes>>,
     /// The systems around Kafka, in the order of their kinds.
-    pub(super) systems: Vec<(System, SystemNode, Random)>,
+    pub(in crate::sim) systems: Vec<(System, SystemNode, Random)>,
 }
 
 // A derived `clone` is inlined, so each crate that clones a world would compile the clones of all nodes again.
@@ -53,7 +53,7 @@ impl Clone for Nodes {
 }
 
 /// A node of any kind.
-pub(super) enum Node<'a> {
+pub(in crate::sim) enum Node<'a> {
     Admin(&'a mut AdminClient),
     Controller(&'a mut Controller),
     Broker(&'a mut Broker),
@@ -68,7 +68,7 @@ pub(super) enum Node<'a> {
 
 impl Nodes {
     #[inline(always)]
-    pub(super) fn get(&mut self, id: NodeId) -> Option<(Node<'_>, &mut Random)> {
+    pub(in crate::sim) fn get(&mut self, id: NodeId) -> Option<(Node<'_>, &mut Random)> {
         fn nth<T>(nodes: &mut [(T, Random)], number: u8) -> Option<(&mut T, &mut Random)> {
             nodes
                 .get_mut(usize::from(number).checked_sub(1)?)

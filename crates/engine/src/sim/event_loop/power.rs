@@ -3,16 +3,17 @@
 //! A killed process leaves its machine running: the operating system keeps the page cache, and closes the sockets. A
 //! machine without power does neither. Its peers notice nothing until their timeouts expire, or until it is back.
 
+use super::nodes::Node;
 use super::processes::Process;
 use super::queue::QueuedEvent;
-use super::{Command, Node, ProcessState, World};
 use crate::base::{EventId, NodeId, NodeSet};
+use crate::sim::{Command, ProcessState, World};
 use crate::trace::{Fact, ProcessFault};
 use crate::wire::Message;
 
 impl World {
     /// Cuts the power of the machine of `node`. Its process may have ended before.
-    pub(super) fn cut_power(&mut self, node: NodeId, cause: EventId) {
+    pub(in crate::sim) fn cut_power(&mut self, node: NodeId, cause: EventId) {
         let machine = self.processes.with_colocated(NodeSet::only(node));
         self.network.power_off(machine);
         // The machine's messages in flight are lost, too, so that none of them arrives after its restart.
@@ -44,7 +45,7 @@ impl World {
 
     /// Restores the power of the machine of `node`, if it had none. Its peers then learn that their connections are
     /// gone.
-    pub(super) fn restore_power(&mut self, node: NodeId) {
+    pub(in crate::sim) fn restore_power(&mut self, node: NodeId) {
         let machine = self.processes.with_colocated(NodeSet::only(node));
         for (at, parcel) in self.network.power_on(machine, self.now) {
             self.queue.push(at, QueuedEvent::Message(parcel));
@@ -52,7 +53,7 @@ impl World {
     }
 
     /// Applies a fault to each broker of a rack on which it can have an effect.
-    pub(super) fn fault_rack(&mut self, rack: &str, fault: ProcessFault, command: &Command, cause: EventId) {
+    pub(in crate::sim) fn fault_rack(&mut self, rack: &str, fault: ProcessFault, command: &Command, cause: EventId) {
         let members = self
             .cluster_brokers()
             .filter(|broker| self.setup.rack_of(*broker) == Some(rack));

@@ -1,7 +1,7 @@
 //! Zones: the rack that each broker and client runs in, and the bytes that travel between two of them.
 
-use super::World;
 use crate::base::{BrokerId, NodeId};
+use crate::sim::World;
 
 impl World {
     /// The rack that a node runs in. Producers and consumers are assigned to the racks round-robin, by their numbers.

@@ -1,11 +1,11 @@
 //! How far a group has got: what it has committed, what it will read next, and what it has processed.
 
-use super::Focus;
 use crate::apps::application::Sink;
 use crate::base::{NodeId, Offset, PartitionId};
 use crate::client::consumer::OwnedPartition;
 use crate::server::broker::Replica;
 use crate::server::coordinator::Group;
+use crate::sim::Focus;
 
 impl<'w> Focus<'w> {
     /// The partition's leader, if it has one that runs.

@@ -1,12 +1,12 @@
 //! The event queue, ordered by time and then by sequence.
 
-use super::Command;
-use super::control::admin::ControllerCall;
 use super::network::link::Parcel;
 use super::processes::Incarnation;
 use crate::base::{EventId, Micros, NodeId};
 use crate::local_call::LocalCall;
 use crate::node::Timer;
+use crate::sim::Command;
+use crate::sim::control::admin::ControllerCall;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
@@ -46,16 +46,16 @@ pub(crate) enum QueuedEvent {
     /// An administrator retries a request for which there was no active controller.
     Admin(Box<ControllerCall>),
     /// A task of the operations around the cluster is due.
-    Task(super::apps::operations::ScheduledTask),
+    Task(crate::sim::apps::operations::ScheduledTask),
 }
 
 /// The timer for the next record of a producer's application ([`AppTimer::Arrival`](crate::node::AppTimer::Arrival)).
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Arrival {
-    pub(super) position: QueuePosition,
-    pub(super) producer: u8,
-    pub(super) schedule: u32,
-    pub(super) cause: EventId,
+pub(in crate::sim) struct Arrival {
+    pub(in crate::sim) position: QueuePosition,
+    pub(in crate::sim) producer: u8,
+    pub(in crate::sim) schedule: u32,
+    pub(in crate::sim) cause: EventId,
 }
 
 /// The event queue. Events with the same time keep the order in which they were added. The heap moves only small keys;
@@ -75,7 +75,7 @@ pub(crate) struct Queue {
 /// 64 bits for the time, 40 for the sequence (10^12 events), and 24 for the slot (16 million events in the queue at
 /// once).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct QueuePosition(u128);
+pub(in crate::sim) struct QueuePosition(u128);
 
 impl QueuePosition {
     const SEQUENCE_BITS: u32 = 40;
@@ -90,7 +90,7 @@ impl QueuePosition {
         Self(u128::from(at) << 64 | u128::from(below))
     }
 
-    pub(super) fn at(self) -> Micros {
+    pub(in crate::sim) fn at(self) -> Micros {
         (self.0 >> 64) as Micros
     }
 
@@ -100,7 +100,7 @@ impl QueuePosition {
 }
 
 impl Queue {
-    pub(super) fn push(&mut self, at: Micros, due: QueuedEvent) {
+    pub(in crate::sim) fn push(&mut self, at: Micros, due: QueuedEvent) {
         let slot = match self.free.pop() {
             Some(slot) => {
                 self.slots[slot as usize] = Some(due);
@@ -115,12 +115,12 @@ impl Queue {
         self.heap.push(Reverse(QueuePosition::new(at, self.sequence, slot)));
     }
 
-    pub(super) fn any(&self, is_it: fn(&QueuedEvent) -> bool) -> bool {
+    pub(in crate::sim) fn any(&self, is_it: fn(&QueuedEvent) -> bool) -> bool {
         self.slots.iter().flatten().any(is_it)
     }
 
     /// Removes the events for which `keep` returns false. Arrivals always stay.
-    pub(super) fn retain(&mut self, keep: fn(&QueuedEvent) -> bool) {
+    pub(in crate::sim) fn retain(&mut self, keep: fn(&QueuedEvent) -> bool) {
         for Reverse(position) in std::mem::take(&mut self.heap) {
             match self.slots[position.slot()].take_if(|due| !keep(due)) {
                 Some(_) => self.free.push(position.slot() as u32),
@@ -130,7 +130,7 @@ impl Queue {
     }
 
     #[inline(always)]
-    pub(super) fn push_arrival(&mut self, at: Micros, producer: u8, schedule: u32, cause: EventId) {
+    pub(in crate::sim) fn push_arrival(&mut self, at: Micros, producer: u8, schedule: u32, cause: EventId) {
         self.sequence += 1;
         let arrival = Arrival {
             position: QueuePosition::new(at, self.sequence, 0),
@@ -151,7 +151,7 @@ impl Queue {
 
     /// Whether the next event is the arrival of a record at a producer's application.
     #[inline]
-    pub(super) fn is_arrival_next(&self) -> bool {
+    pub(in crate::sim) fn is_arrival_next(&self) -> bool {
         let is_first = |arrival: &Arrival| {
             self.heap
                 .peek()
@@ -162,32 +162,32 @@ impl Queue {
 
     /// Removes and returns the next arrival, if it is due by `moment` and no other event comes before it.
     #[inline]
-    pub(super) fn pop_arrival(&mut self, moment: Micros) -> Option<Arrival> {
+    pub(in crate::sim) fn pop_arrival(&mut self, moment: Micros) -> Option<Arrival> {
         let is_next = self.is_arrival_next();
         self.arrivals
             .pop_if(|arrival| is_next && arrival.position.at() <= moment)
     }
 
     #[inline]
-    pub(super) fn next_at(&self) -> Option<Micros> {
+    pub(in crate::sim) fn next_at(&self) -> Option<Micros> {
         let arrival = self.arrivals.last().map(|arrival| arrival.position.at());
         let other = self.heap.peek().map(|Reverse(position)| position.at());
         arrival.into_iter().chain(other).min()
     }
 
-    pub(super) fn len(&self) -> usize {
+    pub(in crate::sim) fn len(&self) -> usize {
         self.arrivals.len() + self.heap.len()
     }
 
     /// Removes and returns the next event that is not an arrival.
-    pub(super) fn pop(&mut self) -> Option<(Micros, QueuedEvent)> {
+    pub(in crate::sim) fn pop(&mut self) -> Option<(Micros, QueuedEvent)> {
         let Reverse(position) = self.heap.pop()?;
         Some((position.at(), self.empty(position)))
     }
 
     /// Removes the `wanted` events, and returns them in queue order. Scans the whole queue, so use it only for rare
     /// operations.
-    pub(super) fn take_out(&mut self, wanted: impl Fn(&QueuedEvent) -> bool) -> Vec<QueuedEvent> {
+    pub(in crate::sim) fn take_out(&mut self, wanted: impl Fn(&QueuedEvent) -> bool) -> Vec<QueuedEvent> {
         let slots = &self.slots;
         let mut taken = BinaryHeap::new();
         self.heap.retain(|entry| {

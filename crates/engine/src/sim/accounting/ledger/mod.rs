@@ -19,14 +19,14 @@ mod real_repeats;
 mod real_retries;
 mod real_write;
 
-pub(super) use audit::{Audit, AuthoritativeReplica};
-pub(super) use real_clients::PartitionLedger;
-pub(super) use real_repeats::RecentRecords;
-pub(super) use real_write::RealWrite;
+pub(in crate::sim) use audit::{Audit, AuthoritativeReplica};
+pub(in crate::sim) use real_clients::PartitionLedger;
+pub(in crate::sim) use real_repeats::RecentRecords;
+pub(in crate::sim) use real_write::RealWrite;
 
 use crate::base::{EventId, Intervals, NodeId, Offset, PartitionId, RecordSet, grown};
 use crate::node::Shortcut;
-use crate::sim::queue::QueuedEvent;
+use crate::sim::event_loop::queue::QueuedEvent;
 use crate::sim::{Focus, World};
 use crate::trace::{LedgerColumn, LedgerLine, LedgerMetrics, OrdinalOutcomes, OutcomeCounts};
 use crate::wire::{Acks, Message, RequestBody};

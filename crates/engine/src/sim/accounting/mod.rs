@@ -1,0 +1,6 @@
+//! What has happened to the records and the partitions of a run. No node can see any of this.
+
+pub(in crate::sim) mod availability;
+pub(in crate::sim) mod ledger;
+mod progress;
+pub(crate) mod unread;
