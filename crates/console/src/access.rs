@@ -4,7 +4,7 @@
 use crate::call::Call;
 use crate::hash_order::TopicPartition;
 use crate::thrown::{JavaException, Outcome};
-use partitura_engine::trace::Fields;
+use partitura_engine::command::Fields;
 use partitura_engine::wire::{Acl, AclOperation, AdminApi, Login, Permissions, ResourceType};
 
 /// The property of a simulated client that names its user.

@@ -10,9 +10,9 @@ use crate::screen::{Screen, Stream};
 use crate::shell::{StringMap, find_file};
 use crate::thrown::{JavaException, Outcome, Stop};
 use partitura_engine::base::{BrokerId, ErrorCode, Offset, PartitionId};
+use partitura_engine::command::{AdminCall, Fields, Resource};
 use partitura_engine::server::broker::Replica;
 use partitura_engine::sim::{Command, World};
-use partitura_engine::trace::{AdminCall, Fields, Resource};
 use partitura_engine::wire::{AdminApi, IsolationLevel, MetadataImage, OffsetSpec, PartitionState, UNKNOWN_OFFSET};
 use partitura_format::joined;
 

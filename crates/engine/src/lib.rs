@@ -61,9 +61,11 @@
 
 // The modules that set up a run, drive it and read its results.
 pub mod base;
+pub mod command;
 pub mod observe;
 pub mod setup;
 pub mod sim;
+mod text;
 pub mod trace;
 
 // The components of a run. They export their settings, their state for the pictures and the invariants, and the rules

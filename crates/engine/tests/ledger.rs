@@ -2,9 +2,10 @@
 
 use partitura_engine::apps::workload::Rate;
 use partitura_engine::base::{Micros, NodeId, NodeSet};
+use partitura_engine::command::ProcessFault;
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::{Command, World};
-use partitura_engine::trace::{Fact, LedgerColumn, ProcessFault};
+use partitura_engine::trace::{Fact, LedgerColumn};
 use partitura_engine::wire::Acks;
 
 fn setup(acks: Acks) -> Setup {

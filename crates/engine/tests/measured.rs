@@ -7,7 +7,7 @@ mod cluster;
 
 use cluster::{Cluster, Told, measured};
 use partitura_engine::base::ErrorCode;
-use partitura_engine::trace::ProcessFault;
+use partitura_engine::command::ProcessFault;
 use partitura_engine::wire::Acks;
 
 /// Random variation in seconds. The last heartbeat before a failure can be up to 2 s old. Kafka's controller also

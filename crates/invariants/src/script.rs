@@ -12,11 +12,11 @@
 
 use partitura_engine::apps::systems::{CONNECT_OFFSETS_TOPIC, SCHEMAS_TOPIC};
 use partitura_engine::base::{BrokerId, BrokerSet, Micros, NodeId, Offset};
+use partitura_engine::command::{AdminCall, Fields, ProcessFault, RackFault};
 use partitura_engine::log::{CleanupPolicy, LogConfig};
 use partitura_engine::server::coordinator::is_internal_topic;
 use partitura_engine::setup::{Scope, Setting, Setup};
 use partitura_engine::sim::{Command, World};
-use partitura_engine::trace::{AdminCall, Fields, ProcessFault, RackFault};
 use partitura_engine::wire::Feature;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;

@@ -6,10 +6,10 @@ use super::deliveries::Deliveries;
 use super::delivery_path::{members_and_consumers, read};
 use super::fault_targets::FaultTargets;
 use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::command::ProcessFault;
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::{Scope, check_nodes};
 use partitura_engine::sim::{Command, ProcessState, World};
-use partitura_engine::trace::ProcessFault;
 use partitura_lesson::challenge::{FaultAction, FaultScenario, FaultStep, ViolationKind};
 use partitura_run::{Action, Plan};
 

@@ -5,9 +5,10 @@ use crate::file::error_collector::{ErrorCollector, ErrorReported};
 use crate::file::reader::Value;
 use crate::target::{ReferenceScope, Target};
 use partitura_engine::base::NodeId;
+use partitura_engine::command::CommandFact;
 use partitura_engine::setup::{nearest, parse_action_for, suggest_action, suggestion_suffix};
 use partitura_engine::sim::Focus;
-use partitura_engine::trace::{CommandFact, Event, EventKind, Fact};
+use partitura_engine::trace::{Event, EventKind, Fact};
 use std::fmt;
 
 /// An event that a step shows: `new leader: partition 0`, or an action of the script, `crash:b3`.

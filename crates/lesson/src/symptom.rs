@@ -4,9 +4,10 @@ use crate::Scenario;
 use crate::file::error::FieldResult;
 use crate::file::reader::Value;
 use partitura_engine::base::Micros;
+use partitura_engine::command::{CommandFact, ProcessFault};
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::{decimal, did_you_mean};
-use partitura_engine::trace::{CommandFact, Fact, FenceWhy, ProcessFault};
+use partitura_engine::trace::{Fact, FenceWhy};
 use std::fmt;
 use std::str::FromStr;
 

@@ -1,8 +1,8 @@
 //! MirrorMaker, in cases that its lessons do not play. The test `stories` of the engine compares it with the real one.
 
 use crate::played::Played;
+use partitura_engine::command::Region;
 use partitura_engine::log::LogConfig;
-use partitura_engine::trace::Region;
 
 const EMIT: &str = "emit.checkpoints.interval.seconds";
 const SYNC: &str = "sync.group.offsets.interval.seconds";

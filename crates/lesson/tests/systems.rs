@@ -1,9 +1,10 @@
 //! The systems around Kafka, in cases that their lessons do not play.
 
 use crate::played::Played;
+use partitura_engine::command::ProcessFault;
 use partitura_engine::setup::validate;
 use partitura_engine::sim::Command;
-use partitura_engine::trace::{Fact, ProcessFault};
+use partitura_engine::trace::Fact;
 
 fn metrics<const N: usize>(run: &Played, group: &str, measures: [&str; N]) -> [u64; N] {
     measures.map(|measure| run.read(group, measure))

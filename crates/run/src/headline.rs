@@ -3,8 +3,9 @@
 use crate::why::{Labels, executed_command_label, node, sentence, subject};
 use partitura_engine::apps::application::Destination;
 use partitura_engine::base::{Micros, NodeId, TopicId};
+use partitura_engine::command::CommandFact;
 use partitura_engine::sim::Focus;
-use partitura_engine::trace::{CommandFact, Election, Event, Fact, GroupStateName, ShareFact, ShareStep, Style};
+use partitura_engine::trace::{Election, Event, Fact, GroupStateName, ShareFact, ShareStep, Style};
 use partitura_engine::wire::QuorumRole;
 use partitura_format::{capitalised, counted, shortened};
 use partitura_lesson::{IntendedSymptom, IntendedSymptoms, ShownEvent};

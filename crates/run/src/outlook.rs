@@ -4,8 +4,9 @@ use crate::Run;
 use crate::headline::Headline;
 use partitura_engine::apps::application::Destination;
 use partitura_engine::base::{EventId, KeyId, Micros, NodeId, ShortMap, TopicId};
+use partitura_engine::command::{CommandFact, ProcessFault};
 use partitura_engine::sim::Command;
-use partitura_engine::trace::{CommandFact, Event, Fact, GroupStateName, ProcessFault};
+use partitura_engine::trace::{Event, Fact, GroupStateName};
 
 /// Why new partitions stay empty for minutes.
 const NEW_METADATA: &str = "The producers refresh their metadata, and only then use the new partitions";

@@ -4,10 +4,10 @@ use crate::live_change::live_commands;
 use crate::{Action, Plan, Run};
 use partitura_engine::apps::application::FailurePolicy;
 use partitura_engine::base::{BrokerId, Micros};
+use partitura_engine::command::ProcessFault;
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::{Setting, parse_action};
 use partitura_engine::sim::{Command, Focus, ProcessState};
-use partitura_engine::trace::ProcessFault;
 use partitura_lesson::ViewId;
 
 /// The time by which the brokers have started, the topic exists, and the group has assigned its partitions.

@@ -4,9 +4,9 @@ use crate::intent::Intent;
 use crate::playback::{IntentOutcome, Playback};
 use crate::{Plan, Run, Side, TargetSides};
 use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::command::ProcessFault;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
-use partitura_engine::trace::ProcessFault;
 use partitura_lesson::{Scenario, Speed};
 use std::rc::Rc;
 

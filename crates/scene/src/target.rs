@@ -2,7 +2,7 @@
 
 use crate::palette::Palette;
 use partitura_engine::base::{BrokerId, EventId, KeyId, Offset, PartitionId, System};
-use partitura_engine::trace::Region;
+use partitura_engine::command::Region;
 use partitura_lesson::ViewId;
 use partitura_run::projections::traffic::RecordId;
 

@@ -1,8 +1,9 @@
 //! Describes the processes that a fatal error has stopped, for the summary of a run.
 
 use partitura_engine::base::{BrokerId, Micros, NodeId};
+use partitura_engine::command::Region;
 use partitura_engine::sim::World;
-use partitura_engine::trace::{FatalError, FatalErrors, Region};
+use partitura_engine::trace::{FatalError, FatalErrors};
 use serde::Serialize;
 
 /// A process that a fatal error has stopped, with one entry for each kind of error.

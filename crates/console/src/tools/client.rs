@@ -5,8 +5,8 @@ use crate::access::USER;
 use crate::call::Call;
 use crate::thrown::{JavaException, Outcome, Stop, usage};
 use partitura_engine::base::{ConfigError, ErrorCode};
+use partitura_engine::command::{AdminCall, Fields};
 use partitura_engine::setup::Setting;
-use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::{AclOperation, AdminApi, ConfigDefinition, ResourceType};
 
 /// Merges the properties file of the option `file` with the `name=value` pairs of the option `name`, which take

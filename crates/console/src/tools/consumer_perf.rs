@@ -9,9 +9,10 @@ use crate::job::Job;
 use crate::thrown::{Outcome, Stop, usage};
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::base::{EventId, Micros, NodeId, Random};
+use partitura_engine::command::{AdminCall, Fields, ProcessFault};
 use partitura_engine::setup::{CONSUMER_PROPERTIES, Setting};
 use partitura_engine::sim::Command;
-use partitura_engine::trace::{AdminCall, Fact, Fields, ProcessFault};
+use partitura_engine::trace::Fact;
 
 pub(super) static TOOL: Tool = Tool {
     name: "kafka-consumer-perf-test",

@@ -5,7 +5,7 @@ use crate::call::Call;
 use crate::hash_order::{TopicPartition, first_duplicate, partitions_by_hash};
 use crate::thrown::{JavaException, Outcome, Stop};
 use partitura_engine::base::{ErrorCode, Offset};
-use partitura_engine::trace::{AdminCall, Fields};
+use partitura_engine::command::{AdminCall, Fields};
 use partitura_engine::wire::AdminApi;
 use partitura_format::joined;
 use serde_json::Value;

@@ -4,8 +4,8 @@ use super::{Tool, message_and_trace, option_error_with_trace};
 use crate::call::Call;
 use crate::subcommands::Syntax;
 use crate::thrown::{JavaException, Outcome, Stop};
+use partitura_engine::command::{AdminCall, Fields};
 use partitura_engine::server::controller::Controller;
-use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::{
     AdminApi, Feature, KafkaVersion, METADATA_VERSIONS, UpgradeType, metadata_level, metadata_name,
 };

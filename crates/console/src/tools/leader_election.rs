@@ -6,7 +6,7 @@ use crate::hash_order::{TopicPartition, first_duplicate, partitions_by_hash, sor
 use crate::options::conversion_error;
 use crate::thrown::{JavaException, Outcome, Stop};
 use partitura_engine::base::ErrorCode;
-use partitura_engine::trace::{AdminCall, Fields};
+use partitura_engine::command::{AdminCall, Fields};
 use partitura_engine::wire::{AdminApi, PartitionState};
 use partitura_format::joined;
 

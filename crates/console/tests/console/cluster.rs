@@ -4,9 +4,9 @@ use crate::recording::{Printed, Recording};
 use crate::states;
 use partitura_console::{Run, Stream, Terminal};
 use partitura_engine::base::Micros;
+use partitura_engine::command::Fields;
 use partitura_engine::setup::{ScopedSetting, Setup, apply_all};
 use partitura_engine::sim::{Command, World};
-use partitura_engine::trace::Fields;
 
 pub(crate) const SECOND: Micros = 1_000_000;
 const STEP_US: Micros = 5_000;

@@ -3,9 +3,9 @@
 use super::dry_run::DryRun;
 use partitura_engine::apps::application::{Poison, PoisonTarget};
 use partitura_engine::base::{Micros, NodeId, Offset};
+use partitura_engine::command::{AdminCall, ProcessFault};
 use partitura_engine::setup::{Scope, Setting, Setup};
 use partitura_engine::sim::Command;
-use partitura_engine::trace::{AdminCall, ProcessFault};
 use partitura_engine::wire::{OffsetSpec, ResetTo};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;

@@ -4,8 +4,9 @@ use super::action::{Action, TimedAction};
 use crate::experiment::Experiment;
 use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::command::CommandFact;
 use partitura_engine::sim::{ProcessState, World};
-use partitura_engine::trace::{CommandFact, Fact};
+use partitura_engine::trace::Fact;
 use std::collections::BTreeMap;
 
 /// A finished simulated run, with the facts that the real run copies from it.

@@ -8,8 +8,9 @@ use crate::base::{BrokerId, ErrorCode, EventId, GroupId, Micros, NodeId, Offset,
 use crate::client::common::{
     Backoff, ClientConfig, ClientKind, CoordinatorLookup, InFlightRequest, Metadata, NetworkClient,
 };
+use crate::command::Command;
 use crate::node::{ClientTimer, Ctx, Input, Timer};
-use crate::trace::{Command, Fact};
+use crate::trace::Fact;
 use crate::wire::{
     Api, FindCoordinatorResponse, ListOffsetsRequest, Message, OffsetCommitRequest, OffsetSpec, RequestBody, ResetTo,
     Response, ResponseBody,

@@ -3,7 +3,7 @@
 
 use super::Setup;
 use crate::base::{Micros, Scope};
-use crate::trace::Command;
+use crate::command::Command;
 
 impl Setup {
     /// Returns the index of the topic or group that a name prefix selects, or 0 without a prefix. `None` if the name is

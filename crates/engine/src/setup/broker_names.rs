@@ -3,7 +3,7 @@
 
 use super::{ActionForm, ParseActionError, parse_action, write_action};
 use crate::base::{BrokerId, BrokerIds, Limits, UnknownBroker};
-use crate::trace::Command;
+use crate::command::Command;
 
 /// Parses an action that names brokers by their ids, such as `crash:b101`, for a cluster of `brokers` brokers.
 ///

@@ -3,8 +3,8 @@
 use super::Setup;
 use crate::apps::application::{Emit, RepartitionTopic, Restore, StreamConfig, StreamOperation};
 use crate::apps::workload::Rate;
+use crate::command::Command;
 use crate::log::{CleanupPolicy, LogConfig};
-use crate::trace::Command;
 
 impl Setup {
     /// The indexes of the groups that have the topic in their `output.topic`, ascending.

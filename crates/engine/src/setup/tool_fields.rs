@@ -2,7 +2,7 @@
 
 use super::decimal::shorten;
 use super::{Setting, did_you_mean};
-use crate::trace::{AdminCall, Fields};
+use crate::command::{AdminCall, Fields};
 use crate::wire::ConfigDefinition;
 
 /// The producer properties that the simulation supports, as a table of [`ConfigDefinition`].

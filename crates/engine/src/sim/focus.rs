@@ -4,8 +4,9 @@ use super::World;
 use crate::apps::application::ConsumerRole;
 use crate::base::{NodeId, PartitionId, System, TopicId};
 use crate::client::producer::partitioner_class::PartitionerClass;
+use crate::command::CommandFact;
 use crate::setup::{GroupSetup, Scope, Setup, TopicSetup};
-use crate::trace::{CommandFact, Event, Fact, GroupHistory, Reads, TopicWrites};
+use crate::trace::{Event, Fact, GroupHistory, Reads, TopicWrites};
 use std::ops::Deref;
 
 /// Selects a topic and a group by name. The topic defaults to the first one that the group reads, and the group to the

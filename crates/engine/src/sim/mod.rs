@@ -4,7 +4,7 @@
 //! - `accounting` follows what happens to the records and the partitions.
 //! - `control` carries out commands, `apps` wires up the applications, and `external` serves real clients.
 //!
-//! **Invariant:** only `observe` depends on the world; a node sees only a [`Ctx`].
+//! **Invariant:** only `observe` depends on the world; a node sees only a [`Ctx`](crate::node::Ctx).
 
 pub(crate) mod accounting;
 mod apps;
@@ -33,7 +33,7 @@ pub use external::{
 };
 pub use focus::{Focus, Selection};
 
-pub use crate::trace::Command;
+pub use crate::command::Command;
 
 use crate::apps::application::Downstream;
 use crate::base::{Dictionary, EventId, Micros, NodeSet, QuorumEpoch};

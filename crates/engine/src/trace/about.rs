@@ -1,8 +1,9 @@
 //! Reads from the fields of a fact which record, broker and client it concerns.
 
-use super::text::FieldValue;
-use super::{CommandFact, Fact};
+use super::Fact;
 use crate::base::{BrokerId, KeyId, NodeId};
+use crate::command::CommandFact;
+use crate::text::FieldValue;
 
 impl Fact {
     /// Returns the value of the field `name`, or `None` if the fact lacks it. A name such as `from-to` gives the

@@ -1,7 +1,8 @@
 //! The latest events that can be the cause of an alert.
 
-use super::{CommandFact, Event, Fact};
+use super::{Event, Fact};
 use crate::base::{EventId, NodeId};
+use crate::command::CommandFact;
 
 /// The latest event of each kind that can cause an alert. They are stored separately, because a keyframe has only the
 /// last few events.

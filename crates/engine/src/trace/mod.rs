@@ -2,7 +2,6 @@
 
 mod about;
 mod causes;
-mod command;
 mod counters;
 mod digest;
 mod event;
@@ -19,22 +18,19 @@ mod partials;
 mod permission;
 mod readable;
 mod reads;
-mod reason;
 mod recent;
 mod sent;
 mod share;
 mod statistics;
-mod text;
 mod work;
 mod writes;
 
-pub(crate) use causes::Causes;
-#[cfg(test)]
-pub(crate) use command::CommandTexts;
-pub use command::{
-    ActionForm, AdminCall, Command, CommandFact, Fields, ParseAclError, ProcessFault, RackFault, Region, Resource,
+pub(crate) use crate::text::reason::{BatchWhy, ReconcileStep};
+pub use crate::text::reason::{
+    Election, EpochWhy, FenceProducerWhy, FenceWhy, GroupStateName, PauseWhy, PositionWhy, Reason, ShareStep, WorkStep,
 };
-pub(crate) use command::{ActionParts, Argument, LeaderFault};
+pub use crate::text::{FieldValue, Names, Style, fill};
+pub(crate) use causes::Causes;
 pub(crate) use counters::Counters;
 pub use event::{Event, Trace};
 pub use fact::{EventKind, Fact, MarkKind};
@@ -48,16 +44,11 @@ pub(crate) use ledger::{Ledger, OrdinalOutcomes, SlowestAck};
 pub(crate) use merge::MergeMetrics;
 pub use partials::PartialCount;
 pub use permission::{Permission, ResourceName};
-pub use readable::{Names, readable};
+pub use readable::readable;
 pub(crate) use reads::{Reads, RetryCounters};
-pub(crate) use reason::{BatchWhy, ReconcileStep};
-pub use reason::{
-    Election, EpochWhy, FenceProducerWhy, FenceWhy, GroupStateName, PauseWhy, PositionWhy, Reason, ShareStep, WorkStep,
-};
 pub use sent::Sent;
 pub(crate) use share::ShareCounters;
 pub use share::ShareFact;
-pub use text::{FieldValue, Style, fill};
 pub(crate) use work::WorkCounters;
 pub use work::WorkFact;
 pub use writes::PartitionWrites;

@@ -1,8 +1,8 @@
 //! A permission, as a trace keeps it.
 
-use super::text::{Field, FieldValue};
 use super::{Fact, Names};
 use crate::base::{Dictionary, ErrorCode, KeyId, TopicId};
+use crate::text::{Field, FieldValue};
 use crate::wire::{Acl, AclOperation, ResourceType};
 
 /// A user's permission for one operation on one resource. Text templates get the fields `user`, `operation`,

@@ -1,9 +1,10 @@
 //! The cluster of the measurements: three combined nodes, one partition, twenty records a second.
 
 use partitura_engine::base::{ErrorCode, Micros, NodeId, PartitionId};
+use partitura_engine::command::ProcessFault;
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::{Command, World};
-use partitura_engine::trace::{Fact, LedgerColumn, LedgerMetrics, ProcessFault};
+use partitura_engine::trace::{Fact, LedgerColumn, LedgerMetrics};
 use partitura_engine::wire::Acks;
 use serde_json::Value;
 use std::collections::BTreeMap;

@@ -2,9 +2,10 @@
 //! C come, C goes, A goes, B goes, and the only record is the one at which B hangs.
 
 use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::command::ProcessFault;
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::{Command, World};
-use partitura_engine::trace::{Fact, ProcessFault};
+use partitura_engine::trace::Fact;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 

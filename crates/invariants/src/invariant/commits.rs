@@ -2,11 +2,12 @@
 
 use crate::CheckContext;
 use partitura_engine::base::{BrokerId, EventId, GroupId, LeaderEpoch, NodeId, Offset, PartitionId};
+use partitura_engine::command::CommandFact;
 use partitura_engine::server::broker::Broker;
 use partitura_engine::server::coordinator::Group;
 use partitura_engine::server::coordinator::partition_for::partition_for;
 use partitura_engine::sim::World;
-use partitura_engine::trace::{CommandFact, Event, Fact, GroupStateName, Sent};
+use partitura_engine::trace::{Event, Fact, GroupStateName, Sent};
 use partitura_engine::wire::Api;
 use std::collections::BTreeMap;
 

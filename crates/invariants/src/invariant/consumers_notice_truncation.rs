@@ -214,10 +214,10 @@ mod tests {
     use super::*;
     use crate::tests::Patient;
     use partitura_engine::base::NodeSet;
+    use partitura_engine::command::ProcessFault;
     use partitura_engine::node::Bug;
     use partitura_engine::setup::{ScopedSetting, apply_all};
     use partitura_engine::sim::Command;
-    use partitura_engine::trace::ProcessFault;
 
     #[test]
     fn a_consumer_without_an_epoch_reads_on() {

@@ -32,9 +32,9 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
 mod tests {
     use crate::tests::Patient;
     use partitura_engine::base::NodeId;
+    use partitura_engine::command::ProcessFault;
     use partitura_engine::node::Bug;
     use partitura_engine::sim::Command;
-    use partitura_engine::trace::ProcessFault;
 
     #[test]
     fn a_fenced_broker_in_the_isr_is_noticed() {

@@ -3,7 +3,8 @@
 use crate::{CheckContext, Invariant, InvariantError, Waiver};
 use partitura_engine::base::{KeyId, NodeId};
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
-use partitura_engine::trace::{CommandFact, Fact};
+use partitura_engine::command::CommandFact;
+use partitura_engine::trace::Fact;
 use std::collections::BTreeSet;
 
 /// **A record with a key is in the partition that its producer's partitioner computes**, for the topic's current number

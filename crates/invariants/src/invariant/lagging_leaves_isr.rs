@@ -67,9 +67,9 @@ impl Invariant for Rule {
 mod tests {
     use crate::tests::Patient;
     use partitura_engine::base::NodeId;
+    use partitura_engine::command::ProcessFault;
     use partitura_engine::node::Bug;
     use partitura_engine::sim::Command;
-    use partitura_engine::trace::ProcessFault;
 
     #[test]
     fn a_lagging_follower_in_the_isr_is_noticed() {

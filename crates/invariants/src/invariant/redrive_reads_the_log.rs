@@ -3,8 +3,9 @@
 use crate::{CheckContext, GroupInvariant, InvariantError};
 use partitura_engine::apps::application::{ConsumerRole, Destination};
 use partitura_engine::base::{Offset, PartitionId};
+use partitura_engine::command::CommandFact;
 use partitura_engine::sim::Focus;
-use partitura_engine::trace::{CommandFact, Fact};
+use partitura_engine::trace::Fact;
 use std::collections::BTreeMap;
 
 /// **A redriven record was in the DLQ's log when the redrive began.** Holds under all settings.

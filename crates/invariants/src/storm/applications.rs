@@ -6,9 +6,9 @@ use super::target::StormTarget;
 use partitura_engine::apps::application::{CommitStrategy, FailurePolicy, Poison, PoisonTarget, RetryDelays};
 use partitura_engine::base::{Micros, NodeId, ServerAssignor};
 use partitura_engine::client::consumer::Protocol;
+use partitura_engine::command::ProcessFault;
 use partitura_engine::setup::{GroupSetup, OF_CLASSIC_GROUPS, Setting, Setup};
 use partitura_engine::sim::Command;
-use partitura_engine::trace::ProcessFault;
 use partitura_engine::wire::{OffsetSpec, ResetTo, SeekTo};
 
 /// The percentage of storms whose applications get random settings and faults.

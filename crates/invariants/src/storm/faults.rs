@@ -3,9 +3,9 @@
 use super::draw::{StormRng, Theme};
 use super::target::StormTarget;
 use partitura_engine::base::{BrokerId, Micros, NodeId, NodeSet};
+use partitura_engine::command::ProcessFault;
 use partitura_engine::setup::{Limits, Setup};
 use partitura_engine::sim::Command;
-use partitura_engine::trace::ProcessFault;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Kind {

@@ -4,9 +4,9 @@
 use super::draw::StormRng;
 use super::target::StormTarget;
 use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::command::ProcessFault;
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::Command;
-use partitura_engine::trace::ProcessFault;
 
 /// Percentage of storms with more groups.
 const SHARE_PERCENT: u32 = 40;

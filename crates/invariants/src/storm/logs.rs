@@ -7,9 +7,10 @@ use super::target;
 use super::target::StormTarget;
 use super::topics::set;
 use partitura_engine::base::{EventId, Micros};
+use partitura_engine::command::ProcessFault;
 use partitura_engine::setup::{Setup, parse_action};
 use partitura_engine::sim::{Command, World};
-use partitura_engine::trace::{Fact, ProcessFault};
+use partitura_engine::trace::Fact;
 
 /// The percentage of storms with transactions, retention and compaction.
 const PERCENT: u32 = 50;

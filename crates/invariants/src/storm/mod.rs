@@ -44,10 +44,10 @@ pub use redeployments::redeploy_all;
 pub use shrink::shrink;
 
 use partitura_engine::base::{BrokerId, Micros, NodeId};
+use partitura_engine::command::ProcessFault;
 use partitura_engine::node::Bug;
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::Command;
-use partitura_engine::trace::ProcessFault;
 use partitura_engine::wire::QuotaType;
 use target::StormTarget;
 

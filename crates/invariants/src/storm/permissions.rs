@@ -4,9 +4,9 @@
 use super::draw::StormRng;
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::client::producer::Producer;
+use partitura_engine::command::{AdminCall, ProcessFault};
 use partitura_engine::setup::{Setup, parse_action};
 use partitura_engine::sim::{Command, ProcessState, World};
-use partitura_engine::trace::{AdminCall, ProcessFault};
 use partitura_engine::wire::{Acl, AclOperation, Login};
 
 /// Percentage of storms with a secured cluster.

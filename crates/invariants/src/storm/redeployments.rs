@@ -5,9 +5,9 @@ use super::Storm;
 use super::draw::StormRng;
 use super::quirks::set_if_it_fits;
 use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::command::ProcessFault;
 use partitura_engine::setup::{Redeployment, Scope, Setting, Setup};
 use partitura_engine::sim::Command;
-use partitura_engine::trace::ProcessFault;
 
 /// Percentage of storms in which clients are stopped, scaled and redeployed.
 const SHARE_PERCENT: u32 = 45;

@@ -5,10 +5,10 @@ use crate::{Checker, Waiver};
 use partitura_engine::apps::application::{Guarantee, StreamOperation};
 use partitura_engine::apps::systems::{CONNECT_OFFSETS_TOPIC, Database, OtherConsumer, ServiceWrites};
 use partitura_engine::base::{NodeId, System};
+use partitura_engine::command::Region;
 use partitura_engine::log::{Log, LogEntry, Record};
 use partitura_engine::setup::GroupSetup;
 use partitura_engine::sim::{Focus, ProcessState, World};
-use partitura_engine::trace::Region;
 
 /// Describes the first violated guarantee of the systems around Kafka, or returns `None` if all hold. A guarantee about
 /// records is waived if Kafka may have lost records of a topic that it depends on.

@@ -4,10 +4,10 @@
 use super::draw::StormRng;
 use super::target::StormTarget;
 use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::command::ProcessFault;
 use partitura_engine::server::share::{AcknowledgementMode, ShareGroupSetup};
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::Command;
-use partitura_engine::trace::ProcessFault;
 use partitura_engine::wire::{AcquireMode, OffsetSpec};
 
 /// Percentage of storms with share groups, a work queue, or both.

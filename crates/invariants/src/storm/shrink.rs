@@ -6,10 +6,10 @@ use partitura_engine::apps::workload::{KeyDistribution, KeyRule, SourceKind, Sub
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::client::consumer::ConsumerConfig;
 use partitura_engine::client::producer::ProducerConfig;
+use partitura_engine::command::ProcessFault;
 use partitura_engine::log::LogConfig;
 use partitura_engine::setup::{GroupSetup, Setup, TopicSetup};
 use partitura_engine::sim::Command;
-use partitura_engine::trace::ProcessFault;
 
 /// Returns the smallest storm found in at most `tries` runs that breaks the same invariant as `storm`, or `None` if
 /// `storm` breaks none. `play` plays and checks a storm. Calls `on_smaller` with each smaller storm.

@@ -6,9 +6,9 @@ use super::draw::StormRng;
 use super::logs::add_topic;
 use super::topics::set;
 use partitura_engine::base::{Micros, NodeId, System};
+use partitura_engine::command::ProcessFault;
 use partitura_engine::setup::{Setting, Setup, parse_action};
 use partitura_engine::sim::Command;
-use partitura_engine::trace::ProcessFault;
 
 /// The percentage of storms (random fault runs) that include a system around Kafka, such as a stream application.
 const PERCENT: u32 = 40;

@@ -4,9 +4,10 @@ use super::Storm;
 use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::client::consumer::Protocol;
+use partitura_engine::command::ProcessFault;
 use partitura_engine::observe::GroupView;
 use partitura_engine::sim::{Command, World};
-use partitura_engine::trace::{Fact, GroupStateName, ProcessFault};
+use partitura_engine::trace::{Fact, GroupStateName};
 
 /// Returns the ids of the groups whose static members returned between the two halves of a cooperative rebalance, so
 /// that a partition has no owner.

@@ -3,7 +3,8 @@
 use crate::history::Mark;
 use crate::why::{Labels, executed_command_label};
 use partitura_engine::base::TopicId;
-use partitura_engine::trace::{CommandFact, Event, Fact, FieldValue, MarkKind, fill};
+use partitura_engine::command::CommandFact;
+use partitura_engine::trace::{Event, Fact, FieldValue, MarkKind, fill};
 use std::collections::VecDeque;
 
 /// The most recent important events (milestones) of a run.
@@ -85,8 +86,9 @@ mod tests {
     use super::*;
     use crate::why::command_label;
     use partitura_engine::base::{BrokerId, BrokerIds, Dictionary, NodeId, PartitionId};
+    use partitura_engine::command::ProcessFault;
     use partitura_engine::sim::Command;
-    use partitura_engine::trace::{Election, Names, ProcessFault};
+    use partitura_engine::trace::{Election, Names};
 
     const TOPIC: Option<TopicId> = Some(TopicId(1));
 

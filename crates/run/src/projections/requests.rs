@@ -3,9 +3,10 @@
 
 use super::traffic::RecordId;
 use partitura_engine::base::{Micros, grown};
+use partitura_engine::command::CommandFact;
 use partitura_engine::log::{LogEntry, Record};
 use partitura_engine::sim::{Focus, World};
-use partitura_engine::trace::{CommandFact, Event, Fact};
+use partitura_engine::trace::{Event, Fact};
 use partitura_engine::wire::Schema;
 use std::collections::VecDeque;
 

@@ -2,8 +2,9 @@
 
 use super::traffic::RecordId;
 use partitura_engine::base::{BrokerId, Micros, NodeId, NodeSet, ShortMap, TopicId};
+use partitura_engine::command::CommandFact;
 use partitura_engine::sim::Focus;
-use partitura_engine::trace::{CommandFact, Event, Fact};
+use partitura_engine::trace::{Event, Fact};
 use std::collections::VecDeque;
 
 /// The first record of an acknowledged batch.

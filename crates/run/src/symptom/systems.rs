@@ -2,7 +2,7 @@
 
 use super::{Observed, Severity, Symptom, SymptomKind, process_symptom};
 use partitura_engine::base::{NodeId, System};
-use partitura_engine::trace::Region;
+use partitura_engine::command::Region;
 
 pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
     let world = observed.world;

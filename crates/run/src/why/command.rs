@@ -1,8 +1,8 @@
 //! Short labels for commands, for the timeline and the headline.
 
 use super::Labels;
+use partitura_engine::command::CommandFact;
 use partitura_engine::sim::Command;
-use partitura_engine::trace::CommandFact;
 
 /// A short text for an executed command.
 pub(crate) fn executed_command_label(command: CommandFact, labels: &Labels) -> String {

@@ -2,7 +2,8 @@
 //! notices the missing messages. The trace of the whole run shows the fault itself.
 
 use partitura_engine::base::{ErrorCode, NodeId};
-use partitura_engine::trace::{CommandFact, Event, Fact, FenceWhy, Trace};
+use partitura_engine::command::CommandFact;
+use partitura_engine::trace::{Event, Fact, FenceWhy, Trace};
 
 /// The chain of causes of `event`, starting with `event`. At a timeout, the chain continues with the fault that caused
 /// it, if the trace still holds the fault.

@@ -1,6 +1,7 @@
 use super::*;
 use partitura_engine::base::{BrokerId, BrokerIds, BrokerSet, Dictionary, ErrorCode, NodeSet, PartitionId, TopicId};
-use partitura_engine::trace::{CommandFact, Election, FenceWhy, Names, ProcessFault, Sent, Trace};
+use partitura_engine::command::{CommandFact, ProcessFault};
+use partitura_engine::trace::{Election, FenceWhy, Names, Sent, Trace};
 use partitura_engine::wire::Api;
 
 const TOPIC: TopicId = TopicId(0);

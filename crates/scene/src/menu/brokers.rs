@@ -4,10 +4,10 @@
 use super::{Entry, Menu, MenuAction, act, entry};
 use crate::process::ProcessStatus;
 use partitura_engine::base::{BrokerId, Limits, NodeId, NodeSet};
+use partitura_engine::command::{ProcessFault, RackFault};
 use partitura_engine::observe::{BrokerView, ClusterView};
 use partitura_engine::setup::parse_action;
 use partitura_engine::sim::{Command, Focus, ProcessState, World};
-use partitura_engine::trace::{ProcessFault, RackFault};
 use partitura_engine::wire::{Acks, KafkaVersion, PartitionState};
 
 /// Returns the entry that cuts the power of a broker's machine. If the broker has a rack, a second entry cuts or

@@ -18,9 +18,9 @@ use crate::process::ProcessStatus;
 use crate::target::Target;
 use partitions::{partition_menu, replica_menu};
 use partitura_engine::base::{BrokerId, NodeId, NodeSet};
+use partitura_engine::command::ProcessFault;
 use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::{Command, Focus};
-use partitura_engine::trace::ProcessFault;
 use partitura_lesson::ViewId;
 use servers::{broker_menu, controller_menu};
 

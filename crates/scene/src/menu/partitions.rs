@@ -5,9 +5,9 @@ use crate::destination::Destination;
 use crate::process::ProcessStatus;
 use crate::target::Target;
 use partitura_engine::base::BrokerId;
+use partitura_engine::command::ProcessFault;
 use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_engine::sim::{Command, Focus};
-use partitura_engine::trace::ProcessFault;
 use partitura_format::shortened;
 
 pub(super) fn replica_menu(index: u16, broker: BrokerId, view: &ClusterView) -> Option<Menu> {

@@ -6,8 +6,8 @@ use crate::target::SystemPart;
 use crate::views::DrawnView;
 use partitura_engine::apps::application::MigrationStep;
 use partitura_engine::base::{NodeId, System};
+use partitura_engine::command::{ProcessFault, Region};
 use partitura_engine::sim::{Command, World};
-use partitura_engine::trace::{ProcessFault, Region};
 use partitura_format::capitalised;
 use partitura_lesson::ViewId;
 

@@ -3,9 +3,9 @@
 use super::{Entry, Menu, MenuAction, Submenu, act, brokers, cut_entry, entry, process_entries};
 use crate::target::Target;
 use partitura_engine::base::{BrokerId, NodeId, NodeSet};
+use partitura_engine::command::ProcessFault;
 use partitura_engine::observe::{BrokerView, ClusterView};
 use partitura_engine::sim::{Command, Focus, ProcessState};
-use partitura_engine::trace::ProcessFault;
 use partitura_format::grouped;
 use partitura_lesson::ViewId;
 use partitura_run::symptom::is_cut_off;

@@ -2,7 +2,8 @@
 
 use crate::target::Target;
 use partitura_engine::base::{BrokerIds, NodeId, TopicId};
-use partitura_engine::trace::{CommandFact, Event, Fact};
+use partitura_engine::command::CommandFact;
+use partitura_engine::trace::{Event, Fact};
 use partitura_engine::wire::Api;
 
 /// Returns whether `event` concerns `target`. Partition indexes refer to `topic`.

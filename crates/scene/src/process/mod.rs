@@ -6,9 +6,9 @@ mod look;
 
 use partitura_engine::apps::work_queue::WorkerState;
 use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::command::ProcessFault;
 use partitura_engine::observe::{BrokerView, ClusterView, ConsumerView};
 use partitura_engine::sim::{Command, ProcessState, World};
-use partitura_engine::trace::ProcessFault;
 use partitura_run::symptom::is_cut_off;
 
 /// The most important thing to report about a broker, a consumer or any other process. A process that is paused or

@@ -5,7 +5,7 @@ use crate::samples::{ASSIGNMENT, SUBSCRIPTION, with};
 use kafka_protocol::messages::offset_commit_request::{OffsetCommitRequestPartition, OffsetCommitRequestTopic};
 use kafka_protocol::messages::{self as m, JoinGroupResponse};
 use kafka_protocol::protocol::StrBytes;
-use partitura_engine::trace::Region;
+use partitura_engine::command::Region;
 use partitura_run::projections::Projections;
 use partitura_run::projections::system::{Party, RecordFlow};
 

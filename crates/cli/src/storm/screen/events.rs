@@ -2,9 +2,10 @@
 
 use partitura_engine::apps::application::{ConsumerRole, Destination};
 use partitura_engine::base::{EventId, Micros, NodeId, Offset, PartitionId, RecordId};
+use partitura_engine::command::{CommandFact, ProcessFault};
 use partitura_engine::log::FailureWhy;
 use partitura_engine::sim::Focus;
-use partitura_engine::trace::{CommandFact, Event, Fact, PositionWhy, ProcessFault};
+use partitura_engine::trace::{Event, Fact, PositionWhy};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What has happened in the main topic, a retry topic or the DLQ.

@@ -7,9 +7,9 @@ use crate::call::Call;
 use crate::hash_order::first_duplicate;
 use crate::thrown::{JavaException, Outcome, Stop};
 use partitura_engine::base::ConfigError;
+use partitura_engine::command::{AdminCall, Fields};
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::World;
-use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::{
     self, AdminApi, AdminRefusal, ConfigDefinition, Feature, check_min_isr_with_elr, check_topic_configs_together,
 };

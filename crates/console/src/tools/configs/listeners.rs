@@ -3,8 +3,8 @@
 
 use crate::call::Call;
 use crate::thrown::JavaException;
+use partitura_engine::command::Fields;
 use partitura_engine::observe::DescribedConfig;
-use partitura_engine::trace::Fields;
 use partitura_engine::wire::ConfigDefinition;
 use partitura_format::joined;
 

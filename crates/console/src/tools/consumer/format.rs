@@ -7,8 +7,8 @@ use crate::tools::client::is_on;
 use crate::tools::uuid;
 use partitura_engine::apps::consumer_app::PrintedRecords;
 use partitura_engine::base::{Offset, PartitionId, ValueId};
+use partitura_engine::command::Fields;
 use partitura_engine::log::{CoordinatorRecord, LogEntry, Record, RetryHeaders};
-use partitura_engine::trace::Fields;
 
 pub(in crate::tools) const MADE_UP: &str =
     "The run's own records have only a size. In place of the value you see their subject and their number.";

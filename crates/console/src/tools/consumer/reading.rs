@@ -6,9 +6,10 @@ use crate::call::Call;
 use crate::job::Job;
 use crate::thrown::{JavaException, Outcome, Stop};
 use partitura_engine::base::{EventId, Micros, NodeId};
+use partitura_engine::command::{AdminCall, Fields, ProcessFault};
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
-use partitura_engine::trace::{AdminCall, Fact, Fields, ProcessFault};
+use partitura_engine::trace::Fact;
 
 /// The time without a record after which a hint explains what the consumer is waiting for.
 const IDLE_HINT_US: Micros = 6_000_000;

@@ -4,11 +4,11 @@ use crate::call::Call;
 use crate::hash_order::sorted;
 use crate::thrown::{JavaException, Outcome, Stop};
 use partitura_engine::base::BrokerId;
+use partitura_engine::command::{AdminCall, Fields};
 use partitura_engine::server::broker::Broker;
 use partitura_engine::server::coordinator::{Group, OFFSETS_TOPIC, partition_of};
 use partitura_engine::server::share::ShareGroup;
 use partitura_engine::sim::World;
-use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::AdminApi;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

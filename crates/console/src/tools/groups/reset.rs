@@ -10,8 +10,8 @@ use crate::hash_order::{TopicPartition, names_by_hash, partitions_by_hash, sorte
 use crate::table::{row, spaced};
 use crate::thrown::{JavaException, Outcome, Stop, usage};
 use partitura_engine::base::ErrorCode;
+use partitura_engine::command::{AdminCall, Fields};
 use partitura_engine::server::coordinator::Group;
-use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::{AdminApi, OffsetSpec, check_topic_name};
 use partitura_format::joined;
 

@@ -14,8 +14,8 @@ use crate::shell::Flags;
 use crate::subcommands::Syntax;
 use crate::thrown::{Outcome, Stop, usage};
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
+use partitura_engine::command::Fields;
 use partitura_engine::setup::Setting;
-use partitura_engine::trace::Fields;
 use partitura_engine::wire::{AclOperation, AdminApi, OffsetSpec, ResourceType};
 use partitura_format::joined;
 

@@ -2,7 +2,7 @@
 
 use crate::thrown::JavaException;
 use crate::tools::client::is_on;
-use partitura_engine::trace::Fields;
+use partitura_engine::command::Fields;
 
 /// Parses a line into the headers, key and value of a record, as the `reader` properties specify. `number` is the line
 /// number for error messages, from 1.

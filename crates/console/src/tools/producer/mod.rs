@@ -7,9 +7,9 @@ use super::client::{fail, is_idempotent, properties, simulated};
 use super::{Tool, option_error_with_help};
 use crate::call::Call;
 use crate::thrown::{JavaException, Outcome, Stop, usage};
+use partitura_engine::command::Fields;
 use partitura_engine::log::size::{NO_HEADER_BYTES, estimate_upper_bound};
 use partitura_engine::setup::{PRODUCER_PROPERTIES, Setting};
-use partitura_engine::trace::Fields;
 pub(super) use sending::ConsoleProducerJob;
 
 pub(super) static TOOL: Tool = Tool {

@@ -8,9 +8,10 @@ use crate::tools::client::{ask_for_topic, authorize_send, not_authorized, warn_o
 use partitura_engine::apps::systems::ConsoleProducer;
 use partitura_engine::base::{ErrorCode, EventId, Micros, NodeId, System};
 use partitura_engine::client::producer::partitioner_class::ByKey;
+use partitura_engine::command::{AdminCall, Fields};
 use partitura_engine::log::Record;
 use partitura_engine::setup::Setting;
-use partitura_engine::trace::{AdminCall, Fact, Fields};
+use partitura_engine::trace::Fact;
 use partitura_engine::wire::{check_topic_name, key_is_required};
 use std::collections::VecDeque;
 

@@ -7,7 +7,7 @@ use crate::thrown::{JavaException, Outcome, Stop};
 use crate::tools::producer::too_large;
 use partitura_engine::apps::systems::{ConsoleProducer, PerfReport, PerfStats};
 use partitura_engine::base::ErrorCode;
-use partitura_engine::trace::{AdminCall, Fields};
+use partitura_engine::command::{AdminCall, Fields};
 
 /// The maximum number of exceptions printed per error code. The real tool prints one for every failed record.
 const MAX_EXCEPTIONS: u64 = 10;

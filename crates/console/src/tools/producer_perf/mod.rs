@@ -13,8 +13,8 @@ use crate::thrown::{JavaException, Outcome, Stop};
 use measuring::PerfTestJob;
 use partitura_engine::apps::systems::PerfTest;
 use partitura_engine::base::Limits;
+use partitura_engine::command::{AdminCall, Fields};
 use partitura_engine::setup::{PRODUCER_PROPERTIES, Setting};
-use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::check_topic_name;
 
 pub(super) static TOOL: Tool = Tool {

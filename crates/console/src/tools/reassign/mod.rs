@@ -7,7 +7,7 @@ use super::{Tool, uncaught};
 use crate::call::Call;
 use crate::hash_order::TopicPartition;
 use crate::thrown::{JavaException, Outcome, Stop, usage};
-use partitura_engine::trace::{AdminCall, Fields};
+use partitura_engine::command::{AdminCall, Fields};
 use partitura_engine::wire::AdminApi;
 use partitura_format::joined;
 use plan::ReassignmentPlan;

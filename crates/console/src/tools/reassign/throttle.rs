@@ -5,7 +5,7 @@ use super::{moving, plural};
 use crate::call::Call;
 use crate::hash_order::{names_by_hash, sorted};
 use crate::thrown::{JavaException, Outcome};
-use partitura_engine::trace::{AdminCall, Fields};
+use partitura_engine::command::{AdminCall, Fields};
 use partitura_engine::wire::AdminApi;
 use partitura_format::joined;
 

@@ -6,8 +6,8 @@ use crate::thrown::{JavaException, Outcome};
 use crate::tools::configs::{check_together, check_topic_config, note_if_not_simulated};
 use crate::tools::json::operation;
 use partitura_engine::base::ErrorCode;
+use partitura_engine::command::{AdminCall, Fields};
 use partitura_engine::setup::Setting;
-use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::{AdminApi, AdminRefusal, check_new_partitions, check_new_topic};
 use partitura_format::joined;
 

@@ -6,7 +6,7 @@ mod describe;
 use super::{Tool, is_internal, option_error_with_trace, topic_filter};
 use crate::call::Call;
 use crate::thrown::{JavaException, Outcome, usage};
-use partitura_engine::trace::{AdminCall, Fields};
+use partitura_engine::command::{AdminCall, Fields};
 use partitura_engine::wire::AdminApi;
 
 pub(super) static TOOL: Tool = Tool {

@@ -7,11 +7,11 @@ pub(crate) use clients::lead_share_consumers;
 use clients::{member, share_consumer, transaction};
 use partitura_engine::apps::ConsumerCall;
 use partitura_engine::client::consumer::Protocol;
+use partitura_engine::command::{AdminCall, Fields, Resource};
 use partitura_engine::local_call::ProducerCall;
 use partitura_engine::server::coordinator::partition_for::partition_for;
 use partitura_engine::server::share::ShareCall;
 use partitura_engine::sim::Command;
-use partitura_engine::trace::{AdminCall, Fields, Resource};
 use partitura_engine::wire::AcknowledgeType::{Accept, Reject, Release};
 
 /// The settings of a cluster, by the text of `cluster` in its files.

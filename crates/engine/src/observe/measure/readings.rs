@@ -4,13 +4,14 @@ use super::{Measure, MeasureScope};
 use crate::apps::application::NeverRead;
 use crate::apps::systems::{OtherBroker, OtherBrokerMetrics};
 use crate::base::{BrokerId, KeyId, Micros, System};
+use crate::command::Region;
 use crate::log::Record;
 use crate::observe::{
     ClusterView, Drain, DrainTime, EffectMetrics, GroupPartitionView, PartitionView, ReplicaView, SharePartitionView,
 };
 use crate::server::broker::Replica;
 use crate::sim::{Focus, MirroringCounts, ProcessState, QueueView};
-use crate::trace::{Counters, GroupHistory, LedgerMetrics, MergeMetrics, Reads, Region, TopicWrites, WorkCounters};
+use crate::trace::{Counters, GroupHistory, LedgerMetrics, MergeMetrics, Reads, TopicWrites, WorkCounters};
 use std::cell::OnceCell;
 
 /// The values of measures at one moment. Parts that several measures need are computed once.

@@ -8,10 +8,11 @@ use super::readings::runs;
 use super::{Better, Compared, Measure, MeasureScope, Readings, Unit};
 use crate::apps::systems::{OtherBroker, OtherBrokerMetrics as Metrics, Service};
 use crate::base::{NodeId, System};
+use crate::command::Region;
 use crate::observe::DrainTime;
 use crate::sim::{BrokerRestartState, Metric, World};
 use crate::trace::DeliveryOutcome::{Lost, ProcessedTwice, Refused, StoredTwice};
-use crate::trace::{GroupHistory, Region, SlowestAck};
+use crate::trace::{GroupHistory, SlowestAck};
 use crate::wire::{Feature, KafkaVersion};
 
 macro_rules! measures {

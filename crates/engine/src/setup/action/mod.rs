@@ -15,7 +15,7 @@ use super::nodes::{parse_node, parse_node_set, too_high};
 use super::setting::Setting;
 use crate::apps::application::CallName;
 use crate::base::{BrokerId, NodeId, NodeSet, System};
-use crate::trace::{ActionForm, ActionParts, Argument, Command, Region};
+use crate::command::{ActionForm, ActionParts, Argument, Command, Region};
 use crate::wire::KafkaVersion;
 
 /// Reads an action. [`check_command`](super::check_command) and [`check_nodes`](super::check_nodes) check whether its

@@ -2,8 +2,9 @@
 
 use super::*;
 use crate::base::{BrokerIds, Dictionary};
+use crate::command::{CommandTexts, ProcessFault};
 use crate::setup::{Setup, check_command, check_nodes};
-use crate::trace::{CommandTexts, Fact, Names, ProcessFault, Trace};
+use crate::trace::{Fact, Names, Trace};
 
 /// Actions that the examples of the reference lack, so that the tests cover each text of a command.
 const MORE: [&str; 54] = [
@@ -116,7 +117,7 @@ fn texts_only_use_values_of_their_command() {
 
 /// Whether the command is about permissions, versions or the remote store.
 fn is_newest(command: &Command) -> bool {
-    use crate::trace::AdminCall::{CreateAcl, DeleteAcl, UpdateFeatures};
+    use crate::command::AdminCall::{CreateAcl, DeleteAcl, UpdateFeatures};
     matches!(
         command,
         Command::Admin {
@@ -197,7 +198,7 @@ fn commands_keep_their_digest() {
     );
     assert_eq!(digest_of(&is_for_systems), "e2ee54d0adf5bfc3");
     let is_later_call = |command: &Command| {
-        use crate::trace::AdminCall::{DeleteRecords, PerfTest};
+        use crate::command::AdminCall::{DeleteRecords, PerfTest};
         matches!(command, Command::Admin { call, .. } if matches!(call, PerfTest | DeleteRecords))
     };
     assert_eq!(

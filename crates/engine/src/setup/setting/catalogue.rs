@@ -19,6 +19,7 @@ use crate::client::consumer::consumer_settings;
 use crate::client::defaults::ClientLibrary;
 use crate::client::producer::partitioner_class::PartitionerClass;
 use crate::client::producer::producer_settings;
+use crate::command::Command;
 use crate::log::{CleanupPolicy, MaxBytes, MaxMillis, MaxRecords, Ratio, Signed, log_settings};
 use crate::server::broker::broker_settings;
 use crate::server::controller::controller_settings;
@@ -27,7 +28,6 @@ use crate::server::share::ShareGroupSetup;
 use crate::setup::{
     Limits, LinkConfig, LoosePart, Scope, Setup, group_settings, link_settings, setup_settings, topic_settings,
 };
-use crate::trace::Command;
 use crate::wire::SuperUsers;
 use crate::wire::{OffsetSpec, QuotaType, share_settings};
 use std::sync::{Arc, OnceLock};

@@ -1,8 +1,8 @@
 //! The default keys for a topic that has traffic but no configured keys.
 
 use super::{Setting, SettingError};
+use crate::command::Command;
 use crate::setup::Setup;
-use crate::trace::Command;
 
 pub(crate) const DEFAULT_KEYS: &str = "key-1,key-2,key-3,key-4,key-5,key-6,key-7,key-8,key-9,key-10,key-11,key-12";
 

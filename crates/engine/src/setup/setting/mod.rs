@@ -34,8 +34,8 @@ pub use scoped::{ScopedSetting, apply_all};
 
 use super::nearest;
 use crate::client::consumer::Protocol;
+use crate::command::Command;
 use crate::setup::{Scope, Setup};
-use crate::trace::Command;
 use kind::{Field, SettingValue};
 use std::fmt;
 

@@ -3,8 +3,8 @@
 use super::{ScopedSetting, Setting, SettingError, apply_all, catalogue};
 use crate::apps::application::StreamOperation;
 use crate::base::{Micros, System, into_message};
+use crate::command::{Command, Fields};
 use crate::setup::{Scope, Setup, SetupProblem, problems};
-use crate::trace::{Command, Fields};
 use RedeploymentError::Malformed;
 use std::borrow::Cow;
 use tiny_sort::stable::sort_by_key;

@@ -2,10 +2,10 @@
 
 use super::{ApplyError, Setting, SettingError, is_group_name};
 use crate::client::producer::ProducerConfig;
+use crate::command::Command;
 use crate::setup::decimal::shorten;
 use crate::setup::validate::find_in;
 use crate::setup::{Scope, Setup};
-use crate::trace::Command;
 use crate::wire::Acks;
 use std::fmt;
 use tiny_sort::stable::sort_by_key;

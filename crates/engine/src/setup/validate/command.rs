@@ -3,9 +3,9 @@
 use super::{SetupProblem, find_in, problem};
 use crate::apps::work_queue::WorkQueueConfig;
 use crate::base::{BrokerIds, NodeId, NodeSet, System};
+use crate::command::{AdminCall, Command, ProcessFault};
 use crate::setup::setting::{self, Redeployment, Setting};
 use crate::setup::{Limits, Scope, Setup, checked_fields, decimal, write_action, write_action_for};
-use crate::trace::{AdminCall, Command, ProcessFault};
 use crate::wire::UpgradeType;
 use partitura_format::grouped_ascii;
 use std::collections::BTreeSet;

@@ -2,8 +2,8 @@
 
 use super::{SetupProblem, problem};
 use crate::apps::workload::{KeyDistribution, KeyRule, Workload};
+use crate::command::Command;
 use crate::setup::Setup;
-use crate::trace::Command;
 use partitura_format::grouped_ascii;
 use std::collections::BTreeSet;
 

@@ -3,10 +3,10 @@
 use super::{SetupProblem, problem};
 use crate::apps::application::ConsumerRole;
 use crate::base::into_message;
+use crate::command::Command;
 use crate::server::coordinator::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC};
 use crate::setup::decimal::shorten;
 use crate::setup::{Limits, Scope, Setup, nearest, suggestion_suffix};
-use crate::trace::Command;
 
 /// The maximum number of consumers of retry topics and dead-letter topics. Consumer numbers end at 255, and some must
 /// be left for consumers that start later.
@@ -204,7 +204,7 @@ pub fn check_group_count(setup: &Setup) -> Result<(), SetupProblem> {
 /// Whether `command` may create the group `name`: a new topic comes with a group, and a console consumer can use a new
 /// one.
 fn may_create_group(command: &Command, name: &str) -> bool {
-    matches!(command, Command::Admin { call: crate::trace::AdminCall::OpenConsumer, resource, .. } if resource.0 == name)
+    matches!(command, Command::Admin { call: crate::command::AdminCall::OpenConsumer, resource, .. } if resource.0 == name)
         || command
             .created_topic()
             .is_some_and(|topic| name.strip_suffix("-readers") == Some(topic))

@@ -3,9 +3,9 @@
 
 use crate::apps::application::{FailurePolicy, Guarantee, RetryDelays};
 use crate::base::{Micros, System};
+use crate::command::Command;
 use crate::setup::setting::Setting;
 use crate::setup::{Setup, TopicSetup, decimal, settings_without_effect};
-use crate::trace::Command;
 use std::borrow::Cow;
 
 /// Returns notes about settings with an unexpected effect, one sentence each. The setup can be played nevertheless.

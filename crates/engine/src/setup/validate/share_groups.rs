@@ -2,9 +2,9 @@
 //!
 //! None of them is an error, because an action or a real client can add the missing kind of group.
 
+use crate::command::Command;
 use crate::server::share::AcknowledgementMode;
 use crate::setup::{Scope, Setting, Setup};
-use crate::trace::Command;
 
 /// The settings of an application that a share consumer ignores. It processes one record at a time, and leaves retries
 /// to the broker.

@@ -3,7 +3,7 @@
 use super::command::MAX_SENT_BYTES;
 use super::*;
 use crate::apps::workload::{Burst, KeyRule};
-use crate::trace::Command;
+use crate::command::Command;
 
 fn message(change: impl Fn(&mut Setup)) -> String {
     let mut setup = Setup::new(1, "topic");

@@ -2,8 +2,8 @@
 
 use crate::apps::application::{Poison, PoisonTarget, SlowTarget};
 use crate::apps::workload::KeyRule;
+use crate::command::{AdminCall, Command};
 use crate::setup::{Scope, Setup};
-use crate::trace::{AdminCall, Command};
 
 /// Returns a note for each key or partition that a salt or a poison pill names, but that no record of the scenario has.
 #[must_use]

@@ -1,8 +1,8 @@
 //! Checks of the settings for reading from followers.
 
 use super::{SetupProblem, problem};
+use crate::command::Command;
 use crate::setup::Setup;
-use crate::trace::Command;
 
 pub(super) fn replica_selector(setup: &Setup) -> Result<(), SetupProblem> {
     if setup.broker.is_rack_aware && setup.racks.is_empty() {

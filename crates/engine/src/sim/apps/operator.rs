@@ -3,9 +3,10 @@
 use super::operations::ScheduledTask;
 use crate::apps::systems::RestartOrder;
 use crate::base::{BrokerId, EventId, Micros, NodeId, System};
+use crate::command::ProcessFault;
 use crate::sim::event_loop::queue::QueuedEvent;
 use crate::sim::{Command, World};
-use crate::trace::{Fact, ProcessFault};
+use crate::trace::Fact;
 use crate::wire::KafkaVersion;
 use std::sync::Arc;
 

@@ -5,13 +5,14 @@ use super::operations::ScheduledTask;
 use crate::apps::systems::MirrorStart;
 use crate::apps::workload::Rate;
 use crate::base::{BrokerId, EventId, Micros, NodeId, RecordSet, System};
+use crate::command::{ProcessFault, Region};
 use crate::log::{LogEntry, Record};
 use crate::server::broker::Replica;
 use crate::setup::Setup;
 use crate::sim::event_loop::network::link::Parcel;
 use crate::sim::event_loop::queue::QueuedEvent;
 use crate::sim::{Command, Focus, World};
-use crate::trace::{Fact, LedgerMetrics, ProcessFault, Region};
+use crate::trace::{Fact, LedgerMetrics};
 use crate::wire::{IsolationLevel, Message};
 
 /// The interval at which the west region's clock catches up with east's. No message crosses the link faster, so none

@@ -10,12 +10,13 @@ use crate::apps::systems::{
 };
 use crate::base::{EventId, KeyId, NodeId, Random, System};
 use crate::client::producer::ProducerConfig;
+use crate::command::ProcessFault;
 use crate::log::{CleanupPolicy, LogConfig};
 use crate::node::{NewTopic, NodeCommand};
 use crate::sim::event_loop::queue::QueuedEvent;
 use crate::sim::start::bootstrap;
 use crate::sim::{Command, Focus, Node, ProcessState, World};
-use crate::trace::{Fact, ProcessFault};
+use crate::trace::Fact;
 use crate::wire::{Acks, Credentials, Schema, SeekTo};
 use std::sync::Arc;
 

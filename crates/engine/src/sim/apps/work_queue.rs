@@ -3,10 +3,11 @@
 use crate::apps::command::AppCommand;
 use crate::apps::work_queue::{WaitingMessage, WorkQueue, Worker, WorkerState};
 use crate::base::{EventId, Micros, NodeId, Random};
+use crate::command::ProcessFault;
 use crate::node::Input;
 use crate::setup::Setup;
 use crate::sim::{Focus, World};
-use crate::trace::{ProcessFault, WorkCounters};
+use crate::trace::WorkCounters;
 use crate::wire::WorkItem;
 
 /// The queue and its workers, each with its random stream.

@@ -2,11 +2,11 @@
 
 use crate::base::{BrokerId, ErrorCode, EventId, NodeId, Offset, PartitionId};
 use crate::client::admin::GroupOperation;
+use crate::command::{AdminCall, Fields};
 use crate::node::NodeCommand;
 use crate::setup::checked_fields;
 use crate::sim::event_loop::queue::QueuedEvent;
 use crate::sim::{Command, World};
-use crate::trace::{AdminCall, Fields};
 use crate::wire::{AdminRequest, ConfigEntry};
 
 impl World {

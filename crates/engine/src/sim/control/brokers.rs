@@ -1,13 +1,13 @@
 //! Adds brokers to a running cluster, reassigns topics to them, and removes brokers.
 
 use crate::base::{BrokerId, ErrorCode, EventId, NodeId};
+use crate::command::ProcessFault;
 use crate::server::controller::java_random::JavaRandom;
 use crate::server::controller::striped_replica_placer::{UsableBroker, place};
 use crate::setup::Limits;
 use crate::sim::event_loop::queue::QueuedEvent;
 use crate::sim::start::new_broker;
 use crate::sim::{Command, ProcessState, World};
-use crate::trace::ProcessFault;
 use crate::wire::{AdminRequest, PartitionState};
 use std::sync::Arc;
 

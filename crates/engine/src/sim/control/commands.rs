@@ -4,12 +4,13 @@ use crate::apps::application::ConsumerRole;
 use crate::apps::command::AppCommand;
 use crate::base::{BrokerId, ErrorCode, EventId, KeyId, Micros, NodeId, System};
 use crate::client::admin::GroupOperation;
+use crate::command::CommandFact;
 use crate::local_call::ProducerCall;
 use crate::node::NodeCommand;
 use crate::setup::{Limits, Redeployment, Scope};
 use crate::sim::event_loop::network::Impairment;
 use crate::sim::{Command, World};
-use crate::trace::{CommandFact, Fact};
+use crate::trace::Fact;
 use crate::wire::{AdminRequest, Feature, LogChange, UpgradeType};
 use std::sync::Arc;
 

@@ -7,13 +7,13 @@ use crate::base::{ErrorCode, EventId, NodeId, Random, System, ValueId};
 use crate::client::consumer::{Consumer, ConsumerConfig, Protocol};
 use crate::client::producer::ProducerConfig;
 use crate::client::producer::partitioner_class::{NamedPartitioner, PartitionerClass};
+use crate::command::Fields;
 use crate::log::{Codec, Record};
 use crate::node::Ctx;
 use crate::setup::Limits;
 use crate::sim::event_loop::queue::QueuedEvent;
 use crate::sim::start::bootstrap;
 use crate::sim::{Node, World};
-use crate::trace::Fields;
 use crate::wire::{Acks, Credentials, IsolationLevel, Login, OffsetSpec, Proof, SeekTo};
 use std::sync::Arc;
 

@@ -4,6 +4,7 @@
 use crate::apps::command::AppCommand;
 use crate::apps::workload::Workload;
 use crate::base::{ErrorCode, EventId, NodeId};
+use crate::command::Fields;
 use crate::log::LogConfig;
 use crate::server::coordinator::is_internal_topic;
 use crate::setup::{Limits, Setup};
@@ -11,7 +12,6 @@ use crate::sim::World;
 use crate::sim::accounting::ledger::Audit;
 use crate::sim::apps::source::Source;
 use crate::sim::start::producers_of;
-use crate::trace::Fields;
 use crate::wire::{AdminRequest, ConfigEntry, NewTopic, check_configs, check_topic_name};
 use std::sync::Arc;
 

@@ -8,13 +8,13 @@ use crate::apps::consumer_app::ConsumerApp;
 use crate::base::{EventId, KeyId, NodeId, Random};
 use crate::client::consumer::Consumer;
 use crate::client::producer::Producer;
+use crate::command::ProcessFault;
 use crate::server::broker::Broker;
 use crate::server::coordinator::Group;
 use crate::setup::Limits;
 use crate::sim::apps::applications::new_application;
 use crate::sim::event_loop::queue::QueuedEvent;
 use crate::sim::{Command, Focus, World};
-use crate::trace::ProcessFault;
 use std::sync::Arc;
 
 impl Focus<'_> {

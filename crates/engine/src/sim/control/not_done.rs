@@ -1,8 +1,8 @@
 //! Commands without a result: refused requests of administrators, and actions that had no effect.
 
 use crate::base::{ErrorCode, Micros, NodeId};
+use crate::command::{AdminCall, ProcessFault};
 use crate::sim::{Command, ProcessState, World};
-use crate::trace::{AdminCall, ProcessFault};
 use std::borrow::Cow;
 
 /// A command that was refused or had no effect.

@@ -4,9 +4,9 @@ use super::console_clients::{set_producer_properties, set_time};
 use crate::apps::systems::{PerfLoad, PerfTest};
 use crate::base::{ErrorCode, EventId, KeyId, Limits, ValueId};
 use crate::client::producer::ProducerConfig;
+use crate::command::Fields;
 use crate::log::Content;
 use crate::sim::World;
-use crate::trace::Fields;
 use std::sync::Arc;
 
 /// The slowest test sends one record in this time: a day.

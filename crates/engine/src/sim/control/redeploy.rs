@@ -5,6 +5,7 @@
 use crate::apps::application::ConsumerRole;
 use crate::apps::consumer_app::ConsumerApp;
 use crate::base::{EventId, NodeId};
+use crate::command::{Fields, ProcessFault};
 use crate::local_call::Destination;
 use crate::node::{NewTopic, NodeCommand};
 use crate::setup::{Redeployment, Scope, Setup};
@@ -12,7 +13,6 @@ use crate::sim::apps::applications::new_application;
 use crate::sim::event_loop::nodes::Node;
 use crate::sim::start::producers_of;
 use crate::sim::{Command, ProcessState, World};
-use crate::trace::{Fields, ProcessFault};
 use std::sync::Arc;
 
 const WOULD_ABANDON: &str = "records still wait in a retry topic or a DLQ that the new consumers would not read";

@@ -1,10 +1,10 @@
 //! The two parts of an upgrade: restarts with another version, and updates of the feature levels.
 
 use crate::base::{BrokerId, ErrorCode, EventId, Micros, NodeId};
+use crate::command::{Fields, ProcessFault};
 use crate::server::controller::Controller;
 use crate::sim::event_loop::queue::QueuedEvent;
 use crate::sim::{Node, ProcessState, World};
-use crate::trace::{Fields, ProcessFault};
 use crate::wire::{AdminRequest, Feature, FeatureLevels, FeatureUpdate, KafkaVersion, UpgradeType};
 
 /// The interval at which a restart checks whether the old process has ended.

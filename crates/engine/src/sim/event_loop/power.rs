@@ -7,8 +7,9 @@ use super::nodes::Node;
 use super::processes::Process;
 use super::queue::QueuedEvent;
 use crate::base::{EventId, NodeId, NodeSet};
+use crate::command::ProcessFault;
 use crate::sim::{Command, ProcessState, World};
-use crate::trace::{Fact, ProcessFault};
+use crate::trace::Fact;
 use crate::wire::Message;
 
 impl World {

@@ -3,8 +3,8 @@
 
 use super::Externals;
 use crate::base::{NodeId, NodeSet};
+use crate::command::{LeaderFault, ProcessFault};
 use crate::sim::{Command, ProcessState, World};
-use crate::trace::{LeaderFault, ProcessFault};
 
 impl World {
     /// Applies a fault to the leader of the partition that a real client wrote to last. Before any such write, uses the

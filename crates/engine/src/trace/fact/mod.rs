@@ -3,6 +3,8 @@
 //! Each area has a file with a macro. The macro appends its entries to those collected so far, and passes them all to
 //! the macro of the next area. The last one passes them to `facts!`, which declares the single enum [`Fact`].
 
+mod parts;
+
 #[macro_use]
 mod applications;
 #[macro_use]
@@ -30,18 +32,19 @@ mod transactions;
 #[macro_use]
 mod writes;
 
-use super::reason::{
-    BatchWhy, Election, EpochWhy, FenceProducerWhy, FenceWhy, GroupStateName, PauseWhy, PositionWhy, ReconcileStep,
-    ShareStep, WorkStep,
-};
-use super::text::{Field, FieldValue};
-use super::{CommandFact, Permission, Sent, ShareFact, WorkFact};
+use super::{Permission, Sent, ShareFact, WorkFact};
 use crate::base::{
     BrokerId, BrokerList, BrokerSet, ErrorCode, KeyId, LeaderEpoch, Micros, NodeId, Offset, PartitionId, ProducerEpoch,
     ProducerId, QuorumEpoch, TopicId,
 };
+use crate::command::CommandFact;
 use crate::local_call::Destination;
 use crate::log::{Breach, FailureWhy, StoreCall, TransactionState};
+use crate::text::reason::{
+    BatchWhy, Election, EpochWhy, FenceProducerWhy, FenceWhy, GroupStateName, PauseWhy, PositionWhy, ReconcileStep,
+    ShareStep, WorkStep,
+};
+use crate::text::{Field, FieldValue};
 use crate::wire::{Api, QuorumRole, QuotaType};
 use std::hash::{Hash, Hasher};
 
@@ -273,7 +276,7 @@ groups applications queues security streams systems facts] }
 mod tests {
     use super::*;
     use crate::setup::Setting;
-    use crate::trace::reason::SETTINGS;
+    use crate::text::reason::SETTINGS;
     use std::collections::BTreeSet;
 
     #[test]

@@ -5,9 +5,9 @@ use crate::cluster::{SECOND, moment};
 use crate::program::{MS, Needs, fields, items, text};
 use crate::results::{one_node, set, written};
 use partitura_engine::base::{Micros, Offset};
+use partitura_engine::command::Region::{self, East, West};
 use partitura_engine::setup::parse_action;
 use partitura_engine::sim::{Command, World};
-use partitura_engine::trace::Region::{self, East, West};
 use serde_json::{Value, json};
 
 pub(super) const SOURCE: &str = "orders";

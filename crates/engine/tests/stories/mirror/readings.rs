@@ -3,10 +3,10 @@
 use super::player::{COPY, GROUP, Player, SOURCE};
 use crate::program::fields;
 use partitura_engine::base::Offset;
+use partitura_engine::command::Region::{self, East, West};
 use partitura_engine::log::{Log, LogEntry, Record};
 use partitura_engine::server::broker::Replica;
 use partitura_engine::sim::{Focus, World};
-use partitura_engine::trace::Region::{self, East, West};
 use serde_json::{Value, json};
 
 impl Player<'_> {

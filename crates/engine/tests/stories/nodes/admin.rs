@@ -6,10 +6,10 @@ use crate::program::{MS, Needs, Program, Refusal, SECOND, Settings, fields, item
 use crate::results::written;
 use partitura_console::Stream;
 use partitura_engine::base::{BrokerId, ErrorCode, NodeId};
+use partitura_engine::command::{Fields, ProcessFault};
 use partitura_engine::local_call::Exception;
 use partitura_engine::observe::ConfigSources;
 use partitura_engine::sim::World;
-use partitura_engine::trace::{Fields, ProcessFault};
 use partitura_engine::wire::{AdminRequest, BrokerState};
 use serde_json::{Value, json};
 

@@ -5,10 +5,11 @@ use super::clients::error;
 use crate::program::{MS, Needs, Program, SECOND, fields, items, text};
 use crate::results::written;
 use partitura_engine::base::{BrokerId, ErrorCode, Micros, Offset, PartitionId};
+use partitura_engine::command::ProcessFault;
 use partitura_engine::local_call::Exception;
 use partitura_engine::log::{StoreCall, timestamp_from_millis};
 use partitura_engine::sim::Command;
-use partitura_engine::trace::{Event, Fact, ProcessFault};
+use partitura_engine::trace::{Event, Fact};
 use partitura_engine::wire::{
     ExternalInput, ExternalOutput, ExternalRequest, FetchPartition, FetchRequest, FetchedPartition, IsolationLevel,
     ListOffsetsRequest, OffsetSpec, ResponseBody, SocketId, UNKNOWN_OFFSET,

@@ -5,11 +5,11 @@ use super::{Player, ids_with};
 use crate::program::{MS, Needs, SECOND, Settings, fields, items, text};
 use partitura_engine::base::{BrokerId, NodeId};
 use partitura_engine::client::share_consumer::ShareConsumerConfig;
+use partitura_engine::command::{Fields, ProcessFault};
 use partitura_engine::local_call::Exception;
 use partitura_engine::server::share::{ShareCall, ShareGroupSetup};
 use partitura_engine::setup::{Setting, Setup};
 use partitura_engine::sim::Command;
-use partitura_engine::trace::{Fields, ProcessFault};
 use partitura_engine::wire::{AdminRequest, Feature, KafkaVersion, UpgradeType, metadata_name};
 use serde_json::{Value, json};
 

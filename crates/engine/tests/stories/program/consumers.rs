@@ -4,8 +4,9 @@ use super::{MS, Program, SECOND};
 use partitura_engine::apps::ConsumerCall;
 use partitura_engine::apps::consumer_app::PolledRecord;
 use partitura_engine::base::{ErrorCode, Micros, NodeId, Offset, PartitionId};
+use partitura_engine::command::ProcessFault;
 use partitura_engine::local_call::Exception;
-use partitura_engine::trace::{Fact, ProcessFault};
+use partitura_engine::trace::Fact;
 use std::sync::Arc;
 
 const TIMEOUT: Exception = Exception::Of(ErrorCode::RequestTimedOut);

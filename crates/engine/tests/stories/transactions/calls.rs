@@ -6,8 +6,8 @@ use crate::program::{
 };
 use partitura_engine::apps::ConsumerCall;
 use partitura_engine::base::{NodeId, Offset, PartitionId};
+use partitura_engine::command::ProcessFault;
 use partitura_engine::local_call::{Exception, ProducerCall, ThrownException};
-use partitura_engine::trace::ProcessFault;
 use partitura_engine::wire::{OffsetCommitRequest, OffsetSpec};
 use serde_json::{Value, json};
 

@@ -3,9 +3,10 @@
 use super::{Player, needs};
 use crate::program::{MS, Needs, SECOND, Settings, items, option, text};
 use partitura_engine::base::NodeId;
+use partitura_engine::command::ProcessFault;
 use partitura_engine::local_call::ProducerCall;
 use partitura_engine::sim::Command;
-use partitura_engine::trace::{Fact, FenceProducerWhy, ProcessFault};
+use partitura_engine::trace::{Fact, FenceProducerWhy};
 use partitura_engine::wire::{AdminRequest, Feature, LogChange, UpgradeType};
 use serde_json::{Value, json};
 

@@ -2,8 +2,8 @@
 
 use super::*;
 use partitura_engine::base::{BrokerId, NodeId, NodeSet};
+use partitura_engine::command::ProcessFault;
 use partitura_engine::setup::validate;
-use partitura_engine::trace::ProcessFault;
 use partitura_engine::wire::QuotaType;
 use proptest::prelude::*;
 

@@ -7,8 +7,8 @@ use super::{IntentOutcome, Playback};
 use crate::preset::{Preset, READY_US, fault, first_leader};
 use crate::{Plan, Run, Sides, TargetSides};
 use partitura_engine::base::{BrokerId, Micros};
+use partitura_engine::command::ProcessFault;
 use partitura_engine::setup::Setting;
-use partitura_engine::trace::ProcessFault;
 use partitura_lesson::Speed;
 
 /// The rate of the runs that compare `acks`, in records per second.

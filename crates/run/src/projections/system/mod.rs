@@ -12,8 +12,9 @@ use super::fetches::Fetch;
 use super::traffic::RecordId;
 use partitura_engine::apps::application::StreamOperation;
 use partitura_engine::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId, System, TopicId, grown};
+use partitura_engine::command::Region;
 use partitura_engine::sim::World;
-use partitura_engine::trace::{Event, Fact, Region};
+use partitura_engine::trace::{Event, Fact};
 use std::collections::BTreeMap;
 
 /// A writer or a reader of a partition. An application is identified by the index of its group in the setup.

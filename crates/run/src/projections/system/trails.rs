@@ -4,9 +4,10 @@ use super::Party;
 use crate::RecordName;
 use crate::projections::traffic::RecordId;
 use partitura_engine::base::{BrokerId, Dictionary, NodeId, Offset, PartitionId, System};
+use partitura_engine::command::Region;
 use partitura_engine::log::LogEntry;
 use partitura_engine::sim::World;
-use partitura_engine::trace::{Event, Fact, Region};
+use partitura_engine::trace::{Event, Fact};
 
 /// One step on the path of a record through the system.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

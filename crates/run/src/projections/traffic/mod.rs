@@ -20,9 +20,10 @@ use super::fetches::Fetch;
 use crate::RecordName;
 use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::{NodeId, PartitionId, TopicId, grown};
+use partitura_engine::command::CommandFact;
 use partitura_engine::log::FailureWhy;
 use partitura_engine::sim::{Focus, World};
-use partitura_engine::trace::{CommandFact, Event, Fact};
+use partitura_engine::trace::{Event, Fact};
 
 pub use partitura_engine::base::RecordId;
 

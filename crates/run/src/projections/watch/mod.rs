@@ -13,8 +13,9 @@ pub(crate) use unacknowledged::Unacknowledged;
 
 use backlog::{Backlog, BacklogChange};
 use partitura_engine::base::{BrokerId, Micros, NodeId, NodeSet, Offset, PartitionId, ShortMap, grown};
+use partitura_engine::command::CommandFact;
 use partitura_engine::sim::{Focus, World};
-use partitura_engine::trace::{CommandFact, Event, Fact};
+use partitura_engine::trace::{Event, Fact};
 use partitura_engine::wire::{IsolationLevel, QuorumRole};
 use refusals::Refusals;
 use sends::Sends;

@@ -9,8 +9,8 @@ mod symbols;
 mod tests;
 
 use crate::drawing::Sheet;
+use partitura_engine::command::Region;
 use partitura_engine::sim::World;
-use partitura_engine::trace::Region;
 
 /// Whether the run has a second region, or several racks.
 pub(crate) fn applies(world: &World) -> bool {

@@ -5,7 +5,7 @@ use crate::drawing::tests::{assert_steps_are_legible, drawing};
 use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use crate::status_line::StatusLine;
 use partitura_draw::{Ink, Shape};
-use partitura_engine::trace::Region;
+use partitura_engine::command::Region;
 use partitura_lesson::ViewId;
 use partitura_run::Side;
 use partitura_run::playback::Playback;

@@ -8,8 +8,8 @@ use crate::drawing::{Click, Sheet};
 use partitura_board::{Board, Connection, PartId, PartKind};
 use partitura_draw::{Ink, Rect, symbols};
 use partitura_engine::base::System;
+use partitura_engine::command::Region;
 use partitura_engine::sim::World;
-use partitura_engine::trace::Region;
 use tiny_sort::stable::sort_by_key;
 
 impl<'w> Graph<'w> {

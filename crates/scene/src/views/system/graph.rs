@@ -4,9 +4,9 @@ use crate::drawing::Sheet;
 use partitura_board::{Board, PartId};
 use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::{NodeId, Scope, System};
+use partitura_engine::command::Region;
 use partitura_engine::observe::ShareGroupView;
 use partitura_engine::sim::{Command, Focus, World};
-use partitura_engine::trace::Region;
 use partitura_lesson::Detail;
 
 /// The kind of a node of the map.

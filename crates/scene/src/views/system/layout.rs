@@ -8,7 +8,7 @@ use super::card::min_width_for;
 use super::graph::{Graph, Node, Part};
 use partitura_draw::Rect;
 use partitura_engine::base::System;
-use partitura_engine::trace::Region;
+use partitura_engine::command::Region;
 use std::cell::RefCell;
 use std::rc::Rc;
 use tiny_sort::stable::sort_by_key;

@@ -8,8 +8,8 @@ use crate::symptom_marks::{SymptomMark, severity_ink};
 use crate::target::Target;
 use partitura_draw::symbols::striped;
 use partitura_draw::{Ink, PathData, Point, Rect, around, symbols};
+use partitura_engine::command::Region;
 use partitura_engine::sim::Focus;
-use partitura_engine::trace::Region;
 use partitura_format::{bytes_down, counted, grouped};
 use partitura_lesson::Detail;
 

@@ -12,7 +12,7 @@ use crate::target::{SystemPart, Target};
 use partitura_draw::{Ink, Rect, symbols, text_at};
 use partitura_engine::apps::systems::Service;
 use partitura_engine::base::{NodeId, System};
-use partitura_engine::trace::Region;
+use partitura_engine::command::Region;
 use partitura_format::{capitalised, counted, grouped};
 use partitura_lesson::ViewId;
 use partitura_run::projections::system::Party;

@@ -9,8 +9,8 @@ use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
 use crate::views::regions::symbols::{Client, arrow, client};
 use partitura_draw::{Course, Ink, Point, Rect, Shape, symbols, text_at};
+use partitura_engine::command::Region;
 use partitura_engine::sim::{Focus, World};
-use partitura_engine::trace::Region;
 
 const KINDS: [Client; 2] = [Client::Producer, Client::Consumer];
 

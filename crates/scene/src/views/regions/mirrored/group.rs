@@ -8,7 +8,7 @@ use crate::views::regions::captions::Captions;
 use crate::views::regions::symbols::arrow;
 use partitura_draw::symbols::{again_symbol, striped};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, text_at};
-use partitura_engine::trace::Region;
+use partitura_engine::command::Region;
 use partitura_format::counted;
 
 pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut Captions) {

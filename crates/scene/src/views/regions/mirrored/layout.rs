@@ -3,7 +3,7 @@
 use crate::drawing::Sheet;
 use crate::views::regions::symbols::{Client, client_size};
 use partitura_draw::{Point, Rect};
-use partitura_engine::trace::Region;
+use partitura_engine::command::Region;
 
 /// The minimum height of the picture. Below it, the names of the topics do not fit between their lanes and the edge of
 /// the region.

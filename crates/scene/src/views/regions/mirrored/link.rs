@@ -9,9 +9,9 @@ use crate::views::regions::captions::Captions;
 use partitura_draw::symbols::card;
 use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, around, between, text_at};
 use partitura_engine::base::{Micros, System};
+use partitura_engine::command::Region;
 use partitura_engine::log::Log;
 use partitura_engine::server::broker::Replica;
-use partitura_engine::trace::Region;
 use partitura_format::time_down;
 use partitura_run::projections::traffic::RecordId;
 

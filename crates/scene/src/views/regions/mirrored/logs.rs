@@ -11,7 +11,7 @@ use crate::views::regions::symbols::Client;
 use partitura_draw::symbols::{cross_symbol, lane, striped};
 use partitura_draw::{Ink, Point, RecordLook, Rect, Tile, around, between, symbols, text_at};
 use partitura_engine::base::{Micros, Offset};
-use partitura_engine::trace::Region;
+use partitura_engine::command::Region;
 use partitura_format::counted;
 use partitura_run::projections::traffic::RecordId;
 

@@ -18,7 +18,7 @@ use layout::Layout;
 use model::{LogPair, RegionLog, is_down};
 use partitura_draw::symbols::cross_symbol;
 use partitura_draw::{Ink, Point, Rect, symbols, text_at};
-use partitura_engine::trace::Region;
+use partitura_engine::command::Region;
 use partitura_format::{capitalised, grouped};
 use partitura_lesson::Detail;
 use scale::Scale;

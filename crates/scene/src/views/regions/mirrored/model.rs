@@ -3,9 +3,10 @@
 
 use super::offsets::{matching_ranges, position_in_source};
 use partitura_engine::base::{Micros, NodeId, Offset, PartitionId, System};
+use partitura_engine::command::Region;
 use partitura_engine::log::Log;
 use partitura_engine::sim::{Focus, MirroringCounts, World};
-use partitura_engine::trace::{Event, Fact, Region};
+use partitura_engine::trace::{Event, Fact};
 use std::ops::Range;
 
 /// The search for the last fetch of MirrorMaker reads at most this many events.

@@ -26,9 +26,10 @@ pub use acl::ParseAclError;
 pub use admin_call::{AdminCall, Fields, Resource};
 pub use table::{Command, CommandFact};
 
-use super::text::{FieldValue, Style, fill};
+use crate::apps::application::{CallName, MigrationStep};
 use crate::apps::workload::KeyRule;
 use crate::base::{BrokerId, BrokerList, KeyId, NodeId};
+use crate::text::{Field, FieldValue, Style, fields, fill};
 use partitura_format::table;
 use std::ops::RangeInclusive;
 
@@ -212,6 +213,17 @@ fn written(template: &str, arguments: &Arguments) -> String {
         }
     }
     text
+}
+
+fields! {
+    Region: |region| FieldValue::Text(region.name());
+    MigrationStep: |step| FieldValue::Text(step.name());
+    CallName: |call| FieldValue::Text(call.name());
+}
+
+/// Reports no value, because commands have their own text templates.
+impl Field for CommandFact {
+    fn tell(self, _: &'static str, _: &mut dyn FnMut(&'static str, FieldValue)) {}
 }
 
 impl CommandFact {

@@ -97,7 +97,7 @@ impl Fields {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::trace::command::Argument;
+    use crate::command::Argument;
 
     #[test]
     fn each_acl_comes_back_from_its_action() {

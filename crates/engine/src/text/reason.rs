@@ -1,6 +1,6 @@
 //! Reasons and steps in facts: small enums with their texts.
 
-use super::text::{Field, FieldValue};
+use super::{Field, FieldValue};
 use partitura_format::table;
 
 /// Declares enums whose variants have texts: first the text for a trace, then the one for the page, if it is different.
@@ -65,7 +65,7 @@ macro_rules! reasons {
         }
 
         #[cfg(test)]
-        pub(super) const SETTINGS: &[&str] = &[$($($($($setting,)*)?)*)*];
+        pub(crate) const SETTINGS: &[&str] = &[$($($($($setting,)*)?)*)*];
     };
 }
 

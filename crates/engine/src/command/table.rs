@@ -10,7 +10,7 @@ use crate::base::{
     BrokerId, BrokerList, KeyId, Limits, Micros, NodeId, NodeSet, Offset, RestartOrder, Scope, ServiceWrites,
 };
 use crate::log::{CleanupPolicy, MaxMillis, StoreCall};
-use crate::trace::text::{Field, FieldValue};
+use crate::text::{Field, FieldValue};
 use crate::wire::{KafkaVersion, OffsetSpec, QuotaType, ResetTo, Schema, SeekTo};
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;

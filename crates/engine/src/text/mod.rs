@@ -1,9 +1,11 @@
-//! Renders facts as text: fills templates that have field names in braces, and formats each type of field.
+//! Renders facts and commands as text: fills templates that have field names in braces, and formats each type of field.
 
-use super::readable::{Names, readable_time};
-use super::reason::Reason;
-use super::{CommandFact, FenceProducerWhy, Region, Sent, ShareFact, WorkFact};
-use crate::apps::application::{CallName, MigrationStep};
+mod names;
+pub(crate) mod reason;
+
+pub use names::Names;
+pub(crate) use names::readable_time;
+
 use crate::base::{
     BrokerId, BrokerList, BrokerSet, ErrorCode, KeyId, NodeId, NodeSet, PartitionId, RestartOrder, ServiceWrites,
     TopicId,
@@ -11,6 +13,7 @@ use crate::base::{
 use crate::local_call::Destination;
 use crate::log::{Breach, CleanupPolicy, FailureWhy, MaxMillis, StoreCall, TransactionState};
 use crate::wire::{Acks, Api, KafkaVersion, QuorumRole, QuotaType, Schema};
+use reason::{FenceProducerWhy, Reason};
 
 /// The value of a field of a fact, ready to be inserted into a text template.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -87,7 +90,7 @@ fn write(text: &mut String, style: &dyn Style, value: FieldValue) {
 }
 
 /// A type that a field of a fact can have.
-pub(super) trait Field: Copy {
+pub(crate) trait Field: Copy {
     /// Calls `tell` with the name and the value of the field, or of each of its parts. Implementations must not be
     /// inlined: there are hundreds of fields, and each would add a copy of the code to the download.
     fn tell(self, name: &'static str, tell: &mut dyn FnMut(&'static str, FieldValue));
@@ -99,6 +102,7 @@ pub(super) trait Field: Copy {
     }
 }
 
+/// Implements [`Field`] for types that have one value.
 macro_rules! fields {
     ($($type:ty: $value:expr;)*) => {$(
         impl Field for $type {
@@ -110,6 +114,7 @@ macro_rules! fields {
         }
     )*};
 }
+pub(crate) use fields;
 
 fields! {
     u8: |n| FieldValue::Number(n.into());
@@ -129,13 +134,10 @@ fields! {
     Api: |api| FieldValue::Text(api.name());
     TransactionState: |state| FieldValue::Text(state.name());
     FenceProducerWhy: |why| FieldValue::Text(why.name());
-    Region: |region| FieldValue::Text(region.name());
     KafkaVersion: |version| FieldValue::Text(version.name());
     Schema: |schema| FieldValue::Text(schema.name());
     ServiceWrites: |writes| FieldValue::Text(writes.name());
-    MigrationStep: |step| FieldValue::Text(step.name());
     RestartOrder: |order| FieldValue::Text(order.name());
-    CallName: |call| FieldValue::Text(call.name());
     Breach: |breach| FieldValue::Text(breach.name());
     StoreCall: |call| FieldValue::Text(call.name());
     CleanupPolicy: |policy| FieldValue::Text(policy.as_str());
@@ -198,31 +200,4 @@ impl Field for Option<PartitionId> {
     fn partition(self) -> Option<PartitionId> {
         self
     }
-}
-
-/// Reports no value, because commands have their own text templates.
-impl Field for CommandFact {
-    fn tell(self, _: &'static str, _: &mut dyn FnMut(&'static str, FieldValue)) {}
-}
-
-/// Implements [`Field`] for structs by delegating to the listed fields.
-macro_rules! parts {
-    ($($type:ident { $($part:ident),* })*) => {$(
-        impl Field for $type {
-            fn tell(self, _: &'static str, tell: &mut dyn FnMut(&'static str, FieldValue)) {
-                $(self.$part.tell(stringify!($part), tell);)*
-            }
-
-            #[inline(always)]
-            fn partition(self) -> Option<PartitionId> {
-                None$(.or(self.$part.partition()))*
-            }
-        }
-    )*};
-}
-
-parts! {
-    Sent { to, api, partition, more, acks, offset, records, error }
-    WorkFact { step, worker, subject, sequence, receives }
-    ShareFact { step, member, partition, first, records, delivery_count }
 }
