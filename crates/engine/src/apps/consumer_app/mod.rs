@@ -195,6 +195,9 @@ impl ConsumerApp {
     /// Runs the consumer's background work, and then the application's thread, as far as each can go.
     fn make_progress(&mut self, ctx: &mut AppCtx) {
         self.handle_events(ctx);
+        if self.state.is_stopping {
+            self.maybe_close_without_topics(ctx);
+        }
         if self.consumer.run_background(ctx) {
             // The offset of a forwarded record is already stored, but may be committed only after the retry record or
             // dead letter is acknowledged.

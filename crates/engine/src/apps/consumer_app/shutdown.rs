@@ -50,12 +50,7 @@ impl ConsumerApp {
         if !self.consumer.is_open() || self.state.workers.are_making_progress() && !self.is_stalled() {
             return false;
         }
-        self.state.work.extend(self.state.workers.unfinished().cloned());
-        for run in &mut self.state.work {
-            run.slot = self.consumer.slot(run.partition).unwrap_or(run.slot);
-        }
-        self.seek_back(ctx);
-
+        self.give_back(ctx);
         let offsets = self.last_offsets();
         self.close();
         let commits = !offsets.is_empty();
@@ -63,6 +58,24 @@ impl ConsumerApp {
             self.consumer.commit_sync(offsets);
         }
         commits
+    }
+
+    /// Closes a stopping application at once if its `poll()` waits for the metadata of a topic, which may never come.
+    #[cold]
+    pub(super) fn maybe_close_without_topics(&mut self, ctx: &mut AppCtx) {
+        if self.consumer.is_open() && !self.consumer.has_topics() {
+            self.give_back(ctx);
+            self.close();
+        }
+    }
+
+    /// Seeks back to the unfinished records, also to those of the workers.
+    fn give_back(&mut self, ctx: &mut AppCtx) {
+        self.state.work.extend(self.state.workers.unfinished().cloned());
+        for run in &mut self.state.work {
+            run.slot = self.consumer.slot(run.partition).unwrap_or(run.slot);
+        }
+        self.seek_back(ctx);
     }
 
     /// The processed offsets of the partitions whose commit is overdue, or has run ahead of the work.

@@ -151,7 +151,7 @@ impl Consumer {
     }
 
     /// Whether the metadata has a subscribed topic to read. A Kafka Streams consumer needs all of its topics.
-    fn has_topics(&self) -> bool {
+    pub(crate) fn has_topics(&self) -> bool {
         if self.config.has_tasks {
             self.metadata.knows(&self.config.topics)
         } else {
