@@ -71,10 +71,10 @@ impl PackedEntries {
 
 fn is_packable(batch: &Batch) -> bool {
     let has_packable_extras = |extras: &Extras| {
-        let is_commit = |record| match record {
-            &CoordinatorRecord::Offset {
-                ref group, ref offset, ..
-            } => Some(group) == committing_group(batch) && offset.metadata.is_none(),
+        let is_commit = |record: &CoordinatorRecord| match record {
+            CoordinatorRecord::Offset { group, offset, .. } => {
+                Some(group) == committing_group(batch) && offset.metadata.is_none()
+            }
             _ => false,
         };
         let contents = &extras.coordinator_records;

@@ -120,7 +120,7 @@ impl ProducerApp {
         let cause = ctx.cause();
         for pending in self.limits.set(limits, ctx.now()) {
             ctx.set_cause(pending.cause);
-            producer.send(pending, self, ctx);
+            self.send_released(pending, producer, ctx);
         }
         ctx.set_cause(cause);
         self.release_limited(producer, ctx);
@@ -131,12 +131,12 @@ impl ProducerApp {
     pub(super) fn offer(&mut self, pending: PendingSend, producer: &mut Producer, ctx: &mut Ctx) {
         let now = ctx.now();
         let piles_up = self.kind == SourceKind::Queues && producer.is_blocked();
-        let full = self.backlog(producer) >= MAX_WAITING;
+        let limited = self.limits.waiting();
         let limit = self.limits.of(pending.record.subject);
         let held = limit
             .as_ref()
             .is_some_and(|limit| !limit.queue.is_empty() || !limit.allows(now));
-        if full && (held || piles_up) {
+        if (held || piles_up) && limited + producer.blocked_records() >= MAX_WAITING {
             ctx.record(Fact::SourceDropped {
                 subject: pending.record.subject,
                 sequence: pending.record.sequence,
@@ -166,6 +166,12 @@ impl ProducerApp {
         }
     }
 
+    /// Calls `send()` for a record that has waited for its limit. `send()` is large, so this rare use shares one copy.
+    #[inline(never)]
+    fn send_released(&mut self, pending: PendingSend, producer: &mut Producer, ctx: &mut Ctx) {
+        producer.send(pending, self, ctx);
+    }
+
     pub(super) fn on_source_limit(&mut self, producer: &mut Producer, ctx: &mut Ctx) {
         if self.limits.alarm.rang(ctx.now()) {
             self.release_limited(producer, ctx);
@@ -180,7 +186,7 @@ impl ProducerApp {
             && let Some(pending) = self.limits.pop(ctx.now())
         {
             ctx.set_cause(pending.cause);
-            producer.send(pending, self, ctx);
+            self.send_released(pending, producer, ctx);
         }
         ctx.set_cause(cause);
         if !producer.is_blocked()

@@ -72,7 +72,7 @@ impl ProducerApp {
             value_bytes: self.value_bytes,
             timestamp_delta_us: 0,
         };
-        self.send(PendingSend::new(record, ctx.cause()), producer, subjects, ctx);
+        self.send_inlined(PendingSend::new(record, ctx.cause()), producer, subjects, ctx);
         let next = if self.is_source_paused(producer) {
             None
         } else {
@@ -97,8 +97,20 @@ impl ProducerApp {
 
     /// Assigns a record its sequence number and timestamp, and offers it to the producer. A record that `send()` would
     /// reject at once gets no sequence number.
-    #[inline(always)]
+    #[inline(never)]
     pub(super) fn send(
+        &mut self,
+        pending: PendingSend,
+        producer: &mut Producer,
+        subjects: &mut Subjects,
+        ctx: &mut Ctx,
+    ) {
+        self.send_inlined(pending, producer, subjects, ctx);
+    }
+
+    /// The body of [`Self::send`], for the workload's own records.
+    #[inline(always)]
+    fn send_inlined(
         &mut self,
         mut pending: PendingSend,
         producer: &mut Producer,

@@ -47,7 +47,7 @@ impl Producer {
     pub(super) fn try_send(
         &mut self,
         pending: &mut PendingSend,
-        caller: &mut dyn Caller,
+        caller: &mut (impl Caller + ?Sized),
         ctx: &mut Ctx,
     ) -> SendAttempt {
         if let Some(token) = pending.relay_token {

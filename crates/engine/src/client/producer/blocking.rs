@@ -130,32 +130,45 @@ impl Producer {
     }
 
     /// Calls `send()`, or queues the record if `send()` is blocked.
-    #[inline]
-    pub(crate) fn send(&mut self, mut pending: PendingSend, caller: &mut dyn Caller, ctx: &mut Ctx) {
+    #[inline(always)]
+    pub(crate) fn send(&mut self, mut pending: PendingSend, caller: &mut impl Caller, ctx: &mut Ctx) {
         let awaits_answer = self.is_awaited_by(caller);
-        if awaits_answer {
-            self.blocked.since.get_or_insert(ctx.now());
-        }
         if self.is_blocked() || self.source.is_calling || awaits_answer {
-            self.source.has_queued |= !self.is_blocked();
-            self.blocked.records.push_back(pending);
+            self.queue_record(pending, awaits_answer, ctx);
         } else if self.blocks(&mut pending, caller, ctx) {
-            self.blocked.records.push_back(pending);
-            self.start_block(ctx);
-            // While a thread waits for memory, every batch is ready (`RecordAccumulator.batchReady`).
-            self.run_sender(ctx);
-            self.wake_blocked(caller, ctx);
+            self.block_on(pending, caller, ctx);
         }
     }
 
+    /// Queues a record that the application's thread has not got to yet.
+    #[cold]
+    fn queue_record(&mut self, pending: PendingSend, awaits_answer: bool, ctx: &Ctx) {
+        if awaits_answer {
+            self.blocked.since.get_or_insert(ctx.now());
+        }
+        self.source.has_queued |= !self.is_blocked();
+        self.blocked.records.push_back(pending);
+    }
+
+    /// Blocks `send()` at a record that needs metadata or memory.
+    #[cold]
+    fn block_on(&mut self, pending: PendingSend, caller: &mut dyn Caller, ctx: &mut Ctx) {
+        self.blocked.records.push_back(pending);
+        self.start_block(ctx);
+        // While a thread waits for memory, every batch is ready (`RecordAccumulator.batchReady`).
+        self.run_sender(ctx);
+        self.wake_blocked(caller, ctx);
+    }
+
     /// Whether the application is waiting for the result of its last record. `max.block.ms` does not limit that wait.
-    fn is_awaited_by(&self, caller: &dyn Caller) -> bool {
+    #[inline]
+    fn is_awaited_by(&self, caller: &(impl Caller + ?Sized)) -> bool {
         caller.awaits_answers() && self.buffered_bytes() > 0
     }
 
     /// Tries to send. Returns whether `send()` blocks, and notes whether memory was the reason.
-    #[inline(never)]
-    fn blocks(&mut self, pending: &mut PendingSend, caller: &mut dyn Caller, ctx: &mut Ctx) -> bool {
+    #[inline(always)]
+    fn blocks(&mut self, pending: &mut PendingSend, caller: &mut (impl Caller + ?Sized), ctx: &mut Ctx) -> bool {
         let attempt = self.try_send(pending, caller, ctx);
         self.blocked.starved = matches!(attempt, SendAttempt::NoMemory);
         !matches!(attempt, SendAttempt::Done)
