@@ -144,6 +144,10 @@ impl Topic {
                 partition.share_permille = (partition.records * 1_000 + all / 2) / all.max(1);
             }
         }
+        let observables: BTreeMap<&str, u64> = Measure::of_run(world).into_iter().collect();
+        // Counting the stored records reads all logs, so it is done only once if it can be.
+        let is_own_origin = std::ptr::eq(origin.world(), world.world());
+        let stored = observables.get(Measure::STORED.name).filter(|_| is_own_origin);
         let mut read = |measure| readings.value(measure, None);
         Self {
             topic: world.topic().name.clone(),
@@ -155,12 +159,12 @@ impl Topic {
             out_of_order: read(Measure::OUT_OF_ORDER),
             lag: read(Measure::LAG),
             written_by_applications: read(Measure::WRITTEN_BY_APPLICATIONS),
-            stored: read(Measure::STORED),
+            stored: stored.copied().unwrap_or_else(|| read(Measure::STORED)),
             is_first_group_unused: origin.is_unused_group(),
             partitions,
 
             outcome: Outcome::of(world),
-            observables: Measure::of_run(world).into_iter().collect(),
+            observables,
         }
     }
 }

@@ -82,12 +82,10 @@ impl Classes<'_> {
         records.into_iter().filter(is_new).count() as u64
     }
 
-    /// Counts the records that have a class already.
-    fn count_known(&self, records: &RecordSet) -> u64 {
-        let is_known = |&(subject, sequence): &RecordId| {
-            self.is_processed((subject, sequence)) || self.counted.contains(subject, sequence)
-        };
-        records.iter().filter(is_known).count() as u64
+    /// Returns those of the records that have no class yet.
+    fn unclassified(&self, records: &RecordSet) -> RecordSet {
+        let sinks = self.sinks.iter().flatten();
+        sinks.fold(records.without(&self.counted), |rest, sink| sink.unapplied(&rest))
     }
 }
 
@@ -141,7 +139,7 @@ impl<'w> Focus<'w> {
         // What has happened to the other records in the topic.
         balance.aborted = classes.count_new(aborted.iter());
         balance.removed = classes.count_new(identities.removed.iter());
-        balance.uncounted = classes.count_new(stored.iter());
+        balance.uncounted = classes.count_new(classes.unclassified(&stored).iter());
         balance.never_read += balance.uncounted;
 
         stored.insert_all(&aborted);
@@ -195,7 +193,8 @@ impl<'w> Focus<'w> {
         named.insert_all(&absent.named);
 
         // A counted record that is found nowhere else is one of those that the ledger knows only by their number.
-        let counted_unnamed = balance.total().saturating_sub(classes.count_known(&named));
+        let counted_named = named.count() - classes.unclassified(&named).count();
+        let counted_unnamed = balance.total().saturating_sub(counted_named);
         let gone = classes.count_new(absent.named.iter()) + absent.unnamed.saturating_sub(counted_unnamed);
         balance.waiting += absent.in_flight;
         if self.is_deleted() {

@@ -67,6 +67,24 @@ impl Sink {
         above.add(sequence..sequence.saturating_add(1)) > 0
     }
 
+    /// Returns those of the records that have not been applied.
+    pub(crate) fn unapplied(&self, records: &RecordSet) -> RecordSet {
+        let mut rest = RecordSet::default();
+        let none = Intervals::default();
+        for (subject, sequences) in records.by_subject() {
+            let first = self
+                .up_to
+                .get(subject.index())
+                .map_or(0, |up_to| up_to.saturating_add(1));
+            for range in sequences.without(self.above.get(subject.index()).unwrap_or(&none)) {
+                if first < range.end {
+                    rest.insert_range(subject, range.start.max(first)..range.end);
+                }
+            }
+        }
+        rest
+    }
+
     /// Whether the record has been applied.
     pub(crate) fn has(&self, subject: KeyId, sequence: u32) -> bool {
         let up_to = self.up_to.get(subject.index());

@@ -21,6 +21,15 @@ pub struct Readings<'w> {
     view: OnceCell<ClusterView>,
     ledger: OnceCell<Vec<LedgerMetrics>>,
     effects: OnceCell<EffectMetrics>,
+    /// The records of the whole topic. Counting them unpacks each log.
+    stored: OnceCell<StoredRecords>,
+}
+
+/// The numbers of records in the leaders' logs.
+#[derive(Debug, Clone, Copy, Default)]
+pub(super) struct StoredRecords {
+    pub(super) values: u64,
+    pub(super) tombstones: u64,
 }
 
 /// The run, partition or key for which a measure is read.
@@ -42,6 +51,7 @@ impl<'w> Readings<'w> {
             view: OnceCell::new(),
             ledger: OnceCell::new(),
             effects: OnceCell::new(),
+            stored: OnceCell::new(),
         }
     }
 
@@ -206,19 +216,30 @@ impl Readings<'_> {
         asked.filter_map(|index| self.world.leader_of(index)).collect()
     }
 
-    /// Counts the tombstones (if `tombstones`) or the other records in the leaders' logs, from the log start offset on.
-    pub(super) fn stored(&self, tombstones: bool) -> u64 {
-        self.logs(|leader| {
-            let log = leader.log();
-            let key = self.selection;
-            let counts = |(offset, record): &(u64, &Record)| {
-                let is_asked = !matches!(key, MeasureSubject::Key(key) if key != Some(record.subject));
-                is_asked && *offset >= log.start() && record.is_tombstone() == tombstones
-            };
-            log.scan_from(log.start())
-                .map(|entry| entry.records().filter(counts).count() as u64)
-                .sum()
-        })
+    /// Counts the records in the leaders' logs, from the log start offset on.
+    pub(super) fn stored(&self) -> StoredRecords {
+        match self.selection {
+            MeasureSubject::Run => *self.stored.get_or_init(|| self.count_stored()),
+            _ => self.count_stored(),
+        }
+    }
+
+    fn count_stored(&self) -> StoredRecords {
+        let is_asked =
+            |record: &Record| !matches!(self.selection, MeasureSubject::Key(key) if key != Some(record.subject));
+        let mut stored = StoredRecords::default();
+        for log in self.leader_logs().into_iter().map(Replica::log) {
+            for entry in log.scan_from(log.start()) {
+                for (_, record) in entry
+                    .records()
+                    .filter(|(offset, record)| *offset >= log.start() && is_asked(record))
+                {
+                    stored.tombstones += u64::from(record.is_tombstone());
+                    stored.values += u64::from(!record.is_tombstone());
+                }
+            }
+        }
+        stored
     }
 
     /// Largest difference between the log ends of a leader and a follower.

@@ -275,8 +275,8 @@ measures! { |s|
     local_bytes (RunOrPartition, Bytes) "size of the segments on the leader's disk"
         = s.logs(|leader| leader.log().bytes());
     remote_bytes (RunOrPartition, Bytes) "size of the segments in the remote store" = s.remote_bytes();
-    stored (Any) "records with a value in the leader's log, also aborted ones" = s.stored(false);
-    tombstones (Any) "tombstones in the leader's log" = s.stored(true);
+    stored (Any) "records with a value in the leader's log, also aborted ones" = s.stored().values;
+    tombstones (Any) "tombstones in the leader's log" = s.stored().tombstones;
     dirty (Partition, Permille) "the share of the closed segments that the cleaner has not compacted yet"
         = s.logs(|leader| leader.log().cleanable(leader.high_watermark(), s.world.now().cast_signed()).dirty_permille());
 
