@@ -5,7 +5,7 @@ use crate::run::summary::Topic;
 use partitura_engine::base::Micros;
 use partitura_engine::node::Shortcut;
 use partitura_engine::setup::Setup;
-use partitura_engine::sim::World;
+use partitura_engine::sim::{Focus, World};
 use partitura_invariants::Storm;
 use partitura_invariants::storm::StormOutcome;
 use serde_json::{Value, json};
@@ -30,7 +30,7 @@ pub(super) fn play(storm: &Storm) -> StormOutcome {
         fast.run_until(until_us);
         plain.run_until(until_us);
         // As on the page, which fills the caches of the metrics.
-        for group in fast.topics().flat_map(|topic| topic.groups()) {
+        for group in fast.topics().flat_map(Focus::groups) {
             _ = group.lost_in_retry();
         }
         let keyframe = fast.keyframe();
@@ -97,12 +97,20 @@ mod tests {
     }
 
     #[test]
-    fn a_long_storm_has_its_faults_after_each_shortcut_is_taken() {
-        let storm = Storm::of_any_length(0);
-        let mut world = World::new(&storm.setup());
-        world.run_until(storm.faults[0].0 - 1);
+    fn long_storms_have_their_faults_after_each_shortcut_is_taken() {
+        let before_faults = |seed| {
+            let storm = Storm::of_any_length(seed);
+            let mut world = World::new(&storm.setup());
+            world.run_until(storm.faults[0].0 - 1);
+            world
+        };
+        let worlds = [0, 10, 20, 30].map(before_faults);
         for shortcut in Shortcut::ALL {
-            assert!(world.has_taken(shortcut), "{}", shortcut.name());
+            assert!(
+                worlds.iter().any(|world| world.has_taken(shortcut)),
+                "{}",
+                shortcut.name()
+            );
         }
     }
 

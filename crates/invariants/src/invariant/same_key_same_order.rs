@@ -3,6 +3,7 @@
 use crate::{CheckContext, GroupInvariant, InvariantError, Waiver};
 use partitura_engine::apps::application::{CommitStrategy, WorkerOrder};
 use partitura_engine::base::{EventId, KeyId, NodeId, Offset, PartitionId};
+use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::setup::GroupSetup;
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::Fact;
@@ -113,7 +114,7 @@ fn waiver(moment: &CheckContext, focus: Focus, partition: PartitionId, producer:
             && group.consumer.auto_offset_reset == Some(OffsetSpec::Earliest)
     };
     let is_promised =
-        moment.has_always(producer, |config| config.is_idempotent()) && focus.group_so_far().all(keeps_order);
+        moment.has_always(producer, ProducerConfig::is_idempotent) && focus.group_so_far().all(keeps_order);
     let is_unordered = history.numbering().may_be_unordered(partition, producer);
     (!is_promised)
         .then_some(Waiver::Settings)

@@ -3,6 +3,7 @@
 use crate::history::numbering::Follows;
 use crate::{CheckContext, InvariantError, Waiver};
 use partitura_engine::base::{NodeId, PartitionId};
+use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::log::LogEntry;
 use std::collections::BTreeMap;
 
@@ -22,7 +23,7 @@ impl<T: Default> Sequences<T> {
         for (id, entry, follows) in &moment.history.numbering().committed {
             let producer = entry.batch.producer;
             let remembered = self.0.entry((*id, producer)).or_default();
-            let waiver = (!moment.has_always(producer, |config| config.is_idempotent()))
+            let waiver = (!moment.has_always(producer, ProducerConfig::is_idempotent))
                 .then_some(Waiver::Settings)
                 .or(moment.history.loss(*id))
                 .or((*follows != Follows::Directly).then_some(Waiver::ForgottenBatch));

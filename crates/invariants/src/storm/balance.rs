@@ -1,6 +1,7 @@
 //! Whether each record is accounted for when a storm is over.
 
 use crate::{Checker, Waiver};
+use partitura_engine::setup::GroupSetup;
 use partitura_engine::sim::Focus;
 use partitura_engine::wire::Acks;
 
@@ -53,7 +54,7 @@ pub(super) fn may_lose_retries(focus: Focus, checker: &Checker) -> Option<Waiver
     }
     let side = focus
         .group_so_far()
-        .flat_map(|group| group.side_roles())
+        .flat_map(GroupSetup::side_roles)
         .map(|role| focus.topic_for(role));
     let topics: Vec<String> = side.chain([focus.topic().name.clone()]).collect();
     let history = checker.history();

@@ -100,6 +100,9 @@ impl Storm {
             let topic = setup.stormy_topic().name.clone();
             topics::set(setup, &topic, "rate", &Self::BUSY_PER_S);
             topics::set(setup, &topic, "linger.ms", &0);
+            if seed.is_multiple_of(20) {
+                setup.stormy_group_mut().application.processing_us = 0;
+            }
             let times = storm.faults.iter_mut().map(|(at, _)| at);
             for at in times.chain([&mut storm.calm_us, &mut storm.until_us]) {
                 *at += Self::BUSY_US;

@@ -11,6 +11,7 @@ use partitura_engine::apps::application::{ConsumerRole, FailurePolicy, StreamOpe
 use partitura_engine::apps::consumer_app::Windows;
 use partitura_engine::base::{KeyId, NodeId, Offset};
 use partitura_engine::log::{LogEntry, Timestamp};
+use partitura_engine::setup::GroupSetup;
 use partitura_engine::sim::Focus;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -34,7 +35,7 @@ pub(super) fn unwritten(focus: Focus, checker: &Checker) -> Option<String> {
     let setup = focus.setup();
     let mut applications = focus.group_so_far().map(|group| &group.application);
     let skips = applications.any(|it| it.policy != FailurePolicy::Stop && !it.has_dead_letters());
-    let has_read_committed = focus.group_so_far().any(|group| group.reads_committed());
+    let has_read_committed = focus.group_so_far().any(GroupSetup::reads_committed);
     if !application.has_output() || application.stream.is_stateful() || skips || !is_at_work(focus) {
         return None;
     }
