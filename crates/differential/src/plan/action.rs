@@ -1,5 +1,6 @@
 //! Translates a scenario's commands into the driver's actions (`Action.java`).
 
+use super::clients::Group;
 use super::dry_run::DryRun;
 use partitura_engine::apps::application::{Poison, PoisonTarget};
 use partitura_engine::base::{Micros, NodeId, Offset};
@@ -31,7 +32,8 @@ pub(super) struct TimedAction {
 #[rustfmt::skip]
 pub(super) enum Action {
     ServerFault { number: u8, controller: bool, fault: String },
-    StartConsumer { consumer: u8, group: usize, stage: u8 },
+    /// `config` has the settings of that time, which a redeployment may have changed.
+    StartConsumer { consumer: u8, group: usize, stage: u8, config: Box<Group> },
     StopConsumer { consumer: u8 },
     CrashConsumer { consumer: u8 },
     SlowConsumer { consumer: u8, processing_us: Option<Micros> },
@@ -99,11 +101,12 @@ pub(super) fn commands(setup: &Setup) -> Vec<(Micros, Command)> {
     commands
 }
 
-/// Whether a command only changes the workload, or which consumers run.
+/// Whether a command only changes the workload, or which consumers run and how.
 fn is_covered_by_dry_run(command: &Command) -> bool {
     use Command::{Consumers, Distribution, Group, Key, Keys, Process, Rate, Send, Weights};
     match command {
         Rate(_) | Distribution(_) | Keys(_) | Weights(_) | Key(_) | Send { .. } | Consumers(_) | Group { .. } => true,
+        Command::RedeployConsumers(_) => true,
         Process { node, fault } => matches!((node, fault), (NodeId::Consumer(_), ProcessFault::Start)),
         _ => false,
     }

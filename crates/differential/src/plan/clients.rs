@@ -36,7 +36,7 @@ pub(crate) struct Send {
 }
 
 /// A consuming application.
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub(super) struct Group {
     /// The main group, followed by the group of each retry topic.
     stages: Vec<Stage>,
@@ -51,7 +51,7 @@ pub(super) struct Group {
     retry_delays_us: Vec<Micros>,
 }
 
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 struct Stage {
     group_id: String,
     topics: Vec<String>,
@@ -101,7 +101,7 @@ pub(super) fn groups(setup: &Setup, files: &[DesignFile]) -> Vec<Group> {
         .collect()
 }
 
-fn group(setup: &Setup, index: usize, files: &[DesignFile]) -> Group {
+pub(super) fn group(setup: &Setup, index: usize, files: &[DesignFile]) -> Group {
     let group = &setup.groups[index];
     let application = &group.application;
     let main = Stage {

@@ -1,12 +1,14 @@
 //! Plays an experiment in the engine to learn what the scenario leaves to chance, or says only indirectly.
 
 use super::action::{Action, TimedAction};
+use super::clients;
 use crate::experiment::Experiment;
 use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::command::CommandFact;
 use partitura_engine::sim::{ProcessState, World};
 use partitura_engine::trace::Fact;
+use partitura_export::design_files;
 use std::collections::BTreeMap;
 
 /// A finished simulated run, with the facts that the real run copies from it.
@@ -16,7 +18,7 @@ pub(super) struct DryRun {
     pub(super) active_controller: u8,
     /// The replicas with which each partition of each topic was created.
     pub(super) replicas: BTreeMap<String, Vec<Vec<u8>>>,
-    /// The start of each consumer, and the stop of each that is removed from its group.
+    /// The start of each consumer, and the stop of each that is removed from its group or redeployed.
     pub(super) membership: Vec<TimedAction>,
     /// When the first topic was created.
     ready_us: Micros,
@@ -61,7 +63,9 @@ impl DryRun {
         for event in self.world.trace().since(seen) {
             match event.fact {
                 Fact::ConsumerStarted => changes.extend(self.start_of(event.node.number())),
-                Fact::Commanded(CommandFact::Consumers(_) | CommandFact::Group { .. }) => {
+                Fact::Commanded(
+                    CommandFact::Consumers(_) | CommandFact::Group { .. } | CommandFact::RedeployConsumers(_),
+                ) => {
                     let removed = running.iter().filter(|consumer| !self.is_running(**consumer));
                     changes.extend(removed.map(|&consumer| Action::StopConsumer { consumer }));
                 }
@@ -85,7 +89,14 @@ impl DryRun {
             ConsumerRole::DeadLetter => return None,
         };
         let group = self.world.application_of(NodeId::Consumer(consumer))?;
-        Some(Action::StartConsumer { consumer, group, stage })
+        let setup = self.world.setup();
+        let config = Box::new(clients::group(setup, group, &design_files(setup)));
+        Some(Action::StartConsumer {
+            consumer,
+            group,
+            stage,
+            config,
+        })
     }
 
     fn note_new_partitions(&mut self) {

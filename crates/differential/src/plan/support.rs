@@ -5,7 +5,7 @@ use super::action::{INITIAL_SETTINGS, commands, translate};
 use super::clients::CRC32_PARTITIONER;
 use crate::experiment::{Experiment, SECOND};
 use partitura_engine::base::Micros;
-use partitura_engine::setup::{Setting, Setup, write_action};
+use partitura_engine::setup::{GroupSetup, Setting, Setup, write_action};
 use partitura_export::{design_files, server_configs, topic_configs};
 use std::collections::BTreeSet;
 use std::fmt;
@@ -55,7 +55,13 @@ impl std::error::Error for Unsupported {}
 
 pub(super) fn check(experiment: &Experiment) -> Result<(), Unsupported> {
     let setup = &experiment.setup;
-    let mut parts = unsupported_settings(setup);
+    let setups = setup.deployments().setups;
+    let mut parts: Vec<String> = setups.iter().flat_map(|setup| unsupported_settings(setup)).collect();
+    // The driver creates all topics at the start.
+    let side_roles = |setup: &Setup| Vec::from_iter(setup.groups.iter().map(GroupSetup::side_roles));
+    if setups.iter().any(|later| side_roles(later) != side_roles(setup)) {
+        parts.push("a redeployment with other retry topics or another DLQ".to_owned());
+    }
     for (_, command) in commands(setup) {
         if translate(&command, setup).is_none() {
             parts.push(format!(

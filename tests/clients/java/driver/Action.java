@@ -47,11 +47,16 @@ sealed interface Action {
         }
     }
 
-    record StartConsumer(int consumer, int group, int stage) implements Action {
+    record StartConsumer(int consumer, int group, int stage, Plan.Group config) implements Action {
         public void apply(Run run) {
-            var app = new ConsumerApp(run, consumer, group, stage);
-            run.consumers.put(consumer, app);
-            Threads.start("consumer-" + consumer, app::pollUntilStopped);
+            var app = new ConsumerApp(run, consumer, group, stage, config);
+            var predecessor = run.consumers.put(consumer, app);
+            Threads.start("consumer-" + consumer, () -> {
+                if (predecessor != null) {
+                    predecessor.awaitStop();
+                }
+                app.pollUntilStopped();
+            });
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.CommitFailedException;
@@ -21,8 +22,12 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.WakeupException;
 
-/** One instance of a consuming application: it polls, processes, and commits. Its stage is 0, or the number of a retry topic. */
+/**
+ * One instance of a consuming application: it polls, processes, and commits. Its stage is 0, or the number of a retry topic.
+ * It stops as the documentation of {@link KafkaConsumer} shows: another thread sets a flag and calls {@code wakeup()}.
+ */
 final class ConsumerApp implements ConsumerRebalanceListener {
     private static final long MAX_POLL_WAIT_US = 100_000;
 
@@ -31,14 +36,15 @@ final class ConsumerApp implements ConsumerRebalanceListener {
     final Set<TopicPartition> owned = ConcurrentHashMap.newKeySet();
     volatile Long slowUs;
     volatile boolean isStalled;
-    private volatile boolean isRunning = true;
+    private volatile boolean isStopping;
     private volatile boolean isCrashed;
+    private final CountDownLatch closed = new CountDownLatch(1);
 
     private final Run run;
     private final Plan.Group config;
     private final int number;
     private final String clientId;
-    private KafkaConsumer<String, String> consumer;
+    private volatile KafkaConsumer<String, String> consumer;
     private KafkaProducer<String, String> producer;
 
     private final Map<TopicPartition, OffsetAndMetadata> uncommitted = new HashMap<>();
@@ -46,47 +52,69 @@ final class ConsumerApp implements ConsumerRebalanceListener {
     private final Map<TopicPartition, Integer> failedAttempts = new HashMap<>();
     private final List<Future<?>> forwarded = new ArrayList<>();
     private long busyUntilUs;
+    private boolean isInterrupted;
 
-    ConsumerApp(Run run, int number, int group, int stage) {
+    ConsumerApp(Run run, int number, int group, int stage, Plan.Group config) {
         this.run = run;
         this.number = number;
         this.group = group;
         this.stage = stage;
-        config = run.plan.groups().get(group);
+        this.config = config;
         // Assignors sort the members by this prefix of their ids. The time tells a restarted consumer from its predecessor.
         clientId = "consumer-%s-%d-%d".formatted(config.stages().get(stage).groupId(), number, run.clock.nowUs());
     }
 
     boolean isRunning() {
-        return isRunning;
+        return !isCrashed && closed.getCount() > 0;
     }
 
     void stop() {
-        isRunning = false;
+        isStopping = true;
+        if (consumer != null) {
+            consumer.wakeup();
+        }
     }
 
     void crash() {
         run.cluster.network.kill(clientId);
         isCrashed = true;
-        isRunning = false;
+        stop();
+    }
+
+    /** Waits for the end of a clean stop. */
+    void awaitStop() throws InterruptedException {
+        if (!isCrashed) {
+            closed.await();
+        }
     }
 
     void pollUntilStopped() throws Exception {
         open();
-        while (isRunning) {
-            ConsumerRecords<String, String> records = consumer.poll(resumeDuePartitions());
-            if (config.commit().equals("before-processing") && !records.isEmpty()) {
-                uncommitted.putAll(records.nextOffsets());
-                commit();
+        try {
+            while (!isStopping) {
+                handle(consumer.poll(resumeDuePartitions()));
             }
+        } catch (WakeupException e) {
+            if (!isStopping) {
+                throw e;
+            }
+        } finally {
+            consumer.close(CloseOptions.timeout(isCrashed ? Duration.ZERO : null));
+            closed.countDown();
+        }
+    }
 
-            busyUntilUs = run.clock.nowUs();
-            for (TopicPartition partition : records.partitions()) {
-                process(partition, records.records(partition));
-            }
+    private void handle(ConsumerRecords<String, String> records) throws Exception {
+        if (config.commit().equals("before-processing") && !records.isEmpty()) {
+            uncommitted.putAll(records.nextOffsets());
             commit();
         }
-        consumer.close(CloseOptions.timeout(isCrashed ? Duration.ZERO : null));
+
+        busyUntilUs = run.clock.nowUs();
+        for (TopicPartition partition : records.partitions()) {
+            process(partition, records.records(partition));
+        }
+        commit();
     }
 
     private void open() {
@@ -131,8 +159,8 @@ final class ConsumerApp implements ConsumerRebalanceListener {
             pause(partition, record.offset(), header.dueUs());
             return false;
         }
-        work();
-        if (!isRunning) {
+        if (!work(failedAttempts.containsKey(partition) && config.failurePolicy().equals("in-place"))) {
+            giveBack(partition, record.offset());
             return false;
         }
         if (run.downstreams.get(group).accepts(run.plan.sends().get(RecordIds.of(record)).subject(), header)) {
@@ -163,15 +191,29 @@ final class ConsumerApp implements ConsumerRebalanceListener {
         return true;
     }
 
-    private void work() throws InterruptedException {
+    /** Spends the time of one attempt. Returns false after a crash, or if a stop has interrupted a retry or a stall. */
+    private boolean work(boolean isRetry) throws InterruptedException {
         Long slow = slowUs;
         busyUntilUs += slow == null ? config.processingUs() : slow;
-        while (isRunning && run.clock.nowUs() < busyUntilUs) {
-            run.clock.sleepUntil(Math.min(busyUntilUs, run.clock.nowUs() + MAX_POLL_WAIT_US));
+        while (true) {
+            isInterrupted |= isCrashed || isStopping && (isRetry || isStalled);
+            long nowUs = run.clock.nowUs();
+            if (isInterrupted || nowUs >= busyUntilUs && !isStalled) {
+                return !isInterrupted;
+            } else if (nowUs < busyUntilUs) {
+                run.clock.sleepUntil(Math.min(busyUntilUs, nowUs + MAX_POLL_WAIT_US));
+            } else {
+                Thread.sleep(10);
+                busyUntilUs = run.clock.nowUs();
+            }
         }
-        while (isRunning && isStalled) {
-            Thread.sleep(10);
-            busyUntilUs = run.clock.nowUs();
+    }
+
+    /** Leaves a record, and those after it, to the next owner of the partition. */
+    private void giveBack(TopicPartition partition, long offset) {
+        consumer.seek(partition, offset);
+        if (config.commit().equals("before-processing")) {
+            uncommitted.put(partition, new OffsetAndMetadata(offset));
         }
     }
 
@@ -215,6 +257,9 @@ final class ConsumerApp implements ConsumerRebalanceListener {
         try {
             consumer.commitSync(uncommitted);
             uncommitted.clear();
+        } catch (WakeupException e) {
+            // The call was meant for poll(). It interrupts only once.
+            commit();
         } catch (RebalanceInProgressException e) {
             // The offsets are committed after the next poll, if their partitions stay with this consumer.
         } catch (CommitFailedException | TimeoutException e) {
