@@ -78,6 +78,24 @@ fn the_cause_of_a_reordering_outlasts_its_setting() {
 }
 
 #[test]
+fn an_old_owner_that_works_on_is_named_as_the_cause_of_a_reordering() {
+    let backlog = "partitions=3 consumers=2 rate=50 processing.ms=100 max.poll.records=500";
+    for setting in [
+        "enable.auto.commit=true workers=2",
+        "commit=before-processing rebalance.waits.for.work=off",
+    ] {
+        let settings = backlog.split(' ').chain(setting.split(' '));
+        let mut arguments: Vec<&str> = settings.flat_map(|setting| ["--set", setting]).collect();
+        arguments.extend(["--do", "20=consumers:3"]);
+        let report = run("very-slow-consumer.toml", &arguments);
+        let cause = report["groups"][0]["reordered"][0]["cause"]
+            .as_str()
+            .unwrap_or_default();
+        assert!(cause.starts_with("an old owner that works on"), "{setting}: {cause}");
+    }
+}
+
+#[test]
 fn a_closing_producer_takes_no_records() {
     assert_eq!(run("closing-producer.toml", &[])["lost"], 19);
 }

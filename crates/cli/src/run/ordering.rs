@@ -3,7 +3,9 @@
 use partitura_engine::apps::application::{ApplicationConfig, ConsumerRole, WorkerOrder};
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::client::producer::ProducerConfig;
+use partitura_engine::setup::GroupSetup;
 use partitura_engine::sim::Focus;
+use partitura_engine::trace::GroupHistory;
 use serde::Serialize;
 
 pub(super) const COMPOUND_KEY: &str = "a compound key";
@@ -119,6 +121,18 @@ fn causes_of_moved_keys(group: Focus) -> Vec<&'static str> {
     causes
 }
 
+/// Whether a rebalance may have given a partition away while its old owner still had records of it in hand.
+fn has_overlapping_owners(group: Focus) -> bool {
+    let last_late_us = group.reads().last_late_us;
+    let works_on = |settings: &GroupSetup| {
+        let consumer = &settings.consumer;
+        !consumer.rebalance_waits_for_work || settings.application.workers > 1 && consumer.commits_unfinished()
+    };
+    let mut rebalances = group.history().into_iter().flat_map(GroupHistory::rebalances);
+    rebalances.any(|rebalance| rebalance.moved > 0 && rebalance.from_us <= last_late_us)
+        && group.group_during(0..=last_late_us).any(works_on)
+}
+
 /// Names what in this run can reorder the records of one key in one partition.
 fn causes_within_a_partition(group: Focus) -> Vec<&'static str> {
     let effects = group.effects();
@@ -135,6 +149,10 @@ fn causes_within_a_partition(group: Focus) -> Vec<&'static str> {
     let candidates = [
         ("another group's redrive", group.groups().any(has_redriven)),
         ("parallel workers", applications(group).any(workers_reorder)),
+        (
+            "an old owner that works on after a rebalance",
+            has_overlapping_owners(group),
+        ),
         ("duplicates", effects.repeated + effects.ignored > 0),
         (
             "producer retries without idempotence",
