@@ -142,7 +142,7 @@ impl Producer {
         // Any input may have freed memory, brought metadata, or completed the last batch.
         self.wake_blocked(caller, ctx);
         self.check_flush(ctx);
-        if self.next_config.is_some() {
+        if self.is_closing() {
             self.finish_redeployment(caller, ctx);
         }
     }

@@ -19,6 +19,11 @@ impl Producer {
         self.finish_redeployment(caller, ctx);
     }
 
+    /// Whether a redeployment waits for this producer to send its last records.
+    pub(crate) fn is_closing(&self) -> bool {
+        self.next_config.is_some()
+    }
+
     /// Starts the new producer if the old one has nothing left to send.
     #[cold]
     pub(super) fn finish_redeployment(&mut self, caller: &mut dyn Caller, ctx: &mut Ctx) {

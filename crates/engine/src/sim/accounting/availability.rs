@@ -27,6 +27,8 @@ pub(crate) struct Availability {
     seen: Option<(Option<u8>, Offset)>,
     /// [`Counters::leader_changes`](crate::trace::Counters::leader_changes) at the last update.
     leader_changes: u64,
+    /// The number of producers that a redeployment was closing at the last update.
+    closing_producers: usize,
 }
 
 #[derive(Debug, Clone, Copy, Default)]
@@ -161,6 +163,21 @@ impl World {
         }
     }
 
+    /// Updates the outages after a producer's input, if a new producer has taken over. It may have other `acks`.
+    #[inline]
+    pub(crate) fn account_for_producers(&mut self) {
+        let closing = self.availability.closing_producers;
+        if closing > 0 && closing != self.closing_producers() {
+            self.account_for_availability();
+        }
+    }
+
+    #[cold]
+    fn closing_producers(&self) -> usize {
+        let producers = self.nodes.producers.iter();
+        producers.filter(|(producer, _)| producer.is_closing()).count()
+    }
+
     /// Updates the outages of all partitions.
     #[cold]
     pub(crate) fn account_for_availability(&mut self) {
@@ -171,6 +188,7 @@ impl World {
             }
         }
         self.availability.rows = rows;
+        self.availability.closing_producers = self.closing_producers();
     }
 }
 

@@ -254,7 +254,10 @@ impl World {
             self.set_timers(from);
         }
         match from {
-            NodeId::Producer(_) => self.enforce_record_limit(),
+            NodeId::Producer(_) => {
+                self.enforce_record_limit();
+                self.account_for_producers();
+            }
             NodeId::Broker(_) => {
                 self.account_for_leaders();
                 if self.has_external_clients() {

@@ -122,12 +122,19 @@ impl Externals {
 }
 
 impl Focus<'_> {
-    /// The `acks` of the topic's writes: that of the last write by a real client, or else that of the setup's
-    /// producers.
+    /// The `acks` of the topic's writes: that of the last write by a real client, or else that of the running
+    /// producers. These differ only during a redeployment, and then any that can write without the followers decides.
     #[must_use]
     pub fn acks(self) -> Acks {
         let real = self.topic_id().and_then(|id| self.externals.acks.get(&id));
-        real.copied().unwrap_or(self.topic().producer.acks)
+        let producers = self
+            .setup
+            .producers_of(self.topic)
+            .filter_map(|number| self.producer(number));
+        let running = producers.map(|producer| producer.config().acks);
+        real.copied()
+            .or_else(|| running.min_by_key(|acks| *acks == Acks::All))
+            .unwrap_or(self.topic().producer.acks)
     }
 }
 

@@ -290,7 +290,7 @@ impl Producer {
     #[inline]
     pub(super) fn is_flushing(&self) -> bool {
         let flushes = |calling: &PendingCall| matches!(calling.call, ProducerCall::Flush | ProducerCall::Commit);
-        self.next_config.is_some() || self.calling.as_ref().is_some_and(flushes)
+        self.is_closing() || self.calling.as_ref().is_some_and(flushes)
     }
 
     /// Whether any record has no outcome yet (`RecordAccumulator.hasIncomplete`).
