@@ -51,6 +51,8 @@ impl ConsumerApp {
             return false;
         }
         self.give_back(ctx);
+        // franz-go's `Close` leaves out the last poll, so the application calls `CommitUncommittedOffsets`.
+        self.consumer.note_polled();
         let offsets = self.last_offsets();
         self.close();
         let commits = !offsets.is_empty();

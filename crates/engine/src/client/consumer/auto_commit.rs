@@ -112,8 +112,8 @@ impl Consumer {
     }
 
     /// Saves the current positions as committable, for libraries that commit only the records of earlier polls. Called
-    /// by `poll()`, when the library assumes that those records are processed.
-    pub(super) fn note_polled(&mut self) {
+    /// by `poll()`, when the library assumes that those records are processed, and by an application that stops.
+    pub(crate) fn note_polled(&mut self) {
         if self.config.auto_commit_when == AutoCommitWhen::OnTimerAfterPoll {
             for owned in &mut self.fetcher.owned {
                 owned.before_poll = (owned.position, owned.position_epoch);
@@ -137,9 +137,10 @@ impl Consumer {
                 AutoCommitWhen::OnTimerAfterPoll => owned.before_poll,
                 AutoCommitWhen::InPoll | AutoCommitWhen::OnTimer => (owned.position, owned.position_epoch),
             };
-            // Libraries with a timer commit only an offset that follows a consumed record, and so has an epoch. Java
-            // also commits the starting position.
-            (when == AutoCommitWhen::InPoll || epoch.is_some()).then_some((owned.id, offset))
+            // Libraries with a timer commit only an offset that follows a consumed record. Java also commits the
+            // starting position.
+            let follows_a_record = epoch.is_some() || owned.is_sought_back;
+            (when == AutoCommitWhen::InPoll || follows_a_record).then_some((owned.id, offset))
         };
         owned.filter_map(offset).collect()
     }

@@ -45,6 +45,8 @@ pub(super) struct TopicPartitionState {
     pub(super) processed: Offset,
     /// The leader epoch of the record before `processed`, if it is known.
     pub(super) processed_epoch: Option<LeaderEpoch>,
+    /// Whether the application has sought back after it had processed records. The seek has cleared the epochs.
+    pub(super) is_sought_back: bool,
     /// `position` and its epoch when `poll()` was last called. Only for `auto.commit.when=on-timer-after-poll`.
     pub(super) before_poll: (Offset, Option<LeaderEpoch>),
     /// The offset after the last returned record, if the position has since skipped offsets without records.
@@ -85,6 +87,7 @@ impl TopicPartitionState {
             record_bytes: 0,
             processed: 0,
             processed_epoch: None,
+            is_sought_back: false,
             before_poll: (0, None),
             skipped_from: None,
             last_stable: 0,
@@ -117,7 +120,7 @@ impl TopicPartitionState {
         }: OffsetAndMetadata,
     ) {
         (self.position_state, self.had_position) = (PositionState::Known, true);
-        self.reset = None;
+        (self.reset, self.is_sought_back) = (None, false);
         (self.position, self.position_epoch) = (offset, leader_epoch);
         (self.fetched, self.last_epoch) = (offset, leader_epoch);
         (self.processed, self.processed_epoch) = (offset, leader_epoch);

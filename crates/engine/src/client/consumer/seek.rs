@@ -42,10 +42,12 @@ impl Consumer {
         }
     }
 
-    /// Seeks to `offset` at once.
+    /// Seeks back to `offset` at once, where the unfinished records begin.
     pub(crate) fn seek_now(&mut self, slot: usize, offset: Offset) {
         if let Some(owned) = self.fetcher.owned.get_mut(slot) {
+            let has_processed = owned.is_sought_back || owned.processed_epoch.is_some();
             owned.seek(offset);
+            owned.is_sought_back = has_processed;
             self.fetcher.drop_buffered(slot);
         }
     }
