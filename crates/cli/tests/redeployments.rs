@@ -1,6 +1,7 @@
 //! Runs that are changed while they play. The report must explain the past by the settings of that time.
 
 use crate::cases::{partitura, run};
+use crate::program::program;
 use serde_json::{Value, json};
 
 fn balance(report: &Value) -> &Value {
@@ -147,4 +148,47 @@ fn a_restarted_member_keeps_its_partitions_when_its_old_self_expires() {
     );
     let unowned_us = report["groups"][0]["waits"]["unowned_us"].as_u64().unwrap();
     assert!((40_000_000..55_000_000).contains(&unowned_us), "{unowned_us}");
+}
+
+/// Runs the empty cluster at 50 records a second, with settings and actions that are separated by spaces.
+fn play(settings: &str, actions: &str, until: &str) -> Value {
+    let mut command = program();
+    command.args(["run", "empty-cluster", "--json", "--set", "rate=50", "--until", until]);
+    command.args(settings.split(' ').flat_map(|setting| ["--set", setting]));
+    command.args(actions.split(' ').flat_map(|action| ["--do", action]));
+    serde_json::from_slice(&command.output().unwrap().stdout).unwrap()
+}
+
+#[test]
+fn an_outage_lasts_until_the_producers_with_weaker_acks_have_taken_over() {
+    let actions = "10=stop:b3 20=redeploy-producers:acks=1";
+    let report = play("min.insync.replicas=3 delivery.timeout.ms=40000", actions, "90s");
+    // The last batches of the old producers were opened soon after 10 s.
+    let until_us = report["longest_unwritable"]["until_us"].as_u64().unwrap();
+    assert!((50_000_000..51_000_000).contains(&until_us), "{until_us}");
+}
+
+#[test]
+fn a_clean_stop_commits_what_was_processed_in_every_library() {
+    let failing = "10=downstream:down 20=redeploy-consumers:processing.ms=1 20=downstream:up 40=rate:0";
+    let behind = "20=stop:c1 30=start:c1 30=rate:0";
+    for library in ["java", "sarama", "confluent-kafka", "aiokafka", "franz-go"] {
+        for actions in [failing, behind] {
+            let settings = format!("consumer.client={library} auto.offset.reset=earliest processing.ms=25");
+            let report = play(&settings, actions, "90s");
+            assert_eq!(report["consumed"], report["acknowledged"], "{library}: {actions}");
+            assert_eq!(report["processed_again"], 0, "{library}: {actions}");
+        }
+    }
+}
+
+#[test]
+fn a_record_above_the_high_watermark_waits() {
+    let report = play("acks=1 min.insync.replicas=3 share.groups=jobs:2", "10=stop:b3", "60s");
+    for group in 0..2 {
+        let waits = &report["groups"][group]["waits"];
+        let longest_us = waits["longest_us"].as_u64().unwrap();
+        assert!((49_900_000..50_100_000).contains(&longest_us), "{group}: {longest_us}");
+        assert_eq!(waits["above_high_watermark"], true);
+    }
 }

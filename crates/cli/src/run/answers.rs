@@ -226,6 +226,9 @@ fn waits(waits: &Waits, of_group: &str) -> [SummaryLine; 4] {
     let name = |what: &str| format!("{what}{of_group}");
     let still_waits = waits.still_waits_in.map(|partition| match &waits.retry_topic {
         Some(topic) => format!("the record still waits in partition {partition} of {topic}"),
+        None if waits.above_high_watermark => {
+            format!("the record still waits in partition {partition}, above the high watermark")
+        }
         None => format!("the record still waits in partition {partition}"),
     });
     let unowned = waits

@@ -11,6 +11,7 @@ use serde_json::Number;
 pub(super) struct Waits {
     pub(super) longest_us: Micros,
     pub(super) still_waits_in: Option<u16>,
+    pub(super) above_high_watermark: bool,
     pub(super) retry_topic: Option<String>,
     pub(super) unowned_us: Micros,
     pub(super) unowned_partition: Option<u16>,
@@ -42,6 +43,7 @@ impl From<GroupWaits> for Waits {
         Self {
             longest_us: waits.longest_us,
             still_waits_in: waits.still_waits_in,
+            above_high_watermark: waits.is_above_high_watermark,
             retry_topic: waits.retry_topic,
             unowned_us: waits.unowned.map_or(0, |(_, unowned_us)| unowned_us),
             unowned_partition: waits.unowned.map(|(partition, _)| partition),

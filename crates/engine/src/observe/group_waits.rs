@@ -4,7 +4,7 @@ use super::SharePartitionView;
 use super::drain::at_rates;
 use super::{Drain, DrainTime};
 use crate::apps::application::ConsumerRole;
-use crate::base::Micros;
+use crate::base::{Micros, Offset};
 use crate::sim::Focus;
 
 /// How well a group has kept up with a topic, over the run so far.
@@ -14,6 +14,8 @@ pub struct GroupWaits {
     pub longest_us: Micros,
     /// The partition of the record behind `longest_us`, if that record is still unprocessed.
     pub still_waits_in: Option<u16>,
+    /// Whether that record is above the high watermark, where no consumer can read it.
+    pub is_above_high_watermark: bool,
     /// The retry topic of that partition, if the record waits in one.
     pub retry_topic: Option<String>,
     /// The partition that has been without an owner for the longest total time since its first assignment, and that
@@ -32,6 +34,7 @@ struct WaitingRecord {
     age_us: Micros,
     role: ConsumerRole,
     partition: u16,
+    is_above_high_watermark: bool,
 }
 
 impl Focus<'_> {
@@ -60,14 +63,9 @@ impl Focus<'_> {
 
         let latency = &self.reads().latency;
         let view = self.view();
-        let waiting = view.partitions.iter().filter(|row| row.unprocessed > 0);
-        let in_topic = waiting.filter_map(|row| {
+        let in_topic = view.partitions.iter().filter_map(|row| {
             let next = row.position.or(row.committed).unwrap_or(0);
-            Some(WaitingRecord {
-                age_us: self.age_of(self.leader_of(row.index)?, next),
-                role: ConsumerRole::Main,
-                partition: row.index,
-            })
+            self.first_waiting(row.index, (row.unprocessed > 0).then_some(next))
         });
         let processed_us = (latency.count() > 0).then(|| latency.percentile_us(1_000));
         let oldest = in_topic.chain(self.waiting_retries()).max();
@@ -76,6 +74,7 @@ impl Focus<'_> {
         Some(GroupWaits {
             longest_us: oldest.map(|record| record.age_us).or(processed_us).unwrap_or(0),
             still_waits_in: oldest.map(|record| record.partition),
+            is_above_high_watermark: oldest.is_some_and(|record| record.is_above_high_watermark),
             retry_topic: oldest
                 .filter(|record| record.role != ConsumerRole::Main)
                 .map(|record| self.topic_for(record.role)),
@@ -88,6 +87,18 @@ impl Focus<'_> {
         })
     }
 
+    /// The record at `next` in a partition. If the group has no lag there, the first one above the high watermark.
+    fn first_waiting(self, partition: u16, next: Option<Offset>) -> Option<WaitingRecord> {
+        let leader = self.leader_of(partition)?;
+        let offset = next.unwrap_or(leader.high_watermark);
+        (offset < leader.log.end()).then(|| WaitingRecord {
+            age_us: self.age_of(leader, offset),
+            role: ConsumerRole::Main,
+            partition,
+            is_above_high_watermark: next.is_none(),
+        })
+    }
+
     fn waiting_retries(self) -> impl Iterator<Item = WaitingRecord> {
         let logs = self.retry_logs();
         let roles = (1..=self.group().application.tiers()).map(ConsumerRole::Retry);
@@ -97,6 +108,7 @@ impl Focus<'_> {
                 age_us: self.now().saturating_sub(failed.headers.sent_us),
                 role,
                 partition: failed.partition,
+                is_above_high_watermark: false,
             })
         })
     }
@@ -119,12 +131,13 @@ impl Focus<'_> {
             longest_us: counters.map_or(0, |own| own.longest_wait_us),
             ..GroupWaits::default()
         };
-        for shared in self.share_groups()[group].partitions.iter().filter(|own| own.lag > 0) {
+        for shared in &self.share_groups()[group].partitions {
             let partition = shared.partition;
-            let age_us = self.share_wait_us(shared);
-            if age_us > waits.longest_us {
-                waits.longest_us = age_us;
+            let first = self.first_waiting(partition, (shared.lag > 0).then_some(shared.start));
+            if let Some(record) = first.filter(|record| record.age_us > waits.longest_us) {
+                waits.longest_us = record.age_us;
                 waits.still_waits_in = Some(partition);
+                waits.is_above_high_watermark = record.is_above_high_watermark;
             }
 
             let writes = self.writes().partitions.get(usize::from(partition));
@@ -137,7 +150,7 @@ impl Focus<'_> {
                 out_per_s,
                 when: at_rates(shared.lag, in_per_s, out_per_s),
             };
-            if grows(&drain) {
+            if shared.lag > 0 && grows(&drain) {
                 waits.growing.push(drain);
             }
         }
