@@ -21,9 +21,19 @@ pub(super) fn dropped_records(focus: Focus, checker: &Checker) -> Option<String>
         return None;
     }
     let balance = focus.balance()?;
-    let is_wrong =
-        checker.applies("clean-stops-lose-nothing", waiver(focus, checker)) && balance.never_read + balance.lost > 0;
+    let is_wrong = checker.applies("clean-stops-lose-nothing", waiver(focus, checker))
+        && (balance.lost > 0 || balance.never_read > max_skipped_by_failed_commits(focus));
     is_wrong.then(|| format!("{group} has lost records, or left them unread: {balance:?}"))
+}
+
+/// A commit before processing that has failed may be stored all the same. The application puts the records of that poll
+/// back, but the next owner of their partition starts after them.
+fn max_skipped_by_failed_commits(focus: Focus) -> u64 {
+    let ahead = focus
+        .group_so_far()
+        .filter(|group| group.application.commit == CommitStrategy::BeforeProcessing);
+    let poll = ahead.map(|group| group.consumer.max_poll_records).max();
+    focus.reads().failed_commits() * poll.map_or(0, u64::from)
 }
 
 fn waiver(focus: Focus, checker: &Checker) -> Option<Waiver> {
@@ -40,14 +50,12 @@ fn waiver(focus: Focus, checker: &Checker) -> Option<Waiver> {
     }
 
     // A commit that runs ahead of the work is at-most-once delivery. It loses what is in hand when a consumer dies or
-    // hangs, and a record that fails when its partition moves. A commit that has failed may be stored all the same, and
-    // the application then puts back records that are committed.
+    // hangs, and a record that fails when its partition moves.
     let commits_ahead = |group: &GroupSetup| {
         group.consumer.commits_unfinished() || group.application.commit == CommitStrategy::BeforeProcessing
     };
     let mut names = focus.group_so_far().flat_map(GroupSetup::ids);
-    let reads = focus.reads();
-    let has_failures = reads.retries.failed_attempts + reads.failed_commits() > 0;
+    let has_failures = focus.reads().retries.failed_attempts > 0;
     let is_cut_short = names.any(|name| script.has_cut_short(&name)) || has_failures;
     if is_cut_short && focus.group_so_far().any(commits_ahead) {
         return Some(Waiver::Settings);
