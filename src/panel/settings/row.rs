@@ -438,7 +438,11 @@ fn facts(props: &SettingRowProps) -> Html {
                 <span>{ setting.kind.allowed().replace(" to ", "–") }</span>
             }
             if !matches!(setting.kind, SettingKind::Name | SettingKind::Keys | SettingKind::Form(_) | SettingKind::Distribution) {
-                <span>{ "default " }{ setting.default() }</span>
+                if setting.default().is_empty() {
+                    <span>{ "not set by default" }</span>
+                } else {
+                    <span>{ "default " }{ setting.default() }</span>
+                }
             }
             if props.value != props.original && !setting.is_live() {
                 <button type="button" onclick={reset}>{ format!("reset to {}", props.original) }</button>
