@@ -160,7 +160,7 @@ config! {
         /// and its partitions are not read until max.poll.interval.ms is over.
         #[setting(890, close.on.exception, Consumers, Switch)]
         pub closes_on_exception: bool = true,
-        /// What the application does with its polled records when it is told to stop. finish-poll: it processes them,
+        /// What the application does with its polled records when it gets SIGTERM. finish-poll: it processes them,
         /// and then closes its consumer; a record that fails or hangs is left to the next owner. drop-poll: it closes
         /// at once, so with enable.auto.commit they are committed and never processed.
         #[setting(892, on.shutdown, Consumers, Choice(&["drop-poll", "finish-poll"]))]

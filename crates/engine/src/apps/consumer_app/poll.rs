@@ -78,7 +78,7 @@ pub(super) struct AppState {
     pub(super) awaited_schema: Option<(TopicId, u8)>,
     /// The earliest time of the next `poll()`, after an authorization or authentication error.
     pub(super) next_poll_us: Micros,
-    /// Whether the application was told to stop, and finishes its poll first.
+    /// Whether the application got SIGTERM, and finishes its poll first.
     pub(super) is_stopping: bool,
 }
 

@@ -25,7 +25,7 @@ pub(in crate::sim) struct PendingRedeployment {
     changes: Vec<(Redeployment, Command)>,
     /// The setup with these changes.
     desired: Arc<Setup>,
-    /// The consumers that were told to stop.
+    /// The consumers that got SIGTERM.
     consumers: Vec<u8>,
     cause: EventId,
 }
