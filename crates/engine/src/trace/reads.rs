@@ -197,7 +197,7 @@ impl Reads {
         }
     }
 
-    /// Counts a record under its key, after [`Reads::add`] has counted it under its subject.
+    /// Counts a record under its key, after [`Reads::add_processed`] has counted it under its subject.
     pub(super) fn add_by_key(&mut self, consumer: NodeId, partition: PartitionId, record: &Record) {
         let Some(partials) = &mut self.partials else { return };
         partials.add(consumer, record.key, record.subject);
@@ -213,27 +213,18 @@ impl Reads {
         }
     }
 
-    /// Counts an event of one of the group's consumers.
+    /// Passes an event of one of the group's consumers to the journeys and the merge step.
     #[inline(always)]
-    pub(super) fn add(&mut self, event: &Event) {
-        match event.fact {
-            Fact::RecordProcessed {
-                partition,
-                subject,
-                sequence,
-                latency_us,
-                ..
-            } => self.add_processed(event.at, partition, (subject, sequence), latency_us),
-            _ => self.add_commit_or_failure(event),
-        }
+    pub(super) fn follow(&mut self, event: &Event) {
         self.journeys.add(event);
         if let Some(merge) = &mut self.merge {
             merge.add(event);
         }
     }
 
+    /// Counts any event of one of the group's consumers but a [processed record](Self::add_processed).
     #[inline(never)]
-    fn add_commit_or_failure(&mut self, event: &Event) {
+    pub(super) fn add_commit_or_failure(&mut self, event: &Event) {
         match event.fact {
             Fact::AutoCommitted { .. } => self.auto_commits += 1,
             Fact::CommitTimedOut { .. } => self.commits_timed_out += 1,
@@ -267,7 +258,7 @@ impl Reads {
 
     /// Counts a processed record, which is identified by subject and sequence number.
     #[inline(always)]
-    fn add_processed(
+    pub(super) fn add_processed(
         &mut self,
         at: Micros,
         partition: PartitionId,

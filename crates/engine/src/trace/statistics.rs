@@ -305,12 +305,28 @@ impl Statistics {
                     self.writes[topic].add_real(client, event);
                 }
             }
+            (
+                NodeId::Consumer(_),
+                Fact::RecordProcessed {
+                    partition,
+                    subject,
+                    sequence,
+                    latency_us,
+                    ..
+                },
+            ) => {
+                if let Some(reads) = self.reads_of(event.node, partition) {
+                    reads.add_processed(event.at, partition, (subject, sequence), latency_us);
+                    reads.follow(event);
+                }
+            }
             (NodeId::Consumer(_), _) => {
                 let part = self.part_of(event.node);
                 let partition = if part.len() > 1 { event.fact.partition() } else { None };
                 for reads in &mut self.reads[part] {
                     if partition.is_none_or(|partition| reads.topic == Some(partition.topic)) {
-                        reads.add(event);
+                        reads.add_commit_or_failure(event);
+                        reads.follow(event);
                     }
                 }
             }
