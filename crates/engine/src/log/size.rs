@@ -34,7 +34,7 @@ pub(crate) fn first_body_bytes(key_len: Option<u32>, value_len: u32) -> u32 {
     narrow(body_bytes(0, 0, key_len, Some(value_len), NO_HEADER_BYTES))
 }
 
-#[inline]
+#[inline(always)]
 fn body_bytes(
     offset_delta: u32,
     timestamp_delta_ms: i64,
@@ -73,6 +73,7 @@ pub fn batch_bytes(record_bytes: impl IntoIterator<Item = u32>) -> u32 {
 ///
 /// The producer checks it against `max.request.size`. A batch opened for the record has a [`write_limit`] of
 /// at least this size.
+#[inline]
 pub fn estimate_upper_bound(key_len: Option<u32>, value_len: Option<u32>, header_bytes: u32) -> u32 {
     let overhead = u64::from(RECORD_BATCH_OVERHEAD + MAX_RECORD_OVERHEAD);
     narrow(overhead + nullable_bytes(key_len) + nullable_bytes(value_len) + u64::from(header_bytes))

@@ -129,6 +129,16 @@ impl ProducerApp {
     /// Handles a new record of the source: passes it to `send()`, queues it for its limit, or drops it.
     #[inline(always)]
     pub(super) fn offer(&mut self, pending: PendingSend, producer: &mut Producer, ctx: &mut Ctx) {
+        if self.limits.limits.is_empty() && !producer.is_blocked() {
+            producer.send(pending, self, ctx);
+        } else {
+            self.offer_with_backlog(pending, producer, ctx);
+        }
+    }
+
+    /// Offers a record that may have to wait for its limit, or behind a blocked `send()`.
+    #[inline(never)]
+    fn offer_with_backlog(&mut self, pending: PendingSend, producer: &mut Producer, ctx: &mut Ctx) {
         let now = ctx.now();
         let piles_up = self.kind == SourceKind::Queues && producer.is_blocked();
         let limited = self.limits.waiting();
@@ -161,12 +171,12 @@ impl ProducerApp {
                 if let Some(limit) = limit {
                     limit.take(now);
                 }
-                producer.send(pending, self, ctx);
+                self.send_released(pending, producer, ctx);
             }
         }
     }
 
-    /// Calls `send()` for a record that has waited for its limit. `send()` is large, so this rare use shares one copy.
+    /// Calls `send()` for a record that its limit allows. `send()` is large, so the rare uses share this copy.
     #[inline(never)]
     fn send_released(&mut self, pending: PendingSend, producer: &mut Producer, ctx: &mut Ctx) {
         producer.send(pending, self, ctx);

@@ -68,11 +68,11 @@ impl Producer {
         let record = pending.record;
         let choice = match pending.chosen.or(given) {
             Some(partition) => Some(PartitionChoice::Partition(partition)),
-            None => self.choose(pending, ctx),
+            None => self.choose(record, ctx),
         };
         let result = match choice {
             None => return SendAttempt::NoMetadata,
-            Some(PartitionChoice::Sticky) => self.append_sticky(record, pending.timestamp, ctx),
+            Some(PartitionChoice::Sticky) => return self.send_sticky(record, pending.timestamp, caller, ctx),
             Some(PartitionChoice::Partition(partition) | PartitionChoice::Moved(partition)) => {
                 self.append_chosen(partition, record, pending, ctx)
             }
@@ -80,7 +80,38 @@ impl Producer {
         let Some(result) = result else {
             return SendAttempt::NoMemory;
         };
+        let sent = self.on_appended(result, record, caller, ctx);
+        self.wake_sender(result.appended, sent, ctx);
+        SendAttempt::Done
+    }
 
+    /// Sends a record without a key to the sticky partition.
+    #[inline(never)]
+    fn send_sticky(
+        &mut self,
+        record: Record,
+        timestamp: Option<Timestamp>,
+        caller: &mut (impl Caller + ?Sized),
+        ctx: &mut Ctx,
+    ) -> SendAttempt {
+        let Some(result) = self.append_sticky(record, timestamp, ctx) else {
+            return SendAttempt::NoMemory;
+        };
+        let sent = self.on_appended(result, record, caller, ctx);
+        self.switch_sticky(result.appended.bytes, result.appended.all_full, ctx);
+        self.wake_sender(result.appended, sent, ctx);
+        SendAttempt::Done
+    }
+
+    /// Tells the trace, the caller and the transaction of a record that is now in a batch. Returns its event.
+    #[inline(always)]
+    fn on_appended(
+        &mut self,
+        result: AppendResult,
+        record: Record,
+        caller: &mut (impl Caller + ?Sized),
+        ctx: &mut Ctx,
+    ) -> EventId {
         let sent = self.note_appended(result, record, ctx);
         caller.on_sent(record, sent, ctx);
         if self.transactions.is_some() {
@@ -88,12 +119,7 @@ impl Producer {
             _ = self.add_to_transaction(result.partition, ctx);
             self.on_sent_in_transaction(ctx);
         }
-
-        if choice == Some(PartitionChoice::Sticky) {
-            self.switch_sticky(result.appended.bytes, result.appended.all_full, ctx);
-        }
-        self.wake_sender(result.appended, sent, ctx);
-        SendAttempt::Done
+        sent
     }
 
     /// Runs the sender if the append opened a batch or filled the last one.
@@ -108,19 +134,31 @@ impl Producer {
     }
 
     #[inline(always)]
-    fn choose(&mut self, pending: &PendingSend, ctx: &mut Ctx) -> Option<PartitionChoice> {
+    fn choose(&mut self, record: Record, ctx: &mut Ctx) -> Option<PartitionChoice> {
+        match self
+            .partitioner
+            .by_key(record.key, self.metadata.partitions(), ctx.dictionary)
+        {
+            Some(partition) => Some(PartitionChoice::Partition(partition)),
+            None => self.choose_without_key(record, ctx),
+        }
+    }
+
+    #[inline(never)]
+    fn choose_without_key(
+        &mut self,
+        Record { key, value_bytes, .. }: Record,
+        ctx: &mut Ctx,
+    ) -> Option<PartitionChoice> {
         let topic = self.metadata.reachable();
-        let record = UnpartitionedRecord {
-            key: pending.record.key,
-            value_bytes: pending.record.value_bytes,
-        };
+        let record = UnpartitionedRecord { key, value_bytes };
         let is_connected = |partition| {
             let leader = self.metadata.leader(partition);
             self.metadata.is_settled(ctx.now) && leader.is_none_or(|leader| self.requests.was_connected(leader))
         };
-        let choice = self
-            .partitioner
-            .choose(record, topic, is_connected, ctx.now, ctx.random, ctx.dictionary);
+        let choice =
+            self.partitioner
+                .choose_without_key(record, topic, is_connected, ctx.now, ctx.random, ctx.dictionary);
         if let Some(PartitionChoice::Moved(partition)) = choice {
             self.record_sticky_change(partition, ctx);
         }
@@ -137,14 +175,15 @@ impl Producer {
         pending: &mut PendingSend,
         ctx: &mut Ctx,
     ) -> Option<AppendResult> {
-        let mut partition = partition;
-        if pending.chosen.is_none() && self.partitioner.class().hears_of_new_batches() {
-            let to_tail = self.append_to_tail(partition, record, pending.timestamp, ctx);
-            if let Some(appended) = to_tail {
-                return Some(AppendResult { partition, appended });
-            }
-            partition = self.choose_again(partition, pending, ctx);
+        if let Some(appended) = self.append_to_tail(partition, record, pending.timestamp, ctx) {
+            return Some(AppendResult { partition, appended });
         }
+        let chooses_again = pending.chosen.is_none() && self.partitioner.class().hears_of_new_batches();
+        let partition = if chooses_again {
+            self.choose_again(partition, *pending, ctx)
+        } else {
+            partition
+        };
         pending.chosen = Some(partition);
         self.append(partition, record, pending.timestamp, ctx)
     }
@@ -152,12 +191,16 @@ impl Producer {
     /// Calls `onNewBatch` and chooses the partition again, as partitioners of KIP-480 do. A keyed record that opens a
     /// batch in the sticky partition changes the sticky partition, too.
     #[inline(never)]
-    fn choose_again(&mut self, partition: u32, pending: &PendingSend, ctx: &mut Ctx) -> u32 {
+    fn choose_again(&mut self, partition: u32, pending: PendingSend, ctx: &mut Ctx) -> u32 {
         let topic = self.metadata.reachable();
         if let Some(sticky) = self.partitioner.on_new_batch(partition, topic, ctx.random) {
             self.record_sticky_change(sticky, ctx);
         }
-        let again = pending.partition.is_none().then(|| self.choose(pending, ctx)).flatten();
+        let again = pending
+            .partition
+            .is_none()
+            .then(|| self.choose(pending.record, ctx))
+            .flatten();
         match again {
             Some(PartitionChoice::Partition(partition) | PartitionChoice::Moved(partition)) => partition,
             Some(PartitionChoice::Sticky) | None => partition,
@@ -165,7 +208,7 @@ impl Producer {
     }
 
     /// Appends to the partition's last batch, or to a new one. Returns `None` if there is no memory for a new one.
-    #[inline(always)]
+    #[inline(never)]
     pub(super) fn append(
         &mut self,
         partition: u32,
@@ -173,8 +216,10 @@ impl Producer {
         timestamp: Option<Timestamp>,
         ctx: &mut Ctx,
     ) -> Option<AppendResult> {
-        let to_tail = self.append_to_tail(partition, record, timestamp, ctx);
-        let appended = to_tail.or_else(|| self.append_new(partition, record, timestamp, ctx))?;
+        let appended = match self.append_to_tail(partition, record, timestamp, ctx) {
+            Some(appended) => appended,
+            None => self.append_new(partition, record, timestamp, ctx)?,
+        };
         Some(AppendResult { partition, appended })
     }
 
@@ -197,7 +242,6 @@ impl Producer {
             .append_to_tail(partition, record, ctx.now, ctx.dictionary)
     }
 
-    #[inline(never)]
     fn append_new(
         &mut self,
         partition: u32,

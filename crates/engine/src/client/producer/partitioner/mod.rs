@@ -111,27 +111,9 @@ impl Partitioner {
         self.class.without_key() == Keyless::Refused
     }
 
-    /// Returns the decision for a record, or `None` if the topic has no partitions. As in Kafka,
-    /// `partitioner.ignore.keys` has no effect on a configured class. `is_connected` returns whether the producer has a
-    /// connection to a partition's leader.
-    #[inline(always)]
-    pub(super) fn choose(
-        &mut self,
-        record: UnpartitionedRecord,
-        topic: PartitionAvailability,
-        is_connected: impl Fn(u32) -> bool,
-        now: Micros,
-        random: &mut Random,
-        dictionary: &Dictionary,
-    ) -> Option<PartitionChoice> {
-        if let Some(partition) = self.by_key(record.key, topic.partitions, dictionary) {
-            return Some(PartitionChoice::Partition(partition));
-        }
-        self.choose_without_key(record, topic, is_connected, now, random, dictionary)
-    }
-
-    #[inline(never)]
-    fn choose_without_key(
+    /// Returns the decision for a record whose [key](Self::by_key) does not decide, or `None` if the topic has no
+    /// partitions. `is_connected` returns whether the producer has a connection to a partition's leader.
+    pub(super) fn choose_without_key(
         &mut self,
         record: UnpartitionedRecord,
         topic: PartitionAvailability,
@@ -182,7 +164,7 @@ impl Partitioner {
     }
 
     /// Returns the key's hash modulo the number of *all* partitions, with or without a leader. `None` if the key does
-    /// not decide the partition.
+    /// not decide the partition. As in Kafka, `partitioner.ignore.keys` has no effect on a configured class.
     #[inline(always)]
     pub(super) fn by_key(&self, key: Option<KeyId>, partitions: u32, dictionary: &Dictionary) -> Option<u32> {
         let key = key?;

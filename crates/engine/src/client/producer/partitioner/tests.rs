@@ -25,10 +25,13 @@ impl Harness {
 
     fn choose(&mut self, key: Option<&str>, available: &[u32], partitions: u32) -> Option<PartitionChoice> {
         let key = key.and_then(|key| self.dictionary.key(key));
+        if let Some(partition) = self.partitioner.by_key(key, partitions, &self.dictionary) {
+            return Some(PartitionChoice::Partition(partition));
+        }
         let topic = PartitionAvailability { available, partitions };
         let record = UnpartitionedRecord { key, value_bytes: 100 };
         self.partitioner
-            .choose(record, topic, |_| true, 0, &mut self.random, &self.dictionary)
+            .choose_without_key(record, topic, |_| true, 0, &mut self.random, &self.dictionary)
     }
 }
 
