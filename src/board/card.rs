@@ -10,6 +10,7 @@ use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use gloo::utils::{document, window};
 use partitura_board::{Board, Choice, Edit, PartId, PartKind};
+use partitura_engine::base::{GroupIndex, TopicIndex};
 use partitura_engine::sim::Selection;
 use partitura_run::Run;
 use partitura_scene::destination::Destination;
@@ -132,8 +133,8 @@ pub(super) fn selection_of(part: Option<&PartId>, run: &Run, board: &Board) -> O
     };
     let setup = run.setup();
     let home = board.part(id)?.home?;
-    let group = (id.is_group() || id.kind == PartKind::Database).then_some(home);
-    let topic = group.map_or(home, |group| setup.topics_of(group)[0]);
+    let group = (id.is_group() || id.kind == PartKind::Database).then_some(GroupIndex(home));
+    let topic = group.map_or(TopicIndex(home), |group| setup.topics_of(group)[0]);
     Some(Selection {
         topic: Some(setup.topics[topic].name.clone()),
         group: group.map(|group| setup.groups[group].name().to_owned()),

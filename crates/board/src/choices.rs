@@ -3,6 +3,7 @@
 use super::choice::{Chooser, option};
 use super::{Board, Choice, ChoiceOption, PartId, PartKind};
 use partitura_engine::apps::application::{FailurePolicy, Guarantee, StreamOperation};
+use partitura_engine::base::GroupIndex;
 use partitura_engine::setup::{Limits, Setting};
 use partitura_format::{grouped, time_exact};
 use partitura_lesson::challenge::Challenge;
@@ -320,7 +321,7 @@ impl Chooser<'_> {
     fn isolation(&self) -> Option<Choice> {
         let is_input = |name: &str| {
             let topic = self.setup.find_topic(name);
-            topic.is_some_and(|topic| self.setup.topics_of(self.home).contains(&topic))
+            topic.is_some_and(|topic| self.setup.topics_of(GroupIndex(self.home)).contains(&topic))
         };
         let mut writers = self.setup.groups.iter().map(|group| &group.application);
         let levels = [("are read", "read_uncommitted"), ("are left out", "read_committed")];

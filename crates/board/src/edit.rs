@@ -64,7 +64,7 @@ impl Edit {
             && values.iter().any(|(setting, _)| *setting == Setting::PARTITIONS)
             && let Some(topic) = setup.find_topic(&part.name)
         {
-            plan.forget_changes_of(Setting::PARTITIONS, &setup, topic);
+            plan.forget_changes_of(Setting::PARTITIONS, &setup, topic.0);
         }
         let plan = board.plan(&plan, &setup, &changes);
         plan.map_err(|problem| format!("{}.", capitalised(&problem)))

@@ -22,6 +22,7 @@ pub use edit::{ChosenValues, Edit, plan_with_design};
 pub use partitura_engine::setup::PartKind;
 
 use partitura_engine::apps::application::StreamOperation;
+use partitura_engine::base::GroupIndex;
 use partitura_engine::setup::{GroupSetup, Setup};
 use partitura_lesson::challenge::Challenge;
 use partitura_run::{Plan, Run};
@@ -114,8 +115,8 @@ impl Board {
             };
             let id = PartId::new(kind, group.name());
             board.add(id.clone(), Some(index));
-            for topic in setup.topics_of(index) {
-                board.connect(topic_id(topic), id.clone());
+            for topic in setup.topics_of(GroupIndex(index)) {
+                board.connect(topic_id(topic.0), id.clone());
             }
             for output in group.application.output_topics() {
                 board.connect(id.clone(), PartId::new(PartKind::Topic, output));

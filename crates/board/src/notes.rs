@@ -2,7 +2,7 @@
 
 use super::choice::Chooser;
 use partitura_engine::apps::application::FailurePolicy;
-use partitura_engine::base::Micros;
+use partitura_engine::base::{GroupIndex, Micros};
 use partitura_engine::setup::Setting;
 use partitura_format::{counted, grouped, time_exact};
 
@@ -33,7 +33,7 @@ impl Chooser<'_> {
 
     fn on_consumers(&self) -> String {
         let group = &self.setup.groups[self.home];
-        let inputs = self.setup.topics_of(self.home).into_iter();
+        let inputs = self.setup.topics_of(GroupIndex(self.home)).into_iter();
         let partitions: u64 = inputs.map(|topic| u64::from(self.setup.topics[topic].partitions)).sum();
         let each = if group.application.workers > 1 {
             "Each of their workers"

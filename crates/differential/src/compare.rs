@@ -111,7 +111,7 @@ struct Point {
 impl Comparison<'_> {
     fn row(&self, index: usize, metric: Metric, mut name: String) -> Row {
         let kind = metric.quantity.kind();
-        let workload = self.recording.workloads[metric.topic];
+        let workload = self.recording.workloads[metric.topic.0];
         let points = self.points(index, metric, &name);
         let differs = |point: &&Point| !kind.accepts(point.real, &point.candidates, workload, self.experiment.end_us);
 
@@ -153,7 +153,9 @@ impl Comparison<'_> {
         let kind = metric.quantity.kind();
         // Another seed makes a few more or fewer records, so a total is shifted to the recorded workload.
         let adjusted = |run: &SimulatedRun, value: u64| match kind {
-            Kind::Total => (value + self.recording.workloads[metric.topic]).saturating_sub(run.workloads[metric.topic]),
+            Kind::Total => {
+                (value + self.recording.workloads[metric.topic.0]).saturating_sub(run.workloads[metric.topic.0])
+            }
             _ => value,
         };
         let values = |run: &SimulatedRun, at_us, window_us| -> Vec<u64> {

@@ -2,6 +2,7 @@
 
 use crate::tolerance::Kind;
 use partitura_engine::assignor::Strategy;
+use partitura_engine::base::{GroupIndex, TopicIndex};
 use partitura_engine::client::consumer::Protocol;
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::{Setting, Setup};
@@ -85,12 +86,12 @@ impl Quantity {
     }
 }
 
-/// A quantity of one topic, or of one group on that topic. Both are indexes into the setup.
+/// A quantity of one topic, or of one group on that topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Metric {
     pub(crate) quantity: Quantity,
-    pub(crate) topic: usize,
-    pub(crate) group: Option<usize>,
+    pub(crate) topic: TopicIndex,
+    pub(crate) group: Option<GroupIndex>,
 }
 
 impl Metric {
@@ -118,7 +119,7 @@ pub(crate) fn metrics_of(world: &World) -> Vec<Metric> {
             add(of_group(group), topic.topic, Some(group.group));
         }
     }
-    add(vec![Quantity::RefusedRequests], 0, None);
+    add(vec![Quantity::RefusedRequests], TopicIndex::FIRST, None);
     metrics
 }
 
@@ -136,7 +137,7 @@ fn of_topic(focus: Focus) -> Vec<Quantity> {
         SourceBacklog,
         InSyncReplicas,
     ];
-    let policy = Setting::CLEANUP_POLICY.read_of(Some(focus.topic), focus.setup());
+    let policy = Setting::CLEANUP_POLICY.read_of(Some(focus.topic.0), focus.setup());
     // A client cannot tell a lost record from a compacted one.
     if !policy.contains("compact") {
         quantities.insert(1, Lost);

@@ -3,7 +3,7 @@
 use crate::experiment::Experiment;
 use crate::history::History;
 use crate::plan::Plan;
-use partitura_engine::base::NodeId;
+use partitura_engine::base::{NodeId, TopicIndex};
 use partitura_engine::sim::World;
 use partitura_engine::trace::Fact;
 use std::collections::{BTreeMap, BTreeSet};
@@ -41,7 +41,7 @@ pub(crate) fn simulate(experiment: &Experiment) -> (World, Placement) {
 
     let mut placement = Placement::new();
     for (producer, key, partition) in placed {
-        let focus = world.on_topic(world.topic_of(NodeId::Producer(producer)).unwrap_or(0));
+        let focus = world.on_topic(world.topic_of(NodeId::Producer(producer)).unwrap_or(TopicIndex::FIRST));
         if focus.partitioner_of(producer).by_key().hash().is_some() && !focus.topic().producer.partitioner_ignore_keys {
             let name = format!("{}/{}", focus.topic().name, world.dictionary().key_text(key));
             placement.entry(name).or_default().insert(partition);

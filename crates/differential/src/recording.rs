@@ -7,6 +7,7 @@ use crate::metric::metrics_of;
 use crate::placement::{self, Placement};
 use crate::plan::Plan;
 use crate::real::RealRun;
+use partitura_engine::base::{GroupIndex, TopicIndex};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fs;
@@ -32,11 +33,11 @@ impl Recording {
     pub(crate) fn new(experiment: &Experiment, plan: &Plan, history: &History) -> Self {
         let (world, simulated_placement) = placement::simulate(experiment);
         let setup = world.setup();
-        let real = |topic: usize, group, at_us| RealRun {
+        let real = |topic: TopicIndex, group: Option<GroupIndex>, at_us| RealRun {
             plan,
             history,
             topic: &setup.topics[topic].name,
-            group,
+            group: group.map(|group| group.0),
             at_us,
         };
 
@@ -47,7 +48,8 @@ impl Recording {
         });
         Self {
             kafka_version: history.kafka_version.clone(),
-            workloads: (0..setup.topics.len())
+            workloads: setup
+                .topic_indexes()
                 .map(|topic| real(topic, None, experiment.end_us).workload())
                 .collect(),
             placement: placement::sample_real(plan, history, &simulated_placement),

@@ -36,7 +36,7 @@ impl SimulatedRun {
                 .map(|number| world.captured_workload(number).len() as u64)
                 .sum()
         };
-        let workloads = (0..experiment.setup.topics.len()).map(workload).collect();
+        let workloads = experiment.setup.topic_indexes().map(workload).collect();
         Self { samples, workloads }
     }
 
@@ -71,7 +71,7 @@ fn read_all(world: &World, metrics: &[Metric], is_end: bool) -> Vec<Option<u64>>
 
 fn focus_of(metric: Metric, world: &World) -> Option<Focus<'_>> {
     match metric.group {
-        Some(group) => (group < world.setup().groups.len()).then(|| world.on(metric.topic, group)),
+        Some(group) => (group.0 < world.setup().groups.len()).then(|| world.on(metric.topic, group)),
         None => Some(world.on_topic(metric.topic)),
     }
 }

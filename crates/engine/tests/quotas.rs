@@ -1,7 +1,7 @@
 //! Which quota counts, and who shares it, as recorded with Kafka 4.4.0.
 
 use crate::client_ids::{act, world_with};
-use partitura_engine::base::NodeId;
+use partitura_engine::base::{NodeId, TopicIndex};
 use partitura_engine::sim::Command;
 use partitura_engine::trace::Fact;
 use serde_json::Value;
@@ -41,7 +41,7 @@ fn throttles_ms(quotas: &[Value], writes: &[Value]) -> Vec<u64> {
         world.run_until(world.now() + 50_000);
     }
     let throttle_ms = |topic: usize| {
-        assert_eq!(world.on_topic(topic).writes().acknowledged, 1);
+        assert_eq!(world.on_topic(TopicIndex(topic)).writes().acknowledged, 1);
         let of_producer = world.trace().since(0).find_map(|event| match event.fact {
             Fact::Throttled { client, throttle_ms } if client == NodeId::Producer(topic as u8 + 1) => Some(throttle_ms),
             _ => None,

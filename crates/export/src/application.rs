@@ -2,6 +2,7 @@
 
 use crate::values::SettingValues;
 use partitura_engine::apps::application::{CommitStrategy, ConsumerRole, FailurePolicy, Guarantee};
+use partitura_engine::base::GroupIndex;
 use partitura_engine::setup::{GroupSetup, Setting, Setup};
 use partitura_format::joined;
 
@@ -12,7 +13,7 @@ pub(crate) fn commits_automatically(group: &GroupSetup) -> bool {
 }
 
 /// Lists what the application of `group` must implement itself, in one or two sentences for each item.
-pub(crate) fn duties(setup: &Setup, group: usize, values: &SettingValues) -> Vec<String> {
+pub(crate) fn duties(setup: &Setup, group: GroupIndex, values: &SettingValues) -> Vec<String> {
     let own = &setup.groups[group];
     let dedup = "Store the id of each record with its effect, and skip a record whose id is there.";
     let repair = || {
@@ -107,7 +108,7 @@ fn commit(group: &GroupSetup, values: &SettingValues) -> Option<String> {
     Some(format!("Commit {when}."))
 }
 
-fn failures(setup: &Setup, group: usize, values: &SettingValues) -> Vec<String> {
+fn failures(setup: &Setup, group: GroupIndex, values: &SettingValues) -> Vec<String> {
     let own = &setup.groups[group];
     let application = &own.application;
     let is_streams = application.stream.is_kafka_streams();

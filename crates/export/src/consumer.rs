@@ -5,6 +5,7 @@ use crate::producer::{self, OF_ALL_CLIENTS, OF_SENDING};
 use crate::values::SettingValues;
 use crate::{DesignFile, application, bootstrap_servers};
 use partitura_engine::apps::application::{FailurePolicy, Guarantee};
+use partitura_engine::base::GroupIndex;
 use partitura_engine::client::consumer::{ConsumerConfig, Protocol};
 use partitura_engine::setup::{Setting, Setup};
 use partitura_format::{counted, joined};
@@ -29,7 +30,7 @@ const SERIALIZATION: &str = "org.apache.kafka.common.serialization";
 
 /// Generates the config file of a group's consumers, and that of their producer if they have one. Returns no files for
 /// the placeholder group of a topic without consumers.
-pub(crate) fn of_group(setup: &Setup, group: usize) -> Vec<DesignFile> {
+pub(crate) fn of_group(setup: &Setup, group: GroupIndex) -> Vec<DesignFile> {
     let own = &setup.groups[group];
     let values = SettingValues::of_group(setup, group);
     let name = own.name();
@@ -111,7 +112,7 @@ fn allowed(values: &SettingValues, settings: &[&'static Setting], protocol: Prot
     changed
 }
 
-fn consumer(lines: &mut CommentedFile, setup: &Setup, group: usize, values: &SettingValues) {
+fn consumer(lines: &mut CommentedFile, setup: &Setup, group: GroupIndex, values: &SettingValues) {
     let own = &setup.groups[group];
     let protocol = own.consumer.protocol;
     lines.set(Setting::GROUP_ID, own.name());
@@ -157,7 +158,7 @@ fn assignor_classes(strategies: &str) -> String {
     joined(strategies.split(',').map(class), ",")
 }
 
-fn streams(lines: &mut CommentedFile, setup: &Setup, group: usize, values: &SettingValues) {
+fn streams(lines: &mut CommentedFile, setup: &Setup, group: GroupIndex, values: &SettingValues) {
     let own = &setup.groups[group];
     let topic = setup.topics_of(group)[0];
     let application = &own.application;

@@ -43,9 +43,9 @@ pub struct DesignFile {
 /// moment of a run.
 pub fn design_files(setup: &Setup) -> Vec<DesignFile> {
     let mut files = vec![topics::script(setup), compose::file(setup), permissions::script(setup)];
-    let written = (0..setup.topics.len()).filter(|topic| has_producers(setup, *topic));
+    let written = setup.topic_indexes().filter(|topic| has_producers(setup, *topic));
     let of_producers = written.map(|topic| producer::of_topic(setup, topic));
-    let of_groups = (0..setup.groups.len()).flat_map(|group| consumer::of_group(setup, group));
+    let of_groups = setup.group_indexes().flat_map(|group| consumer::of_group(setup, group));
     for mut file in of_producers.chain(of_groups).chain(consumer::of_share_groups(setup)) {
         file.name = free_name(&file.name, &files);
         files.push(file);

@@ -3,7 +3,7 @@
 use crate::DesignFile;
 use crate::lines::CommentedFile;
 use partitura_engine::apps::application::StreamOperation;
-use partitura_engine::base::System;
+use partitura_engine::base::{GroupIndex, System};
 use partitura_engine::setup::Setup;
 use partitura_engine::wire::{Acl, AclOperation, ResourceType};
 
@@ -23,7 +23,9 @@ pub(crate) fn script(setup: &Setup) -> DesignFile {
         }
         lines.line(permission.acl.command());
     }
-    (0..setup.groups.len()).for_each(|group| of_kafka_streams(&mut lines, setup, group));
+    setup
+        .group_indexes()
+        .for_each(|group| of_kafka_streams(&mut lines, setup, group));
     if setup.systems.has(System::Connect) || setup.systems.has_registry {
         lines.paragraph("A real Connect or registry also needs ACLs for its group, and for its other topics.");
     }
@@ -35,7 +37,7 @@ pub(crate) fn script(setup: &Setup) -> DesignFile {
 
 /// Writes the ACLs that a Kafka Streams application needs for its changelog and repartition topics (see the recording
 /// `streams-internal-topics`).
-fn of_kafka_streams(lines: &mut CommentedFile, setup: &Setup, group: usize) {
+fn of_kafka_streams(lines: &mut CommentedFile, setup: &Setup, group: GroupIndex) {
     let own = &setup.groups[group];
     let user = setup.user_of_group(group);
     let stream = &own.application.stream;

@@ -4,6 +4,7 @@ use crate::lines::CommentedFile;
 use crate::values::SettingValues;
 use crate::{DesignFile, bootstrap_servers, topics};
 use partitura_engine::apps::workload::KeyRule;
+use partitura_engine::base::{GroupIndex, TopicIndex};
 use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::setup::{Setting, Setup};
 
@@ -44,7 +45,7 @@ const OF_OTHER_FILES: &[&Setting] = &[
 
 /// Whether `topic` has standalone producers. If a group's application writes to the topic, they count only if they send
 /// records.
-pub fn has_producers(setup: &Setup, topic: usize) -> bool {
+pub fn has_producers(setup: &Setup, topic: TopicIndex) -> bool {
     let own = &setup.topics[topic];
     let mut written = setup.groups.iter().flat_map(|group| group.application.written_topics());
     let is_silent = SettingValues::of_topic(setup, topic).get(Setting::RATE) == "0"
@@ -53,7 +54,7 @@ pub fn has_producers(setup: &Setup, topic: usize) -> bool {
     own.producers > 0 && !(is_silent && written.any(|name| name == own.name))
 }
 
-pub(crate) fn of_topic(setup: &Setup, topic: usize) -> DesignFile {
+pub(crate) fn of_topic(setup: &Setup, topic: TopicIndex) -> DesignFile {
     let own = &setup.topics[topic];
     let values = SettingValues::of_topic(setup, topic);
     let mut lines = CommentedFile::new("", format!("The settings of the producers of {}.", own.name));
@@ -85,7 +86,7 @@ pub(crate) fn of_topic(setup: &Setup, topic: usize) -> DesignFile {
 
 /// Generates the config of the producer that each consumer of `group` uses, based on the producer of the group's first
 /// topic, with `acks=all`. With `is_transactional`, its records and the group's offsets share one transaction.
-pub(crate) fn of_group(setup: &Setup, group: usize, is_transactional: bool) -> DesignFile {
+pub(crate) fn of_group(setup: &Setup, group: GroupIndex, is_transactional: bool) -> DesignFile {
     let own = &setup.groups[group];
     let topic = setup.topics_of(group)[0];
     let mut alone = Setup::new(0, "topic");
@@ -107,7 +108,7 @@ pub(crate) fn of_group(setup: &Setup, group: usize, is_transactional: bool) -> D
         (producer.enable_idempotence, producer.retries) = (true, producer.retries.max(1));
         producer.max_in_flight = producer.max_in_flight.min(ProducerConfig::MAX_IN_FLIGHT);
     }
-    let values = SettingValues::of_topic(&alone, 0);
+    let values = SettingValues::of_topic(&alone, TopicIndex::FIRST);
     let mut lines = CommentedFile::new(
         "",
         format!("The settings of the producer in each consumer of {}.", own.name()),

@@ -4,7 +4,7 @@ use crate::DesignFile;
 use crate::lines::CommentedFile;
 use crate::values::SettingValues;
 use partitura_engine::apps::application::ConsumerRole;
-use partitura_engine::base::BrokerId;
+use partitura_engine::base::{BrokerId, GroupIndex, TopicIndex};
 use partitura_engine::server::share::DEAD_LETTER_PREFIX;
 use partitura_engine::setup::{Setting, Setup};
 use partitura_format::joined;
@@ -62,7 +62,7 @@ pub(crate) fn script(setup: &Setup) -> DesignFile {
         super::FIRST_PORT
     ));
     lines.line("PATH=\"${KAFKA_BIN:+$KAFKA_BIN:}$PATH\"");
-    for (index, topic) in setup.topics.iter().enumerate() {
+    for (index, topic) in setup.indexed_topics() {
         let configs = topic_configs(setup, index);
         let placed = topic.assignment.replicas(
             topic.partitions,
@@ -78,7 +78,9 @@ pub(crate) fn script(setup: &Setup) -> DesignFile {
         lines.line("");
         create(&mut lines, &topic.name, &size, &configs);
     }
-    (0..setup.groups.len()).for_each(|group| side_topics(&mut lines, setup, group));
+    setup
+        .group_indexes()
+        .for_each(|group| side_topics(&mut lines, setup, group));
     share_groups(&mut lines, setup);
     let quotas = SettingValues::of_cluster(setup).all_changed(QUOTAS);
     if !quotas.is_empty() {
@@ -89,14 +91,14 @@ pub(crate) fn script(setup: &Setup) -> DesignFile {
 }
 
 /// Returns the configs that the topic at this index is created with, by the names of their settings.
-pub fn topic_configs(setup: &Setup, topic: usize) -> Vec<(&'static str, String)> {
+pub fn topic_configs(setup: &Setup, topic: TopicIndex) -> Vec<(&'static str, String)> {
     let mut configs = replication(setup, topic);
     configs.extend(SettingValues::of_topic(setup, topic).all_changed(OF_LOG));
     configs
 }
 
 /// Returns the configs that a group's retry topic or DLQ is created with.
-pub fn side_topic_configs(setup: &Setup, group: usize, role: ConsumerRole) -> Vec<(&'static str, String)> {
+pub fn side_topic_configs(setup: &Setup, group: GroupIndex, role: ConsumerRole) -> Vec<(&'static str, String)> {
     let like = setup.topics_of(group)[0];
     let limit = setup.groups[group]
         .application
@@ -109,7 +111,7 @@ pub fn side_topic_configs(setup: &Setup, group: usize, role: ConsumerRole) -> Ve
     configs
 }
 
-fn size(setup: &Setup, topic: usize) -> String {
+fn size(setup: &Setup, topic: TopicIndex) -> String {
     let topic = &setup.topics[topic];
     format!(
         "--partitions {} --replication-factor {}",
@@ -119,7 +121,7 @@ fn size(setup: &Setup, topic: usize) -> String {
 
 /// Returns the replication configs of a topic that differ from Kafka's default or from the compose file's, so that the
 /// script works with either.
-fn replication(setup: &Setup, topic: usize) -> Configs {
+fn replication(setup: &Setup, topic: TopicIndex) -> Configs {
     let own = SettingValues::of_topic(setup, topic);
     let cluster = SettingValues::of_cluster(setup);
     let needed = OF_REPLICATION
@@ -130,7 +132,7 @@ fn replication(setup: &Setup, topic: usize) -> Configs {
 
 /// Writes the commands that create a group's retry topics and dead-letter topic. They are modelled on its first topic,
 /// but without its retention or compaction settings.
-fn side_topics(lines: &mut CommentedFile, setup: &Setup, group: usize) {
+fn side_topics(lines: &mut CommentedFile, setup: &Setup, group: GroupIndex) {
     let own = &setup.groups[group];
     let like = setup.topics_of(group)[0];
     if !own.side_roles().is_empty() {

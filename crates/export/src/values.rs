@@ -1,6 +1,7 @@
 //! Reads the setting values of one topic, one group or the cluster, in Kafka's format.
 
 use crate::lines::CommentedFile;
+use partitura_engine::base::{GroupIndex, TopicIndex};
 use partitura_engine::setup::{Scope, Setting, SettingKind, Setup};
 use std::cell::RefCell;
 
@@ -14,12 +15,12 @@ pub(crate) struct SettingValues<'a> {
 }
 
 impl<'a> SettingValues<'a> {
-    pub(crate) fn of_topic(setup: &'a Setup, topic: usize) -> Self {
-        Self::new(setup, Scope::Topic, Some(topic))
+    pub(crate) fn of_topic(setup: &'a Setup, topic: TopicIndex) -> Self {
+        Self::new(setup, Scope::Topic, Some(topic.0))
     }
 
-    pub(crate) fn of_group(setup: &'a Setup, group: usize) -> Self {
-        Self::new(setup, Scope::Group, Some(group))
+    pub(crate) fn of_group(setup: &'a Setup, group: GroupIndex) -> Self {
+        Self::new(setup, Scope::Group, Some(group.0))
     }
 
     pub(crate) fn of_cluster(setup: &'a Setup) -> Self {

@@ -5,7 +5,7 @@ use crate::history::snapshot::ChangedReplica;
 use crate::violation::{InvariantError, Violation};
 use crate::{CheckCount, Coverage, Waiver, invariant};
 use partitura_engine::apps::application::ConsumerRole;
-use partitura_engine::base::{BrokerId, EventId, NodeId, NodeSet, Offset, PartitionId};
+use partitura_engine::base::{BrokerId, EventId, GroupIndex, NodeId, NodeSet, Offset, PartitionId, TopicIndex};
 use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::server::broker::{Broker, Replica};
 use partitura_engine::setup::GroupSetup;
@@ -37,7 +37,7 @@ pub(super) trait GroupInvariant {
 
 /// Runs one instance of a `GroupInvariant`, with its own state, for each topic and group whose settings guarantee the
 /// invariant.
-pub(super) struct EachGroup<T>(Vec<((usize, usize), T)>);
+pub(super) struct EachGroup<T>(Vec<((TopicIndex, GroupIndex), T)>);
 
 impl<T: GroupInvariant + Default> EachGroup<T> {
     pub(super) fn new(world: &World, holds: fn(Focus) -> bool) -> Box<Self> {
@@ -105,13 +105,16 @@ impl<'a> CheckContext<'a> {
                     .filter(|_| matches!(node, NodeId::System(_)))
             })
             .or_else(|| Some(setup.topics_of(world.application_of(node)?)[0]));
-        world.on_topic(topic.unwrap_or(0)).producer_so_far().all(test)
+        world
+            .on_topic(topic.unwrap_or(TopicIndex::FIRST))
+            .producer_so_far()
+            .all(test)
     }
 
     /// All settings that a consumer's application has had, the oldest first.
     pub(super) fn settings_so_far(&self, consumer: NodeId) -> impl Iterator<Item = &'a GroupSetup> + use<'a> {
         let world = self.world;
-        let group = world.application_of(consumer).unwrap_or(0);
+        let group = world.application_of(consumer).unwrap_or(GroupIndex::FIRST);
         world.on(world.setup().topics_of(group)[0], group).group_so_far()
     }
 

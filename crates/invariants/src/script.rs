@@ -103,7 +103,7 @@ impl Script {
         // Retry topics, dead-letter topics and internal changelogs inherit `unclean.leader.election.enable` from their
         // group's topic.
         let setups = setup.deployments().setups;
-        for index in 0..setup.groups.len() {
+        for index in setup.group_indexes() {
             if let Some(name) = setup.internal_changelog(index) {
                 let inputs = setup.topics_of(index).into_iter().map(|topic| &setup.topics[topic]);
                 let widest = inputs.max_by_key(|input| input.partitions);

@@ -2,7 +2,7 @@
 
 use super::Design;
 use partitura_engine::apps::application::ConsumerRole;
-use partitura_engine::base::System;
+use partitura_engine::base::{System, TopicIndex};
 use partitura_format::{counted, grouped};
 
 /// The monthly cost of a design, and the numbers of the parts that have a price.
@@ -60,13 +60,13 @@ impl Design {
     pub fn cost(&self) -> Cost {
         let setup = &self.setup;
         let prices = self.challenge.prices;
-        let replicas_of = |topic: usize| {
+        let replicas_of = |topic: TopicIndex| {
             u64::from(setup.topics[topic].partitions) * u64::from(setup.topics[topic].replication_factor)
         };
         let mut side_replicas = 0;
         let mut extra_workers = 0;
         let mut consumers = u64::from(setup.has_system(System::Connect));
-        for (index, group) in setup.groups.iter().enumerate() {
+        for (index, group) in setup.indexed_groups() {
             let roles = group.side_roles();
             side_replicas += roles.len() as u64 * replicas_of(setup.topics_of(index)[0]);
             // The DLQ's consumer is not charged for: it represents a person who looks at the dead letters.
@@ -78,7 +78,7 @@ impl Design {
             consumers += working.map(|role| u64::from(group.consumers_for(role))).sum::<u64>();
         }
         let brokers = u64::from(setup.brokers);
-        let replicas = (0..setup.topics.len()).map(replicas_of).sum::<u64>() + side_replicas;
+        let replicas = setup.topic_indexes().map(replicas_of).sum::<u64>() + side_replicas;
         Cost {
             brokers,
             consumers,

@@ -1,7 +1,7 @@
 //! Collects from the events of a run what the source has sent and what was written to the databases.
 
 use super::Design;
-use partitura_engine::base::{BrokerId, EventId, KeyId, Micros, NodeId, Offset, PartitionId, grown};
+use partitura_engine::base::{BrokerId, EventId, GroupIndex, KeyId, Micros, NodeId, Offset, PartitionId, grown};
 use partitura_engine::log::{FailureWhy, LogEntry, Timestamp};
 use partitura_engine::sim::World;
 use partitura_engine::trace::{Event, Fact};
@@ -35,7 +35,7 @@ pub(super) struct Deliveries {
     /// The writes to each database, in chronological order.
     pub(super) writes: Vec<Vec<DatabaseWrite>>,
     /// The time and the group index for each poison pill that was skipped without a dead letter.
-    pub(super) discarded: Vec<(Micros, usize)>,
+    pub(super) discarded: Vec<(Micros, GroupIndex)>,
     /// The number of records that each consumer has processed, by consumer number.
     pub(super) processed: Vec<u64>,
     /// The index of the database that each group writes to, by group index.
@@ -53,9 +53,9 @@ impl Deliveries {
         let setup = &design.setup;
         let databases = &design.challenge.databases;
         let written = |name: &str| databases.iter().position(|database| database.name == name);
-        let counted = (0..setup.topics.len()).filter(|topic| design.has_counts(*topic));
+        let counted = setup.topic_indexes().filter(|topic| design.has_counts(*topic));
         let mut count_topics: Vec<String> = counted.map(|topic| setup.topics[topic].name.clone()).collect();
-        for (index, group) in setup.groups.iter().enumerate() {
+        for (index, group) in setup.indexed_groups() {
             if design.has_counts(setup.topics_of(index)[0]) {
                 count_topics.extend(group.side_roles().into_iter().map(|role| setup.topic_for(index, role)));
             }
@@ -113,7 +113,8 @@ impl Deliveries {
                     self.broken = Some((subject, sequence));
                 }
                 (Fact::RecordSkipped { subject, sequence, .. }, node) if Some((subject, sequence)) == self.broken => {
-                    let has_no_dlq = |group: &usize| world.setup().groups[*group].application.stream_dlq().is_none();
+                    let has_no_dlq =
+                        |group: &GroupIndex| world.setup().groups[*group].application.stream_dlq().is_none();
                     let group = world.application_of(node).filter(has_no_dlq);
                     self.discarded.extend(group.map(|group| (event.at, group)));
                 }
@@ -156,7 +157,7 @@ impl Deliveries {
             return;
         };
         let group = world.application_of(event.node);
-        let Some(database) = group.and_then(|group| *self.databases.get(group)?) else {
+        let Some(database) = group.and_then(|group| *self.databases.get(group.0)?) else {
             return;
         };
         let topic = world.names().topics.get(usize::from(partition.topic.0));

@@ -5,7 +5,7 @@ use super::deliveries::Deliveries;
 use super::examination::fault_scenarios;
 use super::retry_backoff::retry_waits;
 use partitura_engine::apps::application::{CallName, FailurePolicy};
-use partitura_engine::base::{Micros, NodeId, Offset};
+use partitura_engine::base::{GroupIndex, Micros, NodeId, Offset, TopicIndex};
 use partitura_engine::observe::PartitionView;
 use partitura_engine::setup::{GroupSetup, Scope, Setting};
 use partitura_engine::sim::{Command, World};
@@ -30,7 +30,7 @@ pub(super) struct FaultTargets {
 
 impl FaultTargets {
     pub(super) fn new(design: &Design, world: &World, deliveries: &Deliveries) -> Self {
-        let groups = 0..design.setup.groups.len();
+        let groups = design.setup.group_indexes();
         Self {
             brokers: busiest_partition(world, design.weakest_topic())
                 .map(brokers_of)
@@ -46,16 +46,16 @@ impl FaultTargets {
         let brokers = &self.brokers;
         let chosen = step.database.map_or(&databases[..], |index| &databases[index..=index]);
         let writers = chosen.iter().filter_map(|database| design.writer_of(database));
-        let groups: Vec<usize> = match step.database {
+        let groups: Vec<GroupIndex> = match step.database {
             Some(_) => writers.clone().collect(),
-            None => (0..setup.groups.len()).collect(),
+            None => setup.group_indexes().collect(),
         };
         match &step.action {
             FaultAction::Set(setting, value) => {
                 let command = setting.command(value)?;
                 Ok(match setting.scope() {
-                    Scope::Group => writers.map(|group| setup.addressed(command.clone(), group)).collect(),
-                    Scope::Topic => vec![setup.addressed(command, design.source())],
+                    Scope::Group => writers.map(|group| setup.addressed(command.clone(), group.0)).collect(),
+                    Scope::Topic => vec![setup.addressed(command, design.source().0)],
                     Scope::Run => vec![command],
                 })
             }
@@ -64,12 +64,14 @@ impl FaultTargets {
                 let (partition, next) = next_record(world, source);
                 // The key matches no record. It tells the judge that this run has a poison pill.
                 let poison = Setting::POISON.command(&format!("key:{BROKEN_KEY},offset:{partition}:{next}"))?;
-                let readers = (0..setup.groups.len()).filter(|group| setup.topics_of(*group).contains(&source));
-                Ok(readers.map(|group| setup.addressed(poison.clone(), group)).collect())
+                let readers = setup
+                    .group_indexes()
+                    .filter(|group| setup.topics_of(*group).contains(&source));
+                Ok(readers.map(|group| setup.addressed(poison.clone(), group.0)).collect())
             }
             FaultAction::Do(action) => {
                 let consumers: Vec<Option<NodeId>> = match FaultRole::Consumer.is_in(action) {
-                    true => groups.iter().map(|group| self.consumers[*group]).collect(),
+                    true => groups.iter().map(|group| self.consumers[group.0]).collect(),
                     false => vec![None],
                 };
                 let commands = consumers.into_iter().map(|consumer| {
@@ -89,7 +91,7 @@ impl FaultTargets {
     /// How much longer the fault of a step lasts, so that it outlasts a timer of the design.
     pub(super) fn extension_us(step: &FaultStep, fault_scenario: &FaultScenario, design: &Design) -> Micros {
         let writer = (step.database).map(|place| design.writer_of(&design.challenge.databases[place]));
-        let groups = design.setup.groups.iter().enumerate();
+        let groups = design.setup.indexed_groups();
         let groups = groups.filter(|(index, _)| writer.is_none_or(|writer| writer == Some(*index)));
         let groups = groups.map(|(_, group)| group);
         let extension_us = match &step.action {
@@ -157,7 +159,7 @@ fn inside_commit(command: Command, world: &World) -> Command {
 ///
 /// This simulates ahead on a clone of the world. Past traffic would mislead, because a producer of keyless records may
 /// just have switched partitions.
-fn next_record(world: &World, topic: usize) -> (u16, Offset) {
+fn next_record(world: &World, topic: TopicIndex) -> (u16, Offset) {
     let ends = |world: &World| {
         let topic = world.on_topic(topic);
         let end = |index| topic.leader_of(index).map_or(0, |leader| leader.log().end());
@@ -174,7 +176,7 @@ fn next_record(world: &World, topic: usize) -> (u16, Offset) {
 }
 
 /// The partition of a topic with the most records.
-fn busiest_partition(world: &World, topic: usize) -> Option<PartitionView> {
+fn busiest_partition(world: &World, topic: TopicIndex) -> Option<PartitionView> {
     let topic = world.on_topic(topic);
     let records = |row: &PartitionView| topic.leader_of(row.index).map_or(0, |leader| leader.log().end());
     topic.view().partitions.into_iter().max_by_key(records)
@@ -187,7 +189,7 @@ fn brokers_of(PartitionView { leader, replicas, .. }: PartitionView) -> Vec<Node
 }
 
 /// The running consumer of a group that has processed the most, and has a partition.
-fn busiest_consumer(world: &World, deliveries: &Deliveries, group: usize) -> Option<NodeId> {
+fn busiest_consumer(world: &World, deliveries: &Deliveries, group: GroupIndex) -> Option<NodeId> {
     let focus = world.on(world.setup().topics_of(group)[0], group);
     let running = focus
         .own_apps()

@@ -44,6 +44,7 @@ pub use verdict::{RequirementState, RequirementVerdict, flaw_metric};
 
 use partitura_board::{Board, PartId, PartKind};
 use partitura_engine::apps::systems::ServiceWrites;
+use partitura_engine::base::{GroupIndex, TopicIndex};
 use partitura_engine::setup::Setup;
 use partitura_engine::wire::Acks;
 use partitura_lesson::challenge::{Challenge, ChallengeDatabase, ViolationKind};
@@ -114,18 +115,20 @@ impl Design {
     }
 
     /// The index of the topic that the workload goes to.
-    fn source(&self) -> usize {
+    fn source(&self) -> TopicIndex {
         Challenge::source_topic(&self.setup)
     }
 
     /// The index of the group that writes a database.
-    fn writer_of(&self, database: &ChallengeDatabase) -> Option<usize> {
-        (self.setup.groups.iter()).position(|group| group.downstream.name == database.name)
+    fn writer_of(&self, database: &ChallengeDatabase) -> Option<GroupIndex> {
+        (self.setup.groups.iter())
+            .position(|group| group.downstream.name == database.name)
+            .map(GroupIndex)
     }
 
     /// Returns the indexes of the topics or groups, selected by `is_wanted`, on the path from the source to `database`.
     /// Empty if there is no path.
-    fn path_to(&self, database: &ChallengeDatabase, is_wanted: fn(&PartId) -> bool) -> Vec<usize> {
+    fn path_to(&self, database: &ChallengeDatabase, is_wanted: fn(&PartId) -> bool) -> impl Iterator<Item = usize> {
         let source = PartId::new(PartKind::Topic, &self.setup.topics[self.source()].name);
         let goal = PartId::new(PartKind::Database, &database.name);
         let parts = self.board.parts.iter().filter(|part| is_wanted(&part.id));
@@ -135,20 +138,22 @@ impl Design {
         // Sort the parts in the order in which a record passes through them.
         let before = |id| (self.board.parts.iter()).filter(move |other| self.board.reaches(&other.id, id));
         sort_by_key(&mut parts, |part| before(&part.id).count());
-        parts.iter().filter_map(|part| part.home).collect()
+        parts.into_iter().filter_map(|part| part.home)
     }
 
-    fn groups_to(&self, database: &ChallengeDatabase) -> Vec<usize> {
-        self.path_to(database, PartId::is_group)
+    fn groups_to(&self, database: &ChallengeDatabase) -> Vec<GroupIndex> {
+        self.path_to(database, PartId::is_group).map(GroupIndex).collect()
     }
 
-    fn topics_to(&self, database: &ChallengeDatabase) -> Vec<usize> {
+    fn topics_to(&self, database: &ChallengeDatabase) -> Vec<TopicIndex> {
         self.path_to(database, |id| id.kind == PartKind::Topic)
+            .map(TopicIndex)
+            .collect()
     }
 
     /// Returns the topics or groups on the path to any database, without duplicates, in the order of
     /// [`Design::path_to`].
-    fn on_all_paths(&self, parts_to: fn(&Self, &ChallengeDatabase) -> Vec<usize>) -> Vec<usize> {
+    fn on_all_paths<T: PartialEq>(&self, parts_to: fn(&Self, &ChallengeDatabase) -> Vec<T>) -> Vec<T> {
         let mut all = Vec::new();
         for part in (self.challenge.databases.iter()).flat_map(|database| parts_to(self, database)) {
             all.extend((!all.contains(&part)).then_some(part));
@@ -157,12 +162,12 @@ impl Design {
     }
 
     /// Whether a topic is written with its own producer settings. Kafka Connect and applications use theirs instead.
-    fn has_own_producers(&self, topic: usize) -> bool {
+    fn has_own_producers(&self, topic: TopicIndex) -> bool {
         let systems = &self.setup.systems;
         topic == self.source() && (systems.service_topic.is_empty() || systems.service_writes != ServiceWrites::Outbox)
     }
 
-    fn acks(&self, topic: usize) -> Acks {
+    fn acks(&self, topic: TopicIndex) -> Acks {
         match self.has_own_producers(topic) {
             true => self.setup.topics[topic].producer.acks,
             false => Acks::All,
@@ -170,15 +175,15 @@ impl Design {
     }
 
     /// Returns the effective `min.insync.replicas` of a topic, capped at its replication factor.
-    fn min_replicas(&self, topic: usize) -> u8 {
+    fn min_replicas(&self, topic: TopicIndex) -> u8 {
         let topic = &self.setup.topics[topic];
         let min_insync = (topic.min_insync_replicas).unwrap_or(self.setup.broker.min_insync_replicas);
         min_insync.min(topic.replication_factor)
     }
 
     /// Returns the index of the least durable topic on the path to any database. The first one wins a tie.
-    fn weakest_topic(&self) -> usize {
-        let strength = |index: &usize| {
+    fn weakest_topic(&self) -> TopicIndex {
+        let strength = |index: &TopicIndex| {
             let replication_factor = self.setup.topics[*index].replication_factor;
             let waits_for_all = self.acks(*index) == Acks::All;
             (
@@ -193,7 +198,7 @@ impl Design {
     }
 
     /// Whether the records of a topic are counts.
-    fn has_counts(&self, topic: usize) -> bool {
+    fn has_counts(&self, topic: TopicIndex) -> bool {
         self.setup.writers_of(topic).any(|group| {
             let inputs = self.setup.topics_of(group);
             self.setup.groups[group].application.stream.has_counts()

@@ -5,7 +5,7 @@ use super::delivery_path::{DeliveryPath, the_group};
 use super::hint::{Cause, Hint};
 use partitura_engine::apps::application::{CommitStrategy, StreamOperation};
 use partitura_engine::apps::workload::KeyRule;
-use partitura_engine::base::{BrokerId, KeyId, Micros};
+use partitura_engine::base::{BrokerId, GroupIndex, KeyId, Micros, TopicIndex};
 use partitura_engine::server::coordinator::is_internal_topic;
 use partitura_engine::sim::{Focus, World};
 use partitura_format::{counted, grouped, listed, time_exact};
@@ -27,7 +27,7 @@ pub(super) struct OverloadTracker {
     /// cause to report.
     of_broker: Option<(u64, Cause)>,
     /// The time of the first sample and each partition's log end offset at that time, by topic index.
-    first_ends: BTreeMap<usize, (Micros, Vec<u64>)>,
+    first_ends: BTreeMap<TopicIndex, (Micros, Vec<u64>)>,
     /// The time of the last sample, and the records that each broker had stored by then.
     stored: Option<(Micros, StoredRecords)>,
 }
@@ -248,10 +248,10 @@ fn remark(design: &Design, focus: Focus, is_uneven: bool) -> Option<(Hint, Strin
 
 /// Returns the name of a group that writes to only some partitions of `topic`: its inputs have fewer, and a plain
 /// consumer keeps each record's partition number.
-fn narrow_writer(design: &Design, topic: usize) -> Option<&str> {
+fn narrow_writer(design: &Design, topic: TopicIndex) -> Option<&str> {
     let setup = &design.setup;
-    let is_narrow = |group: &usize| {
-        let is_smaller = |input: &usize| setup.topics[*input].partitions < setup.topics[topic].partitions;
+    let is_narrow = |group: &GroupIndex| {
+        let is_smaller = |input: &TopicIndex| setup.topics[*input].partitions < setup.topics[topic].partitions;
         setup.groups[*group].application.stream.operation == StreamOperation::None
             && setup.topics_of(*group).iter().all(is_smaller)
     };

@@ -5,7 +5,7 @@ use super::arrivals::Arrivals;
 use super::deliveries::Deliveries;
 use super::delivery_path::{members_and_consumers, read};
 use super::fault_targets::FaultTargets;
-use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::base::{GroupIndex, Micros, NodeId};
 use partitura_engine::command::ProcessFault;
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::{Scope, check_nodes};
@@ -69,7 +69,7 @@ impl RunningTest {
     }
 
     /// Whether a consumer of that group has crashed, and has started again.
-    pub(super) fn has_restarted(&self, group: usize) -> bool {
+    pub(super) fn has_restarted(&self, group: GroupIndex) -> bool {
         self.actions.iter().any(|action| match action.command {
             Command::Process {
                 node,
@@ -121,7 +121,7 @@ impl RunningTest {
             // Keep the workload running: only later records close a window, and late ones are still to come.
             self.advance(end_us + if workload.late_percent > 0 { workload.late_us } else { 0 });
         } else if design.setup.systems.service_topic.is_empty() {
-            self.act(design.setup.addressed(Command::Rate(0), design.source()));
+            self.act(design.setup.addressed(Command::Rate(0), design.source().0));
         } else {
             self.act(Command::ServiceRate(0));
         }
@@ -147,7 +147,7 @@ impl RunningTest {
     /// Whether the groups have recovered from their crashes. Until then, a duplicate can still arrive although no
     /// record is missing.
     fn has_recovered(&self, design: &Design) -> bool {
-        let groups = (0..design.setup.groups.len()).filter(|group| self.has_restarted(*group));
+        let groups = design.setup.group_indexes().filter(|group| self.has_restarted(*group));
         let mut groups = groups.map(|group| self.world.on(design.setup.topics_of(group)[0], group));
         self.restarts.is_empty()
             && groups.all(|focus| {
@@ -225,7 +225,7 @@ fn ending(design: &Design, fault_scenario: &FaultScenario) -> Vec<FaultStep> {
         let usual = match setting.scope() {
             // Without windows, the workload stops anyway.
             Scope::Topic | Scope::Run if design.challenge.window_us() == 0 => continue,
-            Scope::Topic => setting.read_of(Some(design.source()), &design.setup),
+            Scope::Topic => setting.read_of(Some(design.source().0), &design.setup),
             Scope::Group | Scope::Run => setting.read(&design.setup),
         };
         let is_changed = *value != usual;

@@ -7,7 +7,7 @@ use super::{Design, Examination};
 use partitura_engine::apps::application::{ApplicationConfig, CommitStrategy, Emit, FailurePolicy, StreamOperation};
 use partitura_engine::apps::systems::ServiceWrites;
 use partitura_engine::apps::workload::KeyRule;
-use partitura_engine::base::Micros;
+use partitura_engine::base::{GroupIndex, Micros};
 use partitura_engine::setup::{GroupSetup, Setting};
 use partitura_engine::wire::Acks;
 use partitura_format::{counted, grouped, joined, listed, time_exact};
@@ -271,7 +271,7 @@ impl Design {
     pub(super) fn failures(&self) -> String {
         let is_ordered = matches!(self.effective_key(), KeyRule::Subject | KeyRule::Compound { .. });
         let groups = self.on_all_paths(Self::groups_to).into_iter();
-        let handling = |index: usize| {
+        let handling = |index: GroupIndex| {
             let group = &self.setup.groups[index];
             let gets_counts = self
                 .setup

@@ -23,7 +23,7 @@ fn exercise(design: &Setup) -> Setup {
     setup.broker.groups.initial_rebalance_delay_us = 0;
     (setup.systems.service_rate, setup.systems.offset_flush_interval_us) = (10, SECOND);
     let mut script = vec![(6, Command::ServiceRate(0))];
-    for topic in 0..setup.topics.len() {
+    for topic in setup.topic_indexes() {
         let has_records = setup.has_own_records(topic);
         let own = &mut setup.topics[topic];
         (own.partitions, own.producers_start_us) = (1, SECOND);
@@ -31,7 +31,7 @@ fn exercise(design: &Setup) -> Setup {
             per_second: if has_records { 10 } else { 0 },
             bursts: Vec::new(),
         };
-        script.push((6, setup.addressed(Command::Rate(0), topic)));
+        script.push((6, setup.addressed(Command::Rate(0), topic.0)));
     }
     for group in 0..setup.groups.len() {
         let own = &mut setup.groups[group];
@@ -96,7 +96,7 @@ fn harm(exercise: &Setup, permissions: &[&Acl]) -> Option<String> {
             }
         }
     }
-    for (index, group) in exercise.groups.iter().enumerate() {
+    for (index, group) in exercise.indexed_groups() {
         if world.on(exercise.topics_of(index)[0], index).retries().dead > 0 {
             return Some(format!("{} has not sent its letters back", group.name()));
         }

@@ -2,6 +2,7 @@
 
 use crate::played::Played;
 use partitura_engine::apps::application::StreamRefusal;
+use partitura_engine::base::TopicIndex;
 use partitura_engine::setup::validate;
 use partitura_lesson::Scenario;
 
@@ -70,7 +71,7 @@ fn a_task_is_committed_before_it_moves() {
 fn a_full_cache_is_written_before_the_commit() {
     let written = |bytes| {
         let run = Played::new("counting-stream", &[("statestore.cache.max.bytes", bytes)], &[]).until(25);
-        run.0.on_topic(1).leader_of(0).unwrap().log().end()
+        run.0.on_topic(TopicIndex(1)).leader_of(0).unwrap().log().end()
     };
     let [none, two_keys, all_keys] = ["0", "200", "300"].map(written);
     assert!(
@@ -174,7 +175,7 @@ fn more_partitions_end_both_steps_around_a_repartition_topic_that_kafka_streams_
         let settings = [&started, settings, &[("metadata.max.age.ms", "1000")]].concat();
         let run = Played::new("table-join", &settings, &[(3_000, action)]).until(10);
         let is_refused = |group| {
-            let group = run.0.setup().groups.iter().position(|own| own.name() == group).unwrap();
+            let group = run.0.setup().find_group(group).unwrap();
             let step = run.0.on(run.0.setup().topics_of(group)[0], group);
             step.stream().refusal == Some(StreamRefusal::Repartition)
         };

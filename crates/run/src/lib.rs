@@ -58,7 +58,7 @@ pub use record_name::RecordName;
 pub use side::{Side, Sides, TargetSides};
 
 use crate::why::{Labels, command_label};
-use partitura_engine::base::Micros;
+use partitura_engine::base::{GroupIndex, Micros, TopicIndex};
 use partitura_engine::setup::{Scope, ScopedSetting, Setting, Setup, check_command, check_nodes};
 use partitura_engine::sim::{Command, Selection, World};
 use partitura_lesson::Scenario;
@@ -364,14 +364,14 @@ impl Run {
             if setting.setting.is_redeployable() {
                 let is_of_group = setting.setting.scope() == Scope::Group;
                 let desired = if is_of_group {
-                    self.world.desired_setup(index)
+                    self.world.desired_setup(GroupIndex(index))
                 } else {
                     current
                 };
                 return setting.setting.read_of(Some(index), desired);
             }
             if setting.setting == Setting::PARTITIONS && self.is_continuous() {
-                let count = self.world.on_topic(index).partition_count();
+                let count = self.world.on_topic(TopicIndex(index)).partition_count();
                 return count.max(current.topics[index].partitions).to_string();
             }
         }

@@ -92,8 +92,8 @@ pub fn live_commands(focus: Focus, values: &[(&'static Setting, &str)]) -> Resul
 /// The index in the setup of the group or the topic of `focus`.
 pub(crate) fn index(focus: Focus, scope: Scope) -> usize {
     if scope == Scope::Group {
-        focus.group
+        focus.group.0
     } else {
-        focus.topic
+        focus.topic.0
     }
 }

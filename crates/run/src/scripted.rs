@@ -2,7 +2,7 @@
 
 use crate::{Action, Plan};
 use partitura_engine::apps::workload::ListedEvent;
-use partitura_engine::base::Micros;
+use partitura_engine::base::{Micros, TopicIndex};
 use partitura_engine::setup::{validate, write_action};
 use partitura_engine::sim::Command;
 use partitura_lesson::Scenario;
@@ -57,7 +57,9 @@ impl Plan {
                         partition: None,
                     },
                 ) => {
-                    let topic = topic.and_then(|name| setup.find_topic(name)).unwrap_or(0);
+                    let topic = topic
+                        .and_then(|name| setup.find_topic(name))
+                        .unwrap_or(TopicIndex::FIRST);
                     let key = key.clone();
                     let value = value.clone();
                     setup.topics[topic].workload.listed.push(ListedEvent {

@@ -1,6 +1,6 @@
 //! The destination of a click: a view, and the element that it shows first.
 
-use partitura_engine::base::BrokerId;
+use partitura_engine::base::{BrokerId, TopicIndex};
 use partitura_engine::sim::{Focus, Selection};
 use partitura_lesson::ViewId;
 use partitura_run::RecordName;
@@ -30,7 +30,7 @@ impl Destination {
     pub fn flow(focus: Focus) -> Self {
         let topic = &focus.topic().name;
         let group = focus.group().name();
-        let is_first_topic = focus.setup().find_topic(topic) == Some(0);
+        let is_first_topic = focus.setup().find_topic(topic) == Some(TopicIndex::FIRST);
         let is_first_group = focus.groups().next().is_none_or(|first| first.group().name() == group);
         Self::Flow(Selection {
             topic: (!is_first_topic || !is_first_group).then(|| topic.clone()),

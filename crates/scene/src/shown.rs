@@ -7,7 +7,7 @@ use crate::palette::Palette;
 use crate::process::ProcessStatus;
 use crate::symptom_marks::intended_symptom_ink;
 use partitura_draw::Ink;
-use partitura_engine::base::{KeyId, Micros, ShortMap};
+use partitura_engine::base::{GroupIndex, KeyId, Micros, ShortMap, TopicIndex};
 use partitura_engine::observe::{ClusterView, Drain};
 use partitura_engine::sim::Focus;
 use partitura_lesson::{IntendedSymptom, IntendedSymptoms};
@@ -38,7 +38,7 @@ pub struct ShownRun {
     /// Whether a lesson question is waiting for an answer.
     is_asking: bool,
     /// A cache of the symptoms of other topics and groups, filled when a view requests them.
-    other_symptoms: RefCell<ShortMap<(usize, usize), OtherSymptoms>>,
+    other_symptoms: RefCell<ShortMap<(TopicIndex, GroupIndex), OtherSymptoms>>,
     /// The cache key of the palette: the run's number, the number of keys in its dictionary, and its known keys.
     made_for: (u64, usize, Vec<KeyId>),
 }

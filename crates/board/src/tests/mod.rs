@@ -1,6 +1,7 @@
 mod second_topic;
 
 use super::*;
+use partitura_engine::base::{GroupIndex, TopicIndex};
 use partitura_engine::setup::{Scope, ScopedSetting, Setting};
 use partitura_lesson::BUILT_IN;
 use partitura_run::link::Link;
@@ -76,7 +77,7 @@ fn a_pipeline_with_retries_in_its_middle_is_built_and_carries_records() {
                   app failure.policy retry-topics";
     let mut run = Run::open(build(open(FREE), orders).unwrap()).unwrap();
     run.advance_to(8_000_000, || true);
-    let shipper = run.world().on(1, 1);
+    let shipper = run.world().on(TopicIndex(1), GroupIndex(1));
     assert_eq!(shipper.group().downstream.name, "parcels");
     assert!(shipper.sink().applied > 100);
 }

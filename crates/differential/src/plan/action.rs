@@ -204,7 +204,8 @@ fn for_topic(command: &Command, topic: String, setup: &Setup) -> Option<Action> 
         } => Action::ResetOffsets {
             group: setup
                 .find_group(group)
-                .filter(|group| setup.topics_of(*group).len() == 1)?,
+                .filter(|group| setup.topics_of(*group).len() == 1)?
+                .0,
             to_earliest: *to == OffsetSpec::Earliest,
         },
         _ => return None,

@@ -1,7 +1,7 @@
 //! The producers, their records, and the consuming applications of a plan.
 
 use partitura_engine::apps::application::ConsumerRole;
-use partitura_engine::base::Micros;
+use partitura_engine::base::{GroupIndex, Micros};
 use partitura_engine::setup::{Setting, Setup};
 use partitura_engine::sim::World;
 use partitura_export::DesignFile;
@@ -96,12 +96,10 @@ pub(super) fn sends(world: &World) -> Vec<Send> {
 }
 
 pub(super) fn groups(setup: &Setup, files: &[DesignFile]) -> Vec<Group> {
-    (0..setup.groups.len())
-        .map(|index| group(setup, index, files))
-        .collect()
+    setup.group_indexes().map(|index| group(setup, index, files)).collect()
 }
 
-pub(super) fn group(setup: &Setup, index: usize, files: &[DesignFile]) -> Group {
+pub(super) fn group(setup: &Setup, index: GroupIndex, files: &[DesignFile]) -> Group {
     let group = &setup.groups[index];
     let application = &group.application;
     let main = Stage {
@@ -127,9 +125,9 @@ pub(super) fn group(setup: &Setup, index: usize, files: &[DesignFile]) -> Group 
         commit: if group.consumer.auto_commit {
             "auto".to_owned()
         } else {
-            Setting::COMMIT.read_of(Some(index), setup)
+            Setting::COMMIT.read_of(Some(index.0), setup)
         },
-        failure_policy: Setting::FAILURE_POLICY.read_of(Some(index), setup),
+        failure_policy: Setting::FAILURE_POLICY.read_of(Some(index.0), setup),
         retry_delays_us: (1..).map_while(|attempt| application.delays.after(attempt)).collect(),
     }
 }

@@ -93,7 +93,7 @@ impl DryRun {
         let config = Box::new(clients::group(setup, group, &design_files(setup)));
         Some(Action::StartConsumer {
             consumer,
-            group,
+            group: group.0,
             stage,
             config,
         })

@@ -105,10 +105,10 @@ fn topics(setup: &Setup, dry_run: &DryRun) -> Vec<Topic> {
     // Kafka would create this topic itself, but on other brokers, which would move each group's coordinator.
     let compacted = vec![(Setting::CLEANUP_POLICY.name, "compact".to_owned())];
     let mut wanted = vec![(OFFSETS_TOPIC.to_owned(), compacted)];
-    for (index, topic) in setup.topics.iter().enumerate() {
+    for (index, topic) in setup.indexed_topics() {
         wanted.push((topic.name.clone(), topic_configs(setup, index)));
     }
-    for (index, group) in setup.groups.iter().enumerate() {
+    for (index, group) in setup.indexed_groups() {
         for role in group.side_roles() {
             wanted.push((setup.topic_for(index, role), side_topic_configs(setup, index, role)));
         }

@@ -113,7 +113,7 @@ fn unsupported_settings(setup: &Setup) -> Vec<String> {
 /// The names of all configs that the real servers, topics and clients get.
 fn exported_names(setup: &Setup) -> BTreeSet<String> {
     let mut names: BTreeSet<String> = server_configs(setup).into_iter().map(|(name, _)| name).collect();
-    for topic in 0..setup.topics.len() {
+    for topic in setup.topic_indexes() {
         names.extend(topic_configs(setup, topic).into_iter().map(|(name, _)| name.to_owned()));
     }
     for file in design_files(setup) {

@@ -12,6 +12,7 @@ mod error;
 mod group;
 mod grown;
 mod id;
+mod indexes;
 mod intervals;
 mod into_message;
 mod limits;
@@ -39,6 +40,7 @@ pub use id::{
     ProducerEpoch, ProducerId, QuorumEpoch, TopicId,
 };
 pub(crate) use id::{BrokerList, Sequence};
+pub use indexes::{GroupIndex, PerGroup, PerTopic, TopicIndex};
 pub use intervals::Intervals;
 pub(crate) use into_message::into_message;
 pub use limits::Limits;

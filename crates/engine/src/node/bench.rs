@@ -1,7 +1,7 @@
 //! A test bench for a single node.
 
 use super::{Bug, Ctx, Outbox, Shortcuts};
-use crate::base::{Dictionary, Micros, NodeId, Random};
+use crate::base::{Dictionary, GroupIndex, Micros, NodeId, Random, TopicIndex};
 use crate::log::RemoteStore;
 use crate::server::share::ShareStates;
 use crate::trace::Trace;
@@ -23,8 +23,8 @@ impl Bench {
     pub(crate) fn new(random: Random) -> Self {
         let mut trace = Trace::new(1_000_000);
         trace.statistics.add_topic(u8::MAX);
-        trace.statistics.subscribe(0, 0, None);
-        (0..u8::MAX).for_each(|_| trace.statistics.add_consumer(0));
+        trace.statistics.subscribe(TopicIndex::FIRST, GroupIndex::FIRST, None);
+        (0..u8::MAX).for_each(|_| trace.statistics.add_consumer(GroupIndex::FIRST));
         Self {
             random,
             outbox: Outbox::default(),

@@ -2,7 +2,7 @@
 //! prefix it is the first of the list, so that a run with one topic and one group needs no names.
 
 use super::Setup;
-use crate::base::{Micros, Scope};
+use crate::base::{GroupIndex, Micros, Scope, TopicIndex};
 use crate::command::Command;
 
 impl Setup {
@@ -13,6 +13,18 @@ impl Setup {
         name.map_or(Some(0), |name| {
             self.names(scope).iter().position(|known| *known == name)
         })
+    }
+
+    /// The [addressee](Self::addressee) among the topics.
+    #[must_use]
+    pub fn addressed_topic(&self, name: Option<&str>) -> Option<TopicIndex> {
+        self.addressee(Scope::Topic, name).map(TopicIndex)
+    }
+
+    /// The [addressee](Self::addressee) among the groups.
+    #[must_use]
+    pub fn addressed_group(&self, name: Option<&str>) -> Option<GroupIndex> {
+        self.addressee(Scope::Group, name).map(GroupIndex)
     }
 
     /// Returns the name prefix that selects the topic or group at `index`. `None` for the first, which needs no prefix.
@@ -38,10 +50,10 @@ impl Setup {
 
     /// Returns the script's commands for this topic, with their times and without their name prefix. Commands without a
     /// prefix count for the first topic.
-    pub fn commands_for(&self, topic: usize) -> impl Iterator<Item = (Micros, &Command)> {
+    pub fn commands_for(&self, topic: TopicIndex) -> impl Iterator<Item = (Micros, &Command)> {
         self.commands.iter().filter_map(move |(at, command)| {
             let (name, command) = command.split();
-            (self.addressee(Scope::Topic, name) == Some(topic)).then_some((*at, command))
+            (self.addressed_topic(name) == Some(topic)).then_some((*at, command))
         })
     }
 }
@@ -61,6 +73,6 @@ mod tests {
         }
         assert_eq!(setup.addressee(Scope::Topic, Some("orders")), Some(0));
         assert_eq!(setup.addressee(Scope::Topic, Some("refunds")), None);
-        assert!(setup.commands_for(1).eq([(5, &Command::Rate(1))]));
+        assert!(setup.commands_for(TopicIndex(1)).eq([(5, &Command::Rate(1))]));
     }
 }

@@ -2,7 +2,7 @@
 
 use super::{List, Setup};
 use crate::apps::application::{ApplicationConfig, ConsumerRole, DownstreamConfig};
-use crate::base::{Micros, config};
+use crate::base::{GroupIndex, Micros, PerGroup, TopicIndex, config};
 use crate::client::consumer::ConsumerConfig;
 
 config! {
@@ -106,6 +106,8 @@ impl GroupSetup {
     }
 }
 
+impl PerGroup for GroupSetup {}
+
 impl List<GroupSetup> {
     /// Adds a group with the settings that all groups share. It reads the first topic.
     pub fn add(&mut self, name: &str, consumers: u8) -> &mut GroupSetup {
@@ -117,15 +119,17 @@ impl List<GroupSetup> {
 
 impl Setup {
     /// Adds a group without consumers that reads one topic.
-    pub(crate) fn add_group_on(&mut self, name: &str, topic: usize) {
+    pub(crate) fn add_group_on(&mut self, name: &str, topic: TopicIndex) {
         self.groups.add(name, 0).consumer.topics = vec![self.topics[topic].name.as_str().into()];
-        self.share_client_settings_with(self.groups.len() - 1);
+        self.share_client_settings_with(GroupIndex(self.groups.len() - 1));
     }
 
     /// Returns the topics that no group reads, each with a name for a new group. A run gives each of them a group
     /// without consumers, so that the user can start some.
-    pub(crate) fn missing_groups(&self) -> Vec<(usize, String)> {
-        let unread = (0..self.topics.len()).filter(|topic| self.groups_of(*topic).next().is_none());
+    pub(crate) fn missing_groups(&self) -> Vec<(TopicIndex, String)> {
+        let unread = self
+            .topic_indexes()
+            .filter(|topic| self.groups_of(*topic).next().is_none());
         unread
             .map(|topic| (topic, self.spare_group_name(&self.topics[topic].name)))
             .collect()
@@ -152,7 +156,7 @@ impl Setup {
 
     /// Whether a group has no consumers, and is only there because each topic needs a group.
     #[must_use]
-    pub fn is_spare_group(&self, group: usize) -> bool {
+    pub fn is_spare_group(&self, group: GroupIndex) -> bool {
         let own = &self.groups[group];
         let topic = &self.topics[self.topics_of(group)[0]];
         own.consumers == 0 && own.name().starts_with(&format!("{}-readers", topic.name))
@@ -160,7 +164,7 @@ impl Setup {
 
     /// Whether this is the name of a group's retry topic or DLQ.
     pub(crate) fn is_side_topic(&self, name: &str) -> bool {
-        let mut groups = self.groups.iter().enumerate();
+        let mut groups = self.indexed_groups();
         groups.any(|(index, group)| {
             group
                 .side_roles()
@@ -171,7 +175,7 @@ impl Setup {
 
     /// Returns the retry topic or DLQ that the group with this id reads, if it reads one.
     pub(crate) fn side_topic_of(&self, group_id: &str) -> Option<String> {
-        self.groups.iter().enumerate().find_map(|(index, group)| {
+        self.indexed_groups().find_map(|(index, group)| {
             let role = group
                 .side_roles()
                 .into_iter()
@@ -184,7 +188,7 @@ impl Setup {
     /// not read each other's failed records, so later groups on a topic add their name: `orders-billing-dlq`. With
     /// `retry.topics.shared` they do not.
     #[must_use]
-    pub fn topic_for(&self, group: usize, role: ConsumerRole) -> String {
+    pub fn topic_for(&self, group: GroupIndex, role: ConsumerRole) -> String {
         let topic = self.topics_of(group)[0];
         let name = &self.topics[topic].name;
         if role == ConsumerRole::Main

@@ -49,7 +49,7 @@ pub use validate::{
 
 use crate::apps::systems::SystemsConfig;
 use crate::apps::work_queue::WorkQueueConfig;
-use crate::base::{BrokerId, BrokerIds, Micros, config};
+use crate::base::{BrokerId, BrokerIds, GroupIndex, Micros, TopicIndex, config};
 use crate::client::share_consumer::ShareConsumerConfig;
 use crate::command::Command;
 use crate::node::Bug;
@@ -188,14 +188,37 @@ impl Setup {
 
     /// The index of the topic with that name.
     #[must_use]
-    pub fn find_topic(&self, name: &str) -> Option<usize> {
-        self.topics.iter().position(|topic| topic.name == name)
+    pub fn find_topic(&self, name: &str) -> Option<TopicIndex> {
+        self.topics.iter().position(|topic| topic.name == name).map(TopicIndex)
+    }
+
+    /// The indexes of all topics.
+    pub fn topic_indexes(&self) -> impl DoubleEndedIterator<Item = TopicIndex> + Clone + use<> {
+        (0..self.topics.len()).map(TopicIndex)
+    }
+
+    /// The indexes of all groups.
+    pub fn group_indexes(&self) -> impl DoubleEndedIterator<Item = GroupIndex> + Clone + use<> {
+        (0..self.groups.len()).map(GroupIndex)
+    }
+
+    /// The topics, each with its index.
+    pub fn indexed_topics(&self) -> impl Iterator<Item = (TopicIndex, &TopicSetup)> + Clone {
+        self.topic_indexes().zip(&self.topics)
+    }
+
+    /// The groups, each with its index.
+    pub fn indexed_groups(&self) -> impl Iterator<Item = (GroupIndex, &GroupSetup)> + Clone {
+        self.group_indexes().zip(&self.groups)
     }
 
     /// The index of the group with that name.
     #[must_use]
-    pub fn find_group(&self, name: &str) -> Option<usize> {
-        self.groups.iter().position(|group| group.name() == name)
+    pub fn find_group(&self, name: &str) -> Option<GroupIndex> {
+        self.groups
+            .iter()
+            .position(|group| group.name() == name)
+            .map(GroupIndex)
     }
 
     /// Returns the names of all topics or all groups, depending on `scope`. `Scope::Run` has a single empty name.
@@ -210,21 +233,25 @@ impl Setup {
 
     /// The indexes of the topics that a group reads, in the order of `group.topics`. Never empty.
     #[must_use]
-    pub fn topics_of(&self, group: usize) -> Vec<usize> {
+    pub fn topics_of(&self, group: GroupIndex) -> Vec<TopicIndex> {
         let named = self.groups[group].consumer.topics.iter();
-        let mut topics: Vec<usize> = named.filter_map(|name| self.find_topic(name)).collect();
+        let mut topics: Vec<TopicIndex> = named.filter_map(|name| self.find_topic(name)).collect();
         if topics.is_empty() {
-            topics.push(0);
+            topics.push(TopicIndex::FIRST);
         }
         topics
     }
 
     /// Returns the indexes of the groups that read a topic, ascending. Placeholder groups are left out, except for the
     /// first if the topic has no other group.
-    pub fn groups_of(&self, topic: usize) -> impl Iterator<Item = usize> {
-        let all = move || (0..self.groups.len()).filter(move |group| self.topics_of(*group).contains(&topic));
-        let is_stand_in = |group: &usize| self.groups[*group].is_stand_in;
-        let is_needed = move |group: &usize| all().next() == Some(*group) && all().all(|other| is_stand_in(&other));
+    pub fn groups_of(&self, topic: TopicIndex) -> impl Iterator<Item = GroupIndex> {
+        let all = move || {
+            self.group_indexes()
+                .filter(move |group| self.topics_of(*group).contains(&topic))
+        };
+        let is_stand_in = |group: &GroupIndex| self.groups[*group].is_stand_in;
+        let is_needed =
+            move |group: &GroupIndex| all().next() == Some(*group) && all().all(|other| is_stand_in(&other));
         all().filter(move |group| !is_stand_in(group) || is_needed(group))
     }
 
@@ -238,8 +265,8 @@ impl Setup {
 
     /// The numbers of a topic's producers. Producers are numbered from 1, topic after topic.
     #[must_use]
-    pub fn producers_of(&self, topic: usize) -> Range<u8> {
-        let before = self.topics[..topic].iter().map(|topic| topic.producers);
+    pub fn producers_of(&self, topic: TopicIndex) -> Range<u8> {
+        let before = self.topics[..topic.0].iter().map(|topic| topic.producers);
         let first = before.fold(1, u8::saturating_add);
         first..first.saturating_add(self.topics[topic].producers)
     }
@@ -247,12 +274,12 @@ impl Setup {
     /// Number of producers of all topics.
     #[must_use]
     pub fn producer_count(&self) -> u8 {
-        self.producers_of(self.topics.len() - 1).end - 1
+        self.producers_of(TopicIndex(self.topics.len() - 1)).end - 1
     }
 
     /// The share groups, each with the index of its topic. Share consumers are numbered in this order, from 1.
-    pub fn share_groups(&self) -> impl Iterator<Item = (usize, &ShareGroupSetup)> {
-        let topics = self.topics.iter().enumerate();
+    pub fn share_groups(&self) -> impl Iterator<Item = (TopicIndex, &ShareGroupSetup)> {
+        let topics = self.indexed_topics();
         topics.flat_map(|(index, topic)| topic.share_groups.iter().map(move |group| (index, group)))
     }
 
@@ -266,17 +293,18 @@ impl Setup {
 
     /// The index of the topic whose records the work queue gets.
     #[must_use]
-    pub(crate) fn topic_of_work_queue(&self) -> usize {
-        self.find_topic(&self.work_queue.topic).unwrap_or(0)
+    pub(crate) fn topic_of_work_queue(&self) -> TopicIndex {
+        self.find_topic(&self.work_queue.topic).unwrap_or(TopicIndex::FIRST)
     }
 
     /// Copies the timeouts and backoffs of the producers of each group's first topic to the group's consumers. Both
     /// kinds of client have these settings under the same names (`CommonClientConfigs`).
     pub fn share_client_settings(&mut self) {
-        (0..self.groups.len()).for_each(|group| self.share_client_settings_with(group));
+        self.group_indexes()
+            .for_each(|group| self.share_client_settings_with(group));
     }
 
-    fn share_client_settings_with(&mut self, group: usize) {
+    fn share_client_settings_with(&mut self, group: GroupIndex) {
         let producer = &self.topics[self.topics_of(group)[0]].producer;
         let consumer = &mut self.groups[group].consumer;
         consumer.request_timeout_us = producer.request_timeout_us;

@@ -3,25 +3,27 @@
 use super::Setup;
 use crate::apps::application::{Emit, RepartitionTopic, Restore, StreamConfig, StreamOperation};
 use crate::apps::workload::Rate;
+use crate::base::{GroupIndex, TopicIndex};
 use crate::command::Command;
 use crate::log::{CleanupPolicy, LogConfig};
 
 impl Setup {
     /// The indexes of the groups that have the topic in their `output.topic`, ascending.
-    pub fn writers_of(&self, topic: usize) -> impl Iterator<Item = usize> {
+    pub fn writers_of(&self, topic: TopicIndex) -> impl Iterator<Item = GroupIndex> {
         let name = &self.topics[topic].name;
-        (0..self.groups.len()).filter(move |group| self.groups[*group].application.has_output_to(name))
+        self.group_indexes()
+            .filter(move |group| self.groups[*group].application.has_output_to(name))
     }
 
     /// The indexes of the topics in a group's `output.topic`, in their order.
-    pub fn outputs_of(&self, group: usize) -> impl Iterator<Item = usize> {
+    pub fn outputs_of(&self, group: GroupIndex) -> impl Iterator<Item = TopicIndex> {
         let names = self.groups[group].application.output_topics();
         names.filter_map(|name| self.find_topic(name))
     }
 
     /// Whether the topic's producers send records, from the start or by the script.
     #[must_use]
-    pub fn has_own_records(&self, topic: usize) -> bool {
+    pub fn has_own_records(&self, topic: TopicIndex) -> bool {
         let own = &self.topics[topic];
         let sends = |(_, command): (_, &Command)| matches!(command, Command::Rate(1..) | Command::Send { .. });
         let has_workload = own.workload.rate != Rate::default() || !own.workload.listed.is_empty();
@@ -30,7 +32,7 @@ impl Setup {
 
     /// Whether a group with the stream operation `merge` reads the topic.
     #[must_use]
-    pub fn is_merged(&self, topic: usize) -> bool {
+    pub fn is_merged(&self, topic: TopicIndex) -> bool {
         let mut readers = self.groups_of(topic);
         readers.any(|group| self.groups[group].application.stream.operation == StreamOperation::Merge)
     }
@@ -42,7 +44,7 @@ impl Setup {
     /// A record is identified by its subject and its sequence number, and each topic numbers its records independently.
     /// So the name becomes a part of the subject ([`Dictionary::via`](crate::base::Dictionary::via)).
     #[must_use]
-    pub fn source_name(&self, group: usize, input: usize, output: usize) -> Option<String> {
+    pub fn source_name(&self, group: GroupIndex, input: TopicIndex, output: TopicIndex) -> Option<String> {
         let name = self.groups[group].name();
         let stream = &self.groups[group].application.stream;
         let tables = usize::from(stream.operation == StreamOperation::Join);
@@ -54,7 +56,7 @@ impl Setup {
     }
 
     /// Returns the repartition topics that a Kafka Streams group writes or reads.
-    pub(crate) fn repartitions_of(&self, group: usize) -> Vec<RepartitionTopic> {
+    pub(crate) fn repartitions_of(&self, group: GroupIndex) -> Vec<RepartitionTopic> {
         if !self.groups[group].application.stream.is_kafka_streams() {
             return Vec::new();
         }
@@ -65,8 +67,8 @@ impl Setup {
     /// Returns `topic` as a repartition topic. Kafka Streams gives it the partition count of its input
     /// (`RepartitionTopics`), or of the table before a join (`CopartitionedTopicsEnforcer`). `None` for other topics,
     /// and if it starts with a different count: the user has chosen that count, so it stays valid.
-    fn repartition(&self, topic: usize) -> Option<RepartitionTopic> {
-        let stream = |group: usize| &self.groups[group].application.stream;
+    fn repartition(&self, topic: TopicIndex) -> Option<RepartitionTopic> {
+        let stream = |group: GroupIndex| &self.groups[group].application.stream;
         let mut writers = self.writers_of(topic).filter(|group| stream(*group).is_kafka_streams());
         let writer = writers.find(|group| stream(*group).operation == StreamOperation::Repartition)?;
         let reader = self.groups_of(topic).find(|group| stream(*group).is_kafka_streams())?;
@@ -88,7 +90,7 @@ impl Setup {
     /// Returns the name of the internal changelog topic of a group that counts with `state.restore=internal`, or `None`
     /// for other groups. Kafka Streams names it after the application and its store.
     #[must_use]
-    pub fn internal_changelog(&self, group: usize) -> Option<String> {
+    pub fn internal_changelog(&self, group: GroupIndex) -> Option<String> {
         let own = &self.groups[group];
         let stream = &own.application.stream;
         let has_one = stream.operation == StreamOperation::Count && stream.restore == Restore::Internal;
@@ -97,7 +99,7 @@ impl Setup {
 
     /// The settings of the log of a group's [internal changelog](Self::internal_changelog).
     #[must_use]
-    pub fn internal_changelog_config(&self, group: usize) -> LogConfig {
+    pub fn internal_changelog_config(&self, group: GroupIndex) -> LogConfig {
         let mut log = LogConfig::default();
         // The changelog key does not include the window here, so compaction would delete the counts of open windows.
         if self.groups[group].application.stream.window_us == 0 {
@@ -108,7 +110,7 @@ impl Setup {
 
     /// The name of the changelog that a group restores its counts from: an internal topic, or its first output.
     #[must_use]
-    pub fn changelog_of(&self, group: usize) -> Option<String> {
+    pub fn changelog_of(&self, group: GroupIndex) -> Option<String> {
         let application = &self.groups[group].application;
         match (application.stream.operation, application.stream.restore) {
             (StreamOperation::Count, Restore::Changelog) => application.output_topics().next().map(str::to_owned),
@@ -120,7 +122,7 @@ impl Setup {
     /// emits each new total. Its input topic holds every change of its state, so it serves as the changelog, as with
     /// `topology.optimization=reuse.ktable.source.topics`.
     #[must_use]
-    pub fn stream_of(&self, group: usize) -> StreamConfig {
+    pub fn stream_of(&self, group: GroupIndex) -> StreamConfig {
         let mut stream = self.groups[group].application.stream.clone();
         if stream.operation == StreamOperation::Merge {
             let count = self.writers_of(self.topics_of(group)[0]).next();

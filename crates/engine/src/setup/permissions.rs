@@ -5,7 +5,7 @@
 use super::Setup;
 use crate::apps::application::ConsumerRole;
 use crate::apps::systems::{CONNECT_OFFSETS_TOPIC, SCHEMAS_TOPIC};
-use crate::base::{ServiceWrites, System};
+use crate::base::{GroupIndex, ServiceWrites, System, TopicIndex};
 use crate::client::producer::ProducerConfig;
 use crate::wire::AclOperation::{Read, Write};
 use crate::wire::ResourceType::{Group, Topic, TransactionalId};
@@ -28,12 +28,12 @@ fn needed(purpose: &'static str, acl: Acl) -> RequiredAcl {
 impl Setup {
     /// The user of a topic's producers, and of its service: their `sasl.username`, or else `orders-producer`.
     #[must_use]
-    pub fn user_of_producers(&self, topic: usize) -> String {
+    pub fn user_of_producers(&self, topic: TopicIndex) -> String {
         self.user_of_producer(topic, &self.topics[topic].producer)
     }
 
     /// The user of a producer with settings of its own: its `sasl.username`, or else `orders-producer`.
-    pub(crate) fn user_of_producer(&self, topic: usize, producer: &ProducerConfig) -> String {
+    pub(crate) fn user_of_producer(&self, topic: TopicIndex, producer: &ProducerConfig) -> String {
         match &*producer.user {
             "" => format!("{}-producer", self.topics[topic].name),
             user => user.to_owned(),
@@ -43,7 +43,7 @@ impl Setup {
     /// Returns the user of a group's application, which also writes its retries and results: its `sasl.username`, or
     /// else the group id.
     #[must_use]
-    pub fn user_of_group(&self, group: usize) -> &str {
+    pub fn user_of_group(&self, group: GroupIndex) -> &str {
         match &*self.groups[group].consumer.user {
             "" => self.groups[group].name(),
             user => user,
@@ -67,13 +67,13 @@ impl Setup {
 
     /// The required ACLs of a topic's producers. Write also lets them describe the topic, and get a producer id.
     #[must_use]
-    pub fn permissions_of_producers(&self, topic: usize) -> Vec<Acl> {
+    pub fn permissions_of_producers(&self, topic: TopicIndex) -> Vec<Acl> {
         without_purposes(self.needs_of_producers(topic))
     }
 
     /// The required ACLs of a group's application.
     #[must_use]
-    pub fn permissions_of_group(&self, group: usize) -> Vec<Acl> {
+    pub fn permissions_of_group(&self, group: GroupIndex) -> Vec<Acl> {
         without_purposes(self.needs_of_group(group))
     }
 
@@ -87,7 +87,7 @@ impl Setup {
     #[must_use]
     pub fn permissions_of_design(&self) -> Vec<RequiredAcl> {
         let systems = &self.systems;
-        let is_left_to_others = |topic: usize| {
+        let is_left_to_others = |topic: TopicIndex| {
             let name = &self.topics[topic].name;
             let mut written = self.groups.iter().flat_map(|own| own.application.written_topics());
             *name == systems.service_topic || systems.regions.is_remote_topic(name) || written.any(|own| own == name)
@@ -107,7 +107,7 @@ impl Setup {
     /// included, because they connect and may get work at any time.
     #[must_use]
     pub fn required_acls(&self) -> Vec<Acl> {
-        let has_clients = |group: usize| match self.serves_clients {
+        let has_clients = |group: GroupIndex| match self.serves_clients {
             // The first ACL on a topic would lock the real clients out of it.
             true => self.groups[group].consumers > 0,
             false => !self.is_spare_group(group) || self.groups[group].application.forwards_records(),
@@ -119,12 +119,15 @@ impl Setup {
     /// groups with consumers.
     fn needs(
         &self,
-        topic_counts: &dyn Fn(usize) -> bool,
-        group_counts: &dyn Fn(usize) -> bool,
+        topic_counts: &dyn Fn(TopicIndex) -> bool,
+        group_counts: &dyn Fn(GroupIndex) -> bool,
         system_counts: &dyn Fn(System) -> bool,
     ) -> Vec<RequiredAcl> {
         let mut all = Vec::new();
-        for topic in (0..self.topics.len()).filter(|topic| self.topics[*topic].producers > 0 && topic_counts(*topic)) {
+        for topic in self
+            .topic_indexes()
+            .filter(|topic| self.topics[*topic].producers > 0 && topic_counts(*topic))
+        {
             all.extend(self.needs_of_producers(topic));
         }
         for system in System::ALL {
@@ -132,7 +135,7 @@ impl Setup {
                 all.extend(self.needs_of_system(system));
             }
         }
-        for group in (0..self.groups.len()).filter(|group| group_counts(*group)) {
+        for group in self.group_indexes().filter(|group| group_counts(*group)) {
             all.extend(self.needs_of_group(group));
         }
         for (topic, group) in self.share_groups().filter(|(_, group)| group.consumers > 0) {
@@ -146,7 +149,7 @@ impl Setup {
         each_once(all)
     }
 
-    fn needs_of_producers(&self, topic: usize) -> Vec<RequiredAcl> {
+    fn needs_of_producers(&self, topic: TopicIndex) -> Vec<RequiredAcl> {
         let own = &self.topics[topic];
         let mut all = Vec::new();
         let others = own.own_producers.iter().map(|(_, producer)| producer);
@@ -182,7 +185,7 @@ impl Setup {
         }
     }
 
-    fn needs_of_group(&self, group: usize) -> Vec<RequiredAcl> {
+    fn needs_of_group(&self, group: GroupIndex) -> Vec<RequiredAcl> {
         let user = self.user_of_group(group);
         let own = &self.groups[group];
         let application = &own.application;
@@ -234,7 +237,7 @@ impl Setup {
             return Vec::new();
         }
         let mut acls = self.required_acls();
-        for (topic, own) in self.topics.iter().enumerate() {
+        for (topic, own) in self.indexed_topics() {
             if own.producer.credentials == Credentials::ReadOnly {
                 let needed = self.permissions_of_producers(topic);
                 acls.retain(|acl| !needed.contains(acl));

@@ -2,6 +2,7 @@
 
 use super::{Setting, Setup};
 use crate::apps::application::ConsumerRole;
+use crate::base::GroupIndex;
 use crate::client::producer::ProducerConfig;
 use crate::log::MaxBytes;
 use crate::wire::Acks;
@@ -10,7 +11,7 @@ impl Setup {
     /// The settings of the producer for a group's retries and dead letters. Without `retry.producer` it has acks=all,
     /// and no linger, because the application calls `flush()` after `send()`.
     #[must_use]
-    pub fn retry_producer(&self, group: usize) -> ProducerConfig {
+    pub fn retry_producer(&self, group: GroupIndex) -> ProducerConfig {
         let mut producer = self.topics[self.topics_of(group)[0]].producer.clone();
         (producer.acks, producer.linger_us) = (Acks::All, 0);
         let overrides = &self.groups[group].application.copies.producer.0;
@@ -27,14 +28,14 @@ impl Setup {
     }
 
     /// `max.message.bytes` of the topic that a group's consumers with that role read.
-    pub(crate) fn max_message_bytes_for(&self, group: usize, role: ConsumerRole) -> MaxBytes {
+    pub(crate) fn max_message_bytes_for(&self, group: GroupIndex, role: ConsumerRole) -> MaxBytes {
         let own = self.groups[group].application.copies.limit_for(role);
         let original = self.topics[self.topics_of(group)[0]].log.max_message_bytes;
         own.map_or(original, |bytes| MaxBytes(Some(bytes.into())))
     }
 
     /// Returns the lowest of all size limits on a group's retry records and dead letters, in bytes.
-    pub(crate) fn lowest_retry_record_limit(&self, group: usize) -> u64 {
+    pub(crate) fn lowest_retry_record_limit(&self, group: GroupIndex) -> u64 {
         let of_topic = |role| self.max_message_bytes_for(group, role).0;
         let roles = self.groups[group].side_roles().into_iter();
         let limits = roles.map(|role| of_topic(role).unwrap_or(self.broker.message_max_bytes.into()));

@@ -2,7 +2,7 @@
 
 use super::List;
 use crate::apps::workload::Workload;
-use crate::base::{BrokerId, Micros, ReplicaAssignment, config};
+use crate::base::{BrokerId, Micros, PerTopic, ReplicaAssignment, config};
 use crate::client::producer::ProducerConfig;
 use crate::log::LogConfig;
 use crate::server::share::{AcknowledgementMode, ShareGroupSetup};
@@ -65,6 +65,8 @@ config! {
         pub overrides: Vec<&'static str> = Vec::new(),
     }
 }
+
+impl PerTopic for TopicSetup {}
 
 impl List<TopicSetup> {
     /// Adds a topic with the settings that all topics share.

@@ -2,7 +2,7 @@
 
 use super::World;
 use crate::apps::application::ConsumerRole;
-use crate::base::{NodeId, PartitionId, System, TopicId};
+use crate::base::{GroupIndex, NodeId, PartitionId, System, TopicId, TopicIndex};
 use crate::client::producer::partitioner_class::PartitionerClass;
 use crate::command::CommandFact;
 use crate::setup::{GroupSetup, Scope, Setup, TopicSetup};
@@ -23,13 +23,16 @@ impl Selection {
     /// Returns the indexes of the selected topic and group. The group is `None` if no group reads the topic. Unknown
     /// names are ignored, and so is a group that does not read the topic.
     #[must_use]
-    pub fn find(&self, setup: &Setup) -> (usize, Option<usize>) {
+    pub fn find(&self, setup: &Setup) -> (TopicIndex, Option<GroupIndex>) {
         let group = self
             .group
             .as_ref()
-            .and_then(|name| setup.groups.iter().position(|group| group.is_called(name)));
+            .and_then(|name| setup.groups.iter().position(|group| group.is_called(name)))
+            .map(GroupIndex);
         let topic = self.topic.as_ref().and_then(|name| setup.find_topic(name));
-        let topic = topic.or(group.map(|group| setup.topics_of(group)[0])).unwrap_or(0);
+        let topic = topic
+            .or(group.map(|group| setup.topics_of(group)[0]))
+            .unwrap_or(TopicIndex::FIRST);
         let group = group.filter(|group| setup.topics_of(*group).contains(&topic));
         (topic, group.or_else(|| setup.groups_of(topic).next()))
     }
@@ -40,37 +43,37 @@ impl Selection {
 pub struct Focus<'w> {
     world: &'w World,
     /// The topic's index in the setup.
-    pub topic: usize,
+    pub topic: TopicIndex,
     /// The group's index in the setup.
-    pub group: usize,
+    pub group: GroupIndex,
 }
 
 impl World {
     /// The focus on the first topic and its first group.
     #[must_use]
     pub fn first(&self) -> Focus<'_> {
-        self.on_topic(0)
+        self.on_topic(TopicIndex::FIRST)
     }
 
     /// The focus on a topic and a group.
     #[must_use]
     pub fn focus(&self, selection: &Selection) -> Focus<'_> {
         let (topic, group) = selection.find(&self.setup);
-        self.on(topic, group.unwrap_or(0))
+        self.on(topic, group.unwrap_or(GroupIndex::FIRST))
     }
 
     /// A focus on each topic, with its first group.
     pub fn topics(&self) -> impl Iterator<Item = Focus<'_>> {
-        (0..self.setup.topics.len()).map(|topic| self.on_topic(topic))
+        self.setup.topic_indexes().map(|topic| self.on_topic(topic))
     }
 
     /// Returns the focus on a topic and its first group, preferring one that is not a placeholder. Every topic of a
     /// running world has a group, though it may have no consumers.
-    pub fn on_topic(&self, topic: usize) -> Focus<'_> {
-        let reads = |group: &usize| self.trace.statistics.reads(topic, *group).is_some();
-        let mut readers = (0..self.setup.groups.len()).filter(reads);
-        let first = readers.next().unwrap_or(0);
-        let is_own = |group: &usize| !self.setup.groups[*group].is_stand_in;
+    pub fn on_topic(&self, topic: TopicIndex) -> Focus<'_> {
+        let reads = |group: &GroupIndex| self.trace.statistics.reads(topic, *group).is_some();
+        let mut readers = self.setup.group_indexes().filter(reads);
+        let first = readers.next().unwrap_or(GroupIndex::FIRST);
+        let is_own = |group: &GroupIndex| !self.setup.groups[*group].is_stand_in;
         self.on(
             topic,
             std::iter::once(first).chain(readers).find(is_own).unwrap_or(first),
@@ -78,7 +81,7 @@ impl World {
     }
 
     /// The focus on the topic and the group with these indices in the setup.
-    pub fn on(&self, topic: usize, group: usize) -> Focus<'_> {
+    pub fn on(&self, topic: TopicIndex, group: GroupIndex) -> Focus<'_> {
         Focus {
             world: self,
             topic,
@@ -87,7 +90,7 @@ impl World {
     }
 
     /// The topic that a producer writes to, or that a share consumer or a worker reads.
-    pub fn topic_of(&self, node: NodeId) -> Option<usize> {
+    pub fn topic_of(&self, node: NodeId) -> Option<TopicIndex> {
         match node {
             NodeId::ShareConsumer(number) => {
                 let groups = self.setup.share_groups();
@@ -104,7 +107,7 @@ impl World {
     /// Returns the index of the group whose application a node runs. Share consumers and queue workers run the
     /// application of their topic's first group, so that they can be compared with that group.
     #[inline]
-    pub fn application_of(&self, node: NodeId) -> Option<usize> {
+    pub fn application_of(&self, node: NodeId) -> Option<GroupIndex> {
         match node {
             NodeId::ShareConsumer(_) | NodeId::Worker(_) | NodeId::System(_) => {
                 Some(self.on_topic(self.topic_of(node)?).group)
@@ -200,8 +203,8 @@ impl<'w> Focus<'w> {
     fn index(self, scope: Scope) -> usize {
         match scope {
             Scope::Run => 0,
-            Scope::Topic => self.topic,
-            Scope::Group => self.group,
+            Scope::Topic => self.topic.0,
+            Scope::Group => self.group.0,
         }
     }
 
@@ -253,7 +256,7 @@ impl<'w> Focus<'w> {
                 };
                 match command.scope() {
                     Scope::Run => true,
-                    Scope::Topic => self.setup.addressee(Scope::Topic, name) == Some(self.topic),
+                    Scope::Topic => self.setup.addressed_topic(name) == Some(self.topic),
                     Scope::Group => is_shown(name.unwrap_or(self.setup.default_name(Scope::Group))),
                 }
             }

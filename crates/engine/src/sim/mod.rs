@@ -36,7 +36,7 @@ pub use focus::{Focus, Selection};
 pub use crate::command::Command;
 
 use crate::apps::application::Downstream;
-use crate::base::{Dictionary, EventId, Micros, NodeSet, QuorumEpoch};
+use crate::base::{Dictionary, EventId, Micros, NodeSet, PerGroup, PerTopic, QuorumEpoch};
 use crate::log::RemoteStore;
 use crate::node::{Outbox, Shortcuts};
 use crate::server::share::ShareStates;
@@ -112,6 +112,11 @@ pub struct World {
     externals: Box<Externals>,
     operations: Box<Operations>,
 }
+
+impl PerTopic for Source {}
+impl PerTopic for Audit {}
+impl PerGroup for Downstream {}
+impl PerGroup for Vec<u8> {}
 
 impl World {
     /// The current virtual time.

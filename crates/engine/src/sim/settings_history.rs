@@ -57,7 +57,7 @@ impl<'w> Focus<'w> {
     /// The settings of the group at any of these times, the oldest first.
     pub fn group_during(self, times: RangeInclusive<Micros>) -> impl Iterator<Item = &'w GroupSetup> {
         let setups = self.world().setups_during(times);
-        setups.filter_map(move |setup| setup.groups.get(self.group))
+        setups.filter_map(move |setup| setup.groups.get(self.group.0))
     }
 
     /// All settings that the group has had, the oldest first.
@@ -73,7 +73,7 @@ impl<'w> Focus<'w> {
     /// The settings of the topic's producers at any of these times, the oldest first.
     pub fn producer_during(self, times: RangeInclusive<Micros>) -> impl Iterator<Item = &'w ProducerConfig> {
         let setups = self.world().setups_during(times);
-        setups.filter_map(move |setup| Some(&setup.topics.get(self.topic)?.producer))
+        setups.filter_map(move |setup| Some(&setup.topics.get(self.topic.0)?.producer))
     }
 
     /// All settings that the topic's producers have had, the oldest first.
@@ -86,9 +86,7 @@ impl<'w> Focus<'w> {
         let commands = self.world().settings_history.commands.iter();
         let early = commands.take_while(move |(at_us, _)| *at_us <= until_us);
         let commanded = early.filter_map(move |(_, command)| match command.split() {
-            (name, Command::Key(rule)) if self.setup.addressee(Setting::KEY.scope(), name) == Some(self.topic) => {
-                Some(rule)
-            }
+            (name, Command::Key(rule)) if self.setup.addressed_topic(name) == Some(self.topic) => Some(rule),
             _ => None,
         });
         [&self.topic().workload.key].into_iter().chain(commanded)

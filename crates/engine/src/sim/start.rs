@@ -13,7 +13,7 @@ use super::{Nodes, World};
 use crate::apps::application::ConsumerRole;
 use crate::apps::producer_app::ProducerApp;
 use crate::apps::share_app::ShareApp;
-use crate::base::{BrokerId, Dictionary, Micros, NodeId, NodeSet, Random};
+use crate::base::{BrokerId, Dictionary, GroupIndex, Micros, NodeId, NodeSet, Random, TopicIndex};
 use crate::client::admin::AdminClient;
 use crate::client::consumer::ConsumerConfig;
 use crate::client::producer::Producer;
@@ -99,7 +99,7 @@ impl World {
         world.trace.statistics.mirrored = setup.find_topic(&setup.systems.regions.topic);
         world.trace.statistics.shared = setup.share_groups().map(|(topic, _)| topic).collect();
         setup.groups.iter().for_each(|_| world.open_group());
-        (0..setup.topics.len()).for_each(|topic| world.configure_producers(topic));
+        setup.topic_indexes().for_each(|topic| world.configure_producers(topic));
         world.start_nodes();
         world
     }
@@ -123,11 +123,11 @@ impl World {
                 },
             );
         }
-        (0..setup.topics.len()).for_each(|topic| self.start_producers(topic, 0));
-        (0..setup.groups.len()).for_each(|group| self.start_group(group));
+        setup.topic_indexes().for_each(|topic| self.start_producers(topic, 0));
+        setup.group_indexes().for_each(|group| self.start_group(group));
         let share_consumers = (1..=setup.share_consumer_count()).map(NodeId::ShareConsumer);
         for node in share_consumers.chain((1..=setup.work_queue.workers).map(NodeId::Worker)) {
-            let at = setup.groups[self.application_of(node).unwrap_or(0)].consumers_start_us;
+            let at = setup.groups[self.application_of(node).unwrap_or(GroupIndex::FIRST)].consumers_start_us;
             self.queue.push(at, QueuedEvent::Start { node, cause: 0 });
         }
         self.start_systems();
@@ -178,7 +178,8 @@ fn nodes(setup: &Setup) -> Nodes {
         (controller.with_first_access(first_access.clone()), stream)
     });
     let brokers = (1..=setup.brokers).map(|number| new_broker(setup, BrokerId(number), setup.version));
-    let producers: Vec<_> = (0..setup.topics.len())
+    let producers: Vec<_> = setup
+        .topic_indexes()
         .flat_map(|topic| producers_of(setup, topic))
         .collect();
     Nodes {
@@ -206,7 +207,7 @@ pub(super) fn new_broker(setup: &Setup, id: BrokerId, version: KafkaVersion) -> 
 }
 
 /// The producers of a topic, each with its random stream.
-pub(super) fn producers_of(setup: &Setup, index: usize) -> Vec<(Producer, Random)> {
+pub(super) fn producers_of(setup: &Setup, index: TopicIndex) -> Vec<(Producer, Random)> {
     let topic = &setup.topics[index];
     let mut producers = Vec::new();
     for (number, ordinal) in setup.producers_of(index).zip(1..) {
@@ -272,7 +273,7 @@ fn share_consumers(setup: &Setup) -> Vec<(ShareApp, Random)> {
             .iter()
             .take_while(|other| other.name != group.name)
             .count();
-        let like = &setup.groups[setup.groups_of(topic).next().unwrap_or(0)];
+        let like = &setup.groups[setup.groups_of(topic).next().unwrap_or(GroupIndex::FIRST)];
         let config = ShareConsumerConfig {
             consumer: ConsumerConfig {
                 group: group.name.as_str().into(),

@@ -5,7 +5,9 @@ use super::merge::Merge;
 use super::partials::Partials;
 use super::recent::Recent;
 use super::{Event, Fact, JourneyStep, LatencyHistogram, MergeMetrics};
-use crate::base::{ErrorCode, KeyId, Micros, NodeId, PartitionId, RecordId, RecordSet, TopicId, grown};
+use crate::base::{
+    ErrorCode, GroupIndex, KeyId, Micros, NodeId, PartitionId, RecordId, RecordSet, TopicId, TopicIndex, grown,
+};
 use crate::local_call::Destination;
 use crate::log::Record;
 use crate::wire::Api;
@@ -45,7 +47,7 @@ pub struct Reads {
     /// The error of the last commit that counts in `commits_refused`.
     pub last_commit_error: Option<ErrorCode>,
     /// The indexes of the topic and of the group in the setup.
-    pub(super) of: (usize, usize),
+    pub(super) of: (TopicIndex, GroupIndex),
     /// The id of the topic, once it exists.
     pub(super) topic: Option<TopicId>,
     pub(super) redriven: RecordSet,

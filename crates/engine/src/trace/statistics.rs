@@ -4,7 +4,7 @@ use super::merge::Merge;
 use super::{
     Event, Fact, FatalError, FatalErrors, Reads, ShareCounters, ShareFact, SlowestAck, TopicWrites, fatal_errors,
 };
-use crate::base::{KeyId, Limits, Micros, NodeId, PartitionId, TopicId, grown};
+use crate::base::{GroupIndex, KeyId, Limits, Micros, NodeId, PartitionId, PerTopic, TopicId, TopicIndex, grown};
 use crate::log::{Batch, Record};
 use std::ops::Range;
 
@@ -19,30 +19,33 @@ pub(crate) struct Statistics {
     /// The read counters of each pair of a group and a topic, sorted by group.
     reads: Vec<Reads>,
     /// The topic index of each producer.
-    producers: Vec<usize>,
+    producers: Vec<TopicIndex>,
     /// For each consumer, the range of `reads` that belongs to its group.
     consumers: Vec<Range<usize>>,
     has_merges: bool,
     has_partials: bool,
     /// The index of the topic that MirrorMaker replicates from this region.
-    pub(crate) mirrored: Option<usize>,
+    pub(crate) mirrored: Option<TopicIndex>,
     /// The indexes of the topics that simulated share groups read.
-    pub(crate) shared: Vec<usize>,
+    pub(crate) shared: Vec<TopicIndex>,
     pub(crate) fatal_errors: Vec<FatalErrors>,
 }
+
+impl PerTopic for TopicWrites {}
+impl PerTopic for Option<TopicId> {}
 
 impl Statistics {
     /// Adds a topic at the next index, and assigns the next `producers` producer numbers to it.
     pub(crate) fn add_topic(&mut self, producers: u8) {
         self.producers
-            .extend(std::iter::repeat_n(self.writes.len(), producers.into()));
+            .extend(std::iter::repeat_n(TopicIndex(self.writes.len()), producers.into()));
         self.writes.push(TopicWrites::default());
         self.ids.push(None);
     }
 
     /// Subscribes the most recently added group to a topic. With `merge_timeout_us`, a merge step after the consumers
     /// puts the records back in order.
-    pub(crate) fn subscribe(&mut self, topic: usize, group: usize, merge_timeout_us: Option<Micros>) {
+    pub(crate) fn subscribe(&mut self, topic: TopicIndex, group: GroupIndex, merge_timeout_us: Option<Micros>) {
         self.has_merges |= merge_timeout_us.is_some();
         self.reads.push(Reads {
             of: (topic, group),
@@ -53,7 +56,7 @@ impl Statistics {
     }
 
     /// Subscribes a group that was added earlier to one more topic. The group must have no consumers.
-    pub(crate) fn subscribe_later(&mut self, topic: usize, group: usize) {
+    pub(crate) fn subscribe_later(&mut self, topic: TopicIndex, group: GroupIndex) {
         let index = self.reads.partition_point(|reads| reads.of.1 <= group);
         let reads = Reads {
             of: (topic, group),
@@ -67,7 +70,7 @@ impl Statistics {
     }
 
     /// Unsubscribes a group from a topic, if it reads that topic. The group must have no consumers.
-    pub(crate) fn unsubscribe(&mut self, topic: usize, group: usize) {
+    pub(crate) fn unsubscribe(&mut self, topic: TopicIndex, group: GroupIndex) {
         if let Some(index) = self.reads.iter().position(|reads| reads.of == (topic, group)) {
             self.reads.remove(index);
             for part in self.consumers.iter_mut().filter(|part| part.start > index) {
@@ -78,13 +81,13 @@ impl Statistics {
 
     /// Adds the next consumer to `group`. Consumers of a group's retry topics and dead-letter topic count as part of
     /// that group.
-    pub(crate) fn add_consumer(&mut self, group: usize) {
+    pub(crate) fn add_consumer(&mut self, group: GroupIndex) {
         let before = |group| self.reads.partition_point(|reads| reads.of.1 < group);
-        self.consumers.push(before(group)..before(group + 1));
+        self.consumers.push(before(group)..before(GroupIndex(group.0 + 1)));
     }
 
     /// Resets the counters of a topic that was deleted and is created again.
-    pub(crate) fn restart_topic(&mut self, topic: usize) {
+    pub(crate) fn restart_topic(&mut self, topic: TopicIndex) {
         self.writes[topic] = TopicWrites::default();
         for reads in self.readers(topic) {
             *reads = Reads {
@@ -95,46 +98,46 @@ impl Statistics {
     }
 
     /// Sets the id that the controller gave a topic.
-    pub(crate) fn set_id(&mut self, topic: usize, id: TopicId) {
+    pub(crate) fn set_id(&mut self, topic: TopicIndex, id: TopicId) {
         self.ids[topic] = Some(id);
         self.readers(topic).for_each(|reads| reads.topic = Some(id));
     }
 
-    pub(crate) fn id(&self, topic: usize) -> Option<TopicId> {
+    pub(crate) fn id(&self, topic: TopicIndex) -> Option<TopicId> {
         self.ids[topic]
     }
 
     /// Returns the index in the setup of the topic with this id, or `None` for retry topics and Kafka's internal
     /// topics.
-    pub(crate) fn topic_with(&self, id: TopicId) -> Option<usize> {
-        self.ids.iter().position(|known| *known == Some(id))
+    pub(crate) fn topic_with(&self, id: TopicId) -> Option<TopicIndex> {
+        self.ids.iter().position(|known| *known == Some(id)).map(TopicIndex)
     }
 
-    pub(crate) fn writes(&self, topic: usize) -> &TopicWrites {
+    pub(crate) fn writes(&self, topic: TopicIndex) -> &TopicWrites {
         &self.writes[topic]
     }
 
     /// Returns the read counters of a group for a topic, or `None` if the group does not read the topic.
-    pub(crate) fn reads(&self, topic: usize, group: usize) -> Option<&Reads> {
+    pub(crate) fn reads(&self, topic: TopicIndex, group: GroupIndex) -> Option<&Reads> {
         self.reads.iter().find(|reads| reads.of == (topic, group))
     }
 
     /// Returns the indexes of the groups that read a topic, in ascending order.
-    pub(crate) fn groups_reading(&self, topic: usize) -> impl Iterator<Item = usize> {
+    pub(crate) fn groups_reading(&self, topic: TopicIndex) -> impl Iterator<Item = GroupIndex> {
         let own = self.reads.iter().filter(move |reads| reads.of.0 == topic);
         own.map(|reads| reads.of.1)
     }
 
     /// Returns the index of the topic that a producer writes to, or `None` if `node` is not a known producer.
     #[inline]
-    pub(crate) fn topic_of(&self, node: NodeId) -> Option<usize> {
+    pub(crate) fn topic_of(&self, node: NodeId) -> Option<TopicIndex> {
         let NodeId::Producer(number) = node else { return None };
         self.producers.get(usize::from(number).wrapping_sub(1)).copied()
     }
 
     /// Returns the group index of a consumer, or of the producer in its process (its relay). `None` for other nodes.
     #[inline]
-    pub(crate) fn group_of(&self, node: NodeId) -> Option<usize> {
+    pub(crate) fn group_of(&self, node: NodeId) -> Option<GroupIndex> {
         self.part_of(node).next().map(|first| self.reads[first].of.1)
     }
 
@@ -149,14 +152,14 @@ impl Statistics {
             .unwrap_or(0..0)
     }
 
-    fn readers(&mut self, topic: usize) -> impl Iterator<Item = &mut Reads> {
+    fn readers(&mut self, topic: TopicIndex) -> impl Iterator<Item = &mut Reads> {
         self.reads.iter_mut().filter(move |reads| reads.of.0 == topic)
     }
 
     #[inline]
     fn writes_of(&mut self, producer: NodeId) -> Option<&mut TopicWrites> {
         let topic = self.topic_of(producer)?;
-        self.writes.get_mut(topic)
+        self.writes.get_mut(topic.0)
     }
 
     /// Returns the read counters of the consumer's group for the topic of `partition`. If the group reads only one
@@ -171,7 +174,7 @@ impl Statistics {
     }
 
     /// Makes the groups of a topic count processed records by key.
-    pub(crate) fn count_partials(&mut self, topic: usize) {
+    pub(crate) fn count_partials(&mut self, topic: TopicIndex) {
         self.has_partials = true;
         self.readers(topic).for_each(Reads::count_partials);
     }
@@ -190,7 +193,7 @@ impl Statistics {
 
     /// The merge steps that wait for the records of a producer.
     fn merges(&mut self, producer: NodeId) -> impl Iterator<Item = &mut Box<Merge>> {
-        let topic = self.topic_of(producer).unwrap_or(usize::MAX);
+        let topic = self.topic_of(producer).unwrap_or(TopicIndex(usize::MAX));
         self.readers(topic).filter_map(|reads| reads.merge.as_mut())
     }
 

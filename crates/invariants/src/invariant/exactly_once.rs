@@ -5,7 +5,7 @@ use crate::history::History;
 use crate::history::transactions::TransactionPart;
 use crate::{CheckContext, PartitionHistory, Waiver};
 use partitura_engine::apps::application::StreamOperation;
-use partitura_engine::base::{KeyId, PartitionId};
+use partitura_engine::base::{KeyId, PartitionId, TopicIndex};
 use partitura_engine::log::LogEntry;
 use partitura_engine::sim::Focus;
 
@@ -29,7 +29,11 @@ pub(crate) fn is_input(entry: &LogEntry, history: &PartitionHistory, focus: Focu
 
 /// Returns the input records from the topic of `focus` whose results the group has written in this batch. `output` is
 /// the index of the batch's topic in the setup.
-pub(crate) fn results_of<'a>(entry: &'a LogEntry, output: usize, focus: Focus<'a>) -> impl Iterator<Item = RecordId> {
+pub(crate) fn results_of<'a>(
+    entry: &'a LogEntry,
+    output: TopicIndex,
+    focus: Focus<'a>,
+) -> impl Iterator<Item = RecordId> {
     let is_own = focus.application_of(entry.batch.producer) == Some(focus.group);
     let source = focus.setup().source_name(focus.group, focus.topic, output);
     let records = entry.batch.records().iter();
@@ -45,7 +49,7 @@ pub(crate) fn results_of<'a>(entry: &'a LogEntry, output: usize, focus: Focus<'a
 
 /// Returns the group's results among the batches that a transaction wrote to one partition, each with the index of its
 /// output topic.
-pub(super) fn results_in(part: &TransactionPart, moment: &CheckContext, focus: Focus) -> Vec<(usize, RecordId)> {
+pub(super) fn results_in(part: &TransactionPart, moment: &CheckContext, focus: Focus) -> Vec<(TopicIndex, RecordId)> {
     let setup = focus.setup();
     let topic = moment.history.partition(part.partition);
     let mut outputs = setup.outputs_of(focus.group);
@@ -66,7 +70,7 @@ pub(crate) fn waiver(input: PartitionId, history: &History, focus: Focus) -> Opt
     let group = focus.group();
     let keeps_index =
         group.application.stream.operation == StreamOperation::None && !group.application.forwards_records();
-    let of_output = |output: usize| {
+    let of_output = |output: TopicIndex| {
         let partitions = || history.topic(&setup.topics[output].name);
         let is_hashed = !keeps_index || setup.source_name(focus.group, focus.topic, output).is_some();
         let index = usize::from(input.index) % partitions().count().max(1);

@@ -1,7 +1,7 @@
 //! A key always maps to its partition.
 
 use crate::{CheckContext, Invariant, InvariantError, Waiver};
-use partitura_engine::base::{KeyId, NodeId};
+use partitura_engine::base::{KeyId, NodeId, TopicIndex};
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
 use partitura_engine::command::CommandFact;
 use partitura_engine::trace::Fact;
@@ -50,7 +50,7 @@ impl Invariant for Rule {
                 ) if !self.given.contains(&key) => (partition, key, number),
                 _ => continue,
             };
-            let focus = world.on_topic(world.topic_of(event.node).unwrap_or(0));
+            let focus = world.on_topic(world.topic_of(event.node).unwrap_or(TopicIndex::FIRST));
             let class = focus.partitioner_of(number);
             let at_first = focus.topic().partitions.into();
             let ignores_keys = focus.topic().producer.partitioner_ignore_keys;

@@ -5,7 +5,7 @@ use crate::history::transactions::TransactionPart;
 use crate::{CheckContext, GroupInvariant, InvariantError, Waiver};
 use partitura_engine::apps::application::{ConsumerRole, FailurePolicy};
 use partitura_engine::apps::consumer_app::ConsumerApp;
-use partitura_engine::base::{Offset, PartitionId};
+use partitura_engine::base::{Offset, PartitionId, TopicIndex};
 use partitura_engine::log::LogEntry;
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Fact, PositionWhy};
@@ -36,7 +36,7 @@ pub(super) struct Rule {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Written {
     /// A result, in the topic with that index.
-    Result(usize),
+    Result(TopicIndex),
     /// A retry record or dead letter, in the topic with that [`stage`].
     Forwarded(usize),
 }

@@ -3,7 +3,7 @@
 use super::exactly_once::{RecordId, is_input, results_in, waiver};
 use crate::{CheckContext, GroupInvariant, InvariantError, Waiver};
 use partitura_engine::apps::application::{ConsumerRole, Destination};
-use partitura_engine::base::{Offset, PartitionId};
+use partitura_engine::base::{Offset, PartitionId, TopicIndex};
 use partitura_engine::log::LogEntry;
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Fact, PositionWhy};
@@ -19,7 +19,7 @@ pub(super) struct Rule {
     /// The offset up to which the input was read.
     read: BTreeMap<PartitionId, Offset>,
     /// The number of committed results, for each output topic (by its index) and input record.
-    results: BTreeMap<(usize, RecordId), usize>,
+    results: BTreeMap<(TopicIndex, RecordId), usize>,
     /// For each partition, the last consumer position that was out of range because retention had deleted it.
     deleted: BTreeMap<PartitionId, Offset>,
     /// The partitions in which `auto.offset.reset` has moved a consumer back from a deleted position. A new leader's
@@ -77,7 +77,7 @@ impl Rule {
 
     fn count_result(
         &mut self,
-        (output, record): (usize, RecordId),
+        (output, record): (TopicIndex, RecordId),
         moment: &CheckContext,
         focus: Focus,
     ) -> Result<(), InvariantError> {

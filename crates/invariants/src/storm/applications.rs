@@ -4,7 +4,7 @@
 use super::draw::StormRng;
 use super::target::StormTarget;
 use partitura_engine::apps::application::{CommitStrategy, FailurePolicy, Poison, PoisonTarget, RetryDelays};
-use partitura_engine::base::{Micros, NodeId, ServerAssignor};
+use partitura_engine::base::{GroupIndex, Micros, NodeId, ServerAssignor};
 use partitura_engine::client::consumer::Protocol;
 use partitura_engine::command::ProcessFault;
 use partitura_engine::setup::{GroupSetup, OF_CLASSIC_GROUPS, Setting, Setup};
@@ -309,13 +309,13 @@ pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> Vec<Command
 /// processed again.
 pub(super) fn redrives(setup: &Setup) -> Vec<Command> {
     let setups = setup.deployments().setups;
-    let has_dlq = |group: &usize| {
+    let has_dlq = |group: &GroupIndex| {
         setups
             .iter()
             .any(|own| own.groups[*group].application.has_dead_letters())
     };
-    let groups = (0..setup.groups.len()).filter(has_dlq);
+    let groups = setup.group_indexes().filter(has_dlq);
     groups
-        .map(|group| setup.addressed(Command::Redrive(None), group))
+        .map(|group| setup.addressed(Command::Redrive(None), group.0))
         .collect()
 }

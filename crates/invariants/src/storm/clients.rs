@@ -89,7 +89,9 @@ fn quota(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
 /// Returns actions that give the last transactional producer the `transactional.id` of the first, and later one of its
 /// own again. Empty if there are not two such producers.
 fn one_transactional_id(setup: &Setup) -> Vec<String> {
-    let mut topics = (0..setup.topics.len()).filter(|topic| !setup.topics[*topic].producer.transactional_id.is_empty());
+    let mut topics = setup
+        .topic_indexes()
+        .filter(|topic| !setup.topics[*topic].producer.transactional_id.is_empty());
     let Some(first) = topics.next() else { return Vec::new() };
     let last = setup.producers_of(topics.next_back().unwrap_or(first)).end - 1;
     if last <= setup.producers_of(first).start {

@@ -10,7 +10,7 @@ use partitura_engine::setup::{Setup, validate};
 /// Randomly gives groups batch processing and common retry mistakes, and gives topics with salted keys a salt by time.
 pub(super) fn add(setup: &mut Setup) {
     let mut draw = StormRng::named(setup.seed, "storm mistakes");
-    for index in 0..setup.groups.len() {
+    for index in setup.group_indexes() {
         let group = setup.groups[index].name().to_owned();
         let application = setup.groups[index].application.clone();
         let may_fail_poll = application.policy == FailurePolicy::Skip || application.policy.seeks_back();
@@ -28,7 +28,7 @@ pub(super) fn add(setup: &mut Setup) {
             }
         }
     }
-    for index in 0..setup.topics.len() {
+    for index in setup.topic_indexes() {
         let topic = &setup.topics[index];
         if matches!(topic.workload.key, KeyRule::Salt { .. }) && draw.percent(25) {
             let name = topic.name.clone();

@@ -158,10 +158,10 @@ impl Storm {
         }
         // After a change of `min.insync.replicas` a partition may have no eligible leader. Then an administrator has
         // to force an election.
-        for topic in 0..setup.topics.len() {
+        for topic in setup.topic_indexes() {
             let configures = |(_, command): (Micros, &Command)| matches!(command, Command::MinInsyncReplicas(_));
             if setup.commands_for(topic).any(configures) {
-                let elect = setup.addressed(Command::ElectLeaders { unclean: true }, topic);
+                let elect = setup.addressed(Command::ElectLeaders { unclean: true }, topic.0);
                 setup
                     .commands
                     .push((self.calm_us + Self::FORCED_ELECTION_AFTER_US, elect));

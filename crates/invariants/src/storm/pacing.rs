@@ -3,6 +3,7 @@
 
 use super::draw::StormRng;
 use partitura_engine::apps::application::{SlowRecords, SlowTarget};
+use partitura_engine::base::GroupIndex;
 use partitura_engine::client::defaults::ClientLibrary::{Aiokafka, ConfluentKafka, KafkaGo};
 use partitura_engine::setup::{ScopedSetting, Setup, validate};
 
@@ -11,7 +12,7 @@ pub(super) fn add(setup: &mut Setup) {
     // An instant start races with the old process's connections, and leaves time for more faults.
     setup.broker.startup_us = if draw.percent(30) { draw.millis(1, 3_000) } else { 0 };
 
-    for index in 0..setup.groups.len() {
+    for index in setup.group_indexes() {
         let mut changed = setup.clone();
         let group = &mut changed.groups[index];
         // A library also decides how a consumer reacts to a missing ACL, and the invariants expect Java's way.
@@ -33,13 +34,13 @@ pub(super) fn add(setup: &mut Setup) {
 
 /// Marks the new values as the group's own. That includes each setting of a library's preset, for which the storm
 /// keeps its own value. A scenario file only has the marked ones.
-fn mark_overrides(setup: &mut Setup, index: usize) {
+fn mark_overrides(setup: &mut Setup, index: GroupIndex) {
     for name in ["consumer.client", "slow.records"] {
         let own = ScopedSetting::named(&format!("{}/{name}", setup.groups[index].name())).expect("it is a setting");
         if own.read(setup) != own.setting.default() {
             let mut applied = setup.clone();
             own.apply(&own.read(setup), &mut applied).expect("it was just read");
-            setup.groups[index].overrides = applied.groups.swap_remove(index).overrides;
+            setup.groups[index].overrides = applied.groups.swap_remove(index.0).overrides;
         }
     }
 }

@@ -79,7 +79,7 @@ pub(super) fn fit_transactions(setup: &mut Setup) {
     if setup.broker.records_per_s == 0 && setup.broker.bytes_per_s == 0 {
         return;
     }
-    for group in 0..setup.groups.len() {
+    for group in setup.group_indexes() {
         let input = &setup.topics[setup.topics_of(group)[0]];
         if !setup.groups[group].application.has_transactions() {
             continue;

@@ -4,7 +4,7 @@
 use super::Storm;
 use super::draw::StormRng;
 use super::quirks::set_if_it_fits;
-use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::base::{GroupIndex, Micros, NodeId, TopicIndex};
 use partitura_engine::command::ProcessFault;
 use partitura_engine::setup::{Redeployment, Scope, Setting, Setup};
 use partitura_engine::sim::Command;
@@ -50,7 +50,7 @@ pub(super) fn add(storm: &mut Storm) {
         return;
     }
     let setup = &mut storm.calm_setup;
-    let group = draw.below(setup.groups.len() as u32) as usize;
+    let group = GroupIndex(draw.below(setup.groups.len() as u32) as usize);
     let topic = setup.topics_of(group)[0];
     let name = setup.groups[group].name().to_owned();
     for (percent, setting, value) in [(40, "enable.auto.commit", "true"), (10, "on.shutdown", "drop-poll")] {
@@ -65,10 +65,10 @@ pub(super) fn add(storm: &mut Storm) {
     for at in times {
         let kind = draw.below(8);
         let faults = match kind {
-            0..3 => redeploy(&mut deployed, Scope::Group, group, at, &mut draw),
+            0..3 => redeploy(&mut deployed, Scope::Group, group.0, at, &mut draw),
             3 => stop_consumer(&deployed, group, at, &mut draw),
             4 => scale_consumers(&deployed, group, at, &mut draw),
-            5 | 6 => redeploy(&mut deployed, Scope::Topic, topic, at, &mut draw),
+            5 | 6 => redeploy(&mut deployed, Scope::Topic, topic.0, at, &mut draw),
             _ => scale_producers(&deployed, topic, at, &mut draw),
         };
         if kind < 5 {
@@ -121,13 +121,13 @@ fn redeploy(
 }
 
 /// The numbers of the consumers that a group has at the start, with those of its retry topics and its DLQ.
-fn consumers_of(setup: &Setup, group: usize) -> std::ops::Range<u8> {
-    let count = |group: usize| super::applications::consumers_of(&setup.groups[group]);
-    let first = 1 + (0..group).map(count).sum::<u8>();
+fn consumers_of(setup: &Setup, group: GroupIndex) -> std::ops::Range<u8> {
+    let count = |group: GroupIndex| super::applications::consumers_of(&setup.groups[group]);
+    let first = 1 + setup.group_indexes().take(group.0).map(count).sum::<u8>();
     first..first + count(group)
 }
 
-fn slow_down(setup: &Setup, group: usize, until: Micros, draw: &mut StormRng) -> Vec<(Micros, Command)> {
+fn slow_down(setup: &Setup, group: GroupIndex, until: Micros, draw: &mut StormRng) -> Vec<(Micros, Command)> {
     let slow_us = draw.millis(20, 150);
     let slow = |consumer| {
         let changes = [(until - SLOW_FOR_US, Some(slow_us)), (until + 500_000, None)];
@@ -144,7 +144,7 @@ fn slow_down(setup: &Setup, group: usize, until: Micros, draw: &mut StormRng) ->
     consumers_of(setup, group).flat_map(slow).collect()
 }
 
-fn stop_consumer(setup: &Setup, group: usize, at: Micros, draw: &mut StormRng) -> Vec<(Micros, Command)> {
+fn stop_consumer(setup: &Setup, group: GroupIndex, at: Micros, draw: &mut StormRng) -> Vec<(Micros, Command)> {
     let numbers = consumers_of(setup, group);
     if numbers.is_empty() {
         return Vec::new();
@@ -157,18 +157,18 @@ fn stop_consumer(setup: &Setup, group: usize, at: Micros, draw: &mut StormRng) -
     ]
 }
 
-fn scale_consumers(setup: &Setup, group: usize, at: Micros, draw: &mut StormRng) -> Vec<(Micros, Command)> {
+fn scale_consumers(setup: &Setup, group: GroupIndex, at: Micros, draw: &mut StormRng) -> Vec<(Micros, Command)> {
     let usual = setup.groups[group].consumers;
-    let resize = |count| setup.addressed(Command::Consumers(count), group);
+    let resize = |count| setup.addressed(Command::Consumers(count), group.0);
     vec![
         (at, resize(draw.small(0, usual + 1))),
         (at + draw.millis(0, 2_900), resize(usual)),
     ]
 }
 
-fn scale_producers(setup: &Setup, topic: usize, at: Micros, draw: &mut StormRng) -> Vec<(Micros, Command)> {
+fn scale_producers(setup: &Setup, topic: TopicIndex, at: Micros, draw: &mut StormRng) -> Vec<(Micros, Command)> {
     let usual = setup.topics[topic].workload.rate.per_second;
-    let rate = |per_second| setup.addressed(Command::Rate(per_second), topic);
+    let rate = |per_second| setup.addressed(Command::Rate(per_second), topic.0);
     vec![
         (at, rate(draw.one_of(&[0, usual / 2]))),
         (at + draw.millis(0, 2_900), rate(usual)),

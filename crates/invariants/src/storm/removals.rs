@@ -5,7 +5,7 @@ use super::draw::StormRng;
 use super::topics::set;
 use super::{logs, target};
 use partitura_engine::apps::workload::ListedEvent;
-use partitura_engine::base::Micros;
+use partitura_engine::base::{Micros, TopicIndex};
 use partitura_engine::setup::{Setup, parse_action};
 use partitura_engine::sim::Command;
 
@@ -86,7 +86,7 @@ fn add_topic_and_group(setup: &mut Setup, draw: &mut StormRng) {
 /// this module added.
 fn add_tombstone(setup: &mut Setup, at_us: Micros, draw: &mut StormRng) {
     let name = draw.one_of(&[TOPIC, TOPIC, target::TOPIC, logs::INPUT]);
-    let topic = setup.find_topic(name).unwrap_or(setup.topics.len() - 1);
+    let topic = setup.find_topic(name).unwrap_or(TopicIndex(setup.topics.len() - 1));
     let listed = &mut setup.topics[topic].workload.listed;
     listed.push(ListedEvent {
         at_us,

@@ -12,7 +12,7 @@ pub(super) const TOO_SMALL: u32 = 200;
 /// Changes how some of the groups handle their failures.
 pub(super) fn add(setup: &mut Setup) {
     let mut draw = StormRng::named(setup.seed, "storm retries");
-    for group in 0..setup.groups.len() {
+    for group in setup.group_indexes() {
         let name = setup.groups[group].name().to_owned();
         // A record with an unreadable schema still fails after the faults have ended. Seeking back for each one would
         // outlast the storm.

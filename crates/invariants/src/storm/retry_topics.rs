@@ -6,7 +6,7 @@ use super::draw::StormRng;
 use super::removals::{action, speed_up_cleanup};
 use super::retries::TOO_SMALL;
 use partitura_engine::apps::application::{ConsumerRole, RetryDelays};
-use partitura_engine::base::Micros;
+use partitura_engine::base::{GroupIndex, Micros};
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::Command;
 
@@ -27,7 +27,10 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
             for _ in 0..draw.small(0, 4) {
                 let letter = (draw.small(0, 1).into(), draw.between(0, 8));
                 let redrive = Command::Redrive(draw.one_of(&[None, Some(letter), Some(letter)]));
-                faults.push((draw.between(calm_us / 2, calm_us - 1), setup.addressed(redrive, group)));
+                faults.push((
+                    draw.between(calm_us / 2, calm_us - 1),
+                    setup.addressed(redrive, group.0),
+                ));
             }
         }
     }
@@ -58,7 +61,7 @@ fn removal(topic: &str, setup: &mut Setup, calm_us: Micros, draw: &mut StormRng)
 pub(super) fn add_failures(storm: &mut Storm) {
     let setup = &mut storm.calm_setup;
     let mut draw = StormRng::named(setup.seed, "storm steady failures");
-    for group in 0..setup.groups.len() {
+    for group in setup.group_indexes() {
         let failure = draw.one_of(&[
             "failure.percent:15",
             "failure.percent:60",
@@ -66,7 +69,7 @@ pub(super) fn add_failures(storm: &mut Storm) {
             "poison:key:key-1",
         ]);
         let at = draw.between(START_US, storm.calm_us / 2);
-        storm.faults.push((at, setup.addressed(action(failure), group)));
+        storm.faults.push((at, setup.addressed(action(failure), group.0)));
 
         let application = &mut setup.groups[group].application;
         if application.tiers() > 0 && draw.percent(50) {
@@ -112,8 +115,8 @@ pub(super) fn add_lasting_damage(storm: &mut Storm) {
 }
 
 /// Returns the group and the role of each retry topic and DLQ.
-fn side_topics(setup: &Setup) -> Vec<(usize, ConsumerRole)> {
-    let groups = setup.groups.iter().enumerate();
+fn side_topics(setup: &Setup) -> Vec<(GroupIndex, ConsumerRole)> {
+    let groups = setup.indexed_groups();
     groups
         .flat_map(|(index, group)| group.side_roles().into_iter().map(move |role| (index, role)))
         .collect()

@@ -3,7 +3,7 @@
 
 use super::draw::StormRng;
 use super::topics::set;
-use partitura_engine::base::Micros;
+use partitura_engine::base::{Micros, TopicIndex};
 use partitura_engine::log::{CleanupPolicy, StoreCall};
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::Command;
@@ -25,7 +25,7 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     broker.follows_from_last_tiered = draw.percent(30);
     broker.log_initial_task_delay_us = broker.log_initial_task_delay_us.min(3_000_000);
     broker.log_retention_check_interval_us = broker.log_retention_check_interval_us.min(draw.millis(500, 3_000));
-    for topic in 0..setup.topics.len() {
+    for topic in setup.topic_indexes() {
         if setup.topics[topic].log.cleanup == CleanupPolicy::DELETE && draw.percent(85) {
             tier(topic, setup, &mut draw);
         }
@@ -49,7 +49,7 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     faults.sort_by_key(|(at, _)| *at);
 }
 
-fn tier(topic: usize, setup: &mut Setup, draw: &mut StormRng) {
+fn tier(topic: TopicIndex, setup: &mut Setup, draw: &mut StormRng) {
     let name = setup.topics[topic].name.clone();
     let log = &setup.topics[topic].log;
     let segment_ms = (log.segment_us / 1_000).min(draw.between(300, 4_000));

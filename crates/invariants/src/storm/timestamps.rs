@@ -3,6 +3,7 @@
 
 use super::draw::StormRng;
 use super::topics::set;
+use partitura_engine::base::GroupIndex;
 use partitura_engine::setup::Setup;
 
 /// Percentage of storms in which applications set timestamps.
@@ -15,12 +16,12 @@ pub(super) fn add(setup: &mut Setup) {
     if !draw.percent(PERCENT) {
         return;
     }
-    for index in 0..setup.topics.len() {
+    for index in setup.topic_indexes() {
         if setup.topics[index].workload.rate.per_second == 0 || draw.percent(30) {
             continue;
         }
         let topic = setup.topics[index].name.clone();
-        let has_windows = |group: usize| setup.groups[group].application.stream.window_us > 0;
+        let has_windows = |group: GroupIndex| setup.groups[group].application.stream.window_us > 0;
         // A window would drop records from 1970, but the check of the counts requires every record.
         let kinds = if setup.groups_of(index).any(has_windows) { 3 } else { 5 };
         let clocks = [clock(kinds, &mut draw), clock(kinds, &mut draw)];

@@ -2,6 +2,7 @@
 //! the challenge fixes them.
 
 use super::settings::Settings;
+use partitura_engine::base::{GroupIndex, TopicIndex};
 use partitura_engine::server::controller::java_random::JavaRandom;
 use partitura_engine::server::controller::striped_replica_placer::{UsableBroker, place};
 use partitura_engine::setup::{Setting, Setup};
@@ -79,7 +80,7 @@ pub(super) struct Client {
 
 impl DesignParts {
     pub(super) fn new(design: &Setup) -> Self {
-        let groups = design.groups.iter().enumerate();
+        let groups = design.indexed_groups();
         let groups = groups.filter(|(_, group)| group.consumers > 0);
         let groups = groups.map(|(index, group)| Client {
             label: format!("the consumer {}", group.name()),
@@ -119,11 +120,11 @@ fn topics(design: &Setup) -> Vec<Topic> {
     let usable: Vec<UsableBroker> = brokers.iter().map(usable).collect();
     let mut random = JavaRandom::new(1);
 
-    let mut indexes: Vec<usize> = (0..design.topics.len()).collect();
+    let mut indexes: Vec<TopicIndex> = design.topic_indexes().collect();
     sort_by_key(&mut indexes, |index| &design.topics[*index].name);
-    let topic = |index: usize| {
+    let topic = |index: TopicIndex| {
         let own = &design.topics[index];
-        let settings = Settings::changed(design, index, OF_TOPICS);
+        let settings = Settings::changed(design, index.0, OF_TOPICS);
         let replication_factor = own.replication_factor.clamp(1, design.brokers);
         let replicas = place(&mut random, own.partitions.into(), replication_factor.into(), &usable);
         Topic {
@@ -143,8 +144,8 @@ fn topics(design: &Setup) -> Vec<Topic> {
 
 fn producers(design: &Setup) -> Vec<Client> {
     let mut producers: Vec<Client> = Vec::new();
-    for topic in (0..design.topics.len()).filter(|topic| has_producers(design, *topic)) {
-        let settings = Settings::changed(design, topic, OF_PRODUCERS);
+    for topic in design.topic_indexes().filter(|topic| has_producers(design, *topic)) {
+        let settings = Settings::changed(design, topic.0, OF_PRODUCERS);
         if producers.iter().all(|known| known.settings != settings) {
             let label = match producers.len() {
                 0 => "the producer".to_owned(),
@@ -156,7 +157,7 @@ fn producers(design: &Setup) -> Vec<Client> {
     producers
 }
 
-fn group_settings(design: &Setup, index: usize) -> Settings {
+fn group_settings(design: &Setup, index: GroupIndex) -> Settings {
     let group = &design.groups[index];
     let is_streams = group.application.stream.is_kafka_streams();
     let commit_interval: &[_] = if is_streams {
@@ -164,14 +165,14 @@ fn group_settings(design: &Setup, index: usize) -> Settings {
     } else {
         &[]
     };
-    let mut settings = Settings::changed(design, index, &[OF_GROUPS, commit_interval].concat());
+    let mut settings = Settings::changed(design, index.0, &[OF_GROUPS, commit_interval].concat());
     settings.set(Setting::ENABLE_AUTO_COMMIT, group.consumer.auto_commit);
     add_load(&mut settings, design, index);
 
     // A stateful processor or a Kafka Streams application has other ways to handle a poison pill.
     if !is_streams && !group.application.stream.is_stateful() {
         for setting in [Setting::FAILURE_POLICY, Setting::RETRY_POISON] {
-            settings.set(setting, setting.read_of(Some(index), design));
+            settings.set(setting, setting.read_of(Some(index.0), design));
         }
     }
 
@@ -187,7 +188,7 @@ fn group_settings(design: &Setup, index: usize) -> Settings {
 }
 
 /// Adds the group's partition count and consumer count to `settings`, and its input rate if it reads a source topic.
-fn add_load(settings: &mut Settings, design: &Setup, group: usize) {
+fn add_load(settings: &mut Settings, design: &Setup, group: GroupIndex) {
     let topics = design.topics_of(group);
     let partitions = topics.iter().map(|topic| u64::from(design.topics[*topic].partitions));
     settings.set(Setting::PARTITIONS, partitions.sum::<u64>());
@@ -196,7 +197,7 @@ fn add_load(settings: &mut Settings, design: &Setup, group: usize) {
         if design.topics[topic].name == design.systems.service_topic {
             settings.set(Setting::RATE, Setting::SERVICE_RATE.read(design));
         } else if design.has_own_records(topic) {
-            settings.set(Setting::RATE, Setting::RATE.read_of(Some(topic), design));
+            settings.set(Setting::RATE, Setting::RATE.read_of(Some(topic.0), design));
         }
     }
 }

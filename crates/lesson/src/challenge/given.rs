@@ -4,6 +4,7 @@
 use super::{Challenge, DatabaseNeed};
 use partitura_engine::apps::application::{Restore, StreamOperation};
 use partitura_engine::apps::workload::{Rate, Workload};
+use partitura_engine::base::TopicIndex;
 use partitura_engine::setup::{Setting, Setup};
 
 /// The settings that a design may choose.
@@ -136,10 +137,16 @@ impl Challenge {
 
     /// The index of the topic that the workload goes to.
     #[must_use]
-    pub fn source_topic(setup: &Setup) -> usize {
+    pub fn source_topic(setup: &Setup) -> TopicIndex {
         let served = setup.find_topic(&setup.systems.service_topic);
-        let written = || setup.topics.iter().position(|topic| topic.producers > 0);
-        served.or_else(written).unwrap_or(0)
+        let written = || {
+            setup
+                .topics
+                .iter()
+                .position(|topic| topic.producers > 0)
+                .map(TopicIndex)
+        };
+        served.or_else(written).unwrap_or(TopicIndex::FIRST)
     }
 
     /// Overwrites a design's workload and processing times with those of the challenge.
@@ -152,7 +159,7 @@ impl Challenge {
         }
         let source = Self::source_topic(setup);
         for (index, topic) in setup.topics.iter_mut().enumerate() {
-            if index == source {
+            if index == source.0 {
                 topic.workload = Workload {
                     key: topic.workload.key.clone(),
                     ..self.source.workload.clone()

@@ -137,7 +137,7 @@ fn workload_of<'s>(
     faults: &mut ErrorCollector,
 ) -> Option<&'s mut Workload> {
     let name = read_name(table, Scope::Topic, &setup.names(Scope::Topic), doubts, faults).ok()?;
-    let topic = name.map_or(Some(0), |name| setup.find_topic(&name))?;
+    let topic = setup.addressed_topic(name.as_deref())?;
     Some(&mut setup.topics[topic].workload)
 }
 

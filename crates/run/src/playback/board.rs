@@ -2,7 +2,7 @@
 
 use super::{IntentOutcome, Playback};
 use crate::Plan;
-use partitura_engine::base::Micros;
+use partitura_engine::base::{Micros, TopicIndex};
 use partitura_engine::sim::Selection;
 use partitura_lesson::Speed;
 use partitura_lesson::challenge::Challenge;
@@ -73,7 +73,7 @@ impl Playback {
             .map(|_| Challenge::source_topic(setup));
         if !is_there || source.is_some() {
             let topic = source
-                .filter(|topic| *topic > 0)
+                .filter(|topic| *topic != TopicIndex::FIRST)
                 .map(|topic| setup.topics[topic].name.clone());
             self.runs.left.select(&Selection { topic, group: None });
         }

@@ -2,7 +2,7 @@
 //! processed.
 
 use super::traffic::RecordId;
-use partitura_engine::base::{GroupId, Micros, NodeId, Offset, PartitionId, ShortMap};
+use partitura_engine::base::{GroupId, GroupIndex, Micros, NodeId, Offset, PartitionId, ShortMap};
 use partitura_engine::sim::{RealMember, World};
 use partitura_engine::trace::{Event, Fact};
 use std::ops::Range;
@@ -10,7 +10,7 @@ use std::ops::Range;
 /// A range of records of one partition that a real member of a group has received.
 pub(super) struct Fetch {
     /// The index of the group in the setup.
-    pub(super) group: usize,
+    pub(super) group: GroupIndex,
     /// The consumer node that represents the member.
     pub(super) consumer: NodeId,
     pub(super) partition: PartitionId,

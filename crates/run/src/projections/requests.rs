@@ -2,7 +2,7 @@
 //! *Outbox* and *Schemas*.
 
 use super::traffic::RecordId;
-use partitura_engine::base::{Micros, grown};
+use partitura_engine::base::{GroupIndex, Micros, grown};
 use partitura_engine::command::CommandFact;
 use partitura_engine::log::{LogEntry, Record};
 use partitura_engine::sim::{Focus, World};
@@ -31,8 +31,8 @@ pub struct ServiceRequest {
 
 impl ServiceRequest {
     /// Returns how many times the group with index `group` has processed the request's event.
-    pub fn processed_by(&self, group: usize) -> u32 {
-        self.processed.get(group).copied().unwrap_or(0)
+    pub fn processed_by(&self, group: GroupIndex) -> u32 {
+        self.processed.get(group.0).copied().unwrap_or(0)
     }
 }
 
@@ -94,7 +94,7 @@ impl ServiceRequests {
                 ..
             } if !self.last.is_empty() && Self::topic(world).and_then(Focus::topic_id) == Some(partition.topic) => {
                 if let Some(group) = world.application_of(event.node) {
-                    self.change((subject, sequence), |own| *grown(&mut own.processed, group) += 1);
+                    self.change((subject, sequence), |own| *grown(&mut own.processed, group.0) += 1);
                 }
             }
             // The serializer fails all events that wait for a schema id. These belong to the newest requests.

@@ -2,7 +2,7 @@
 
 use super::traffic::RecordId;
 use partitura_engine::apps::application::StreamOperation;
-use partitura_engine::base::{Micros, NodeId, Offset, PartitionId, grown};
+use partitura_engine::base::{GroupIndex, Micros, NodeId, Offset, PartitionId, grown};
 use partitura_engine::sim::World;
 use partitura_engine::trace::{Event, Fact};
 use std::collections::VecDeque;
@@ -60,13 +60,13 @@ impl StreamActivity {
     pub const MAX_LATE: usize = 32;
 
     /// The last records that the group has processed, of all its topics, the oldest first.
-    pub fn processed(&self, group: usize) -> impl DoubleEndedIterator<Item = &StreamRecord> {
-        self.groups.get(group).into_iter().flat_map(|last| &last.processed)
+    pub fn processed(&self, group: GroupIndex) -> impl DoubleEndedIterator<Item = &StreamRecord> {
+        self.groups.get(group.0).into_iter().flat_map(|last| &last.processed)
     }
 
     /// The last records that the group has dropped because their window was closed, the oldest first.
-    pub fn late(&self, group: usize) -> impl DoubleEndedIterator<Item = &StreamRecord> {
-        self.groups.get(group).into_iter().flat_map(|last| &last.late)
+    pub fn late(&self, group: GroupIndex) -> impl DoubleEndedIterator<Item = &StreamRecord> {
+        self.groups.get(group.0).into_iter().flat_map(|last| &last.late)
     }
 
     #[inline]
@@ -110,8 +110,8 @@ impl StreamActivity {
     /// Returns the recent records of the stream application that `node` runs, or `None` if it runs none.
     fn of(&mut self, node: NodeId, world: &World) -> Option<&mut LastRecords> {
         let group = world.application_of(node)?;
-        let operation = world.setup().groups.get(group)?.application.stream.operation;
-        (operation != StreamOperation::None).then(|| grown(&mut self.groups, group))
+        let operation = world.setup().groups.get(group.0)?.application.stream.operation;
+        (operation != StreamOperation::None).then(|| grown(&mut self.groups, group.0))
     }
 }
 

@@ -47,7 +47,7 @@ impl Bottleneck {
     pub fn headline(&self, run: &Run) -> String {
         let setup = run.world().setup();
         let has_several = setup.groups.iter().filter(|group| group.consumers > 0).count() > 1;
-        let at_group = match setup.groups.get(self.group) {
+        let at_group = match setup.groups.get(self.group.0) {
             Some(group) if has_several && self.cause != BottleneckCause::Brokers => format!(" at {}", group.name()),
             _ => String::new(),
         };

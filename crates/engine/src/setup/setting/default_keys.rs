@@ -12,7 +12,7 @@ pub(crate) const DEFAULT_KEYS: &str = "key-1,key-2,key-3,key-4,key-5,key-6,key-7
 ///
 /// Fails if the keys do not fit the topic's other settings.
 pub fn apply_default_keys(setup: &mut Setup) -> Result<(), SettingError> {
-    for index in 0..setup.topics.len() {
+    for index in setup.topic_indexes() {
         let topic = &setup.topics[index];
         let rate = &topic.workload.rate;
         let commands = || setup.commands_for(index).map(|(_, command)| command);
@@ -20,7 +20,7 @@ pub fn apply_default_keys(setup: &mut Setup) -> Result<(), SettingError> {
             && !commands().any(|command| matches!(command, Command::Keys(_)));
         let has_traffic = rate.per_second > 0 || !rate.bursts.is_empty() || has_scripted_rate;
         if topic.producers > 0 && has_traffic && topic.workload.keys.is_empty() {
-            let own = (setup.topics.len() > 1).then_some(index);
+            let own = (setup.topics.len() > 1).then_some(index.0);
             Setting::OWN_KEYS.apply_to(own, DEFAULT_KEYS, setup)?;
         }
     }

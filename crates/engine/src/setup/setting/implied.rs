@@ -1,6 +1,7 @@
 //! The defaults of a client library that depend on other settings, as `acks` of aiokafka depends on idempotence.
 
 use super::{ScopedSetting, Setting, SettingError};
+use crate::base::TopicIndex;
 use crate::client::defaults::ClientLibrary;
 use crate::setup::Setup;
 
@@ -10,19 +11,22 @@ const CAUSES: [&str; 3] = ["producer.client", "enable.idempotence", "transaction
 /// Applies the library defaults that follow from the `chosen` settings, which must already be applied. Keeps values
 /// that were chosen explicitly, or that differ from the library's default.
 pub(super) fn apply_implied(chosen: &[(ScopedSetting, String)], setup: &mut Setup) -> Result<(), SettingError> {
-    let is_chosen = |name: &str, topic: usize| {
+    let is_chosen = |name: &str, topic: TopicIndex| {
         let mut named = chosen.iter().filter(|(scoped, _)| scoped.setting.name == name);
-        named.any(|(scoped, _)| scoped.targets(setup).contains(&topic))
+        named.any(|(scoped, _)| scoped.targets(setup).contains(&topic.0))
     };
     let mut changes = Vec::new();
-    for topic in (0..setup.topics.len()).filter(|topic| CAUSES.iter().any(|name| is_chosen(name, *topic))) {
+    for topic in setup
+        .topic_indexes()
+        .filter(|topic| CAUSES.iter().any(|name| is_chosen(name, *topic)))
+    {
         let producer = &setup.topics[topic].producer;
         let library = producer.library;
         let has_id = !producer.transactional_id.is_empty();
         let usual = ClientLibrary::producer_defaults(library.name());
         for (name, value) in library.implied_defaults(producer.enable_idempotence, has_id) {
             let setting = Setting::named(name)?;
-            let now = setting.read_of(Some(topic), setup);
+            let now = setting.read_of(Some(topic.0), setup);
             if now != value && usual.contains(&(name, now.as_str())) && !is_chosen(name, topic) {
                 changes.push((setting, value, topic));
             }
@@ -31,9 +35,11 @@ pub(super) fn apply_implied(chosen: &[(ScopedSetting, String)], setup: &mut Setu
     for &(setting, value, topic) in &changes {
         // If all topics get the same value, set it for all of them instead of overriding it per topic.
         let sharing = setting.targets(None, setup);
-        let is_shared =
-            sharing.contains(&topic) && sharing.iter().all(|other| changes.contains(&(setting, value, *other)));
-        setting.apply_to((!is_shared).then_some(topic), value, setup)?;
+        let is_shared = sharing.contains(&topic.0)
+            && sharing
+                .iter()
+                .all(|other| changes.contains(&(setting, value, TopicIndex(*other))));
+        setting.apply_to((!is_shared).then_some(topic.0), value, setup)?;
     }
     Ok(())
 }

@@ -2,7 +2,7 @@
 
 use super::{ScopedSetting, Setting, SettingError, apply_all, catalogue};
 use crate::apps::application::StreamOperation;
-use crate::base::{Micros, System, into_message};
+use crate::base::{GroupIndex, Micros, System, TopicIndex, into_message};
 use crate::command::{Command, Fields};
 use crate::setup::{Scope, Setup, SetupProblem, problems};
 use RedeploymentError::Malformed;
@@ -208,8 +208,8 @@ impl Setup {
             return has_transactions.then_some("a redeployment of transactional producers is not simulated");
         }
 
-        let has_share_groups = |topic: &usize| !self.topics[*topic].share_groups.is_empty();
-        if self.topics_of(index).iter().any(has_share_groups) {
+        let has_share_groups = |topic: &TopicIndex| !self.topics[*topic].share_groups.is_empty();
+        if self.topics_of(GroupIndex(index)).iter().any(has_share_groups) {
             return Some("a redeployment of share groups is not simulated");
         }
         let is_stream = self.groups[index].application.stream.operation != StreamOperation::None;

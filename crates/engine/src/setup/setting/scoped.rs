@@ -1,6 +1,7 @@
 //! A setting of one topic or one group: `payments/acks`, `billing/max.poll.records`.
 
 use super::{ApplyError, Setting, SettingError, is_group_name};
+use crate::base::GroupIndex;
 use crate::client::producer::ProducerConfig;
 use crate::command::Command;
 use crate::setup::decimal::shorten;
@@ -90,7 +91,7 @@ impl ScopedSetting {
             let group = find_in(setup, Scope::Group, name)
                 .ok()
                 .filter(|_| self.setting.was_of_group())?;
-            setup.topics_of(group).first().copied()
+            setup.topics_of(GroupIndex(group)).first().map(|topic| topic.0)
         };
         let find = |name: &String| find_in(setup, scope, name).or_else(|error| read_by(name).ok_or(error));
         let found = self.of.as_ref().map(find);
@@ -223,7 +224,7 @@ pub fn apply_all(settings: &[(ScopedSetting, String)], setup: &mut Setup) -> Res
         let chosen = &settings[setting_index].0;
         for index in chosen.targets(setup) {
             let done = match chosen.setting.name {
-                "group.protocol" => leave_other_protocol(chosen, index, settings, setup),
+                "group.protocol" => leave_other_protocol(chosen, GroupIndex(index), settings, setup),
                 "enable.idempotence" => keeps_idempotence(&setup.topics[index].producer),
                 _ => Ok(()),
             };
@@ -236,14 +237,14 @@ pub fn apply_all(settings: &[(ScopedSetting, String)], setup: &mut Setup) -> Res
 /// Resets the settings that a group's new protocol does not support, unless they are chosen at the same time.
 fn leave_other_protocol(
     chosen: &ScopedSetting,
-    group: usize,
+    group: GroupIndex,
     settings: &[(ScopedSetting, String)],
     setup: &mut Setup,
 ) -> Result<(), SettingError> {
     let protocol = setup.groups[group].consumer.protocol;
     for setting in Setting::all().filter(|setting| setting.is_refused_with(protocol)) {
         let own = setting
-            .is_overridden(setup, group)
+            .is_overridden(setup, group.0)
             .then(|| setup.groups[group].name().to_owned());
         let refused = ScopedSetting {
             setting,

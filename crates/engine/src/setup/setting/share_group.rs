@@ -1,7 +1,7 @@
 //! The settings of one share group, as `kafka-configs` takes them.
 
 use super::forms::TextForm;
-use crate::base::Micros;
+use crate::base::{Micros, TopicIndex};
 use crate::server::share::DEAD_LETTER_PREFIX;
 use crate::server::share::settings::check_of_group;
 use crate::setup::Setup;
@@ -11,10 +11,10 @@ impl Setup {
     /// Returns the dead-letter topic that the run creates for its share groups, and the index of the topic whose
     /// partition count and replication it takes. `None` if the run needs none, or lists it among its own topics.
     #[must_use]
-    pub fn share_dead_letter_topic(&self) -> Option<(&str, usize)> {
+    pub fn share_dead_letter_topic(&self) -> Option<(&str, TopicIndex)> {
         let name = &*self.broker.sharing.dead_letter_topic;
         let shared = self.share_groups().next().map(|(topic, _)| topic);
-        let like = shared.or(self.serves_clients.then_some(0))?;
+        let like = shared.or(self.serves_clients.then_some(TopicIndex::FIRST))?;
         (name.starts_with(DEAD_LETTER_PREFIX) && self.find_topic(name).is_none()).then_some((name, like))
     }
 }

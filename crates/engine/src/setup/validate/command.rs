@@ -2,7 +2,7 @@
 
 use super::{SetupProblem, find_in, problem};
 use crate::apps::work_queue::WorkQueueConfig;
-use crate::base::{BrokerIds, NodeId, NodeSet, System};
+use crate::base::{BrokerIds, NodeId, NodeSet, System, TopicIndex};
 use crate::command::{AdminCall, Command, ProcessFault};
 use crate::setup::setting::{self, Redeployment, Setting};
 use crate::setup::{Limits, Scope, Setup, checked_fields, decimal, write_action, write_action_for};
@@ -156,7 +156,7 @@ pub fn check_nodes(command: &Command, setup: &Setup) -> Result<(), SetupProblem>
     let (name, command) = command.split();
     let topic = name.filter(|_| command.fact().scope() == Scope::Topic);
     match topic.map_or(Ok(0), |name| find_in(setup, Scope::Topic, name)) {
-        Ok(topic) => super::keying::live(command, setup, topic)?,
+        Ok(topic) => super::keying::live(command, setup, TopicIndex(topic))?,
         Err(_) if setup.commands.iter().any(|(_, other)| other.created_topic() == topic) => {}
         Err(error) => return problem(["more.topics", "topic"], error.to_string()),
     }

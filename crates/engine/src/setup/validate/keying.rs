@@ -2,19 +2,20 @@
 
 use super::{SetupProblem, problem};
 use crate::apps::workload::{KeyDistribution, KeyRule, Workload};
+use crate::base::TopicIndex;
 use crate::command::Command;
 use crate::setup::Setup;
 use partitura_format::grouped_ascii;
 use std::collections::BTreeSet;
 
-pub(super) fn keying(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
+pub(super) fn keying(setup: &Setup, topic: TopicIndex) -> Result<(), SetupProblem> {
     let workload = &setup.topics[topic].workload;
     weights(workload)?;
     key_limit(&workload.key, subjects(workload, &workload.keys))
 }
 
 /// Does the same checks as [`keying`] for a command during the run.
-pub(super) fn live(command: &Command, setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
+pub(super) fn live(command: &Command, setup: &Setup, topic: TopicIndex) -> Result<(), SetupProblem> {
     let workload = &setup.topics[topic].workload;
     match command {
         Command::Key(rule) => key_limit(rule, subjects(workload, &workload.keys)),

@@ -5,6 +5,7 @@
 use super::{SetupProblem, problem};
 use crate::apps::application::CommitStrategy;
 use crate::assignor::Strategy::{self, CooperativeSticky, Range, Sticky};
+use crate::base::{GroupIndex, TopicIndex};
 use crate::client::consumer::{ConsumerConfig, Protocol};
 use crate::client::defaults::ClientLibrary::{
     self, Aiokafka, ConfluentKafka, FranzGo, Java, KafkaGo, KafkaPython, Kafkajs, Platformatic, Sarama,
@@ -143,12 +144,12 @@ fn refused<Config>(
         })
 }
 
-pub(super) fn consumer(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
+pub(super) fn consumer(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> {
     let config = &setup.groups[group].consumer;
     refused(OF_CONSUMERS, ("consumer.client", config.library), config)
 }
 
-pub(super) fn producer(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
+pub(super) fn producer(setup: &Setup, topic: TopicIndex) -> Result<(), SetupProblem> {
     let config = &setup.topics[topic].producer;
     refused(OF_PRODUCERS, ("producer.client", config.library), config)
 }
@@ -161,7 +162,7 @@ fn not_played_of<Part>(table: &[NotSimulated<Part>], library: ClientLibrary, par
         .collect()
 }
 
-fn notes_of_group(setup: &Setup, index: usize) -> Vec<String> {
+fn notes_of_group(setup: &Setup, index: GroupIndex) -> Vec<String> {
     let group = &setup.groups[index];
     let library = group.consumer.library;
     let name = group.name();
@@ -188,7 +189,7 @@ fn notes_of_group(setup: &Setup, index: usize) -> Vec<String> {
     }
     let interval = Setting::MAX_POLL_INTERVAL_MS;
     let is_changed =
-        |(setting, usual): &(&str, &str)| *setting == interval.name && *usual != interval.read_of(Some(index), setup);
+        |(setting, usual): &(&str, &str)| *setting == interval.name && *usual != interval.read_of(Some(index.0), setup);
     if !group.consumer.has_poll_limit && ClientLibrary::consumer_defaults(library.name()).iter().any(is_changed) {
         notes.push(format!(
             "{} has no limit between polls: {interval} is only its rebalance timeout",
@@ -206,7 +207,7 @@ pub(super) fn not_played(setup: &Setup) -> Vec<String> {
         .iter()
         .flat_map(|topic| not_played_of(NOT_PLAYED_OF_PRODUCERS, topic.producer.library, topic));
     let mut notes = Vec::new();
-    for note in of_topics.chain((0..setup.groups.len()).flat_map(|group| notes_of_group(setup, group))) {
+    for note in of_topics.chain(setup.group_indexes().flat_map(|group| notes_of_group(setup, group))) {
         if !notes.contains(&note) {
             notes.push(note);
         }

@@ -2,7 +2,7 @@
 
 use super::{SetupProblem, problem};
 use crate::apps::application::ConsumerRole;
-use crate::base::into_message;
+use crate::base::{GroupIndex, into_message};
 use crate::command::Command;
 use crate::server::coordinator::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC};
 use crate::setup::decimal::shorten;
@@ -69,7 +69,7 @@ pub(super) fn names(setup: &Setup) -> Result<(), SetupProblem> {
     let mut topics: Vec<String> = setup.topics.iter().map(|topic| topic.name.clone()).collect();
     let mut groups: Vec<String> = setup.share_groups().map(|(_, group)| group.name.clone()).collect();
     topics.extend([OFFSETS_TOPIC, TRANSACTIONS_TOPIC].map(str::to_owned));
-    for (index, group) in setup.groups.iter().enumerate() {
+    for (index, group) in setup.indexed_groups() {
         groups.push(group.name_for(ConsumerRole::Main));
         topics.extend(setup.internal_changelog(index));
         for role in group.side_roles() {
@@ -165,7 +165,7 @@ pub(super) fn totals(setup: &Setup) -> Result<(), SetupProblem> {
 }
 
 /// Checks the topics that a group reads.
-pub(super) fn subscription(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
+pub(super) fn subscription(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> {
     let consumer = &setup.groups[group].consumer;
     consumer
         .topics

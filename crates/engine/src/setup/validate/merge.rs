@@ -2,9 +2,10 @@
 
 use super::{SetupProblem, millis, problem};
 use crate::apps::application::{Emit, Restore, StreamOperation};
+use crate::base::{GroupIndex, TopicIndex};
 use crate::setup::Setup;
 
-pub(super) fn inputs(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
+pub(super) fn inputs(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> {
     let own = &setup.groups[group];
     if own.application.stream.operation != StreamOperation::Merge {
         return Ok(());
@@ -26,7 +27,7 @@ pub(super) fn inputs(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
 }
 
 /// Returns a message if the topic gets records other than counts, or no counts at all.
-fn other_records(setup: &Setup, topic: usize) -> Option<String> {
+fn other_records(setup: &Setup, topic: TopicIndex) -> Option<String> {
     let name = &setup.topics[topic].name;
     let mut writers = setup.writers_of(topic).map(|group| &setup.groups[group]).peekable();
     if writers.peek().is_none() {
@@ -40,7 +41,7 @@ fn other_records(setup: &Setup, topic: usize) -> Option<String> {
 }
 
 /// Checks that the counting group `count` is compatible with the group `merge`, which reads its output from `topic`.
-fn fits(setup: &Setup, count: usize, topic: usize, merge: usize) -> Result<(), SetupProblem> {
+fn fits(setup: &Setup, count: GroupIndex, topic: TopicIndex, merge: GroupIndex) -> Result<(), SetupProblem> {
     let name = setup.groups[count].name();
     let stream = &setup.groups[count].application.stream;
     let between = &setup.topics[topic];

@@ -27,7 +27,7 @@ pub use unknown_targets::unknown_targets;
 use super::decimal;
 use super::setting::{OF_CLASSIC_GROUPS, Setting, SettingKind};
 use crate::apps::workload::KeySampler;
-use crate::base::Micros;
+use crate::base::{GroupIndex, Micros, TopicIndex};
 use crate::client::consumer::Protocol;
 use crate::client::producer::ProducerConfig;
 use crate::setup::{Limits, LinkConfig, Scope, Setup, TopicSetup};
@@ -69,56 +69,81 @@ pub fn validate(setup: &Setup) -> Result<(), SetupProblem> {
     })
 }
 
-/// A check for one kind of contradiction between settings. The `usize` is the index of the topic or group to check.
-type Check = fn(&Setup, usize) -> Result<(), SetupProblem>;
+/// A check for one kind of contradiction between settings.
+#[derive(Clone, Copy)]
+enum Check {
+    Run(fn(&Setup) -> Result<(), SetupProblem>),
+    Topic(fn(&Setup, TopicIndex) -> Result<(), SetupProblem>),
+    Group(fn(&Setup, GroupIndex) -> Result<(), SetupProblem>),
+}
+
+impl Check {
+    fn scope(self) -> Scope {
+        match self {
+            Self::Run(_) => Scope::Run,
+            Self::Topic(_) => Scope::Topic,
+            Self::Group(_) => Scope::Group,
+        }
+    }
+
+    /// Checks the run, or the topic or group at `index`.
+    fn apply(self, setup: &Setup, index: usize) -> Result<(), SetupProblem> {
+        match self {
+            Self::Run(check) => check(setup),
+            Self::Topic(check) => check(setup, TopicIndex(index)),
+            Self::Group(check) => check(setup, GroupIndex(index)),
+        }
+    }
+}
 
 /// All problems of a setup, except those of its commands.
 #[must_use]
 pub fn problems(setup: &Setup) -> Vec<SetupProblem> {
-    const CHECKS: &[(Scope, Check)] = &[
-        (Scope::Topic, libraries::producer),
-        (Scope::Group, libraries::consumer),
-        (Scope::Topic, replication_factor),
-        (Scope::Run, |setup, _| racks(setup)),
-        (Scope::Run, |setup, _| zones::replica_selector(setup)),
-        (Scope::Group, zones::client_rack),
-        (Scope::Run, |setup, _| controllers(setup)),
-        (Scope::Topic, compaction_lags),
-        (Scope::Topic, tiers),
-        (Scope::Topic, flusher),
-        (Scope::Topic, delivery),
-        (Scope::Topic, idempotence),
-        (Scope::Topic, transactions::producers),
-        (Scope::Group, outputs::outputs),
-        (Scope::Group, streams::operation),
-        (Scope::Group, merge::inputs),
-        (Scope::Group, streams::library),
-        (Scope::Group, streams::commit_interval),
-        (Scope::Group, streams::dead_letters),
-        (Scope::Run, |setup, _| systems::service(setup)),
-        (Scope::Run, |setup, _| systems::regions(setup)),
-        (Scope::Run, |setup, _| systems::migration(setup)),
-        (Scope::Run, |setup, _| other_brokers::queue_arguments(setup)),
-        (Scope::Group, group_protocol),
-        (Scope::Run, |setup, _| replica_lag(setup)),
-        (Scope::Group, sessions),
-        (Scope::Group, heartbeats),
-        (Scope::Run, |setup, _| lists::names(setup)),
-        (Scope::Run, |setup, _| lists::totals(setup)),
-        (Scope::Group, lists::subscription),
-        (Scope::Group, retries::retries),
-        (Scope::Group, workers::workers),
-        (Scope::Group, plain_loop::plain_loop),
-        (Scope::Topic, workload),
-        (Scope::Topic, keying::keying),
-        (Scope::Run, |setup, _| links(setup)),
+    const CHECKS: &[Check] = &[
+        Check::Topic(libraries::producer),
+        Check::Group(libraries::consumer),
+        Check::Topic(replication_factor),
+        Check::Run(racks),
+        Check::Run(zones::replica_selector),
+        Check::Group(zones::client_rack),
+        Check::Run(controllers),
+        Check::Topic(compaction_lags),
+        Check::Topic(tiers),
+        Check::Topic(flusher),
+        Check::Topic(delivery),
+        Check::Topic(idempotence),
+        Check::Topic(transactions::producers),
+        Check::Group(outputs::outputs),
+        Check::Group(streams::operation),
+        Check::Group(merge::inputs),
+        Check::Group(streams::library),
+        Check::Group(streams::commit_interval),
+        Check::Group(streams::dead_letters),
+        Check::Run(systems::service),
+        Check::Run(systems::regions),
+        Check::Run(systems::migration),
+        Check::Run(other_brokers::queue_arguments),
+        Check::Group(group_protocol),
+        Check::Run(replica_lag),
+        Check::Group(sessions),
+        Check::Group(heartbeats),
+        Check::Run(lists::names),
+        Check::Run(lists::totals),
+        Check::Group(lists::subscription),
+        Check::Group(retries::retries),
+        Check::Group(workers::workers),
+        Check::Group(plain_loop::plain_loop),
+        Check::Topic(workload),
+        Check::Topic(keying::keying),
+        Check::Run(links),
     ];
     let mut problems = out_of_range(setup);
     let mut reported: Vec<String> = problems.iter().map(|problem| problem.message.clone()).collect();
-    for (scope, check) in CHECKS {
-        let names = setup.names(*scope);
+    for check in CHECKS {
+        let scope = check.scope();
+        let names = setup.names(scope);
         for (index, name) in names.iter().enumerate() {
-            let Err(mut problem) = check(setup, index) else {
+            let Err(mut problem) = check.apply(setup, index) else {
                 continue;
             };
             // Topics or groups that inherit a setting all have the same problem. Report it once.
@@ -148,7 +173,7 @@ fn out_of_range(setup: &Setup) -> Vec<SetupProblem> {
     wrong.collect()
 }
 
-fn replication_factor(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
+fn replication_factor(setup: &Setup, topic: TopicIndex) -> Result<(), SetupProblem> {
     let replicas = setup.topics[topic].replication_factor;
     let brokers = setup.brokers;
     if replicas > brokers {
@@ -165,7 +190,7 @@ fn replication_factor(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
     Ok(())
 }
 
-fn tiers(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
+fn tiers(setup: &Setup, topic: TopicIndex) -> Result<(), SetupProblem> {
     let log = &setup.topics[topic].log;
     if log.is_tiered && !setup.broker.has_remote_store {
         return problem(
@@ -181,7 +206,7 @@ fn tiers(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
     })
 }
 
-fn compaction_lags(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
+fn compaction_lags(setup: &Setup, topic: TopicIndex) -> Result<(), SetupProblem> {
     if !setup.topics[topic].log.has_conflicting_lags() {
         return Ok(());
     }
@@ -193,7 +218,7 @@ fn compaction_lags(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
 
 /// Checks the flush intervals. Only the background flusher applies `flush.ms`, and by default it never runs
 /// (`LogManager.flushDirtyLogs`).
-fn flusher(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
+fn flusher(setup: &Setup, topic: TopicIndex) -> Result<(), SetupProblem> {
     const SCHEDULER: &str = "log.flush.scheduler.interval.ms";
     let name = match setup.broker.log_flush_scheduler_interval.0 {
         Some(..1_000) => return problem([SCHEDULER], format!("{SCHEDULER} must be at least 1, or -1 for never")),
@@ -234,7 +259,7 @@ fn controllers(setup: &Setup) -> Result<(), SetupProblem> {
     Ok(())
 }
 
-fn delivery(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
+fn delivery(setup: &Setup, topic: TopicIndex) -> Result<(), SetupProblem> {
     let producer = &setup.topics[topic].producer;
     let min = producer.min_delivery_timeout();
     if producer.has_short_delivery_timeout() {
@@ -251,7 +276,7 @@ fn delivery(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
 /// Refuses too many requests in flight for an idempotent producer
 /// (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`). [`super::setting::apply_all`] checks the conditions
 /// that only apply to an explicit `enable.idempotence`.
-fn idempotence(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
+fn idempotence(setup: &Setup, topic: TopicIndex) -> Result<(), SetupProblem> {
     let producer = &setup.topics[topic].producer;
     let max = ProducerConfig::MAX_IN_FLIGHT;
     if producer.enable_idempotence && producer.max_in_flight > max {
@@ -268,9 +293,9 @@ fn idempotence(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
 /// The consumer does not start if a setting of the other group protocol is set
 /// (`ConsumerConfig.CLASSIC_PROTOCOL_UNSUPPORTED_CONFIGS`, `CONSUMER_PROTOCOL_UNSUPPORTED_CONFIGS`). A setting with its
 /// default value counts as not set.
-fn group_protocol(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
+fn group_protocol(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> {
     let is_set = |name: &str| {
-        Setting::find(name).is_some_and(|setting| setting.read_of(Some(group), setup) != setting.default())
+        Setting::find(name).is_some_and(|setting| setting.read_of(Some(group.0), setup) != setting.default())
     };
     let (wrong, protocol, instead) = match setup.groups[group].consumer.protocol {
         Protocol::Classic if is_set("group.remote.assignor") => {
@@ -313,7 +338,7 @@ fn replica_lag(setup: &Setup) -> Result<(), SetupProblem> {
     }
 }
 
-fn sessions(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
+fn sessions(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> {
     let groups = &setup.broker.groups;
     let min = groups.min_session_timeout_us;
     let max = groups.max_session_timeout_us;
@@ -349,7 +374,7 @@ fn sessions(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
     Ok(())
 }
 
-fn heartbeats(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
+fn heartbeats(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> {
     let session = setup.groups[group].consumer.session_timeout_us;
     let heartbeat = setup.groups[group].consumer.heartbeat_interval_us;
     if heartbeat >= session {
@@ -365,7 +390,7 @@ fn heartbeats(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
 
 /// Refuses a workload for a topic that has no producers. An inherited rate is accepted, because it is meant for the
 /// other topics.
-fn without_producers(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
+fn without_producers(setup: &Setup, topic: TopicIndex) -> Result<(), SetupProblem> {
     let TopicSetup {
         workload, overrides, ..
     } = &setup.topics[topic];
@@ -382,7 +407,7 @@ fn without_producers(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
     problem(["producers", "rate"], message)
 }
 
-fn workload(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
+fn workload(setup: &Setup, topic: TopicIndex) -> Result<(), SetupProblem> {
     let workload = &setup.topics[topic].workload;
     let has_producers = setup.topics[topic].producers > 0;
     if !has_producers {

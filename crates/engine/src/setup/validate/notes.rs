@@ -145,7 +145,7 @@ fn offsets_without_brokers(setup: &Setup) -> Option<String> {
 /// Warns if `initTransactions()` can never succeed, or if `processing.guarantee` is set without an output topic.
 fn no_transaction_begins(setup: &Setup) -> Option<String> {
     let mut timeouts = Vec::new();
-    for (index, group) in setup.groups.iter().enumerate() {
+    for (index, group) in setup.indexed_groups() {
         match (group.application.has_output(), group.application.guarantee) {
             (_, Guarantee::AtLeastOnce) => {}
             (false, _) if setup.groups.iter().all(|other| !other.application.has_output()) => {

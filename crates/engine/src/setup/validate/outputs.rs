@@ -1,9 +1,10 @@
 //! Checks of the topics that an application writes.
 
 use super::{SetupProblem, problem};
+use crate::base::{GroupIndex, TopicIndex};
 use crate::setup::Setup;
 
-pub(super) fn outputs(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
+pub(super) fn outputs(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> {
     let application = &setup.groups[group].application;
     for name in application.output_topics() {
         let verb = if application.output_topics().count() > 1 {
@@ -28,7 +29,7 @@ pub(super) fn outputs(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
 }
 
 /// Whether the records of a topic reach a group, directly or through other applications.
-pub(super) fn feeds(setup: &Setup, topic: usize, group: usize) -> bool {
+pub(super) fn feeds(setup: &Setup, topic: TopicIndex, group: GroupIndex) -> bool {
     let mut reached = vec![topic];
     let mut next = 0;
     while let Some(&topic) = reached.get(next) {

@@ -3,9 +3,10 @@
 
 use super::{SetupProblem, problem};
 use crate::apps::application::{CommitStrategy, FailurePolicy, StreamOperation};
+use crate::base::GroupIndex;
 use crate::setup::Setup;
 
-pub(super) fn plain_loop(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
+pub(super) fn plain_loop(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> {
     let application = &setup.groups[group].application;
     let consumer = &setup.groups[group].consumer;
     let has_batches = application.batch_size > 1;

@@ -2,9 +2,10 @@
 
 use super::{SetupProblem, millis, problem};
 use crate::apps::application::{ApplicationConfig, FailurePolicy};
+use crate::base::GroupIndex;
 use crate::setup::Setup;
 
-pub(super) fn retries(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
+pub(super) fn retries(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> {
     let application = &setup.groups[group].application;
     let waits = application.delays.count();
     let max = ApplicationConfig::MAX_TIERS;

@@ -2,6 +2,7 @@
 //!
 //! None of them is an error, because an action or a real client can add the missing kind of group.
 
+use crate::base::TopicIndex;
 use crate::command::Command;
 use crate::server::share::AcknowledgementMode;
 use crate::setup::{Scope, Setting, Setup};
@@ -68,7 +69,7 @@ fn unused_dead_letter_topic(setup: &Setup) -> Option<&'static str> {
         return None;
     }
 
-    let is_implicit = |topic: usize| setup.topics[topic].acknowledgement_mode == AcknowledgementMode::Implicit;
+    let is_implicit = |topic: TopicIndex| setup.topics[topic].acknowledgement_mode == AcknowledgementMode::Implicit;
     if setup.share_groups().next().is_none() {
         Some(
             "errors.deadletterqueue.topic.name has no effect without share.groups: a consumer group gets its DLQ from \

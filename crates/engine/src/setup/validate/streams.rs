@@ -3,6 +3,7 @@
 use super::outputs::feeds;
 use super::{SetupProblem, millis, problem};
 use crate::apps::application::{Emit, Guarantee, Restore, StreamConfig, StreamOperation};
+use crate::base::{GroupIndex, TopicIndex};
 use crate::client::consumer::Protocol;
 use crate::setup::{GroupSetup, Setting, Setup};
 
@@ -18,7 +19,7 @@ const OF_LIBRARY: [&str; 7] = [
     DEAD_LETTERS,
 ];
 
-pub(super) fn operation(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
+pub(super) fn operation(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> {
     let application = &setup.groups[group].application;
     let stream = &application.stream;
     let inputs = setup.topics_of(group);
@@ -26,7 +27,7 @@ pub(super) fn operation(setup: &Setup, group: usize) -> Result<(), SetupProblem>
     let output = first_output.map(|topic| &setup.topics[topic]);
     let has_other_writers = first_output.is_some_and(|topic| setup.source_name(group, inputs[0], topic).is_some());
     let has_changelog = stream.operation == StreamOperation::Count && stream.restore == Restore::Changelog;
-    let is_table = |topic: &usize| setup.topics[*topic].name == stream.table;
+    let is_table = |topic: &TopicIndex| setup.topics[*topic].name == stream.table;
     let tasks = inputs.iter().map(|topic| setup.topics[*topic].partitions).max();
     let holds_back = stream.emit != Emit::Updates && stream.is_kafka_streams();
     let message = match (stream.operation, output) {
@@ -78,7 +79,7 @@ pub(super) fn operation(setup: &Setup, group: usize) -> Result<(), SetupProblem>
     )
 }
 
-pub(super) fn dead_letters(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
+pub(super) fn dead_letters(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> {
     let application = &setup.groups[group].application;
     let name = &application.stream.dead_letter_topic;
     if name.is_empty() || !application.stream.is_kafka_streams() {
@@ -103,7 +104,7 @@ pub(super) fn dead_letters(setup: &Setup, group: usize) -> Result<(), SetupProbl
 }
 
 /// Refuses a commit interval that no transaction would last (`StreamsConfig.verifyEOSTransactionTimeoutCompatibility`).
-pub(super) fn commit_interval(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
+pub(super) fn commit_interval(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> {
     let application = &setup.groups[group].application;
     if !application.stream.is_kafka_streams() || !application.has_transactions() {
         return Ok(());
@@ -122,7 +123,7 @@ pub(super) fn commit_interval(setup: &Setup, group: usize) -> Result<(), SetupPr
 }
 
 /// Refuses settings of Kafka Streams that would have no effect. A group may inherit one that another group needs.
-pub(super) fn library(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
+pub(super) fn library(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> {
     let has_library = |group: &GroupSetup| group.application.stream.is_kafka_streams();
     let own = &setup.groups[group];
     if has_library(own) {
@@ -130,7 +131,7 @@ pub(super) fn library(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
     }
     let is_for_another = |name| setup.groups.iter().any(has_library) && !own.overrides.contains(&name);
     let is_set =
-        |name| Setting::find(name).is_some_and(|setting| setting.read_of(Some(group), setup) != setting.default());
+        |name| Setting::find(name).is_some_and(|setting| setting.read_of(Some(group.0), setup) != setting.default());
     let needs = "needs Kafka Streams: set a stream.operation, and kafka.streams=true";
     if own.consumer.protocol == Protocol::Streams && (own.consumers > 0 || !is_for_another("group.protocol")) {
         return problem(

@@ -2,7 +2,7 @@
 
 use super::{SetupProblem, problem};
 use crate::apps::application::MigrationStep;
-use crate::base::System;
+use crate::base::{GroupIndex, System};
 use crate::setup::{Setting, Setup};
 
 /// Refuses the settings of Connect's workers and of MirrorMaker in a run in which they can have no effect.
@@ -59,7 +59,7 @@ fn is_output(setup: &Setup, topic: &str) -> bool {
 }
 
 /// Whether the group's results can have the name of their source in their subject.
-fn makes_subjects(setup: &Setup, group: usize) -> bool {
+fn makes_subjects(setup: &Setup, group: GroupIndex) -> bool {
     let input = setup.topics_of(group)[0];
     let mut outputs = setup.outputs_of(group);
     outputs.any(|output| setup.is_merged(output) || setup.source_name(group, input, output).is_some())

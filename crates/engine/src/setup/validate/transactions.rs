@@ -1,11 +1,12 @@
 //! Checks of the settings of transactions.
 
 use super::{SetupProblem, problem};
+use crate::base::TopicIndex;
 use crate::client::producer::ProducerConfig;
 use crate::setup::Setup;
 
 /// Checks the transaction settings of a topic's producers (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`).
-pub(super) fn producers(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
+pub(super) fn producers(setup: &Setup, topic: TopicIndex) -> Result<(), SetupProblem> {
     let producer = &setup.topics[topic].producer;
     if producer.two_phase_commit && producer.transaction_timeout_us != ProducerConfig::default().transaction_timeout_us
     {

@@ -2,14 +2,15 @@
 
 use crate::apps::application::{Poison, PoisonTarget, SlowTarget};
 use crate::apps::workload::KeyRule;
+use crate::base::TopicIndex;
 use crate::command::{AdminCall, Command};
-use crate::setup::{Scope, Setup};
+use crate::setup::Setup;
 
 /// Returns a note for each key or partition that a salt or a poison pill names, but that no record of the scenario has.
 #[must_use]
 pub fn unknown_targets(setup: &Setup) -> Vec<String> {
     let mut notes = Vec::new();
-    for (index, topic) in setup.topics.iter().enumerate() {
+    for (index, topic) in setup.indexed_topics() {
         let later = setup.commands_for(index).filter_map(|(_, command)| match command {
             Command::Key(rule) => Some(rule),
             _ => None,
@@ -25,9 +26,9 @@ pub fn unknown_targets(setup: &Setup) -> Vec<String> {
         }
     }
 
-    for (index, group) in setup.groups.iter().enumerate() {
+    for (index, group) in setup.indexed_groups() {
         let later = setup.commands.iter().flat_map(|(_, command)| match command.split() {
-            (name, Command::Poison(rules)) if setup.addressee(Scope::Group, name) == Some(index) => &rules[..],
+            (name, Command::Poison(rules)) if setup.addressed_group(name) == Some(index) => &rules[..],
             _ => &[],
         });
         let topics = setup.topics_of(index);
@@ -50,7 +51,7 @@ pub fn unknown_targets(setup: &Setup) -> Vec<String> {
     notes
 }
 
-fn poison_note(setup: &Setup, topics: &[usize], rule: &Poison) -> Option<String> {
+fn poison_note(setup: &Setup, topics: &[TopicIndex], rule: &Poison) -> Option<String> {
     match &rule.what {
         PoisonTarget::Key(key) if !topics.iter().any(|topic| may_have_key(setup, *topic, key)) => Some(format!(
             "the poison pill for {key} has no effect: no record has that key"
@@ -66,7 +67,7 @@ fn poison_note(setup: &Setup, topics: &[usize], rule: &Poison) -> Option<String>
     }
 }
 
-fn may_have_key(setup: &Setup, index: usize, key: &str) -> bool {
+fn may_have_key(setup: &Setup, index: TopicIndex, key: &str) -> bool {
     let topic = &setup.topics[index];
     // The setup does not tell which keys other writers use.
     let has_other_writers = topic.producers == 0
@@ -89,7 +90,7 @@ fn may_have_key(setup: &Setup, index: usize, key: &str) -> bool {
         || topic.workload.listed.iter().any(|event| event.key == key)
 }
 
-fn may_have_partition(setup: &Setup, topic: usize, partition: u16) -> bool {
+fn may_have_partition(setup: &Setup, topic: TopicIndex, partition: u16) -> bool {
     let is_added = |(_, command): (_, &Command)| matches!(command, Command::AddPartitions(count) if *count > partition);
     partition < setup.topics[topic].partitions
         || setup.commands_for(topic).any(is_added)

@@ -2,9 +2,10 @@
 
 use super::{SetupProblem, problem};
 use crate::apps::application::{CommitStrategy, FailurePolicy, StreamOperation};
+use crate::base::GroupIndex;
 use crate::setup::Setup;
 
-pub(super) fn workers(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
+pub(super) fn workers(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> {
     let application = &setup.groups[group].application;
     let (setting, reason) = if application.workers == 1 {
         return Ok(());

@@ -1,6 +1,7 @@
 //! Checks of the settings for reading from followers.
 
 use super::{SetupProblem, problem};
+use crate::base::GroupIndex;
 use crate::command::Command;
 use crate::setup::Setup;
 
@@ -12,7 +13,7 @@ pub(super) fn replica_selector(setup: &Setup) -> Result<(), SetupProblem> {
     Ok(())
 }
 
-pub(super) fn client_rack(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
+pub(super) fn client_rack(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> {
     let rack = &setup.groups[group].consumer.rack;
     if setup.is_client_rack(rack) {
         return Ok(());

@@ -4,7 +4,7 @@
 use crate::apps::application::{ApplicationConfig, CommitStrategy, ConsumerRole, Guarantee, Poison, PoisonTarget};
 use crate::apps::consumer_app::{ConsumerApp, ConsumerAppConfig, OutputTopic};
 use crate::assignor::Strategy;
-use crate::base::{KeyId, NodeId, Offset, Random, ServerAssignor};
+use crate::base::{GroupIndex, KeyId, NodeId, Offset, Random, ServerAssignor, TopicIndex};
 use crate::client::consumer::{Consumer, ConsumerConfig};
 use crate::client::producer::{Producer, ProducerConfig};
 use crate::log::LogConfig;
@@ -36,7 +36,7 @@ impl World {
         };
         let own = setup.topics.iter().filter(|topic| !topic.is_created_by_client);
         let mut wanted: Vec<NewTopic> = own.map(|topic| new(&topic.name, topic)).collect();
-        for (group, own) in setup.groups.iter().enumerate() {
+        for (group, own) in setup.indexed_groups() {
             if let Some(name) = setup.internal_changelog(group) {
                 // The changelog has one partition for each task.
                 let inputs = setup.topics_of(group).into_iter().map(|topic| &setup.topics[topic]);
@@ -136,7 +136,7 @@ impl World {
     }
 
     /// Replaces the set of poison records, which the group's application cannot process.
-    pub(crate) fn set_poison(&mut self, group: usize, poison: &[Poison]) {
+    pub(crate) fn set_poison(&mut self, group: GroupIndex, poison: &[Poison]) {
         if poison.is_empty() && self.downstreams[group].is_failure_free() {
             return;
         }
@@ -153,7 +153,7 @@ impl World {
     }
 
     /// Whether these poison pills only name offsets that the group has processed without a failure.
-    pub(crate) fn is_past_all(&self, group: usize, poison: &[Poison]) -> bool {
+    pub(crate) fn is_past_all(&self, group: GroupIndex, poison: &[Poison]) -> bool {
         let is_past = |rule: &Poison| {
             let PoisonTarget::Offset { partition, offset } = rule.what else {
                 return false;
@@ -173,7 +173,7 @@ impl World {
 }
 
 /// The application of a group's consumer with that number and role, not started yet.
-pub(crate) fn new_application(setup: &Setup, group: usize, role: ConsumerRole, number: u8) -> ConsumerApp {
+pub(crate) fn new_application(setup: &Setup, group: GroupIndex, role: ConsumerRole, number: u8) -> ConsumerApp {
     let own = &setup.groups[group];
     let mut consumer = own.consumer.clone();
     let mut application = own.application.clone();
@@ -235,9 +235,9 @@ pub(crate) fn new_application(setup: &Setup, group: usize, role: ConsumerRole, n
 }
 
 /// Builds the settings with which a group writes one of its output topics.
-fn output(setup: &Setup, group: usize, topic: usize) -> OutputTopic {
+fn output(setup: &Setup, group: GroupIndex, topic: TopicIndex) -> OutputTopic {
     let inputs = setup.topics_of(group);
-    let source = |input: &usize| setup.source_name(group, *input, topic).map(Arc::from);
+    let source = |input: &TopicIndex| setup.source_name(group, *input, topic).map(Arc::from);
     let tasks = inputs.iter().map(|input| setup.topics[*input].partitions).max();
     OutputTopic {
         sources: inputs.iter().map(source).collect(),

@@ -2,7 +2,7 @@
 
 use crate::apps::application::{ConsumerRole, RedriveRequest};
 use crate::apps::command::AppCommand;
-use crate::base::{EventId, NodeId, Offset};
+use crate::base::{EventId, GroupIndex, NodeId, Offset};
 use crate::sim::World;
 use crate::sim::accounting::unread::{ShareLetterFilter, UnreadRange};
 
@@ -13,7 +13,7 @@ impl World {
     /// Returns the reason if the action has no effect.
     pub(crate) fn redrive(
         &mut self,
-        group: usize,
+        group: GroupIndex,
         only: Option<(u16, Offset)>,
         cause: EventId,
     ) -> Result<(), &'static str> {

@@ -4,7 +4,7 @@
 use super::operations::ScheduledTask;
 use crate::apps::systems::MirrorStart;
 use crate::apps::workload::Rate;
-use crate::base::{BrokerId, EventId, Micros, NodeId, RecordSet, System};
+use crate::base::{BrokerId, EventId, GroupIndex, Micros, NodeId, RecordSet, System, TopicIndex};
 use crate::command::{ProcessFault, Region};
 use crate::log::{LogEntry, Record};
 use crate::server::broker::Replica;
@@ -228,7 +228,9 @@ impl World {
         nodes.extend(self.mirror().map(|_| NodeId::System(System::Mirror)));
         if !is_up {
             nodes.extend(self.members.iter().flatten().copied().map(NodeId::Consumer));
-            (0..self.sources.len()).for_each(|topic| self.set_rate(topic, 0, cause));
+            self.setup
+                .topic_indexes()
+                .for_each(|topic| self.set_rate(topic, 0, cause));
         }
         let fault = if is_up {
             ProcessFault::Start
@@ -371,7 +373,7 @@ impl<'w> Focus<'w> {
 
 /// Derives the setup of the west region from east's: the same cluster, topics and groups. Only the mirrored topic has
 /// traffic.
-fn west_of(east: &Setup, topic: usize, group: usize) -> Setup {
+fn west_of(east: &Setup, topic: TopicIndex, group: GroupIndex) -> Setup {
     let mut west = east.clone();
     let mut regions = east.systems.regions.clone();
     let remote_topic_in_east = regions.remote_topic();

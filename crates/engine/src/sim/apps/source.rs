@@ -4,7 +4,7 @@
 use crate::apps::command::AppCommand;
 use crate::apps::producer_app::ListedRecord;
 use crate::apps::workload::{Burst, KeyDistribution, KeyGenerator, KeyRule, KeySampler, Rate, SendLimit, Subjects};
-use crate::base::{Dictionary, EventId, KeyId, Micros, NodeId};
+use crate::base::{Dictionary, EventId, KeyId, Micros, NodeId, TopicIndex};
 use crate::command::CommandFact;
 use crate::log::timestamp_from_millis;
 use crate::setup::{DEFAULT_KEYS, Limits, Scope, Setting, TopicSetup};
@@ -125,7 +125,7 @@ impl<'w> Focus<'w> {
 
 impl World {
     /// Gives a topic's producers their listed records, their keys and their limits.
-    pub(crate) fn configure_producers(&mut self, topic: usize) {
+    pub(crate) fn configure_producers(&mut self, topic: TopicIndex) {
         let setup = self.setup.clone();
         let TopicSetup {
             workload,
@@ -157,7 +157,7 @@ impl World {
     }
 
     /// Schedules the start of a topic's producers, and its bursts.
-    pub(crate) fn start_producers(&mut self, topic: usize, cause: EventId) {
+    pub(crate) fn start_producers(&mut self, topic: TopicIndex, cause: EventId) {
         if self.setup.topics[topic].producers == 0 {
             return;
         }
@@ -183,7 +183,7 @@ impl World {
 
     /// Gives a topic without keys the default ones, so that a rate has something to send. `address` is the topic's name
     /// in the command that sets the rate.
-    pub(crate) fn ensure_keys(&mut self, topic: usize, address: Option<&str>) {
+    pub(crate) fn ensure_keys(&mut self, topic: TopicIndex, address: Option<&str>) {
         if self.sources[topic].keys.is_empty()
             && let Ok(keys) = Setting::OWN_KEYS.command(DEFAULT_KEYS)
         {
@@ -194,19 +194,19 @@ impl World {
         }
     }
 
-    pub(crate) fn set_rate(&mut self, topic: usize, per_second: u32, cause: EventId) {
+    pub(crate) fn set_rate(&mut self, topic: TopicIndex, per_second: u32, cause: EventId) {
         self.sources[topic].per_second = per_second.min(Limits::MAX_RATE);
         self.sources[topic].bursts.clear();
         self.tell_rate(topic, cause);
     }
 
-    pub(crate) fn resample(&mut self, topic: usize, cause: EventId) {
+    pub(crate) fn resample(&mut self, topic: TopicIndex, cause: EventId) {
         self.sources[topic].sample(&self.setup.topics[topic]);
         self.tell_rate(topic, cause);
     }
 
     /// Sends the current rate to the producers if it has changed: when they start, and when a burst begins or ends.
-    pub(crate) fn follow_rate(&mut self, topic: usize) {
+    pub(crate) fn follow_rate(&mut self, topic: TopicIndex) {
         let per_second = self.sources[topic].rate_at(self.now);
         if self.sources[topic].last_sent_rate != Some(per_second)
             && self.now >= self.setup.topics[topic].producers_start_us
@@ -219,7 +219,7 @@ impl World {
     }
 
     /// Sends each producer its keys and its rate. Does nothing before the producers start.
-    fn tell_rate(&mut self, topic: usize, cause: EventId) {
+    fn tell_rate(&mut self, topic: TopicIndex, cause: EventId) {
         if self.now < self.setup.topics[topic].producers_start_us {
             return;
         }
@@ -231,14 +231,14 @@ impl World {
         }
     }
 
-    fn tell_producers(&mut self, topic: usize, command: &AppCommand, cause: EventId) {
+    fn tell_producers(&mut self, topic: TopicIndex, command: &AppCommand, cause: EventId) {
         for number in self.setup.producers_of(topic) {
             self.send_app_command(NodeId::Producer(number), command.clone(), cause);
         }
     }
 
     /// Sets the rule for keys. Refuses a rule that needs too many keys, and records that in the trace.
-    pub(crate) fn set_key_rule(&mut self, topic: usize, rule: &KeyRule, cause: EventId) {
+    pub(crate) fn set_key_rule(&mut self, topic: TopicIndex, rule: &KeyRule, cause: EventId) {
         if self.make_keys(topic, rule) {
             let keying = self.sources[topic].keying.clone();
             self.tell_producers(topic, &AppCommand::SetKeying(keying), cause);
@@ -246,7 +246,7 @@ impl World {
     }
 
     /// Sets the subjects (the entities that records are about) for which a topic's workload generates records.
-    pub(crate) fn set_keys(&mut self, topic: usize, keys: &[String], cause: EventId) {
+    pub(crate) fn set_keys(&mut self, topic: TopicIndex, keys: &[String], cause: EventId) {
         self.sources[topic].keys = keys.iter().filter_map(|key| self.key(key)).collect();
         let source = &mut self.sources[topic];
         add_new(&mut source.known, &source.keys);
@@ -259,7 +259,7 @@ impl World {
 
     /// Creates the keys of a rule, for the subjects of the generated and the listed records. Returns `false` if the
     /// dictionary has no capacity for them.
-    fn make_keys(&mut self, topic: usize, rule: &KeyRule) -> bool {
+    fn make_keys(&mut self, topic: TopicIndex, rule: &KeyRule) -> bool {
         let dictionary = Arc::make_mut(&mut self.dictionary);
         let mut subjects = Vec::new();
         if rule.keys_per_subject() > 0 {
@@ -284,14 +284,14 @@ impl World {
     }
 
     /// Makes the groups of a topic count by key, if its rule spreads a subject over several keys.
-    pub(crate) fn count_partials(&mut self, topic: usize) {
+    pub(crate) fn count_partials(&mut self, topic: TopicIndex) {
         if self.sources[topic].keying.rule().spreads() {
             self.trace.statistics.count_partials(topic);
         }
     }
 
     /// Sets the send limits of the applications.
-    pub(crate) fn set_send_limits(&mut self, topic: usize, limits: &[SendLimit], cause: EventId) {
+    pub(crate) fn set_send_limits(&mut self, topic: TopicIndex, limits: &[SendLimit], cause: EventId) {
         let limits = self.resolve_limits(limits);
         self.tell_producers(topic, &AppCommand::SetLimits(limits), cause);
     }
@@ -317,7 +317,7 @@ impl World {
 
     pub(crate) fn send_by_hand(
         &mut self,
-        topic: usize,
+        topic: TopicIndex,
         key: Option<&str>,
         value: &str,
         partition: Option<u16>,

@@ -8,7 +8,7 @@ use crate::apps::systems::{
     CONNECT_OFFSETS_TOPIC, Connect, Database, Mirror, OtherBroker, Registry, SCHEMAS_TOPIC, Service, ServiceWrites,
     SystemClient, SystemNode,
 };
-use crate::base::{EventId, KeyId, NodeId, Random, System};
+use crate::base::{EventId, GroupIndex, KeyId, NodeId, Random, System, TopicIndex};
 use crate::client::producer::ProducerConfig;
 use crate::command::ProcessFault;
 use crate::log::{CleanupPolicy, LogConfig};
@@ -74,7 +74,7 @@ impl World {
     fn new_system(&mut self, system: System) -> SystemNode {
         let setup = self.setup.clone();
         let config = &setup.systems;
-        let topic = setup.find_topic(&config.service_topic).unwrap_or(0);
+        let topic = setup.find_topic(&config.service_topic).unwrap_or(TopicIndex::FIRST);
         let own = &setup.topics[topic];
         let user = setup.user_of_system(system);
         // Only the service takes its topic's producer settings as `like`.
@@ -255,7 +255,7 @@ impl World {
     }
 
     /// Deploys another schema to the consumers of a group, including those that start later.
-    pub(crate) fn deploy_consumers(&mut self, group: usize, schema: Schema) {
+    pub(crate) fn deploy_consumers(&mut self, group: GroupIndex, schema: Schema) {
         Arc::make_mut(&mut self.setup).groups[group].application.schema = schema;
         for number in (1..=u8::MAX).take(self.nodes.consumers.len()) {
             if self.application_of(NodeId::Consumer(number)) == Some(group) {

@@ -2,7 +2,7 @@
 
 use crate::apps::command::AppCommand;
 use crate::apps::work_queue::{WaitingMessage, WorkQueue, Worker, WorkerState};
-use crate::base::{EventId, Micros, NodeId, Random};
+use crate::base::{EventId, GroupIndex, Micros, NodeId, Random};
 use crate::command::ProcessFault;
 use crate::node::Input;
 use crate::setup::Setup;
@@ -66,7 +66,10 @@ impl WorkNodes {
     pub(crate) fn from_setup(setup: &Setup) -> Option<Box<Self>> {
         let config = &setup.work_queue;
         let random = |node: NodeId| Random::named(setup.seed, &node.to_string());
-        let group = setup.groups_of(setup.topic_of_work_queue()).next().unwrap_or(0);
+        let group = setup
+            .groups_of(setup.topic_of_work_queue())
+            .next()
+            .unwrap_or(GroupIndex::FIRST);
         let processing_us = setup.groups[group].application.processing_us;
         let worker = |n| (Worker::new(n, processing_us), random(NodeId::Worker(n)));
         (config.workers > 0).then(|| {

@@ -1,6 +1,6 @@
 //! How the operator of a secured cluster creates users and grants ACLs.
 
-use crate::base::{Dictionary, EventId, Micros, NodeId};
+use crate::base::{Dictionary, EventId, Micros, NodeId, TopicIndex};
 use crate::node::NodeCommand;
 use crate::setup::Setup;
 use crate::sim::{Command, World};
@@ -80,7 +80,7 @@ impl World {
     }
 
     /// Gives the producers of a topic whatever they lack: a valid login, its password in the cluster, and their ACLs.
-    pub(in crate::sim) fn fix_credentials(&mut self, topic: usize, command: &Command, cause: EventId) {
+    pub(in crate::sim) fn fix_credentials(&mut self, topic: TopicIndex, command: &Command, cause: EventId) {
         let user = self.setup.user_of_producers(topic);
         let Some(valid) = self.setup.login(&user, Credentials::Valid) else {
             return self.had_no_effect(command, "the producers have valid credentials");

@@ -3,7 +3,7 @@
 use crate::apps::command::AppCommand;
 use crate::apps::command::ConsumerCall;
 use crate::apps::consumer_app::ConsumerApp;
-use crate::base::{ErrorCode, NodeId, Offset, PartitionId, Random};
+use crate::base::{ErrorCode, GroupIndex, NodeId, Offset, PartitionId, Random};
 use crate::client::consumer::{Consumer, ConsumerConfig};
 use crate::client::producer::{Producer, ProducerConfig};
 use crate::local_call::LocalCall;
@@ -27,7 +27,7 @@ impl World {
         let number = u8::try_from(self.nodes.consumers.len() + 1).ok()?;
         let key = self.key(&consumer.group)?;
         self.trace.groups.add_consumer(key);
-        self.trace.statistics.add_consumer(0);
+        self.trace.statistics.add_consumer(GroupIndex::FIRST);
         let node = NodeId::Consumer(number);
         let relay = NodeId::Relay(number);
         let random = |node: NodeId| Random::named(self.setup.seed, &node.to_string());

@@ -1,6 +1,6 @@
 //! Commands about the identity of clients: their `client.id`, their `transactional.id` and their `client.rack`.
 
-use crate::base::{EventId, NodeId};
+use crate::base::{EventId, GroupIndex, NodeId};
 use crate::client::consumer::ConsumerConfig;
 use crate::node::NodeCommand;
 use crate::sim::{Command, World};
@@ -66,7 +66,7 @@ impl World {
     }
 
     /// Sets `client.rack` of a group: of its consumers, and of those that start later.
-    pub(super) fn set_client_rack(&mut self, group: usize, rack: &Arc<str>, command: &Command) {
+    pub(super) fn set_client_rack(&mut self, group: GroupIndex, rack: &Arc<str>, command: &Command) {
         if !self.setup.is_client_rack(rack) {
             return self.had_no_effect(command, "no broker is in that rack");
         }
@@ -79,7 +79,7 @@ impl World {
     }
 
     /// Gives a consumer the `client.rack` of its group.
-    pub(super) fn give_client_rack(&mut self, group: usize, number: u8) {
+    pub(super) fn give_client_rack(&mut self, group: GroupIndex, number: u8) {
         let rack = match &*self.setup.groups[group].consumer.rack {
             ConsumerConfig::OWN_RACK => self.zone_of(NodeId::Consumer(number)).unwrap_or_default(),
             named => named,

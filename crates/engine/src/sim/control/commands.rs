@@ -2,7 +2,7 @@
 
 use crate::apps::application::ConsumerRole;
 use crate::apps::command::AppCommand;
-use crate::base::{BrokerId, ErrorCode, EventId, KeyId, Micros, NodeId, System};
+use crate::base::{BrokerId, ErrorCode, EventId, GroupIndex, KeyId, Micros, NodeId, System, TopicIndex};
 use crate::client::admin::GroupOperation;
 use crate::command::CommandFact;
 use crate::local_call::ProducerCall;
@@ -29,7 +29,10 @@ impl World {
         let Some(index) = self.setup.addressee(scope, name) else {
             return self.had_no_effect(command, "there is no such topic or group");
         };
-        let (topic, group) = if scope == Scope::Group { (0, index) } else { (index, 0) };
+        let (topic, group) = match scope {
+            Scope::Group => (TopicIndex::FIRST, GroupIndex(index)),
+            Scope::Run | Scope::Topic => (TopicIndex(index), GroupIndex::FIRST),
+        };
         let fact = self.fact_of(action);
         let cause = self.note(fact, named);
         self.note_setting_change(command);
@@ -378,7 +381,7 @@ impl World {
     fn fact_of(&mut self, command: &Command) -> CommandFact {
         let mut fact = command.fact();
         match (command, &mut fact) {
-            (Command::Group { group, consumers }, _) if self.setup.find_group(group) == Some(0) => {
+            (Command::Group { group, consumers }, _) if self.setup.find_group(group) == Some(GroupIndex::FIRST) => {
                 return CommandFact::Consumers(*consumers);
             }
             (Command::Group { group: text, .. }, CommandFact::Group { group: id, .. })
@@ -404,7 +407,7 @@ impl World {
     }
 
     /// Returns whether the run stays within its limit if a topic has that many partitions.
-    pub(crate) fn has_capacity_for(&self, topic: usize, partitions: u16) -> bool {
+    pub(crate) fn has_capacity_for(&self, topic: TopicIndex, partitions: u16) -> bool {
         let others = self.topics().filter(|other| other.topic != topic);
         let others: u16 = others.map(|other| other.partition_count()).sum();
         others.saturating_add(partitions) <= Limits::MAX_PARTITIONS

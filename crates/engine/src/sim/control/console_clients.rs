@@ -3,7 +3,7 @@
 use crate::apps::consumer_app::{ConsoleConsumerOptions, ConsumerApp, ConsumerAppConfig};
 use crate::apps::systems::{ConsoleProducer, SystemClient, SystemNode};
 use crate::assignor::Strategy;
-use crate::base::{ErrorCode, EventId, NodeId, Random, System, ValueId};
+use crate::base::{ErrorCode, EventId, GroupIndex, NodeId, Random, System, TopicIndex, ValueId};
 use crate::client::consumer::{Consumer, ConsumerConfig, Protocol};
 use crate::client::producer::ProducerConfig;
 use crate::client::producer::partitioner_class::{NamedPartitioner, PartitionerClass};
@@ -224,7 +224,9 @@ impl World {
         });
         let key = self.key(group).ok_or(ErrorCode::PolicyViolation)?;
         self.trace.groups.add_consumer(key);
-        self.trace.statistics.add_consumer(shown.unwrap_or(Limits::MAX_GROUPS));
+        self.trace
+            .statistics
+            .add_consumer(shown.unwrap_or(GroupIndex(Limits::MAX_GROUPS)));
         let node = NodeId::Consumer(number);
         let consumer = Consumer::new(number, Arc::new(config), bootstrap(&self.setup));
         let app = ConsumerApp::new(
@@ -247,8 +249,8 @@ impl World {
 
     /// Returns the index of the setup's group in which to show a console consumer. Creates a missing group only below
     /// two thirds of the limit of groups.
-    fn group_to_show(&mut self, config: &ConsumerConfig) -> Option<usize> {
-        let topics: Option<Vec<usize>> = config.topics.iter().map(|name| self.setup.find_topic(name)).collect();
+    fn group_to_show(&mut self, config: &ConsumerConfig) -> Option<GroupIndex> {
+        let topics: Option<Vec<TopicIndex>> = config.topics.iter().map(|name| self.setup.find_topic(name)).collect();
         match (self.setup.find_group(&config.group), &topics?[..]) {
             (Some(group), topics) => (self.setup.topics_of(group) == topics).then_some(group),
             (None, [topic]) if self.setup.groups.len() < Limits::MAX_GROUPS * 2 / 3 => {

@@ -3,7 +3,7 @@
 
 use crate::apps::command::AppCommand;
 use crate::apps::workload::Workload;
-use crate::base::{ErrorCode, EventId, NodeId};
+use crate::base::{ErrorCode, EventId, GroupIndex, NodeId, TopicIndex};
 use crate::command::Fields;
 use crate::log::LogConfig;
 use crate::server::coordinator::is_internal_topic;
@@ -28,7 +28,7 @@ pub(super) fn configs_in(topic: &str, fields: &Fields) -> Vec<ConfigEntry> {
 impl Setup {
     /// Adds a topic with one producer that sends nothing yet. Returns its index, or `None` if the topic exists, is
     /// internal, or would exceed a limit of the setup.
-    fn add_silent_topic(&mut self, name: &str, partitions: u16) -> Option<usize> {
+    fn add_silent_topic(&mut self, name: &str, partitions: u16) -> Option<TopicIndex> {
         let all: u16 = self.topics.iter().map(|topic| topic.partitions).sum();
         let has_capacity = self.topics.len() < Limits::MAX_TOPICS
             && self.groups.len() < Limits::MAX_GROUPS
@@ -46,7 +46,7 @@ impl Setup {
         (topic.workload, topic.log, topic.producer) = (workload, Default::default(), Default::default());
         topic.workload.rate = Default::default();
         topic.share_groups.clear();
-        let index = self.topics.len() - 1;
+        let index = TopicIndex(self.topics.len() - 1);
         self.add_group_on(&self.spare_group_name(name), index);
         Some(index)
     }
@@ -146,7 +146,7 @@ impl World {
             (self.nodes.producer_apps).resize_with(self.nodes.producers.len(), Default::default);
             self.trace.statistics.add_topic(1);
             self.open_group();
-            self.start_group(setup.groups.len() - 1);
+            self.start_group(GroupIndex(setup.groups.len() - 1));
         }
         self.trace.statistics.set_id(topic, id);
         self.configure_producers(topic);

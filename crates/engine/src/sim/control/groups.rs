@@ -5,7 +5,7 @@
 
 use crate::apps::application::{ConsumerRole, Downstream};
 use crate::apps::consumer_app::ConsumerApp;
-use crate::base::{EventId, KeyId, NodeId, Random};
+use crate::base::{EventId, GroupIndex, KeyId, NodeId, Random, TopicIndex};
 use crate::client::consumer::Consumer;
 use crate::client::producer::Producer;
 use crate::command::ProcessFault;
@@ -29,7 +29,7 @@ impl World {
     /// Sets up the statistics and the downstream service of the setup's next group.
     pub(crate) fn open_group(&mut self) {
         let setup = self.setup.clone();
-        let group = self.members.len();
+        let group = GroupIndex(self.members.len());
         let own = &setup.groups[group];
         self.members.push(Vec::new());
         self.downstreams.push(Downstream::new(&own.downstream));
@@ -43,7 +43,7 @@ impl World {
     }
 
     /// Starts the consumers of a group, then those of its retry topics and of its dead-letter topic.
-    pub(crate) fn start_group(&mut self, group: usize) {
+    pub(crate) fn start_group(&mut self, group: GroupIndex) {
         let setup = self.setup.clone();
         let own = &setup.groups[group];
         if let Some(key) = self.key(own.name()) {
@@ -58,12 +58,12 @@ impl World {
 
     /// Returns the index of a group, and first creates it as a reader of `topic` if it does not exist. Fails with the
     /// reason if the run has its maximum of groups, or the name is in other use.
-    pub(crate) fn find_or_create_group(&mut self, name: &str, topic: usize) -> Result<usize, &'static str> {
+    pub(crate) fn find_or_create_group(&mut self, name: &str, topic: TopicIndex) -> Result<GroupIndex, &'static str> {
         if let Some(group) = self.setup.find_group(name) {
             return Ok(group);
         }
-        let group = self.setup.groups.len();
-        if group >= Limits::MAX_GROUPS {
+        let group = GroupIndex(self.setup.groups.len());
+        if group.0 >= Limits::MAX_GROUPS {
             return Err("the run has as many groups as it can have");
         }
         if self.setup.has_group_called(name) {
@@ -77,7 +77,7 @@ impl World {
 
     /// Starts the next consumer, and a producer in its process (its relay) if its application sends records to other
     /// topics. Returns `None` if the consumer numbers are used up.
-    pub(super) fn add_consumer(&mut self, group: usize, role: ConsumerRole, cause: EventId) -> Option<()> {
+    pub(super) fn add_consumer(&mut self, group: GroupIndex, role: ConsumerRole, cause: EventId) -> Option<()> {
         let number = u8::try_from(self.nodes.consumers.len() + 1).ok()?;
         let app = new_application(&self.setup, group, role, number);
         let key = self.key(app.consumer().group())?;
@@ -106,7 +106,7 @@ impl World {
 
     /// Turns a placeholder group, which exists only because each topic needs a group, into a normal one. Keyframes
     /// share the setup, so it is cloned only if the flag changes.
-    pub(in crate::sim) fn promote_placeholder_group(&mut self, group: usize) {
+    pub(in crate::sim) fn promote_placeholder_group(&mut self, group: GroupIndex) {
         if self.setup.groups[group].is_stand_in {
             Arc::make_mut(&mut self.setup).groups[group].is_stand_in = false;
         }
@@ -115,7 +115,7 @@ impl World {
     /// Resizes a group to `count` consumers: starts new ones, or closes the last ones. A consumer that starts after
     /// another has closed gets a new number, as a new process would. Numbers end at 255; after that, no more consumers
     /// start. A consumer that has crashed or was stopped still counts, because it may be restarted.
-    pub(crate) fn resize(&mut self, group: usize, count: u8, command: &Command, cause: EventId) {
+    pub(crate) fn resize(&mut self, group: GroupIndex, count: u8, command: &Command, cause: EventId) {
         let count = usize::from(count);
         let others = self.wanted_consumers() - self.members[group].len();
         if count > self.members[group].len() && others + count > Limits::MAX_CONSUMERS.into() {

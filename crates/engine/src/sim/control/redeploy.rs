@@ -4,7 +4,7 @@
 
 use crate::apps::application::ConsumerRole;
 use crate::apps::consumer_app::ConsumerApp;
-use crate::base::{EventId, NodeId};
+use crate::base::{EventId, GroupIndex, NodeId, TopicIndex};
 use crate::command::{Fields, ProcessFault};
 use crate::local_call::Destination;
 use crate::node::{NewTopic, NodeCommand};
@@ -20,7 +20,7 @@ const WOULD_ABANDON: &str = "records still wait in a retry topic or a DLQ that t
 /// The redeployments of a group that wait for the old consumers to stop.
 #[derive(Debug, Clone)]
 pub(in crate::sim) struct PendingRedeployment {
-    group: usize,
+    group: GroupIndex,
     /// The changes so far, each with its command.
     changes: Vec<(Redeployment, Command)>,
     /// The setup with these changes.
@@ -34,14 +34,19 @@ impl World {
     /// The setup that a group will have when its redeployment is over. Until then, [`World::setup`] has the settings of
     /// the old consumers.
     #[must_use]
-    pub fn desired_setup(&self, group: usize) -> &Setup {
+    pub fn desired_setup(&self, group: GroupIndex) -> &Setup {
         let pending = self.redeployments.iter().find(|pending| pending.group == group);
         pending.map_or(&self.setup, |pending| &pending.desired)
     }
 
     /// Redeploys a topic's producers. Returns the reason if that has no effect.
-    pub(super) fn redeploy_producers(&mut self, topic: usize, fields: &Fields, cause: EventId) -> Result<(), String> {
-        let next = Redeployment::from_fields(Scope::Topic, fields)?.applied_to(&self.setup, topic)?;
+    pub(super) fn redeploy_producers(
+        &mut self,
+        topic: TopicIndex,
+        fields: &Fields,
+        cause: EventId,
+    ) -> Result<(), String> {
+        let next = Redeployment::from_fields(Scope::Topic, fields)?.applied_to(&self.setup, topic.0)?;
         self.replace_setup(next);
         for (number, (next, _)) in self.setup.producers_of(topic).zip(producers_of(&self.setup, topic)) {
             self.visit(NodeId::Producer(number), cause, |node, _, ctx| {
@@ -59,13 +64,13 @@ impl World {
     /// effect.
     pub(super) fn redeploy_consumers(
         &mut self,
-        group: usize,
+        group: GroupIndex,
         fields: &Fields,
         command: &Command,
         cause: EventId,
     ) -> Result<(), String> {
         let change = Redeployment::from_fields(Scope::Group, fields)?;
-        let desired = change.applied_to(self.desired_setup(group), group)?;
+        let desired = change.applied_to(self.desired_setup(group), group.0)?;
         if self.would_abandon_records(group, &desired) {
             return Err(WOULD_ABANDON.to_owned());
         }
@@ -129,7 +134,7 @@ impl World {
         // Other parts of the setup may have changed since the commands.
         let mut next = Setup::clone(&self.setup);
         for (change, _) in &pending.changes {
-            next = change.applied_to(&next, group)?;
+            next = change.applied_to(&next, group.0)?;
         }
         // Records can fail while the old consumers finish their polls.
         if self.would_abandon_records(group, &next) {
@@ -143,7 +148,7 @@ impl World {
     }
 
     /// Whether records are in, or on their way to, a retry topic or DLQ that the group does not read with `next`.
-    fn would_abandon_records(&self, group: usize, next: &Setup) -> bool {
+    fn would_abandon_records(&self, group: GroupIndex, next: &Setup) -> bool {
         let focus = self.on(self.setup.topics_of(group)[0], group);
         let kept = next.groups[group].side_roles();
         let mut dropped = focus.group().side_roles();
@@ -180,7 +185,7 @@ impl World {
     }
 
     /// The numbers of all consumers that have run the group's application. A console consumer is none of them.
-    fn deployed_consumers(&self, group: usize) -> Vec<u8> {
+    fn deployed_consumers(&self, group: GroupIndex) -> Vec<u8> {
         let numbered = (1..=u8::MAX).zip(&self.nodes.consumers);
         numbered
             .filter(|(_, (app, _))| app.config().printing.is_none())
@@ -209,7 +214,7 @@ impl World {
     }
 
     /// Starts the consumers of the group's retry topics and its DLQ. They reuse the numbers of the `stopped` ones.
-    fn start_side_consumers(&mut self, group: usize, stopped: &[u8], cause: EventId) {
+    fn start_side_consumers(&mut self, group: GroupIndex, stopped: &[u8], cause: EventId) {
         for number in stopped {
             if self.is_wanted(*number) && !self.members[group].contains(number) {
                 self.retired.push(*number);
@@ -231,7 +236,7 @@ impl World {
     }
 
     /// Gives a stopped process the group's current settings.
-    fn replace_application(&mut self, group: usize, role: ConsumerRole, number: u8) {
+    fn replace_application(&mut self, group: GroupIndex, role: ConsumerRole, number: u8) {
         let index = usize::from(number) - 1;
         self.nodes.consumers[index].0 = new_application(&self.setup, group, role, number);
         self.give_client_rack(group, number);

@@ -1,7 +1,7 @@
 //! Manual control of share groups: applications that are driven call by call, the settings of a group, and the
 //! operations of `kafka-share-groups.sh`.
 
-use crate::base::{BrokerId, ErrorCode, GroupId, NodeId, Offset, PartitionId};
+use crate::base::{BrokerId, ErrorCode, GroupId, NodeId, Offset, PartitionId, TopicIndex};
 use crate::client::share_consumer::ShareDriver;
 use crate::node::NodeCommand;
 use crate::server::share::{ShareCall, ShareOffsets};
@@ -145,7 +145,7 @@ impl World {
         let topic = self
             .trace
             .statistics
-            .id(listed.map_or(0, |(topic, _)| topic))
+            .id(listed.map_or(TopicIndex::FIRST, |(topic, _)| topic))
             .ok_or(ErrorCode::UnknownTopicOrPartition)?;
         let partition = PartitionId {
             topic,

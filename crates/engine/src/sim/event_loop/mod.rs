@@ -15,7 +15,7 @@ use crate::apps::command::AppCommand;
 use crate::apps::command::ConsumerFault;
 use crate::apps::ctx::AppCtx;
 use crate::apps::workload::Subjects;
-use crate::base::{Dictionary, EventId, Micros, NodeId, NodeSet, TopicId, grown};
+use crate::base::{Dictionary, EventId, GroupIndex, Micros, NodeId, NodeSet, TopicId, TopicIndex, grown};
 use crate::command::ProcessFault;
 use crate::local_call::LocalCall;
 use crate::node::{AppTimer, Ctx, Input, Shortcut, Timer};
@@ -219,8 +219,8 @@ impl World {
             bug: self.setup.bug,
         };
         let outside = Outside {
-            subjects: &mut self.sources[topic.unwrap_or(0)].subjects,
-            downstream: &mut self.downstreams[group.unwrap_or(0)],
+            subjects: &mut self.sources[topic.unwrap_or(TopicIndex::FIRST)].subjects,
+            downstream: &mut self.downstreams[group.unwrap_or(GroupIndex::FIRST)],
         };
         act(node, outside, &mut ctx);
         let cause = ctx.cause;

@@ -2,7 +2,7 @@
 
 use super::network::link::Parcel;
 use super::processes::Incarnation;
-use crate::base::{EventId, Micros, NodeId};
+use crate::base::{EventId, Micros, NodeId, TopicIndex};
 use crate::local_call::LocalCall;
 use crate::node::Timer;
 use crate::sim::Command;
@@ -42,7 +42,7 @@ pub(crate) enum QueuedEvent {
     /// A command of the scenario, or of a replayed run.
     Command(Box<Command>),
     /// The producers of the topic with this index start, or a burst of its workload begins or ends.
-    Rate(usize),
+    Rate(TopicIndex),
     /// An administrator retries a request for which there was no active controller.
     Admin(Box<ControllerCall>),
     /// A task of the operations around the cluster is due.

@@ -2,7 +2,7 @@
 //! of what has failed before.
 
 use super::Externals;
-use crate::base::{NodeId, NodeSet};
+use crate::base::{NodeId, NodeSet, TopicIndex};
 use crate::command::{LeaderFault, ProcessFault};
 use crate::sim::{Command, ProcessState, World};
 
@@ -10,7 +10,7 @@ impl World {
     /// Applies a fault to the leader of the partition that a real client wrote to last. Before any such write, uses the
     /// first partition of the first topic.
     pub(in crate::sim) fn fault_leader(&mut self, fault: LeaderFault, command: &Command) {
-        let first = || Some(self.trace.statistics.id(0)?.partition_at(0));
+        let first = || Some(self.trace.statistics.id(TopicIndex::FIRST)?.partition_at(0));
         let partition = self.externals.last_written.or_else(first);
         let Some(node) = partition.and_then(|id| self.image().leader(id)).map(NodeId::from) else {
             return self.had_no_effect(command, "there is no partition with a leader");

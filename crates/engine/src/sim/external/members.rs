@@ -1,6 +1,6 @@
 //! The real clients that are members of the setup's groups, as their coordinators know them.
 
-use crate::base::{Dictionary, KeyId, MemberId, NodeId, Offset, PartitionId};
+use crate::base::{Dictionary, GroupIndex, KeyId, MemberId, NodeId, Offset, PartitionId};
 use crate::server::coordinator::Group;
 use crate::setup::Limits;
 use crate::sim::{Focus, World};
@@ -15,7 +15,7 @@ pub struct RealMember<'w> {
     /// when another member joins or leaves.
     pub number: u8,
     /// The index of the member's group in the setup.
-    pub group: usize,
+    pub group: GroupIndex,
     /// The member's group at the coordinator.
     pub at_coordinator: &'w Group,
     pub id: &'w MemberId,
@@ -35,7 +35,7 @@ impl World {
         if !self.has_external_clients() {
             return Vec::new();
         }
-        let groups = self.setup.groups.iter().enumerate();
+        let groups = self.setup.indexed_groups();
         let groups = groups.filter_map(|(index, own)| Some((index, self.group_named(own.name())?.1)));
         let members = groups.flat_map(|(index, group)| group.members().map(move |member| (index, group, member)));
         let mut real: Vec<_> = members.filter(|(.., (node, ..))| node.is_external()).collect();
@@ -61,11 +61,11 @@ impl World {
     /// group, so it is attributed to one only if there is exactly one. There can be several, because all consumers of
     /// kafkajs or librdkafka share a `client.id` by default.
     #[must_use]
-    pub fn groups_fetching(&self, client: NodeId, partition: PartitionId) -> Vec<usize> {
+    pub fn groups_fetching(&self, client: NodeId, partition: PartitionId) -> Vec<GroupIndex> {
         let Some(topic) = self.trace.statistics.topic_with(partition.topic) else {
             return Vec::new();
         };
-        let has_it = |group: &usize| {
+        let has_it = |group: &GroupIndex| {
             self.group_named(self.setup.groups[*group].name())
                 .is_some_and(|(_, own)| {
                     own.members()

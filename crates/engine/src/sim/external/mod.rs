@@ -30,7 +30,7 @@ use super::accounting::ledger::{PartitionLedger, RealWrite, RecentRecords};
 use super::event_loop::network::Network;
 use super::event_loop::network::link::Parcel;
 use super::{Focus, World};
-use crate::base::{BrokerId, Dictionary, EventId, Micros, NodeId, Offset, PartitionId, ShortMap, TopicId};
+use crate::base::{BrokerId, Dictionary, EventId, GroupIndex, Micros, NodeId, Offset, PartitionId, ShortMap, TopicId};
 use crate::log::BatchArrival;
 use crate::sim::control::access::learn_names;
 use crate::trace::{Fact, Sent};
@@ -59,7 +59,7 @@ pub(crate) struct Externals {
     late_answers: Vec<LateAcknowledgement>,
     adopted: Adopted,
     /// The end offset of the last records that a client has fetched for a group, by group index, client and partition.
-    fetched_to: BTreeMap<(usize, NodeId, PartitionId), Offset>,
+    fetched_to: BTreeMap<(GroupIndex, NodeId, PartitionId), Offset>,
     /// The last trace event that the partition ledgers have processed.
     absorbed: EventId,
     /// Number of the deleted topics that the ledgers know of.

@@ -1,6 +1,6 @@
 //! Finds the group that a real producer writes for, so that a picture can draw both as one application.
 
-use crate::base::{GroupId, NodeId, TopicId};
+use crate::base::{GroupId, GroupIndex, NodeId, TopicId};
 use crate::sim::{Focus, World};
 use crate::wire::{ExternalRequest, TransactionalId};
 use std::sync::Arc;
@@ -86,7 +86,7 @@ impl World {
     /// The group is inferred from the offsets in the client's transactions, or from the `client.id` that Kafka Streams
     /// gave it.
     #[must_use]
-    pub fn group_writing(&self, client: NodeId, topic: TopicId) -> Option<usize> {
+    pub fn group_writing(&self, client: NodeId, topic: TopicId) -> Option<GroupIndex> {
         let outputs = &self
             .externals
             .clients
@@ -101,7 +101,7 @@ impl World {
 impl<'w> Focus<'w> {
     /// The `client.id` of each real client that has written to the topic [for `group`](World::group_writing). With
     /// `None`, those that wrote for no known group.
-    pub fn real_producers_for(self, group: Option<usize>) -> impl Iterator<Item = &'w Arc<str>> {
+    pub fn real_producers_for(self, group: Option<GroupIndex>) -> impl Iterator<Item = &'w Arc<str>> {
         let group_of = move |number: u8| self.group_writing(NodeId::External(number), self.topic_id()?);
         let numbers = self.writes().real_producers.iter();
         let own = numbers.filter(move |number| group_of(**number) == group);

@@ -3,6 +3,7 @@
 //!
 //! **Invariant:** each topic keeps a group, and nothing that the scenario or a simulated client uses is moved.
 
+use crate::base::{GroupIndex, TopicIndex};
 use crate::setup::Limits;
 use crate::sim::World;
 use crate::sim::accounting::ledger::Audit;
@@ -13,32 +14,32 @@ use std::sync::Arc;
 pub(super) struct Adopted {
     /// The index of each topic, with that of the placeholder group that was added for it. That group stays with the
     /// topic.
-    pub(super) topics: Vec<(usize, usize)>,
+    pub(super) topics: Vec<(TopicIndex, GroupIndex)>,
     /// The indexes of the groups that were not added with a topic, the oldest first.
-    pub(super) groups: Vec<usize>,
+    pub(super) groups: Vec<GroupIndex>,
 }
 
 impl World {
     /// Gives the setup's slot of a deleted topic to a new topic, and returns its index. `None` if no such slot can be
     /// reused.
-    pub(super) fn take_over_deleted_topic(&mut self, name: &str) -> Option<usize> {
+    pub(super) fn take_over_deleted_topic(&mut self, name: &str) -> Option<TopicIndex> {
         let mut adopted = self.externals.adopted.topics.iter().copied();
-        let is_deleted = |topic: usize| self.image().topic(&self.setup.topics[topic].name).is_none();
+        let is_deleted = |topic: TopicIndex| self.image().topic(&self.setup.topics[topic].name).is_none();
         let slot = adopted.find(|(topic, _)| is_deleted(*topic) && self.is_movable(*topic))?;
         Some(self.take_over(slot, name))
     }
 
     /// Gives the setup's slot of a framework's internal topic to an application's topic, and returns its index. `None`
     /// if no such slot can be reused.
-    pub(super) fn take_over_framework_topic(&mut self, name: &str) -> Option<usize> {
+    pub(super) fn take_over_framework_topic(&mut self, name: &str) -> Option<TopicIndex> {
         let mut adopted = self.externals.adopted.topics.iter().copied();
         let yields = |topic| self.framework_of(name).is_none() && self.on_topic(topic).framework().is_some();
         let slot = adopted.rfind(|(topic, _)| yields(*topic) && self.is_movable(*topic))?;
         Some(self.take_over(slot, name))
     }
 
-    fn take_over(&mut self, (topic, stand_in): (usize, usize), name: &str) -> usize {
-        let groups: Vec<usize> = self.trace.statistics.groups_reading(topic).collect();
+    fn take_over(&mut self, (topic, stand_in): (TopicIndex, GroupIndex), name: &str) -> TopicIndex {
+        let groups: Vec<GroupIndex> = self.trace.statistics.groups_reading(topic).collect();
         let old = std::mem::replace(&mut Arc::make_mut(&mut self.setup).topics[topic].name, name.to_owned());
         self.trace.statistics.restart_topic(topic);
         self.audits[topic] = Audit::default();
@@ -54,14 +55,14 @@ impl World {
         topic
     }
 
-    fn is_movable(&self, topic: usize) -> bool {
+    fn is_movable(&self, topic: TopicIndex) -> bool {
         let own = &self.setup.topics[topic];
         own.producers == 0
             && own.share_groups.is_empty()
             && (self.trace.statistics.groups_reading(topic)).all(|group| self.is_only_real(group))
     }
 
-    fn is_only_real(&self, group: usize) -> bool {
+    fn is_only_real(&self, group: GroupIndex) -> bool {
         self.consumers_of(self.setup.groups[group].name()).next().is_none()
     }
 
@@ -72,10 +73,10 @@ impl World {
 
     /// Returns the index in the setup for a new group: that of a leftover placeholder group, or else the next free one.
     /// If the setup is full and `may_replace`, returns that of the oldest group without members.
-    pub(super) fn slot_for_group(&self, may_replace: bool) -> Option<usize> {
+    pub(super) fn slot_for_group(&self, may_replace: bool) -> Option<GroupIndex> {
         let groups = &self.setup.groups;
         let movable = || (self.externals.adopted.groups.iter().copied()).filter(|group| self.is_only_real(*group));
-        let next = Some(groups.len()).filter(|next| *next < Limits::MAX_GROUPS);
+        let next = Some(GroupIndex(groups.len())).filter(|next| next.0 < Limits::MAX_GROUPS);
         let empty = || movable().find(|group| may_replace && !self.has_members(groups[*group].name()));
         movable()
             .find(|group| groups[*group].is_stand_in)
@@ -83,16 +84,16 @@ impl World {
             .or_else(empty)
     }
 
-    pub(super) fn put_stand_in(&mut self, group: usize, topic: usize) {
+    pub(super) fn put_stand_in(&mut self, group: GroupIndex, topic: TopicIndex) {
         let name = self.setup.spare_group_name(&self.setup.topics[topic].name);
         self.put_group(group, &name, topic);
         Arc::make_mut(&mut self.setup).groups[group].is_stand_in = true;
     }
 
     /// Puts a group that reads one topic at that index, instead of the group that was there.
-    pub(super) fn put_group(&mut self, group: usize, name: &str, topic: usize) {
+    pub(super) fn put_group(&mut self, group: GroupIndex, name: &str, topic: TopicIndex) {
         let setup = Arc::make_mut(&mut self.setup);
-        if group == setup.groups.len() {
+        if group.0 == setup.groups.len() {
             setup.add_group_on(name, topic);
             // The scenario's application would bring consumers of its own, for retries and dead letters.
             let own = &mut setup.groups[group];
@@ -102,7 +103,9 @@ impl World {
             let topics = vec![setup.topics[topic].name.as_str().into()];
             let own = &mut setup.groups[group];
             (own.consumer.group, own.consumer.topics, own.is_stand_in) = (name.into(), topics, false);
-            (0..setup.topics.len()).for_each(|old| self.trace.statistics.unsubscribe(old, group));
+            setup
+                .topic_indexes()
+                .for_each(|old| self.trace.statistics.unsubscribe(old, group));
             self.trace.statistics.subscribe_later(topic, group);
             self.externals.fetched_to.retain(|(own, ..), _| *own != group);
         }

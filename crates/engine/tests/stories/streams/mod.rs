@@ -9,7 +9,7 @@ mod topology;
 use crate::Played;
 use crate::program::{MS, Needs, SECOND, fields, items, text};
 use partitura_engine::apps::consumer_app::ConsumerApp;
-use partitura_engine::base::{Micros, NodeId, Offset, PartitionId};
+use partitura_engine::base::{GroupIndex, Micros, NodeId, Offset, PartitionId};
 use partitura_engine::client::consumer::{ConsumerConfig, ConsumerState};
 use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::command::ProcessFault;
@@ -179,6 +179,7 @@ impl<'s> Player<'s> {
 
     /// Group 0 has the story's operation, and group 1 the repartition before it.
     fn group(&self, group: usize) -> Focus<'_> {
+        let group = GroupIndex(group);
         self.world.on(self.world.setup().topics_of(group)[0], group)
     }
 

@@ -11,7 +11,7 @@ pub use trails::{Hop, Trail, Trails};
 use super::fetches::Fetch;
 use super::traffic::RecordId;
 use partitura_engine::apps::application::StreamOperation;
-use partitura_engine::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId, System, TopicId, grown};
+use partitura_engine::base::{EventId, GroupIndex, KeyId, Micros, NodeId, Offset, PartitionId, System, TopicId, grown};
 use partitura_engine::command::Region;
 use partitura_engine::sim::World;
 use partitura_engine::trace::{Event, Fact};
@@ -23,11 +23,11 @@ pub enum Party {
     /// The producers of the topic.
     Producers,
     /// The producers of an application: for its output, its retries and its dead letters.
-    Output(usize),
+    Output(GroupIndex),
     /// An external system that writes to Kafka.
     System(System),
     /// The consumers of an application.
-    Group(usize),
+    Group(GroupIndex),
     /// The members of a share group, identified by its index among the share groups.
     ShareGroup(u8),
 }
@@ -56,7 +56,7 @@ pub struct RegionTraffic {
     /// process.
     systems: Vec<(System, RecordFlow)>,
     /// The number of distinct records processed, by application and subject. Only for applications that count records.
-    counted: BTreeMap<(usize, KeyId), u32>,
+    counted: BTreeMap<(GroupIndex, KeyId), u32>,
 }
 
 impl RegionTraffic {
@@ -94,7 +94,7 @@ impl RegionTraffic {
     }
 
     /// Returns the correct result for an application that counts: each subject with its number of distinct records.
-    pub fn expected_counts(&self, application: usize) -> impl Iterator<Item = (KeyId, u32)> {
+    pub fn expected_counts(&self, application: GroupIndex) -> impl Iterator<Item = (KeyId, u32)> {
         let own = self.counted.iter().filter(move |((of, _), _)| *of == application);
         own.map(|((_, subject), count)| (*subject, *count))
     }
@@ -215,7 +215,7 @@ impl RegionTraffic {
         Some((id, Hop::Read(party, event.node, partition)))
     }
 
-    fn count(&mut self, application: usize, subject: KeyId) {
+    fn count(&mut self, application: GroupIndex, subject: KeyId) {
         if self.counted.len() < Self::MAX_COUNTED || self.counted.contains_key(&(application, subject)) {
             *self.counted.entry((application, subject)).or_default() += 1;
         }

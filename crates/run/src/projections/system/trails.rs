@@ -3,7 +3,7 @@
 use super::Party;
 use crate::RecordName;
 use crate::projections::traffic::RecordId;
-use partitura_engine::base::{BrokerId, Dictionary, NodeId, Offset, PartitionId, System};
+use partitura_engine::base::{BrokerId, Dictionary, GroupIndex, NodeId, Offset, PartitionId, System};
 use partitura_engine::command::Region;
 use partitura_engine::log::LogEntry;
 use partitura_engine::sim::World;
@@ -19,7 +19,7 @@ pub enum Hop {
     /// A consumer has read the record from the partition, and is done with it.
     Read(Party, NodeId, PartitionId),
     /// The application with this index failed to process the record.
-    Failed(usize),
+    Failed(GroupIndex),
     /// The record reached the service, the database, Connect, or a consumer of another broker.
     Reached(System),
 }

@@ -4,7 +4,7 @@
 //! `auto.commit.interval.ms` even in a healthy group.
 
 use partitura_engine::apps::application::ApplicationConfig;
-use partitura_engine::base::{Micros, Offset};
+use partitura_engine::base::{GroupIndex, Micros, Offset};
 
 /// The number of samples that a trend is computed from. They span two seconds.
 const SAMPLES: usize = 5;
@@ -39,7 +39,7 @@ pub(super) struct BacklogChange {
 #[derive(Debug, Clone)]
 pub(super) struct Backlog {
     /// The group's index in the setup.
-    pub(super) group: usize,
+    pub(super) group: GroupIndex,
     /// The next offset to process. With workers, the offset that they would have reached in order.
     pub(super) position: Offset,
     /// The number of the consumer that last read the partition.
@@ -63,7 +63,7 @@ impl Backlog {
     /// The time between two samples.
     pub(super) const SAMPLE_US: Micros = 500_000;
 
-    pub(super) fn new(group: usize, now_us: Micros, usual_us: Micros) -> Self {
+    pub(super) fn new(group: GroupIndex, now_us: Micros, usual_us: Micros) -> Self {
         Self {
             group,
             position: 0,

@@ -12,7 +12,9 @@ pub(crate) use backlog::LagTrend;
 pub(crate) use unacknowledged::Unacknowledged;
 
 use backlog::{Backlog, BacklogChange};
-use partitura_engine::base::{BrokerId, Micros, NodeId, NodeSet, Offset, PartitionId, ShortMap, grown};
+use partitura_engine::base::{
+    BrokerId, GroupIndex, Micros, NodeId, NodeSet, Offset, PartitionId, ShortMap, TopicIndex, grown,
+};
 use partitura_engine::command::CommandFact;
 use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::{Event, Fact};
@@ -144,7 +146,7 @@ impl SymptomWatch {
         match event.fact {
             Fact::RecordSent { partition, .. } => self.lane(partition, producer).send(event.at),
             Fact::BatchAcknowledged { partition, records, .. } => {
-                let topic = world.on_topic(world.topic_of(producer).unwrap_or(0));
+                let topic = world.on_topic(world.topic_of(producer).unwrap_or(TopicIndex::FIRST));
                 let usual_us = Self::usual_ack_us(topic);
                 self.lane(partition, producer).acknowledge(records, event.at, usual_us);
             }
@@ -259,7 +261,7 @@ impl SymptomWatch {
     }
 
     /// Returns the trend of the group's lag in the partition, or `None` while the group keeps up.
-    pub(crate) fn lag_trend(&self, partition: PartitionId, group: usize) -> Option<LagTrend> {
+    pub(crate) fn lag_trend(&self, partition: PartitionId, group: GroupIndex) -> Option<LagTrend> {
         let mut backlogs = self.get(partition)?.backlogs.iter();
         backlogs.find(|backlog| backlog.group == group)?.trend()
     }
@@ -298,7 +300,7 @@ impl SymptomWatch {
 }
 
 /// Returns the longest delay that the settings can add before a stored record reaches the group's application.
-fn usual_read_us(world: &World, group: usize) -> Micros {
+fn usual_read_us(world: &World, group: GroupIndex) -> Micros {
     let consumer = &world.setup().groups[group].consumer;
     // The broker holds back available records only if `fetch.min.bytes` is above 1, and then for up to
     // `fetch.max.wait.ms`.

@@ -12,6 +12,7 @@ pub use remedies::{Remedy, factor as capacity_factor};
 use super::{process_symptom, records_wait};
 use partitura_engine::apps::application::FailurePolicy;
 use partitura_engine::apps::consumer_app::ConsumerApp;
+use partitura_engine::base::{GroupIndex, TopicIndex};
 use partitura_engine::observe::{ClusterView, ConsumerView, PartitionView};
 use partitura_engine::sim::{Focus, ProcessState};
 use partitura_format::two_digits_rounded;
@@ -23,9 +24,9 @@ const MIN_RECORDS: u64 = 10;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Bottleneck {
     /// The index of the topic in the setup.
-    pub topic: usize,
+    pub topic: TopicIndex,
     /// The index of the group in the setup.
-    pub group: usize,
+    pub group: GroupIndex,
     /// The kind of cause.
     pub cause: BottleneckCause,
     /// The cause with its numbers, as a clause for use inside a sentence: `ad-1 sends 6 000 a second to a consumer that

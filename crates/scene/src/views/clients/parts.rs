@@ -17,7 +17,7 @@ const TRAVEL_US: f64 = 900_000.0;
 /// The colour of a producer's topic.
 pub(super) fn topic_ink(sheet: &Sheet, producer: NodeId) -> Ink {
     let topic = sheet.world.topic_of(producer);
-    topic.map_or(Ink::Edge, |topic| Ink::Key(Colour::from_rank(topic + 1)))
+    topic.map_or(Ink::Edge, |topic| Ink::Key(Colour::from_rank(topic.0 + 1)))
 }
 
 /// Returns a node's display name, such as `Broker 2`, `Producer 1` or `ConsumerSymbol 3`.

@@ -78,7 +78,7 @@ fn stack(
         return;
     };
     // Neither colour is close to red or green, which the doors use.
-    let colour = Colour::from_rank([1, 6][topic.topic % 2]);
+    let colour = Colour::from_rank([1, 6][topic.topic.0 % 2]);
     let mark = KeyMark {
         colour,
         ..KeyMark::blank()
@@ -259,7 +259,7 @@ fn topic(
             look: RecordLook::Plain,
             route,
         });
-        stack(sheet, topic, 3 * topic.topic as u16, &kinds, read, bounds, layout);
+        stack(sheet, topic, 3 * topic.topic.0 as u16, &kinds, read, bounds, layout);
         let description = format!("The topic {name} has got {}.", counted(stored, "record"));
         sheet.part(name, rect, description, Click::to(Destination::flow(topic)));
     }

@@ -3,7 +3,7 @@
 use super::gate::Gate;
 use crate::drawing::Sheet;
 use crate::permissions;
-use partitura_engine::base::{EventId, NodeId};
+use partitura_engine::base::{EventId, NodeId, TopicIndex};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::GroupStateName;
 use partitura_engine::wire::{Acl, AclOperation, Proof};
@@ -77,9 +77,9 @@ impl<'w> Application<'w> {
             let login = world.consumer(number).and_then(|own| own.config().login.as_ref());
             consumers.extend(login.map(|login| (number, &*login.user)));
         }
-        for group in 0..setup.groups.len() {
+        for group in setup.group_indexes() {
             let mut acls = setup.permissions_of_group(group);
-            let read = |topic: usize| {
+            let read = |topic: TopicIndex| {
                 let own = world.on(topic, group);
                 let effects = world.on(topic, group).effects();
                 let again = effects.repeated + effects.ignored;

@@ -7,7 +7,7 @@ use super::layout::MapLayout;
 use crate::drawing::{Click, Sheet};
 use partitura_board::{Board, Connection, PartId, PartKind};
 use partitura_draw::{Ink, Rect, symbols};
-use partitura_engine::base::System;
+use partitura_engine::base::{GroupIndex, System};
 use partitura_engine::command::Region;
 use partitura_engine::sim::World;
 use tiny_sort::stable::sort_by_key;
@@ -16,7 +16,7 @@ impl<'w> Graph<'w> {
     /// Adds the parts of the board that the run has not shown yet.
     pub(super) fn add_board(&mut self, board: &Board, world: &'w World) {
         let groups = board.parts.iter().filter(|part| part.id.is_group());
-        for group in groups.filter_map(|part| part.home) {
+        for group in groups.filter_map(|part| part.home).map(GroupIndex) {
             for topic in world.setup().topics_of(group) {
                 let focus = world.on(topic, group);
                 let read = self.node(&focus.topic().name, Part::Topic, focus, Region::East);
@@ -89,8 +89,8 @@ impl<'w> Graph<'w> {
 /// Returns the part of the board that `node` belongs to, if any. Retries and the DLQ belong to their group, and Connect
 /// belongs to the service.
 fn part_of<'b>(node: &Node, board: &'b Board) -> Option<&'b PartId> {
-    let topic = node.focus.topic;
-    let group = node.focus.group;
+    let topic = node.focus.topic.0;
+    let group = node.focus.group.0;
     let of_group = || (board.part_at(PartKind::Consumers, group)).or(board.part_at(PartKind::StreamStep, group));
     match node.part {
         _ if node.region == Region::West => None,

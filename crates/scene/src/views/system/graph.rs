@@ -3,7 +3,7 @@
 use crate::drawing::Sheet;
 use partitura_board::{Board, PartId};
 use partitura_engine::apps::application::ConsumerRole;
-use partitura_engine::base::{NodeId, Scope, System};
+use partitura_engine::base::{NodeId, System};
 use partitura_engine::command::Region;
 use partitura_engine::observe::ShareGroupView;
 use partitura_engine::sim::{Command, Focus, World};
@@ -357,7 +357,7 @@ pub(super) fn real_outputs(group: Focus<'_>) -> impl Iterator<Item = Focus<'_>> 
 fn has_sink(group: Focus) -> bool {
     let is_switched = |(_, command): &(_, Command)| {
         let (name, command) = command.split();
-        let addressee = group.setup().addressee(Scope::Group, name);
+        let addressee = group.setup().addressed_group(name);
         matches!(command, Command::Downstream { .. }) && addressee == Some(group.group)
     };
     let sink = &group.group().downstream;

@@ -6,7 +6,7 @@
 use super::passed::PassedIndex;
 use super::{AuthoritativeReplica, ShareLetterFilter, UnreadRange};
 use crate::apps::application::RedrivenOffsets;
-use crate::base::{Chunked, GroupId, Offset, PartitionId, RecordId, ShortMap, TopicId};
+use crate::base::{Chunked, GroupId, GroupIndex, Offset, PartitionId, RecordId, ShortMap, TopicId, TopicIndex};
 use std::cell::{RefCell, RefMut};
 use std::collections::{BTreeSet, VecDeque};
 
@@ -14,9 +14,9 @@ use std::collections::{BTreeSet, VecDeque};
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum IndexScope {
     /// The unread records of a group, in its topic, its retry topics and its DLQ.
-    Group(usize),
+    Group(GroupIndex),
     /// The records in the dead-letter topic of a Kafka Streams application.
-    StreamDlq(usize),
+    StreamDlq(GroupIndex),
     /// The records in the dead-letter topics of share groups that pass the filter.
     ShareDlq(ShareLetterFilter),
 }
@@ -26,7 +26,7 @@ pub(crate) enum IndexScope {
 pub(crate) struct UnreadIndexes {
     unread: RefCell<ShortMap<IndexScope, UnreadIndex>>,
     /// By the index of a topic, and the name of a share group.
-    passed: RefCell<ShortMap<(usize, GroupId), PassedIndex>>,
+    passed: RefCell<ShortMap<(TopicIndex, GroupId), PassedIndex>>,
 }
 
 impl Clone for UnreadIndexes {
@@ -41,7 +41,7 @@ impl UnreadIndexes {
         RefMut::map(self.unread.borrow_mut(), |indexes| indexes.or_default(scope))
     }
 
-    pub(crate) fn passed_by(&self, topic: usize, group: GroupId) -> RefMut<'_, PassedIndex> {
+    pub(crate) fn passed_by(&self, topic: TopicIndex, group: GroupId) -> RefMut<'_, PassedIndex> {
         RefMut::map(self.passed.borrow_mut(), |indexes| indexes.or_default((topic, group)))
     }
 }

@@ -3,7 +3,7 @@
 //! **Invariant:** registering a topic or a group only allocates its metrics. No simulated client starts, and no broker
 //! learns of it.
 
-use crate::base::{KeyId, TopicId};
+use crate::base::{GroupIndex, KeyId, TopicId, TopicIndex};
 use crate::server::coordinator::is_internal_topic;
 use crate::setup::Limits;
 use crate::sim::World;
@@ -19,7 +19,7 @@ impl World {
         let is_unused = |topic: &crate::setup::TopicSetup| topic.is_created_by_client && topic.producers == 0;
         setup.serves_clients
             && matches!((&setup.topics[..], &setup.groups[..]), ([topic], [_]) if is_unused(topic))
-            && self.trace.statistics.id(0).is_none()
+            && self.trace.statistics.id(TopicIndex::FIRST).is_none()
             && self.nodes.consumers.is_empty()
             && self.nodes.share_consumers.is_empty()
     }
@@ -74,21 +74,24 @@ impl World {
         self.topics_wanted().iter().any(|topic| *topic.name == *name)
     }
 
-    fn replace_placeholder(&mut self, name: &str) -> usize {
+    fn replace_placeholder(&mut self, name: &str) -> TopicIndex {
         let setup = Arc::make_mut(&mut self.setup);
         name.clone_into(&mut setup.topics[0].name);
         let stand_in = setup.spare_group_name(name);
         let group = &mut setup.groups[0];
         (group.consumer.group, group.consumer.topics) = (stand_in.into(), vec![name.into()]);
         group.is_stand_in = true;
-        self.start_group(0);
-        self.externals.adopted.topics.push((0, 0));
-        0
+        self.start_group(GroupIndex::FIRST);
+        self.externals
+            .adopted
+            .topics
+            .push((TopicIndex::FIRST, GroupIndex::FIRST));
+        TopicIndex::FIRST
     }
 
-    fn add_topic(&mut self, name: &str) -> Option<usize> {
-        let topic = self.setup.topics.len();
-        let group = self.slot_for_group(true).filter(|_| topic < Limits::MAX_TOPICS)?;
+    fn add_topic(&mut self, name: &str) -> Option<TopicIndex> {
+        let topic = TopicIndex(self.setup.topics.len());
+        let group = self.slot_for_group(true).filter(|_| topic.0 < Limits::MAX_TOPICS)?;
         let setup = Arc::make_mut(&mut self.setup);
         let own = setup.topics.add(name);
         (own.producers, own.is_created_by_client) = (0, true);
@@ -110,7 +113,10 @@ impl World {
         };
         let mut topics: Vec<TopicId> = Vec::new();
         if group.members().any(|(node, ..)| node.is_external()) {
-            let ids = (0..self.setup.topics.len()).filter_map(|topic| self.trace.statistics.id(topic));
+            let ids = self
+                .setup
+                .topic_indexes()
+                .filter_map(|topic| self.trace.statistics.id(topic));
             topics.extend(ids.filter(|id| group.is_subscribed_to(*id)));
         }
         topics.into_iter().for_each(|id| self.adopt_real_group(key, id));

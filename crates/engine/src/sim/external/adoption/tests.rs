@@ -1,4 +1,4 @@
-use crate::base::{Assignment, BrokerId, NodeId, OffsetAndMetadata, PartitionId, Subscription};
+use crate::base::{Assignment, BrokerId, NodeId, OffsetAndMetadata, PartitionId, Subscription, TopicIndex};
 use crate::log::{Codec, ExternalBatch, ExternalRecord, PayloadId};
 use crate::setup::{Limits, Setup, parse_action};
 use crate::sim::{Focus, World};
@@ -242,7 +242,7 @@ fn a_real_group_takes_the_place_of_the_stand_in_with_its_member_and_its_lag() {
         0,
         "no broker knows what it has processed"
     );
-    assert_eq!(client.0.on_topic(1).view().group.id, "billing");
+    assert_eq!(client.0.on_topic(TopicIndex(1)).view().group.id, "billing");
 }
 
 #[test]
@@ -307,7 +307,7 @@ fn a_new_topic_takes_the_place_of_a_deleted_one() {
     }
     client.create("sales", 2);
     assert_eq!(drawn(&client.0), ["orders: audit", "sales: sales-readers"]);
-    let sales = client.0.on_topic(1);
+    let sales = client.0.on_topic(TopicIndex(1));
     assert_eq!((sales.writes().sent, sales.partition_count()), (0, 2));
     assert_eq!((client.0.setup().groups.len(), client.0.undrawn_topics()), (4, 0));
 }

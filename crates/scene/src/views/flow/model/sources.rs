@@ -113,7 +113,7 @@ pub(super) fn partition_by(class: &PartitionerClass, key: &str, partitions: u16)
 /// The topic's initial partition count. In a lesson, this is the scenario's count, even if a change has restarted the
 /// run.
 pub(super) fn first_partitions(moment: &ModelInputs) -> u16 {
-    match moment.run.scenario().setup.topics.get(moment.world.topic) {
+    match moment.run.scenario().setup.topics.get(moment.world.topic.0) {
         Some(topic) if moment.is_lesson() => topic.partitions,
         _ => moment.world.topic().partitions,
     }
