@@ -81,6 +81,8 @@ fn report(world: &World) -> Value {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use partitura_engine::server::broker::Broker;
+    use partitura_engine::server::coordinator::OFFSETS_TOPIC;
     use rayon::prelude::*;
 
     fn assert_pass(seeds: std::ops::Range<u64>) {
@@ -112,6 +114,14 @@ mod tests {
                 shortcut.name()
             );
         }
+
+        let has_many_commits = |world: &World| {
+            let mut replicas = world.brokers().flat_map(Broker::replicas);
+            replicas.any(|(partition, replica)| {
+                world.names().partition(partition).starts_with(OFFSETS_TOPIC) && replica.log.bytes() > 1 << 20
+            })
+        };
+        assert!(worlds.iter().any(has_many_commits));
     }
 
     mod sweep {

@@ -92,7 +92,8 @@ impl Storm {
     }
 
     /// Like [`Storm::from_seed`], but every tenth storm is long and busy before its first fault, so that the faults hit
-    /// packed logs. Such a cluster may be overloaded, and so need not recover.
+    /// packed logs, in half of them also those of `__consumer_offsets`. Such a cluster may be overloaded, and so need not
+    /// recover.
     pub fn of_any_length(seed: u64) -> Self {
         let mut storm = Self::from_seed(seed);
         if seed.is_multiple_of(10) {
@@ -102,6 +103,9 @@ impl Storm {
             topics::set(setup, &topic, "linger.ms", &0);
             if seed.is_multiple_of(20) {
                 setup.stormy_group_mut().application.processing_us = 0;
+            }
+            if (seed / 20).is_multiple_of(2) {
+                pacing::commit_each_record(setup);
             }
             let times = storm.faults.iter_mut().map(|(at, _)| at);
             for at in times.chain([&mut storm.calm_us, &mut storm.until_us]) {

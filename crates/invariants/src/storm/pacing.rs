@@ -2,7 +2,8 @@
 //! stream, so that the rest of the storm does not change.
 
 use super::draw::StormRng;
-use partitura_engine::apps::application::{SlowRecords, SlowTarget};
+use super::target::StormTarget;
+use partitura_engine::apps::application::{CommitStrategy, SlowRecords, SlowTarget};
 use partitura_engine::base::GroupIndex;
 use partitura_engine::client::defaults::ClientLibrary::{Aiokafka, ConfluentKafka, KafkaGo};
 use partitura_engine::setup::{ScopedSetting, Setup, validate};
@@ -29,6 +30,18 @@ pub(super) fn add(setup: &mut Setup) {
         if validate(&changed).is_ok() {
             *setup = changed;
         }
+    }
+}
+
+/// Lets the storm's main group commit after each record, if its application can, so that the log of its commits grows
+/// as fast as its topic.
+pub(super) fn commit_each_record(setup: &mut Setup) {
+    let mut changed = setup.clone();
+    changed.broker.groups.offsets_topic_segment_bytes = Setup::default().broker.groups.offsets_topic_segment_bytes;
+    let group = changed.stormy_group_mut();
+    (group.consumer.auto_commit, group.application.commit) = (false, CommitStrategy::EachRecord);
+    if validate(&changed).is_ok() {
+        *setup = changed;
     }
 }
 
