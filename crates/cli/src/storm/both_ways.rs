@@ -106,7 +106,7 @@ mod tests {
             world.run_until(storm.faults[0].0 - 1);
             world
         };
-        let worlds = [0, 10, 20, 30].map(before_faults);
+        let worlds = [10, 20, 30, 120].map(before_faults);
         for shortcut in Shortcut::ALL {
             assert!(
                 worlds.iter().any(|world| world.has_taken(shortcut)),
