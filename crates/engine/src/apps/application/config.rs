@@ -161,8 +161,8 @@ config! {
         #[setting(890, close.on.exception, Consumers, Switch)]
         pub closes_on_exception: bool = true,
         /// What the application does with its polled records when it gets SIGTERM. finish-poll: it processes them,
-        /// and then closes its consumer; a record that fails or hangs is left to the next owner. drop-poll: it closes
-        /// at once, so with enable.auto.commit they are committed and never processed.
+        /// commits what is done and no more, and closes its consumer; a record that fails or hangs is left to the next
+        /// owner. drop-poll: it closes at once, so with enable.auto.commit they are committed and never processed.
         #[setting(892, on.shutdown, Consumers, Choice(&["drop-poll", "finish-poll"]))]
         pub finishes_poll: bool = true,
         /// What an application does with a record that fails. stop: it tries again forever, and the partition waits.

@@ -9,7 +9,8 @@ config! {
     /// A broker's settings.
     #[derive(Debug, Clone, PartialEq, Eq)]
     pub struct BrokerConfig as broker_settings {
-        /// How many in-sync replicas a write with acks=all needs. More is safer, but writes are refused sooner.
+        /// How many in-sync replicas a write with acks=all needs. More is safer, but writes are refused sooner. Set
+        /// for all topics, it also holds for __consumer_offsets. A change during a run is for one topic only.
         // A topic can have its own.
         #[setting(
             60, min.insync.replicas, Topic, number(1, Limits::MAX_BROKERS as u64),
