@@ -192,3 +192,49 @@ fn a_record_above_the_high_watermark_waits() {
         assert_eq!(waits["above_high_watermark"], true);
     }
 }
+
+#[test]
+fn a_record_in_the_producer_waits() {
+    let actions = "10=stop:b3 20=redeploy-producers:acks=1";
+    let report = play("events/min.insync.replicas=3", actions, "60s");
+    let waits = &report["groups"][0]["waits"];
+    let longest_us = waits["longest_us"].as_u64().unwrap();
+    assert!((49_900_000..50_100_000).contains(&longest_us), "{longest_us}");
+    let note = report["notes"][0].as_str().unwrap();
+    assert!(note.contains("producers of events is not over"), "{note}");
+
+    let report = play("acks=all", "10=cut:p:b", "30s");
+    assert_eq!(report["groups"][0]["waits"]["in_producer"], true);
+}
+
+#[test]
+fn the_longest_wait_stays_when_its_record_is_given_up() {
+    let skipped = play(
+        "consumers=3",
+        "10=downstream:down 50=redeploy-consumers:failure.policy=skip",
+        "51s",
+    );
+    let retries = "failure.policy=retry-topics retry.delays.ms=40000";
+    let dead = play(retries, "10=downstream:down 11=rate:0", "60s");
+    for report in [skipped, dead] {
+        let longest_us = report["groups"][0]["waits"]["longest_us"].as_u64().unwrap();
+        assert!((40_000_000..41_000_000).contains(&longest_us), "{longest_us}");
+    }
+}
+
+#[test]
+fn only_the_rebalance_that_forms_a_group_is_left_out() {
+    for protocol in ["classic", "consumer"] {
+        for consumers in [1, 2] {
+            let settings = format!("group.protocol={protocol} consumers={consumers}");
+            let report = play(&settings, "20=consumers:3", "50s");
+            assert_eq!(report["groups"][0]["waits"]["rebalances"], 1, "{settings}");
+        }
+    }
+}
+
+#[test]
+fn a_lower_minimum_for_the_topic_does_not_help_the_commits() {
+    let report = play("min.insync.replicas=3", "10=stop:b3 20=min.insync.replicas:2", "40s");
+    assert_eq!(report["groups"][0]["failed_commits"]["offsets_topic_min_isr"], 3);
+}

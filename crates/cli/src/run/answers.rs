@@ -7,6 +7,7 @@ use super::summary::Partition;
 use super::waits::Waits;
 use anstyle::{AnsiColor, Style};
 use partitura_engine::base::Micros;
+use partitura_engine::server::coordinator::OFFSETS_TOPIC;
 use partitura_engine::setup::Setting;
 use partitura_engine::setup::decimal::format_seconds;
 use partitura_engine::trace::DeliveryOutcome;
@@ -215,7 +216,10 @@ fn failed_commits(failed: &FailedCommits, of_group: &str) -> SummaryLine {
         .last_error
         .map(|error| format!("{} refused, the last with {error}", failed.refused));
     let timed_out = (failed.timed_out > 0).then(|| format!("{} timed out in commitSync()", failed.timed_out));
-    let about: Vec<String> = refused.into_iter().chain(timed_out).collect();
+    let cause = failed.offsets_topic_min_isr.map(|minimum| {
+        format!("{OFFSETS_TOPIC} has fewer in-sync replicas than its own min.insync.replicas={minimum}")
+    });
+    let about: Vec<String> = refused.into_iter().chain(timed_out).chain(cause).collect();
     let name = format!("failed commits{of_group}");
     SummaryLine::count(&name, failed.refused + failed.timed_out, "time", about.join("; "))
 }
@@ -226,6 +230,7 @@ fn waits(waits: &Waits, of_group: &str) -> [SummaryLine; 4] {
     let name = |what: &str| format!("{what}{of_group}");
     let still_waits = waits.still_waits_in.map(|partition| match &waits.retry_topic {
         Some(topic) => format!("the record still waits in partition {partition} of {topic}"),
+        None if waits.in_producer => format!("the record for partition {partition} still waits in its producer"),
         None if waits.above_high_watermark => {
             format!("the record still waits in partition {partition}, above the high watermark")
         }

@@ -206,6 +206,8 @@ pub(super) struct FailedCommits {
     pub(super) refused: u64,
     pub(super) last_error: Option<&'static str>,
     pub(super) timed_out: u64,
+    /// The `min.insync.replicas` of the group's partition of `__consumer_offsets`, if its ISR is smaller now.
+    pub(super) offsets_topic_min_isr: Option<usize>,
 }
 
 impl FailedCommits {
@@ -215,6 +217,7 @@ impl FailedCommits {
             refused: reads.commits_refused,
             last_error: reads.last_commit_error.map(ErrorCode::name),
             timed_out: reads.commits_timed_out,
+            offsets_topic_min_isr: group.unmet_min_isr_of_offsets(),
         })
     }
 }

@@ -2,7 +2,7 @@
 //! field.
 
 use partitura_engine::base::Micros;
-use partitura_engine::observe::{Drain, GroupWaits};
+use partitura_engine::observe::{Drain, GroupWaits, WaitingPlace};
 use serde::Serialize;
 use serde_json::Number;
 
@@ -11,6 +11,7 @@ use serde_json::Number;
 pub(super) struct Waits {
     pub(super) longest_us: Micros,
     pub(super) still_waits_in: Option<u16>,
+    pub(super) in_producer: bool,
     pub(super) above_high_watermark: bool,
     pub(super) retry_topic: Option<String>,
     pub(super) unowned_us: Micros,
@@ -40,11 +41,16 @@ impl From<GroupWaits> for Waits {
                 .filter(|_| drain.out_per_s.fract() > 0.0)
                 .unwrap_or_else(|| (drain.out_per_s as u64).into()),
         };
+        let (still_waits_in, place) = waits.still_waits.unzip();
         Self {
             longest_us: waits.longest_us,
-            still_waits_in: waits.still_waits_in,
-            above_high_watermark: waits.is_above_high_watermark,
-            retry_topic: waits.retry_topic,
+            still_waits_in,
+            in_producer: place == Some(WaitingPlace::Producer),
+            above_high_watermark: place == Some(WaitingPlace::AboveHighWatermark),
+            retry_topic: match place {
+                Some(WaitingPlace::RetryTopic(topic)) => Some(topic),
+                _ => None,
+            },
             unowned_us: waits.unowned.map_or(0, |(_, unowned_us)| unowned_us),
             unowned_partition: waits.unowned.map(|(partition, _)| partition),
             rebalances: waits.rebalances,

@@ -117,7 +117,7 @@ impl ShareApp {
                 });
                 let now = ctx.now();
                 if let Some(counters) = ctx.share_counters(record.partition) {
-                    counters.add_wait(self.group_number, record.partition.index, record.sent_us, now);
+                    counters.add_success(self.group_number, record.partition.index, record.sent_us, now);
                 }
                 self.consumer.settle(record, AcknowledgeType::Accept);
             }
@@ -158,6 +158,10 @@ impl ShareApp {
             delivery_count: record.delivery_count,
             why,
         });
+        let now = ctx.now();
+        if let Some(counters) = ctx.share_counters(record.partition) {
+            counters.add_wait(self.group_number, record.sent_us, now);
+        }
         let kind = match why {
             FailureWhy::Poison => AcknowledgeType::Reject,
             _ => AcknowledgeType::Release,

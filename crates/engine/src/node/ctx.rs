@@ -158,6 +158,12 @@ impl<'w> Ctx<'w> {
         self.trace.statistics.count_partial(self.me, partition, record);
     }
 
+    /// Reports a record of this partition that the application gives up on. `sent_us` is the time of its first `send()`.
+    pub(crate) fn given_up(&mut self, partition: PartitionId, sent_us: Micros) {
+        let waited_us = self.now.saturating_sub(sent_us);
+        self.trace.statistics.given_up(self.me, partition, waited_us);
+    }
+
     /// Reports a batch that a partition's leader is about to append.
     #[inline]
     pub(crate) fn count_append(&mut self, partition: PartitionId, batch: &Batch) {

@@ -4,37 +4,57 @@ use super::SharePartitionView;
 use super::drain::at_rates;
 use super::{Drain, DrainTime};
 use crate::apps::application::ConsumerRole;
-use crate::base::{Micros, Offset};
+use crate::base::{Micros, NodeId, Offset};
+use crate::client::producer::Producer;
 use crate::sim::Focus;
 
 /// How well a group has kept up with a topic, over the run so far.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct GroupWaits {
-    /// The longest time from `send()` to the end of processing, or until now for a record that still waits.
+    /// The longest time from `send()` until a record was processed, skipped or stored in the DLQ, or until now for one that
+    /// still waits.
     pub longest_us: Micros,
-    /// The partition of the record behind `longest_us`, if that record is still unprocessed.
-    pub still_waits_in: Option<u16>,
-    /// Whether that record is above the high watermark, where no consumer can read it.
-    pub is_above_high_watermark: bool,
-    /// The retry topic of that partition, if the record waits in one.
-    pub retry_topic: Option<String>,
+    /// The partition of the record behind `longest_us` and where it is, if that record is still unprocessed.
+    pub still_waits: Option<(u16, WaitingPlace)>,
     /// The partition that has been without an owner for the longest total time since its first assignment, and that
     /// time.
     pub unowned: Option<(u16, Micros)>,
-    /// How often the group has rebalanced.
+    /// How often the group has rebalanced since it formed.
     pub rebalances: u64,
     /// The partitions that get more records than the group processes, at the rates of the last seconds.
     pub growing: Vec<Drain>,
 }
 
+/// Where a record waits to be processed.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub enum WaitingPlace {
+    /// In its producer, which has no result for it yet.
+    Producer,
+    /// In the leader's log, where no consumer can read it yet.
+    AboveHighWatermark,
+    /// In the group's lag.
+    Partition,
+    /// In the retry topic with this name.
+    RetryTopic(String),
+}
+
 /// A record that the group has not processed yet. The oldest one is the greatest.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 struct WaitingRecord {
     /// The time since the record's first `send()`.
     age_us: Micros,
-    role: ConsumerRole,
+    place: WaitingPlace,
     partition: u16,
-    is_above_high_watermark: bool,
+}
+
+impl GroupWaits {
+    /// Makes the oldest of these records the longest wait, if no finished record has waited as long.
+    fn include(&mut self, waiting: impl Iterator<Item = WaitingRecord>) {
+        if let Some(oldest) = waiting.max().filter(|record| record.age_us > self.longest_us) {
+            self.longest_us = oldest.age_us;
+            self.still_waits = Some((oldest.partition, oldest.place));
+        }
+    }
 }
 
 impl Focus<'_> {
@@ -68,23 +88,43 @@ impl Focus<'_> {
             self.first_waiting(row.index, (row.unprocessed > 0).then_some(next))
         });
         let processed_us = (latency.count() > 0).then(|| latency.percentile_us(1_000));
-        let oldest = in_topic.chain(self.waiting_retries()).max();
-        let oldest = oldest.filter(|record| Some(record.age_us) > processed_us);
         let unowned = view.group.partitions.iter().rev().max_by_key(|row| row.unowned_us);
-        Some(GroupWaits {
-            longest_us: oldest.map(|record| record.age_us).or(processed_us).unwrap_or(0),
-            still_waits_in: oldest.map(|record| record.partition),
-            is_above_high_watermark: oldest.is_some_and(|record| record.is_above_high_watermark),
-            retry_topic: oldest
-                .filter(|record| record.role != ConsumerRole::Main)
-                .map(|record| self.topic_for(record.role)),
+        let mut waits = GroupWaits {
+            longest_us: processed_us.unwrap_or(0).max(self.reads().longest_given_up_us),
+            still_waits: None,
             unowned: unowned
                 .filter(|row| row.unowned_us > 0)
                 .map(|row| (row.partition, row.unowned_us)),
-            // The first rebalance only forms the group, so it does not count.
-            rebalances: self.history().map_or(0, |group| group.rebalanced.saturating_sub(1)),
+            rebalances: self.history().map_or(0, |group| group.rebalanced_after_forming),
             growing: self.drain().into_iter().filter(grows).collect(),
-        })
+        };
+        waits.include(
+            in_topic
+                .chain(self.waiting_retries())
+                .chain(self.waiting_in_producers()),
+        );
+        Some(waits)
+    }
+
+    /// The first record of each batch that only its producer has. A stored one may lack just its acknowledgement.
+    fn waiting_in_producers(self) -> impl Iterator<Item = WaitingRecord> {
+        let audit = self.audited();
+        let mut waiting = Vec::new();
+        for number in self.setup().producers_of(self.topic) {
+            for batch in self.producer(number).into_iter().flat_map(Producer::unacknowledged) {
+                let found = audit
+                    .found(NodeId::Producer(number), batch.partition)
+                    .zip(batch.ordinal);
+                if !found.is_some_and(|(found, ordinal)| found.stored.contains(ordinal)) {
+                    waiting.push(WaitingRecord {
+                        age_us: self.now().saturating_sub(batch.sent_us),
+                        place: WaitingPlace::Producer,
+                        partition: batch.partition,
+                    });
+                }
+            }
+        }
+        waiting.into_iter()
     }
 
     /// The record at `next` in a partition. If the group has no lag there, the first one above the high watermark.
@@ -93,9 +133,8 @@ impl Focus<'_> {
         let offset = next.unwrap_or(leader.high_watermark);
         (offset < leader.log.end()).then(|| WaitingRecord {
             age_us: self.age_of(leader, offset),
-            role: ConsumerRole::Main,
+            place: next.map_or(WaitingPlace::AboveHighWatermark, |_| WaitingPlace::Partition),
             partition,
-            is_above_high_watermark: next.is_none(),
         })
     }
 
@@ -106,9 +145,8 @@ impl Focus<'_> {
             let records = logs.oldest(role, usize::MAX).into_iter();
             records.map(move |failed| WaitingRecord {
                 age_us: self.now().saturating_sub(failed.headers.sent_us),
-                role,
+                place: WaitingPlace::RetryTopic(self.topic_for(role)),
                 partition: failed.partition,
-                is_above_high_watermark: false,
             })
         })
     }
@@ -131,14 +169,11 @@ impl Focus<'_> {
             longest_us: counters.map_or(0, |own| own.longest_wait_us),
             ..GroupWaits::default()
         };
+        waits.include(self.waiting_in_producers());
         for shared in &self.share_groups()[group].partitions {
             let partition = shared.partition;
             let first = self.first_waiting(partition, (shared.lag > 0).then_some(shared.start));
-            if let Some(record) = first.filter(|record| record.age_us > waits.longest_us) {
-                waits.longest_us = record.age_us;
-                waits.still_waits_in = Some(partition);
-                waits.is_above_high_watermark = record.is_above_high_watermark;
-            }
+            waits.include(first.into_iter());
 
             let writes = self.writes().partitions.get(usize::from(partition));
             let in_per_s = writes.map_or(0, |writes| writes.in_per_s(self.now));

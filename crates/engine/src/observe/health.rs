@@ -1,5 +1,6 @@
 //! The state of a topic in a few numbers, for a list of topics.
 
+use crate::server::coordinator::{OFFSETS_TOPIC, partition_of};
 use crate::sim::Focus;
 
 /// A summary of a topic's availability and replication.
@@ -14,6 +15,18 @@ pub struct TopicHealth {
 }
 
 impl Focus<'_> {
+    /// The `min.insync.replicas` of the group's partition of `__consumer_offsets`, if its ISR is smaller. The coordinator
+    /// then refuses commits.
+    #[must_use]
+    pub fn unmet_min_isr_of_offsets(self) -> Option<usize> {
+        let partition = partition_of(self.group().name(), OFFSETS_TOPIC, self.image())?;
+        let (_, state) = self
+            .image()
+            .partitions_of(partition.topic)
+            .find(|(id, _)| *id == partition)?;
+        Some(self.effective_min_isr(partition.topic, state)).filter(|minimum| state.is_under_min_isr(*minimum))
+    }
+
     /// Counts the topic's partitions, and those that are unwritable or under-replicated. Much cheaper than a
     /// [view](Self::view).
     #[must_use]

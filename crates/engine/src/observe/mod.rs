@@ -29,7 +29,7 @@ pub use balance::Balance;
 pub use configs::{ConfigSources, DescribedConfig};
 pub use drain::{Drain, DrainTime, NoDrainReason};
 pub use group_reads::GroupReads;
-pub use group_waits::GroupWaits;
+pub use group_waits::{GroupWaits, WaitingPlace};
 pub use measure::{Better, Condition, Measure, MeasureScope, ParseConditionError, Readings, Unit, UnknownMeasure};
 pub use merge::MergedSubject;
 pub use quorum::QuorumReplica;

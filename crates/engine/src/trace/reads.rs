@@ -30,6 +30,8 @@ pub struct Reads {
     pub last_late_us: Micros,
     /// Sum of the latencies of processed records, from `send()` to the end of processing.
     pub latency_sum_us: u64,
+    /// The longest time from the first `send()` of a record until it was skipped, or stored in the DLQ.
+    pub longest_given_up_us: Micros,
     /// The distribution of the latencies of processed records, from `send()` to the end of processing.
     pub latency: LatencyHistogram,
     /// The sums of each partition, without the records of retry topics.

@@ -129,11 +129,16 @@ impl ShareCounters {
         }
     }
 
-    /// Notes how long a record took that the group at index `group` has processed just now.
-    pub(crate) fn add_wait(&mut self, group: u8, partition: u16, sent_us: Micros, now: Micros) {
+    /// Notes the wait and the rate for a record that the group at index `group` has just processed.
+    pub(crate) fn add_success(&mut self, group: u8, partition: u16, sent_us: Micros, now: Micros) {
+        self.add_wait(group, sent_us, now);
+        grown(&mut self.groups[usize::from(group)].recent, partition.into()).add(now);
+    }
+
+    /// Notes how long a record has waited for an attempt that has just ended, with success or not.
+    pub(crate) fn add_wait(&mut self, group: u8, sent_us: Micros, now: Micros) {
         let group = grown(&mut self.groups, group.into());
         group.longest_wait_us = group.longest_wait_us.max(now.saturating_sub(sent_us));
-        grown(&mut group.recent, partition.into()).add(now);
     }
 
     /// Returns the counters of the share group at index `group`, or `None` if there are none yet.

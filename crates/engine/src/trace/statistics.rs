@@ -191,6 +191,13 @@ impl Statistics {
         }
     }
 
+    /// Reports that an application has skipped a record, or stored it in the DLQ, `waited_us` after its first `send()`.
+    pub(crate) fn given_up(&mut self, consumer: NodeId, partition: PartitionId, waited_us: Micros) {
+        if let Some(reads) = self.reads_of(consumer, partition) {
+            reads.longest_given_up_us = reads.longest_given_up_us.max(waited_us);
+        }
+    }
+
     /// The merge steps that wait for the records of a producer.
     fn merges(&mut self, producer: NodeId) -> impl Iterator<Item = &mut Box<Merge>> {
         let topic = self.topic_of(producer).unwrap_or(TopicIndex(usize::MAX));

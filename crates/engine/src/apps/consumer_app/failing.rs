@@ -158,6 +158,7 @@ impl ConsumerApp {
             subject: current.record.subject,
             sequence: current.record.sequence,
         });
+        ctx.given_up(current.partition, current.first_sent_us());
         ctx.downstream.keys.leave(current.record.id());
         ctx.downstream.handled.skip(
             current.partition,

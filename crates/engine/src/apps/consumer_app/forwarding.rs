@@ -79,7 +79,7 @@ impl ConsumerApp {
             attempt,
             original_partition,
             original_offset,
-            sent_us: before.map_or(current.sent_us, |headers| headers.sent_us),
+            sent_us: current.first_sent_us(),
             error: why,
             first_failed_us: before
                 .filter(|headers| headers.attempt > 0)
@@ -232,8 +232,10 @@ impl ConsumerApp {
             to: done.relayed.to,
             why: done.headers.error,
         });
-        if done.relayed.to == Destination::Main {
-            self.state.redrive.acknowledge(done.from, done.offset);
+        match done.relayed.to {
+            Destination::Main => self.state.redrive.acknowledge(done.from, done.offset),
+            Destination::DeadLetters => ctx.given_up(done.from, done.headers.sent_us),
+            Destination::Tier(_) | Destination::Output(_) => {}
         }
         self.state.workers.end_retry_write((done.from, done.offset), None);
         let failed = &mut self.state.failed_retry_writes;

@@ -30,6 +30,11 @@ impl CurrentRecord {
         Self::at(run, run.from)
     }
 
+    /// When `send()` was called for the record in its original topic.
+    pub(super) fn first_sent_us(&self) -> Micros {
+        self.headers.map_or(self.sent_us, |headers| headers.sent_us)
+    }
+
     /// Returns the record at `index` in the batch of a range, or `None` if there is none.
     pub(super) fn at(run: &RecordRange, index: u32) -> Option<Self> {
         let batch = &run.entry.batch;

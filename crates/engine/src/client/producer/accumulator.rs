@@ -165,6 +165,16 @@ impl Accumulator {
         self.waiting.iter().copied()
     }
 
+    /// All batches, each with its partition.
+    pub(super) fn all_batches(&self) -> impl Iterator<Item = (u32, &QueuedBatch)> {
+        let queue = |partition| {
+            self.queues[partition as usize]
+                .iter()
+                .map(move |batch| (partition, batch))
+        };
+        self.waiting_partitions().flat_map(queue)
+    }
+
     /// Like [`Accumulator::append_to_tail`], for a record with headers or a timestamp. Also returns the record's
     /// ordinal, its number in the order of appends to the partition.
     pub(super) fn append_to_tail_with(

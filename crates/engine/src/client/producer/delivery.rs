@@ -1,9 +1,19 @@
 //! `delivery.timeout.ms`: how long a producer tries to deliver a record before the record fails.
 
 use super::Producer;
-use super::queued_batch::QueuedBatch;
+use super::queued_batch::{BatchState, QueuedBatch};
 use crate::base::{ErrorCode, Micros};
 use crate::node::{ClientTimer, Ctx};
+
+/// The first record of a batch that has no result yet.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct UnacknowledgedBatch {
+    pub(crate) partition: u16,
+    /// Its number among the producer's records for that partition. `None` if the batch has never been sent.
+    pub(crate) ordinal: Option<u32>,
+    /// The time of its `send()`.
+    pub(crate) sent_us: Micros,
+}
 
 impl Producer {
     pub(super) fn is_too_old(&self, batch: &QueuedBatch, now: Micros) -> bool {
@@ -26,6 +36,22 @@ impl Producer {
             let deadline = created.saturating_add(self.config.delivery_timeout());
             self.sender.delivery_alarm.arm(deadline, ClientTimer::Delivery, ctx);
         }
+    }
+
+    /// The batches that have no result yet, in no particular order.
+    pub(crate) fn unacknowledged(&self) -> impl Iterator<Item = UnacknowledgedBatch> {
+        let sent = self.sender.requests.iter().flat_map(|request| &request.batches);
+        let in_flight = sent.map(|(partition, batch)| (*partition, batch));
+        let open = in_flight
+            .chain(self.accumulator.all_batches())
+            .filter(|(_, batch)| !batch.expired);
+        open.filter_map(|(partition, batch)| {
+            Some(UnacknowledgedBatch {
+                partition: self.metadata.partition_id(partition)?.index,
+                ordinal: matches!(batch.state, BatchState::Built(_)).then_some(batch.ordinal),
+                sent_us: batch.first_sent_us(),
+            })
+        })
     }
 
     /// Expires batches older than `delivery.timeout.ms`, both queued and in flight (`RecordAccumulator.expiredBatches`,

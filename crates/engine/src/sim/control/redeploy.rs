@@ -5,6 +5,7 @@
 use crate::apps::application::ConsumerRole;
 use crate::apps::consumer_app::ConsumerApp;
 use crate::base::{EventId, GroupIndex, NodeId, TopicIndex};
+use crate::client::producer::Producer;
 use crate::command::{Fields, ProcessFault};
 use crate::local_call::Destination;
 use crate::node::{NewTopic, NodeCommand};
@@ -37,6 +38,23 @@ impl World {
     pub fn desired_setup(&self, group: GroupIndex) -> &Setup {
         let pending = self.redeployments.iter().find(|pending| pending.group == group);
         pending.map_or(&self.setup, |pending| &pending.desired)
+    }
+
+    /// Describes each redeployment that still waits for its old clients.
+    #[must_use]
+    pub fn unfinished_redeployments(&self) -> Vec<String> {
+        let is_closing = |number| self.producer(number).is_some_and(Producer::is_closing);
+        let topics = self.setup.indexed_topics();
+        let closing = topics.filter(|(topic, _)| self.setup.producers_of(*topic).any(is_closing));
+        let of_producers = closing.map(|(_, topic)| {
+            let topic = &topic.name;
+            format!("the redeployment of the producers of {topic} is not over: close() still waits for their records")
+        });
+        let of_consumers = self.redeployments.iter().map(|pending| {
+            let group = self.setup.groups[pending.group].name();
+            format!("the redeployment of {group} is not over: its old consumers have not all stopped")
+        });
+        of_producers.chain(of_consumers).collect()
     }
 
     /// Redeploys a topic's producers. Returns the reason if that has no effect.

@@ -120,6 +120,9 @@ pub struct GroupHistory {
 
     /// Number of rebalances that have begun.
     pub rebalanced: u64,
+    /// The part of `rebalanced` that has begun after the group had formed, that is, after it was first stable.
+    pub rebalanced_after_forming: u64,
+    has_formed: bool,
     /// Total duration of the finished rebalances.
     pub rebalancing_us: Micros,
     /// Whether the group was deleted, and not created again.
@@ -143,6 +146,8 @@ impl GroupHistory {
             id,
 
             rebalanced: 0,
+            rebalanced_after_forming: 0,
+            has_formed: false,
             rebalancing_us: 0,
             is_dead: false,
             open: Vec::new(),
@@ -249,7 +254,9 @@ impl GroupHistory {
                 Self::MAX_REBALANCES,
             );
             self.rebalanced += 1;
+            self.rebalanced_after_forming += u64::from(self.has_formed);
         }
+        self.has_formed |= state == GroupStateName::Stable;
         if let Some(last) = self.rebalances.back_mut().filter(|last| last.until_us.is_none()) {
             (last.generation, last.members) = (generation, members);
             if is_over {

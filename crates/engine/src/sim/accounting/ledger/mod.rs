@@ -207,7 +207,7 @@ impl Focus<'_> {
         lane.is_some_and(|lane| lane.acknowledged.contains(ordinal))
     }
 
-    fn audited(&self) -> Cow<'_, Audit> {
+    pub(crate) fn audited(&self) -> Cow<'_, Audit> {
         if self.is_deleted() {
             // The audit of a deleted topic would depend on when it last ran, so it is ignored.
             return Cow::Owned(Audit::default());
