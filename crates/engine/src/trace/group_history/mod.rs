@@ -120,9 +120,12 @@ pub struct GroupHistory {
 
     /// Number of rebalances that have begun.
     pub rebalanced: u64,
-    /// The part of `rebalanced` that has begun after the group had formed, that is, after it was first stable.
+    /// The part of `rebalanced` that has not formed the group. A KIP-848 group is stable with its first member, so it
+    /// forms until the consumers that had started by then have joined.
     pub rebalanced_after_forming: u64,
-    has_formed: bool,
+    /// The number of consumers that had started when the group was first stable.
+    first_consumers: Option<usize>,
+    most_members: u32,
     /// Total duration of the finished rebalances.
     pub rebalancing_us: Micros,
     /// Whether the group was deleted, and not created again.
@@ -147,7 +150,8 @@ impl GroupHistory {
 
             rebalanced: 0,
             rebalanced_after_forming: 0,
-            has_formed: false,
+            first_consumers: None,
+            most_members: 0,
             rebalancing_us: 0,
             is_dead: false,
             open: Vec::new(),
@@ -254,9 +258,15 @@ impl GroupHistory {
                 Self::MAX_REBALANCES,
             );
             self.rebalanced += 1;
-            self.rebalanced_after_forming += u64::from(self.has_formed);
+            let is_forming = self
+                .first_consumers
+                .is_none_or(|first| members > self.most_members && (self.most_members as usize) < first);
+            self.rebalanced_after_forming += u64::from(!is_forming);
         }
-        self.has_formed |= state == GroupStateName::Stable;
+        self.most_members = self.most_members.max(members);
+        if state == GroupStateName::Stable && self.first_consumers.is_none() {
+            self.first_consumers = Some(self.members.iter().filter(|member| member.is_there).count());
+        }
         if let Some(last) = self.rebalances.back_mut().filter(|last| last.until_us.is_none()) {
             (last.generation, last.members) = (generation, members);
             if is_over {
