@@ -81,12 +81,14 @@ impl ConsumerApp {
     }
 
     /// The processed offsets of the partitions whose commit is overdue, or has run ahead of the work.
-    fn last_offsets(&self) -> Vec<(PartitionId, Offset)> {
+    fn last_offsets(&mut self) -> Vec<(PartitionId, Offset)> {
         let commits_ahead =
             self.consumer.config().commits_unfinished() || self.commits_by_itself(CommitStrategy::BeforeProcessing);
         if !commits_ahead {
             return self.consumer.deferred_offsets();
         }
+        // A transaction marker after the last record is no unfinished work.
+        self.consumer.store_skipped_offsets(false);
         let positioned = self.consumer.owned().filter(|owned| owned.has_position);
         let ahead = positioned.filter(|owned| owned.committed > Some(owned.processed));
         ahead.map(|owned| (owned.partition, owned.processed)).collect()
