@@ -4,6 +4,7 @@ use crate::{Checker, Waiver};
 use partitura_engine::apps::application::CommitStrategy;
 use partitura_engine::setup::GroupSetup;
 use partitura_engine::sim::Focus;
+use partitura_engine::trace::{GroupHistory, SpanEnd};
 use partitura_engine::wire::{Acks, OffsetSpec};
 
 /// **Clean stops and redeployments lose no record, and leave none unread.** Holds with `acks=all`,
@@ -33,7 +34,10 @@ fn max_skipped_by_failed_commits(focus: Focus) -> u64 {
         .group_so_far()
         .filter(|group| group.application.commit == CommitStrategy::BeforeProcessing);
     let poll = ahead.map(|group| group.consumer.max_poll_records).max();
-    focus.reads().failed_commits() * poll.map_or(0, u64::from)
+    // The commit of a member that has been removed fails, too, but that is not counted as a failed commit.
+    let spans = focus.history().into_iter().flat_map(GroupHistory::spans);
+    let removals = spans.filter(|span| span.end == SpanEnd::Lost).count() as u64;
+    (focus.reads().failed_commits() + removals) * poll.map_or(0, u64::from)
 }
 
 fn waiver(focus: Focus, checker: &Checker) -> Option<Waiver> {

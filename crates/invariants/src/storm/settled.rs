@@ -63,7 +63,10 @@ fn unmirrored(world: &World, checker: &Checker) -> Option<String> {
     let waiver = loss(&[&source.topic().name, remote_topic, CONNECT_OFFSETS_TOPIC], checker)
         .or_else(|| history.group_loss(source.group().name(), world));
     [Region::East, Region::West].into_iter().find_map(|region| {
-        let waiver = waiver.or_else(|| refuses_old_records(world.region(region.other())?).then_some(Waiver::Settings));
+        let waiver = waiver.or_else(|| {
+            let (source, target) = (world.region(region)?, world.region(region.other())?);
+            (refuses_old_records(target) || refuses_future_records(source, target)).then_some(Waiver::Settings)
+        });
         if !checker.applies("mirror-copies-all", waiver) {
             return None;
         }
@@ -100,6 +103,22 @@ fn refuses_old_records(target: &World) -> bool {
         .and_then(|remote_topic| target.authoritative_image().topic(&remote_topic.topic().name));
     let log = remote_topic.and_then(|(_, topic)| topic.log.as_deref());
     log.is_some_and(|log| log.timestamp_before_max.0.is_some())
+        && target.process_of(NodeId::System(System::Mirror)) != Some(ProcessState::Running)
+}
+
+/// Whether MirrorMaker's task has failed, and its source has a record that is too far in the future for the target.
+/// Brokers before 4.0 accept such a record by default.
+fn refuses_future_records(source: &World, target: &World) -> bool {
+    let limit_us = target
+        .remote_topic()
+        .and_then(|topic| topic.topic().log.timestamp_after_max.0);
+    let logs = source.mirrored().into_iter().flat_map(Focus::longest_logs);
+    let latest = logs
+        .filter_map(|replica| Some(replica.log.offset_of_max_timestamp()?.1))
+        .max();
+    latest
+        .zip(limit_us)
+        .is_some_and(|(latest, limit_us)| latest > (target.now() + limit_us).cast_signed())
         && target.process_of(NodeId::System(System::Mirror)) != Some(ProcessState::Running)
 }
 
