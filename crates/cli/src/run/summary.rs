@@ -18,7 +18,7 @@ pub(super) struct Summary {
     pub(super) seed: u64,
     /// The virtual time at the end.
     pub(super) until_us: Micros,
-    /// Effects of the settings that are not obvious, and redeployments that are not over.
+    /// Effects of the settings that are not obvious, and slow redeployments.
     pub(super) notes: Vec<String>,
     pub(super) events: u64,
     /// The digest of the trace. A hexadecimal string, because JavaScript would round such a large number.
@@ -102,7 +102,7 @@ impl Summary {
             until_us: world.now(),
             notes: [
                 notes_with_actions(&scenario.setup, run.actions.iter().cloned()),
-                world.unfinished_redeployments(),
+                world.slow_redeployments(),
             ]
             .concat(),
             events: world.trace().count(),

@@ -78,6 +78,11 @@ pub(super) struct BlockedSends {
 }
 
 impl BlockedSends {
+    /// Lets a new producer call its own partitioner for the records.
+    pub(super) fn forget_chosen_partitions(&mut self) {
+        self.records.iter_mut().for_each(|pending| pending.chosen = None);
+    }
+
     /// Ends the current block: `send()` has returned, or will not be called again.
     fn end(&mut self, now: Micros) {
         if let Some(since) = self.since.take() {

@@ -61,8 +61,9 @@ pub use transaction::ProducerTransactionState;
 #[derive(Debug, Clone)]
 pub struct Producer {
     config: Arc<ProducerConfig>,
-    /// The settings of the producer that replaces this one, while this one is closing.
-    next_config: Option<Arc<ProducerConfig>>,
+    closing: Option<redeploy::Closing>,
+    /// How long the producers before this one took to close, in total.
+    closed_us: Micros,
     blocked: BlockedSends,
     last_sent: Option<LastSent>,
     metadata: ProducerMetadata,
@@ -88,7 +89,8 @@ impl Producer {
     pub fn new(number: u8, config: Arc<ProducerConfig>, bootstrap: Arc<[BrokerId]>) -> Self {
         let id = &config.transactional_id;
         Self {
-            next_config: None,
+            closing: None,
+            closed_us: 0,
             blocked: BlockedSends::default(),
             last_sent: None,
             metadata: ProducerMetadata::new(bootstrap, config.metadata_max_age_us),

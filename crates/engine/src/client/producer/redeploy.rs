@@ -1,9 +1,18 @@
 //! Replaces a producer by one with other settings, as a redeployment of its application does.
 
 use super::{Caller, Producer, ProducerConfig};
+use crate::base::Micros;
 use crate::node::Ctx;
 use std::mem::replace;
 use std::sync::Arc;
+
+/// A `close()` that waits for the producer's last records.
+#[derive(Debug, Clone)]
+pub(super) struct Closing {
+    since_us: Micros,
+    /// The settings of the producer that will take over.
+    config: Arc<ProducerConfig>,
+}
 
 impl Producer {
     /// Closes the producer, which sends its buffered records without waiting for `linger.ms`. Once each has a result,
@@ -13,7 +22,8 @@ impl Producer {
             self.transactions.is_none(),
             "a transactional producer is not redeployed"
         );
-        self.next_config = Some(config);
+        let since_us = self.closing.as_ref().map_or(ctx.now(), |closing| closing.since_us);
+        self.closing = Some(Closing { since_us, config });
         self.source.is_calling = true;
         self.run_sender(ctx);
         self.finish_redeployment(caller, ctx);
@@ -21,17 +31,22 @@ impl Producer {
 
     /// Whether a redeployment waits for this producer to send its last records.
     pub(crate) fn is_closing(&self) -> bool {
-        self.next_config.is_some()
+        self.closing.is_some()
+    }
+
+    /// The total time for which redeployments have kept the application from sending.
+    pub(crate) fn downtime_us(&self, now: Micros) -> Micros {
+        self.closed_us + self.closing.as_ref().map_or(0, |closing| now - closing.since_us)
     }
 
     /// Starts the new producer if the old one has nothing left to send.
     #[cold]
     pub(super) fn finish_redeployment(&mut self, caller: &mut dyn Caller, ctx: &mut Ctx) {
         let is_closed = self.waiting() == 0 && self.in_flight() == 0;
-        let Some(config) = self.next_config.take_if(|_| is_closed) else {
+        let Some(closing) = self.closing.take_if(|_| is_closed) else {
             return;
         };
-        let new = Self::new(ctx.me().number(), config, self.metadata.bootstrap().into());
+        let new = Self::new(ctx.me().number(), closing.config, self.metadata.bootstrap().into());
         let mut old = replace(self, new);
 
         // The ledger identifies a record by its ordinal in the accumulator, so the count must continue.
@@ -41,6 +56,8 @@ impl Producer {
         self.requests.continue_from(&old.requests);
         self.last_sent = old.last_sent;
         self.blocked = old.blocked;
+        self.blocked.forget_chosen_partitions();
+        self.closed_us = old.closed_us + ctx.now() - closing.since_us;
         self.source.has_queued = self.is_blocked();
 
         self.send_blocked(caller, ctx);

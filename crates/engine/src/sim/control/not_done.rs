@@ -112,6 +112,7 @@ impl World {
             ProcessFault::Start if self.is_being_redeployed(node) => {
                 Some("it starts when all old consumers have stopped")
             }
+            ProcessFault::Start if self.is_removed_side_consumer(node) => Some("a redeployment has removed it"),
             ProcessFault::Start if process.pending_start.is_some() => Some("it starts when it has stopped"),
             ProcessFault::Start if is_up && !process.is_closing_consumer() => Some("it runs already"),
             ProcessFault::Resume if !is_paused => Some("it is not paused"),

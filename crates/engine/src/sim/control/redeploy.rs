@@ -4,7 +4,7 @@
 
 use crate::apps::application::ConsumerRole;
 use crate::apps::consumer_app::ConsumerApp;
-use crate::base::{EventId, GroupIndex, NodeId, TopicIndex};
+use crate::base::{EventId, GroupIndex, Micros, NodeId, TopicIndex};
 use crate::client::producer::Producer;
 use crate::command::{Fields, ProcessFault};
 use crate::local_call::Destination;
@@ -16,6 +16,7 @@ use crate::sim::start::producers_of;
 use crate::sim::{Command, ProcessState, World};
 use std::sync::Arc;
 
+const SECOND_US: Micros = 1_000_000;
 const WOULD_ABANDON: &str = "records still wait in a retry topic or a DLQ that the new consumers would not read";
 
 /// The redeployments of a group that wait for the old consumers to stop.
@@ -40,15 +41,23 @@ impl World {
         pending.map_or(&self.setup, |pending| &pending.desired)
     }
 
-    /// Describes each redeployment that still waits for its old clients.
+    /// Describes the redeployments that still wait for their old clients, and those that have held up producers for a
+    /// second or more.
     #[must_use]
-    pub fn unfinished_redeployments(&self) -> Vec<String> {
-        let is_closing = |number| self.producer(number).is_some_and(Producer::is_closing);
-        let topics = self.setup.indexed_topics();
-        let closing = topics.filter(|(topic, _)| self.setup.producers_of(*topic).any(is_closing));
-        let of_producers = closing.map(|(_, topic)| {
-            let topic = &topic.name;
-            format!("the redeployment of the producers of {topic} is not over: close() still waits for their records")
+    pub fn slow_redeployments(&self) -> Vec<String> {
+        let of_producers = self.setup.indexed_topics().filter_map(|(index, topic)| {
+            let producers = || self.setup.producers_of(index).filter_map(|number| self.producer(number));
+            let downtime_us = producers().map(|producer| producer.downtime_us(self.now)).max()?;
+            let (topic, seconds) = (&topic.name, downtime_us / SECOND_US);
+            if producers().any(Producer::is_closing) {
+                return Some(format!(
+                    "the redeployment of the producers of {topic} is not over: close() still waits for their records, \
+                     and they send no new ones"
+                ));
+            }
+            (seconds > 0).then(|| {
+                format!("redeploying kept producers of {topic} from sending for {seconds} s: close() waited for their records")
+            })
         });
         let of_consumers = self.redeployments.iter().map(|pending| {
             let group = self.setup.groups[pending.group].name();
@@ -229,6 +238,15 @@ impl World {
     pub(in crate::sim) fn is_being_redeployed(&self, node: NodeId) -> bool {
         let mut consumers = self.redeployments.iter().flat_map(|pending| &pending.consumers);
         consumers.any(|number| node == NodeId::Consumer(*number))
+    }
+
+    /// Whether this node has read a retry topic or a DLQ, and a redeployment has had no more use for it.
+    pub(in crate::sim) fn is_removed_side_consumer(&self, node: NodeId) -> bool {
+        let NodeId::Consumer(number) = node else { return false };
+        !self.is_wanted(number)
+            && self
+                .consumer_app(number)
+                .is_some_and(|app| app.role() != ConsumerRole::Main)
     }
 
     /// Starts the consumers of the group's retry topics and its DLQ. They reuse the numbers of the `stopped` ones.
