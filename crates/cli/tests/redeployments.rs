@@ -225,9 +225,9 @@ fn the_longest_wait_stays_when_its_record_is_given_up() {
 #[test]
 fn only_the_rebalance_that_forms_a_group_is_left_out() {
     for protocol in ["classic", "consumer"] {
-        for consumers in [1, 2] {
+        for consumers in [1, 2, 3] {
             let settings = format!("group.protocol={protocol} consumers={consumers}");
-            let report = play(&settings, "20=consumers:3", "50s");
+            let report = play(&format!("{settings} partitions=6"), "20=consumers:4", "50s");
             assert_eq!(report["groups"][0]["waits"]["rebalances"], 1, "{settings}");
         }
     }
@@ -237,4 +237,52 @@ fn only_the_rebalance_that_forms_a_group_is_left_out() {
 fn a_lower_minimum_for_the_topic_does_not_help_the_commits() {
     let report = play("min.insync.replicas=3", "10=stop:b3 20=min.insync.replicas:2", "40s");
     assert_eq!(report["groups"][0]["failed_commits"]["offsets_topic_min_isr"], 3);
+}
+
+#[test]
+fn a_slow_close_of_the_producers_is_noted() {
+    let report = play(
+        "acks=all",
+        "10=cut:b1:p 15=redeploy-producers:linger.ms=10 70=heal",
+        "90s",
+    );
+    let note = report["notes"][0].as_str().unwrap();
+    assert!(note.contains("from sending for 55 s"), "{note}");
+    assert_eq!(
+        play("acks=all", "15=redeploy-producers:linger.ms=10", "20s")["notes"],
+        json!([])
+    );
+}
+
+#[test]
+fn a_record_that_is_skipped_again_counts_once() {
+    let skips = "consumers=1 failure.policy=skip";
+    let report = play(
+        &format!("{skips} poison=offset:1:5"),
+        "8=seek:c1:earliest 12=seek:c1:earliest",
+        "20s",
+    );
+    assert_eq!([&report["skipped"], &report["skipped_but_processed"]], [1, 0]);
+
+    let report = play(skips, "5=downstream:down 10=downstream:up 12=seek:c1:earliest", "20s");
+    assert!(report["skipped"].as_u64() > Some(200));
+    assert_eq!(report["skipped"], report["skipped_but_processed"]);
+}
+
+#[test]
+fn duplicates_do_not_explain_the_order_of_records_that_come_for_the_first_time() {
+    let late = "consumers=1 producers=1 auto.offset.reset=latest start.consumers.ms=10000";
+    let cause = |settings| play(settings, "12=seek:c1:earliest", "20s")["groups"][0]["reordered"][0]["cause"].clone();
+    assert_eq!(cause(late), "duplicates or a rewind to records that were left out");
+    assert_eq!(cause("consumers=1 producers=1"), "duplicates");
+}
+
+#[test]
+fn a_retry_consumer_that_a_redeployment_has_removed_does_not_start_again() {
+    let actions = "10=redeploy-consumers:failure.policy=skip 15=start:c2";
+    let report = play("consumers=1 failure.policy=retry-topics", actions, "20s");
+    assert_eq!(
+        report["actions_without_effect"][0]["reason"],
+        "a redeployment has removed it"
+    );
 }

@@ -405,6 +405,10 @@ fn rare(outcome: &Outcome) -> impl Iterator<Item = SummaryLine> {
         about: "the producers stopped there".to_owned(),
         each: Vec::new(),
     });
+    let about_skipped = match outcome.skipped_but_processed {
+        0 => "an application could not process them".to_owned(),
+        processed => format!("an application could not process them; {processed} of them processed at another time"),
+    };
     let about = "the producers waited for an answer, for memory or for metadata".to_owned();
     let waited = SummaryLine::time("send() blocked", (outcome.send_blocked_us, LONG_WAIT_US), about);
     [
@@ -417,12 +421,7 @@ fn rare(outcome: &Outcome) -> impl Iterator<Item = SummaryLine> {
             "call",
             &exceptions.join(", "),
         ),
-        SummaryLine::if_any(
-            "skipped",
-            outcome.skipped,
-            "record",
-            "an application could not process them",
-        ),
+        SummaryLine::if_any("skipped", outcome.skipped, "record", &about_skipped),
         SummaryLine::if_any(
             "dropped before send()",
             dropped,

@@ -9,6 +9,8 @@ use partitura_engine::trace::GroupHistory;
 use serde::Serialize;
 
 pub(super) const COMPOUND_KEY: &str = "a compound key";
+const DUPLICATES: &str = "duplicates";
+const ORDER_OF_WRITES: &str = "the order of the writes";
 
 /// The number of records that were processed out of order for one cause.
 #[derive(Debug, Serialize)]
@@ -31,9 +33,14 @@ impl Reordered {
             .sum();
 
         let mut in_partition = causes_within_a_partition(group);
+        let effects = group.effects();
+        if in_partition == [DUPLICATES] && in_topic - moved > effects.repeated + effects.ignored {
+            in_partition.push("a rewind to records that were left out");
+            in_partition.extend((group.topic().producers > 1).then_some(ORDER_OF_WRITES));
+        }
         let across_partitions = [moves.clone(), in_partition.clone()].concat();
         if in_partition.is_empty() {
-            in_partition.push("the order of the writes");
+            in_partition.push(ORDER_OF_WRITES);
         }
 
         // Ordered retries only keep the order of one key in one partition.
@@ -153,7 +160,7 @@ fn causes_within_a_partition(group: Focus) -> Vec<&'static str> {
             "an old owner that works on after a rebalance",
             has_overlapping_owners(group),
         ),
-        ("duplicates", effects.repeated + effects.ignored > 0),
+        (DUPLICATES, effects.repeated + effects.ignored > 0),
         (
             "producer retries without idempotence",
             group.writes().retried > 0 && producers.any(|producer| !producer.is_idempotent()),

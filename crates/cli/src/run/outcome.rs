@@ -47,6 +47,8 @@ pub(crate) struct Outcome {
     pub(super) given_up_by_share_groups: u64,
     /// Records that applications have skipped, because they could not process them.
     pub(crate) skipped: u64,
+    /// The part of `skipped` that its consumer group has processed at another time.
+    pub(super) skipped_but_processed: u64,
     /// Failed records that block their partition at the end of the run, because their retry record or dead letter
     /// cannot be written.
     pub(super) blocked_by_copy: Vec<BlockedByRetryWrite>,
@@ -322,6 +324,7 @@ impl Outcome {
             given_up_by_share_groups: read(Measure::SHARE_REJECTED) + read(Measure::SHARE_ARCHIVED),
             skipped: world.groups().map(|group| group.reads().retries.skipped).sum::<u64>()
                 + world.skipped_by_share_groups(),
+            skipped_but_processed: world.groups().map(Focus::skipped_but_processed).sum(),
             blocked_by_copy: world.groups().flat_map(BlockedByRetryWrite::all_in).collect(),
             overdue_retries: world.groups().flat_map(|group| group.retry_logs().overdue()).collect(),
             failed_retry_writes: world

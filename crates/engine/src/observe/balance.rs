@@ -90,6 +90,20 @@ impl Classes<'_> {
 }
 
 impl<'w> Focus<'w> {
+    /// The number of skipped records that the group has processed at another time, as in a replay.
+    #[must_use]
+    pub fn skipped_but_processed(self) -> u64 {
+        let classes = Classes {
+            sinks: self.sinks(),
+            counted: RecordSet::default(),
+        };
+        self.reads()
+            .skipped
+            .iter()
+            .filter(|id| classes.is_processed(*id))
+            .count() as u64
+    }
+
     /// Counts the topic's records by their outcome in the group. Returns `None` for a group of real clients, because no
     /// broker sees their processing.
     ///

@@ -53,6 +53,7 @@ pub struct Reads {
     /// The id of the topic, once it exists.
     pub(super) topic: Option<TopicId>,
     pub(super) redriven: RecordSet,
+    pub(crate) skipped: RecordSet,
     pub(super) journeys: Journeys,
     /// The merge step that restores the order of each subject's records; `None` without `order.repair`.
     pub(super) merge: Option<Box<Merge>>,
@@ -87,7 +88,7 @@ pub struct SubjectReads {
 pub struct RetryCounters {
     /// Processing attempts that failed.
     pub failed_attempts: u64,
-    /// Records that applications skipped.
+    /// Records that applications skipped, each counted once.
     pub skipped: u64,
     /// Acknowledged writes to retry topics.
     pub sent_to_retry: u64,
@@ -240,7 +241,9 @@ impl Reads {
                 self.last_commit_error = Some(error);
             }
             Fact::AttemptFailed { .. } => self.retries.failed_attempts += 1,
-            Fact::RecordSkipped { .. } => self.retries.skipped += 1,
+            Fact::RecordSkipped { subject, sequence, .. } => {
+                self.retries.skipped += u64::from(self.skipped.insert(subject, sequence));
+            }
             Fact::RecordSentOn {
                 subject,
                 sequence,

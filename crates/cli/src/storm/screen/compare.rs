@@ -147,7 +147,7 @@ impl Comparison {
                 outcome.outcomes.dead_letters,
                 moment.waiting(ConsumerRole::DeadLetter),
             );
-            self.equal("report: skipped", outcome.skipped, events.total(|topic| topic.skipped));
+            self.equal("report: skipped", outcome.skipped, events.skipped.len() as u64);
         }
 
         if moment.has_overdue_retries() {
@@ -208,7 +208,7 @@ impl Comparison {
         self.equal(
             "Result: skipped",
             line(Measure::SKIPPED),
-            moment.events.total(|topic| topic.skipped),
+            moment.events.skipped.len() as u64,
         );
 
         // A record that a retry group has passed over is in the line "never processed" instead.
@@ -254,16 +254,18 @@ impl Comparison {
             dead.min(1)..=dead,
         );
 
-        let application = &moment.focus.group().application;
-        if application.policy == FailurePolicy::RetryTopics
-            && application.retries_poison
-            && !application.shares_retry_topics
+        // A dead letter may be older than the last redeployment.
+        let applications = || moment.focus.group_so_far().map(|group| &group.application);
+        if applications()
+            .all(|it| it.policy == FailurePolicy::RetryTopics && it.retries_poison && !it.shares_retry_topics)
         {
+            let attempts = || applications().map(|it| u64::from(it.tiers()) + 1);
+            let expected = attempts().min().unwrap_or(0)..=attempts().max().unwrap_or(0);
             for letter in &scene.letters {
-                self.equal(
+                self.within(
                     "Retries: attempts of a dead letter",
                     letter.attempts.into(),
-                    u64::from(application.tiers()) + 1,
+                    expected.clone(),
                 );
             }
         }

@@ -58,10 +58,6 @@ impl EventCounts {
         self.topics.get(&role).copied().unwrap_or_default()
     }
 
-    pub(super) fn total(&self, count: fn(&TopicCounts) -> u64) -> u64 {
-        self.topics.values().map(count).sum()
-    }
-
     pub(super) fn has_writes_in_flight(&self) -> bool {
         !self.writes.is_empty()
     }
