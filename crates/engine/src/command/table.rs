@@ -762,7 +762,7 @@ commands! {
         | (value) [value]
             file "redeploy-producers:{value}" "redeploy-producers:acks=1,linger.ms=20"
                 "closes the producers, which first send what they have buffered, and starts new ones with these \
-                settings"
+                settings. No record is produced in between"
             trace "redeploy the producers with {value}"
             page "redeployed the producers with {value}"
             mark "{value}";
@@ -772,7 +772,8 @@ commands! {
         | (value) [value]
             file "redeploy-consumers:{value}" "redeploy-consumers:failure.policy=retry-topics"
                 "stops all consumers of the group, and then starts them with these settings, also those that had \
-                crashed. Missing retry topics and the DLQ are created. `%2C` stands for a comma in a value"
+                crashed. A paused one cannot stop, so it is killed. Missing retry topics and the DLQ are created. \
+                `%2C` stands for a comma in a value"
             trace "redeploy the consumers with {value}"
             page "redeployed the consumers with {value}"
             mark "redeploy the consumers";
