@@ -286,3 +286,11 @@ fn a_retry_consumer_that_a_redeployment_has_removed_does_not_start_again() {
         "a redeployment has removed it"
     );
 }
+
+#[test]
+fn a_processed_record_without_an_acknowledgement_does_not_wait_after_retention() {
+    let retention =
+        "retention.ms=2000 segment.ms=1000 log.retention.check.interval.ms=1000 log.initial.task.delay.ms=0";
+    let longest = |settings| play(settings, "10=cut-one-way:b1:p", "30s")["groups"][0]["waits"]["longest_us"].clone();
+    assert_eq!(longest(retention), longest("acks=all"));
+}

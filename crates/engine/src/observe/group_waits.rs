@@ -112,10 +112,15 @@ impl Focus<'_> {
         let mut waiting = Vec::new();
         for number in self.setup().producers_of(self.topic) {
             for batch in self.producer(number).into_iter().flat_map(Producer::unacknowledged) {
-                let found = audit
-                    .found(NodeId::Producer(number), batch.partition)
-                    .zip(batch.ordinal);
-                if !found.is_some_and(|(found, ordinal)| found.stored.contains(ordinal)) {
+                let node = NodeId::Producer(number);
+                let stored = audit.found(node, batch.partition).map(|found| &found.stored);
+                let expired = self
+                    .writes()
+                    .ledger
+                    .lane(node, batch.partition)
+                    .map(|lane| &lane.expired);
+                let was_stored = |ordinal| stored.into_iter().chain(expired).any(|set| set.contains(ordinal));
+                if !batch.ordinal.is_some_and(was_stored) {
                     waiting.push(WaitingRecord {
                         age_us: self.now().saturating_sub(batch.sent_us),
                         place: WaitingPlace::Producer,
