@@ -9,9 +9,9 @@ use crate::node::{ClientTimer, Ctx};
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct UnacknowledgedBatch {
     pub(crate) partition: u16,
-    /// Its number among the producer's records for that partition. `None` if the batch has never been sent.
+    /// The record's number among the producer's records for that partition. `None` if the batch has never been sent.
     pub(crate) ordinal: Option<u32>,
-    /// The time of its `send()`.
+    /// The time of the record's `send()`.
     pub(crate) sent_us: Micros,
 }
 
