@@ -34,7 +34,7 @@ pub use measure::{Better, Condition, Measure, MeasureScope, ParseConditionError,
 pub use merge::MergedSubject;
 pub use quorum::QuorumReplica;
 pub use retries::{EffectMetrics, FailedView, RetriesView, TierPartitionView, TierView};
-pub use retry_logs::{OverdueRetries, RetryLogs};
+pub use retry_logs::{OverdueRetries, RetryLogs, SideLog};
 pub use share_balance::ShareOutcome;
 pub use share_groups::{ShareGroupView, ShareMemberView, SharePartitionView, SharedRecordView};
 pub use system_metrics::DatabaseAgreement;

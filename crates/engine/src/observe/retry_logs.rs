@@ -3,8 +3,8 @@
 use super::{FailedView, TierPartitionView};
 use crate::apps::application::{ConsumerRole, Destination};
 use crate::apps::consumer_app::ConsumerApp;
-use crate::base::{Micros, Offset, RecordId};
-use crate::log::{Record, RetryHeaders};
+use crate::base::{Micros, Offset, PartitionId, RecordId};
+use crate::log::{Log, Record, RetryHeaders};
 use crate::sim::Focus;
 use crate::sim::accounting::unread::{IndexScope, UnreadIndex, UnreadRange};
 use serde::Serialize;
@@ -25,6 +25,18 @@ pub struct OverdueRetries {
     pub records: u64,
     /// Whether each overdue partition has a live consumer.
     pub has_consumers: bool,
+}
+
+/// One partition of a retry topic or of the DLQ.
+#[derive(Debug, Clone, Copy)]
+#[allow(missing_docs)] // Plain data.
+pub struct SideLog<'w> {
+    pub id: PartitionId,
+    pub log: &'w Log,
+    /// The offset of the first record that waits, or the log end offset if none does.
+    pub next: Offset,
+    /// The number of records that wait.
+    pub waiting: u64,
 }
 
 /// The logs of a group's retry topics and its DLQ at one moment. No query reads the whole backlog.
@@ -113,6 +125,30 @@ impl<'w> RetryLogs<'w> {
         sort_by_key(&mut oldest, |failed| failed.since_us);
         oldest.truncate(max);
         oldest
+    }
+
+    /// Returns all partitions of a retry topic or the DLQ.
+    #[must_use]
+    pub fn logs(&self, role: ConsumerRole) -> Vec<SideLog<'w>> {
+        let index = self.index();
+        let side_log = |range: &UnreadRange<'w>| {
+            let mut offsets = index.waiting(range, 0);
+            SideLog {
+                id: range.partition,
+                log: range.log,
+                waiting: offsets.len() as u64,
+                next: offsets.next().unwrap_or(range.log.end()),
+            }
+        };
+        self.ranges(role).map(side_log).collect()
+    }
+
+    /// Whether the record at `offset` of a retry topic or the DLQ still waits. A dead letter can be redriven before
+    /// older ones.
+    #[must_use]
+    pub fn waits(&self, partition: PartitionId, offset: Offset) -> bool {
+        let range = self.ranges.iter().find(|range| range.partition == partition);
+        range.is_some_and(|range| self.index().waiting(range, offset).next() == Some(offset))
     }
 
     /// Returns the partitions of a retry topic in which records wait.

@@ -1,7 +1,7 @@
 //! Views of the partitions, their replicas and their records.
 
 use crate::base::{KeyId, NodeId, Offset, PartitionId, TopicId};
-use crate::log::LogEntry;
+use crate::log::{Log, LogEntry};
 use crate::observe::{PartitionView, RecordView, ReplicaView, TruncationView};
 use crate::server::broker::{Replica, Truncation};
 use crate::sim::Focus;
@@ -155,6 +155,13 @@ impl Focus<'_> {
             records: truncation.records,
             first: gone.take(ReplicaView::LAST).collect(),
         }
+    }
+
+    /// Returns the record at `offset` in a replica's `log` of the partition `id`, or `None` if there is none.
+    #[must_use]
+    pub fn record_in(&self, id: PartitionId, log: &Log, offset: Offset) -> Option<RecordView> {
+        let entry = log.entries_from(offset).next()?;
+        Some(self.record_view(id, entry, entry.record_at(offset)?.0))
     }
 
     pub(super) fn record_view(&self, id: PartitionId, entry: &LogEntry, index: usize) -> RecordView {

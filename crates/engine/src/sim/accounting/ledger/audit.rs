@@ -189,6 +189,14 @@ impl Focus<'_> {
 }
 
 impl World {
+    /// Returns the log of a partition: the leader's, or the most advanced replica's while there is no leader. `None` if
+    /// no broker has a replica.
+    #[must_use]
+    pub fn log_of(&self, id: PartitionId) -> Option<&Log> {
+        let (_, log) = self.authoritative_replica(id, self.image().partitions.get(&id)?)?;
+        Some(log)
+    }
+
     /// The replica whose log is authoritative: the leader's, once the leader has applied its own election. Before that,
     /// and while there is no leader, the most advanced replica's.
     pub(crate) fn authoritative_replica(

@@ -21,7 +21,7 @@ pub(crate) struct UnreadRange<'w> {
     pub(crate) role: ConsumerRole,
     pub(crate) partition: PartitionId,
     replica: AuthoritativeReplica,
-    log: &'w Log,
+    pub(crate) log: &'w Log,
     start: Offset,
     /// The next offset that the partition's owner will process. `None` without an owner, and for a DLQ.
     pub(crate) position: Option<Offset>,
