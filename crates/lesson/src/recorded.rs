@@ -37,6 +37,7 @@ impl Scenario {
             title: String::new(),
             summary: Text::default(),
             view: None,
+            producer_name: None,
             intended: IntendedSymptoms::default(),
             ..self.clone()
         };

@@ -27,6 +27,8 @@ pub struct Scenario {
     pub until_us: Micros,
     /// The view of all steps that name none, by its [name](crate::ViewId::name).
     pub view: Option<&'static str>,
+    /// The name that the pictures give the producers, such as `shop`.
+    pub producer_name: Option<String>,
     /// The symptoms that are expected throughout the lesson, and so are not shown as faults.
     pub intended: IntendedSymptoms,
     /// Steps in order of time.

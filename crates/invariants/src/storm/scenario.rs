@@ -20,6 +20,7 @@ impl Storm {
             setup: self.setup(),
             until_us: self.until_us,
             view: None,
+            producer_name: None,
             intended: IntendedSymptoms::default(),
             steps: Vec::new(),
             variants: Vec::new(),

@@ -16,7 +16,7 @@ use std::sync::Arc;
 /// The supported version of the file format.
 const FORMAT: u64 = 1;
 /// Top-level fields of the file.
-pub(crate) const FIELDS: [&str; 19] = [
+pub(crate) const FIELDS: [&str; 20] = [
     "format",
     "id",
     "title",
@@ -27,6 +27,7 @@ pub(crate) const FIELDS: [&str; 19] = [
     "seed",
     "until",
     "view",
+    "producer_name",
     "intended",
     "settings",
     "topic",
@@ -101,6 +102,7 @@ fn read(mut root: Table, faults: &mut ErrorCollector) -> Result<Scenario, ErrorR
     let summary = root.need("summary", faults);
     let summary = summary.and_then(|summary| glossary.paragraph(&summary, faults));
     let question = root.read_if_there("question", faults, |question| question.line().map(str::to_owned));
+    let producer_name = root.read_if_there("producer_name", faults, |name| name.line().map(str::to_owned));
     let remember = read_remember(&root, &glossary, faults);
     let rests_on = basis::read(&root, &glossary, faults);
     let challenge = challenge::read(&root, &setup, &glossary, faults);
@@ -118,6 +120,7 @@ fn read(mut root: Table, faults: &mut ErrorCollector) -> Result<Scenario, ErrorR
         rests_on: rests_on?,
         until_us: until_us?,
         view: view?,
+        producer_name: producer_name?,
         intended: intended?.unwrap_or_default(),
         steps: steps?,
         variants: variants?,

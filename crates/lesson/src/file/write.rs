@@ -23,6 +23,9 @@ impl Scenario {
         if let Some(view) = self.view {
             file["view"] = value(view);
         }
+        if let Some(name) = &self.producer_name {
+            file["producer_name"] = value(name);
+        }
         if self.intended != IntendedSymptoms::default() {
             file["intended"] = value(self.intended.iter().map(IntendedSymptom::name).collect::<Array>());
         }
