@@ -70,6 +70,18 @@ impl RegionTraffic {
         parties.iter().find(|(other, _)| *other == party).map(|(_, flow)| flow)
     }
 
+    /// Returns the number of records that all writers send to the partition in a second.
+    pub fn written_per_s(&self, partition: PartitionId, now: Micros) -> f64 {
+        let parties = self.of_topic(partition.topic).get(usize::from(partition.index));
+        let is_writer = |(party, _): &&(Party, RecordFlow)| !matches!(party, Party::Group(_) | Party::ShareGroup(_));
+        parties
+            .into_iter()
+            .flatten()
+            .filter(is_writer)
+            .map(|(_, flow)| flow.per_s(now))
+            .sum()
+    }
+
     /// Returns the partition index and the flow of records for each partition of `topic` that `party` has written or
     /// read.
     pub fn flows(&self, party: Party, topic: TopicId) -> impl Iterator<Item = (u16, &RecordFlow)> {

@@ -83,11 +83,7 @@ impl NamedRecords {
             let id = (record.subject, record.sequence);
             let value = record.value.filter(|_| !record.is_tombstone());
             if value.is_some() && self.find(id).is_none() {
-                let key = match record.key {
-                    None => RouteKey::None,
-                    Some(key) if key == record.subject => RouteKey::Own,
-                    Some(key) => RouteKey::Part(key),
-                };
+                let key = RouteKey::new(record.subject, record.key);
                 self.add(id, key, entry.batch.sent_us(index), partition.index);
             }
             if let Some(named) = self.find(id) {

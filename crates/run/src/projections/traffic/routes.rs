@@ -19,6 +19,26 @@ pub enum RouteKey {
     None,
 }
 
+impl RouteKey {
+    /// Classifies the `key` of a record about `subject`.
+    pub fn new(subject: KeyId, key: Option<KeyId>) -> Self {
+        match key {
+            None => Self::None,
+            Some(key) if key == subject => Self::Own,
+            Some(key) => Self::Part(key),
+        }
+    }
+
+    /// Returns the key that is hashed for a record about `subject`, if there is exactly one.
+    pub fn hashed(self, subject: KeyId) -> Option<KeyId> {
+        match self {
+            Self::Own => Some(subject),
+            Self::Part(key) => Some(key),
+            Self::Many | Self::None => None,
+        }
+    }
+}
+
 /// The records of one subject that have one key and go to one partition.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Route {
