@@ -61,9 +61,9 @@ pub fn bar(run: &Run, shown_run: &ShownRun, on_intent: &Callback<Intent>) -> Htm
 pub fn owners(values: &Values) -> Html {
     let text = match (&values.topic, &values.group) {
         (Some(topic), Some(group)) => {
-            format!("You are changing the topic {topic} and the group {group}. All topics share the brokers.")
+            format!("You are changing the topic “{topic}” and the group “{group}”. All topics share the brokers.")
         }
-        (_, Some(group)) => format!("You are changing the group {group}."),
+        (_, Some(group)) => format!("You are changing the group “{group}”."),
         _ => return Html::default(),
     };
     html! { <p class="setting-note owners" data-testid="owners">{ text }</p> }

@@ -123,7 +123,7 @@ impl Board {
         use PartKind::{Consumers, Database, Producers, Service, StreamStep, Topic};
         let Connection { from, to } = connection;
         if let Some(missing) = [from, to].into_iter().find(|id| self.part(id).is_none()) {
-            return Err(format!("There is no part {}.", missing.name));
+            return Err(format!("There is no part “{}”.", missing.name));
         }
         let why = match (from.kind, to.kind) {
             (Database, _) => "Nothing reads a database here.",

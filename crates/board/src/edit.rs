@@ -129,12 +129,14 @@ impl Board {
     /// # Errors
     /// A sentence for the user if the part does not exist, the challenge provides it, or the run's script needs it.
     pub fn check_own(&self, id: &PartId, setup: &Setup) -> Result<(), String> {
-        let part = self.part(id).ok_or_else(|| format!("There is no part {}.", id.name))?;
+        let part = self
+            .part(id)
+            .ok_or_else(|| format!("There is no part “{}”.", id.name))?;
         if part.is_given {
-            return Err(format!("The challenge gives {}.", id.name));
+            return Err(format!("The challenge gives “{}”.", id.name));
         }
         if part.home.is_some_and(|home| is_scripted(id, home, setup)) {
-            return Err(format!("The script of this run needs {}.", id.name));
+            return Err(format!("The script of this run needs “{}”.", id.name));
         }
         Ok(())
     }
@@ -176,7 +178,7 @@ impl Board {
             }
             Edit::Choose(id, values) => {
                 if let Some(id) = id.as_ref().filter(|id| self.part(id).is_none() || !self.is_in_run(id)) {
-                    return Err(format!("Connect {} first.", id.name));
+                    return Err(format!("Connect “{}” first.", id.name));
                 }
                 for (setting, value) in values {
                     changes.chosen.push((setting, setting.canonical(value)?));
@@ -199,7 +201,7 @@ impl Board {
             ));
         }
         if self.parts.iter().any(|part| part.id.name == name) {
-            return Err(format!("Another part is called {name}."));
+            return Err(format!("Another part is called “{name}”."));
         }
         Ok(())
     }

@@ -262,10 +262,10 @@ impl Board {
         let has_consumers = self.parts.iter().any(|part| part.id.kind == PartKind::Consumers);
         Some(match kind {
             PartKind::Database if has_consumers => {
-                format!("Nothing writes {name} yet: click it, and connect consumers")
+                format!("Nothing writes “{name}” yet: click it, and connect consumers")
             }
-            PartKind::Database => format!("Nothing writes {name} yet: add consumers below"),
-            _ => format!("{name} has no topic yet: click it, and connect one"),
+            PartKind::Database => format!("Nothing writes “{name}” yet: add consumers below"),
+            _ => format!("“{name}” has no topic yet: click it, and connect one"),
         })
     }
 

@@ -37,7 +37,7 @@ pub(super) fn of(flaw: ViolationKind, way: &DeliveryPath, end: &RunningTest, arr
             } else {
                 Hint::DeadLetters
             };
-            Some(hint.because(format!("the group {group} skips a record that fails, and has no DLQ")))
+            Some(hint.because(format!("the group “{group}” skips a record that fails, and has no DLQ")))
         }
         ViolationKind::Late => None,
     }

@@ -99,13 +99,13 @@ pub(super) fn members_and_consumers(focus: Focus) -> (u64, u64) {
     (view.group.members.into(), running.count() as u64)
 }
 
-/// Names the group for use in a sentence: `the group writers`. A bare name makes a poor subject, because it is often a
+/// Names the group for use in a sentence: `the group “writers”`. A bare name makes a poor subject, because it is often a
 /// plural.
 pub(super) fn the_group(focus: Focus) -> String {
-    format!("the group {}", focus.group().name())
+    format!("the group “{}”", focus.group().name())
 }
 
-/// Names the topic for use in a sentence: `the topic clicks`.
+/// Names the topic for use in a sentence: `the topic “clicks”`.
 pub(super) fn the_topic(focus: Focus) -> String {
-    format!("the topic {}", focus.topic().name)
+    format!("the topic “{}”", focus.topic().name)
 }

@@ -48,22 +48,22 @@ fn of_shape(way: &DeliveryPath, arrivals: &Arrivals) -> Option<Cause> {
     if design.writer_of(database).is_none() {
         let id = PartId::new(PartKind::Database, name);
         return Some(Hint::Connect.because(match design.board.inputs(&id).next() {
-            Some(group) => format!("the group {} writes {name}, but reads no topic", group.name),
-            None => format!("no consumers write {name}"),
+            Some(group) => format!("the group “{}” writes “{name}”, but reads no topic", group.name),
+            None => format!("no consumers write “{name}”"),
         }));
     }
     if way.groups.is_empty() {
-        return Some(Hint::Connect.because(format!("no {record} reaches the topic that {name} is written from")));
+        return Some(Hint::Connect.because(format!("no {record} reaches the topic that “{name}” is written from")));
     }
     if let Some(group) = way.groups.iter().find(|group| group.group().consumers == 0) {
         return Some(Hint::Connect.because(format!("{} has no consumers", the_group(*group))));
     }
     match (database.needs, design.gets_counts(database)) {
         (DatabaseNeed::Records, true) => {
-            return Some(Hint::ReadRecords.because(format!("{name} gets counts, and it needs {needs}")));
+            return Some(Hint::ReadRecords.because(format!("“{name}” gets counts, and it needs {needs}")));
         }
         (DatabaseNeed::FinalCounts(_), false) => {
-            return Some(Hint::AddCount.because(format!("{name} gets {record}s, and it needs {needs}")));
+            return Some(Hint::AddCount.because(format!("“{name}” gets {record}s, and it needs {needs}")));
         }
         _ => {}
     }

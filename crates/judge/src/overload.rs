@@ -228,7 +228,7 @@ fn remark(design: &Design, focus: Focus, is_uneven: bool) -> Option<(Hint, Strin
     if let Some(writer) = narrow_writer(design, focus.topic).filter(|_| is_uneven) {
         Some((
             Hint::WiderInput,
-            format!("; the group {writer} writes only as many partitions as it reads"),
+            format!("; the group “{writer}” writes only as many partitions as it reads"),
         ))
     } else if is_keyless && is_uneven && focus.group().consumers > 1 {
         Some((

@@ -168,7 +168,7 @@ fn a_follow_up_question_has_the_limits_of_each_database() {
     // The archive may be a minute late, and the viewers may not.
     let (flaw, cause) = failure_in(&plan, run_of(&plan, "final")).unwrap();
     assert_eq!(flaw, ViolationKind::Late);
-    assert!(cause.starts_with("in the group pushers, stream-1 sends"), "{cause}");
+    assert!(cause.starts_with("in the group “pushers”, stream-1 sends"), "{cause}");
 }
 
 #[test]

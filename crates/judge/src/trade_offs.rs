@@ -110,7 +110,7 @@ impl Design {
         };
         Some(TradeOff {
             question: format!(
-                "The group {} moves a failed record to a retry topic, {later}. What about ordering?",
+                "The group “{}” moves a failed record to a retry topic, {later}. What about ordering?",
                 group.name()
             ),
             right: right.to_owned(),
@@ -138,7 +138,7 @@ impl Design {
         };
         Some(TradeOff {
             question: format!(
-                "The topic {} has {choice}. A leader dies, and its disk with it. What happens?",
+                "The topic “{}” has {choice}. A leader dies, and its disk with it. What happens?",
                 topic.name
             ),
             right: right.to_owned(),
@@ -160,7 +160,7 @@ impl Design {
         })?;
         Some(TradeOff {
             question: format!(
-                "The group {} retries in place until a write succeeds. {} is down for an hour. Who notices?",
+                "The group “{}” retries in place until a write succeeds. “{}” is down for an hour. Who notices?",
                 group.name(),
                 group.downstream.name
             ),
@@ -180,7 +180,7 @@ impl Design {
         let group = self.group_with(|_, application| application.workers > 1)?;
         Some(TradeOff {
             question: format!(
-                "The group {} has worker threads. They have finished offsets 10 and 12, and still work on 11. Which \
+                "The group “{}” has worker threads. They have finished offsets 10 and 12, and still work on 11. Which \
                  commit is safe?",
                 group.name()
             ),
@@ -200,7 +200,7 @@ impl Design {
         let group = self.group_with(|group, _| group.downstream.dedup)?;
         Some(TradeOff {
             question: format!(
-                "The group {} is idempotent. Where does it keep the ids that it has seen?",
+                "The group “{}” is idempotent. Where does it keep the ids that it has seen?",
                 group.name()
             ),
             right: "At the sink, stored atomically with the write itself".to_owned(),
@@ -219,7 +219,7 @@ impl Design {
         let group = self.group_with(|_, application| application.has_transactions())?;
         Some(TradeOff {
             question: format!(
-                "The group {} uses exactly_once_v2. What does its transaction cover?",
+                "The group “{}” uses exactly_once_v2. What does its transaction cover?",
                 group.name()
             ),
             right: "Its writes to Kafka topics, and its consumer offsets".to_owned(),
@@ -276,7 +276,7 @@ impl Design {
         let group = self.group_with(|_, application| application.has_dead_letters())?;
         Some(TradeOff {
             question: format!(
-                "A poison pill is in the DLQ of the group {}. What happens next?",
+                "A poison pill is in the DLQ of the group “{}”. What happens next?",
                 group.name()
             ),
             right: "Nothing, until somebody fixes the cause and redrives it".to_owned(),

@@ -150,7 +150,7 @@ impl Design {
             };
             vec![
                 format!(
-                    "You have {}. The topic {} has replication factor {}, min.insync.replicas={} and acks={acks}.",
+                    "You have {}. The topic “{}” has replication factor {}, min.insync.replicas={} and acks={acks}.",
                     counted(self.setup.brokers.into(), "broker"),
                     topic.name,
                     topic.replication_factor,

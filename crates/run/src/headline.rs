@@ -287,7 +287,7 @@ fn rank_tone_and_text(event: &Event, wording: &Labels) -> Option<(u8, HeadlineTo
             ..
         } => {
             let name = group.map_or_else(String::new, |group| {
-                format!(" {}", wording.names.dictionary.key_text(group))
+                format!(" “{}”", wording.names.dictionary.key_text(group))
             });
             (
                 3,

@@ -47,7 +47,7 @@ fn behind(observed: &Observed, group: &ShareGroupView) -> Option<Symptom> {
 
     let records = behind.map(|partition| partition.lag).sum();
     let sentence = format!(
-        "the share group {} is behind in {}: {}",
+        "the share group “{}” is behind in {}: {}",
         group.id,
         partition_names(&partitions),
         records_wait(records)

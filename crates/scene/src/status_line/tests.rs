@@ -195,7 +195,7 @@ fn a_share_group_that_is_stuck_or_loses_dead_letters_is_not_healthy() {
         "rate=5;own.keys=a,b;partitions=1;consumers=0;share.groups=workers:1;share.acknowledgement.mode=explicit";
     let slow = free(&format!("{group};processing.ms=400"), 50);
     assert!(
-        slow.text.starts_with("The share group workers is behind in P0"),
+        slow.text.starts_with("The share group “workers” is behind in P0"),
         "{slow:?}"
     );
 

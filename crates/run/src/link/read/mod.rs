@@ -342,7 +342,7 @@ impl LinkReader {
         let is_unknown = |name: &mut String| setup.find_topic(name).is_none() && !is_created(name);
         if let Some(topic) = self.link.selection.topic.take_if(is_unknown) {
             self.report(LinkProblem::whole(format!(
-                "there is no topic {topic}; {} is shown",
+                "there is no topic “{topic}”; “{}” is shown",
                 setup.topics[self.link.selection.find(&setup).0].name
             )));
         }

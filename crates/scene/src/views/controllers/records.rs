@@ -137,7 +137,7 @@ fn consumers(sheet: &mut Sheet, view: &ClusterView, rect: Rect, partition: u16) 
     shapes.extend(draw_tiles(tiles.iter()));
     sheet.layer("consumers", shapes);
     let gets = if recent.is_empty() { "gets no" } else { "reads" };
-    let description = format!("The group {} {gets} records of P{partition}.", view.group.id);
+    let description = format!("The group “{}” {gets} records of P{partition}.", view.group.id);
     sheet.say(description.clone());
     sheet.target(Target::Group, rect);
     sheet

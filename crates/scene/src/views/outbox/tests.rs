@@ -48,7 +48,7 @@ fn each_request_has_the_tiles_of_what_became_of_it() {
         tiles(&playback, ("gus", 2), ["outbox", "orders", "shipping", "billing"]),
         [1, 2, 2, 1]
     );
-    assert!(says(&outbox(&playback), "billing has ignored 2 duplicates"));
+    assert!(says(&outbox(&playback), "“billing” has ignored 2 duplicates"));
 
     go_to(&mut playback, 44_000_000);
     assert_eq!(

@@ -28,8 +28,8 @@ pub(super) fn draw_cards(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     shapes.extend([title, Ink::Soft.stroke(1.5).path(envelope(symbol))]);
     let twice = model.lines.iter().filter(|line| line.events > 1).count() as u64;
     let description = match twice {
-        0 => format!("The topic {name} has the events."),
-        _ => format!("The topic {name} has {} more than once.", counted(twice, "event")),
+        0 => format!("The topic “{name}” has the events."),
+        _ => format!("The topic “{name}” has {} more than once.", counted(twice, "event")),
     };
     sheet.part(name, layout.topic, description, Click::NOTHING);
     for (group, rect) in model.groups.iter().zip(&layout.groups) {
@@ -75,9 +75,9 @@ fn group_sentence(model: &Model, group: Focus) -> String {
     let name = group.group().name();
     let repeats = repeats.count() as u64;
     match (repeats, group.group().downstream.dedup) {
-        (0, _) => format!("The group {name} has acted on no event twice."),
-        (_, false) => format!("The group {name} has acted on {} twice.", counted(repeats, "event")),
-        (_, true) => format!("The group {name} has ignored {}.", counted(repeats, "duplicate")),
+        (0, _) => format!("The group “{name}” has acted on no event twice."),
+        (_, false) => format!("The group “{name}” has acted on {} twice.", counted(repeats, "event")),
+        (_, true) => format!("The group “{name}” has ignored {}.", counted(repeats, "duplicate")),
     }
 }
 

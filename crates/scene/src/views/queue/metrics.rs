@@ -241,7 +241,7 @@ pub fn summary(work: Option<&WorkBand>, topic: &TopicBand, shares: &[ShareBand])
     text += &format!("The topic keeps {kept} for {groups}.");
     for band in shares {
         text += &format!(
-            " Share group {} has {} to process.",
+            " Share group “{}” has {} to process.",
             band.id,
             counted(band.lag, "record")
         );

@@ -77,7 +77,7 @@ impl<'r> SchemasModel<'r> {
         let parts = world.service().zip(world.registry()).zip(ServiceRequests::topic(world));
         let ((service, registry), own) = parts.ok_or("This run has no service with a schema registry.")?;
         if own.topic != topic.topic {
-            return Err(format!("Only the topic {} has schemas.", own.topic().name));
+            return Err(format!("Only the topic “{}” has schemas.", own.topic().name));
         }
         // A registry that is down has forgotten its schemas. They are still in its topic.
         let versions = Some(registry.schemas()).filter(|own| own.len() >= requests.versions.len());

@@ -260,7 +260,7 @@ fn topic(
             route,
         });
         stack(sheet, topic, 3 * topic.topic.0 as u16, &kinds, read, bounds, layout);
-        let description = format!("The topic {name} has got {}.", counted(stored, "record"));
+        let description = format!("The topic “{name}” has got {}.", counted(stored, "record"));
         sheet.part(name, rect, description, Click::to(Destination::flow(topic)));
     }
     lane(rect, None).into_iter().chain([label]).collect()

@@ -76,7 +76,7 @@ fn draw_client(sheet: &mut Sheet, columns: &[Column], (region, topic): (Region, 
         Client::Consumer => {
             let runs = has_running_consumer(topic);
             let description = format!(
-                "The group {group} {} in {region_name}.",
+                "The group “{group}” {} in {region_name}.",
                 if runs { "runs" } else { "does not run" }
             );
             let is_down = !runs && topic.own_apps().next().is_some();
