@@ -15,6 +15,7 @@ use partitura_format::{clock_ms, clock_s, counted, grouped};
 use partitura_run::intent::Intent;
 use partitura_scene::timeline::layout::{Curves, PlacedMark, percent, place_marks, position, ticks};
 use partitura_scene::timeline::scene::TimelineScene;
+use std::mem::take;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use web_sys::js_sys::Array;
@@ -43,6 +44,8 @@ pub struct Axis {
     width: f64,
     /// The value of `plain` when `width` was measured. The plain axis is shorter.
     was_plain: Option<bool>,
+    /// Whether the chart must be drawn after the next render, because its canvas is new or has another size.
+    needs_drawing: bool,
     inks: ThemeColours,
     _on_resize: EventListener,
 }
@@ -63,6 +66,7 @@ impl Component for Axis {
             condition: NodeRef::default(),
             width: 0.0,
             was_plain: None,
+            needs_drawing: true,
             inks: ThemeColours::default(),
             _on_resize: listener,
         }
@@ -70,6 +74,14 @@ impl Component for Axis {
 
     fn update(&mut self, _ctx: &Context<Self>, _msg: Resized) -> bool {
         self.measure();
+        self.needs_drawing = true;
+        true
+    }
+
+    /// Draws the chart at once. Yew calls `rendered` only when no component waits to be rendered, and on a slow device
+    /// one always does while the run plays.
+    fn changed(&mut self, ctx: &Context<Self>, _old: &AxisProps) -> bool {
+        self.draw_chart(ctx.props());
         true
     }
 
@@ -81,18 +93,9 @@ impl Component for Axis {
             let link = ctx.link().clone();
             Timeout::new(0, move || link.send_message(Resized)).forget();
         }
-        if let Some(canvas) = self.canvas.cast::<HtmlCanvasElement>() {
-            draw(
-                &canvas,
-                &mut self.inks,
-                self.width,
-                &ctx.props().shown.curves,
-                ctx.props().shown.beside.as_deref(),
-            );
+        if take(&mut self.needs_drawing) {
+            self.draw_chart(ctx.props());
         }
-        let AxisProps { playhead, shown, .. } = ctx.props();
-        playhead.span_us.set(shown.span_us);
-        playhead.move_to(shown.now_us);
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -124,6 +127,20 @@ impl Component for Axis {
 }
 
 impl Axis {
+    fn draw_chart(&mut self, AxisProps { playhead, shown, .. }: &AxisProps) {
+        if let Some(canvas) = self.canvas.cast::<HtmlCanvasElement>() {
+            draw(
+                &canvas,
+                &mut self.inks,
+                self.width,
+                &shown.curves,
+                shown.beside.as_deref(),
+            );
+        }
+        playhead.span_us.set(shown.span_us);
+        playhead.move_to(shown.now_us);
+    }
+
     fn measure(&mut self) {
         if let Some(element) = self.box_ref.cast::<Element>() {
             self.width = f64::from(element.client_width());
