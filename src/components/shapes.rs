@@ -10,11 +10,24 @@ pub struct ShapesProps {
     pub shapes: Rc<[Shape]>,
     /// The `data-layer` attribute of the group, for tests and styles.
     pub name: AttrValue,
+    /// How far the shapes have scrolled in all, in pixels. They glide by each change of it.
+    #[prop_or_default]
+    pub scrolled: Option<f64>,
 }
 
 #[partitura_component::component]
 pub fn Shapes(props: &ShapesProps) -> Html {
-    html! { <g data-layer={props.name.clone()}>{ for props.shapes.iter().map(shape) }</g> }
+    let shapes = props.shapes.iter().map(shape);
+    let Some(scrolled) = props.scrolled else {
+        return html! { <g data-layer={props.name.clone()}>{ for shapes }</g> };
+    };
+
+    // The two moves cancel out. The outer one jumps back to where the shapes were, and the inner one has a transition.
+    let back = format!("translate({})", px(-scrolled));
+    let onward = format!("transform:translateX({}px)", px(scrolled));
+    html! {
+        <g data-layer={props.name.clone()} transform={back}><g class="scrolls" style={onward}>{ for shapes }</g></g>
+    }
 }
 
 fn colour(ink: Ink) -> AttrValue {

@@ -54,19 +54,16 @@ test("a very long key stays inside the page, and an empty one sends nothing", as
   await expectAccessibleInBothThemes(page);
 });
 
-test("a click on a key shows its hash, and the steps inside murmur2 open and close", async ({ page }) => {
+test("a click on a key shows its hash, and a click on that leads to the view Keys", async ({ page }) => {
   await openFlow(page, `${CALM};at=4`);
   await id(page, "key-carla").click();
   await expect(layer(page, "hash")).toHaveText(new RegExp(`"carla".*P${partitionOf("carla", 3)}$`));
 
-  for (const count of [0, 1, 0]) {
-    await expect(layer(page, "hash").getByText("final mix")).toHaveCount(count);
-    await id(page, "flow-hash").click();
-    await settle(page);
-  }
+  await id(page, "flow-hash").click();
+  await expectView(page, "keys");
 });
 
-test("the other views are one click away, and a lane leads to its log", async ({ page }) => {
+test("the other views are one click away, and a strip leads to its log", async ({ page }) => {
   await openFlow(page, `${CALM};at=4`);
   for (const [thing, view] of [
     ["head-keys", "keys"],
@@ -140,7 +137,7 @@ test("the picture is one stop of Tab, the arrows move in it, and Enter opens a t
   await expect(page.locator("body")).not.toBeFocused();
 });
 
-test("records fly on the canvas; with reduced motion nothing does, and the pile still grows", async ({ page }) => {
+test("records fly on the canvas; with reduced motion nothing does, and the backlog still grows", async ({ page }) => {
   await openFlow(page, `${HOT};at=6`);
   await playInRealTime(page);
   await playUntil(page, async (expect) => expect(await paintedPixels(page)).toBeGreaterThan(200));
@@ -153,4 +150,16 @@ test("records fly on the canvas; with reduced motion nothing does, and the pile 
     expect(await paintedPixels(page)).toBe(0);
   }
   expect(await value(lane)).toBeGreaterThan(before);
+});
+
+test("the timeline's chart keeps up while every frame is slow", async ({ page }) => {
+  await openFlow(page, `${HOT};at=2`);
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send("Emulation.setCPUThrottlingRate", { rate: 12 });
+  await playInRealTime(page);
+  const chart = () => page.locator(".timeline-curves").evaluate((canvas) => canvas.toDataURL());
+  for (let changes = 0; changes < 3; changes++) {
+    const before = await chart();
+    await playUntil(page, async (expect) => expect(await chart()).not.toBe(before));
+  }
 });

@@ -11,9 +11,38 @@ pub enum Course {
     Vertical(Point, Point),
     /// An arc between two points that rises by the given number of pixels at its middle. With 0 it is a straight line.
     Arc(Point, Point, f64),
+    /// A quarter turn: its start, the corner that it cuts, and its end.
+    Turn(Point, Point, Point),
 }
 
 impl Course {
+    /// Returns the lines through `points`, with turns of at most `radius` at the corners.
+    pub fn through(points: &[Point], radius: f64) -> Vec<Self> {
+        let mut points = points.to_vec();
+        points.dedup();
+        let (Some(&first), Some(&last)) = (points.first(), points.last()) else {
+            return Vec::new();
+        };
+
+        let mut courses = Vec::new();
+        let mut at = first;
+        for (index, three) in points.windows(3).enumerate() {
+            let [before, corner, after] = [three[0], three[1], three[2]];
+            // A line between two corners is shared by both turns.
+            let share = if index + 3 == points.len() { 1.0 } else { 0.5 };
+            let radius = radius.min(at.distance(corner)).min(share * corner.distance(after));
+            let near = |other: Point| between(corner, other, radius / corner.distance(other));
+            courses.extend([
+                Self::Arc(at, near(before), 0.0),
+                Self::Turn(near(before), corner, near(after)),
+            ]);
+            at = near(after);
+        }
+        courses.push(Self::Arc(at, last, 0.0));
+        courses.retain(|course| course.span() > 0.0);
+        courses
+    }
+
     /// Returns the point on the curve at `share`, from 0 (the start) to 1 (the end).
     pub fn at(self, share: f64) -> Point {
         let turned = |point: Point| Point::new(point.y, point.x);
@@ -24,13 +53,14 @@ impl Course {
                 let point = between(from, to, share);
                 Point::new(point.x, point.y - 4.0 * rise * share * (1.0 - share))
             }
+            Self::Turn(from, corner, to) => between(between(from, corner, share), between(corner, to, share), share),
         }
     }
 
     /// Samples points along the curve, including both ends, as the route of a moving record tile.
     pub fn points(self) -> impl Iterator<Item = Point> {
-        const STEPS: u8 = 8;
-        (0..=STEPS).map(move |step| self.at(f64::from(step) / f64::from(STEPS)))
+        let steps: u8 = if matches!(self, Self::Arc(.., 0.0)) { 1 } else { 8 };
+        (0..=steps).map(move |step| self.at(f64::from(step) / f64::from(steps)))
     }
 
     /// The straight-line distance between the ends of the curve.
@@ -47,20 +77,32 @@ impl Course {
 
     /// Appends the curve to `path`.
     pub fn add_to(self, path: &mut PathData) {
-        match self {
-            Self::Horizontal(from, to) => path.add_curve(from, to),
-            Self::Vertical(from, to) => {
-                let middle = between(from, to, 0.5).y;
-                path.add('M', &[from.x, from.y])
-                    .add('C', &[from.x, middle, to.x, middle, to.x, to.y]);
-            }
-            Self::Arc(from, to, rise) => {
-                let middle = between(from, to, 0.5);
-                path.add('M', &[from.x, from.y])
-                    .add('Q', &[middle.x, middle.y - 2.0 * rise, to.x, to.y]);
-            }
-        }
+        let start = self.at(0.0);
+        self.continue_path(path.add('M', &[start.x, start.y]));
     }
+
+    fn continue_path(self, path: &mut PathData) {
+        let to = self.at(1.0);
+        let from = self.at(0.0);
+        let middle = between(from, to, 0.5);
+        match self {
+            Self::Horizontal(..) => path.add('C', &[middle.x, from.y, middle.x, to.y, to.x, to.y]),
+            Self::Vertical(..) => path.add('C', &[from.x, middle.y, to.x, middle.y, to.x, to.y]),
+            Self::Arc(.., 0.0) => path.add('L', &[to.x, to.y]),
+            Self::Arc(.., rise) => path.add('Q', &[middle.x, middle.y - 2.0 * rise, to.x, to.y]),
+            Self::Turn(_, corner, _) => path.add('Q', &[corner.x, corner.y, to.x, to.y]),
+        };
+    }
+}
+
+/// Returns `courses` as one unbroken line. Each must begin where the previous one ends.
+pub fn path_along(courses: &[Course]) -> PathData {
+    let mut path = courses.first().map_or_else(PathData::default, |first| first.path());
+    courses
+        .iter()
+        .skip(1)
+        .for_each(|course| course.continue_path(&mut path));
+    path
 }
 
 /// Returns the point at the fraction `share`, from 0 to 1, of the length of the polyline through `points`.

@@ -131,6 +131,12 @@ impl Label {
         }
     }
 
+    /// Returns this label with the first of `variants` that fits into `width`, or `None` if none does.
+    pub fn fitting(self, variants: &[String], width: f64) -> Option<Self> {
+        let mut labels = variants.iter().map(|text| self.clone().text(text));
+        labels.find(|label| label.width() <= width)
+    }
+
     /// Truncates the text with an ellipsis if it is wider than `width` pixels.
     pub fn fit(self, width: f64) -> Self {
         self.fit_among(width, &[])

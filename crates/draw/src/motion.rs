@@ -12,6 +12,13 @@ struct Eased {
     is_used: bool,
 }
 
+#[derive(Debug, Clone, Copy)]
+struct Scroll {
+    origin: f64,
+    total: f64,
+    is_used: bool,
+}
+
 /// The animation state of one picture, kept from one layout to the next. A *part* is any hashable value that identifies
 /// an element across layouts.
 #[derive(Debug, Clone, Default)]
@@ -20,6 +27,8 @@ pub struct Motion {
     eased: BTreeMap<(u64, &'static str), Eased>,
     /// The value that `settle` holds for each part, and whether the current layout has used it.
     settled: BTreeMap<u64, (f64, bool)>,
+    /// The scrolling parts.
+    scrolls: BTreeMap<u64, Scroll>,
     now_ms: f64,
     ends_ms: f64,
     virtual_ms: f64,
@@ -66,12 +75,8 @@ impl Motion {
     /// Ends a layout, and drops the state of the parts that it did not use.
     pub fn end(&mut self) {
         self.eased.retain(|_, eased| std::mem::take(&mut eased.is_used));
+        self.scrolls.retain(|_, scroll| std::mem::take(&mut scroll.is_used));
         self.settled.retain(|_, (_, is_used)| std::mem::take(is_used));
-    }
-
-    /// Drops all animated values, so that the next layout appears without animation.
-    pub fn forget(&mut self) {
-        self.eased.clear();
     }
 
     /// Applies hysteresis to a measurement: returns the value kept for `part`, unless `value` differs from it by more
@@ -119,6 +124,22 @@ impl Motion {
         }
         eased.to = to;
         eased.value(now_ms)
+    }
+
+    /// Returns how far `part`, which is now at `origin`, has scrolled in all. A move of more than `max_step` is a jump,
+    /// and does not count.
+    pub fn scroll(&mut self, part: impl Hash, origin: f64, max_step: f64) -> f64 {
+        let scroll = self.scrolls.entry(id(part)).or_insert(Scroll {
+            origin,
+            total: 0.0,
+            is_used: true,
+        });
+        let step = origin - std::mem::replace(&mut scroll.origin, origin);
+        if step.abs() <= max_step && !self.is_instant {
+            scroll.total += step;
+        }
+        scroll.is_used = true;
+        scroll.total
     }
 
     /// Returns the current value of the property `name` of `part` without changing its target. `None` if the property

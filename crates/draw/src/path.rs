@@ -85,33 +85,6 @@ impl PathData {
             .add('C', &[middle, from.y, middle, to.y, to.x, to.y]);
     }
 
-    /// Adds a closed ribbon whose centre line passes horizontally through each of `points`. Each point comes with the
-    /// ribbon's width there.
-    pub fn add_ribbon(&mut self, points: &[(Point, f64)]) {
-        for side in [-0.5, 0.5] {
-            let along = |index: usize| points[if side < 0.0 { index } else { points.len() - 1 - index }];
-            let (first, width) = along(0);
-            self.add(if side < 0.0 { 'M' } else { 'L' }, &[first.x, first.y + side * width]);
-            for index in 1..points.len() {
-                let (from, from_width) = along(index - 1);
-                let (to, to_width) = along(index);
-                // On a slope the two edges move apart sideways, so that the ribbon keeps its width.
-                let slope = ((to.y - from.y) / (to.x - from.x)).clamp(-1.1, 1.1);
-                let max_shift = (to.x - from.x).abs() / 4.0;
-                let shift = (-side * from_width.min(to_width) * slope).clamp(-max_shift, max_shift);
-                let middle = (from.x + to.x) / 2.0 + if shift.is_finite() { shift } else { 0.0 };
-                let from_y = from.y + side * from_width;
-                let to_y = to.y + side * to_width;
-                if (from_y - to_y).abs() < 0.05 {
-                    self.add('H', &[to.x]);
-                } else {
-                    self.add('C', &[middle, from_y, middle, to_y, to.x, to_y]);
-                }
-            }
-        }
-        self.add('z', &[]);
-    }
-
     /// Adds a rectangle with the corner radius `corner`.
     pub fn add_box(&mut self, rect: Rect, corner: f64) {
         let r = corner.min(rect.w / 2.0).min(rect.h / 2.0);

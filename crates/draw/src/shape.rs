@@ -51,4 +51,7 @@ pub struct Layer {
     pub id: String,
     /// The shapes in drawing order, from back to front.
     pub shapes: Rc<[Shape]>,
+    /// For the cells of a strip: how far they have scrolled in all, in pixels. The shapes are already at their new
+    /// positions, and the page lets them glide there.
+    pub scrolled: Option<f64>,
 }

@@ -4,13 +4,11 @@
 
 use crate::{Point, RecordLook, Tile, TileId, between};
 use std::collections::{BTreeMap, VecDeque};
-use tiny_sort::stable::{sort_by, sort_by_key};
+use tiny_sort::stable::sort_by_key;
 
 /// The wall-clock time in which a record crosses the whole picture. On a longer route it speeds up to take the same
 /// time.
 const CROSSING_MS: f64 = 1_400.0;
-const DETOUR_MS: f64 = 900.0;
-const BATCH_GAP_MS: f64 = 45.0;
 
 #[derive(Debug, Clone)]
 struct Sprite {
@@ -20,8 +18,8 @@ struct Sprite {
     way: VecDeque<Point>,
     /// The speed, in pixels per millisecond.
     speed: f64,
-    /// The remaining delay before the sprite starts to move.
-    wait_ms: f64,
+    /// Whether the sprite is hidden until another one has arrived.
+    is_waiting: bool,
     /// Whether the tile is no longer in the scene. The sprite finishes its route and is then removed.
     is_leaving: bool,
     /// Whether the sprite had not reached its target when the last scene was built.
@@ -41,40 +39,21 @@ impl Sprites {
         self.size == size
     }
 
-    /// Updates the sprites' targets from the tiles of a new scene. `way_of` returns the waypoints from a given stop to
-    /// the tile's position.
-    pub fn follow_tiles(
-        &mut self,
-        size: (f64, f64),
-        tiles: &[Tile],
-        is_playing: bool,
-        way_of: impl Fn(usize, &Tile) -> Vec<Point>,
-    ) {
+    /// Updates the sprites' targets from the tiles of a new scene.
+    pub fn follow_tiles(&mut self, size: (f64, f64), tiles: &[Tile], is_playing: bool) {
         if std::mem::replace(&mut self.size, size) != self.size {
             self.all.clear();
         }
+
         let usual_speed = self.size.0 / CROSSING_MS;
         let mut before = std::mem::take(&mut self.all);
-        // The records of one batch set off one after the other, the oldest first.
-        let travellers = tiles.iter().filter_map(|tile| Some((tile, tile.travel.as_ref()?)));
-        let mut tiles: Vec<_> = travellers.collect();
-        sort_by(&mut tiles, |(_, a), (_, b)| b.came.1.total_cmp(&a.came.1));
-        let mut set_off: BTreeMap<u16, f64> = BTreeMap::new();
-        for (tile, travel) in tiles {
+        for (tile, travel) in tiles.iter().filter_map(|tile| Some((tile, tile.travel.as_ref()?))) {
             let sprite = match before.remove(&tile.id) {
                 Some(mut sprite) => {
                     let last = std::mem::replace(&mut sprite.tile, tile.clone());
-                    let from = last.travel.map_or(0, |travel| travel.stop);
-                    if from != travel.stop {
-                        if let Some(batch) = last.batch.filter(|_| sprite.way.is_empty()) {
-                            let wait_ms = set_off.entry(batch).or_default();
-                            sprite.wait_ms = std::mem::replace(wait_ms, *wait_ms + BATCH_GAP_MS);
-                        }
-                        // The sprite may not have reached its previous target, which is no longer on its route.
-                        let next = way_of(from, tile);
-                        let passed = sprite.way.back().copied().unwrap_or(sprite.at).x;
-                        let is_ahead = |point: &Point| last.batch.is_none() || point.x > passed;
-                        sprite.way.extend(next.into_iter().filter(is_ahead));
+                    let passed = last.travel.map_or(0, |travel| travel.passed());
+                    if passed != travel.passed() {
+                        sprite.way.extend(travel.route.iter().skip(passed));
                         sprite.pace(usual_speed);
                     }
                     Sprite {
@@ -84,27 +63,24 @@ impl Sprites {
                 }
                 None => {
                     let travels = is_playing || tile.look == RecordLook::Typed;
-                    let mut way: VecDeque<Point> = if travels {
-                        way_of(travel.came.0, tile).into()
-                    } else {
-                        VecDeque::new()
-                    };
+                    let mut way = VecDeque::from_iter(travel.route.iter().copied().filter(|_| travels));
                     let mut sprite = Sprite {
                         tile: tile.clone(),
                         at: way.pop_front().unwrap_or(tile.rect.centre()),
+                        is_waiting: travels && self.is_held_back(tile),
                         way,
                         speed: usual_speed,
-                        wait_ms: 0.0,
                         is_in_flight: false,
                         is_leaving: false,
                     };
                     sprite.pace(usual_speed);
-                    sprite.advance(travel.came.1);
+                    sprite.advance(travel.age_ms);
                     sprite
                 }
             };
             self.all.insert(tile.id, sprite);
         }
+
         let leaving = before
             .into_iter()
             .filter(|(_, sprite)| sprite.tile.look != RecordLook::Typed && !sprite.way.is_empty());
@@ -128,9 +104,21 @@ impl Sprites {
         self.all.get(&tile.id).is_some_and(|sprite| sprite.is_in_flight)
     }
 
+    /// Whether the tile that `tile` must follow is still on its way.
+    fn is_held_back(&self, tile: &Tile) -> bool {
+        let first = tile.travel.as_ref().and_then(|travel| self.all.get(&travel.after?));
+        first.is_some_and(|first| !first.way.is_empty())
+    }
+
     /// Advances all sprites by `ms` milliseconds of wall-clock time.
     pub fn advance(&mut self, ms: f64) {
-        self.all.values_mut().for_each(|sprite| sprite.advance(ms));
+        let waiting = self.all.values().filter(|sprite| sprite.is_waiting);
+        let released = waiting.filter(|sprite| !self.is_held_back(&sprite.tile));
+        let released: Vec<TileId> = released.map(|sprite| sprite.tile.id).collect();
+        for sprite in self.all.values_mut() {
+            sprite.is_waiting &= !released.contains(&sprite.tile.id);
+            sprite.advance(ms);
+        }
         self.all
             .retain(|_, sprite| !(sprite.is_leaving && sprite.way.is_empty()));
     }
@@ -147,13 +135,10 @@ impl Sprites {
 
     /// Returns the tiles in flight at their current positions. Named tiles come last, so that they are drawn on top.
     pub fn in_flight(&self) -> Vec<Tile> {
-        let seen = self
-            .all
-            .values()
-            .filter(|sprite| sprite.is_in_flight && !(sprite.tile.merges && sprite.has_arrived()));
-        let mut tiles: Vec<Tile> = seen
-            .map(|sprite| sprite.tile.moved_to(sprite.at, self.size.0))
-            .collect();
+        let seen = self.all.values().filter(|sprite| {
+            sprite.is_in_flight && !sprite.is_waiting && !(sprite.tile.merges && sprite.has_arrived())
+        });
+        let mut tiles: Vec<Tile> = seen.map(|sprite| sprite.tile_in_flight(self.size.0)).collect();
         sort_by_key(&mut tiles, |tile| tile.title.is_some());
         tiles
     }
@@ -164,11 +149,22 @@ impl Sprite {
         self.way.is_empty() && self.at == self.tile.rect.centre()
     }
 
-    /// Sets the speed so that the rest of the route is covered in time. A failed record gets less time, because it must
-    /// reach its retry topic before its retry delay is over.
+    fn tile_in_flight(&self, width: f64) -> Tile {
+        let tile = self.tile.moved_to(self.at, width);
+        // A record gets its offset, and can be read, only once it has arrived.
+        match tile.look {
+            _ if self.way.is_empty() => tile,
+            RecordLook::Read => Tile {
+                offset: None,
+                ..tile.with_look(RecordLook::Plain)
+            },
+            _ => Tile { offset: None, ..tile },
+        }
+    }
+
+    /// Sets the speed so that the rest of the route is covered in time.
     fn pace(&mut self, usual_speed: f64) {
-        let is_detour = self.tile.travel.as_ref().is_some_and(|travel| travel.hurries);
-        self.speed = usual_speed.max(self.length() / if is_detour { DETOUR_MS } else { CROSSING_MS });
+        self.speed = usual_speed.max(self.length() / CROSSING_MS);
     }
 
     fn length(&self) -> f64 {
@@ -182,9 +178,10 @@ impl Sprite {
         /// The time constant with which a sprite slows down near its target, so that it smoothly follows a target that
         /// moves ten times a second.
         const SOFT_MS: f64 = 90.0;
-        let waited_ms = ms.min(self.wait_ms);
-        self.wait_ms -= waited_ms;
-        let ms = ms - waited_ms;
+        if self.is_waiting {
+            return;
+        }
+
         let mut reach = self.speed * ms;
         while let Some(next) = self.way.front().copied() {
             let distance = self.at.distance(next);

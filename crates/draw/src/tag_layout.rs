@@ -1,26 +1,33 @@
 //! Positions record names and lesson labels so that they cover no other text.
 
-use crate::tile::NAME_SIZE;
 use crate::{Ink, PathData, Point, Rect, Shape, Tile, text_at};
 use tiny_sort::stable::sort_by;
 
-/// The height of the frame around a record's name or a lesson step's label, in pixels.
-pub const TAG_HEIGHT: f64 = 19.0;
+/// How much higher than its font size the frame around a name or a label is, in pixels.
+pub(crate) const TAG_PADDING: f64 = 7.0;
+
+/// What it costs to cover an avoided and a spared area, as a distance from the target in pixels.
+const AVOIDED_COST: f64 = 60.0;
+const SPARED_COST: f64 = 110.0;
 
 /// Positions the record names and lesson labels of one picture, and tracks which space is taken.
 pub struct TagLayout {
     bounds: Rect,
+    font: f64,
     taken: Vec<Rect>,
     avoided: Vec<Rect>,
+    spared: Vec<Rect>,
 }
 
 impl TagLayout {
     /// Creates a layout within `bounds`. `taken` holds the bounding boxes of the texts that are already in the picture.
-    pub fn new(bounds: Rect, taken: Vec<Rect>) -> Self {
+    pub fn new(bounds: Rect, font: f64, taken: Vec<Rect>) -> Self {
         Self {
             bounds,
+            font,
             taken,
             avoided: Vec::new(),
+            spared: Vec::new(),
         }
     }
 
@@ -30,34 +37,43 @@ impl TagLayout {
         Self { avoided, ..self }
     }
 
+    /// Sets the bounds of texts that give way to a label that has no other space nearby.
+    #[must_use]
+    pub fn sparing(self, spared: Vec<Rect>) -> Self {
+        Self { spared, ..self }
+    }
+
+    fn height(&self) -> f64 {
+        self.font + TAG_PADDING
+    }
+
     fn widest(&self) -> f64 {
-        (0.5 * self.bounds.w).min(250.0)
+        (0.7 * self.bounds.w).min(21.0 * self.font)
     }
 
     /// Positions a callout with the tile's name. Does nothing if the tile has no name.
     pub fn name(&mut self, tile: &mut Tile) {
-        let title = tile.title.as_ref().filter(|title| !title.text.is_empty());
-        if let Some(text) = title.map(|title| title.text.clone()) {
+        if let Some(text) = tile.title.clone().filter(|title| !title.is_empty()) {
             self.call_out(tile, text);
         }
     }
 
     /// Positions a callout with `text` near the tile, and stores it in `tile.callout`.
-    pub fn call_out(&mut self, tile: &mut Tile, text: String) {
-        let label = text_at(0.0, 0.0, NAME_SIZE, text).strong().fit(self.widest());
+    fn call_out(&mut self, tile: &mut Tile, text: String) {
+        let label = text_at(0.0, 0.0, self.font, text).strong().fit(self.widest());
         let near = tile.rect.inset(if tile.timer.is_some() { -10.0 } else { -5.0 });
         tile.callout = Some((self.find(near, label.width() + 8.0, true), label.text));
     }
 
     /// Returns the width in pixels of a lesson step's label with `text`, including its padding.
-    pub fn label_width(&self, text: &str) -> f64 {
-        text_at(0.0, 0.0, NAME_SIZE, text).strong().fit(self.widest()).width() + 10.0
+    fn label_width(&self, text: &str) -> f64 {
+        text_at(0.0, 0.0, self.font, text).strong().fit(self.widest()).width() + 10.0
     }
 
     /// Draws a lesson step's label in free space near the top or bottom edge of `near`.
     pub fn label(&mut self, near: Rect, text: &str) -> [Shape; 2] {
         let frame = self.find(near, self.label_width(text), false);
-        let label = text_at(frame.centre().x, frame.centre().y, NAME_SIZE, text).strong();
+        let label = text_at(frame.centre().x, frame.centre().y, self.font, text).strong();
         [
             Ink::Focus.fill().rect(frame, 9.0),
             Ink::Paper.text(label.middle().fit(self.widest())),
@@ -70,7 +86,7 @@ impl TagLayout {
         let frame = self.taken.last().copied().unwrap_or(near);
         let nearest = |rect: Rect, to: Point| (to.x.max(rect.x).min(rect.right()), to.y.max(rect.y).min(rect.bottom()));
         let end = nearest(near, frame.centre());
-        let line = PathData::lines(&[nearest(frame.inset(TAG_HEIGHT / 2.0), Point::new(end.0, end.1)), end]);
+        let line = PathData::lines(&[nearest(frame.inset(self.height() / 2.0), Point::new(end.0, end.1)), end]);
         let is_apart = !frame.overlaps(&near.inset(-3.0));
         is_apart
             .then(|| Ink::Focus.stroke(1.5).path(line))
@@ -88,7 +104,7 @@ impl TagLayout {
             let y = if is_below {
                 near.bottom() + 7.0 * f64::from(rows)
             } else {
-                near.y - TAG_HEIGHT - 7.0 * f64::from(rows)
+                near.y - self.height() - 7.0 * f64::from(rows)
             };
             let x = near.centre().x - width / 2.0 + f64::from(sideways) * (width / 4.0).max(12.0);
             // Distance costs twice as much for a label that has no line to its target.
@@ -98,7 +114,7 @@ impl TagLayout {
                 + if rows < 0 { 200.0 } else { 0.0 };
             (
                 cost,
-                Rect::new(x.min(bounds.w - width - 2.0).max(2.0), y, width, TAG_HEIGHT),
+                Rect::new(x.min(bounds.w - width - 2.0).max(2.0), y, width, self.height()),
             )
         };
         // A label without a line may overlap its target, in case the target fills the bounds.
@@ -110,21 +126,43 @@ impl TagLayout {
             .collect();
         let beside = Rect::new(
             near.x - width - 2.0,
-            near.centre().y - TAG_HEIGHT / 2.0,
+            near.centre().y - self.height() / 2.0,
             width,
-            TAG_HEIGHT,
+            self.height(),
         );
         candidates.extend((has_stem && beside.x >= 0.0).then_some((20.0, beside)));
         sort_by(&mut candidates, |a, b| a.0.total_cmp(&b.0));
         let is_off = |others: &[Rect], frame: &Rect| !others.iter().any(|other| other.overlaps(&frame.inset(-1.0)));
-        // Covering an avoided area has a fixed cost, because a position far from the target is even less clear.
-        let cost = |(cost, frame): &&(f64, Rect)| cost + if is_off(&self.avoided, frame) { 0.0 } else { 60.0 };
-        let free = candidates.iter().filter(|(_, frame)| is_off(&self.taken, frame));
-        let free = free.min_by(|a, b| cost(a).total_cmp(&cost(b)));
-        let frame = free
-            .or(candidates.first())
-            .map_or(candidate(0, 0, false).1, |(_, frame)| *frame);
+        // Covering an area has a fixed cost, because a position far from the target is even less clear.
+        let cost = |(cost, frame): &(f64, Rect)| {
+            let covered = [(&self.avoided, AVOIDED_COST), (&self.spared, SPARED_COST)].into_iter();
+            cost + covered
+                .filter(|(areas, _)| !is_off(areas, frame))
+                .map(|(_, cost)| cost)
+                .sum::<f64>()
+        };
+        let best = |candidates: &[(f64, Rect)]| {
+            let free = candidates.iter().filter(|(_, frame)| is_off(&self.taken, frame));
+            free.min_by(|a, b| cost(a).total_cmp(&cost(b))).map(|(_, frame)| *frame)
+        };
+        let frame = best(&candidates)
+            .or_else(|| best(&self.anywhere(near, width)))
+            .or(candidates.first().map(|(_, frame)| *frame))
+            .unwrap_or(candidate(0, 0, false).1);
         self.taken.push(frame);
         frame
+    }
+
+    /// Returns frames all over the picture, each with its distance from `near`.
+    fn anywhere(&self, near: Rect, width: f64) -> Vec<(f64, Rect)> {
+        const STEP: f64 = 4.0;
+        let steps =
+            |from: f64, to: f64| (0..=((to - from) / STEP) as u32).map(move |step| from + STEP * f64::from(step));
+        let bounds = self.bounds;
+        let frames = steps(bounds.y, bounds.bottom() - self.height())
+            .flat_map(|y| steps(2.0, bounds.w - width - 2.0).map(move |x| Rect::new(x, y, width, self.height())));
+        frames
+            .map(|frame| (frame.centre().distance(near.centre()), frame))
+            .collect()
     }
 }

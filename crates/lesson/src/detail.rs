@@ -48,16 +48,16 @@ details! {
     Countdown = "countdown", "The seconds that are left of the session of a silent broker, in its ring.";
     Acks = "acks", "Records without an acknowledgement.";
     Buffer = "buffer", "The records that wait in the producers, by partition.";
-    CloseUp = "close-up", "Only brokers and replicas, drawn large. If the step marks partitions, only those are drawn. \
-                           In Log: the records without their broker.";
-    Lost = "lost", "In a close-up: the length of each log, and a pile of the lost records.";
+    CloseUp = "close-up", "In Brokers: only the marked partitions, and consumers only with lag. In Flow: each group \
+                           under its own name. In Log: the records without their broker.";
+    Lost = "lost", "In a close-up: a square for each lost record.";
     Segments = "segments", "In Log: the segments of each log.";
     Timestamps = "timestamps", "In Log: a bar on each record for the time that retention leaves it, and wrong \
                                 timestamps.";
     Bytes = "bytes", "In Log: the size of each log, and the bytes of a record as its width.";
     PageCache = "page-cache", "In Disks: the memory of each machine, with the records that are not on its disk yet.";
     ZooKeeper = "zookeeper", "In Controllers: a sketch of a cluster with ZooKeeper, which is not played.";
-    Keys = "keys", "In Flow: the keys, each with a band to its partition.";
+    Keys = "keys", "In Flow: the keys, each with a ribbon to its partition.";
     Hash = "hash", "The keys, and the calculation that gives each its partition.";
     Sum = "sum", "How the consumers' counts of a key add up to one total.";
     Effects = "effects", "The database that the consumers write to, and what it gets twice.";

@@ -4,7 +4,7 @@
 
 use partitura_draw::{Theme, escaped, svg_file};
 use partitura_lesson::{BUILT_IN, Scenario};
-use partitura_scene::lesson::still::{StepPictures, USUAL_SIZE};
+use partitura_scene::lesson::still::{PHONE_SIZE, PROJECTOR_SIZE, StepPictures};
 use std::error::Error;
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
@@ -13,7 +13,7 @@ use std::{env, fs, thread};
 type Outcome<T> = Result<T, Box<dyn Error + Send + Sync>>;
 
 /// The size of the picture on a phone and on a desktop, in pixels.
-const SIZES: [(&str, (f64, f64)); 2] = [("phone", (390.0, 320.0)), ("desk", USUAL_SIZE)];
+const SIZES: [(&str, (f64, f64)); 2] = [("phone", PHONE_SIZE), ("desk", PROJECTOR_SIZE)];
 
 const HEAD: &str = "<!doctype html><meta charset=utf-8><meta name=color-scheme content='light dark'>\
     <title>The pictures of all steps</title>\

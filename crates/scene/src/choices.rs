@@ -15,8 +15,8 @@ pub struct Choices {
     pub record: Option<RecordName>,
     /// The share group that the view *Flow* shows instead of the consumer group.
     pub share_group: Option<String>,
-    /// Whether the view *Flow* shows the steps inside murmur2.
-    pub has_hash_steps: bool,
+    /// The partition whose replicas the view *Brokers* shows, instead of the overview.
+    pub replicas: Option<u16>,
     /// The selected element in the view *Brokers*, whose events are listed. It keeps its position.
     pub selected: Option<Target>,
     /// How many times the user has paged to the next partitions, if not all of them fit.

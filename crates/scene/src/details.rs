@@ -29,6 +29,11 @@ impl ShownDetails {
         self == Self::Free
     }
 
+    /// Whether the lesson step asks for a close-up, which shows only what the step is about.
+    pub fn is_close_up(self) -> bool {
+        self.chosen().is_some_and(|details| details.has(Detail::CloseUp))
+    }
+
     /// The details that the lesson step has chosen; `None` if no step restricts them.
     pub fn chosen(self) -> Option<Details> {
         match self {

@@ -1,7 +1,12 @@
-//! Rates of records, for the widths of bands and for their labels.
+//! Rates of records and the utilization of consumers. Each is computed here, so that all views agree.
 
+use crate::drawing::StoredRecord;
+use partitura_engine::base::{Offset, PartitionId};
+use partitura_engine::command::Region;
 use partitura_engine::sim::{Command, Focus};
 use partitura_format::two_digits_rounded;
+use partitura_run::Run;
+use partitura_run::projections::system::{Party, RecordFlow};
 
 /// Returns the highest produce rate of the scenario in records per second, or the current rate if that is higher. This
 /// keeps the scales stable during playback.
@@ -20,4 +25,41 @@ pub(crate) fn usual_rate(world: Focus) -> f64 {
 /// Formats a rate, such as `600/s`. It is rounded to two significant digits, because it is a measurement.
 pub(crate) fn rate_text(per_s: f64) -> String {
     two_digits_rounded(per_s) + "/s"
+}
+
+/// Returns the records that `party` has recently read from a partition, or written to it.
+pub(crate) fn record_flow(run: &Run, party: Party, partition: PartitionId) -> Option<&RecordFlow> {
+    run.projections().system.of(Region::East).flow(party, partition)
+}
+
+/// Returns the share of its time that the consumer `number` of `group` spends processing, from 0 to 1. `None` if
+/// processing takes no time. Every view shows this value.
+pub(crate) fn utilization(run: &Run, group: Focus, number: u8) -> Option<f64> {
+    const LONG_BACKLOG: u64 = 9;
+    const LONG_BACKLOG_US: u64 = 400_000;
+    let world = group.world();
+    let app = world.consumer_app(number)?;
+    let each_us = Some(app.processing_us()).filter(|us| *us > 0)?;
+    let workers = app.config().application.workers;
+
+    // The measured rate lags behind changes. A consumer that works through a long backlog is fully busy.
+    let is_behind = |partition: PartitionId, next: Offset| {
+        let log = world.log_of(partition).filter(|log| log.end() > next + LONG_BACKLOG);
+        let first = log.and_then(|log| StoredRecord::at(log, next));
+        first.is_some_and(|first| first.sent_us + LONG_BACKLOG_US < world.now())
+    };
+    let owned = || app.consumer().owned();
+    if workers <= 1 && app.consumer().is_busy() && owned().any(|own| is_behind(own.partition, own.processed)) {
+        return Some(1.0);
+    }
+
+    let region = if std::ptr::eq(world, run.world()) {
+        Region::East
+    } else {
+        Region::West
+    };
+    let traffic = run.projections().system.of(region);
+    let flows = owned().filter_map(|own| traffic.flow(Party::Group(group.group), own.partition));
+    let per_s: f64 = flows.map(|flow| flow.per_s(run.now())).sum();
+    Some((per_s * each_us as f64 / 1e6 / f64::from(workers)).min(1.0))
 }

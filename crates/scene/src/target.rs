@@ -45,8 +45,8 @@ pub enum Target {
     Permission(u16),
     /// An alert or a rebalance, by the event that began it.
     Cause(EventId),
-    /// The steps inside the hash function.
-    HashSteps,
+    /// The stack of a partition's replicas, or with `None` the overview of all partitions.
+    Replicas(Option<u16>),
     /// The partitions that do not fit into the picture.
     MorePartitions,
 }
@@ -96,7 +96,7 @@ impl Target {
             | Self::Permission(_)
             | Self::Cause(_)
             | Self::FailedRecords
-            | Self::HashSteps
+            | Self::Replicas(_)
             | Self::MorePartitions => {
                 return None;
             }

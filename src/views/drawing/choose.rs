@@ -44,7 +44,7 @@ fn carry_out(context: &RunContext, side: Side, PictureClick { click, at, is_menu
         (Some(Target::Files(partition, broker)), _) => context.change(|page| {
             page.layout.replica = Some((partition, broker)).filter(|replica| page.layout.replica != Some(*replica));
         }),
-        (Some(Target::HashSteps), _) => choices.reduce_mut(|own| own.choices.has_hash_steps ^= true),
+        (Some(Target::Replicas(partition)), _) => choices.reduce_mut(|own| own.choices.replicas = partition),
         (Some(Target::MorePartitions), _) => choices.reduce_mut(|own| own.choices.page += 1),
         (Some(target), _) if is_menu => menu(target),
         // A slide has no panel, and no bar that leads back.

@@ -123,7 +123,12 @@ fn svg(drawing: &Drawing, animator: &RefCell<Animator>) -> Html {
         <svg class="drawing-picture" width={px(width)} height={px(height)} viewBox={view_box} aria-hidden="true">
             <g>
                 { for drawing.layers.iter().filter(|layer| !layer.shapes.is_empty()).map(|layer| html! {
-                    <Shapes key={&*layer.id} name={layer.id.clone()} shapes={layer.shapes.clone()} />
+                    <Shapes
+                        key={&*layer.id}
+                        name={layer.id.clone()}
+                        shapes={layer.shapes.clone()}
+                        scrolled={layer.scrolled}
+                    />
                 }) }
             </g>
             <Shapes name="hints" shapes={Rc::<[Shape]>::from(&*drawing.hints)} />

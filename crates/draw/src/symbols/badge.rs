@@ -11,12 +11,16 @@ pub struct Badge {
     pub ink: Ink,
     /// Whether the badge is filled with its colour, to stand out.
     pub is_filled: bool,
+    /// The font size, in pixels.
+    pub font: f64,
 }
 
 impl Badge {
-    /// The height of a badge, in pixels.
-    pub const HEIGHT: f64 = 17.0;
-    const SIZE: f64 = 11.0;
+    /// The height of a badge with the default font size, in pixels.
+    pub const HEIGHT: f64 = Self::FONT + Self::PADDING;
+    /// The default font size, in pixels.
+    pub const FONT: f64 = 11.0;
+    const PADDING: f64 = 6.0;
 
     /// Creates a badge that is not filled.
     pub fn new(text: impl Into<String>, ink: Ink) -> Self {
@@ -24,17 +28,25 @@ impl Badge {
             text: text.into(),
             ink,
             is_filled: false,
+            font: Self::FONT,
         }
+    }
+
+    /// Sets the font size, in pixels.
+    #[must_use]
+    pub fn sized(self, font: f64) -> Self {
+        Self { font, ..self }
     }
 
     /// The width of the badge's frame, in pixels.
     pub fn width(&self) -> f64 {
-        text_at(0.0, 0.0, Self::SIZE, &self.text).strong().width() + 9.0
+        text_at(0.0, 0.0, self.font, &self.text).strong().width() + 9.0
     }
 
     /// Returns the badge's bounding box. `left` is the middle of its left edge.
     pub fn frame(&self, left: Point) -> Rect {
-        Rect::new(left.x, left.y - Self::HEIGHT / 2.0, self.width(), Self::HEIGHT)
+        let height = self.font + Self::PADDING;
+        Rect::new(left.x, left.y - height / 2.0, self.width(), height)
     }
 
     /// Draws the badge's frame and text. `left` is the middle of its left edge.
@@ -45,7 +57,7 @@ impl Badge {
         } else {
             (Ink::Paper, self.ink)
         };
-        let label = text_at(frame.centre().x, left.y, Self::SIZE, &self.text);
+        let label = text_at(frame.centre().x, left.y, self.font, &self.text);
         [
             ground.fill().edged(self.ink, 1.2).rect(frame, 8.0),
             letters.text(label.strong().middle()),

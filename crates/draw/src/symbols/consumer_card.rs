@@ -1,137 +1,143 @@
-//! The card of a consumer: its symbol, name and state, and space for the records that it has processed.
+//! The card of a consumer: its symbol, its name, and a note on its state.
 
-use super::{ConsumerStatus, ConsumerSymbol, Workers, card, empty_card};
-use crate::{Ink, Point, Rect, Shape, text_at};
-use partitura_format::percent_rounded;
+use super::{ConsumerStatus, ConsumerSymbol, card, empty_card};
+use crate::{Ink, Label, Point, Rect, Shape, text_at};
 
-/// The layout of a consumer's card that fills the given rectangle.
-#[derive(Debug, Clone, Copy, PartialEq)]
-pub struct CardLayout(pub Rect);
+/// The width of a card, in multiples of its font size, from which its texts stand beside the symbol.
+const WIDE_EMS: f64 = 8.5;
+/// The height of a card, in multiples of its font size, from which it has two lines.
+const TWO_LINES_EMS: f64 = 2.7;
+/// The height from which an upright card has its name and its note below the symbol.
+const THREE_LINES_EMS: f64 = 4.6;
+const MAX_RADIUS: f64 = 19.0;
+const PADDING: f64 = 3.0;
 
-impl CardLayout {
-    /// Returns the centre and radius of the consumer's ring symbol on the card.
-    pub fn dial(&self) -> (Point, f64) {
-        let radius = (self.0.h / 2.0 - 7.0)
-            .clamp((self.0.h / 2.0 - 2.0).min(8.5), 19.0)
-            .min((self.0.w / 7.0).max(12.0));
-        let x = (radius + if self.0.h < 40.0 { 6.0 } else { 10.0 }).min(self.0.w / 2.0);
-        (Point::new(self.0.x + x, self.0.centre().y), radius)
-    }
-
-    /// Returns the left and right x of the space to the right of the consumer's symbol.
-    pub fn content_span(&self) -> (f64, f64) {
-        let (centre, radius) = self.dial();
-        (centre.x + radius + 9.0, self.0.right() - 7.0)
-    }
-
-    /// Lays out `count` workers in all the space to the right of the consumer's symbol.
-    pub fn workers(&self, count: usize) -> Workers {
-        let (left, right) = self.content_span();
-        Workers::new(Rect::new(left, self.0.y + 4.0, right - left, self.0.h - 8.0), count)
-    }
-
-    /// Whether the card is large enough for a line of text above its records.
-    pub fn has_two_rows(&self) -> bool {
-        self.0.h >= 40.0 && self.0.w >= 110.0
-    }
-
-    /// Returns the bounds of the card's row of records, which ends at the x coordinate `right`.
-    pub fn strip(&self, right: f64) -> Rect {
-        let (height, y) = match self.has_two_rows() {
-            true => (
-                (0.38 * self.0.h).clamp(16.0, 24.0).round(),
-                self.0.centre().y + 0.19 * self.0.h,
-            ),
-            false => ((self.0.h - 10.0).clamp(14.0, 20.0), self.0.centre().y),
-        };
-        Rect::new(
-            self.content_span().0,
-            y - height / 2.0,
-            (right - self.content_span().0).max(0.0),
-            height,
-        )
-    }
-}
-
-/// The content of a consumer's card: its symbol, name and state.
+/// The content of a consumer's card.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ConsumerCard {
-    /// The consumer's symbol. If it has no number, the card represents several consumers.
+    /// The consumer's symbol. Its number, if any, replaces a name that does not fit.
     pub symbol: ConsumerSymbol,
-    /// The display name, such as `ConsumerSymbol 2`.
+    /// The display name, such as `consumer 2`.
     pub name: String,
-    /// A label for the consumer's state. `None` if it is working normally.
-    pub notice: Option<String>,
-    /// The remaining time of the timeout that the symbol shows, as text.
-    pub timeout: Option<String>,
+    /// The variants of the note on the consumer's state, the longest first.
+    pub notes: Vec<String>,
+    /// A second line for a card without a note, if there is space, such as `consumer 2` below the name of a service.
+    pub role: Option<String>,
+    /// The font size, in pixels. Text that does not fit is left out.
+    pub font: f64,
 }
 
 impl ConsumerCard {
-    /// Draws the card's box and the consumer's symbol, without the name and state.
+    /// Whether a card is narrow and high, so that its name stands below the symbol.
+    fn is_upright(&self, rect: Rect) -> bool {
+        (5.5..WIDE_EMS).contains(&(rect.w / self.font)) && rect.h >= TWO_LINES_EMS * self.font
+    }
+
+    /// Whether an upright card has two lines below its symbol.
+    fn has_three_lines(&self, rect: Rect) -> bool {
+        self.is_upright(rect) && rect.h >= THREE_LINES_EMS * self.font && self.notes().next().is_some()
+    }
+
+    fn notes(&self) -> impl Iterator<Item = &String> {
+        self.notes
+            .iter()
+            .chain(self.role.as_ref().filter(|_| self.notes.is_empty()))
+    }
+
+    /// Returns the centre and the radius of the symbol on a card that fills `rect`.
+    pub fn dial(&self, rect: Rect) -> (Point, f64) {
+        let lines_below = u8::from(self.is_upright(rect)) + u8::from(self.has_three_lines(rect));
+        let height = rect.h - f64::from(lines_below) * (self.font + 1.0);
+        let margin = (0.16 * height).clamp(2.0, 9.0) + 1.0;
+        let radius = (height / 2.0 - margin)
+            .min((0.13 * rect.w).max(10.0))
+            .clamp(3.0, MAX_RADIUS);
+        let x = match self.has_three_lines(rect) || self.is_upright(rect) && self.notes.is_empty() {
+            true => rect.w / 2.0,
+            false => (radius + margin.min(0.06 * rect.w) + 1.0).min(rect.w / 2.0),
+        };
+        (Point::new(rect.x + x, rect.y + height / 2.0), radius)
+    }
+
+    /// Draws the card's box and the consumer's symbol, without the name and the note.
     pub fn frame(&self, rect: Rect) -> Vec<Shape> {
         let mut shapes = match (self.symbol.status, self.symbol.symptom) {
             (ConsumerStatus::Closed | ConsumerStatus::Spare, None) => vec![empty_card(rect)],
             (status, symptom) => card(rect, status == ConsumerStatus::Crashed, symptom),
         };
-        let (centre, radius) = CardLayout(rect).dial();
-        shapes.extend(self.symbol.shapes(centre, radius));
+        let (centre, radius) = self.dial(rect);
+        let symbol = ConsumerSymbol {
+            number: None,
+            ..self.symbol
+        };
+        shapes.extend(symbol.shapes(centre, radius));
         shapes
     }
 
-    /// Draws the whole card. Returns its shapes, and the x of the right edge of the space that is left for records.
-    pub fn shapes(&self, rect: Rect, has_records: bool) -> (Vec<Shape>, f64) {
+    /// Draws the whole card.
+    pub fn shapes(&self, rect: Rect) -> Vec<Shape> {
         let mut shapes = self.frame(rect);
-        let card = CardLayout(rect);
-        let ink = self.symbol.ink();
-        let percent = self.symbol.busy.map(|busy| percent_rounded((1_000.0 * busy) as u64));
-        let timeout = self.timeout.clone().filter(|_| card.has_two_rows());
-        let state = timeout.or_else(|| self.notice.clone()).or(percent);
-        let (left, right) = card.content_span();
-        let state_ink = if ink == Ink::Ok { Ink::Soft } else { ink };
-        let state = |y: f64| {
-            state
-                .as_ref()
-                .map(|text| text_at(right, y, 11.5, text).strong_if(ink != Ink::Ok).end())
-        };
-        if card.has_two_rows() {
-            let y = rect.centre().y - 0.22 * rect.h;
-            let name = text_at(left, y, 12.0, &self.name).strong();
-            // The name is left out if it does not fit, because the symbol shows the consumer's number, too.
-            let whole_name = (name.width() <= right - left).then(|| Ink::Text.text(name.clone()));
-            let has_no_records = !has_records || self.symbol.status == ConsumerStatus::Crashed;
-            match state(y) {
-                Some(_) if has_no_records => {
-                    let below = state(rect.centre().y + 0.19 * rect.h).map(|state| (state.at.y, state.start()));
-                    shapes.extend(below.map(|(y, state)| state_ink.text(state.at(left, y).fit(right - left))));
-                    shapes.extend(whole_name);
-                }
-                Some(state) if state.width() + name.width() + 8.0 <= right - left => {
-                    shapes.extend([Ink::Text.text(name), state_ink.text(state)]);
-                }
-                Some(state) => shapes.push(state_ink.text(state.start().at(left, name.at.y).fit(right - left))),
-                None => shapes.extend(whole_name),
-            }
-            return (shapes, right);
+        if rect.h >= self.font + 1.0 {
+            shapes.extend(self.labels(rect).into_iter().flatten().map(Shape::Text));
         }
-        let text = match self.symbol.number {
-            None => Some(text_at(right, rect.centre().y, 11.5, &self.name).end()),
-            // The ring shows a status icon instead of the number, so the text must carry the number.
-            Some(number) if !matches!(self.symbol.status, ConsumerStatus::Works | ConsumerStatus::Spare) => {
-                state(rect.centre().y).map(|state| {
-                    let whole = format!("{number}: {}", state.text);
-                    state
-                        .clone()
-                        .text(whole)
-                        .or(state.text(number.to_string()), right - left)
+        shapes
+    }
+
+    fn labels(&self, rect: Rect) -> [Option<Label>; 2] {
+        let (dial, radius) = self.dial(rect);
+        let left = dial.x + 1.13 * radius + (0.04 * rect.w).max(2.0);
+        let width = rect.right() - PADDING - left;
+        let ink = self.symbol.ink();
+        let is_fine = matches!(ink, Ink::Ok | Ink::Faint);
+
+        let name = |y: f64, width: f64| {
+            let texts = [self.name.clone()]
+                .into_iter()
+                .chain(self.symbol.number.map(|number| number.to_string()));
+            let mut labels = texts
+                .map(|text| text_at(left, y, self.font, text).strong_if(!self.is_upright(rect) || self.role.is_some()));
+            labels.find(|label| label.width() <= width)
+        };
+        let note = |y: f64, width: f64| {
+            let label = |text: &String| text_at(left, y, self.font, text).strong_if(!is_fine && !self.notes.is_empty());
+            let fitting = self.notes().map(label).find(|label| label.width() <= width);
+            fitting.map(|label| {
+                label.ink(if is_fine || self.notes.is_empty() {
+                    Ink::Soft
+                } else {
+                    ink
                 })
+            })
+        };
+
+        if self.is_upright(rect) {
+            let y = rect.bottom() - 0.8 * self.font;
+            let centred_at = |label: Label, y: f64| label.middle().at(rect.centre().x, y + 0.36 * self.font);
+            let centred = |label: Label| centred_at(label, y);
+            if self.has_three_lines(rect) {
+                let name = name(y, rect.w).map(|name| centred_at(name, y - self.font - 2.0));
+                return [name, note(y, rect.w).map(centred)];
+            } else if self.notes.is_empty() {
+                return [name(y, rect.w).map(centred), None];
             }
-            Some(_) => state(rect.centre().y).filter(|_| self.notice.is_some() || right - left >= 100.0),
-        };
-        let Some(text) = text.filter(|text| text.width() <= right - left + 8.0) else {
-            return (shapes, right);
-        };
-        let taken = text.width().max(36.0) + 4.0;
-        shapes.push(state_ink.text(text));
-        (shapes, right - taken)
+            return match (note(dial.y, width), note(y, rect.w)) {
+                (None, Some(below)) => [name(dial.y, width), Some(centred(below))],
+                (beside, _) => [beside, name(y, rect.w).map(centred)],
+            };
+        }
+
+        let y = rect.centre().y;
+        if rect.h >= TWO_LINES_EMS * self.font
+            && let Some(below) = note(y + 0.65 * self.font, width)
+        {
+            return [name(y - 0.65 * self.font, width), Some(below)];
+        }
+
+        // On one line, the name shrinks to the number before the note is left out.
+        let digits = self.symbol.number.map_or(0, |number| number.to_string().len());
+        let note = note(y, width - 0.8 * self.font * digits as f64).filter(|_| !self.notes.is_empty());
+        let name = name(y, width - note.as_ref().map_or(0.0, |note| note.width() + 1.0));
+        let at_right = |label: Label| label.end().at(left + width, y + 0.36 * self.font);
+        [name, note.map(at_right)]
     }
 }

@@ -1,6 +1,6 @@
-//! The lane of a partition, and its markers for position, committed offset and high watermark.
+//! The background of a log, and its markers for a reader's position, the committed offset and the high watermark.
 
-use crate::{Ink, PathData, Point, Rect, Shape};
+use crate::{Ink, PathData, Point, Rect, Shape, Strip};
 
 /// Draws the background of a partition or of one replica. `symptom` tints it.
 pub fn lane(rect: Rect, symptom: Option<Ink>) -> Vec<Shape> {
@@ -15,20 +15,68 @@ pub fn lane(rect: Rect, symptom: Option<Ink>) -> Vec<Shape> {
     [ground].into_iter().chain(symptom.into_iter().flat_map(tint)).collect()
 }
 
-/// Draws a consumer's position: a vertical line from `head` to `foot`, with a pointer at `head`. The line is dashed
-/// unless `is_read`.
-pub fn position_mark(x: f64, (head, foot): (f64, f64), is_read: bool) -> [Shape; 2] {
-    let ink = if is_read { Ink::Text } else { Ink::Faint };
-    let size = (0.11 * (foot - head).abs()).clamp(5.0, 7.5).copysign(foot - head);
-    let pointer = PathData::scaled_lines(Point::new(x, head), size, &[(-1.0, -1.0), (1.0, -1.0), (0.0, 0.4)]);
-    let line = PathData::lines(&[(x, head), (x, foot)]);
-    [ink.stroke(2.0).dashed_if(!is_read).path(line), ink.fill().path(pointer)]
+/// Draws the background of a log that fills `rect` up to `end`, and the free `slot` for its next record. The right side
+/// stays open, because a log is never full. `symptom` tints it.
+pub fn open_lane(rect: Rect, slot: Rect, symptom: Option<Ink>) -> Vec<Shape> {
+    const MARGIN: f64 = 2.0;
+    const ONWARD_OPACITY: f64 = 0.55;
+    const MIN_HEIGHT_FOR_EDGE: f64 = 9.0;
+    let corner = (0.2 * rect.h).min(9.0);
+    let (left, right) = (rect.x - MARGIN, slot.right() + MARGIN);
+    let corners = [
+        (right, rect.y),
+        (left, rect.y),
+        (left, rect.bottom()),
+        (right, rect.bottom()),
+    ];
+    let outline = PathData::rounded(&corners.map(|(x, y)| Point::new(x, y)), corner);
+    let mut shapes = vec![match symptom {
+        Some(ink) => ink.fill().faded(0.14).path(outline.clone()),
+        None => Ink::Cell.fill().path(outline.clone()),
+    }];
+    if rect.h < MIN_HEIGHT_FOR_EDGE {
+        return shapes;
+    }
+
+    shapes.push(
+        symptom
+            .map_or(Ink::Line.stroke(1.0), |ink| ink.stroke(2.0))
+            .path(outline),
+    );
+    shapes.push(super::empty_slots([slot], Ink::Edge));
+    if right + MARGIN < rect.right() {
+        // The space into which the log will grow is fainter.
+        let onward = Rect::new(right, rect.y, rect.right() + MARGIN - right, rect.h);
+        shapes.push(Ink::Cell.fill().faded(ONWARD_OPACITY).rect(onward, 0.0));
+    }
+    shapes
 }
 
-/// A committed offset: a line from `top` to `bottom` with a flag at its lower end.
-pub fn commit_mark(x: f64, (top, bottom): (f64, f64)) -> [Shape; 2] {
-    let flag = PathData::lines(&[(x, bottom - 9.0), (x + 10.0, bottom - 4.0), (x, bottom + 1.0)]);
-    let line = PathData::lines(&[(x, top), (x, bottom)]);
+/// Draws an ellipsis in front of the first cell of `strip`, for the older records that are out of view.
+pub fn more_records(strip: &Strip) -> Shape {
+    let right = strip.sections.first().map_or(strip.rect.x, |first| first.left);
+    let pitch = ((right - strip.rect.x) / 3.5).min(6.0);
+    let mut dots = PathData::default();
+    for dot in 0..3 {
+        let x = right - (0.7 + f64::from(dot)) * pitch;
+        dots.add_lines(&[(x, strip.rect.centre().y), (x + 0.1, strip.rect.centre().y)]);
+    }
+    Ink::Soft.stroke((0.55 * pitch).min(0.5 * strip.rect.h)).path(dots)
+}
+
+/// Draws a cursor, the position of a reader: a bar across the log in `lane`, at `x`.
+pub fn cursor(x: f64, lane: Rect, ink: Ink) -> Shape {
+    let overhang = (0.08 * lane.h).min(4.0);
+    let bar = PathData::lines(&[(x, lane.y - overhang), (x, lane.bottom() + overhang)]);
+    ink.stroke((0.1 * lane.h).clamp(1.5, 4.0)).path(bar)
+}
+
+/// Draws a committed offset: a line across the log in `lane`, with a flag at its lower end.
+pub fn commit_mark(x: f64, lane: Rect) -> [Shape; 2] {
+    let size = (0.25 * lane.h).clamp(4.0, 10.0);
+    let foot = Point::new(x, lane.bottom() + 1.0);
+    let flag = PathData::scaled_lines(foot, size, &[(0.0, 0.0), (-1.0, 0.5), (0.0, 1.0)]);
+    let line = PathData::lines(&[(x, lane.y), (x, foot.y + size)]);
     [Ink::Ok.stroke(2.0).path(line), Ink::Ok.fill().path(flag)]
 }
 

@@ -8,7 +8,6 @@ mod shapes;
 
 pub use outline::empty_slots;
 pub use peg::{Peg, PegForm, pegged};
-pub(crate) use shapes::NAME_SIZE;
 pub use shapes::{READ_OPACITY, draw_tiles};
 
 use crate::{KeyMark, Point, Rect};
@@ -56,29 +55,22 @@ pub enum RecordLook {
     Typed,
 }
 
-/// The name of a highlighted record, one that the viewer should follow.
-#[derive(Debug, Clone, PartialEq)]
-pub struct RecordTitle {
-    /// The text shown beside the record. If it is empty, the record is highlighted without a callout.
-    pub text: String,
-    /// Whether the text is a label that a lesson step has set.
-    pub is_label: bool,
-    /// The record's rank among the named records, in the order of sending and from 1. `None` if it is the only one.
-    pub rank: Option<usize>,
-}
-
-/// The progress of a moving tile. Each picture numbers the stops that a record passes, and knows the routes between
-/// them.
+/// The route of a moving tile.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Travel {
-    /// The number of the stop at which the tile is now.
-    pub stop: usize,
-    /// An earlier stop of the tile, and how long ago the tile left it, in milliseconds of wall-clock time.
-    pub came: (usize, f64),
-    /// The points that the tile has passed, if its stops are the points of one route. Otherwise empty.
+    /// The points that the tile has passed, starting with its origin.
     pub route: Vec<Point>,
-    /// Whether the tile must cover its route in less time than usual, as on its way to a retry topic.
-    pub hurries: bool,
+    /// How long ago the tile set off, in milliseconds of wall-clock time.
+    pub age_ms: f64,
+    /// The tile that must arrive before this one sets off, as a record before its copy.
+    pub after: Option<TileId>,
+}
+
+impl Travel {
+    /// The number of points that the tile has passed. It has left its origin, even if the picture does not know one.
+    pub(crate) fn passed(&self) -> usize {
+        self.route.len().max(1)
+    }
 }
 
 /// One record in a picture: a small box with the colour and letters of its key.
@@ -96,8 +88,8 @@ pub struct Tile {
     pub look: RecordLook,
     /// Whether the tile is dimmed, because the picture highlights other records.
     pub is_quiet: bool,
-    /// The record's name, if the record is highlighted.
-    pub title: Option<RecordTitle>,
+    /// The record's name, if the record is highlighted. An empty name gets no callout.
+    pub title: Option<String>,
     /// The remaining fraction of the record's wait, from 0 to 1, drawn as a ring around the tile.
     pub timer: Option<f64>,
     /// The record's fields, drawn as pegs that stick out of the right side of `rect`.
@@ -106,14 +98,16 @@ pub struct Tile {
     pub callout: Option<(Rect, String)>,
     /// The tile's progress along its route. `None` if the tile is not animated, and appears at its position at once.
     pub travel: Option<Travel>,
-    /// The batch in which the record waits. The tiles of a batch lie on top of each other, and set off one after the
-    /// other.
-    pub batch: Option<u16>,
-    /// Whether the tile has no position of its own, and disappears into the bar of a pile when it arrives.
+    /// Whether the tile has no position of its own, and disappears when it arrives, as a copy does in its consumer.
     pub merges: bool,
+    /// The smallest font size on the tile, in pixels. Text that would have to be smaller is left out.
+    pub min_font: f64,
 }
 
 impl Tile {
+    /// The default of [`Tile::min_font`].
+    pub const MIN_FONT: f64 = 10.0;
+
     /// Creates a plain tile that fills `rect`. The tile glides when its position changes.
     pub fn new(id: TileId, mark: KeyMark, rect: Rect) -> Self {
         Self {
@@ -128,25 +122,21 @@ impl Tile {
             pegs: Vec::new(),
             callout: None,
             travel: Some(Travel::default()),
-            batch: None,
             merges: false,
+            min_font: Self::MIN_FONT,
         }
     }
 
     /// Highlights the tile with a frame. Unless `text` is empty, it is shown beside the tile and moves with it.
     pub fn named(mut self, text: String) -> Self {
         self.is_quiet = false;
-        self.title = Some(RecordTitle {
-            text,
-            is_label: true,
-            rank: None,
-        });
+        self.title = Some(text);
         self
     }
 
     /// Removes the text beside the tile but keeps its highlight, for an additional tile of a named record.
     pub fn without_name(mut self) -> Self {
-        self.title.iter_mut().for_each(|title| title.text.clear());
+        self.title.iter_mut().for_each(String::clear);
         self
     }
 
@@ -162,15 +152,19 @@ impl Tile {
 
     /// Shows `text`, such as `Anna: Bern`, instead of the key's letters, if it fits into the tile.
     pub fn with_text(mut self, text: &str) -> Self {
-        if Self::width_for(text) <= self.rect.w {
+        if self.fits(text) {
             text.clone_into(&mut self.mark.letters);
         }
         self
     }
 
-    /// Returns the minimum width of a tile that shows `text`, in pixels.
-    pub fn width_for(text: &str) -> f64 {
-        1.1 + shapes::MIN_SIZE * text.chars().map(shapes::em).sum::<f64>()
+    /// Returns the minimum width of a tile that shows `text` in the font size `font`, in pixels.
+    pub fn width_for(text: &str, font: f64) -> f64 {
+        1.1 + font * text.chars().map(shapes::em).sum::<f64>()
+    }
+
+    fn fits(&self, text: &str) -> bool {
+        Self::width_for(text, self.min_font) <= self.rect.w
     }
 
     /// Sets the offset that the tile shows.
@@ -181,9 +175,9 @@ impl Tile {
         }
     }
 
-    /// Whether a tile the size of `rect` has space for its letters above its offset.
-    pub fn has_two_lines(rect: Rect) -> bool {
-        rect.h >= 25.0 && rect.w >= Self::width_for("100")
+    /// Whether the tile has space for its letters above its offset.
+    pub fn has_two_lines(&self) -> bool {
+        self.rect.h >= 2.0 * self.min_font + 5.0
     }
 
     /// Formats the offset, and replaces leading digits with an ellipsis until it fits: `…64`. `None` if the tile has no
@@ -191,9 +185,7 @@ impl Tile {
     fn offset_text(&self) -> Option<String> {
         let text = self.offset?.to_string();
         let cut = (1..text.len()).map(|left_out| format!("…{}", &text[left_out..]));
-        once(text.clone())
-            .chain(cut)
-            .find(|text| Self::width_for(text) <= self.rect.w)
+        once(text.clone()).chain(cut).find(|text| self.fits(text))
     }
 
     /// Sets the record's fields, which are drawn as pegs on the tile's right side.
@@ -210,30 +202,16 @@ impl Tile {
     /// Sets the tile's route: all points that it has passed on the way to its position, starting with its origin. A new
     /// tile is animated along all of them, and an existing tile along the added points.
     pub fn along(mut self, route: impl IntoIterator<Item = Point>) -> Self {
-        let route: Vec<Point> = route.into_iter().collect();
         self.travel = Some(Travel {
-            // An existing tile has left its origin, even if the last picture did not know one.
-            stop: route.len().max(1),
-            route,
+            route: route.into_iter().collect(),
             ..Travel::default()
         });
         self
     }
 
-    /// Returns the points of the tile's route that it had not yet passed at `stop`.
-    pub fn route_from(&self, stop: usize) -> Vec<Point> {
-        let route = self.travel.iter().flat_map(|travel| &travel.route);
-        route.skip(stop).copied().collect()
-    }
-
     /// Whether the tile is highlighted as a named record.
     pub fn is_named(&self) -> bool {
         self.title.is_some()
-    }
-
-    /// Whether the tile's name is a label that a lesson step has set.
-    pub fn has_label(&self) -> bool {
-        self.title.as_ref().is_some_and(|title| title.is_label)
     }
 }
 

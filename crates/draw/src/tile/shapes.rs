@@ -1,23 +1,21 @@
 //! The shapes that draw a tile.
 
 use super::{RecordLook, Tile, outline, pegged};
+use crate::tag_layout::TAG_PADDING;
 use crate::{Ink, Paint, PathData, Point, Rect, Shape, text_at};
-use partitura_format::ordinal;
 use std::collections::BTreeMap;
 
 /// The opacity of a record that is dimmed because other records are highlighted.
 const QUIET: f64 = 0.6;
 /// The opacity of a record that has been consumed.
-pub const READ_OPACITY: f64 = 0.38;
-/// The font size of a record's name or a lesson step's label, in pixels.
-pub(crate) const NAME_SIZE: f64 = 12.0;
-
-/// The minimum font size on a tile, in pixels. Text that would have to be smaller is left out.
-pub(super) const MIN_SIZE: f64 = 10.0;
-
+pub const READ_OPACITY: f64 = 0.3;
 /// The width of a letter on a tile, for a font size of 1.
 pub(super) fn em(letter: char) -> f64 {
-    if letter == '…' { 0.95 } else { 0.66 }
+    match letter {
+        '…' | 'm' | 'w' => 0.95,
+        'f' | 'i' | 'j' | 'l' | 'r' | 't' | ' ' | ':' => 0.42,
+        _ => 0.66,
+    }
 }
 
 /// A text on a tile.
@@ -43,7 +41,7 @@ impl PlainLook {
     fn paint(self) -> (Paint, Ink) {
         let opacity = if self.is_quiet { QUIET } else { 1.0 };
         match self.is_hollow {
-            _ if self.is_read => (self.ink.fill().faded(READ_OPACITY), Ink::Faint),
+            _ if self.is_read => (self.ink.fill().faded(READ_OPACITY), Ink::Soft),
             true => (Ink::Paper.fill().edged(self.ink, 1.5).faded(opacity), Ink::Text),
             false => (self.ink.fill().faded(opacity), Ink::OnKey),
         }
@@ -54,9 +52,6 @@ impl Tile {
     /// Returns the tile's style if it is only a box with letters, and so can share a path with other tiles. Otherwise
     /// `None`.
     fn plain_look(&self) -> Option<PlainLook> {
-        let letters = &self.mark.letters;
-        // A row of tiles gives each letter the same width, which is too coarse for words.
-        let is_word = letters.chars().count() > 2 && letters.chars().any(char::is_alphabetic);
         let look = |ink, is_quiet| PlainLook {
             ink,
             is_quiet,
@@ -64,9 +59,7 @@ impl Tile {
             is_read: self.look == RecordLook::Read,
         };
         match self.look {
-            _ if is_word || !self.pegs.is_empty() || self.title.is_some() || self.timer.is_some() => None,
-            // The tiles of a batch lie on top of each other.
-            _ if self.batch.is_some() => None,
+            _ if !self.pegs.is_empty() || self.title.is_some() || self.timer.is_some() => None,
             RecordLook::Plain | RecordLook::Uncommitted | RecordLook::Read => {
                 Some(look(Ink::Key(self.mark.colour), self.is_quiet))
             }
@@ -88,19 +81,19 @@ impl Tile {
         let line = |text: String, size: f64, y: f64| {
             // Shrink the margin before the letters get too small.
             let within = |margin: f64| (w - margin) / text.chars().map(em).sum::<f64>();
-            let size = size.min(within(7.0).max(MIN_SIZE)).min(within(1.0));
-            (size >= MIN_SIZE && !text.is_empty() && h >= 13.0).then_some(Line { text, size, y })
+            let size = size.min(within(7.0).max(self.min_font)).min(within(1.0));
+            (size >= self.min_font && !text.is_empty() && h >= size + 2.0).then_some(Line { text, size, y })
         };
         let letters = self.mark.letters.clone();
-        let size = (0.46 * h).clamp(MIN_SIZE, (0.3 * h).clamp(14.0, 20.0));
+        let size = (0.46 * h).clamp(self.min_font, (0.3 * h).clamp(14.0, 22.0).max(self.min_font));
         match self.offset_text() {
             None => [line(letters, size, y), None],
-            Some(offset) if letters.is_empty() || h < 25.0 => [None, line(offset, size, y)],
+            Some(offset) if letters.is_empty() || !self.has_two_lines() => [None, line(offset, size, y)],
             Some(offset) => {
-                let apart = (0.22 * h).min(0.7 * size);
+                let apart = (0.22 * h).min(0.7 * size).max(0.5 * self.min_font);
                 [
-                    line(letters, size.min(0.42 * h), y - apart),
-                    line(offset, (0.78 * size).max(MIN_SIZE), y + apart),
+                    line(letters, size.min(0.42 * h).max(self.min_font), y - apart),
+                    line(offset, (0.78 * size).max(self.min_font), y + apart),
                 ]
             }
         }
@@ -167,20 +160,7 @@ impl Tile {
         for Line { text, size, y } in self.lines().into_iter().flatten() {
             shapes.push(letters.text(text_at(centre.x, y, size, text).strong().middle()));
         }
-        if let Some(rank) = self.title.as_ref().and_then(|title| title.rank) {
-            // The rank is a flag beside the tile, because a number on the tile would be read as an offset.
-            let flag = Rect::new(rect.x - 9.0, rect.y - 9.0, 54.0, 13.0);
-            let label = text_at(
-                flag.centre().x,
-                flag.centre().y,
-                MIN_SIZE,
-                format!("sent {}", ordinal(rank)),
-            );
-            shapes.extend([
-                Ink::Text.fill().rect(flag, 4.0),
-                Ink::Paper.text(label.strong().middle()),
-            ]);
-        } else if rect.h >= 13.0 {
+        if rect.h >= 13.0 {
             self.badge(&mut shapes);
         }
         shapes
@@ -211,8 +191,13 @@ impl Tile {
                 shapes.extend([disc(Ink::Text), Ink::Paper.stroke(1.2).path(again)]);
             }
             RecordLook::Acquired(member) => {
-                let number = text_at(at.x, at.y, 10.0, member.to_string()).strong().middle();
-                shapes.extend([Ink::Focus.fill().circle(at, 7.0), Ink::Paper.text(number)]);
+                let radius = 0.7 * self.min_font;
+                let at = Point::new(at.x + 2.0 - radius, at.y - 0.4 * radius);
+                let number = text_at(at.x, at.y, self.min_font, member.to_string());
+                shapes.extend([
+                    Ink::Focus.fill().circle(at, radius),
+                    Ink::Paper.text(number.strong().middle()),
+                ]);
             }
             _ => {}
         }
@@ -233,7 +218,7 @@ impl Tile {
         vec![
             Ink::Text.stroke(1.5).path(PathData::lines(&[edge, (x, at.y)])),
             Ink::Text.fill().rect(*frame, 6.0),
-            Ink::Paper.text(text_at(at.x, at.y, NAME_SIZE, text).strong().middle()),
+            Ink::Paper.text(text_at(at.x, at.y, frame.h - TAG_PADDING, text).strong().middle()),
         ]
     }
 
@@ -260,17 +245,24 @@ impl Tile {
 pub fn draw_tiles<'t>(tiles: impl Iterator<Item = &'t Tile> + Clone) -> Vec<Shape> {
     let mut paths: BTreeMap<_, PathData> = BTreeMap::new();
     let mut rows: Vec<Shape> = Vec::new();
+    let mut words: Vec<Shape> = Vec::new();
     for (tile, look) in tiles.clone().filter_map(|tile| Some((tile, tile.plain_look()?))) {
         let path = paths.entry(look).or_default();
         path.add_record(tile.rect);
         for Line { text, size, y } in tile.lines().into_iter().flatten() {
+            let ink = look.paint().1;
+            // A row of tiles gives each letter the same width, which is too coarse for words.
+            if text.chars().count() > 2 && text.chars().any(char::is_alphabetic) {
+                words.push(ink.text(text_at(tile.rect.centre().x, y, size, text).strong().middle()));
+                continue;
+            }
+
             let left = tile.rect.centre().x - size * text.chars().map(em).sum::<f64>() / 2.0;
             let own = text.chars().scan(left, |x, letter| {
                 *x += size * em(letter);
                 Some((letter, *x - size * em(letter) / 2.0))
             });
             let y = y + 0.36 * size;
-            let ink = look.paint().1;
             // A row of tiles has up to two lines.
             let same_row = rows.iter_mut().rev().take(2).find_map(|row| match row {
                 Shape::Letters {
@@ -292,5 +284,5 @@ pub fn draw_tiles<'t>(tiles: impl Iterator<Item = &'t Tile> + Clone) -> Vec<Shap
     }
     let paths = paths.into_iter().map(|(look, path)| look.paint().0.path(path));
     let special = tiles.filter(|tile| tile.plain_look().is_none()).flat_map(Tile::shapes);
-    paths.chain(rows).chain(special).collect()
+    paths.chain(rows).chain(words).chain(special).collect()
 }

@@ -34,7 +34,7 @@ pub(crate) fn draw_lamps(sheet: &mut Sheet, lamps: &[Lamp], bounds: Rect, wires_
         let frame = Rect::new(bounds.x + gutter, y, bounds.w - gutter - 4.0, pitch - gap);
         let lit = lamp.alert.map(|_| severity_ink(lamp.severity()));
         shapes.extend(frame_with_lamp(frame, lit));
-        shapes.extend(captions(lamp, frame).into_iter().map(Shape::Text));
+        shapes.extend(captions(lamp, frame, sheet.min_font).into_iter().map(Shape::Text));
         if let (Some(alert), Some(ink), Some(description)) = (lamp.alert, lit, lamp.sentence()) {
             let end = Point::new(frame.x, frame.centre().y);
             wires.extend(wires_of(lamp).iter().flat_map(|points| wire(points, end, ink)));
@@ -102,7 +102,7 @@ fn beacon(centre: Point, size: f64, lit: Option<Ink>) -> Vec<Shape> {
     shapes
 }
 
-fn captions(lamp: &Lamp, frame: Rect) -> Vec<Label> {
+fn captions(lamp: &Lamp, frame: Rect, font: f64) -> Vec<Label> {
     let (name_tone, state_tone) = match lamp.alert {
         Some(_) => (Ink::Text, severity_ink(lamp.severity())),
         None => (Ink::Soft, Ink::Faint),
@@ -112,7 +112,7 @@ fn captions(lamp: &Lamp, frame: Rect) -> Vec<Label> {
         long.or(medium.or(short, width), width)
     };
     if frame.w < WIDE_FRAME {
-        let below = text_at(frame.centre().x, frame.bottom() - 8.0, 10.0, "").middle();
+        let below = text_at(frame.centre().x, frame.bottom() - 8.0, font, "").middle();
         return vec![name(below, frame.w - 2.0)];
     }
     let left = frame.x + 52.0;
@@ -120,10 +120,10 @@ fn captions(lamp: &Lamp, frame: Rect) -> Vec<Label> {
     let width = frame.right() - left;
     let has_three_lines = lamp.alert.is_some() && frame.h >= 52.0;
     let top = middle - if has_three_lines { 16.0 } else { 8.0 };
-    let state = text_at(left, top + 16.0, 12.0, lamp.state()).ink(state_tone);
-    let why = has_three_lines.then(|| text_at(left, top + 32.0, 11.0, "Why?").ink(Ink::Focus));
+    let state = text_at(left, top + 16.0, font.max(12.0), lamp.state()).ink(state_tone);
+    let why = has_three_lines.then(|| text_at(left, top + 32.0, font, "Why?").ink(Ink::Focus));
     let lines = [
-        name(text_at(left, top, 10.5, ""), width),
+        name(text_at(left, top, font, ""), width),
         state.strong_if(lamp.alert.is_some()).fit(width),
     ];
     lines.into_iter().chain(why).collect()

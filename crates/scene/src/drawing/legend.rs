@@ -26,6 +26,39 @@ pub(crate) fn entries(all: impl IntoIterator<Item = (Vec<Shape>, &'static str)>)
         .collect()
 }
 
+/// The symbols of a strip.
+pub(crate) fn log_symbols() -> Vec<LegendEntry> {
+    let key = Ink::Key(Colour::from_rank(1));
+    let at = SAMPLE.centre();
+    let lane = around(at, 56.0, 24.0);
+    let ribbon = vec![
+        key.fill().faded(0.5).rect(SAMPLE.inset(9.0), 0.0),
+        key.fill().circle(at, 3.2),
+    ];
+    entries([
+        (
+            sample_tile("G", RecordLook::Plain).shapes(),
+            "A record. Its colour and its name are its key, and its number is its offset. Offsets rise to the right.",
+        ),
+        (
+            ribbon,
+            "Records on their way to the end of a log. The more come in a second, the wider the ribbon is.",
+        ),
+        (
+            [
+                sample_tile("G", RecordLook::Read).shapes(),
+                vec![symbols::cursor(at.x + 14.0, lane, Ink::Text)],
+            ]
+            .concat(),
+            "A cursor: a group has read the log up to here. It got copies, so the records stay, and are paler.",
+        ),
+        (
+            symbols::striped(lane, key),
+            "Many records. Behind a cursor, they are its lag.",
+        ),
+    ])
+}
+
 pub(crate) fn shared_symbols() -> Vec<LegendEntry> {
     let at = SAMPLE.centre();
     let frame = SAMPLE.inset(6.0);

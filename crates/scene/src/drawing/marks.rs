@@ -7,19 +7,22 @@ use crate::palette::record_of;
 use crate::target::Target;
 use partitura_draw::{Ink, Rect, Shape, TagLayout, Tile};
 use std::mem::take;
+use tiny_sort::stable::sort_by;
+
+const MIN_TAG_FONT: f64 = 12.0;
 
 impl Sheet<'_> {
     pub(super) fn draw_marks(&mut self) {
-        if !self.has_own_marks {
-            self.draw_labels();
-        }
+        let captions = self.place_captions();
+        self.draw_labels(captions.iter().map(|caption| caption.frame).collect());
         let names = self
             .drawing
             .tiles
             .iter()
             .filter_map(|tile| Some(tile.callout.as_ref()?.0));
-        let labels = self.drawing.labels.iter().filter_map(Shape::text_bounds);
-        self.drawing.before_dots.extend(names.chain(labels));
+        let tags = Vec::from_iter(names.chain(self.drawing.labels.iter().filter_map(Shape::text_bounds)));
+        self.draw_captions(captions, &tags);
+        self.drawing.before_dots.extend(tags);
         self.note_records();
         let is_selected = |hotspot: &&Hotspot| {
             hotspot.click.target.is_some() && hotspot.click.target == self.request.choices.selected
@@ -30,8 +33,34 @@ impl Sheet<'_> {
             .extend(selected.map(|hotspot| Ink::Focus.stroke(2.0).rect(hotspot.rect, 9.0)));
     }
 
-    fn draw_labels(&mut self) {
+    /// A record can be in several strips. Leaves each name only on the tile that has set off last, or else on the first.
+    pub(super) fn keep_last_callouts(&mut self) {
+        let age_ms = |tile: &Tile| tile.travel.as_ref().map_or(0.0, |travel| travel.age_ms);
+        let named = self.drawing.tiles.iter_mut().filter(|tile| tile.is_named());
+        let mut tiles = Vec::from_iter(named.filter(|_| !self.stored_records.is_empty()));
+        sort_by(&mut tiles, |a, b| age_ms(a).total_cmp(&age_ms(b)));
+        let mut seen = Vec::new();
+        for tile in tiles {
+            let name = (record_of(tile), tile.title.clone());
+            match seen.contains(&name) {
+                true => tile.title = Some(String::new()),
+                false => seen.push(name),
+            }
+        }
+    }
+
+    fn draw_labels(&mut self, captions: Vec<Rect>) {
         let pointed = &self.shown.pointed;
+        let mut marks = pointed.ringed_now();
+        marks.retain(|(name, _)| !self.unmarked.iter().any(|other| other == name));
+        let has_tags = !marks.is_empty() || !self.notes.is_empty() || self.drawing.tiles.iter().any(Tile::is_named);
+        let [taken, on_tiles] = [false, true].map(|on_tiles| {
+            if has_tags {
+                self.taken_space(on_tiles)
+            } else {
+                Vec::new()
+            }
+        });
         let drawing = &mut self.drawing;
         // In a picture without replicas, a partition stands for its leader.
         for name in pointed.marks.iter().filter_map(|mark| mark.name.as_ref()) {
@@ -50,20 +79,10 @@ impl Sheet<'_> {
                 .and_then(|name| bounds_of(&name));
             drawing.targets.extend(stand_in.map(|rect| (name.clone(), rect)));
         }
-        let marks = pointed.ringed_now();
-        if marks.is_empty() && self.notes.is_empty() && !drawing.tiles.iter().any(Tile::is_named) {
-            return;
-        }
-        let texts = drawing.layers.iter().flat_map(|layer| layer.shapes.iter());
-        let named = drawing.tiles.iter().filter(|tile| tile.is_named());
-        let taken = texts
-            .filter_map(Shape::text_bounds)
-            .chain(named.map(|tile| tile.rect.inset(-3.0)));
-        let mut label_layout = TagLayout::new(
-            Rect::new(0.0, 2.0, drawing.size.0, drawing.size.1 - 2.0),
-            taken.collect(),
-        )
-        .avoiding(take(&mut self.kept_clear));
+        let font = self.min_font.max(MIN_TAG_FONT);
+        let mut label_layout = TagLayout::new(Rect::new(0.0, 2.0, drawing.size.0, drawing.size.1 - 2.0), font, taken)
+            .avoiding(take(&mut self.kept_clear))
+            .sparing([captions, on_tiles].concat());
         drawing.tiles.iter_mut().for_each(|tile| label_layout.name(tile));
         for (near, text) in self.notes.drain(..) {
             drawing.labels.extend(label_layout.label(near, &text));
@@ -91,7 +110,8 @@ impl Sheet<'_> {
             return;
         }
         let tiles = self.drawing.tiles.iter();
-        let records: Vec<_> = tiles.filter_map(|tile| Some((record_of(tile)?, tile.rect))).collect();
+        let mut records: Vec<_> = tiles.filter_map(|tile| Some((record_of(tile)?, tile.rect))).collect();
+        records.extend(self.stored_records.iter().map(|(record, rect)| (record.id, *rect)));
         for target in &pointed.targets {
             if let Some((_, rect)) = records
                 .iter()

@@ -5,27 +5,33 @@
 //!
 //! **Invariant:** each tile and each dot stands for records of the run. The only exception is a key that a person types.
 
+mod captions;
+mod clock;
 mod consumer_look;
 mod edge;
 mod hotspot;
 mod legend;
 mod marks;
 mod sheet;
+mod strip;
 #[cfg(test)]
 pub(crate) mod tests;
 
+pub(crate) use captions::CaptionStyle;
+pub(crate) use clock::WallClock;
 pub(crate) use consumer_look::ConsumerLook;
 pub use hotspot::{Click, Hotspot};
 pub use legend::{LegendEntry, SAMPLE};
-pub(crate) use legend::{entries, sample_tile, shared_symbols};
+pub(crate) use legend::{entries, log_symbols, sample_tile, shared_symbols};
 pub(crate) use sheet::Sheet;
+pub(crate) use strip::{LogPicture, ProducerCard, ReaderLine, RowBounds, StoredRecord, turn_into};
 
 use crate::choices::Choices;
 use crate::marks::MarkBounds;
 use crate::shown::ShownRun;
 use edge::Stream;
 use partitura_board::PartId;
-use partitura_draw::{ArrowKey, Dot, Layer, Point, Rect, Shape, Sprites, StaticPicture, Tile, around, draw_tiles};
+use partitura_draw::{ArrowKey, Dot, Layer, Rect, Shape, Sprites, StaticPicture, Tile, around, draw_tiles};
 use partitura_run::playback::Playback;
 use partitura_run::{Run, Side};
 use std::rc::Rc;
@@ -51,11 +57,6 @@ pub struct DrawingRequest<'a> {
 pub(crate) trait Movement {
     /// Adds the records and messages in flight at the run's current time, which may be later than the drawing's.
     fn add_under_way(&self, run: &Run, under_way: &mut MovingShapes);
-
-    /// Returns the waypoints of `tile` from the stop `from` to its final position.
-    fn way(&self, from: usize, tile: &Tile) -> Vec<Point> {
-        tile.route_from(from)
-    }
 }
 
 /// The records and messages in flight, whose positions follow from the run's clock.
@@ -107,6 +108,9 @@ pub struct Drawing {
     /// Whether the previous drawing showed a distant moment, as when seeking to the step of a link.
     has_jumped: bool,
     streams: Vec<Stream>,
+    /// The logs that are drawn as strips, for tests to compare with the run.
+    #[cfg(test)]
+    pub(crate) logs: Vec<strip::tests::DrawnLog>,
 }
 
 impl Drawing {
@@ -149,23 +153,16 @@ impl Drawing {
         }
         // The records in the first drawing arrived earlier, so they are not animated.
         let is_playing = is_playing && sprites.has_followed(self.size);
-        sprites.follow_tiles(self.size, &self.tiles, is_playing, |from, tile| match &self.movement {
-            Some(movement) => movement.way(from, tile),
-            None => tile.route_from(from),
-        });
+        sprites.follow_tiles(self.size, &self.tiles, is_playing);
     }
 
-    /// Draws the travelling tiles that `is_chosen` accepts at their final positions. Returns the records with their own
-    /// names, and then the lesson's labels.
+    /// Draws the travelling tiles that `is_chosen` accepts at their final positions. Returns the records, and then
+    /// their names.
     pub fn draw_travellers(&self, is_chosen: impl Fn(&Tile) -> bool) -> [Rc<[Shape]>; 2] {
         let travellers = self.tiles.iter().filter(|tile| tile.travel.is_some());
         let tiles: Vec<&Tile> = travellers.filter(|tile| !tile.merges && is_chosen(tile)).collect();
-        let names = |is_label: bool| {
-            let named = tiles.iter().filter(move |tile| tile.has_label() == is_label);
-            named.flat_map(|tile| tile.name_shapes())
-        };
-        let records = draw_tiles(tiles.iter().copied());
-        [records.into_iter().chain(names(false)).collect(), names(true).collect()]
+        let names = tiles.iter().flat_map(|tile| tile.name_shapes());
+        [draw_tiles(tiles.iter().copied()).into(), names.collect()]
     }
 
     /// Renders the whole drawing as a still picture, with each record at its final position. `run` is the run that it

@@ -1,13 +1,14 @@
 //! The builder of a drawing: its inputs, and the methods with which a view adds to it.
 
 use super::{Drawing, DrawingRequest};
-use crate::drawing::{Click, Hotspot};
+use crate::drawing::{CaptionStyle, Click, Hotspot, StoredRecord, WallClock};
 use crate::palette::tile_id;
 use crate::shown::ShownRun;
 use crate::symptom_marks::SymptomMark;
 use crate::target::Target;
 use partitura_board::PartId;
-use partitura_draw::{Ink, Layer, Motion, Point, Rect, Shape, Tile, text_at};
+use partitura_draw::symbols::Badge;
+use partitura_draw::{Ink, Label, Layer, Motion, Point, Rect, Shape, Tile, text_at};
 use partitura_engine::base::{KeyId, Micros};
 use partitura_engine::sim::Focus;
 use partitura_run::playback::Playback;
@@ -15,6 +16,9 @@ use partitura_run::projections::traffic::RecordId;
 use partitura_run::{RecordName, Run};
 use std::hash::Hash;
 use std::mem::take;
+
+/// The number of keys, the most frequent first, whose names decide how wide a cell must be.
+const FREQUENT_KEYS: usize = 8;
 
 /// The builder of a drawing. All coordinates are in CSS pixels.
 pub(crate) struct Sheet<'r> {
@@ -31,6 +35,14 @@ pub(crate) struct Sheet<'r> {
     pub(crate) size: (f64, f64),
     /// The font size of details. Names are a little larger.
     pub(crate) font: f64,
+    /// The smallest font size on a tile or a badge.
+    pub(crate) min_font: f64,
+    /// Whether the records are few enough for each to travel as a tile. Otherwise a sample is shown as dots.
+    pub(crate) follows_each_record: bool,
+    /// The longest name among the frequent keys.
+    pub(super) longest_key: &'r str,
+    /// Whether the picture lists the names of the keys, so that an initial on a tile can be looked up.
+    pub(crate) lists_keys: bool,
     /// The approximate maximum number of dots in the picture. Each dot is redrawn in every frame.
     pub(crate) max_dots: f64,
     /// The speed of a dot, in pixels per second of wall-clock time.
@@ -38,7 +50,7 @@ pub(crate) struct Sheet<'r> {
     /// The records that are highlighted or followed, each with its label if that is currently shown.
     pub(crate) named: Vec<(RecordId, Option<String>)>,
     /// The highlighted keys. If there are none, no key is dimmed.
-    highlighted_keys: Vec<KeyId>,
+    pub(crate) highlighted_keys: Vec<KeyId>,
     /// The shapes behind all layers (`back`) and in front of them (`front`), for a picture that changes as a whole.
     pub(crate) back: Vec<Shape>,
     pub(crate) front: Vec<Shape>,
@@ -46,8 +58,11 @@ pub(crate) struct Sheet<'r> {
     pub(super) kept_clear: Vec<Rect>,
     /// The step's labels for elements that are out of sight, each with the position where its element left the picture.
     pub(crate) notes: Vec<(Rect, String)>,
-    /// Whether the view has placed the names of its records and the labels of the step itself.
-    pub(crate) has_own_marks: bool,
+    /// The targets whose shapes carry the step's label themselves, by their names.
+    pub(super) unmarked: Vec<String>,
+    pub(super) captions: Vec<(CaptionStyle, Vec<Label>)>,
+    /// The records in the cells of strips.
+    pub(crate) stored_records: Vec<(StoredRecord, Rect)>,
     pub(crate) drawing: Drawing,
     pub(crate) motion: &'r mut Motion,
 }
@@ -89,6 +104,8 @@ impl<'r> Sheet<'r> {
         let step = playback.step().filter(|_| playback.is_lesson());
         let of_step = step.into_iter().flat_map(|step| &step.highlight);
         let of_step = of_step.filter_map(|pointer| texts.find_key(pointer.target.key()?));
+        let frequent = run.focus().known_keys().iter().take(FREQUENT_KEYS);
+        let frequent = frequent.map(|key| shown.palette.text(*key));
         Self {
             request,
             playback,
@@ -99,6 +116,12 @@ impl<'r> Sheet<'r> {
             speed,
             size,
             font: (size.0 / 62.0).min(size.1 / 32.0).clamp(11.0, 15.0),
+            min_font: Tile::MIN_FONT,
+            follows_each_record: false,
+            longest_key: frequent
+                .max_by_key(|name| Tile::width_for(name, 100.0) as u32)
+                .unwrap_or_default(),
+            lists_keys: false,
             max_dots: 96.0,
             dot_speed: 110.0,
             notes: Vec::new(),
@@ -107,7 +130,9 @@ impl<'r> Sheet<'r> {
             highlighted_keys: of_step.chain(named.iter().map(|(id, _)| id.0)).collect(),
             named,
             kept_clear: Vec::new(),
-            has_own_marks: false,
+            unmarked: Vec::new(),
+            captions: Vec::new(),
+            stored_records: Vec::new(),
             drawing: Drawing {
                 size,
                 has_jumped: motion.has_jumped(),
@@ -121,18 +146,74 @@ impl<'r> Sheet<'r> {
         let layer = |id: &str, shapes: Vec<Shape>| Layer {
             id: id.to_owned(),
             shapes: shapes.into(),
+            scrolled: None,
         };
         self.drawing.layers.insert(0, layer("back", take(&mut self.back)));
         self.drawing.layers.push(layer("front", take(&mut self.front)));
         self.thin_out_dots();
+        self.keep_last_callouts();
         self.draw_marks();
         self.motion.end();
         self.drawing
     }
 
+    /// Sets up a view of logs: all its text has one size, which can be read on a phone and on a projector.
+    pub(crate) fn use_large_text(&mut self) {
+        const WIDTH_FOR_LARGER_TEXT: f64 = 760.0;
+        self.font = if self.size.0 < WIDTH_FOR_LARGER_TEXT {
+            13.0
+        } else {
+            15.0
+        };
+        self.min_font = self.font;
+
+        // The configured rate is steady, unlike the measured one. It is too low only if other parts of the run write to
+        // the topic.
+        let measured: u32 = self
+            .shown
+            .view
+            .partitions
+            .iter()
+            .map(|partition| partition.in_per_s)
+            .sum();
+        self.follows_each_record = !self.is_too_fast(self.world.rate().max(measured / 2));
+    }
+
+    /// Creates a label in the picture's font size, whose lowercase letters are vertically centred on `y`.
+    pub(crate) fn text(&self, x: f64, y: f64, ink: Ink, text: impl Into<String>) -> Label {
+        text_at(x, y, self.font, text).ink(ink)
+    }
+
+    /// The font size of a badge.
+    pub(crate) fn badge_font(&self) -> f64 {
+        self.min_font.max(Badge::FONT)
+    }
+
+    /// Creates a badge that is not filled.
+    pub(crate) fn badge(&self, text: impl Into<String>, ink: Ink) -> Badge {
+        Badge::new(text, ink).sized(self.badge_font())
+    }
+
+    pub(crate) fn clock(&self) -> WallClock {
+        WallClock {
+            now: self.now,
+            speed: self.speed,
+        }
+    }
+
+    /// Returns the time since `at_us`, in wall-clock milliseconds.
+    pub(crate) fn age_ms(&self, at_us: Micros) -> f64 {
+        self.clock().age_ms(at_us)
+    }
+
+    /// Whether the record is highlighted or followed.
+    pub(crate) fn is_named(&self, record: RecordId) -> bool {
+        self.named.iter().any(|(id, _)| *id == record)
+    }
+
     /// Whether the picture is as narrow as a phone's screen.
     pub(crate) fn is_narrow(&self) -> bool {
-        self.size.0 < 560.0
+        self.size.0 < 620.0
     }
 
     /// Makes the picture at least `height` pixels high. The page scrolls if the viewport is lower.
@@ -160,7 +241,25 @@ impl<'r> Sheet<'r> {
     pub(crate) fn layer(&mut self, id: impl Into<String>, shapes: Vec<Shape>) {
         let id = id.into();
         let shapes = shapes.into();
-        self.drawing.layers.push(Layer { id, shapes });
+        self.drawing.layers.push(Layer {
+            id,
+            shapes,
+            scrolled: None,
+        });
+    }
+
+    /// Adds a layer whose shapes have `scrolled` by that many pixels in all, and glide to their positions.
+    pub(super) fn scrolling_layer(&mut self, id: String, shapes: Vec<Shape>, scrolled: f64) {
+        self.drawing.layers.push(Layer {
+            id,
+            shapes: shapes.into(),
+            scrolled: Some(scrolled),
+        });
+    }
+
+    /// Leaves out the ring and the label that a lesson step has for `target`, because its shape shows that label.
+    pub(crate) fn needs_no_mark(&mut self, target: Target) {
+        self.unmarked.extend(target.mark_name(&self.shown.palette));
     }
 
     /// Registers the bounds of `target`, so that a lesson step can highlight it.
@@ -214,7 +313,8 @@ impl<'r> Sheet<'r> {
     /// Creates the tile of a record, with the letter and colour of its key. A highlighted or followed record gets a
     /// frame and a name. `instance` tells apart several tiles of one record, such as its row and its event.
     pub(crate) fn tile(&self, record: RecordId, instance: u16, rect: Rect) -> Tile {
-        let tile = Tile::new(tile_id(record, instance), self.shown.palette.record_mark(record), rect);
+        let mut tile = Tile::new(tile_id(record, instance), self.shown.palette.record_mark(record), rect);
+        tile.min_font = self.min_font;
         match self.named.iter().find(|(id, _)| *id == record) {
             Some((_, label)) => tile.named(label.clone().unwrap_or_default()),
             None => tile.quiet_if(self.is_quiet(record.0)),
@@ -249,7 +349,7 @@ impl<'r> Sheet<'r> {
     /// left edge.
     pub(crate) fn symptom_badge(&mut self, mark: Option<SymptomMark>, left: Point) {
         if let Some(mark) = mark {
-            let badge = mark.badge();
+            let badge = mark.badge_within(f64::INFINITY, self.min_font);
             self.layer("trouble", badge.shapes(left).to_vec());
             self.hotspot(mark.id(), badge.frame(left), mark.sentence, Click::NOTHING);
         }

@@ -14,6 +14,17 @@ pub(crate) fn drawing(playback: &Playback, view: ViewId, size: (f64, f64)) -> Dr
 
 /// The picture of a view at a size, with what a person has chosen.
 pub(crate) fn drawing_with(playback: &Playback, view: ViewId, size: (f64, f64), choices: &Choices) -> Drawing {
+    drawing_in_motion(playback, view, size, choices, &mut Motion::default())
+}
+
+/// The picture of a view in the middle of its transitions.
+pub(crate) fn drawing_in_motion(
+    playback: &Playback,
+    view: ViewId,
+    size: (f64, f64),
+    choices: &Choices,
+    motion: &mut Motion,
+) -> Drawing {
     let shown = ShownRun::from_playback(playback, Side::Left, playback.is_lesson(), &ShownRun::default());
     let request = DrawingRequest {
         playback,
@@ -23,7 +34,7 @@ pub(crate) fn drawing_with(playback: &Playback, view: ViewId, size: (f64, f64), 
         choices,
         wants_description: true,
     };
-    DrawnView::of(view).unwrap().draw(request, &mut Motion::default())
+    DrawnView::of(view).unwrap().draw(request, motion)
 }
 
 /// Texts that leave the sheet, lie on another, or are cut to less than four letters.
@@ -61,6 +72,27 @@ impl Drawing {
         shapes.any(|shape| matches!(shape, Shape::Text(label) if label.text == text))
     }
 
+    /// The shapes of the layers whose id begins with `prefix`.
+    pub(crate) fn shapes_of(&self, prefix: &str) -> impl Iterator<Item = &Shape> {
+        let layers = self.layers.iter().filter(move |layer| layer.id.starts_with(prefix));
+        layers.flat_map(|layer| layer.shapes.iter())
+    }
+
+    /// The texts of its layers and of the step's labels, with plain spaces.
+    pub(crate) fn texts(&self) -> Vec<String> {
+        let text = |shape: &Shape| match shape {
+            Shape::Text(label) => Some(label.text.replace(['\u{a0}', '\u{202f}'], " ")),
+            _ => None,
+        };
+        self.shapes_of("").chain(&self.labels).filter_map(text).collect()
+    }
+
+    /// The strip with that id.
+    pub(crate) fn log(&self, id: &str) -> &strip::tests::DrawnLog {
+        let found = self.logs.iter().find(|log| log.id == id);
+        found.unwrap_or_else(|| panic!("no strip {id}"))
+    }
+
     /// The thing with that id.
     pub(crate) fn hotspot(&self, id: &str) -> &Hotspot {
         let found = self.hotspots.iter().find(|hotspot| hotspot.id == id);
@@ -72,7 +104,7 @@ impl Drawing {
         })
     }
 
-    /// Texts that overlap or are cut off, and ids that occur twice.
+    /// Texts that overlap or are cut off, ids that occur twice, and strips that misrepresent their logs.
     pub(crate) fn faults(&self) -> Vec<String> {
         let sheet = Rect::new(0.0, 0.0, self.size.0, self.size.1);
         let shapes = self
@@ -82,6 +114,7 @@ impl Drawing {
             .chain(&self.labels);
         let names = self.tiles.iter().flat_map(Tile::name_shapes);
         let mut faults = text_faults(shapes.cloned().chain(names), sheet);
+        faults.extend(self.logs.iter().flat_map(|log| log.faults(self)));
         let layers = self.layers.iter().map(|layer| format!("layer {}", layer.id));
         let hotspots = self.hotspots.iter().map(|hotspot| format!("thing {}", hotspot.id));
         let tiles = self.tiles.iter().map(|tile| format!("tile {:?}", tile.id));

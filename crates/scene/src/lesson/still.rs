@@ -14,6 +14,10 @@ use std::rc::Rc;
 
 /// The size of the picture in a window of 1440 × 900, in CSS pixels.
 pub const USUAL_SIZE: (f64, f64) = (1050.0, 640.0);
+/// The size of a lesson's picture in a window of 1280 × 720.
+pub const PROJECTOR_SIZE: (f64, f64) = (934.0, 575.0);
+/// The size of a lesson's picture in a window of 390 × 664.
+pub const PHONE_SIZE: (f64, f64) = (390.0, 270.0);
 
 /// A lesson that is played from step to step.
 pub struct StepPictures {
@@ -79,7 +83,7 @@ impl StepPictures {
         Ok(drawing.still(self.playback.run()))
     }
 
-    pub(super) fn drawing(&self, size: (f64, f64), motion: &mut Motion) -> Result<Drawing, ViewId> {
+    pub(crate) fn drawing(&self, size: (f64, f64), motion: &mut Motion) -> Result<Drawing, ViewId> {
         let playback = &self.playback;
         let view = DrawnView::of(playback.step_view()).ok_or(playback.step_view())?;
         let control = playback

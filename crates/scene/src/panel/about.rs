@@ -28,7 +28,7 @@ pub fn concerns(event: &Event, target: Target, topic: Option<TopicId>) -> bool {
         | Target::System(..)
         | Target::Permission(_)
         | Target::Cause(_)
-        | Target::HashSteps
+        | Target::Replicas(_)
         | Target::MorePartitions => false,
         Target::Group | Target::FailedRecords => of_group(&event.fact),
         Target::Key(key) => matches!(
@@ -56,7 +56,7 @@ pub fn target_name(target: Target, ids: &BrokerIds) -> String {
         | Target::System(..)
         | Target::Permission(_)
         | Target::Cause(_)
-        | Target::HashSteps
+        | Target::Replicas(_)
         | Target::MorePartitions => "one thing".to_owned(),
     }
 }

@@ -104,9 +104,11 @@ impl SymptomMark {
         }
     }
 
-    /// The mark's badge, or only its symbol if the text needs more than `width`.
-    pub(crate) fn badge_within(&self, width: f64) -> Badge {
-        match self.badge() {
+    /// The mark's badge with a font size of at least `min_font`, or only its symbol if the text needs more than `width`.
+    pub(crate) fn badge_within(&self, width: f64, min_font: f64) -> Badge {
+        let badge = self.badge();
+        let font = badge.font.max(min_font);
+        match badge.sized(font) {
             whole if whole.width() <= width => whole,
             whole => Badge {
                 text: self.severity.symbol().to_string(),

@@ -300,13 +300,12 @@ impl Comparison {
             self.equal("Flow: waiting", counter, moment.waiting(role));
         }
         if !moment.events.has_writes_in_flight() && scene.letters.iter().all(|letter| !letter.is_leaving) {
-            let tiles = hotspots.iter().filter(|hotspot| {
-                hotspot.description.contains("a dead letter")
-                    && hotspot.value.is_none()
-                    && hotspot.id.starts_with("record")
-            });
+            // The strip also has the dead letters that were redriven, so only their absence is wrong.
+            let strip = hotspots.iter().find(|hotspot| hotspot.id == "dead-letters");
+            let mut records = hotspots.iter().filter(|hotspot| hotspot.id.starts_with("record"));
+            let has_tile = records.any(|record| strip.is_some_and(|strip| strip.rect.overlaps(&record.rect)));
             let dead = moment.waiting(ConsumerRole::DeadLetter);
-            self.within("Flow: tiles in the DLQ", tiles.count() as u64, dead.min(1)..=dead);
+            self.within("Flow: tiles in the DLQ", has_tile.into(), dead.min(1)..=1);
         }
     }
 

@@ -143,8 +143,6 @@ impl Traffic {
             }
             Fact::RecordSentOn { partition, offset, .. } if is_shown(partition) => {
                 self.work.pass(partition.index, offset);
-                self.work
-                    .count_work(Handler::Node(event.node), partition.index, event.at);
             }
             Fact::ForwardFailed {
                 partition,

@@ -1,6 +1,5 @@
-//! Tracks the recent records and the throughput of each consumer, and the group's progress in each partition.
+//! Tracks the recent records of each consumer, and the group's progress in each partition.
 
-use super::meter::Meter;
 use super::{RecordId, grown};
 use partitura_engine::base::{Micros, NodeId, Offset};
 use partitura_engine::trace::Event;
@@ -69,7 +68,6 @@ impl HandledRecord {
 #[derive(Debug, Clone, Default)]
 struct HandlerWork {
     last: VecDeque<HandledRecord>,
-    meter: Meter<600>,
     /// The number of processed records of each subject, indexed by [`Routes::index_of`](super::Routes::index_of).
     counts: Vec<u64>,
     polled_us: Micros,
@@ -77,14 +75,14 @@ struct HandlerWork {
 
 #[derive(Debug, Clone, Copy, Default)]
 struct PartitionWork {
-    meter: Meter<600>,
     position: Option<Offset>,
     reached: Offset,
     skipped: u64,
+    last_skipped: Option<Offset>,
     committed: Offset,
 }
 
-/// The recent records, throughput and progress of the shown group, the consumers of its retry topics, and the share
+/// The recent records and the progress of the shown group, the consumers of its retry topics, and the share
 /// groups.
 #[derive(Debug, Clone, Default)]
 pub struct ConsumerActivity {
@@ -110,20 +108,10 @@ impl ConsumerActivity {
         self.find(handler).into_iter().flat_map(|work| work.last.iter().rev())
     }
 
-    /// Returns the throughput of `handler` in records per second of virtual time.
-    pub fn per_s(&self, handler: Handler, now: Micros) -> f64 {
-        self.find(handler).map_or(0.0, |work| work.meter.per_s(now))
-    }
-
     /// Returns how many records `handler` has processed for the subject with this [index](super::Routes::index_of).
     pub fn count(&self, handler: Handler, index: usize) -> u64 {
         let counts = self.find(handler).and_then(|work| work.counts.get(index));
         counts.copied().unwrap_or(0)
-    }
-
-    /// Returns the group's throughput in the partition, in records per second of virtual time.
-    pub fn out_per_s(&self, partition: u16, now: Micros) -> f64 {
-        self.partition(partition).meter.per_s(now)
     }
 
     /// Returns the position of the last consumer that read the partition, even if it has crashed. `None` before any
@@ -142,6 +130,11 @@ impl ConsumerActivity {
     /// over them.
     pub fn skipped(&self, partition: u16) -> u64 {
         self.partition(partition).skipped
+    }
+
+    /// Returns the first offset that the group jumped over when it last skipped records.
+    pub fn last_skipped(&self, partition: u16) -> Option<Offset> {
+        self.partition(partition).last_skipped
     }
 
     /// Returns when the consumer's `poll()` last returned records, or 0 if it never has.
@@ -204,27 +197,19 @@ impl ConsumerActivity {
         match work.position {
             // The group reads the partition again from the start.
             _ if offset == 0 => work.skipped = 0,
-            Some(position) if position < offset => work.skipped += offset.saturating_sub(work.reached.max(position)),
+            Some(position) if position.max(work.reached) < offset => {
+                work.last_skipped = Some(position.max(work.reached));
+                work.skipped += offset - position.max(work.reached);
+            }
             _ => {}
         }
         work.position = Some(offset);
     }
 
-    /// Counts a record towards the throughput, whatever its outcome.
-    #[inline]
-    pub(super) fn count_work(&mut self, handler: Handler, partition: u16, at_us: Micros) {
-        if matches!(handler, Handler::Node(NodeId::Consumer(_))) {
-            grown(&mut self.partitions, partition.into()).meter.add(at_us);
-        }
-        let (kind, number) = slot_of(handler);
-        grown(&mut self.handlers[kind], number).meter.add(at_us);
-    }
-
     #[inline]
     pub(super) fn add(&mut self, handler: Handler, record: HandledRecord, subject_index: Option<usize>) {
-        self.count_work(handler, record.partition, record.at_us);
         let (kind, number) = slot_of(handler);
-        let work = &mut self.handlers[kind][number];
+        let work = grown(&mut self.handlers[kind], number);
         if work.last.len() == Self::LAST {
             work.last.pop_front();
         }

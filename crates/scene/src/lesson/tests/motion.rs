@@ -31,7 +31,11 @@ fn false_starts(pictures: &mut StepPictures, step: usize) -> Vec<TileId> {
         let (flying, resting): (Vec<&Tile>, _) = drawing.tiles.iter().partition(|tile| sprites.is_in_flight(tile));
         let unmoved = flying.iter().filter(|tile| at_rest.get(&tile.id) == Some(&tile.rect));
         // A longer route can be a round trip, as for a job that is delivered to the same worker again.
-        found.extend(unmoved.filter(|tile| tile.route_from(1).is_empty()).map(|tile| tile.id));
+        found.extend(
+            unmoved
+                .filter(|tile| tile.travel.as_ref().is_none_or(|travel| travel.route.len() <= 1))
+                .map(|tile| tile.id),
+        );
         at_rest = resting.iter().map(|tile| (tile.id, tile.rect)).collect();
     });
     found

@@ -1,9 +1,7 @@
 //! Text descriptions of the picture and its elements, for tooltips and screen readers.
 
-use super::Cluster;
+use super::partition::PartitionRow;
 use super::role::Role;
-use super::rolling::RollingFacts;
-use super::rows::GridRow;
 use crate::drains;
 use crate::drawing::Sheet;
 use crate::process::ProcessStatus;
@@ -21,17 +19,18 @@ use tiny_sort::stable::sort;
 /// The shortest queueing delay of a broker's writes that its description mentions.
 const QUEUE_TO_SAY_US: Micros = 50_000;
 
-pub(super) fn describe(sheet: &mut Sheet, cluster: &Cluster, rolling: Option<&RollingFacts>) {
+/// Describes the picture with these `rows`. `rolling` is a sentence on a rolling restart.
+pub(super) fn describe(sheet: &mut Sheet, rows: &[PartitionRow], rolling: Option<String>, has_consumers: bool) {
     if !sheet.request.wants_description {
         return;
     }
 
-    let view = cluster.view;
+    let view = &*sheet.shown.view;
     let partitions = counted(view.partitions.len() as u64, "partition");
     let brokers = counted(view.brokers.len() as u64, "broker");
     let mut said = vec![format!("At {}: {partitions} on {brokers}.", seconds_down(view.now_us))];
-    said.extend(cluster.symptoms.description());
-    said.extend(rolling.map(|rolling| rolling.sentence(view)));
+    said.extend(sheet.shown.marked_symptoms().description());
+    said.extend(rolling);
 
     let is_unusual = |broker: &&BrokerView| ProcessStatus::from_broker(broker, view) != ProcessStatus::Running;
     said.extend(
@@ -44,14 +43,14 @@ pub(super) fn describe(sheet: &mut Sheet, cluster: &Cluster, rolling: Option<&Ro
         said.push("No active controller: no new leaders.".to_owned());
     }
 
-    said.extend(cluster.rows.iter().map(|row| of_row(sheet, cluster, row)));
-    said.push(of_producers(sheet, cluster));
-    if cluster.grid.parts.consumers {
+    said.extend(rows.iter().map(|row| of_row(sheet, row)));
+    said.push(of_producers(sheet));
+    if has_consumers {
         said.push(of_group(view));
         said.extend(
             view.consumers
                 .iter()
-                .take(cluster.rows.len() + 4)
+                .take(rows.len() + 4)
                 .map(|consumer| of_consumer(sheet, consumer)),
         );
     }
@@ -138,8 +137,8 @@ pub(super) fn of_controller(view: &ClusterView, number: u8) -> String {
     }
 }
 
-pub(super) fn of_row(sheet: &Sheet, cluster: &Cluster, row: &GridRow) -> String {
-    let view = cluster.view;
+pub(super) fn of_row(sheet: &Sheet, row: &PartitionRow) -> String {
+    let view = &*sheet.shown.view;
     let partition = row.partition;
     let leader = partition.leader.map(|broker| view.broker_ids.of(broker));
 
@@ -170,8 +169,8 @@ pub(super) fn of_row(sheet: &Sheet, cluster: &Cluster, row: &GridRow) -> String 
         (row.lost > 0).then(|| format!("{} lost", counted(row.lost, "acknowledged record"))),
     ];
 
-    let symptom = cluster
-        .symptoms
+    let symptoms = sheet.shown.marked_symptoms();
+    let symptom = symptoms
         .of_partition(partition.index)
         .map(|symptom| format!(" {}.", symptom.sentence));
     let facts = Vec::from_iter(facts.into_iter().flatten());
@@ -237,9 +236,9 @@ pub(super) fn offsets(partition: &PartitionView, replica: &ReplicaView, behind: 
     said
 }
 
-pub(super) fn of_producers(sheet: &Sheet, cluster: &Cluster) -> String {
+pub(super) fn of_producers(sheet: &Sheet) -> String {
     let world = sheet.world;
-    let all = &cluster.view.producers;
+    let all = &sheet.shown.view.producers;
     let (who, rate) = match producer_names(world) {
         Some(names) => (names, world.measured_rate()),
         None => (counted(all.len() as u64, "producer"), world.rate()),
@@ -255,10 +254,10 @@ pub(super) fn of_producers(sheet: &Sheet, cluster: &Cluster) -> String {
         (blocked > 0).then(|| format!("send() blocks in {blocked}")),
         is_throttled.then(|| "throttled".to_owned()),
     ];
-    let symptom = cluster
-        .symptoms
+    let symptoms = sheet.shown.marked_symptoms();
+    let symptom = symptoms
         .of_producers()
-        .map(|symptom| format!(" {}.", cluster.symptoms.summed_up(symptom)));
+        .map(|symptom| format!(" {}.", symptoms.summed_up(symptom)));
     format!(
         "Producers: {}.{}",
         Vec::from_iter(facts.into_iter().flatten()).join(", "),

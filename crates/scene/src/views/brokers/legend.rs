@@ -1,9 +1,9 @@
 //! The symbols of the picture, each with its meaning.
 
 use crate::details::ShownDetails;
-use crate::drawing::{LegendEntry, SAMPLE, entries, sample_tile};
+use crate::drawing::{LegendEntry, SAMPLE, entries, log_symbols, sample_tile};
 use partitura_draw::symbols::{self, Badge, CrownState, SessionState, Stack};
-use partitura_draw::{Ink, Point, RecordLook, Rect, around};
+use partitura_draw::{Ink, Point, RecordLook, around};
 use partitura_lesson::Detail;
 
 pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
@@ -22,20 +22,12 @@ pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
             "A leader that does not answer.",
         ),
         (
-            tile(RecordLook::Plain),
-            "A record. Its colour and its letter are its key, and its number is its offset.",
-        ),
-        (
             tile(RecordLook::Uncommitted),
             "Not committed yet: consumers cannot read it.",
         ),
         (
             tile(RecordLook::Void),
             "The leader does not have this record. This replica will delete it.",
-        ),
-        (
-            vec![symbols::empty_slots([around(at, 20.0, 22.0)], Ink::Edge)],
-            "A record that this replica does not have yet.",
         ),
         (
             symbols::no_entry_symbol(at, 11.0).to_vec(),
@@ -80,34 +72,22 @@ pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
             "Records that wait in the producers. In a high pile, a square is several records.",
         ),
         (
-            Detail::Lost,
-            vec![
-                Ink::Focus.fill().rect(Rect::new(8.0, 14.0, 40.0, 8.0), 2.0),
-                Ink::Bad.fill().rect(Rect::new(48.0, 14.0, 24.0, 8.0), 2.0),
-            ],
-            "The length of the log. The leader does not have the red part.",
-        ),
-        (
             Detail::Offices,
             badge("coord.", Ink::Soft),
             "The coordinator: the broker that looks after the consumer group.",
         ),
         (
             Detail::Commits,
-            symbols::commit_mark(at.x, (6.0, 30.0)).to_vec(),
+            symbols::commit_mark(at.x, SAMPLE.inset(8.0)).to_vec(),
             "The committed offset of the group: after a crash it reads on from here.",
-        ),
-        (
-            Detail::Commits,
-            symbols::position_mark(at.x, (10.0, 30.0), true).to_vec(),
-            "The position of the consumer: the next record that it gets.",
         ),
     ];
 
     let drawn = optional.into_iter().filter(|(detail, ..)| details.has(*detail));
-    entries(
+    let own = entries(
         always
             .into_iter()
             .chain(drawn.map(|(_, sample, meaning)| (sample, meaning))),
-    )
+    );
+    [log_symbols(), own].concat()
 }

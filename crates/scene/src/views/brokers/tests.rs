@@ -147,7 +147,7 @@ fn a_record_that_was_sent_again_does_not_look_lost_on_the_old_leader() {
                 .contains("The leader does not have")
         );
         let is_cross = |shape: &Shape| matches!(shape, Shape::Painted(_, paint) if paint.stroke.is_some_and(|(ink, _)| ink == Ink::Paper));
-        layer(&picture, &format!("records-P0-B{broker}")).iter().any(is_cross)
+        picture.shapes_of(&format!("records-P0-B{broker}")).any(is_cross)
     };
     assert_eq!((looks_lost(2, 1), looks_lost(3, 3)), (true, false));
 }
@@ -203,12 +203,7 @@ fn in_a_rolling_restart_the_crown_leaves_first_and_the_next_broker_waits_for_the
     let leaving = picture(&open_step("upgrade", 1, 7 * SECOND));
     assert!(crowned(&leaving) != 1 && !layer(&leaving, "rolling").is_empty());
     let mut playback = open_step("upgrade", 3, 26 * SECOND);
-    let lacks = |playback: &Playback| {
-        picture(playback)
-            .layers
-            .iter()
-            .any(|layer| layer.id.starts_with("lack-") && layer.id.ends_with("-B2"))
-    };
+    let lacks = |playback: &Playback| picture(playback).hotspot("cell-P0-B2").metrics.contains("behind");
     assert!(lacks(&playback));
     go_to(&mut playback, 32 * SECOND);
     assert!(!lacks(&playback));
@@ -222,8 +217,8 @@ fn no_records_travel_to_a_broker_that_is_still_starting() {
         let picture = picture(&playback);
         let mut under_way = MovingShapes::default();
         picture.add_under_way(playback.run(), &mut under_way);
-        let left = picture.hotspot("broker-B3").rect.x;
-        under_way.dots.iter().any(|dot| dot.centre.x > left)
+        let top = picture.hotspot("broker-B3").rect.y;
+        under_way.dots.iter().any(|dot| dot.centre.y > top)
     };
     assert!(!reaches_broker_3(22 * SECOND));
     assert!(reaches_broker_3(30 * SECOND));
@@ -232,8 +227,11 @@ fn no_records_travel_to_a_broker_that_is_still_starting() {
 #[test]
 fn writes_to_a_deposed_leader_have_a_live_route() {
     let picture = picture(&open_step("network-cut", 2, 17_550_000));
-    let start = x_of(layer(&picture, "ways-P0"));
-    assert!(start < picture.hotspot("cell-P0-B1").rect.x, "{start}");
+    let producers = picture.hotspot("producers").rect;
+    let ribbons = layer(&picture, "ways-P0")
+        .chunks(1)
+        .filter(|line| x_of(line) < producers.right());
+    assert_eq!(ribbons.count(), 2);
 }
 
 #[test]
@@ -243,8 +241,8 @@ fn a_duplicate_is_marked_outside_a_lesson() {
         let run = "empty-cluster;partitions=1;rate=1;request.timeout.ms=1000;@2=pause:b1;@4=resume:b1";
         let playback = open(&format!("{run};enable.idempotence={idempotence}"), 5 * SECOND);
         let outline = Ink::Paper.fill().edged(Ink::Warn, 1.5);
-        layer(&picture(&playback), "records-P0-B3")
-            .iter()
+        picture(&playback)
+            .shapes_of("records-P0-B3")
             .any(|shape| matches!(shape, Shape::Painted(_, paint) if *paint == outline))
     };
     assert!(has_duplicate(false));

@@ -3,40 +3,19 @@
 //! A message takes milliseconds. In slow motion, each of its records is a moving tile. At any other speed, dots
 //! represent the records that have passed recently.
 
-use super::Cluster;
-use super::consumers::ConsumerSlot;
 use super::controller::Heartbeat;
-use super::producers::blocking_symptom;
-use super::rows::GridRow;
+use super::partition::PartitionRow;
 use crate::drawing::{Movement, MovingShapes, Sheet};
 use crate::process::ProcessStatus;
 use crate::sessions::is_cut;
-use partitura_draw::{
-    Colour, Course, Dot, Ink, KeyMark, PathData, Point, Rect, Tile, TileId, around, draw_tiles, point_along,
-};
+use partitura_draw::{Colour, Course, Dot, KeyMark, Point, Tile, TileId, around, draw_tiles, point_along};
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::observe::FlightKind;
 use partitura_run::Run;
 use partitura_run::projections::traffic::Samples;
 use std::rc::Rc;
 
-// Where routes enter and leave a cell, as shares of its width.
-pub(super) const PRODUCE_PORT: f64 = 0.25;
-const REPLICATION_PORT: f64 = 0.45;
-const CONSUME_PORT: f64 = 0.6;
-
-// The lines of the routes.
-const STROKE_SHARE: f64 = 0.09;
-const MIN_STROKE: f64 = 1.2;
-const MAX_STROKE: f64 = 3.5;
-const ARROWHEAD_START: f64 = 0.9;
-const IDLE_OPACITY: f64 = 0.6;
-const LIVE_OPACITY: f64 = 0.55;
-
-// The records in flight.
-const TILE_GAP_SHARE: f64 = 0.36;
-const TILE_WIDTH_SHARE: f64 = 0.02;
-const MIN_TILE_SIDE: f64 = 7.0;
+// The distance between the records of a batch in flight.
 const TILE_SPACING: f64 = 1.15;
 const MAX_SPACING_SHARE: f64 = 0.08;
 
@@ -50,219 +29,143 @@ const MAX_OF_BATCH: usize = 6;
 const MAX_TILES: usize = 24;
 
 /// The route of one partition's records to one node.
-struct TrafficRoute {
+pub(super) struct TrafficRoute {
     partition: u16,
-    kind: FlightKind,
-    to: NodeId,
-    courses: Vec<Course>,
+    pub(super) kind: FlightKind,
+    pub(super) to: NodeId,
+    pub(super) courses: Vec<Course>,
     /// The time up to which sent records have passed along the route; `None` while it is blocked.
-    passed_us: Option<Micros>,
+    pub(super) passed_us: Option<Micros>,
 }
 
-/// The messages in flight in the view *Brokers*: records and heartbeats.
+impl TrafficRoute {
+    /// Whether records have passed a moment ago.
+    pub(super) fn is_live(&self, now: Micros) -> bool {
+        self.passed_us.is_some_and(|at_us| now < at_us + LIVE_US)
+    }
+}
+
+/// Returns the line of a route of this kind, from the leader to a node. `None` if the picture does not have the node.
+pub(super) type CoursesOf<'a> = &'a dyn Fn(FlightKind, BrokerId, NodeId) -> Option<Vec<Course>>;
+
+/// Returns the routes of a partition.
+pub(super) fn routes(sheet: &Sheet, row: &PartitionRow, courses_of: CoursesOf) -> Vec<TrafficRoute> {
+    let view = &*sheet.shown.view;
+    let partition = row.partition.index;
+    let Some(leader) = row.partition.leader else {
+        return Vec::new();
+    };
+
+    let replica = |id: BrokerId| {
+        view.replicas
+            .iter()
+            .find(|one| (one.partition, one.broker) == (partition, id))
+    };
+    let runs = |id: BrokerId| {
+        let broker = view.brokers.iter().find(|broker| broker.id == id);
+        broker.is_some_and(|broker| ProcessStatus::from(broker.process).runs() && !broker.is_starting)
+    };
+    let newest = |id| Some(replica(id)?.last.last()?.sent_us).filter(|_| runs(id) && runs(leader));
+    let mut routes = Vec::new();
+    let mut add = |kind, to, passed_us| {
+        routes.extend(courses_of(kind, leader, to).map(|courses| TrafficRoute {
+            partition,
+            kind,
+            to,
+            courses,
+            passed_us,
+        }));
+    };
+
+    add(
+        FlightKind::Produce,
+        leader.into(),
+        newest(leader).filter(|_| row.blocking_symptom(sheet).is_none()),
+    );
+    for &follower in row.partition.replicas.iter().filter(|id| **id != leader) {
+        // A deposed leader takes writes until it hears of its successor, and replicates nothing.
+        if replica(follower).is_some_and(|replica| replica.is_leader) && runs(follower) {
+            add(FlightKind::Produce, follower.into(), newest(follower));
+            continue;
+        }
+
+        // A follower that catches up gets old records.
+        let both = replica(follower).zip(replica(leader));
+        let is_behind = both.is_some_and(|(follower, leader)| !follower.in_sync && follower.log_end < leader.log_end);
+        let replicated_us = newest(follower).filter(|_| !is_cut(view, leader.into(), follower.into()));
+        let just_now = if is_behind {
+            sheet.now.saturating_sub(LIVE_US - 1)
+        } else {
+            0
+        };
+        add(
+            FlightKind::Replicate,
+            follower.into(),
+            replicated_us.map(|at_us| at_us.max(just_now)),
+        );
+    }
+
+    let mut processed = sheet.run.projections().traffic.processed.newest(0);
+    let read_us = processed
+        .find(|sample| sample.partition == partition)
+        .map(|sample| sample.at_us);
+    for consumer in view
+        .consumers
+        .iter()
+        .filter(|one| one.owned.iter().any(|owned| owned.partition == partition))
+    {
+        let is_reading = ProcessStatus::from(consumer.process).runs() && runs(leader);
+        add(FlightKind::Consume, consumer.node, read_us.filter(|_| is_reading));
+    }
+    routes
+}
+
+/// Lets the records travel along `routes`, as dots or as tiles with sides of `side` pixels, and the heartbeats along
+/// their wires.
+pub(super) fn animate(sheet: &mut Sheet, mut routes: Vec<TrafficRoute>, hearts: Vec<Heartbeat>, side: f64) {
+    // A slow message is drawn where it really is. Fast traffic is drawn as a stream of samples.
+    let is_slow = sheet.world.setup().network.client.latency_us as f64 / sheet.speed >= SEEN_US;
+    if !is_slow {
+        routes.drain(..).for_each(|route| stream(sheet, &route));
+    }
+
+    let with_points = |route: TrafficRoute| {
+        let points = route.courses.iter().flat_map(|course| course.points()).collect();
+        (route, points)
+    };
+    let routes = routes.into_iter().map(with_points).collect();
+    sheet.drawing.movement = Some(Rc::new(Messages { routes, hearts, side }));
+}
+
+fn stream(sheet: &mut Sheet, route: &TrafficRoute) {
+    if !route.is_live(sheet.now) {
+        return;
+    }
+    let projections = sheet.run.projections();
+    let on_the_way = f64::from(sheet.world.rate()) * sheet.speed * sheet.size.0 / sheet.dot_speed;
+    let level = (on_the_way / Samples::KEPT as f64).log2().ceil().max(0.0) as u32;
+    let since_us = projections
+        .leader_change(route.partition)
+        .map_or(0, |change| change.at_us);
+    let traffic = &projections.traffic;
+    let samples = if route.kind == FlightKind::Consume {
+        &traffic.processed
+    } else {
+        &traffic.sent
+    };
+    let passed = samples
+        .newest(level)
+        .filter(|sample| sample.partition == route.partition)
+        .filter(|sample| Some(sample.at_us) <= route.passed_us && sample.at_us >= since_us);
+    sheet.stream(&route.courses, 0.0, passed.map(|sample| (sample.at_us, sample.id)));
+}
+
+/// The messages in flight: records and heartbeats.
 struct Messages {
     /// The routes, each with its points. Empty unless messages are slow enough to be seen.
     routes: Vec<(TrafficRoute, Vec<Point>)>,
     hearts: Vec<Heartbeat>,
     side: f64,
-}
-
-pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot], hearts: Vec<Heartbeat>) {
-    // A slow message is drawn where it really is. Fast traffic is drawn as a stream of samples.
-    let is_slow = sheet.world.setup().network.client.latency_us as f64 / sheet.speed >= SEEN_US;
-    let traffic = &sheet.run.projections().traffic;
-    let mut all = Vec::new();
-    let on_the_way = f64::from(sheet.world.rate()) * sheet.speed * sheet.size.0 / sheet.dot_speed;
-    let level = (on_the_way / Samples::KEPT as f64).log2().ceil().max(0.0) as u32;
-    let width = (STROKE_SHARE * cluster.grid.gap()).clamp(MIN_STROKE, MAX_STROKE);
-
-    for row in &cluster.rows {
-        let routes = routes(sheet, cluster, row, readers);
-        let mut live = PathData::default();
-        let mut idle = PathData::default();
-        let since_us = sheet
-            .run
-            .projections()
-            .leader_change(row.partition.index)
-            .map_or(0, |change| change.at_us);
-        for route in &routes {
-            let samples = if route.kind == FlightKind::Consume {
-                &traffic.processed
-            } else {
-                &traffic.sent
-            };
-            let passed = |level| {
-                let of_partition = samples
-                    .newest(level)
-                    .filter(|sample| sample.partition == route.partition);
-                of_partition.filter(|sample| Some(sample.at_us) <= route.passed_us && sample.at_us >= since_us)
-            };
-            let is_live = route.passed_us.is_some_and(|at_us| sheet.now < at_us + LIVE_US);
-            let path = if is_live { &mut live } else { &mut idle };
-            route.courses.iter().for_each(|course| course.add_to(path));
-            if let Some(last) = route.courses.last()
-                && is_live
-            {
-                path.add_arrow(last.at(ARROWHEAD_START), last.at(1.0), 2.0 + width);
-            }
-            if is_live && !is_slow {
-                sheet.stream(
-                    &route.courses,
-                    0.0,
-                    passed(level).map(|sample| (sample.at_us, sample.id)),
-                );
-            }
-        }
-
-        let shapes = vec![
-            Ink::Edge.stroke(1.0).dashed().faded(IDLE_OPACITY).path(idle),
-            Ink::Edge.stroke(width).faded(LIVE_OPACITY).path(live),
-        ];
-        sheet.layer(format!("ways-P{}", row.partition.index), shapes);
-
-        if !is_slow {
-            continue;
-        }
-        all.extend(routes.into_iter().map(|route| {
-            // Each record traverses the points in every frame, so a straight segment keeps only its ends.
-            let points = route
-                .courses
-                .iter()
-                .flat_map(|course| match *course {
-                    Course::Arc(from, to, 0.0) => vec![from, to],
-                    _ => course.points().collect(),
-                })
-                .collect();
-            (route, points)
-        }));
-    }
-
-    sheet.drawing.movement = Some(Rc::new(Messages {
-        routes: all,
-        hearts,
-        side: (TILE_GAP_SHARE * cluster.grid.gap())
-            .min(TILE_WIDTH_SHARE * sheet.size.0)
-            .max(MIN_TILE_SIDE),
-    }));
-}
-
-/// Connects the points with straight segments.
-fn through(points: &[Point]) -> Vec<Course> {
-    points
-        .windows(2)
-        .map(|ends| Course::Arc(ends[0], ends[1], 0.0))
-        .collect()
-}
-
-fn routes(sheet: &Sheet, cluster: &Cluster, row: &GridRow, readers: &[ConsumerSlot]) -> Vec<TrafficRoute> {
-    let view = cluster.view;
-    let grid = &cluster.grid;
-    let partition = row.partition.index;
-    let Some((leader, cell)) = row.partition.leader.and_then(|id| Some((id, cluster.cell(row, id)?))) else {
-        return Vec::new();
-    };
-    let replica = |id: BrokerId| {
-        view.replicas
-            .iter()
-            .find(|replica| (replica.partition, replica.broker) == (partition, id))
-    };
-    let runs = |id| {
-        let broker = cluster.column(id).map(|index| &view.brokers[index]);
-        broker.is_some_and(|broker| ProcessStatus::from(broker.process).runs() && !broker.is_starting)
-    };
-    let newest = |id| {
-        if !runs(id) || !runs(leader) {
-            return None;
-        }
-        replica(id)?.last.last().map(|record| record.sent_us)
-    };
-
-    let (outer, inner) = grid.route_ys(row.index);
-    // A route enters a cell from below.
-    let port =
-        |cell: Rect, share: f64, y: f64| [y, cell.bottom() + 1.0].map(|y| Point::new(cell.x + share * cell.w, y));
-    let route = |kind, to, courses, passed_us| TrafficRoute {
-        partition,
-        kind,
-        to,
-        courses,
-        passed_us,
-    };
-
-    // From the producers to the leader.
-    let [corner, inlet] = port(cell, PRODUCE_PORT, outer);
-    let start = Point::new(grid.producers.right(), outer);
-    let is_blocked = blocking_symptom(sheet, row).is_some();
-    let written_us = if is_blocked { None } else { newest(leader) };
-    let mut routes = vec![route(
-        FlightKind::Produce,
-        leader.into(),
-        through(&[start, corner, inlet]),
-        written_us,
-    )];
-
-    // From the leader to each follower.
-    for follower in row.partition.replicas.iter().filter(|id| **id != leader) {
-        let Some(other) = cluster.cell(row, *follower) else {
-            continue;
-        };
-        // A deposed leader takes writes until it hears of its successor, and replicates nothing.
-        if replica(*follower).is_some_and(|replica| replica.is_leader) && runs(*follower) {
-            let [corner, inlet] = port(other, PRODUCE_PORT, outer);
-            let courses = through(&[start, corner, inlet]);
-            routes.push(route(
-                FlightKind::Produce,
-                (*follower).into(),
-                courses,
-                newest(*follower),
-            ));
-            continue;
-        }
-        let [down, outlet] = port(cell, REPLICATION_PORT, inner);
-        let [corner, inlet] = port(other, REPLICATION_PORT, inner);
-        // A follower that catches up gets old records.
-        let is_behind = replica(*follower)
-            .zip(replica(leader))
-            .is_some_and(|(follower, leader)| !follower.in_sync && follower.log_end < leader.log_end);
-        let is_cut_off = is_cut(view, leader.into(), (*follower).into());
-        let replicated_us = if is_cut_off { None } else { newest(*follower) };
-        let replicated_us = replicated_us.map(|at_us| {
-            if is_behind {
-                at_us.max(sheet.now.saturating_sub(LIVE_US - 1))
-            } else {
-                at_us
-            }
-        });
-        routes.push(route(
-            FlightKind::Replicate,
-            (*follower).into(),
-            through(&[outlet, down, corner, inlet]),
-            replicated_us,
-        ));
-    }
-
-    // From the leader to the consumer.
-    let processed = sheet.run.projections().traffic.processed.newest(0);
-    let read_us = processed
-        .filter(|sample| sample.partition == partition)
-        .map(|sample| sample.at_us)
-        .next();
-    let [down, outlet] = port(cell, CONSUME_PORT, outer);
-    let end = Point::new(grid.columns[grid.columns.len() - 1].right(), outer);
-    for (consumer, card) in readers.iter().filter_map(|(consumer, card)| Some(((*consumer)?, card))) {
-        if consumer.owned.iter().any(|owned| owned.partition == partition) {
-            let mut courses = through(&[outlet, down, end]);
-            courses.push(Course::Horizontal(end, Point::new(card.x - 1.0, card.centre().y)));
-            let is_reading = ProcessStatus::from(consumer.process).runs() && runs(leader);
-            routes.push(route(
-                FlightKind::Consume,
-                consumer.node,
-                courses,
-                if is_reading { read_us } else { None },
-            ));
-        }
-    }
-    routes
 }
 
 impl Movement for Messages {

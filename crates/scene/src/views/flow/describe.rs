@@ -1,126 +1,110 @@
 //! Text descriptions of the picture, for screen readers and tooltips.
 
-use super::model::{FlowConsumer, FlowLane, FlowModel, FlowOutput, FlowSource, SideLane};
-use super::record::{FlowRecord, FlowRecordId, Station};
+use super::Flow;
+use super::output::Output;
+use super::partitions::Row;
+use super::retries::SideTopic;
+use crate::drawing::{Click, Sheet};
+use crate::palette::record_of;
 use crate::rates::rate_text;
-use partitura_draw::RecordLook;
-use partitura_format::{counted, grouped, percent_rounded, time_exact};
+use crate::target::Target;
+use partitura_draw::Rect;
+use partitura_engine::base::{KeyId, ShortMap};
+use partitura_format::{counted, grouped, percent_rounded};
+use partitura_run::RecordName;
+use partitura_run::projections::traffic::RecordId;
+use tiny_sort::stable::sort_by;
 
-/// Describes the whole picture in a few sentences. The page prepends the symptoms.
-pub(super) fn describe(model: &FlowModel) -> String {
-    let mut sentences = Vec::new();
-    let partitions = counted(model.partitions.into(), "partition");
-    let kind = if model.is_shared { "share group" } else { "group" };
-    sentences.push(format!(
-        "Records flow through {partitions} of {} to the {kind} {}.",
-        model.topic, model.group_name
-    ));
-    sentences.extend(busiest_key(model));
+/// The minimum height of a clickable tile. Smaller tiles are too hard to hit, and too many for keyboard navigation.
+const MIN_CLICKABLE_HEIGHT: f64 = 14.0;
 
-    for typed in &model.typed {
-        sentences.push(format!("The key {} goes to P{}.", typed.text, typed.record.partition));
+/// Describes the whole picture in a few sentences, and makes its records clickable. The page prepends the symptoms.
+pub(super) fn describe(sheet: &mut Sheet, flow: &Flow, side_topics: &[SideTopic], output: Option<&Output>) {
+    add_record_hotspots(sheet);
+    if !sheet.request.wants_description {
+        return;
     }
-    let moved = model
-        .sources
+
+    let partitions = counted(flow.view.partitions.len() as u64, "partition");
+    let reader = match &flow.share_group {
+        Some(group) => format!("share group “{}”", group.id),
+        None => format!("group “{}”", flow.view.group.id),
+    };
+    let topic = &sheet.world.topic().name;
+    let mut sentences = vec![format!(
+        "Records flow through {partitions} of “{topic}” to the {reader}, and stay there."
+    )];
+    sentences.extend(busiest_key(sheet, flow));
+    sentences.append(&mut sheet.drawing.sentences);
+
+    let lags = flow
+        .view
+        .partitions
         .iter()
-        .filter(|source| source.bands.iter().any(|band| band.moved_from.is_some()));
-    let moved: Vec<&str> = moved.map(|source| &*source.name).collect();
-    if !moved.is_empty() {
-        sentences.push(format!(
-            "These keys have moved to another partition: {}.",
-            moved.join(", ")
-        ));
-    }
-
-    let slowest = model.lanes.iter().max_by_key(|lane| lane.waiting);
-    sentences.push(match slowest {
-        Some(lane) if lane.waiting > 0 => format!(
-            "The highest lag is in {}: {}.",
-            lane_name(lane),
-            counted(lane.waiting, "record")
-        ),
+        .map(|partition| (partition.unprocessed, partition.index));
+    let shared = flow
+        .share_group
+        .iter()
+        .flat_map(|group| &group.partitions)
+        .map(|state| (state.lag, state.partition));
+    sentences.push(match shared.max().or_else(|| lags.max()) {
+        Some((lag @ 1.., index)) => format!("The highest lag is in P{index}: {}.", counted(lag, "record")),
         _ => "No record waits for a consumer.".to_owned(),
     });
-    let side_lanes = model.side_lanes.iter().filter(|lane| lane.waiting > 0);
-    sentences.extend(side_lanes.map(|lane| side_lane_text(lane) + "."));
-    sentences.extend(output_text(model));
-    sentences.join(" ")
+    let waiting = side_topics.iter().filter(|topic| topic.waiting > 0);
+    sentences.extend(waiting.map(|topic| topic.description() + "."));
+    sentences.extend(output.and_then(Output::description));
+    sheet.drawing.sentences = sentences;
 }
 
-fn busiest_key(model: &FlowModel) -> Option<String> {
-    let rate = |source: &&FlowSource| source.bands.iter().map(|band| band.per_s).sum::<f64>();
-    let keys = model.sources.iter().filter(|source| source.subject.is_some());
-    let source = keys
-        .max_by(|a, b| rate(a).total_cmp(&rate(b)))
-        .filter(|source| rate(source) > 0.0)?;
-
-    let mut lanes: Vec<usize> = source.bands.iter().map(|band| band.lane).collect();
-    lanes.dedup();
-    let to = match lanes[..] {
-        [only] => lane_name(&model.lanes[only]),
-        _ => counted(lanes.len() as u64, "partition"),
+/// Names the key with the largest share of the records. Its rate is left to the headline.
+fn busiest_key(sheet: &Sheet, flow: &Flow) -> Option<String> {
+    let routes = || {
+        flow.traffic
+            .routes
+            .all(sheet.now)
+            .filter(|route| flow.has_keys && route.per_s > 0.0)
     };
+    let mut rates: ShortMap<KeyId, f64> = ShortMap::new();
+    for (subject, per_s) in routes().filter_map(|route| Some((route.subject?, route.per_s))) {
+        *rates.or_default(subject) += per_s;
+    }
+    let (subject, per_s) = rates.into_iter().max_by(|(_, a), (_, b)| a.total_cmp(b))?;
+
+    let mut partitions = Vec::from_iter(
+        routes()
+            .filter(|route| route.subject == Some(subject))
+            .map(|route| route.partition),
+    );
+    partitions.dedup();
+    let to = match partitions[..] {
+        [only] => format!("P{only}"),
+        _ => counted(partitions.len() as u64, "partition"),
+    };
+    let share = percent_rounded((1_000.0 * per_s / routes().map(|route| route.per_s).sum::<f64>()) as u64);
     Some(format!(
-        "The busiest key is {}: {} go to {to}.",
-        source.name,
-        rate_text(rate(&source))
+        "The busiest key is {}: {share} of the records, which go to {to}.",
+        sheet.shown.palette.text(subject)
     ))
 }
 
-fn output_text(model: &FlowModel) -> Option<String> {
-    Some(match model.tail.as_ref()? {
-        FlowOutput::Sum(sum) if sum.sent.is_some() => {
-            let counts = counted(sum.counts.len() as u64, "consumer");
-            format!(
-                "The counts of {counts} for {} add up to {}.",
-                sum.name,
-                grouped(sum.total)
-            )
-        }
-        FlowOutput::Database(database) => format!(
-            "The database has stored {} records, {} of them twice. It has ignored {} duplicates.",
-            grouped(database.effects.applied),
-            grouped(database.effects.repeated),
-            grouped(database.effects.ignored)
-        ),
-        FlowOutput::Service { is_down: true } => "The service that they call is down.".to_owned(),
-        FlowOutput::Order(records) if !records.is_empty() => {
-            let names: Vec<String> = records.iter().map(|record| record_name(record, model)).collect();
-            format!("Read in this order: {}.", names.join("; "))
-        }
-        _ => return None,
-    })
-}
-
-fn lane_name(lane: &FlowLane) -> String {
-    lane.partition.map_or_else(
-        || counted(lane.count as u64, "other partition"),
-        |index| format!("P{index}"),
-    )
-}
-
-fn record_name(record: &FlowRecord, model: &FlowModel) -> String {
-    match (&record.title, record.id) {
-        (Some(title), _) => title.text.clone(),
-        (None, FlowRecordId::Record(id)) => model.highlights.name(id).label(),
-        (None, FlowRecordId::Typed(..)) => "your key".to_owned(),
-    }
-}
-
-pub(super) fn lane_text(lane: &FlowLane, per_s: f64) -> String {
-    let qualifier = if lane.partition.is_none() { "at most " } else { "" };
+pub(super) fn partition(row: &Row) -> String {
+    let rate = rate_text(row.partition.in_per_s.into());
     let mut text = format!(
-        "{}: {} come, {qualifier}{} waiting",
-        lane_name(lane),
-        rate_text(per_s),
-        grouped(lane.waiting)
+        "P{}: {rate} come, {} waiting",
+        row.partition.index,
+        grouped(row.waiting)
     );
-    match lane.uncommitted {
-        Some(records @ 1..) => text += &format!(", {} processed but not committed", grouped(records.unsigned_abs())),
-        Some(records @ ..=-1) => text += &format!(", {} committed but not processed", grouped(records.unsigned_abs())),
+    match row.committed.zip(row.cursors[0]) {
+        Some((committed, cursor)) if committed < cursor => {
+            text += &format!(", {} processed but not committed", grouped(cursor - committed));
+        }
+        Some((committed, cursor)) if committed > cursor => {
+            text += &format!(", {} committed but not processed", grouped(committed - cursor));
+        }
         _ => {}
     }
-    for symptom in [&lane.write_symptom, &lane.read_symptom, &lane.replica_symptom]
+    for symptom in [row.write_symptom, row.read_symptom, row.replica_symptom]
         .into_iter()
         .flatten()
     {
@@ -129,53 +113,38 @@ pub(super) fn lane_text(lane: &FlowLane, per_s: f64) -> String {
     text
 }
 
-pub(super) fn consumer_text(consumer: &FlowConsumer, model: &FlowModel) -> String {
-    let links = model.links.iter().filter(|link| Some(link.node) == consumer.node);
-    let lanes: Vec<String> = links.map(|link| format!("P{}", link.partition)).collect();
-    let mut parts: Vec<String> = consumer.notice.iter().cloned().collect();
-    parts.extend((!lanes.is_empty()).then(|| format!("has {}", lanes.join(", "))));
-    parts.extend(
-        consumer
-            .busy
-            .map(|busy| percent_rounded((1_000.0 * busy) as u64) + " busy"),
-    );
-    let at_work = consumer.workers.iter().filter(|is_busy| **is_busy).count();
-    parts.extend(
-        (!consumer.workers.is_empty())
-            .then(|| format!("{at_work} of {} workers have a record", consumer.workers.len())),
-    );
-    format!("{}: {}", consumer.name, parts.join(", "))
-}
+/// Makes records clickable if there is more to show: the history of named and failed records, or the content of records
+/// from real clients.
+fn add_record_hotspots(sheet: &mut Sheet) {
+    let named = sheet.drawing.tiles.iter().filter(|tile| tile.is_named());
+    let named = named.filter_map(|tile| Some((record_of(tile)?, tile.rect)));
+    let is_live = sheet.run.is_live();
+    let stored = sheet
+        .stored_records
+        .iter()
+        .filter(|(record, _)| is_live || record.is_forwarded);
+    let mut all: Vec<(RecordId, Rect)> = named.chain(stored.map(|(record, rect)| (record.id, *rect))).collect();
 
-pub(super) fn side_lane_text(lane: &SideLane) -> String {
-    match lane.tier {
-        Some((_, delay_us)) => format!(
-            "{} holds {} for {} each",
-            lane.topic,
-            counted(lane.waiting, "record"),
-            time_exact(delay_us)
-        ),
-        None => format!("{} has {}", lane.topic, counted(lane.waiting, "dead letter")),
-    }
-}
-
-pub(super) fn station_text(record: &FlowRecord) -> String {
-    let partition = record.partition;
-    match (record.station, record.look) {
-        (Station::Source | Station::Producer, _) => format!("on its way to P{partition}"),
-        (Station::Lane, RecordLook::Failed) => format!("has failed, and blocks P{partition}"),
-        (Station::Lane, _) => format!("waits in P{partition}"),
-        (_, RecordLook::Skipped) => "skipped after a failure".to_owned(),
-        (Station::Consumer(node) | Station::Listed(node), look) => {
-            let how = match look {
-                RecordLook::Late => ", after a later record",
-                RecordLook::Again => ", for the second time",
-                _ => "",
-            };
-            format!("processed by consumer {}{how}", node.number())
+    // A record that is in several strips can be clicked in the lowest, which is the last on its way to the DLQ.
+    sort_by(&mut all, |(_, a), (_, b)| a.y.total_cmp(&b.y));
+    for (id, rect) in all.into_iter().rev().filter(|(_, rect)| rect.h >= MIN_CLICKABLE_HEIGHT) {
+        let name = RecordName {
+            subject: sheet.shown.palette.text(id.0).to_owned(),
+            sequence: id.1,
+        };
+        let hotspot = format!("record-{}", name.to_link());
+        if sheet.drawing.hotspots.iter().all(|other| other.id != hotspot) {
+            let label = sheet
+                .named
+                .iter()
+                .find(|(other, _)| *other == id)
+                .and_then(|(_, label)| label.clone());
+            sheet.hotspot(
+                hotspot,
+                rect,
+                label.unwrap_or_else(|| name.label()),
+                Click::on(Target::Record(id)),
+            );
         }
-        (Station::Retry(tier), _) => format!("waits in retry topic {tier}"),
-        (Station::RetryDone(tier), _) => format!("processed from retry topic {tier}"),
-        (Station::Dead, _) => "a dead letter".to_owned(),
     }
 }

@@ -1,249 +1,266 @@
-//! The steps by which a key is hashed to its partition, as a chain of boxes below the picture. The numbers come from
-//! the engine's hash functions.
+//! The calculation that gives a key its partition, in a line below the picture. The numbers come from the engine's hash
+//! functions.
 
-use super::model::{FlowBand, FlowHighlights, FlowSource};
-use crate::computation;
-use partitura_draw::Colour;
-use partitura_engine::apps::workload::KeyRule;
-use partitura_engine::base::{KeyId, NodeId};
+use super::layout::Layout;
+use super::sources::{is_keyless, partitioners};
+use super::{Flow, names};
+use crate::computation::{self, known_partitions};
+use crate::drawing::{Click, Sheet};
+use partitura_draw::{Colour, Ink, Label, PathData, Point, Rect, Shape};
+use partitura_engine::base::KeyId;
 use partitura_engine::client::producer::key_hash::Algorithm;
-use partitura_engine::client::producer::murmur2_steps::Murmur2Steps;
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
-use partitura_engine::observe::ClusterView;
-use partitura_engine::sim::Focus;
 use partitura_format::{grouped, shortened};
-use partitura_run::projections::traffic::{NamedRecord, RouteKey};
+use partitura_lesson::{Detail, ViewId};
+use partitura_run::projections::traffic::NamedRecord;
+
+const MAX_LETTERS: usize = 20;
+/// The width of the arrow between two steps, and the padding of the key and the partition.
+const ARROW_WIDTH: f64 = 13.0;
+const PADDING: f64 = 5.0;
 
 /// The steps from one key to its partition.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct HashChain {
-    /// The colour of the key.
-    pub(super) colour: Colour,
-    /// The steps, from the key to the partition.
-    pub(super) boxes: Vec<HashBox>,
-}
-
-/// One step in the computation of a key's partition.
-#[derive(Debug, Clone, PartialEq)]
-pub(super) struct HashBox {
-    /// The operation, such as `mod 6`.
-    pub(super) step: String,
-    /// The result of the operation.
-    pub(super) result: String,
-    /// The hash as 32 bits, so that one sees how much a single letter changes.
-    pub(super) bits: Option<u32>,
-    /// Whether this is a step inside the hash function. Such steps are only shown after a click.
-    pub(super) is_inner: bool,
+    colour: Colour,
+    key: String,
+    /// The variants of each step between the key and the partition, the longest first.
+    steps: Vec<Vec<String>>,
+    partition: String,
 }
 
 impl HashChain {
-    /// Returns the chain as a sentence, without the hash function's inner steps:
-    /// `key: "anna", murmur2: 1 234, mod 6: P4.`
+    /// Returns the steps with their variant `level`, or with their shortest.
+    fn texts(&self, level: usize) -> Vec<&str> {
+        let steps = self
+            .steps
+            .iter()
+            .map(|variants| &*variants[level.min(variants.len() - 1)]);
+        [&*self.key]
+            .into_iter()
+            .chain(steps)
+            .chain([&*self.partition])
+            .collect()
+    }
+
+    /// Returns the chain as a sentence: `"anna", murmur2: 1 234, mod 6 = 4, P4.`
     pub(super) fn description(&self) -> String {
-        let outer = self.boxes.iter().filter(|one| !one.is_inner);
-        let steps: Vec<String> = outer.map(|one| format!("{}: {}", one.step, one.result)).collect();
-        steps.join(", ") + "."
+        self.texts(0).join(", ") + "."
     }
 }
 
-impl HashBox {
-    fn new(step: impl Into<String>, result: impl Into<String>) -> Self {
-        Self {
-            step: step.into(),
-            result: result.into(),
-            bits: None,
-            is_inner: false,
-        }
-    }
-
-    fn word(step: impl Into<String>, word: u32) -> Self {
-        Self {
-            bits: Some(word),
-            is_inner: true,
-            ..Self::new(step, format!("{word:08x}"))
-        }
-    }
+/// The height of the line of one chain.
+pub(super) fn line_height(sheet: &Sheet) -> f64 {
+    (sheet.font + 0.04 * sheet.size.1).min(2.4 * sheet.font).round()
 }
 
-const MAX_LETTERS: usize = 20;
-
-/// Returns the distinct partitioners that the producers use.
-pub(super) fn partitioners(world: Focus, view: &ClusterView) -> Vec<PartitionerClass> {
-    let mut classes = Vec::new();
-    for producer in &view.producers {
-        if let NodeId::Producer(number) = producer.node
-            && let class = world.partitioner_of(number)
-            && !classes.contains(&class)
-        {
-            classes.push(class);
-        }
+/// Returns the chains to draw: one, or two to compare two salted records or two partitioners.
+pub(super) fn chains(sheet: &Sheet, flow: &Flow) -> Vec<HashChain> {
+    let choices = sheet.request.choices;
+    let is_wanted = flow.has_keys && sheet.shown.details.has(Detail::Hash);
+    if !is_wanted || sheet.playback.is_comparing() || choices.is_preview {
+        return Vec::new();
     }
-    classes
-}
 
-pub(super) fn is_keyless(world: Focus, sources: &[FlowSource]) -> bool {
-    let bands = sources.iter().flat_map(|source| &source.bands);
-    let (without, with): (Vec<_>, Vec<_>) = bands.partition(|band| band.id.key == RouteKey::None);
-    let rate = |bands: &[&FlowBand]| bands.iter().map(|band| band.per_s).sum::<f64>();
-    // The measured rates lag behind a change of the key rule.
-    !without.is_empty() && (matches!(world.key_rule(), KeyRule::None) || rate(&without) >= rate(&with))
-}
-
-/// Returns the hash chains to draw: one, or two to compare two salted records or two partitioners.
-pub(super) fn chains(
-    world: Focus,
-    view: &ClusterView,
-    highlights: &FlowHighlights,
-    sources: &[FlowSource],
-    typed: Option<&str>,
-) -> Vec<HashChain> {
-    let palette = &highlights.palette;
-    let typed = typed.filter(|key| !key.is_empty());
-    let keys: Vec<(Option<KeyId>, &str)> = match typed {
-        Some(key) => vec![(world.dictionary().find_key(key), key)],
-        None if is_keyless(world, sources) => Vec::new(),
-        None => {
-            let keys = keys_to_explain(highlights, sources).into_iter();
-            keys.map(|(subject, key)| (Some(subject), palette.text(key))).collect()
-        }
+    let palette = &sheet.shown.palette;
+    let keys: Vec<(Option<KeyId>, &str)> = match choices.key.as_deref().filter(|key| !key.is_empty()) {
+        Some(key) => vec![(sheet.world.dictionary().find_key(key), key)],
+        None if is_keyless(sheet, flow) => Vec::new(),
+        None => Vec::from_iter(
+            keys_to_explain(sheet, flow)
+                .into_iter()
+                .map(|key| (Some(key), palette.text(key))),
+        ),
     };
 
     // There is space for two chains: two keys, or one key under two partitioners.
-    let ignores_keys = world.topic().producer.partitioner_ignore_keys;
-    let mut classes = partitioners(world, view);
+    let ignores_keys = sheet.world.topic().producer.partitioner_ignore_keys;
+    let mut classes = partitioners(sheet, flow);
     classes.retain(|class| !(ignores_keys && class.is_built_in()));
     classes.truncate(if keys.len() == 1 { 2 } else { 1 });
-    let is_alone = keys.len() * classes.len() == 1;
-
-    let partitions = computation::known_partitions(view);
     let mut chains = Vec::new();
-    for (subject, key) in keys {
-        let colour = subject.map_or(Colour::NONE, |subject| highlights.palette.colour(subject));
-        let name = subject.map(|subject| palette.text(subject)).filter(|name| *name != key);
-        let all = classes
-            .iter()
-            .filter_map(|class| boxes(class, name, key, partitions.into(), is_alone));
-        chains.extend(all.map(|boxes| HashChain { colour, boxes }));
+    for (id, key) in keys {
+        let colour = id.map_or(Colour::NONE, |id| palette.colour(id));
+        chains.extend(classes.iter().filter_map(|class| chain(flow, class, key, colour)));
     }
 
-    if usize::from(partitions) < view.partitions.len() {
-        for modulo in chains.iter_mut().filter_map(|chain| chain.boxes.last_mut()) {
-            modulo.step += ", stale metadata";
-        }
-    }
-
-    // Without a hash, show the rule that picks the partition instead.
-    if chains.is_empty()
-        && let [rule, result] = &computation::lines(world, view, None)[..]
-    {
-        let boxes = vec![
-            HashBox::new("partitioner", rule),
-            HashBox::new("partition", result.trim_start_matches("→ ")),
-        ];
+    // Without a hash, show the rule that picks the partition instead. An empty chain keeps its line free.
+    if chains.is_empty() {
+        let lines = computation::lines(sheet.world, &flow.view, None);
+        let line = |index: usize| {
+            lines
+                .get(index)
+                .map_or("", |line| line.trim_start_matches("→ "))
+                .to_owned()
+        };
         chains.push(HashChain {
             colour: Colour::NONE,
-            boxes,
+            key: if sheet.is_narrow() {
+                line(0).split(':').next().unwrap_or_default().to_owned()
+            } else {
+                line(0)
+            },
+            steps: Vec::new(),
+            partition: line(1),
         });
     }
+
+    // The partition may be the answer to the open question.
+    for chain in chains.iter_mut().filter(|_| sheet.playback.is_asking()) {
+        (chain.steps, chain.partition) = (Vec::new(), "?".to_owned());
+    }
+    chains.dedup();
     chains
 }
 
-/// Cuts a chain off after its key while a lesson question is open, because the partition may be the answer.
-pub(super) fn conceal(chain: &mut HashChain) {
-    chain.boxes.truncate(1);
-    chain.boxes.push(HashBox::new("partition", "?"));
-}
-
-/// Returns the (subject, key) pairs whose hashing is shown: those of the named records, else the first highlighted key,
-/// else the most frequent one.
-fn keys_to_explain(highlights: &FlowHighlights, sources: &[FlowSource]) -> Vec<(KeyId, KeyId)> {
+/// Returns the keys whose hashing is shown: those of the named records, else of the first highlighted subject, else of
+/// the most frequent one.
+fn keys_to_explain(sheet: &Sheet, flow: &Flow) -> Vec<KeyId> {
     /// How long each key of a subject with several keys is shown, in wall-clock time.
     const EACH_MS: f64 = 2_500.0;
-    // Pairs a subject with the key that is hashed for it: itself, or a salted or compound form.
-    let hashed_key = |subject, key| match key {
-        RouteKey::Own => Some((subject, subject)),
-        RouteKey::Part(key) => Some((subject, key)),
-        RouteKey::Many | RouteKey::None => None,
-    };
-    // A record sent before the key rule changed has a key that no band carries any more.
-    // It is left out once it has been processed.
-    let is_current = |record: &&NamedRecord| {
-        let mut bands = sources.iter().flat_map(|source| &source.bands);
-        record.handled.is_none() || bands.any(|band| (band.id.source, band.id.key) == (Some(record.id.0), record.key))
-    };
-    let named = highlights.named.iter().filter(is_current);
-    let mut named: Vec<(KeyId, KeyId)> = named.filter_map(|record| hashed_key(record.id.0, record.key)).collect();
-    named.dedup();
-    named.truncate(2);
-    if !named.is_empty() {
-        return named;
-    }
+    let routes = || flow.traffic.routes.all(sheet.now);
 
-    let keyed = sources.iter().filter(|source| source.subject.is_some());
-    let highlighted = keyed
-        .clone()
-        .find(|source| source.subject == highlights.keys.first().copied());
-    // Subject ids are ordered by frequency, most frequent first.
-    let Some(source) = highlighted.or_else(|| keyed.min_by_key(|source| source.subject)) else {
-        return Vec::new();
+    // A record sent before the key rule changed has a key that no ribbon carries any more. It is left out once it has
+    // been processed.
+    let is_current = |record: &&NamedRecord| {
+        record.handled.is_none() || routes().any(|route| (route.subject, route.key) == (Some(record.id.0), record.key))
     };
+    let named = names::named(sheet, flow).into_iter().filter(is_current);
+    let mut keys: Vec<KeyId> = named.filter_map(|record| record.key.hashed(record.id.0)).collect();
+    keys.dedup();
+    keys.truncate(2);
+    if !keys.is_empty() {
+        return keys;
+    }
 
     // A salted subject shows its salted keys in turn.
-    let keys = source
-        .bands
-        .iter()
-        .filter_map(|band| hashed_key(source.subject?, band.id.key));
-    let mut keys: Vec<(KeyId, KeyId)> = keys.collect();
-    if keys.iter().any(|(subject, key)| subject != key) {
-        keys.retain(|(subject, key)| subject != key);
+    let Some(&subject) = sheet.highlighted_keys.first().or(sheet.world.known_keys().first()) else {
+        return Vec::new();
+    };
+    let own = || routes().filter(|route| route.subject == Some(subject));
+    let mut keys: Vec<KeyId> = own().filter_map(|route| route.key.hashed(subject)).collect();
+    if keys.iter().any(|key| *key != subject) {
+        keys.retain(|key| *key != subject);
     }
-    if source.bands.is_empty() {
-        keys.extend(source.subject.map(|subject| (subject, subject)));
-    }
-
-    let turn = (highlights.age_ms(0) / EACH_MS) as usize;
-    keys.get(turn % keys.len().max(1)).copied().into_iter().collect()
+    keys.extend((own().count() == 0).then_some(subject));
+    let turn = (sheet.age_ms(0) / EACH_MS) as usize;
+    Vec::from_iter(keys.get(turn % keys.len().max(1)).copied())
 }
 
-/// Returns the steps from `key` to its partition, or `None` if the partitioner does not hash keys or there are no
-/// partitions.
-fn boxes(
-    class: &PartitionerClass,
-    subject: Option<&str>,
-    key: &str,
-    partitions: u32,
-    with_inner: bool,
-) -> Option<Vec<HashBox>> {
-    let rule = class.by_key().hash()?;
+/// Returns the steps from `key` to its partition, or `None` if the partitioner does not hash keys.
+fn chain(flow: &Flow, class: &PartitionerClass, key: &str, colour: Colour) -> Option<HashChain> {
+    let partitions = known_partitions(&flow.view);
+    let rule = class.by_key().hash().filter(|_| partitions > 0)?;
     let part = class.part_of(key).as_bytes();
-    let partition = rule.partition(part, Some(partitions).filter(|count| *count > 0)?)?;
-    let origin = subject.map_or_else(|| "key".to_owned(), |name| format!("key for {}", shortened(name, 10)));
-    let mut boxes = vec![HashBox::new(origin, format!("\"{}\"", shortened(key, MAX_LETTERS)))];
+    let partition = rule.partition(part, partitions.into())?;
 
-    let hash = rule.algorithm.hash(part);
-    if with_inner && rule.algorithm == Algorithm::Murmur2 {
-        let steps = Murmur2Steps::new(part, partitions);
-        boxes.push(HashBox::word("seed ^ length", steps.start));
-        if let Some(last) = steps.words.last() {
-            boxes.push(HashBox::word(format!("mix {} bytes", 4 * steps.words.len()), last.h));
-        }
-        if let Some(tail) = &steps.tail {
-            boxes.push(HashBox::word(format!("mix the last {}", tail.bytes.len()), tail.h));
-        }
-        boxes.push(HashBox::word("final mix", hash));
+    // The modulo is taken of the whole SHA-1 hash, whose 49 digits would not help the reader.
+    let hash = match rule.algorithm {
+        Algorithm::Sha1 => "160 bits".to_owned(),
+        algorithm => grouped(rule.sign.of(algorithm.hash(part)).into()),
+    };
+    let named = format!("{}: {hash}", rule.algorithm.name());
+    let modulo = format!("mod {partitions}");
+    let stale = if usize::from(partitions) < flow.view.partitions.len() {
+        ", stale metadata"
+    } else {
+        ""
+    };
+    Some(HashChain {
+        colour,
+        key: format!("\"{}\"", shortened(key, MAX_LETTERS)),
+        steps: vec![
+            vec![named.clone(), named.clone(), named, hash],
+            vec![
+                format!("{modulo} = {partition}{stale}"),
+                format!("{modulo} = {partition}"),
+                modulo,
+            ],
+        ],
+        partition: format!("P{partition}"),
+    })
+}
+
+pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, chains: &[HashChain]) {
+    let Some(first) = chains.first().filter(|chain| !chain.key.is_empty()) else {
+        return;
+    };
+
+    let pitch = layout.hash.h / chains.len() as f64;
+    let mut shapes = Vec::new();
+    let mut right = layout.gate.right() + PADDING;
+    for (index, chain) in (0..).zip(chains) {
+        let line = Rect::new(
+            layout.hash.x,
+            layout.hash.y + pitch * f64::from(index),
+            layout.hash.w,
+            pitch,
+        );
+        right = right.max(draw_chain(sheet, chain, line.inset((0.1 * pitch).floor()), &mut shapes));
     }
 
-    boxes.push(match rule.algorithm {
-        // The modulo is taken of the whole SHA-1 hash, whose 49 digits would not help the reader.
-        Algorithm::Sha1 => HashBox::new(rule.algorithm.name(), "160 bits"),
-        algorithm => HashBox {
-            bits: Some(rule.sign.of(hash)),
-            ..HashBox::new(
-                format!("{}{}", algorithm.name(), if with_inner { ", positive" } else { "" }),
-                grouped(rule.sign.of(hash).into()),
-            )
-        },
-    });
-    boxes.push(HashBox::new(format!("mod {partitions}"), format!("P{partition}")));
-    Some(boxes)
+    // A stem ties the calculation to the hash.
+    let frame = Rect {
+        w: (right + (0.1 * pitch).floor() - layout.hash.x).min(layout.hash.w),
+        ..layout.hash
+    };
+    let x = layout.gate.centre().x;
+    let stem = PathData::lines(&[(x, layout.gate.bottom() - 2.0), (x, frame.y)]);
+    if layout.side_rows.is_empty() {
+        shapes.insert(0, Ink::Edge.stroke(1.5).path(stem));
+    }
+    shapes.insert(0, Ink::Panel.fill().edged(Ink::Edge, 1.0).rect(frame, 9.0));
+    sheet.layer("hash", shapes);
+
+    let description = Vec::from_iter(chains.iter().map(HashChain::description)).join(" ");
+    let click = if first.steps.is_empty() {
+        Click::NOTHING
+    } else {
+        Click::to(ViewId::Keys.into())
+    };
+    sheet.hotspot("flow-hash".to_owned(), frame, description, click);
+}
+
+/// Adds the shapes of a chain to `shapes`, and returns the x at which it ends.
+fn draw_chain(sheet: &Sheet, chain: &HashChain, line: Rect, shapes: &mut Vec<Shape>) -> f64 {
+    const LEVELS: usize = 4;
+    let y = line.centre().y;
+    let labels = |level: usize| {
+        let texts = chain.texts(level);
+        let is_end = |index: usize| index == 0 || index + 1 == texts.len();
+        let label = |(index, text): (usize, &&str)| sheet.text(0.0, y, Ink::Text, *text).strong_if(is_end(index));
+        Vec::from_iter(texts.iter().enumerate().map(label))
+    };
+    let excess = |labels: &[Label]| {
+        let texts: f64 = labels.iter().map(Label::width).sum();
+        texts + 4.0 * PADDING + ARROW_WIDTH * (labels.len() - 1) as f64 - line.w
+    };
+
+    // If even the shortest variant is too long, the key is truncated, but never a number.
+    let mut labels = (0..LEVELS)
+        .map(labels)
+        .find(|labels| excess(labels) <= 0.0)
+        .unwrap_or_else(|| labels(LEVELS));
+    labels[0] = labels[0]
+        .clone()
+        .fit(labels[0].width() + 0.5 - excess(&labels).max(0.0));
+
+    let mut x = line.x;
+    for (index, mut label) in labels.into_iter().enumerate() {
+        if index > 0 {
+            let tip = [(-0.5, -1.0), (0.7, 0.0), (-0.5, 1.0)];
+            let arrow = PathData::scaled_lines(Point::new(x + ARROW_WIDTH / 2.0, y), 0.3 * ARROW_WIDTH, &tip);
+            shapes.push(Ink::Edge.fill().path(arrow));
+            x += ARROW_WIDTH;
+        }
+        let width = label.width() + if label.strong { 2.0 * PADDING } else { 0.0 };
+        if label.strong {
+            shapes.push(Ink::Key(chain.colour).fill().rect(Rect { x, w: width, ..line }, 6.0));
+            label.ink = Ink::OnKey;
+        }
+        label.at.x = x + width / 2.0;
+        shapes.push(Shape::Text(label.middle()));
+        x += width;
+    }
+    x
 }

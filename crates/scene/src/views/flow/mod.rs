@@ -1,54 +1,167 @@
-//! The view *Flow*, from left to right: keys, the hash, a lane for each partition, consumers. Retry topics and the
-//! dead-letter topic are further lanes. Throughput is drawn as width, and lag as length.
-//!
-//! A `FlowModel` holds the run's data at one moment. A `FlowScene` lays it out, and knows the paths of the records in
-//! flight.
+//! The view *Flow*, from left to right: keys, the hash, a strip for each partition, and consumers. Retry topics and the
+//! dead-letter topic are further strips below. A rate is a width, and a backlog is a length.
 
-mod columns;
+mod consumers;
 mod describe;
-mod dots;
 mod hash;
+mod heads;
 mod layout;
 mod legend;
-mod model;
-mod mover;
-mod record;
+mod names;
+mod output;
+mod partitions;
+mod retries;
+mod sources;
 #[cfg(test)]
 mod tests;
-mod way;
 
 pub(super) use legend::legend;
 
-use crate::drawing::{Movement, MovingShapes, Sheet};
-use layout::FlowScene;
-use model::FlowModel;
-use partitura_draw::{Point, Tile};
-use partitura_run::Run;
-use std::mem::take;
+use crate::drawing::Sheet;
+use layout::{Layout, Parts};
+use output::Output;
+use partitura_engine::base::TopicId;
+use partitura_engine::observe::{ClusterView, ShareGroupView};
+use partitura_engine::sim::Focus;
+use partitura_lesson::Detail;
+use partitura_run::projections::system::Party;
+use partitura_run::projections::traffic::Traffic;
+use partitura_run::symptom::Symptoms;
 use std::rc::Rc;
 
-pub(super) fn draw(sheet: &mut Sheet) {
-    let model = Rc::new(FlowModel::new(sheet.request));
-    let mut scene = FlowScene::new(&model, sheet.motion);
-    if sheet.request.wants_description {
-        sheet.say(describe::describe(&model));
-    }
-    sheet.has_own_marks = true;
-    let drawing = &mut sheet.drawing;
-    drawing.size = (model.columns.width, model.columns.height + model.hash_height);
-    drawing.targets = scene.mark_bounds();
-    (drawing.layers, drawing.hints) = (take(&mut scene.layers), take(&mut scene.hints));
-    (drawing.labels, drawing.hotspots) = (take(&mut scene.labels), take(&mut scene.things));
-    (drawing.tiles, drawing.before_dots) = (take(&mut scene.tiles), take(&mut scene.covered));
-    drawing.movement = Some(Rc::new(scene));
+/// With more partitions or groups than these, only the shown group is drawn.
+const MAX_PARTITIONS_FOR_GROUPS: usize = 4;
+const MAX_GROUPS: usize = 3;
+/// More dots than these would not show more.
+const MAX_DOTS: f64 = 48.0;
+
+/// The state of the run, from which all parts of the picture are drawn.
+struct Flow<'r> {
+    topic: TopicId,
+    /// The cluster, with the shown topic and group.
+    view: Rc<ClusterView>,
+    symptoms: Rc<Symptoms>,
+    traffic: &'r Traffic,
+    /// The groups that have cursors. The shown one is the first.
+    groups: Vec<Group<'r>>,
+    /// The share group that is drawn instead of the consumer group.
+    share_group: Option<ShareGroupView>,
+    /// Whether the keys and the hash are drawn. Without them, the producers have a card.
+    has_keys: bool,
+    /// Whether the tiles name their keys. That would distract in a step that is not about keys.
+    names_keys: bool,
+    /// Whether the step shows only the log, its writer and its readers, under their own names.
+    is_close_up: bool,
 }
 
-impl Movement for FlowScene {
-    fn add_under_way(&self, run: &Run, under_way: &mut MovingShapes) {
-        dots::dots(self, &run.projections().traffic, run.now(), &mut under_way.dots);
+/// A group that reads the topic.
+struct Group<'r> {
+    focus: Focus<'r>,
+    /// The cluster with this group's positions.
+    view: Rc<ClusterView>,
+    party: Party,
+}
+
+impl<'r> Flow<'r> {
+    fn new(sheet: &Sheet<'r>, topic: TopicId) -> Self {
+        let (shown, world) = (sheet.shown, sheet.world);
+        let view = shown.own_view(sheet.run);
+        let share_group = chosen_share_group(sheet);
+        let is_close_up = shown.details.is_close_up();
+
+        let mut groups = vec![Group {
+            focus: world,
+            view: view.clone(),
+            party: share_group
+                .as_ref()
+                .map_or(Party::Group(world.group), |(party, _)| *party),
+        }];
+        let has_space = view.partitions.len() <= MAX_PARTITIONS_FOR_GROUPS && world.groups().count() <= MAX_GROUPS;
+        if has_space && share_group.is_none() && (is_close_up || shown.details.is_free()) {
+            let others = world.groups().filter(|other| other.group != world.group);
+            let running = others.filter(|other| other.own_apps().next().is_some() || other.is_real_group());
+            groups.extend(running.map(|focus| Group {
+                focus,
+                view: Rc::new(focus.view()),
+                party: Party::Group(focus.group),
+            }));
+        }
+
+        // The members of a share group need the space of the keys for their many lines.
+        let wants_keys = shown.details.has(Detail::Keys) || shown.details.has(Detail::Hash);
+        let follows_records = shown.details.has(Detail::Order) || shown.details.has(Detail::Effects);
+        Self {
+            topic,
+            view,
+            symptoms: shown.marked_symptoms(),
+            traffic: &sheet.run.projections().traffic,
+            groups,
+            has_keys: wants_keys && share_group.is_none(),
+            names_keys: wants_keys || follows_records || is_close_up,
+            share_group: share_group.map(|(_, group)| group),
+            is_close_up,
+        }
     }
 
-    fn way(&self, from: usize, tile: &Tile) -> Vec<Point> {
-        self.path_from(from, tile)
+    /// The number of records that wait for a blocked `send()`.
+    fn send_backlog(&self) -> u64 {
+        self.view.producers.iter().map(|producer| producer.backlog).sum()
     }
+}
+
+/// Returns the share group that the user has chosen, or the first one if the step or the run is about share groups.
+fn chosen_share_group(sheet: &Sheet) -> Option<(Party, ShareGroupView)> {
+    let mut all = sheet.world.share_groups();
+    let chosen = sheet
+        .request
+        .choices
+        .share_group
+        .as_ref()
+        .filter(|_| !sheet.playback.is_lesson());
+    let is_needed = sheet.shown.pointed.share_groups || sheet.world.has_only_share_groups();
+    let index = all.iter().position(|group| Some(&group.id) == chosen);
+    let index = index.or((is_needed && !all.is_empty()).then_some(0))?;
+    Some((Party::ShareGroup(index as u8), all.swap_remove(index)))
+}
+
+pub(super) fn draw(sheet: &mut Sheet) {
+    sheet.use_large_text();
+    let topic = sheet
+        .world
+        .topic_id()
+        .filter(|_| !sheet.shown.view.partitions.is_empty());
+    let Some(topic) = topic else {
+        return sheet.nothing_to_show("The topic does not exist.");
+    };
+    let flow = Flow::new(sheet, topic);
+    names::choose(sheet, &flow);
+    sheet.max_dots = MAX_DOTS;
+    sheet.lists_keys = flow.has_keys;
+
+    // The optional parts determine the columns, and the space limits the rows.
+    let output = Output::new(sheet, &flow);
+    let side_topics = retries::side_topics(sheet, &flow);
+    let chains = hash::chains(sheet, &flow);
+    let parts = Parts {
+        has_output: output.is_some(),
+        side_topics: side_topics.len(),
+        side_names_width: retries::names_width(sheet, &side_topics),
+        hash_lines: chains.len(),
+    };
+    let layout = Layout::new(sheet, &flow, &parts);
+    let rows = partitions::lay_out(sheet, &flow, &layout);
+    let cards = consumers::lay_out(sheet, &flow, &layout);
+
+    // From back to front.
+    let ribbons = sources::draw(sheet, &flow, &layout, &rows);
+    let lines = consumers::draw_lines(sheet, &flow, &layout, &rows, &cards, &ribbons);
+    let redrives = retries::draw(sheet, &flow, &layout, &side_topics, &rows, &cards, &lines);
+    partitions::draw(sheet, &flow, &layout, &rows, &ribbons, &lines, &redrives);
+    if let Some(output) = &output {
+        output.draw(sheet, &flow, &layout, &cards);
+    }
+    consumers::draw_cards(sheet, &flow, &cards, output.as_ref());
+    heads::draw(sheet, &flow, &layout, output.as_ref());
+    hash::draw(sheet, &layout, &chains);
+    describe::describe(sheet, &flow, &side_topics, output.as_ref());
 }

@@ -1,7 +1,7 @@
 //! The bin of a queue, with the last jobs that it has deleted, and a job that was done twice.
 
 use super::consumers::{ComparedBroker, Deliveries};
-use super::row::{Job, ProductRow, TileRole, TileRoute, is_named, pile_background};
+use super::row::{Job, ProductRow, TileRole, TileRoute, pile_background};
 use crate::drawing::{Click, Sheet};
 use partitura_draw::symbols::tick_symbol;
 use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, Tile, around, symbols, text_at};
@@ -62,7 +62,7 @@ impl Bin {
         for (age, message) in (0..).zip(processed) {
             let rect = if twice.is_some_and(|[last, _]| last.id == message.id) {
                 continue;
-            } else if is_named(sheet, message.id) && !std::mem::replace(&mut has_named, true) {
+            } else if sheet.is_named(message.id) && !std::mem::replace(&mut has_named, true) {
                 let rect = row.slot(Point::new(self.rect.centre().x, self.rect.y - 0.62 * row.unit));
                 shapes.extend(tick_beside(rect));
                 rect

@@ -1,7 +1,7 @@
 //! The drawing that RabbitMQ, SQS and Pulsar have in common: their consumers, each with its prefetched jobs.
 
 use super::MAX_LANES;
-use super::row::{Job, MIN_PILE, ProductRow, TileRole, TileRoute, is_named, pile_background};
+use super::row::{Job, MIN_PILE, ProductRow, TileRole, TileRoute, pile_background};
 use super::worker::{Worker, WorkerState, share_passed};
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
@@ -189,7 +189,7 @@ impl Deliveries<'_> {
         let onward = self.onward(index);
         for (ahead, job) in jobs.iter().enumerate() {
             let slot = row.slot(Point::new(right - (ahead as f64 + 0.5) * pitch, door.y));
-            let rect = if is_named(sheet, job.id) {
+            let rect = if sheet.is_named(job.id) {
                 slot
             } else {
                 narrowed(slot, pitch)

@@ -94,17 +94,6 @@ fn shown_partitions<'v>(sheet: &Sheet, view: &'v ClusterView) -> Vec<&'v Partiti
     partitions
 }
 
-/// Returns the longest log among a partition's replicas, so that the records are also drawn while it has no leader.
-pub(super) fn longest_log<'r>(sheet: &Sheet<'r>, partition: &PartitionView) -> Option<&'r Log> {
-    let world = sheet.run.world();
-    let id = sheet.world.topic_id()?.partition_at(partition.index);
-    let logs = partition
-        .replicas
-        .iter()
-        .filter_map(|broker| Some(world.replica_at(*broker, id)?.log()));
-    logs.max_by_key(|log| log.end())
-}
-
 /// Returns the job at `offset`, or `None` for a transaction marker or a deleted record.
 pub(super) fn job_at(log: &Log, offset: u64) -> Option<Job> {
     let entry = log.entries_from(offset).next()?;
@@ -128,7 +117,7 @@ impl<'r> Lane<'r> {
         let unit = row.unit;
         let run = sheet.run;
         let id = sheet.world.topic_id()?.partition_at(index);
-        let log = longest_log(sheet, partition)?;
+        let log = run.world().log_of(id)?;
         let position = partition.position.or(partition.committed).unwrap_or(0);
         let position = position.min(log.end()).max(log.start());
         let height = (height - 3.0).min(1.6 * unit);
@@ -144,12 +133,13 @@ impl<'r> Lane<'r> {
             2.7 * sheet.font
         };
         let strip_bounds = Rect::new(rect.x + indent, y - 0.6 * unit, rect.w - indent - 0.3 * unit, unit);
+        let id_at = |offset| Some(job_at(log, offset)?.id);
         let mut stands = run.projections().retries.blocking().iter();
         Some(Self {
             index,
             rect,
             log,
-            strip: LogStrip::new(sheet, row, index, strip_bounds, log.start()..log.end(), position),
+            strip: LogStrip::new(sheet, row, strip_bounds, log.start()..log.end(), position, &id_at),
             position,
             blocking: stands.rfind(|one| (one.partition, one.offset) == (id, position)),
             entry: Course::Horizontal(row.source, Point::new(rect.x, y)),
@@ -221,8 +211,8 @@ impl<'r> Lane<'r> {
     }
 
     /// A pin between the records that are processed and those that wait.
-    fn marker_shapes(&self) -> [Shape; 2] {
-        symbols::position_mark(self.marker().x, (self.rect.y, self.marker().y), true)
+    fn marker_shapes(&self) -> [Shape; 1] {
+        [symbols::cursor(self.marker().x, self.rect, Ink::Text)]
     }
 
     /// Draws an arrow from the group's furthest position back to its current one, if it reads records again.

@@ -1,18 +1,15 @@
-//! A whole log in one line, the oldest record at the left: a partition of Kafka, or Pulsar's topic in BookKeeper.
-//!
-//! When the line is full, the records far behind the reader are drawn thin, a page at a time. So the reader visibly
-//! moves, and no record leaves the picture.
+//! The strip of a partition of Kafka, or of Pulsar's topic in BookKeeper, with its records as jobs.
 
-use super::row::{Job, ProductRow, TileRole, TileRoute, is_named};
+use super::row::{Job, ProductRow, TileRole, TileRoute};
 use crate::drawing::Sheet;
-use partitura_draw::{Ink, PathData, Point, READ_OPACITY, RecordLook, Rect, Shape};
+use partitura_draw::symbols::more_records;
+use partitura_draw::{Ink, PathData, Point, READ_OPACITY, RecordLook, Rect, Section, Shape, Strip, StripContent};
 use partitura_engine::base::ShortMap;
+use partitura_run::projections::traffic::RecordId;
 use std::ops::Range;
 
-/// The thin records get at most this share of the line.
-const OLD_SHARE: f64 = 0.25;
-/// The minimum distance between drawn records. If records are closer, one is drawn for several.
-const MIN_PITCH: f64 = 3.0;
+/// How many offsets at the end of a log are searched for named records.
+const SEARCHED: usize = 200;
 /// The minimum width of an animated tile. Narrower records are drawn as static shapes.
 const MIN_TILE: f64 = 8.0;
 
@@ -25,99 +22,51 @@ pub(super) enum StoredState {
     Failed(Option<f64>),
 }
 
-/// The layout of one log's records in a single line.
-pub(super) struct LogStrip {
-    bounds: Rect,
-    offsets: Range<u64>,
-    /// The offset before which records are drawn thin. It is fractional while it is animated.
-    base: f64,
-    old_width: f64,
-    pitch: f64,
-}
+/// The strip of one log.
+pub(super) struct LogStrip(Strip);
 
 impl LogStrip {
-    /// Lays out a log in `bounds`, which is as high as a tile. `position` is the first unprocessed offset, and `lane`
-    /// distinguishes the logs of a row.
+    /// Lays out a log in `bounds`, which is as high as a tile. `position` is the first unprocessed offset, and `id_at`
+    /// returns the record at an offset.
     pub(super) fn new(
-        sheet: &mut Sheet,
+        sheet: &Sheet,
         row: &ProductRow,
-        lane: u16,
         bounds: Rect,
         offsets: Range<u64>,
         position: u64,
+        id_at: &dyn Fn(u64) -> Option<RecordId>,
     ) -> Self {
-        /// Scales offsets up for easing, which ignores a movement of less than a few units.
-        const SCALE: f64 = 100.0;
-        let full = row.pitch();
-        let start = offsets.start as f64;
-        let end = offsets.end as f64;
-        let page = ((0.42 * bounds.w / full) as u64).max(1);
-        let fits = (end - start) * full <= bounds.w;
-        let base = if fits {
-            0
-        } else {
-            position.saturating_sub(1) / page * page
-        };
-        let part = u32::from(row.number) << 16 | u32::from(lane);
-        let base = sheet.ease(part, "base", SCALE * base.max(offsets.start) as f64) / SCALE;
-        let base = base.min(end).max(start);
-        let old_width = (0.4 * full * (base - start)).min(OLD_SHARE * bounds.w);
-        let pitch = full.min((bounds.w - old_width) / (end - base).max(1.0));
-        Self {
-            bounds,
+        let searched = offsets
+            .clone()
+            .rev()
+            .take(if sheet.named.is_empty() { 0 } else { SEARCHED });
+        let named = searched.filter(|offset| id_at(*offset).is_some_and(|id| sheet.is_named(id)));
+        let content = StripContent {
+            pinned: named.collect(),
             offsets,
-            base,
-            old_width,
-            pitch,
-        }
+            cursor: Some(position),
+            stride: 1,
+            half_backlog: sheet.half_backlog(),
+        };
+        Self(Strip::new(bounds, row.pitch(), content))
     }
 
     /// The left edge of a record.
     pub(super) fn x(&self, offset: u64) -> f64 {
-        let offset = offset.max(self.offsets.start) as f64;
-        let start = self.offsets.start as f64;
-        let x = if offset < self.base {
-            self.old_width * (offset - start) / (self.base - start)
-        } else {
-            self.old_width + self.pitch * (offset - self.base)
-        };
-        self.bounds.x + x.min(self.bounds.w)
-    }
-
-    /// Returns the bounds of the records at `offsets`, with a gap on both sides.
-    pub(super) fn slot(&self, offsets: Range<u64>) -> Rect {
-        let left = self.x(offsets.start);
-        let right = self.x(offsets.end);
-        let gap = (0.12 * (right - left)).clamp(0.8, 4.0);
-        Rect::new(
-            left + gap / 2.0,
-            self.bounds.y,
-            (right - left - gap).max(0.5),
-            self.bounds.h,
-        )
+        self.0.border(offset)
     }
 
     pub(super) fn centre(&self, offset: u64) -> Point {
-        self.slot(offset..offset + 1).centre()
+        self.0.cell(offset).centre()
     }
 
-    /// Returns the offsets that each drawn record stands for. A range has several where the log is too dense to draw
-    /// all.
-    pub(super) fn runs(&self) -> impl Iterator<Item = Range<u64>> + use<> {
-        let start = self.offsets.start;
-        let base = self.base.ceil() as u64;
-        let end = self.offsets.end;
-        let old_pitch = self.old_width / (self.base - start as f64).max(1.0);
-        [(start..base, old_pitch), (base..end, self.pitch)]
-            .into_iter()
-            .flat_map(|(zone, pitch)| {
-                // An empty zone has no pitch. Its stride must still fit a `usize` of 32 bits.
-                let stride = ((MIN_PITCH / pitch.max(1e-9)).ceil() as u64).clamp(1, 1 << 30);
-                let stride = stride.next_power_of_two();
-                let end = zone.end;
-                zone.step_by(stride as usize)
-                    .map(move |first| first..end.min(first + stride))
-            })
+    /// Returns the offset and the bounds of each drawn record. In a compressed stretch, they are a sample.
+    pub(super) fn records(&self) -> Vec<(u64, Rect)> {
+        let of_section = |section: &Section| match section.is_compressed {
+            true => Vec::from_iter(self.0.stripes(section)),
+            false => Vec::from_iter(self.0.cells(section)),
+        };
+        self.0.sections.iter().flat_map(of_section).collect()
     }
 
     /// Adds tiles for the waiting, failed and highlighted records, and returns plain shapes for the rest. Processed
@@ -130,13 +79,12 @@ impl LogStrip {
         record_at: impl Fn(u64) -> Option<(Job, StoredState)>,
     ) -> Vec<Shape> {
         let mut paths: ShortMap<(Ink, bool), PathData> = ShortMap::new();
-        for run in self.runs() {
-            let Some((job, state)) = record_at(run.start) else {
+        for (offset, rect) in self.records() {
+            let Some((job, state)) = record_at(offset) else {
                 continue;
             };
-            let rect = self.slot(run);
             let is_done = state == StoredState::Done;
-            let stands_out = is_named(sheet, job.id) || matches!(state, StoredState::Failed(_));
+            let stands_out = sheet.is_named(job.id) || matches!(state, StoredState::Failed(_));
             if !stands_out && (is_done || rect.w < MIN_TILE) {
                 let ink = Ink::without_letters(sheet.shown.palette.colour(job.id.0));
                 paths.or_default((ink, is_done)).add_record(rect);
@@ -164,6 +112,7 @@ impl LogStrip {
         let shape = |((ink, is_done), path): ((Ink, bool), PathData)| {
             ink.fill().faded(if is_done { READ_OPACITY } else { 1.0 }).path(path)
         };
-        paths.into_iter().map(shape).collect()
+        let more = self.0.has_more.then(|| more_records(&self.0));
+        paths.into_iter().map(shape).chain(more).collect()
     }
 }

@@ -53,7 +53,7 @@ pub(crate) fn draw(sheet: &mut Sheet) {
         return sheet.nothing_to_show("This run has no other broker. Turn one on in the settings.");
     }
     if beside.topic != sheet.world.topic {
-        return sheet.nothing_to_show(&format!("Choose the topic {}.", beside.topic().name));
+        return sheet.nothing_to_show(&format!("Choose the topic “{}”.", beside.topic().name));
     }
     let mut sides = chosen_sides(sheet);
     let is_migrated = |side: &ComparedBroker| side.product == System::RabbitMq && world.migration().is_some();

@@ -245,7 +245,8 @@ impl Cluster {
             inside.w - row.unit,
             height,
         );
-        let strip = LogStrip::new(sheet, row, 0, bounds, topic.stored(), topic.first_unacked());
+        let id_at = |id| Some(Job::from(&topic.message(id)?.0.0).id);
+        let strip = LogStrip::new(sheet, row, bounds, topic.stored(), topic.first_unacked(), &id_at);
         let delay_us = sheet.run.world().setup().systems.others.negative_ack_delay_us;
         let now = sheet.now;
         let failed: Vec<_> = side.model.hidden().take(MAX_FAILED).collect();
@@ -261,10 +262,9 @@ impl Cluster {
             Some((Job::from(item), state))
         };
         let mut shapes = strip.draw(sheet, row, entry, record_at);
-        let acked = strip
-            .runs()
-            .filter(|run| topic.message(run.start).is_some_and(|(_, is_acked)| is_acked));
-        shapes.extend(acked.map(|run| strip.slot(run)).filter_map(tick_on).flatten());
+        let is_acked = |(id, _): &(u64, Rect)| topic.message(*id).is_some_and(|(_, is_acked)| is_acked);
+        let acked = strip.records().into_iter().filter(is_acked);
+        shapes.extend(acked.filter_map(|(_, slot)| tick_on(slot)).flatten());
         row.layer(sheet, "ledger", shapes);
         let stored = topic.stored().end - topic.stored().start;
         let description = format!("BookKeeper keeps {}.", counted(stored, "job"));

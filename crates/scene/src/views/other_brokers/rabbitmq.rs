@@ -2,7 +2,7 @@
 
 use super::bin::Bin;
 use super::consumers::{ComparedBroker, Deliveries, narrowed};
-use super::row::{Job, MIN_PILE, ProductRow, TileRole, TileRoute, is_named, pile_background};
+use super::row::{Job, MIN_PILE, ProductRow, TileRole, TileRoute, pile_background};
 use super::worker::Worker;
 use super::{icons, producer, stack};
 use crate::drawing::{Click, Sheet};
@@ -154,7 +154,7 @@ impl Broker {
         }
         for (ahead, job) in jobs.into_iter().enumerate() {
             let slot = row.slot(Point::new(head.x - 3.0 - (ahead as f64 + 0.5) * pitch, head.y));
-            let rect = if is_named(sheet, job.id) {
+            let rect = if sheet.is_named(job.id) {
                 slot
             } else {
                 narrowed(slot, pitch)

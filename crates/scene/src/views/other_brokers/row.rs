@@ -178,11 +178,6 @@ pub(super) fn title(sheet: &Sheet, start: Point, width: f64, name: &str, note: &
     [Ink::Text.text(name), Ink::Soft.text(note)]
 }
 
-/// Whether the lesson's step or the user follows the job `id`.
-pub(super) fn is_named(sheet: &Sheet, id: RecordId) -> bool {
-    sheet.named.iter().any(|(other, _)| *other == id)
-}
-
 /// Draws the background of a pile of jobs.
 pub(super) fn pile_background(rect: Rect, ink: Ink) -> [Shape; 2] {
     [ink.fill().faded(0.14).rect(rect, 6.0), ink.stroke(1.5).rect(rect, 6.0)]

@@ -1,11 +1,11 @@
 //! The box of one node: its frame, its heading and its rows.
 
 use super::graph::Node;
+use super::lanes::PlacedLane;
 use crate::drawing::{Click, Sheet};
 use crate::symptom_marks::{SymptomMark, severity_ink};
-use partitura_draw::symbols::Pile;
-use partitura_draw::{Ink, Label, Point, Rect, Shape, Tile, draw_tiles, symbols, text_at};
-use partitura_engine::base::{NodeId, Offset};
+use partitura_draw::{Ink, Label, Point, Rect, Shape, Strip, Tile, draw_tiles, symbols, text_at};
+use partitura_engine::base::NodeId;
 use partitura_engine::command::Region;
 use partitura_engine::sim::Focus;
 use partitura_run::projections::system::RegionTraffic;
@@ -30,16 +30,14 @@ pub(super) enum RowKind {
 }
 
 /// A row of a card, where edges end and named records wait.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone)]
 pub(super) struct CardRow {
     pub(super) of: RowKind,
     pub(super) rect: Rect,
     /// The bounds of the tile of the row's first record.
     pub(super) tile_bounds: Rect,
-    /// For a lane: the scale of its drawn backlog, and the offset of the first waiting record.
-    pub(super) pile: Option<(Pile, Offset)>,
-    /// The x range in which the dots of records in flight move.
-    pub(super) free: (f64, f64),
+    /// The strip of a lane that is a log.
+    pub(super) strip: Option<Strip>,
 }
 
 /// The geometry of a drawn card, which is needed to attach edges and to position named records.
@@ -104,6 +102,7 @@ pub(super) struct Card<'c, 'w> {
     /// The titles of all cards of the same kind, so that a shortened title stays distinct.
     alike: &'c [&'c str],
     tiles: Vec<Tile>,
+    pub(super) placed: Vec<PlacedLane<'w>>,
 }
 
 impl<'c, 'w> Card<'c, 'w> {
@@ -145,6 +144,7 @@ impl<'c, 'w> Card<'c, 'w> {
             },
             alike,
             tiles: Vec::new(),
+            placed: Vec::new(),
         }
     }
 
@@ -276,9 +276,9 @@ impl<'c, 'w> Card<'c, 'w> {
         text_at(at.x, at.y, (self.sheet.font - 1.0).max(10.0), text)
     }
 
-    pub(super) fn finish(mut self) -> (Vec<Shape>, Ports) {
+    pub(super) fn finish(mut self) -> (Vec<Shape>, Vec<PlacedLane<'w>>, Ports) {
         self.shapes.extend(draw_tiles(self.tiles.iter()));
-        (self.shapes, self.ports)
+        (self.shapes, self.placed, self.ports)
     }
 }
 

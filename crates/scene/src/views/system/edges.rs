@@ -76,24 +76,18 @@ pub(super) fn draw<'w>(
                 Some(from) => shapes.extend(restoring(&strand.courses, from, 0.25 * lowest_card)),
                 None => shapes.extend(sheet.edge(&strand.courses, width)),
             }
-            stream(sheet, strand, width, Some(&ports[to]).filter(|_| !layout.is_overview()));
+            stream(sheet, strand, width);
         }
         sheet.layer(id, shapes);
     }
     strands
 }
 
-/// Draws the dots that move along a strand. They continue inside a lane of `to`, up to its backlog.
-fn stream(sheet: &mut Sheet, strand: &Strand, width: f64, to: Option<&Ports>) {
-    let mut courses = strand.courses.clone();
-    if let Some(row) = strand.rows[1]
-        .and_then(|row| to?.row(row))
-        .filter(|row| row.free.0 < row.free.1)
-    {
-        let y = row.rect.centre().y;
-        courses.push(Course::Arc(Point::new(row.free.0, y), Point::new(row.free.1, y), 0.0));
-    }
+/// Draws the dots that move along a strand.
+fn stream(sheet: &mut Sheet, strand: &Strand, width: f64) {
+    let courses = strand.courses.clone();
     let from_us = sheet.now.saturating_sub(sheet.crossing_us(&courses));
+
     // If a strand carries many partitions, a few of them supply enough records for its dots.
     let passages = strand
         .passages

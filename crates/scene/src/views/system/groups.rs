@@ -3,13 +3,14 @@
 use super::card::{Card, CardRow, Heading, RowKind};
 use super::graph::real_outputs;
 use super::layout::STORE;
-use super::topics::{click, half_pile, longest_log, positions};
+use super::topics::{click, longest_log, positions};
 use crate::drawing::{Click, ConsumerLook};
 use crate::process::ProcessStatus;
+use crate::rates::utilization;
 use crate::real_clients::{SHORT_NAME, client_name, member_names};
 use crate::symptom_marks::{SymptomMark, severity_ink};
 use crate::target::Target;
-use partitura_draw::symbols::{cross_symbol, striped};
+use partitura_draw::symbols::cross_symbol;
 use partitura_draw::{Ink, Point, Rect};
 use partitura_engine::apps::application::{StreamOperation, StreamRefusal};
 use partitura_engine::apps::consumer_app::ConsumerApp;
@@ -20,21 +21,14 @@ use partitura_engine::observe::{ShareGroupView, ShareMemberView};
 use partitura_engine::sim::Focus;
 use partitura_format::{capitalised, counted, grouped};
 use partitura_lesson::ViewId;
-use partitura_run::projections::system::{Party, RecordFlow};
 use partitura_run::symptom::Severity;
 use tiny_sort::stable::sort_by_key;
 
-/// A consumer, as a row of its group's card.
-struct Member<'w> {
-    look: ConsumerLook,
-    /// The traffic of the partitions that the consumer reads.
-    passages: Vec<&'w RecordFlow>,
-    /// The consumer's backlog in records, or 0 if the backlog is not drawn in this row.
-    waiting: u64,
-}
+/// The backlog from which a consumer names it.
+const MIN_BACKLOG: u64 = 5;
 
-/// Draws the card of a consumer group. If other groups read the same topic, the topic's lanes cannot show each group's
-/// backlog, so each consumer shows its own.
+/// Draws the card of a consumer group. If other groups read the same topic, each consumer names its own
+/// backlog.
 pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
     let group = card.focus;
     let name = group.group().name();
@@ -54,50 +48,32 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
     };
     let member = |(number, app): (u8, &ConsumerApp)| {
         let node = NodeId::Consumer(number);
-        let own = positions.iter().filter(|(.., owner)| *owner == number);
-        let passages: Vec<&RecordFlow> = own
-            .filter_map(|(id, ..)| card.traffic.flow(Party::Group(group.group), *id))
-            .collect();
         let known = view
             .consumers
             .iter()
             .find(|consumer| consumer.node == node && card.node.region == Region::East);
-        let per_s: f64 = passages.iter().map(|passage| passage.per_s(card.sheet.now)).sum();
-        let look = ConsumerLook {
-            real_name: None,
-            node: Some(node),
-            status: known.map_or_else(|| ProcessStatus::of(node, &group), ProcessStatus::from_consumer),
-            has_partitions: app.consumer().owned().len() > 0,
-            busy: (app.processing_us() > 0).then(|| {
-                (per_s * app.processing_us() as f64 / 1e6 / f64::from(app.config().application.workers)).min(1.0)
-            }),
-            severity: symptoms.of_node(node).map(|symptom| symptom.severity),
-            notice: app
-                .restore_progress()
-                .map(|_| "restores".to_owned())
-                .filter(|_| group.is_alive(node)),
+        let status = known.map_or_else(|| ProcessStatus::of(node, &group), ProcessStatus::from_consumer);
+        let is_restoring = app.restore_progress().is_some() && group.is_alive(node);
+        let notes = match waiting_for(number) {
+            _ if is_restoring => vec!["restores".to_owned()],
+            waiting @ MIN_BACKLOG.. if status.runs() => vec![format!("{} wait", grouped(waiting))],
+            _ => Vec::new(),
         };
-        Member {
-            look,
-            passages,
-            waiting: waiting_for(number),
+        ConsumerLook {
+            busy: utilization(card.sheet.run, group, number),
+            shows_busy: true,
+            severity: symptoms.of_node(node).map(|symptom| symptom.severity),
+            notes,
+            ..ConsumerLook::new(Some(node), status, app.consumer().owned().len() > 0)
         }
     };
-    let mut members: Vec<Member> = group.own_apps().map(member).collect();
+    let mut members: Vec<ConsumerLook> = group.own_apps().map(member).collect();
     for real in group.own_real_members() {
-        let mut member = Member::plain(
-            NodeId::Consumer(real.number),
-            ProcessStatus::Running,
-            !real.partitions.is_empty(),
-        );
-        member.look.real_name = Some(client_name(&group, real.client_id, SHORT_NAME));
-        let passages = real
-            .partitions
-            .iter()
-            .filter_map(|id| card.traffic.flow(Party::Group(group.group), *id));
-        member.passages = passages.collect();
-        member.waiting = waiting_for(real.number);
-        members.push(member);
+        let node = NodeId::Consumer(real.number);
+        members.push(ConsumerLook {
+            name: Some(client_name(&group, real.client_id, SHORT_NAME)),
+            ..ConsumerLook::new(Some(node), ProcessStatus::Running, !real.partitions.is_empty())
+        });
     }
     let count = members.len();
     let mut bounds = card.body;
@@ -118,7 +94,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
             Rect::new(bounds.x, top, bounds.w, card.body.bottom() - top),
         ));
     }
-    let is_down = count > 0 && members.iter().all(|member| member.look.status.is_gone());
+    let is_down = count > 0 && members.iter().all(|member| member.status.is_gone());
     draw_members(card, members, bounds);
     if card.node.region == Region::East && group.group == card.sheet.world.group {
         card.sheet.target(Target::Group, card.ports.rect);
@@ -191,7 +167,7 @@ pub(super) fn draw_share_group(card: &mut Card, group: &ShareGroupView) {
         } else {
             member.process.into()
         };
-        Member::plain(member.node, status, !member.partitions.is_empty())
+        ConsumerLook::new(Some(member.node), status, !member.partitions.is_empty())
     };
     draw_members(card, group.members.iter().map(member).collect(), card.body);
     card.frame(Heading {
@@ -211,9 +187,9 @@ pub(super) fn draw_other_consumers(card: &mut Card, system: System) {
             ProcessStatus::Crashed
         };
         let waiting = other.held_by(usize::from(number - 1));
-        Member {
-            waiting,
-            ..Member::plain(NodeId::Worker(number), status, true)
+        ConsumerLook {
+            notes: Vec::from_iter((waiting >= MIN_BACKLOG).then(|| format!("holds {}", grouped(waiting)))),
+            ..ConsumerLook::new(Some(NodeId::Worker(number)), status, true)
         }
     };
     draw_members(card, (1..).zip(other.consumers()).map(member).collect(), card.body);
@@ -226,85 +202,42 @@ pub(super) fn draw_other_consumers(card: &mut Card, system: System) {
     ));
 }
 
-impl Member<'_> {
-    fn plain(node: NodeId, status: ProcessStatus, has_partitions: bool) -> Self {
-        let look = ConsumerLook {
-            real_name: None,
-            node: Some(node),
-            status,
-            has_partitions,
-            busy: None,
-            severity: None,
-            notice: None,
-        };
-        Self {
-            look,
-            passages: Vec::new(),
-            waiting: 0,
-        }
-    }
-}
-
 /// Draws a row for each member. If not all fit, those with the worst symptoms come first, and the last row represents
 /// the rest.
-fn draw_members(card: &mut Card, mut members: Vec<Member>, bounds: Rect) {
+fn draw_members(card: &mut Card, mut members: Vec<ConsumerLook>, bounds: Rect) {
     if card.max_rows == 1 && members.len() > 1 {
         return draw_as_discs(card, &members, bounds);
     }
     if members.len() > card.max_rows {
         sort_by_key(&mut members, |member| {
-            (
-                member.look.severity.is_none(),
-                member.look.severity,
-                !member.look.has_partitions,
-            )
+            (member.severity.is_none(), member.severity, !member.has_partitions)
         });
         let others = members.len() + 1 - card.max_rows;
         members.truncate(card.max_rows);
         if let Some(last) = members.last_mut() {
-            (last.look.node, last.look.notice) = (None, Some(format!("{others} consumers")));
+            (last.node, last.name, last.notes) = (None, Some(format!("{others} consumers")), Vec::new());
         }
     }
     let rects = Card::rows_in(bounds, members.len());
-    for (mut member, rect) in members.into_iter().zip(rects) {
-        let part = super::number_of((&card.node.name, member.look.node));
-        member.look.busy = member.look.busy.map(|busy| card.sheet.settle(part, busy, 0.03));
-        let (shapes, strip) = member.look.shapes(rect);
+    for (member, rect) in members.into_iter().zip(rects) {
+        let shapes = card.sheet.consumer_card(&member).shapes(rect);
         card.shapes.extend(shapes);
-        if member.waiting > 4 {
-            let waiting = member.waiting as f64;
-            let ink = member.look.severity.map_or(Ink::Warn, severity_ink);
-            let length = strip.w * waiting / (waiting + half_pile(card.focus));
-            card.shapes.extend(striped(Rect { w: length, ..strip }, ink));
-        } else if !member.look.status.is_gone() && member.look.notice.is_none() && strip.h >= 10.0 {
-            let mut last: Vec<_> = member
-                .passages
-                .iter()
-                .flat_map(|passage| passage.since(card.sheet.now).take(8))
-                .collect();
-            sort_by_key(&mut last, |(at_us, _)| std::cmp::Reverse(*at_us));
-            card.strip(strip, last.into_iter().map(|(_, record)| record));
-        }
-        if let Some(NodeId::Consumer(number)) = member.look.node.filter(|_| card.node.region == Region::East) {
+        if let Some(NodeId::Consumer(number)) = member.node.filter(|_| card.node.region == Region::East) {
             card.sheet.target(Target::Consumer(number), rect);
         }
         card.ports.rows.push(CardRow {
-            of: member.look.node.map_or(RowKind::Rest, RowKind::Consumer),
+            of: member.node.map_or(RowKind::Rest, RowKind::Consumer),
             rect,
-            tile_bounds: Rect {
-                w: (0.8 * strip.h).round(),
-                ..strip
-            },
-            pile: None,
-            free: (0.0, 0.0),
+            tile_bounds: at_the_right(rect),
+            strip: None,
         });
     }
 }
 
 /// Draws all members as small discs in a single row. A member with a symptom is drawn as a cross.
-fn draw_as_discs(card: &mut Card, members: &[Member], bounds: Rect) {
+fn draw_as_discs(card: &mut Card, members: &[ConsumerLook], bounds: Rect) {
     let pitch = (bounds.w / members.len() as f64).min(bounds.h).min(26.0);
-    for (index, Member { look, .. }) in members.iter().enumerate() {
+    for (index, look) in members.iter().enumerate() {
         let centre = Point::new(bounds.x + (index as f64 + 0.5) * pitch, bounds.centre().y);
         let radius = 0.38 * pitch;
         match look.severity {
@@ -315,12 +248,16 @@ fn draw_as_discs(card: &mut Card, members: &[Member], bounds: Rect) {
             None => card.shapes.push(Ink::Faint.stroke(1.0).dashed().circle(centre, radius)),
         }
     }
-    let side = bounds.h.min(20.0);
     card.ports.rows.push(CardRow {
         of: RowKind::Rest,
         rect: bounds,
-        tile_bounds: Rect::new(bounds.right() - side, bounds.centre().y - side / 2.0, 0.8 * side, side),
-        pile: None,
-        free: (0.0, 0.0),
+        tile_bounds: at_the_right(bounds),
+        strip: None,
     });
+}
+
+/// Returns the bounds of a named record's tile, on the right edge of `row`.
+fn at_the_right(row: Rect) -> Rect {
+    let side = row.h.min(20.0);
+    Rect::new(row.right() - 0.4 * side, row.centre().y - side / 2.0, 0.8 * side, side)
 }

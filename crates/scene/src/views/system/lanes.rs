@@ -1,165 +1,171 @@
-//! Draws a lane of a card, with the backlog of records that wait in it. The scale and the bar are those of the *Flow*
-//! view.
+//! Draws the lanes of a card: the strip of a log with a cursor for each reader, or the queue of another broker.
 
 use super::card::{Card, CardRow, RowKind};
+use crate::drawing::{LogPicture, Sheet, StoredRecord};
 use crate::symptom_marks::severity_ink;
-use partitura_draw::symbols::{Pile, striped};
-use partitura_draw::{Colour, Ink, Point, Rect, around, symbols};
+use partitura_draw::{Ink, Point, RecordLook, Rect, Strip, StripContent, around, symbols};
 use partitura_engine::base::Offset;
-use partitura_engine::log::{Log, LogEntry};
+use partitura_engine::log::Log;
 use partitura_format::grouped;
 use partitura_run::projections::traffic::RecordId;
 use partitura_run::symptom::Severity;
+use std::mem::take;
+
+const MAX_STRIP_HEIGHT: f64 = 44.0;
+/// The height from which a lane has text.
+const MIN_HEIGHT_FOR_TEXT: f64 = 13.0;
+const MAX_QUEUE_TILES: u64 = 6;
+/// The number of messages behind the tiles of a queue that fill half of its remaining length.
+const HALF_QUEUE: f64 = 40.0;
 
 /// The data for one lane of a card, such as a partition or a retry topic.
 pub(super) struct CardLane<'w> {
     pub(super) of: RowKind,
     pub(super) label: String,
-    /// The number of records in the lane's backlog.
+    /// The lane's log; `None` until its topic exists.
+    pub(super) log: Option<&'w Log>,
+    /// The next offset of each reader.
+    pub(super) cursors: Vec<Offset>,
+    /// The number of records behind the cursor that is furthest behind.
     pub(super) waiting: u64,
-    /// The number of records at the front of the backlog that were processed before.
-    pub(super) again: u64,
-    /// The number of records in the log, including those already read. They are drawn behind the backlog.
-    pub(super) kept: u64,
-    pub(super) records: LaneRecords<'w>,
+    /// The number of records that come in a second.
+    pub(super) per_s: f64,
     pub(super) symptom: Option<Severity>,
 }
 
-/// The source of the records that are drawn in a lane's backlog.
-pub(super) enum LaneRecords<'w> {
-    /// The records of a log, from the first offset up to but excluding the second.
-    Log(&'w Log, Offset, Offset),
-    /// An explicit list of the first records.
-    Listed(Vec<RecordId>),
+/// A lane with its strip, which is drawn in front of its card.
+pub(super) struct PlacedLane<'w> {
+    lane: CardLane<'w>,
+    strip: Strip,
 }
 
-impl CardLane<'_> {
-    /// Creates a lane with a backlog of `waiting` records, the first of which are `records`.
-    pub(super) fn listing(of: RowKind, label: String, waiting: u64, records: impl Iterator<Item = RecordId>) -> Self {
+impl<'w> CardLane<'w> {
+    /// Creates the lane of a log without readers.
+    pub(super) fn new(of: RowKind, label: String, log: Option<&'w Log>) -> Self {
         Self {
             of,
             label,
-            waiting,
-            again: 0,
-            kept: 0,
-            records: LaneRecords::Listed(records.take(MAX_TILES).collect()),
+            log,
+            cursors: Vec::new(),
+            waiting: 0,
+            per_s: 0.0,
             symptom: None,
         }
     }
 }
 
-const MAX_TILES: usize = 9;
-/// The approximate number of records that are sampled to colour the bar of a backlog.
-const STRIPES: u64 = 16;
-
-/// Returns the ids of the records of `log` with offsets in `from..to`.
-pub(super) fn records_between(log: &Log, from: Offset, to: Offset) -> impl Iterator<Item = RecordId> {
-    let records = log.entries_from(from).flat_map(LogEntry::records);
-    let records = records
-        .skip_while(move |(offset, _)| *offset < from)
-        .take_while(move |(offset, _)| *offset < to);
-    records.map(|(_, record)| (record.subject, record.sequence))
-}
-
-impl Card<'_, '_> {
+impl<'w> Card<'_, 'w> {
     /// Fills the card's body with lanes. A backlog of `half` records is about half as long as its lane.
-    pub(super) fn lanes(&mut self, lanes: &[CardLane], half: f64) {
-        for (lane, rect) in lanes.iter().zip(Self::rows_in(self.body, lanes.len())) {
-            self.lane(lane, rect, half);
+    pub(super) fn lanes(&mut self, lanes: Vec<CardLane<'w>>, half: f64) {
+        let rows = Self::rows_in(self.body, lanes.len());
+        for (lane, row) in lanes.into_iter().zip(rows) {
+            let label = self.small(Point::new(row.x, row.centre().y), &lane.label).strong();
+            let has_label = row.h >= MIN_HEIGHT_FOR_TEXT && label.width() < 0.45 * row.w && !lane.label.is_empty();
+            let left = if has_label {
+                label.bounds().right() + 4.0
+            } else {
+                row.x + 2.0
+            };
+            self.shapes.extend(has_label.then(|| Ink::Soft.text(label)));
+
+            let height = row.h.min(MAX_STRIP_HEIGHT).min(0.2 * row.w);
+            let bounds = Rect::new(left, row.centre().y - height / 2.0, row.right() - left, height);
+            let offsets = lane.log.map_or(0..0, |log| log.start()..log.end());
+            let cell_width = self.sheet.cell_width(bounds, 0, false).min(0.8 * height).max(6.0);
+            let content = StripContent {
+                offsets,
+                cursor: lane.cursors.iter().copied().min(),
+                pinned: Vec::new(),
+                stride: self.sheet.stride((&self.node.name, self.placed.len()), lane.per_s),
+                half_backlog: half,
+            };
+            let strip = Strip::new(bounds, cell_width, content);
+            self.ports.rows.push(CardRow {
+                of: lane.of,
+                rect: row,
+                tile_bounds: strip.slot(strip.end()),
+                strip: Some(strip.clone()),
+            });
+            self.placed.push(PlacedLane { lane, strip });
         }
     }
 
-    fn lane(&mut self, lane: &CardLane, rect: Rect, half: f64) {
-        let y = rect.centre().y;
-        let tile = Self::tile_size(rect);
-        let front = rect.right() - 4.0;
-        self.shapes.extend(symbols::lane(rect, lane.symptom.map(severity_ink)));
-        let label = self.small(Point::new(rect.x + 6.0, y), &lane.label).strong();
-        let has_label = rect.h >= 13.0 && label.width() < 0.45 * rect.w && !lane.label.is_empty();
-        let left = if has_label {
-            label.bounds().right() + 4.0
-        } else {
-            rect.x + 4.0
-        };
-        self.shapes.extend(has_label.then(|| Ink::Soft.text(label)));
-        let scale = Pile::with_tiles(0.5, front - left, tile.0, half);
-        let high = (rect.h - 6.0).min(2.0 * tile.1).max(tile.1);
-        if lane.kept > 0 {
-            let length = scale.length(lane.kept).round();
-            self.shapes.extend(striped(
-                Rect::new(front - length, y - high / 2.0, length, high),
-                Ink::Line,
+    /// Fills the card's body with a queue of `waiting` messages, the first of which are `first`. Unlike a log, it keeps
+    /// nothing that was processed.
+    pub(super) fn queue(&mut self, waiting: u64, first: impl Iterator<Item = RecordId>) {
+        let rect = self.body;
+        let (width, height) = Self::tile_size(rect);
+        let (front, y, pitch) = (rect.right() - 4.0, rect.centre().y, width + 3.0);
+        let slot = |index: u64| around(Point::new(front - pitch * (index as f64 + 0.5), y), width, height);
+        self.shapes.extend(symbols::lane(rect, None));
+        let tiles = ((0.5 * rect.w / pitch) as u64).clamp(1, MAX_QUEUE_TILES);
+        for (index, record) in (0..tiles.min(waiting)).zip(first) {
+            self.tile(record, slot(index));
+        }
+
+        if let Some(rest @ 1..) = waiting.checked_sub(tiles) {
+            let right = front - pitch * tiles as f64;
+            let length = (right - rect.x) * rest as f64 / (rest as f64 + HALF_QUEUE);
+            self.shapes.extend(symbols::striped(
+                Rect::new(right - length, y - height / 2.0, length, height),
+                Ink::Edge,
             ));
+            let count = self
+                .small(Point::new(right - length - 4.0, y), grouped(waiting))
+                .strong()
+                .end();
+            self.shapes
+                .extend((count.bounds().x > rect.x).then(|| Ink::Soft.text(count)));
         }
-        let (first, stripes): (Vec<RecordId>, _) = match &lane.records {
-            LaneRecords::Log(log, from, to) => {
-                let first = records_between(log, *from, *to).take(scale.tiles as usize);
-                (
-                    first.collect(),
-                    self.stripes(log, *from, *to, lane.waiting, scale.tiles),
-                )
-            }
-            LaneRecords::Listed(records) => (records.clone(), vec![(0, Colour::NONE, false)]),
-        };
-        for (in_front, record) in (0..scale.tiles.min(lane.waiting)).zip(first) {
-            self.tile(
-                record,
-                around(Point::new(front - scale.centre(in_front), y), tile.0, tile.1),
-            );
-        }
-        self.shapes
-            .extend(scale.pressed(lane.waiting, lane.again, &stripes, Point::new(front, y), (tile.1, high)));
-        let end = front - scale.length(lane.waiting);
-        let count = self
-            .small(
-                Point::new(end - 4.0 - if self.sheet.named.is_empty() { 0.0 } else { tile.0 }, y),
-                grouped(lane.waiting),
-            )
-            .strong()
-            .end();
-        let has_count = lane.waiting > scale.tiles && rect.h >= 13.0 && count.bounds().x > left;
-        let free = (left, if has_count { count.bounds().x - 6.0 } else { end });
-        self.shapes
-            .extend(has_count.then(|| lane.symptom.map_or(Ink::Soft, severity_ink).text(count)));
         self.ports.rows.push(CardRow {
-            of: lane.of,
+            of: RowKind::Rest,
             rect,
-            tile_bounds: around(Point::new(front - scale.centre(0), y), tile.0, tile.1),
-            pile: Some((
-                scale,
-                if let LaneRecords::Log(_, from, _) = lane.records {
-                    from
-                } else {
-                    Offset::MAX
-                },
-            )),
-            free,
+            tile_bounds: slot(0),
+            strip: None,
         });
     }
+}
 
-    /// Samples a backlog to colour its bar. Returns for each sample the number of records in front of it, its colour,
-    /// and whether it is dimmed.
-    fn stripes(&self, log: &Log, from: Offset, to: Offset, waiting: u64, tiles: u64) -> Vec<(u64, Colour, bool)> {
-        if waiting <= tiles {
-            return Vec::new();
-        }
-        // At multiples of a power of two, each stripe stays the same record while the pile moves.
-        let stride = (to - from).div_ceil(STRIPES).next_power_of_two();
-        let stripe = |offset: Offset| {
-            let subject = records_between(log, offset.max(from), to)
-                .next()
-                .map(|(subject, _)| subject);
-            let colour = subject.map_or(Colour::NONE, |subject| self.sheet.shown.palette.colour(subject));
-            let in_front = offset.saturating_sub(from) * waiting / (to - from).max(1);
-            (
-                in_front,
-                colour,
-                subject.is_none_or(|subject| self.sheet.is_quiet(subject)),
-            )
+/// Draws the strips of the card `id`, in front of its own layer.
+pub(super) fn draw_strips(sheet: &mut Sheet, id: &str, lanes: Vec<PlacedLane>) {
+    // A named record has a tile of its own, which follows it from card to card.
+    let named = take(&mut sheet.named);
+    sheet.lists_keys = true;
+    let mut cursors = Vec::new();
+    for (index, PlacedLane { lane, strip }) in lanes.into_iter().enumerate() {
+        let ink = lane.symptom.map(severity_ink);
+        let slowest = lane.cursors.iter().copied().min();
+        let id = format!("strip-{index}-of-{id}");
+        let Some(log) = lane.log else {
+            sheet.layer(id, symbols::open_lane(strip.rect, strip.slot(strip.end()), ink));
+            continue;
         };
-        (from - from % stride..to)
-            .step_by(stride as usize)
-            .map(stripe)
-            .collect()
+
+        let is_read = |record: &StoredRecord| {
+            slowest.is_some_and(|cursor| record.offset < cursor) && named.iter().all(|(id, _)| *id != record.id)
+        };
+        sheet.log(&LogPicture {
+            id: &id,
+            instance: 0,
+            log,
+            strip: &strip,
+            symptom: ink,
+            shows_keys: true,
+            look: &|record| {
+                if is_read(record) {
+                    RecordLook::Read
+                } else {
+                    RecordLook::Plain
+                }
+            },
+            travel: &|_| None,
+        });
+        let cursor = |offset: &Offset| symbols::cursor(strip.border(*offset), strip.rect, Ink::Text);
+        cursors.extend(lane.cursors.iter().map(cursor));
+        if let Some(cursor) = slowest.filter(|_| strip.rect.h >= MIN_HEIGHT_FOR_TEXT) {
+            sheet.count_backlog(&strip, cursor, lane.waiting, ink.unwrap_or(Ink::Text));
+        }
     }
+    sheet.layer(format!("cursors-of-{id}"), cursors);
+    sheet.named = named;
 }

@@ -62,12 +62,15 @@ pub(crate) fn draw(sheet: &mut Sheet) {
             Part::ConsumersOf(system) => groups::draw_other_consumers(&mut card, *system),
             Part::Loose(id) => board::draw_loose(&mut card, id),
         }
-        cards.push(card.finish());
+        let (shapes, lanes, ports) = card.finish();
+        cards.push(((shapes, lanes), ports));
     }
-    let (shapes, ports): (Vec<_>, Vec<Ports>) = cards.into_iter().unzip();
+    let (contents, ports): (Vec<_>, Vec<Ports>) = cards.into_iter().unzip();
     let strands = edges::draw(sheet, &graph, &layout, &ports);
-    for (node, shapes) in graph.nodes.iter().zip(shapes) {
-        sheet.layer(format!("part-{}", node.name), shapes);
+    for (node, (shapes, lanes)) in graph.nodes.iter().zip(contents) {
+        let id = format!("part-{}", node.name);
+        sheet.layer(&id, shapes);
+        lanes::draw_strips(sheet, &id, lanes);
     }
     let id = |index: usize| format!("part-{}", graph.nodes[index].name);
     let main = graph

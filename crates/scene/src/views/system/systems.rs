@@ -1,9 +1,8 @@
 //! The cards of the systems around Kafka, and the frames of two regions.
 
-use super::card::{Card, Heading, RowKind};
+use super::card::{Card, Heading};
 use super::glyphs;
 use super::graph::{Graph, is_up};
-use super::lanes::CardLane;
 use super::layout::MapLayout;
 use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
@@ -50,10 +49,7 @@ pub(super) fn draw_system(card: &mut Card, system: System) {
     heading.mark = mark(card, system).filter(|_| card.may_reveal_outcome());
     if let Some(other) = world.other_broker(system) {
         let queued = other.queued().map(|item| (item.subject, item.sequence));
-        card.lanes(
-            &[CardLane::listing(RowKind::Rest, String::new(), other.waiting(), queued)],
-            40.0,
-        );
+        card.queue(other.waiting(), queued);
         heading.is_down = other.outage().is_some();
     } else if let Some(database) = world.database().filter(|_| system == System::Database) {
         let rows = database.rows().iter().rev().map(|row| (row.subject, row.sequence));

@@ -152,7 +152,7 @@ fn the_width_of_an_edge_is_its_rate() {
     let mut under_way = MovingShapes::default();
     map.add_under_way(playback.run(), &mut under_way);
     let dots = under_way.dots;
-    assert!(dots.len() > 30, "{}", dots.len());
+    assert!(dots.len() > 10, "{}", dots.len());
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use super::card::{Card, Heading, RowKind};
 use super::graph::{Node, Part};
-use super::lanes::{CardLane, LaneRecords, records_between};
+use super::lanes::CardLane;
 use crate::destination::Destination;
 use crate::drawing::Click;
 use crate::rates::usual_rate;
@@ -24,6 +24,8 @@ use tiny_sort::stable::sort_by_key;
 
 /// A backlog of up to this many records comes and goes with each batch, and is not treated as lag.
 const TRANSIENT_BACKLOG: u64 = 9;
+/// The backlog that fills half of the lane of a retry topic, a DLQ or an internal topic.
+const SIDE_HALF_BACKLOG: f64 = 40.0;
 
 /// Returns the leader's replica of a partition, or else the replica with the highest log end offset on any broker.
 pub(super) fn longest_log(world: &World, id: PartitionId) -> Option<&Replica> {
@@ -74,8 +76,8 @@ struct Reader<'n, 'w> {
 }
 
 impl Reader<'_, '_> {
-    /// Returns the next offset that the group reads in the partition, and the highest offset that it has ever reached.
-    fn front(&self, card: &Card, id: PartitionId, replica: &Replica) -> (Offset, Offset) {
+    /// Returns the next offset that the group reads in the partition.
+    fn front(&self, card: &Card, id: PartitionId, replica: &Replica) -> Offset {
         let focus = self.node.focus;
         if let Part::ShareGroup(_, group) = &self.node.part {
             let lag = group
@@ -83,10 +85,10 @@ impl Reader<'_, '_> {
                 .iter()
                 .find(|state| state.partition == id.index)
                 .map_or(0, |state| state.lag);
-            return (replica.high_watermark().saturating_sub(lag), 0);
+            return replica.high_watermark().saturating_sub(lag);
         }
         if let Some(share) = self.restored {
-            return ((share * replica.high_watermark() as f64) as Offset, 0);
+            return (share * replica.high_watermark() as f64) as Offset;
         }
         let reached = card
             .traffic
@@ -104,12 +106,11 @@ impl Reader<'_, '_> {
         } else {
             reached
         };
-        (position.or_else(committed).unwrap_or(first), reached)
+        position.or_else(committed).unwrap_or(first)
     }
 }
 
-/// Draws a topic with a lane for each partition. A lane shows the backlog of the reader with the most lag, or all its
-/// records if there is no reader.
+/// Draws a topic with a lane for each partition. Each reader has a cursor on it.
 pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Node>) {
     let topic = card.focus;
     let readers: Vec<Reader> = readers
@@ -153,11 +154,8 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
         if let RowKind::Partition(index) = lane.of {
             lane.label = format!("P{index}");
         }
-        if card.max_rows == 1 && !readers.is_empty() && lane.waiting <= TRANSIENT_BACKLOG && lane.symptom.is_none() {
-            lane.waiting = 0;
-        }
     }
-    card.lanes(&lanes, half_pile(topic));
+    card.lanes(lanes, half_pile(topic));
     if (topic.topic, card.node.region) == (card.sheet.world.topic, Region::East) {
         for row in card.ports.rows.clone() {
             if let RowKind::Partition(index) = row.of {
@@ -209,12 +207,12 @@ pub(super) fn draw_internal(card: &mut Card) {
     let logs = topics.iter().flat_map(|topic| topic.longest_logs());
     let marks = topics.iter().filter_map(|topic| own_mark(&card.symptoms(*topic)));
     let mark = marks.min_by_key(|mark| mark.severity);
+    let longest = logs.map(Replica::log).max_by_key(|log| log.records());
     let lane = CardLane {
-        kept: logs.map(|replica| replica.log().records()).sum(),
         symptom: mark.as_ref().map(|mark| mark.severity),
-        ..CardLane::listing(RowKind::Rest, String::new(), 0, std::iter::empty())
+        ..CardLane::new(RowKind::Rest, String::new(), longest)
     };
-    card.lanes(&[lane], 40.0);
+    card.lanes(vec![lane], SIDE_HALF_BACKLOG);
     let note = format!("of {}", card.focus.framework().unwrap_or_default());
     card.frame(Heading {
         short_title: Some("Internal"),
@@ -247,27 +245,49 @@ fn lane<'w>(
 ) -> CardLane<'w> {
     let log = replica.log();
     let end = replica.high_watermark();
-    let fronts = readers.iter().map(|reader| (reader.front(card, id, replica), reader));
-    let slowest = fronts.min_by_key(|((front, _), _)| *front);
-    let (front, reached) = slowest.map_or(((restored.unwrap_or(0.0) * end as f64) as Offset, 0), |(front, _)| {
-        front
-    });
-    let front = front.max(log.start()).min(end);
-    let waiting = match slowest {
-        // A transaction marker takes an offset, but is not a record.
-        Some(_) if front == end || records_between(log, front, end).next().is_none() => 0,
-        Some(_) => end - front,
-        None => (log.records() as f64 * (1.0 - restored.unwrap_or(0.0))) as u64,
+    let cursor = |reader: &Reader| reader.front(card, id, replica).max(log.start()).min(end);
+    let slowest = readers.iter().min_by_key(|reader| cursor(reader));
+    let mut cursors: Vec<Offset> = readers.iter().map(cursor).collect();
+    cursors.extend(
+        restored
+            .filter(|_| readers.is_empty())
+            .map(|share| (share * end as f64) as Offset),
+    );
+
+    // A transaction marker takes an offset, but is not a record.
+    let has_record = |from: &Offset| {
+        log.entries_between(*from, end)
+            .any(|entry| !entry.batch.records().is_empty())
     };
-    let symptom = slowest.and_then(|(_, reader)| reader.symptoms.of_partition_in(id.index, SymptomArea::Reading));
+    let waiting = cursors
+        .iter()
+        .copied()
+        .min()
+        .filter(has_record)
+        .map_or(0, |from| end - from);
+    let symptom = slowest.and_then(|reader| reader.symptoms.of_partition_in(id.index, SymptomArea::Reading));
     CardLane {
-        of: RowKind::Partition(id.index),
-        label: String::new(),
+        cursors,
         waiting,
-        again: reached.saturating_sub(front).min(waiting),
-        kept: log.records(),
-        records: LaneRecords::Log(log, front, end),
+        per_s: card.traffic.written_per_s(id, card.sheet.now),
         symptom: symptom.map(|symptom| symptom.severity),
+        ..CardLane::new(RowKind::Partition(id.index), String::new(), Some(log))
+    }
+}
+
+/// Returns the lane of a retry topic or the DLQ, in which `waiting` records wait. It shows a partition that has some.
+fn side_lane<'w>(card: &Card<'_, 'w>, role: ConsumerRole, of: RowKind, label: String, waiting: u64) -> CardLane<'w> {
+    let logs = card.focus.retry_logs().logs(role).into_iter().rev();
+    let shown = logs.max_by_key(|side| (side.waiting > 0, side.log.records() > 0));
+    CardLane {
+        cursors: Vec::from_iter(
+            shown
+                .map(|side| side.next)
+                .filter(|next| role != ConsumerRole::DeadLetter || *next > 0),
+        ),
+        waiting,
+        per_s: shown.map_or(0.0, |side| card.traffic.written_per_s(side.id, card.sheet.now)),
+        ..CardLane::new(of, label, shown.map(|side| side.log))
     }
 }
 
@@ -299,19 +319,14 @@ fn keep_the_worst(lanes: &mut Vec<CardLane>, max_lanes: usize) {
 pub(super) fn draw_retries(card: &mut Card) {
     let tiers = card.focus.retries().tiers;
     let lane = |tier: &TierView| {
-        let records = tier.first.iter().map(|failed| (failed.subject, failed.sequence));
-        CardLane::listing(
-            RowKind::Tier(tier.tier),
-            time_down(tier.delay_us),
-            tier.waiting,
-            records,
-        )
+        let (role, row) = (ConsumerRole::Retry(tier.tier), RowKind::Tier(tier.tier));
+        side_lane(card, role, row, time_down(tier.delay_us), tier.waiting)
     };
     let mut lanes: Vec<CardLane> = tiers.iter().map(lane).collect();
     if lanes.len() > card.max_rows {
         keep_the_worst(&mut lanes, card.max_rows);
     }
-    card.lanes(&lanes, 40.0);
+    card.lanes(lanes, SIDE_HALF_BACKLOG);
     let name = card.focus.topic_for(ConsumerRole::Retry(1));
     let title = if tiers.len() > 1 {
         format!("{}…{}", name, tiers.len())
@@ -330,15 +345,17 @@ pub(super) fn draw_retries(card: &mut Card) {
 
 pub(super) fn draw_dead_letters(card: &mut Card) {
     let retries = card.focus.retries();
-    let letters = retries
-        .dead_letters
-        .iter()
-        .map(|failed| (failed.subject, failed.sequence));
     let lane = CardLane {
         symptom: (retries.dead > 0 && card.may_reveal_outcome()).then_some(Severity::Warning),
-        ..CardLane::listing(RowKind::Rest, String::new(), retries.dead, letters)
+        ..side_lane(
+            card,
+            ConsumerRole::DeadLetter,
+            RowKind::Rest,
+            String::new(),
+            retries.dead,
+        )
     };
-    card.lanes(&[lane], 40.0);
+    card.lanes(vec![lane], SIDE_HALF_BACKLOG);
     let title = card.focus.topic_for(ConsumerRole::DeadLetter);
     card.frame(Heading {
         short_title: Some("DLQ"),

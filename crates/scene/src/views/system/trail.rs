@@ -237,18 +237,18 @@ impl Walk<'_, '_> {
     }
 }
 
-/// Returns the bounds of a record's tile in a card. In a lane, they follow the record's position in the backlog.
+/// Returns the bounds of a record's tile in a card. In a lane, they follow the record's offset.
 fn tile_bounds(ports: &Ports, visit: Visit) -> Rect {
     let Some(row) = visit.row.and_then(|row| ports.row(row)) else {
         return ports.tile_bounds;
     };
-    let behind = row.pile.zip(visit.offset);
-    let shift = behind.map_or(0.0, |((scale, front), offset)| {
-        scale.length(offset.saturating_sub(front))
-    });
-    let centre = Point::new(
-        (row.tile_bounds.centre().x - shift).max(row.rect.x + 8.0),
-        row.tile_bounds.centre().y,
-    );
+    let stored = row
+        .strip
+        .as_ref()
+        .zip(visit.offset)
+        .filter(|_| matches!(row.of, RowKind::Partition(_)));
+    let centre = stored
+        .map_or(row.tile_bounds, |(strip, offset)| strip.cell(offset))
+        .centre();
     around(centre, row.tile_bounds.w.max(12.0), row.tile_bounds.h.max(14.0))
 }

@@ -1,128 +1,203 @@
-//! The vertical layout of the grid. From top to bottom: the last key's hash, a rolling restart's track, the controller,
-//! the brokers' headers, and a row for each partition.
+//! The names of the rows, their badges, and one more row that summarises the partitions without a row.
 
-use super::columns::HorizontalLayout;
-use super::extent::Extent;
-use super::{HASH, Parts};
+use super::{Cluster, descriptions};
+use crate::drawing::{Click, Sheet};
+use crate::symptom_marks::{SymptomMark, severity_ink};
+use crate::target::Target;
+use crate::worst_first::PartitionHealth;
+use partitura_draw::symbols::{self, Badge};
+use partitura_draw::{Ink, Point, Rect, around, text_at};
+use partitura_engine::observe::PartitionView;
+use partitura_format::{counted, grouped};
+use partitura_lesson::Detail;
+use partitura_run::symptom::{Heat, Symptom, SymptomKind};
+use tiny_sort::stable::sort;
 
-/// The maximum number of rows. More would take too long to read and to draw.
-pub(super) const MAX_ROWS: usize = 12;
+// A partition's name shrinks to fit its column.
+const NAME_FONT: f64 = 17.0;
+const MIN_NAME_FONT: f64 = 9.0;
+const MAX_FONT_SHARE: f64 = 0.6;
+const NAME_MARGIN: f64 = 4.0;
+const NAME_HEIGHT: f64 = 18.0;
 
-// The distance from one row to the next.
-const MIN_PITCH: f64 = 22.0;
-const MAX_PITCH: f64 = 400.0;
+// The tint behind a row with a fault.
+const TINT_OPACITY: f64 = 0.1;
+const TINT_MARGIN: f64 = 3.0;
+const TINT_RADIUS: f64 = 9.0;
 
-// The parts above the rows.
-const TRACK: Extent = Extent::new(0.11, 30.0, 56.0);
-const CONTROLLER_CARD: Extent = Extent::new(0.135, 34.0, 96.0);
-const CONTROLLER_BADGES_HEIGHT: f64 = 22.0;
-const BELOW_HEADERS: Extent = Extent::new(0.025, 5.0, 16.0);
+const MESSAGE_FONT: f64 = 13.0;
+const SUMMARY_INDENT: f64 = 10.0;
+const SUMMARY_FONT: f64 = 11.5;
+const SUMMARY_PADDING: f64 = 16.0;
 
-// The height of the headers, as a share of the picture's. Session rings need more, if few rows leave space for them.
-const HEADER_SHARE: f64 = 0.1;
-const ROLLING_HEADER_SHARE: f64 = 0.125;
-const RING_SHARE_WITH_ONE_ROW: f64 = 0.22;
-const RING_SHARE_WITH_FEW_ROWS: f64 = 0.16;
-const RING_SHARE: f64 = 0.12;
-const MAX_HEADER_ASPECT: f64 = 0.46;
-const MIN_HEADER: f64 = 34.0;
-const MAX_HEADER: f64 = 124.0;
+// Badges hang in the gap below a row.
+const PITCH_FOR_BADGES: f64 = 44.0;
+const EMS_FOR_BADGES: f64 = 4.4;
+const BADGE_DROP_SHARE: f64 = 0.3;
+const MIN_BADGE_DROP: f64 = 7.0;
 
-// Below the rows.
-const SUMMARY_GAP: f64 = 5.0;
-const SUMMARY_PITCH: f64 = 30.0;
-const NARROW_BOTTOM_MARGIN: f64 = 4.0;
-const WIDE_BOTTOM_MARGIN: f64 = 10.0;
+pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, others: &[&PartitionView]) {
+    let grid = &cluster.grid;
+    let mut shapes = Vec::new();
+    let Rect { x: left, w: width, .. } = grid.names;
+    let end = grid.columns[grid.columns.len() - 1].right();
+    for row in &cluster.rows {
+        let index = row.partition.index;
+        let name = grid.in_row(row.index, left, width);
+        let band = grid.in_row(row.index, left, end - left);
 
-/// The share of any unused height that goes above the grid.
-const TOP_MARGIN_SHARE: f64 = 0.4;
-
-/// The upper edges and heights of the rows and the parts above them, in pixels.
-pub(super) struct VerticalLayout {
-    /// The total height. It exceeds the available height if not even one row fits.
-    pub(super) height: f64,
-    pub(super) track_top: f64,
-    pub(super) track_height: f64,
-    pub(super) controller_height: f64,
-    pub(super) header_top: f64,
-    pub(super) header_height: f64,
-    /// The upper edge of the first row.
-    pub(super) top: f64,
-    /// The lower edge of the last row.
-    pub(super) bottom: f64,
-    pub(super) pitch: f64,
-    pub(super) count: usize,
-    /// The upper edge of the summary row; `None` if every partition has its own row.
-    pub(super) summary_top: Option<f64>,
-}
-
-impl VerticalLayout {
-    pub(super) const SUMMARY_HEIGHT: f64 = 24.0;
-
-    pub(super) fn new(parts: Parts, partitions: usize, available: f64, columns: &HorizontalLayout) -> Self {
-        let hash_height = if parts.hash { HASH } else { 0.0 };
-        let track_height = if parts.rolling { TRACK.of(available) } else { 0.0 };
-        let controller_height = if parts.heartbeats {
-            CONTROLLER_CARD.of(available)
+        let symptom = if grid.parts.consumers {
+            cluster.symptoms.of_partition(index)
         } else {
-            CONTROLLER_BADGES_HEIGHT
+            None
         };
-        let header_height = (available * header_share(parts, partitions))
-            .min(columns.broker_width * MAX_HEADER_ASPECT)
-            .clamp(MIN_HEADER, MAX_HEADER)
+        if symptom.is_some_and(Symptom::is_fault) {
+            shapes.push(
+                Ink::Bad
+                    .fill()
+                    .faded(TINT_OPACITY)
+                    .rect(band.inset(-TINT_MARGIN), TINT_RADIUS),
+            );
+        }
+
+        let label = text_at(left, name.centre().y, NAME_FONT, format!("P{index}")).strong();
+        let size = (NAME_FONT * (width + 1.0) / label.width())
+            .clamp(MIN_NAME_FONT, NAME_FONT)
+            .min(MAX_FONT_SHARE * width)
+            .max(if sheet.playback.is_lesson() { sheet.font } else { 0.0 })
             .floor();
-        let below_headers = BELOW_HEADERS.of(available);
-        let bottom_margin = if columns.is_wide {
-            WIDE_BOTTOM_MARGIN
-        } else {
-            NARROW_BOTTOM_MARGIN
-        };
-        let mut fixed = hash_height + track_height + controller_height + header_height + below_headers + bottom_margin;
+        let ink = symptom.map_or(Ink::Text, |symptom| severity_ink(symptom.severity));
+        shapes.push(ink.text(text_at(left, name.centre().y, size, label.text).strong()));
 
-        // The rows share the remaining height. Partitions that do not fit go into a summary row.
-        let rows_in = |height: f64| ((height / MIN_PITCH) as usize).clamp(1, MAX_ROWS);
-        let has_summary = partitions > rows_in(available - fixed);
-        if has_summary {
-            fixed += SUMMARY_PITCH;
+        // A close-up highlights its partitions by drawing no others.
+        sheet.target(
+            Target::Partition(index),
+            if grid.parts.consumers {
+                band
+            } else {
+                around(name.centre(), name.w - NAME_MARGIN, NAME_HEIGHT)
+            },
+        );
+        let id = format!("row-P{index}");
+        let click = Click::on(Target::Partition(index));
+        sheet.hotspot(id, name, descriptions::of_row(sheet, row), click);
+        if !sheet.playback.is_lesson() {
+            add_opener(sheet, index, name);
         }
-        let count = partitions.min(rows_in(available - fixed));
-        let pitch = ((available - fixed) / count.max(1) as f64)
-            .floor()
-            .clamp(MIN_PITCH, MAX_PITCH);
-        let rows_height = pitch * count.max(1) as f64;
+    }
 
-        let unused = (available - fixed - rows_height).max(0.0);
-        let track_top = hash_height + (unused * TOP_MARGIN_SHARE).floor();
-        let header_top = track_top + track_height + controller_height;
-        let top = header_top + header_height + below_headers;
-        let bottom = top + rows_height;
-        Self {
-            height: available.max(fixed + rows_height),
-            track_top,
-            track_height,
-            controller_height,
-            header_top,
-            header_height,
-            top,
-            bottom,
-            pitch,
-            count,
-            summary_top: has_summary.then_some(bottom + SUMMARY_GAP),
-        }
+    if cluster.view.partitions.is_empty() {
+        let middle = grid.in_row(0, left, end - left).centre();
+        shapes.push(Ink::Soft.text(text_at(middle.x, middle.y, MESSAGE_FONT, "The topic does not exist.").middle()));
+    }
+    sheet.layer("rows", shapes);
+    if let Some(rect) = grid.summary {
+        draw_summary(sheet, cluster, rect, others);
     }
 }
 
-fn header_share(parts: Parts, partitions: usize) -> f64 {
-    if !parts.heartbeats {
-        return if parts.rolling {
-            ROLLING_HEADER_SHARE
-        } else {
-            HEADER_SHARE
-        };
+/// Adds a button below a partition's name, or beside it in a low row, that opens the stack of its replicas.
+fn add_opener(sheet: &mut Sheet, index: u16, name: Rect) {
+    const SIDE: f64 = 20.0;
+    let centre = match name.h >= 3.0 * SIDE {
+        true => Point::new(name.x + SIDE / 2.0, name.centre().y + SIDE),
+        false => Point::new(name.right() + 0.2 * SIDE, name.centre().y),
+    };
+    let bounds = around(
+        centre,
+        if name.h >= 3.0 * SIDE { SIDE } else { 0.6 * SIDE },
+        SIDE.min(name.h),
+    );
+    let chevron = text_at(centre.x, centre.y, 0.8 * SIDE, "›").strong().middle();
+    sheet.drawing.hints.push(Ink::Focus.text(chevron));
+    let description = format!("Opens the replicas of P{index}, with their offsets aligned.");
+    sheet.hotspot(
+        format!("open-P{index}"),
+        bounds,
+        description,
+        Click::on(Target::Replicas(Some(index))),
+    );
+}
+
+fn draw_summary(sheet: &mut Sheet, cluster: &Cluster, rect: Rect, others: &[&PartitionView]) {
+    let health = |partition: &&PartitionView| PartitionHealth::new(partition, &cluster.symptoms);
+    let mut all: Vec<PartitionHealth> = others.iter().map(health).collect();
+    sort(&mut all);
+    let mut parts = vec![counted(all.len() as u64, "more partition")];
+    parts.extend(all.chunk_by(|a, b| a == b).map(|alike| match alike[0] {
+        PartitionHealth::Affected(_, kind) => format!("{} × {}", alike.len(), kind.label()),
+        PartitionHealth::Fine if alike.len() == all.len() => "all fine".to_owned(),
+        PartitionHealth::Fine => format!("{} fine", alike.len()),
+    }));
+
+    let symptom = match all.first() {
+        Some(PartitionHealth::Affected(severity, _)) => Some(severity_ink(*severity)),
+        _ => None,
+    };
+    let label = |count: usize| {
+        text_at(
+            rect.x + SUMMARY_INDENT,
+            rect.centre().y,
+            SUMMARY_FONT.max(sheet.min_font),
+            parts[..count].join(" · "),
+        )
+    };
+    let fitting = (1..=parts.len())
+        .rev()
+        .map(label)
+        .find(|label| label.width() <= rect.w - SUMMARY_PADDING);
+    let mut shapes = symbols::lane(rect, symptom);
+    shapes.push(
+        symptom
+            .unwrap_or(Ink::Soft)
+            .text(fitting.unwrap_or_else(|| label(1).fit(rect.w - SUMMARY_PADDING))),
+    );
+    sheet.layer("summary", shapes);
+
+    let description = format!("Shows the next partitions. Not drawn now: {}.", parts.join(", "));
+    sheet.hotspot(
+        "summary-row".to_owned(),
+        rect,
+        description,
+        Click::on(Target::MorePartitions),
+    );
+}
+
+/// Draws a badge for each partition's problem on the lower edge of its row. A close-up has no badges, because it draws
+/// the problem in its own shapes.
+pub(super) fn draw_badges(sheet: &mut Sheet, cluster: &Cluster) {
+    let grid = &cluster.grid;
+    let mut shapes = Vec::new();
+    let has_badges = grid.parts.consumers && grid.pitch >= PITCH_FOR_BADGES.max(EMS_FOR_BADGES * sheet.min_font);
+    let rows = if has_badges { &cluster.rows[..] } else { &[] };
+    for row in rows {
+        let lost = (row.lost > 0).then(|| Badge {
+            is_filled: true,
+            ..Badge::new(format!("{} lost", grouped(row.lost)), Ink::Bad)
+        });
+        let symptom = cluster
+            .symptoms
+            .of_partition(row.partition.index)
+            .filter(|one| has_badge(sheet, one));
+        let hot = (sheet.shown.details.has(Detail::Load)
+            && Heat::from_partition(row.partition, cluster.view.partitions.len()).is_hot())
+        .then(|| Badge::new("hot", Ink::Warn));
+        let badge = lost
+            .or_else(|| symptom.map(|symptom| SymptomMark::from(symptom).badge()))
+            .or(hot)
+            .map(|badge| badge.sized(sheet.badge_font()));
+
+        let at = Point::new(
+            grid.names.x,
+            grid.in_row(row.index, 0.0, 0.0).bottom() + (BADGE_DROP_SHARE * grid.gap()).max(MIN_BADGE_DROP),
+        );
+        shapes.extend(badge.iter().flat_map(|badge| badge.shapes(at)));
+        sheet.drawing.before_dots.extend(badge.map(|badge| badge.frame(at)));
     }
-    match partitions {
-        1 => RING_SHARE_WITH_ONE_ROW,
-        2..=3 => RING_SHARE_WITH_FEW_ROWS,
-        _ => RING_SHARE,
-    }
+    sheet.layer("row-badges", shapes);
+}
+
+/// Whether a symptom gets a badge. A step that does not draw the ISR does not warn of under-replication.
+fn has_badge(sheet: &Sheet, symptom: &Symptom) -> bool {
+    symptom.kind != SymptomKind::UnderReplicated || sheet.shown.details.has(Detail::Sync)
 }

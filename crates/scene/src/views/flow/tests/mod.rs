@@ -4,105 +4,132 @@ mod lessons;
 mod motion;
 mod quantities;
 
-use super::*;
-use crate::choices::Choices;
-use crate::drawing::DrawingRequest;
+use crate::choices::{Choices, ClientsPicture};
+use crate::drawing::Drawing;
+use crate::drawing::tests::{drawing, drawing_with};
 use crate::playing::{SIZES, WIDE, go_to, open, open_step};
-use crate::shown::ShownRun;
-use partitura_draw::{Motion, Shape};
+use crate::views::DRAWN_VIEWS;
+use partitura_draw::{Outline, Point, Shape};
 use partitura_engine::base::Micros;
-use partitura_run::Side;
+use partitura_lesson::ViewId;
 use partitura_run::playback::Playback;
-use std::rc::Rc;
 
-fn model_with(playback: &Playback, size: (f64, f64), key: Option<&str>) -> Rc<FlowModel> {
-    let shown = ShownRun::from_playback(playback, Side::Left, playback.is_lesson(), &ShownRun::default());
-    Rc::new(FlowModel::new(DrawingRequest {
-        playback,
-        side: Side::Left,
-        shown: &shown,
-        size,
-        choices: &Choices {
-            key: key.map(str::to_owned),
-            ..Choices::default()
-        },
-        wants_description: true,
-    }))
+const SECOND: Micros = 1_000_000;
+
+fn picture(playback: &Playback) -> Drawing {
+    drawing(playback, ViewId::Flow, WIDE)
 }
 
-fn laid_out(model: &Rc<FlowModel>) -> FlowScene {
-    let mut motion = Motion::default();
-    motion.begin((model.columns.width, model.columns.height), 0, 1.0);
-    FlowScene::new(model, &mut motion)
+/// Draws the picture after the user has typed `key`.
+fn picture_with_key(playback: &Playback, key: &str) -> Drawing {
+    let choices = Choices {
+        key: Some(key.to_owned()),
+        ..Choices::default()
+    };
+    drawing_with(playback, ViewId::Flow, WIDE, &choices)
 }
 
-fn scene_in(playback: &Playback, size: (f64, f64)) -> FlowScene {
-    laid_out(&model_with(playback, size, None))
+/// A line of the picture, such as a ribbon.
+struct Stroke {
+    width: f64,
+    start: Point,
+    end: Point,
 }
 
-fn scene(playback: &Playback) -> FlowScene {
-    scene_in(playback, WIDE)
+/// Returns the lines in the layers whose id begins with `prefix`.
+fn strokes(picture: &Drawing, prefix: &str) -> Vec<Stroke> {
+    let stroke = |shape: &Shape| {
+        let Shape::Painted(Outline::Path(path), paint) = shape else {
+            return None;
+        };
+        let numbers = path.split(|letter: char| letter.is_ascii_alphabetic() || letter == ' ');
+        let numbers = Vec::from_iter(numbers.filter_map(|number| number.parse().ok()));
+        let [x, y, .., end_x, end_y] = numbers[..] else {
+            return None;
+        };
+        Some(Stroke {
+            width: paint.stroke?.1,
+            start: Point::new(x, y),
+            end: Point::new(end_x, end_y),
+        })
+    };
+    picture.shapes_of(prefix).filter_map(stroke).collect()
+}
+
+/// Whether a line ends on the strip `id`.
+fn ends_on(picture: &Drawing, line: &Stroke, id: &str) -> bool {
+    let strip = picture.log(id).rect;
+    (strip.x..=strip.right()).contains(&line.end.x) && (strip.y - 1.0..=strip.bottom()).contains(&line.end.y)
 }
 
 #[test]
 fn a_run_without_producers_has_its_pictures() {
-    let playback = open("empty-cluster;producers=0;rate=20;racks=3", 5_000_000);
+    let playback = open("empty-cluster;producers=0;rate=20;racks=3", 5 * SECOND);
+    let logs = picture_with_key(&playback, "anna").logs;
+    assert_eq!(logs.len(), usize::from(playback.run().focus().partition_count()));
     for size in SIZES {
-        let model = model_with(&playback, size, Some("anna"));
-        assert_eq!(model.lanes.len(), usize::from(playback.run().focus().partition_count()));
-        laid_out(&model);
-        for (picture, _) in crate::choices::ClientsPicture::ALL {
+        for (picture, _) in ClientsPicture::ALL {
             let choices = Choices {
                 clients: Some(picture),
                 ..Choices::default()
             };
-            crate::drawing::tests::drawing_with(&playback, partitura_lesson::ViewId::Clients, size, &choices);
+            drawing_with(&playback, ViewId::Clients, size, &choices);
         }
-        for view in crate::views::DRAWN_VIEWS {
-            crate::drawing::tests::drawing(&playback, view.id, size);
+        for view in DRAWN_VIEWS {
+            drawing(&playback, view.id, size);
         }
     }
 }
 
-/// All texts of the picture.
-fn texts(scene: &FlowScene) -> Vec<String> {
-    let shapes = scene.layers.iter().flat_map(|layer| layer.shapes.iter());
-    let text = |shape: &Shape| match shape {
-        Shape::Text(label) => Some(label.text.replace(['\u{a0}', '\u{202f}'], " ")),
-        _ => None,
-    };
-    shapes.chain(&scene.labels).filter_map(text).collect()
-}
-
 #[test]
-fn the_lane_counts_all_records_that_workers_have_lost() {
-    for at_us in [43_000_000, 51_000_000] {
-        let texts = texts(&scene(&open_step("many-workers", 3, at_us)));
-        assert!(texts.contains(&"29 never processed".to_owned()), "{texts:?}");
+fn the_strip_counts_all_records_that_workers_have_lost() {
+    for seconds in [43, 51] {
+        assert!(picture(&open_step("many-workers", 3, seconds * SECOND)).says("29 never processed"));
     }
 }
 
 #[test]
-fn the_arrow_of_a_redrive_leads_where_the_dead_letters_go() {
-    let goals = |to: &str| {
-        let scene = scene(&open(&format!("retry-topics;redrive.to={to}"), 64_000_000));
-        let arrows = scene.layers.iter().find(|layer| layer.id == "redrive").unwrap();
-        (scene.redrive_lane().map(|lane| lane.station), arrows.shapes.len())
-    };
-    assert_eq!(goals("topic"), (None, 3));
-    assert_eq!(goals("retry-topic"), (Some(record::Station::Retry(1)), 1));
+fn the_line_of_a_redrive_leads_where_the_dead_letters_go() {
+    for (to, strip) in [("topic", "lane-1"), ("retry-topic", "retry-1")] {
+        let picture = picture(&open(&format!("retry-topics;redrive.to={to}"), 64 * SECOND));
+        let lines = strokes(&picture, "redrive");
+        assert!(lines.len() == 1 && ends_on(&picture, &lines[0], strip), "{to}");
+    }
 }
 
 #[test]
 fn keys_are_hashed_with_the_partition_count_that_the_producers_know() {
     let link = "empty-cluster;rate=20;metadata.max.age.ms=20000;@5=add-partitions:4";
-    for (at_us, count, ending) in [
-        (10_000_000, 3, "mod 3, stale metadata: P1."),
-        (30_000_000, 4, "mod 4: P3."),
-    ] {
-        let model = model_with(&open(link, at_us), WIDE, Some("anna"));
-        assert_eq!(model.partitioner(), format!("hash mod {count}"));
-        let chain = model.hash[0].description();
+    for (seconds, count, ending) in [(10, 3, "mod 3 = 1, stale metadata, P1."), (30, 4, "mod 4 = 3, P3.")] {
+        let picture = picture_with_key(&open(link, seconds * SECOND), "anna");
+        assert!(picture.says(&format!("hash mod {count}")));
+        let chain = &picture.hotspot("flow-hash").description;
         assert!(chain.ends_with(ending), "{chain}");
     }
+}
+
+#[test]
+fn a_phone_has_the_whole_calculation_and_the_keys_in_their_order() {
+    let playback = open_step("where-does-my-key-go", 1, 5 * SECOND);
+    let picture = drawing(&playback, ViewId::Flow, (390.0, 198.0));
+    assert!(picture.says("mod 4 = 3") && picture.says("P3"), "{:?}", picture.texts());
+
+    let world = playback.run().focus();
+    let y_of = |key| {
+        picture
+            .hotspot(&format!("key-{}", world.dictionary().key_text(key)))
+            .rect
+            .y
+    };
+    assert!(world.keys().iter().copied().map(y_of).is_sorted());
+}
+
+#[test]
+fn two_groups_are_two_cursors_on_one_strip() {
+    let picture = picture(&open_step("kafka-in-one-picture", 6, 26 * SECOND));
+    let [billing, shipping] = &strokes(&picture, "lines-0")[..] else {
+        panic!("P0 lacks two lines")
+    };
+    assert_eq!(picture.logs.len(), 2);
+    assert!(shipping.start.x < billing.start.x && billing.end.y < shipping.end.y);
 }

@@ -4,7 +4,7 @@ use super::layout::PlacedLog;
 use crate::drawing::{Click, Sheet};
 use crate::target::Target;
 use partitura_draw::symbols::{self, Badge, CrownState};
-use partitura_draw::{Ink, Point, Rect, text_at};
+use partitura_draw::{Ink, Label, Point, Rect, text_at};
 use partitura_format::counted;
 use partitura_lesson::Detail;
 
@@ -19,7 +19,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     let is_first = first.is_some_and(|first| first.id == replica.id);
     let policy = log
         .policy
-        .map(|rect| Ink::Soft.text(text_at(rect.x, rect.centre().y, font, &topic.policy).fit(rect.w)));
+        .map(|rect| Ink::Soft.text(policy_label(&topic.policy, rect, font)));
     if let Some(store) = &replica.store {
         sheet.layer(format!("policy-{}", log.id), policy.into_iter().collect());
         return super::store::draw_head(sheet, log, store.symptom.as_deref());
@@ -66,7 +66,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         .filter(|_| replica.is_read)
         .or(title);
     if let Some(mark) = symptom.filter(|_| !is_close_up) {
-        let badge = mark.badge_within(right - left);
+        let badge = mark.badge_within(right - left, sheet.min_font);
         right -= badge.width() + 6.0;
         shapes.extend(badge.shapes(Point::new(right + 6.0, y)));
     }
@@ -148,4 +148,11 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             sheet.target(Target::Partition(partition.index), log.lane);
         }
     }
+}
+
+/// Returns the sentence on a topic's retention, without its subject if it is too long.
+fn policy_label(policy: &str, rect: Rect, font: f64) -> Label {
+    let whole = text_at(rect.x, rect.centre().y, font, policy);
+    let short = whole.clone().text(policy.replace("A segment is deleted", "Deleted"));
+    whole.or(short, rect.w)
 }

@@ -7,8 +7,7 @@ use crate::drawing::{Click, Sheet};
 use crate::views::regions::captions::Captions;
 use crate::views::regions::symbols::arrow;
 use partitura_draw::symbols::{again_symbol, striped};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, text_at};
-use partitura_engine::command::Region;
+use partitura_draw::{Ink, PathData, Point, Shape, symbols, text_at};
 use partitura_format::counted;
 
 pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut Captions) {
@@ -20,19 +19,10 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, column: &Column, captions
     for (log, lane) in column.logs() {
         let is_shown = log.is_read || column.shows_offsets || log.region == column.origin();
         let at = log.group_at.filter(|_| is_shown).map(|at| column.scale.x(at));
-        shapes.extend(at.into_iter().flat_map(|x| pointer(lane, log.region, x, log.is_read)));
+        shapes.extend(at.map(|x| symbols::cursor(x, lane, if log.is_read { Ink::Text } else { Ink::Faint })));
     }
     shapes.extend(translation(sheet, layout, column, captions).unwrap_or_default());
     sheet.layer(format!("group-{}", column.origin().name()), shapes);
-}
-
-/// Draws a group's position as a line across the lane, with a head on the side of the clients.
-fn pointer(lane: Rect, region: Region, x: f64, is_read: bool) -> [Shape; 2] {
-    symbols::position_mark(
-        x,
-        (outer_edge(lane, region, x).y, inner_edge(lane, region, x).y),
-        is_read,
-    )
 }
 
 /// Draws a line along the offset ranges that each region's group has processed.
@@ -111,7 +101,7 @@ fn translation(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &m
     let (from, to) = arrow_ends(column)?;
     let target = column.origin().other();
     let mut shapes = vec![arrow(from, to, (0.2 * layout.font).max(2.5), Ink::Warn)];
-    shapes.extend(pointer(column.remote_lane, target, to.x, false));
+    shapes.push(symbols::cursor(to.x, column.remote_lane, Ink::Faint));
     let text = if sheet.is_narrow() {
         "translated"
     } else {

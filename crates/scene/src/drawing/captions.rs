@@ -1,0 +1,96 @@
+//! Texts that are only drawn where they cover no other text.
+
+use super::sheet::Sheet;
+use partitura_draw::{Ink, Label, Rect, Shape};
+use std::mem::take;
+
+/// How a caption stands out from what is behind it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum CaptionStyle {
+    /// The text alone.
+    Plain,
+    /// The text on a patch of the page's background, for use on a line.
+    Patched,
+    /// Light text on a pill of the label's colour.
+    Filled,
+}
+
+impl CaptionStyle {
+    fn frame(self, label: &Label) -> Rect {
+        let text = label.bounds();
+        match self {
+            Self::Plain => text,
+            _ => Rect::new(text.x - 3.0, text.y - 2.0, text.w + 6.0, text.h + 4.0),
+        }
+    }
+}
+
+/// A caption that covers no other text.
+pub(super) struct PlacedCaption {
+    pub(super) frame: Rect,
+    style: CaptionStyle,
+    label: Label,
+}
+
+impl Sheet<'_> {
+    /// Draws the first of `variants` that is inside the picture and covers no other text and no named record. If there
+    /// is none, nothing is drawn. An earlier caption has priority.
+    pub(crate) fn caption(&mut self, style: CaptionStyle, variants: impl IntoIterator<Item = Label>) {
+        self.captions.push((style, variants.into_iter().collect()));
+    }
+
+    /// Returns the bounds of the texts so far that are on a tile, or of the other texts and the named records.
+    pub(super) fn taken_space(&self, on_tiles: bool) -> Vec<Rect> {
+        let shapes = self.drawing.layers.iter().flat_map(|layer| layer.shapes.iter());
+        let texts = shapes.filter(|shape| matches!(shape, Shape::Text(label) if (label.ink == Ink::OnKey) == on_tiles));
+        let named = self.drawing.tiles.iter().filter(|tile| tile.is_named() && !on_tiles);
+        let named = named.map(|tile| tile.rect.inset(-3.0));
+        texts.filter_map(Shape::text_bounds).chain(named).collect()
+    }
+
+    /// Chooses a variant of each caption.
+    pub(super) fn place_captions(&mut self) -> Vec<PlacedCaption> {
+        if self.captions.is_empty() {
+            return Vec::new();
+        }
+
+        let picture = Rect::new(0.0, 0.0, self.drawing.size.0, self.drawing.size.1);
+        let mut taken = [self.taken_space(false), self.taken_space(true)].concat();
+        let mut placed = Vec::new();
+        for (style, variants) in take(&mut self.captions) {
+            let is_free = |frame: Rect| picture.contains(&frame) && !taken.iter().any(|other| other.overlaps(&frame));
+            if let Some(label) = variants.into_iter().find(|label| is_free(style.frame(label))) {
+                let frame = style.frame(&label);
+                taken.push(frame);
+                placed.push(PlacedCaption { frame, style, label });
+            }
+        }
+        placed
+    }
+
+    /// Draws the captions that none of the step's `tags` covers.
+    pub(super) fn draw_captions(&mut self, captions: Vec<PlacedCaption>, tags: &[Rect]) {
+        let mut shapes = Vec::new();
+        for PlacedCaption { frame, style, label } in captions {
+            if tags.iter().any(|tag| tag.overlaps(&frame)) {
+                continue;
+            }
+
+            // The width of a text is only an estimate, so a pill has it in its middle.
+            let centred = label.clone().middle().at(frame.centre().x, label.at.y);
+            let on_pill = if matches!(label.ink, Ink::Key(_)) {
+                Ink::OnKey
+            } else {
+                Ink::Paper
+            };
+            let pill = |ink: Ink| ink.fill().rect(frame, frame.h / 2.0);
+            match style {
+                CaptionStyle::Plain => shapes.push(Shape::Text(label)),
+                CaptionStyle::Patched => shapes.extend([pill(Ink::Paper), Shape::Text(centred)]),
+                CaptionStyle::Filled => shapes.extend([pill(label.ink), on_pill.text(centred)]),
+            }
+            self.drawing.before_dots.push(frame);
+        }
+        self.layer("free-captions", shapes);
+    }
+}

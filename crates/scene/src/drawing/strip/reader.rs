@@ -1,0 +1,125 @@
+//! A reader of a strip: a cursor with a line to its consumer, along which copies of the records travel.
+
+use crate::drawing::Sheet;
+use crate::palette::tile_id;
+use partitura_draw::symbols::{cross_symbol, cursor};
+use partitura_draw::{Course, Ink, Point, Rect, Shape, TileId, Travel, around, path_along};
+use partitura_run::projections::system::RecordFlow;
+use partitura_run::projections::traffic::RecordId;
+
+const MAX_TURN_RADIUS: f64 = 36.0;
+/// The length of a line that leads to no consumer.
+const LOOSE_LENGTH: f64 = 36.0;
+/// The wall-clock time for which a copy is part of the picture. It finishes its way in any case.
+const COPY_MS: f64 = 1_000.0;
+const MAX_COPY_SIDE: f64 = 30.0;
+/// Added to the instance of a log's tiles, for their copies.
+const COPIES: u16 = 1 << 15;
+
+/// A cursor on a strip, and the line from it to a consumer.
+#[derive(Debug, Clone, PartialEq)]
+pub(crate) struct ReaderLine {
+    /// The bounds of the strip.
+    lane: Rect,
+    x: f64,
+    /// The line, from the foot of the cursor to the consumer.
+    pub(crate) courses: Vec<Course>,
+}
+
+impl ReaderLine {
+    /// Lays out a line that goes down from the cursor at `x` to `y`, along the strip in `lane`, and on to `to`. Without
+    /// a consumer, it ends below the strip.
+    pub(crate) fn new(lane: Rect, x: f64, y: f64, to: Option<Point>) -> Self {
+        let end = match to {
+            Some(_) => Point::new(lane.right(), y),
+            None => Point::new((x + LOOSE_LENGTH).min(lane.right()), y),
+        };
+        let mut courses = Course::through(&[Point::new(x, lane.bottom()), Point::new(x, y), end], MAX_TURN_RADIUS);
+        courses.extend(to.map(|to| Course::Horizontal(end, to)));
+        Self { lane, x, courses }
+    }
+
+    /// The point at which the line ends.
+    pub(crate) fn end(&self) -> Point {
+        self.courses.last().map_or(self.lane.centre(), |last| last.at(1.0))
+    }
+
+    /// The points of the line, as the route of a tile.
+    pub(crate) fn points(&self) -> impl Iterator<Item = Point> {
+        self.courses.iter().flat_map(|course| course.points())
+    }
+
+    /// Draws the cursor.
+    pub(crate) fn cursor(&self, ink: Ink) -> Shape {
+        cursor(self.x, self.lane, ink)
+    }
+
+    /// Draws the line of a consumer that reads. Its `width` shows the rate.
+    pub(crate) fn live(&self, width: f64) -> Shape {
+        Ink::Edge
+            .stroke(width)
+            .flat()
+            .faded(0.45)
+            .path(path_along(&self.courses))
+    }
+
+    /// Draws a line on which nothing passes.
+    pub(crate) fn idle(&self, ink: Ink) -> Shape {
+        ink.stroke(2.0).dashed().path(path_along(&self.courses))
+    }
+
+    /// Draws the line to a consumer that has crashed or hangs, and still owns the partition.
+    pub(crate) fn broken(&self) -> Vec<Shape> {
+        let at = Point::new(
+            self.lane.right(),
+            self.courses.last().map_or(0.0, |last| last.at(0.0).y),
+        );
+        let radius = (0.25 * self.lane.h).clamp(4.0, 8.0);
+        [self.idle(Ink::Bad)]
+            .into_iter()
+            .chain(cross_symbol(at, radius, Ink::Bad))
+            .collect()
+    }
+}
+
+impl Sheet<'_> {
+    /// Returns the id of the copy that the group `reader` gets of a record, from the log whose tiles have `instance`.
+    pub(crate) fn copy_id(record: RecordId, instance: u16, reader: u16) -> TileId {
+        tile_id(record, COPIES | reader << u8::BITS | instance)
+    }
+
+    /// Sends a copy of each record that was just read along `line`, which is `width` pixels wide: as a tile if the eye
+    /// can follow it, and otherwise as a dot. `instance` is that of the log's tiles, and `reader` tells its groups apart.
+    pub(crate) fn copies(&mut self, line: &ReaderLine, width: f64, read: &RecordFlow, instance: u16, reader: u16) {
+        let from_us = self.now.saturating_sub(self.crossing_us(&line.courses));
+        if !self.follows_each_record {
+            self.stream(&line.courses, width, read.since(from_us));
+        }
+
+        let side = (0.6 * line.lane.h).min(MAX_COPY_SIDE);
+        let origin = Point::new(line.x - 0.5 * side, line.lane.centre().y);
+        for (at_us, id) in read.since(from_us) {
+            let age_ms = self.age_ms(at_us);
+            if age_ms > COPY_MS {
+                break;
+            }
+            if !self.follows_each_record && !self.is_named(id) {
+                continue;
+            }
+
+            let mut tile = self.keyed_tile(
+                id,
+                Self::copy_id(id, instance, reader).instance,
+                around(line.end(), side, side),
+                true,
+            );
+            (tile.title, tile.merges) = (None, true);
+            tile.travel = Some(Travel {
+                route: [origin].into_iter().chain(line.points()).collect(),
+                age_ms,
+                after: Some(tile_id(id, instance)),
+            });
+            self.record_once(tile);
+        }
+    }
+}

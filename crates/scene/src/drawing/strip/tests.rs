@@ -1,0 +1,169 @@
+//! The rules of the strip hold in all steps of all lessons, and in random runs.
+
+use super::{LogPicture, StoredRecord};
+use crate::drawing::Drawing;
+use crate::drawing::tests::drawing;
+use crate::lesson::still::{PHONE_SIZE, PROJECTOR_SIZE};
+use crate::playing::{go_to, moments_of, open, open_step};
+use partitura_draw::{Rect, Shape};
+use partitura_engine::log::LogEntry;
+use partitura_lesson::{BUILT_IN, Scenario, ViewId};
+use partitura_run::projections::traffic::RecordId;
+use proptest::prelude::*;
+use std::collections::BTreeMap;
+
+/// The size of the picture on a phone, above a question or a control.
+const LOW_PHONE_SIZE: (f64, f64) = (PHONE_SIZE.0, 198.0);
+
+/// A log, and what its strip shows of it.
+#[derive(Clone)]
+pub(crate) struct DrawnLog {
+    pub(crate) id: String,
+    pub(crate) rect: Rect,
+    pub(crate) cells: Vec<(StoredRecord, Rect)>,
+    /// The records of the log that the strip could show, by offset. They are not looked up as the strip does it.
+    stored: BTreeMap<u64, RecordId>,
+    has_records: bool,
+}
+
+impl DrawnLog {
+    pub(super) fn new(picture: &LogPicture) -> Self {
+        let LogPicture { log, strip, .. } = *picture;
+        let runs = strip.sections.iter().filter(|section| !section.is_compressed);
+        let stored = runs.map(|section| strip.offsets(section)).flat_map(|offsets| {
+            let entries = log.entries_from(offsets.start);
+            entries
+                .take_while(move |entry| entry.base_offset <= offsets.end + 1_000)
+                .flat_map(LogEntry::records)
+        });
+        let stored = stored.filter(|(offset, _)| *offset >= log.start());
+        let mut all = log.entries_from(log.start()).flat_map(LogEntry::records);
+        Self {
+            id: picture.id.to_owned(),
+            rect: strip.rect,
+            cells: Vec::new(),
+            stored: stored.map(|(offset, record)| (offset, record.id())).collect(),
+            has_records: all.any(|(offset, _)| offset >= log.start()),
+        }
+    }
+
+    /// Returns the rules that the strip breaks in `drawing`.
+    pub(in crate::drawing) fn faults(&self, drawing: &Drawing) -> impl Iterator<Item = String> {
+        let mut cells = self.cells.clone();
+        cells.sort_by_key(|(record, _)| record.offset);
+        let rises = cells.is_sorted_by(|(a, left), (b, right)| a.offset < b.offset && left.right() <= right.x);
+        let is_stored = |(record, _): &(StoredRecord, Rect)| self.stored.get(&record.offset) == Some(&record.id);
+        let has_stripes = drawing.shapes_of(&format!("{}-stripes", self.id)).next().is_some();
+        let rules = [
+            (rises, "its offsets do not rise to the right"),
+            (
+                self.cells.iter().all(is_stored),
+                "it shows a record that its log does not have",
+            ),
+            (
+                !self.has_records || has_stripes || !self.cells.is_empty(),
+                "it is drawn empty",
+            ),
+        ];
+        let broken = rules.into_iter().filter(|(holds, _)| !holds);
+        broken.map(|(_, fault)| format!("{}: {fault}", self.id))
+    }
+}
+
+/// Returns the texts that are smaller than `min_size`.
+fn small_texts(drawing: &Drawing, min_size: f64) -> impl Iterator<Item = String> {
+    let shapes = drawing.shapes_of("").chain(&drawing.labels);
+    shapes.filter_map(move |shape| match shape {
+        Shape::Text(label) if label.size < min_size => Some(format!("\"{}\" has {} px", label.text, label.size)),
+        Shape::Letters { size, .. } if *size < min_size => Some(format!("a tile has {size} px")),
+        _ => None,
+    })
+}
+
+#[test]
+fn the_strips_of_all_steps_are_true_and_can_be_read() {
+    let mut all = Vec::new();
+    let mut strips = 0;
+    for lesson in BUILT_IN.iter().filter_map(|(id, _)| Scenario::built_in(id)) {
+        for (number, step) in (1..).zip(&lesson.steps) {
+            let view = step.view.map_or(ViewId::Brokers, |name| ViewId::named(name).unwrap());
+            if !matches!(view, ViewId::Flow | ViewId::Brokers) {
+                continue;
+            }
+
+            let is_low = step.ask.is_some() || step.control.is_some();
+            let low = if is_low { LOW_PHONE_SIZE } else { PHONE_SIZE };
+            let mut playback = open_step(&lesson.id, number, step.at_us + 1);
+            for at_us in moments_of(step, 3) {
+                go_to(&mut playback, at_us);
+                for (size, min_font) in [(low, 13.0), (PHONE_SIZE, 13.0), (PROJECTOR_SIZE, 15.0)] {
+                    let drawing = drawing(&playback, view, size);
+                    let faults = drawing.faults().into_iter().chain(small_texts(&drawing, min_font));
+                    all.extend(
+                        faults.map(|fault| format!("{} step {number} at {at_us}, {size:?}: {fault}", lesson.id)),
+                    );
+                    strips += drawing.logs.len();
+                }
+            }
+        }
+    }
+    assert!(strips > 1_000, "{strips}");
+    assert!(all.is_empty(), "{}", all.join("\n"));
+}
+
+/// The link of a random run, with faults in its first 12 seconds.
+fn random_run() -> impl Strategy<Value = String> {
+    let one_of = |options: &'static [&'static str]| prop::sample::select(options);
+    let settings = [
+        one_of(&["partitions=1", "partitions=3", "partitions=12", "partitions=40"]),
+        one_of(&["rate=1", "rate=20", "rate=300"]),
+        one_of(&["consumers=0", "consumers=1", "consumers=5"]),
+        one_of(&["keys=hot:70", "key=none", "key=salt:4", "acks=1"]),
+        one_of(&[
+            "processing.ms=1",
+            "processing.ms=60",
+            "failure.policy=retry-topics;dead.letters=on;failure.percent=40",
+        ]),
+    ];
+    let action = one_of(&[
+        "crash:b1",
+        "crash:b2",
+        "pause:b3",
+        "cut:b1:all",
+        "start:b1",
+        "add-partitions:41",
+        "group:shipping:1",
+        "send:anna:hello",
+    ]);
+    let actions = prop::collection::vec(
+        (1..12, action).prop_map(|(at, action)| format!(";@{at}={action}")),
+        0..4,
+    );
+    (settings, actions, 1..1_000).prop_map(|(settings, actions, seed)| {
+        format!("empty-cluster;seed={seed};{}{}", settings.join(";"), actions.concat())
+    })
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig {
+        cases: 24,
+        max_shrink_iters: 0,
+        rng_seed: prop::test_runner::RngSeed::Fixed(1),
+        failure_persistence: None,
+        ..ProptestConfig::default()
+    })]
+
+    #[test]
+    fn the_strips_of_random_runs_are_true(link in random_run()) {
+        let mut playback = open(&link, 0);
+        for at_us in [3_000_000, 11_000_000, 24_000_000] {
+            go_to(&mut playback, at_us);
+            for view in [ViewId::Flow, ViewId::Brokers, ViewId::System] {
+                for size in [PHONE_SIZE, PROJECTOR_SIZE] {
+                    let faults = drawing(&playback, view, size).faults();
+                    prop_assert!(faults.is_empty(), "{view:?} at {at_us}, {size:?}: {faults:?}");
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,146 @@
+//! The writers of a strip: their card, the ribbon to the end of the log, and the records that are stuck on it.
+
+use crate::drawing::{CaptionStyle, Sheet, StoredRecord};
+use crate::real_clients::producer_names;
+use partitura_draw::symbols::{self, no_entry_symbol, striped};
+use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, text_at};
+use partitura_engine::base::Offset;
+use partitura_engine::log::Log;
+use partitura_format::grouped;
+
+/// A stuck pile grows more slowly than a backlog in a log.
+const STUCK_SCALE: f64 = 3.0;
+/// The wall-clock time after which the tile of a sent record has reached its strip.
+const ARRIVAL_MS: f64 = 1_100.0;
+/// The radius of the turns of a trunk.
+const TRUNK_RADIUS: f64 = 14.0;
+
+/// Returns the end of a ribbon: it runs to the right from `start`, and turns down into `slot`. `aside` moves it to the
+/// right of the slot's centre.
+pub(crate) fn turn_into(start: Point, slot: Rect, aside: f64) -> Vec<Course> {
+    let x = slot.centre().x + aside;
+    Course::through(&[start, Point::new(x, start.y), Point::new(x, slot.y)], f64::INFINITY)
+}
+
+/// The card of the producers, from which their ribbons hang down.
+#[derive(Debug, Clone, PartialEq)]
+pub(crate) struct ProducerCard {
+    pub(crate) rect: Rect,
+    name: String,
+    /// The second line, if the card has a name of its own and is high enough.
+    role: Option<&'static str>,
+    font: f64,
+}
+
+impl ProducerCard {
+    /// Returns the height of a card with one line, or with two.
+    pub(crate) fn height(font: f64, has_two_lines: bool) -> f64 {
+        (font * if has_two_lines { 3.2 } else { 1.7 }).round()
+    }
+
+    /// Lays out the card of the shown topic's producers, with its top left corner at `corner`.
+    pub(crate) fn new(sheet: &Sheet, corner: Point, height: f64) -> Self {
+        let world = sheet.world;
+        let role = if sheet.shown.view.producers.len() == 1 {
+            "producer"
+        } else {
+            "producers"
+        };
+        let own_name = producer_names(world).or_else(|| sheet.run.scenario().producer_name.clone());
+        let role_line = (own_name.is_some() && height >= Self::height(sheet.font, true)).then_some(role);
+
+        let name = text_at(0.0, 0.0, sheet.font, own_name.unwrap_or_else(|| role.to_owned()));
+        let name = name.strong().fit(0.25 * sheet.size.0);
+        let width = name
+            .width()
+            .max(text_at(0.0, 0.0, sheet.font, role_line.unwrap_or("")).width());
+        Self {
+            rect: Rect::new(corner.x, corner.y, width + 2.8 * sheet.font, height),
+            name: name.text,
+            role: role_line,
+            font: sheet.font,
+        }
+    }
+
+    pub(crate) fn shapes(&self, symptom: Option<Ink>) -> Vec<Shape> {
+        let (rect, font) = (self.rect, self.font);
+        let y = rect.centre().y;
+        let mut shapes = symbols::card(rect, false, symptom);
+        shapes.extend(symbols::producer(
+            Point::new(rect.x + 1.15 * font, y),
+            0.6 * font,
+            Ink::Soft,
+        ));
+
+        let line = |y: f64, text: &str| text_at(rect.x + 2.2 * font, y, font, text);
+        let rise = if self.role.is_some() { 0.65 * font } else { 0.0 };
+        shapes.push(Ink::Text.text(line(y - rise, &self.name).strong()));
+        shapes.extend(self.role.map(|role| Ink::Soft.text(line(y + rise, role))));
+        shapes
+    }
+
+    /// Returns a ribbon that leaves the card at `x`, runs to the right at `y`, and turns down into `slot`.
+    pub(crate) fn ribbon(&self, x: f64, y: f64, slot: Rect) -> Vec<Course> {
+        let start = Point::new((x + TRUNK_RADIUS).min(slot.centre().x - 1.0), y);
+        let mut courses = Course::through(
+            &[Point::new(x, self.rect.bottom()), Point::new(x, y), start],
+            TRUNK_RADIUS,
+        );
+        courses.extend(turn_into(start, slot, 0.0));
+        courses
+    }
+}
+
+impl Sheet<'_> {
+    /// Adds the arrowhead with which a ribbon ends in `slot`.
+    pub(crate) fn add_arrowhead(&self, path: &mut PathData, slot: Rect) {
+        let size = (0.24 * slot.w.min(slot.h)).min(0.7 * self.font);
+        let top = Point::new(slot.centre().x, slot.y);
+        let corners = [(-1.0, 0.0), (1.0, 0.0), (0.0, 1.2)];
+        path.add_lines(&corners.map(|(x, y)| (top.x + x * size, top.y + y * size)));
+    }
+
+    /// Returns the offset at which the strip of `log` ends. In a picture that follows each record, the newest records are
+    /// left out while their tiles travel, which takes `crossings` ways across the picture.
+    pub(crate) fn arrived_end(&self, log: &Log, crossings: u8) -> Offset {
+        const MAX_ON_THE_WAY: u64 = 6;
+        if !self.follows_each_record || !self.playback.is_playing() {
+            return log.end();
+        }
+        let is_on_the_way = |offset: &Offset| {
+            let record = StoredRecord::at(log, *offset);
+            record.is_some_and(|record| self.age_ms(record.sent_us) < f64::from(crossings) * ARRIVAL_MS)
+        };
+        let newest = (log.end().saturating_sub(MAX_ON_THE_WAY)..log.end()).rev();
+        newest.take_while(is_on_the_way).last().unwrap_or(log.end())
+    }
+
+    /// Draws the records that are `stuck` in the producers, as a pile on the ribbon that runs through `tier` and ends
+    /// above `slot`. If the log `is_closed`, a no-entry sign blocks the ribbon.
+    pub(crate) fn stuck_records(&mut self, id: &str, tier: Rect, slot: Rect, stuck: u64, is_closed: bool, ink: Ink) {
+        let radius = (0.5 * tier.h).clamp(4.0, 11.0);
+        let barrier = Point::new(slot.centre().x, tier.centre().y);
+        let front = barrier.x - radius - 2.0;
+        let share = stuck as f64 / (stuck as f64 + STUCK_SCALE * self.half_backlog());
+        let length = share * (front - tier.x).max(0.0);
+
+        let mut shapes = striped(Rect::new(front - length, tier.y, length, tier.h), ink);
+        if is_closed {
+            shapes.extend(no_entry_symbol(barrier, radius));
+        }
+        self.layer(format!("{id}-stuck"), shapes);
+
+        let count = grouped(stuck);
+        let verb = if stuck == 1 { "waits" } else { "wait" };
+        let texts = [format!("{count} {verb} in the producer"), format!("{count} {verb}")];
+        let label = |x: f64, text: &str| self.text(x, barrier.y, ink, text).strong();
+        let behind = texts.iter().map(|text| label(front - length - 6.0, text).end());
+        let mut variants = Vec::from_iter(behind.filter(|label| label.bounds().x >= tier.x));
+        let beyond = texts.iter().map(|text| label(barrier.x + radius + 6.0, text));
+        variants.extend(beyond.filter(|label| label.bounds().right() <= tier.right()));
+        variants.extend([label(tier.x + 3.0, &texts[1]), label(tier.x + 3.0, &count)]);
+        if stuck > 0 {
+            self.caption(CaptionStyle::Patched, variants);
+        }
+    }
+}

@@ -1,0 +1,64 @@
+//! The card of a consumer beside the brokers.
+
+use super::descriptions;
+use crate::drains;
+use crate::drawing::{Click, ConsumerLook, Sheet};
+use crate::process::ProcessStatus;
+use crate::rates::utilization;
+use crate::real_clients::{SHORT_NAME, client_name};
+use crate::target::Target;
+use partitura_draw::Rect;
+use partitura_engine::observe::{ConsumerView, Drain};
+use partitura_format::{compact_down, grouped};
+use partitura_lesson::Detail;
+
+pub(super) fn draw(sheet: &mut Sheet, consumer: &ConsumerView, rect: Rect) {
+    let number = consumer.node.number();
+    let symptoms = sheet.shown.marked_symptoms();
+    let of_group = symptoms
+        .iter()
+        .find(|symptom| symptom.is_of_group && symptom.is_fault());
+    let has_partitions = !consumer.owned.is_empty() || consumer.owned_elsewhere > 0;
+    let mut look = ConsumerLook {
+        name: consumer
+            .client_id
+            .as_ref()
+            .map(|id| client_name(&sheet.world, id, SHORT_NAME)),
+        busy: utilization(sheet.run, sheet.world, number),
+        severity: symptoms
+            .of_consumer(number)
+            .or(of_group)
+            .map(|symptom| symptom.severity),
+        ..ConsumerLook::new(
+            Some(consumer.node),
+            ProcessStatus::from_consumer(consumer),
+            has_partitions,
+        )
+    };
+    if sheet.shown.details.is_close_up() {
+        look = look.named_after(&consumer.group);
+        look.busy = None;
+    } else if sheet.shown.details.has(Detail::Lag) && look.status == ProcessStatus::Running && has_partitions {
+        look.notes = lag(sheet, consumer);
+    }
+
+    let id = format!("consumer-{number}");
+    sheet.consumer(&id, &look, rect);
+    sheet.target(Target::Consumer(number), rect);
+    let description = descriptions::of_consumer(sheet, consumer);
+    sheet
+        .hotspot(id, rect, description, Click::on(Target::Consumer(number)))
+        .value = Some(consumer.lag);
+}
+
+/// Returns the variants of a consumer's lag: with the time to catch up, as `lag 412`, and as a number.
+fn lag(sheet: &Sheet, consumer: &ConsumerView) -> Vec<String> {
+    let is_owned = |drain: &&Drain| consumer.owned.iter().any(|owned| owned.partition == drain.partition);
+    let slowest = drains::longest(sheet.shown.drains.iter().filter(is_owned).map(|drain| drain.when));
+    let lag = format!("lag {}", grouped(consumer.lag));
+    let with_time = drains::short(slowest).map(|when| format!("{lag} · {when}"));
+    with_time
+        .into_iter()
+        .chain([lag, format!("lag {}", compact_down(consumer.lag))])
+        .collect()
+}

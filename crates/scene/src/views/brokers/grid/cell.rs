@@ -1,0 +1,130 @@
+//! Draws the cell of each replica: its role above the newest part of its log.
+
+use super::Cluster;
+use crate::drawing::Sheet;
+use crate::views::brokers::descriptions;
+use crate::views::brokers::partition::PartitionRow;
+use crate::views::brokers::replica::Replica;
+use crate::views::brokers::role::Role;
+use partitura_draw::{Ink, Label, Point, Rect, Shape, Strip, symbols, text_at};
+use partitura_format::percent_rounded;
+use partitura_lesson::Detail;
+
+const PADDING_SHARE: f64 = 0.05;
+const MAX_PADDING: f64 = 10.0;
+const RADIUS: f64 = 9.0;
+/// The height from which a cell has a header with the crown and the role. A lower one has the crown beside its strip.
+const MIN_HEIGHT_FOR_HEADER: f64 = 32.0;
+const HEADER_SHARE: f64 = 0.4;
+const MAX_HEADER: f64 = 40.0;
+const CROWN_SHARE: f64 = 0.7;
+const MAX_FLAT_CROWN: f64 = 14.0;
+const MAX_STRIP_HEIGHT: f64 = 56.0;
+const FONT_SHARE: f64 = 0.4;
+const MAX_FONT: f64 = 15.0;
+
+/// The layout inside a replica's cell.
+pub(super) struct CellLayout {
+    /// The centre and the width of the crown.
+    pub(super) crown: (Point, f64),
+    /// The space for the labels beside the crown; `None` in a cell of only one line.
+    header: Option<Rect>,
+    strip: Rect,
+}
+
+impl CellLayout {
+    pub(super) fn new(rect: Rect) -> Self {
+        let pad = (PADDING_SHARE * rect.w).min(0.1 * rect.h).clamp(2.0, MAX_PADDING);
+        let inner = rect.inset(pad);
+        if rect.h < MIN_HEIGHT_FOR_HEADER {
+            let crown = (0.25 * rect.w).min(MAX_FLAT_CROWN);
+            let left = inner.x + crown + 4.0;
+            return Self {
+                crown: (Point::new(inner.x + crown / 2.0, rect.centre().y), crown),
+                header: None,
+                strip: Rect::new(left, inner.y, inner.right() - left, inner.h),
+            };
+        }
+
+        let header = (HEADER_SHARE * rect.h).clamp(MAX_FONT, MAX_HEADER);
+        let height = (rect.h - header - pad).min(MAX_STRIP_HEIGHT);
+        let top = rect.y + (rect.h - header - pad - height) / 2.0;
+        let crown = (CROWN_SHARE * header).min(0.2 * rect.w);
+        Self {
+            crown: (Point::new(inner.x + 1.0 + crown / 2.0, top + header / 2.0), crown),
+            header: Some(Rect::new(inner.x, top, inner.w, header)),
+            strip: Rect::new(inner.x + 2.0, top + header, inner.w - 2.0, height),
+        }
+    }
+}
+
+pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
+    for row in &cluster.rows {
+        let replicas = Replica::all(sheet, row);
+        let content = Replica::content(sheet, row, &replicas, None);
+        for replica in &replicas {
+            let Some(rect) = cluster.cell(row, replica.broker.id) else {
+                continue;
+            };
+            let layout = CellLayout::new(rect);
+            let cell_width = sheet.cell_width(layout.strip, content.offsets.end, false);
+            let strip = Strip::new(layout.strip, cell_width, content.clone());
+
+            let edge = match replica.role {
+                // The ISR has an outline already, and the crown marks its leader.
+                Role::Leader if !sheet.shown.details.has(Detail::Sync) => Some(Ink::Crown.stroke(2.0)),
+                Role::Absent | Role::Deposed => Some(Ink::Bad.stroke(1.5).dashed()),
+                Role::Eligible | Role::OutOfSync => Some(Ink::Warn.stroke(1.5).dashed()),
+                Role::Leader | Role::InSync | Role::Fenced | Role::Offline => None,
+            };
+            let mut shapes = vec![Ink::Panel.fill().edged(Ink::Line, 1.0).rect(rect, RADIUS)];
+            shapes.extend(edge.map(|paint| paint.rect(rect, RADIUS)));
+            shapes.extend(labels(sheet, row, replica, &layout).into_iter().map(Shape::Text));
+            sheet.layer(format!("cell-{}", replica.id()), shapes);
+
+            replica.draw_log(sheet, row, &strip, None);
+            let watermark = replica.watermark(sheet, &strip).filter(|_| strip.shows_each_record());
+            let ends = (strip.rect.y, strip.rect.bottom());
+            sheet.front.extend(watermark.map(|x| symbols::watermark(x, ends, true)));
+            replica.add_hotspot(sheet, row, rect);
+        }
+    }
+}
+
+/// Returns the cell's labels, as far as they fit: the role beside the crown, and a note on the right.
+fn labels(sheet: &Sheet, row: &PartitionRow, replica: &Replica, layout: &CellLayout) -> Vec<Label> {
+    let Some(header) = layout.header else { return Vec::new() };
+    let (crown, crown_width) = layout.crown;
+    let font = (FONT_SHARE * header.h).min(MAX_FONT).max(sheet.min_font).floor();
+    let (text, ink) = replica.role_text(row);
+
+    // A role that is too long uses the crown's space if there is no crown, and else only its first word.
+    let role = |left: f64| {
+        text_at(left, crown.y, font, text)
+            .ink(ink)
+            .strong_if(replica.role.has_crown())
+    };
+    let mut left = crown.x + 0.5 * crown_width + 4.0;
+    if role(left).bounds().right() > header.right() && !replica.role.has_crown() && replica.role != Role::Deposed {
+        left = header.x;
+    }
+    let variants = [text, text.split(' ').next().unwrap_or(text)].map(str::to_owned);
+    let role = role(left).fitting(&variants, header.right() + 3.0 - left);
+
+    let space = header.right() - role.as_ref().map_or(left, |role| role.bounds().right()) - 2.0;
+    let note = replica.note(sheet, row).or_else(|| leader_note(sheet, row, replica));
+    let blank = text_at(header.right(), crown.y, (font - 3.0).max(sheet.min_font), "").end();
+    let note = note.and_then(|(ink, variants)| blank.ink(ink).fitting(&variants, space));
+    role.into_iter().chain(note).collect()
+}
+
+/// Returns the load or the epoch of a leader, if the step draws it.
+fn leader_note(sheet: &Sheet, row: &PartitionRow, replica: &Replica) -> Option<(Ink, [String; 2])> {
+    let shows = |detail| replica.role == Role::Leader && sheet.shown.details.has(detail);
+    if let Some(load) = row.partition.heat_permille.filter(|_| shows(Detail::Load)) {
+        let percent = percent_rounded(load.into());
+        return Some((descriptions::load_ink(load), [format!("load {percent}"), percent]));
+    }
+    let epoch = format!("epoch {}", replica.view.leader_epoch);
+    shows(Detail::Epoch).then(|| (Ink::Soft, [epoch.clone(), epoch]))
+}

@@ -1,0 +1,151 @@
+//! The shown group, right of the rows: a card for each consumer that fits.
+
+use super::{Cluster, descriptions};
+use crate::drawing::{Click, ConsumerLook, Sheet};
+use crate::target::Target;
+use crate::views::brokers::consumer;
+use crate::worst_first::{lag_step, sort_by_cached_key};
+use partitura_draw::{Ink, Point, Rect, around, text_at};
+use partitura_engine::observe::ConsumerView;
+use partitura_format::counted;
+use partitura_lesson::{Detail, ViewId};
+use std::cmp::Reverse;
+
+// The widths from which the column shows more.
+const WIDTH_FOR_GROUP_NAME: f64 = 80.0;
+const WIDE_COLUMN: f64 = 110.0;
+
+const CARD_FILL: f64 = 0.86;
+const NARROW_CARD_HEIGHT: f64 = 48.0;
+const WIDE_CARD_HEIGHT: f64 = 68.0;
+
+// The header's lines are placed at shares of its height.
+const NAME_LINE: f64 = 0.32;
+const NAME_FONT: f64 = 13.0;
+const DETAIL_FONT: f64 = 11.0;
+const STATE_LINE: f64 = 0.7;
+const OTHER_GROUPS_LINE: f64 = 1.03;
+
+/// The minimum vertical distance from one card to the next, in pixels.
+const MIN_PITCH: f64 = 22.0;
+
+/// A consumer with the bounds of its card. A card without a consumer represents all consumers that have no card of
+/// their own.
+pub(super) type ConsumerSlot<'v> = (Option<&'v ConsumerView>, Rect);
+
+/// Lays out the cards of the consumers. If not all fit, the worst consumers get a card, in the order of the rows that
+/// they own.
+pub(super) fn layout_cards<'v>(cluster: &Cluster<'v>) -> Vec<ConsumerSlot<'v>> {
+    let grid = &cluster.grid;
+    if !grid.parts.consumers {
+        return Vec::new();
+    }
+    let height = grid.right.bottom() - grid.top - 0.5 * grid.gap();
+    let first_row = |consumer: &ConsumerView| {
+        let rows = consumer.owned.iter().filter_map(|owned| cluster.row(owned.partition));
+        rows.map(|row| row.index).min()
+    };
+
+    let mut all: Vec<&ConsumerView> = cluster.view.consumers.iter().collect();
+    let max_cards = ((height / MIN_PITCH) as usize).max(2);
+    let has_rest = all.len() > max_cards;
+    // If not all fit, those in trouble get a card, and the last card stands for the rest.
+    if has_rest {
+        let has_symptom = |consumer: &ConsumerView| cluster.symptoms.of_consumer(consumer.node.number()).is_some();
+        sort_by_cached_key(&mut all, |consumer| {
+            Reverse((
+                has_symptom(consumer),
+                lag_step(consumer.lag),
+                first_row(consumer).is_some(),
+            ))
+        });
+        all.truncate(max_cards - 1);
+        sort_by_cached_key(&mut all, |consumer| first_row(consumer).unwrap_or(usize::MAX));
+    }
+
+    let cards: Vec<_> = all.into_iter().map(Some).chain(has_rest.then_some(None)).collect();
+    let pitch = height / cards.len().max(1) as f64;
+    let size = (CARD_FILL * pitch).min(if grid.right.w < WIDE_COLUMN {
+        NARROW_CARD_HEIGHT
+    } else {
+        WIDE_CARD_HEIGHT
+    });
+    let centre = |index: usize| Point::new(grid.right.centre().x, grid.top + pitch * (index as f64 + 0.5));
+    cards
+        .into_iter()
+        .enumerate()
+        .map(|(index, card)| (card, around(centre(index), grid.right.w, size)))
+        .collect()
+}
+
+pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot]) {
+    if !cluster.grid.parts.consumers {
+        return;
+    }
+    draw_head(sheet, cluster, readers);
+
+    for (consumer, rect) in readers {
+        match consumer {
+            Some(one) => consumer::draw(sheet, one, *rect),
+            None => draw_rest(sheet, cluster.view.consumers.len() + 1 - readers.len(), *rect),
+        }
+    }
+}
+
+fn draw_head(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot]) {
+    let group = &cluster.view.group;
+    let head = Rect {
+        h: cluster.grid.header,
+        ..cluster.grid.right
+    };
+
+    let line = |share: f64, size: f64, text: &str| {
+        text_at(head.x + 2.0, head.y + share * head.h, size.max(sheet.min_font), text)
+    };
+    let name = line(NAME_LINE, NAME_FONT, &format!("Group {}", group.id)).strong();
+    let short_name: &str = if head.w < WIDTH_FOR_GROUP_NAME {
+        "Group"
+    } else {
+        &group.id
+    };
+    let short_name = line(NAME_LINE, DETAIL_FONT, short_name).strong();
+    let mut shapes = vec![Ink::Text.text(name.or(short_name, head.w))];
+
+    let state = |text: &str| line(STATE_LINE, DETAIL_FONT, text);
+    if readers.is_empty() {
+        shapes.push(Ink::Soft.text(state("no consumer").or(state("empty"), head.w)));
+    } else if sheet.shown.details.has(Detail::Group)
+        && let Some(generation) = descriptions::generation(group)
+    {
+        let whole = state(&format!("{generation} · {}", group.state));
+        shapes.push(Ink::Soft.text(whole.or(state(&generation), head.w)));
+    }
+    if head.w >= WIDE_COLUMN
+        && let Some(others) = descriptions::other_groups(cluster.view)
+    {
+        shapes.push(Ink::Soft.text(line(OTHER_GROUPS_LINE, DETAIL_FONT, &format!("+ {others}")).fit(head.w)));
+    }
+
+    sheet.layer("group", shapes);
+    sheet.target(
+        Target::Group,
+        readers.iter().fold(head, |all, (_, rect)| all.union(rect)),
+    );
+    sheet.hotspot(
+        "group".to_owned(),
+        head,
+        descriptions::of_group(cluster.view),
+        Click::on(Target::Group),
+    );
+}
+
+fn draw_rest(sheet: &mut Sheet, count: usize, rect: Rect) {
+    sheet.consumer("consumer-rest", &ConsumerLook::several(format!("+{count}")), rect);
+    let description = format!("Not drawn: {}.", counted(count as u64, "more consumer"));
+    sheet.hotspot(
+        "consumer-rest".to_owned(),
+        rect,
+        description,
+        Click::to(ViewId::Groups.into()),
+    );
+}

@@ -1,0 +1,93 @@
+//! The lines on which records travel through the gap below each row.
+
+use super::Cluster;
+use super::consumers::ConsumerSlot;
+use crate::drawing::Sheet;
+use crate::views::brokers::controller::Heartbeat;
+use crate::views::brokers::partition::PartitionRow;
+use crate::views::brokers::traffic;
+use partitura_draw::{Course, Ink, PathData, Point, Rect};
+use partitura_engine::base::{BrokerId, NodeId};
+use partitura_engine::observe::FlightKind;
+
+// Where routes enter and leave a cell, as shares of its width.
+pub(super) const PRODUCE_PORT: f64 = 0.75;
+const REPLICATION_PORT: f64 = 0.55;
+const CONSUME_PORT: f64 = 0.88;
+
+// The lines of the routes.
+const STROKE_SHARE: f64 = 0.09;
+const MIN_STROKE: f64 = 1.2;
+const MAX_STROKE: f64 = 3.5;
+const ARROWHEAD_START: f64 = 0.9;
+const OPACITY: f64 = 0.55;
+
+// The records in flight.
+const TILE_GAP_SHARE: f64 = 0.36;
+const TILE_WIDTH_SHARE: f64 = 0.02;
+const MIN_TILE_SIDE: f64 = 7.0;
+
+pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot], hearts: Vec<Heartbeat>) {
+    let width = (STROKE_SHARE * cluster.grid.gap()).clamp(MIN_STROKE, MAX_STROKE);
+    let mut all = Vec::new();
+    for row in &cluster.rows {
+        let routes = traffic::routes(sheet, row, &|kind, leader, to| {
+            courses(cluster, row, readers, kind, leader, to)
+        });
+        let mut live = PathData::default();
+        let mut idle = PathData::default();
+        for route in &routes {
+            let is_live = route.is_live(sheet.now);
+            let path = if is_live { &mut live } else { &mut idle };
+            route.courses.iter().for_each(|course| course.add_to(path));
+            if let Some(last) = route.courses.last().filter(|_| is_live) {
+                path.add_arrow(last.at(ARROWHEAD_START), last.at(1.0), 2.0 + width);
+            }
+        }
+        let shapes = vec![
+            Ink::Edge.stroke(1.0).dashed().faded(OPACITY).path(idle),
+            Ink::Edge.stroke(width).faded(OPACITY).path(live),
+        ];
+        sheet.layer(format!("ways-P{}", row.partition.index), shapes);
+        all.extend(routes);
+    }
+
+    let side = (TILE_GAP_SHARE * cluster.grid.gap()).min(TILE_WIDTH_SHARE * sheet.size.0);
+    traffic::animate(sheet, all, hearts, side.max(MIN_TILE_SIDE));
+}
+
+fn courses(
+    cluster: &Cluster,
+    row: &PartitionRow,
+    readers: &[ConsumerSlot],
+    kind: FlightKind,
+    leader: BrokerId,
+    to: NodeId,
+) -> Option<Vec<Course>> {
+    let grid = &cluster.grid;
+    let (outer, inner) = grid.route_ys(row.index);
+    let source = cluster.cell(row, leader)?;
+    // A route enters and leaves a cell at its lower edge.
+    let port =
+        |cell: Rect, share: f64, y: f64| [y, cell.bottom() + 1.0].map(|y| Point::new(cell.x + share * cell.w, y));
+
+    let NodeId::Broker(broker) = to else {
+        let (_, card) = readers
+            .iter()
+            .find(|(consumer, _)| consumer.is_some_and(|one| one.node == to))?;
+        let [down, outlet] = port(source, CONSUME_PORT, outer);
+        let end = Point::new(grid.columns.last()?.right(), outer);
+        let to_the_card = Course::Horizontal(end, Point::new(card.x - 1.0, card.centre().y));
+        return Some([Course::through(&[outlet, down, end], 0.0), vec![to_the_card]].concat());
+    };
+    let target = cluster.cell(row, BrokerId(broker))?;
+    let points = if kind == FlightKind::Produce {
+        let [corner, inlet] = port(target, PRODUCE_PORT, outer);
+        vec![Point::new(grid.producers.right(), outer), corner, inlet]
+    } else {
+        let [down, outlet] = port(source, REPLICATION_PORT, inner);
+        let [corner, inlet] = port(target, REPLICATION_PORT, inner);
+        vec![outlet, down, corner, inlet]
+    };
+    Some(Course::through(&points, 0.0))
+}

@@ -1,0 +1,91 @@
+//! Draws the release of the cluster's feature levels. Beside it is a refused finalization, the `min.insync.replicas`
+//! that finalizing has set, or the versions of the controllers. Only runs that simulate versions have these badges.
+
+use super::Cluster;
+use super::rolling::new_ink;
+use crate::drawing::Sheet;
+use partitura_draw::symbols::{Badge, padlock};
+use partitura_draw::{Ink, Point};
+use partitura_engine::base::Micros;
+use partitura_engine::observe::PartitionView;
+use partitura_engine::server::controller::Controller;
+use partitura_engine::sim::Command;
+use partitura_engine::wire::KafkaVersion;
+use partitura_format::joined;
+
+const BADGE_TOP: f64 = 10.0;
+const BADGE_GAP: f64 = 4.0;
+const PADLOCK_OFFSET: f64 = 9.0;
+const PADLOCK_SIZE: f64 = 16.0;
+const PADLOCK_WIDTH: f64 = 22.0;
+
+/// How long a refused finalization is shown.
+const SHOWN_US: Micros = 3_000_000;
+
+/// Draws the version badges in the upper left corner. The badge of the feature levels is filled and has a padlock once
+/// no older version can start.
+pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
+    let world = sheet.world.world();
+    let above = cluster.grid.above;
+    if !world.uses_versions() {
+        return;
+    }
+
+    let release = world.features().release();
+    let is_final = !KafkaVersion::V4_0.can_run(world.features());
+    let mut badges = vec![Badge {
+        is_filled: is_final,
+        ..Badge::new(
+            if is_final {
+                format!("finalized: {release}")
+            } else {
+                format!("features of {release}")
+            },
+            if is_final { new_ink() } else { Ink::Soft },
+        )
+    }];
+
+    // The cluster-wide `min.insync.replicas` is shown when an ISR is smaller than the value in the brokers'
+    // configuration files.
+    let is_short = |row: &PartitionView| row.isr.len() < world.setup().broker.min_insync_replicas.into();
+    let has_short_isr = cluster.view.partitions.iter().any(is_short);
+    if let Some(last) = world.last_not_done().filter(|last| sheet.now < last.at_us + SHOWN_US)
+        && let Command::Finalize(version) = last.command
+    {
+        badges.push(Badge {
+            is_filled: true,
+            ..Badge::new(format!("✕ {} refused", version.name()), Ink::Bad)
+        });
+    } else if let Some(minimum) = world.metadata().configs.min_insync_replicas()
+        && has_short_isr
+    {
+        let is_lower = minimum < world.setup().broker.min_insync_replicas;
+        let ink = if is_lower { Ink::Warn } else { Ink::Soft };
+        badges.push(Badge::new(format!("min ISR {minimum}"), ink));
+    } else if !world.setup().combined {
+        let versions = world.controllers().map(Controller::version);
+        let versions = joined(versions.map(KafkaVersion::name), ", ");
+        badges.push(Badge::new(format!("controller {versions}"), Ink::Soft));
+    }
+
+    let font = sheet.badge_font();
+    let mut shapes = Vec::new();
+    let mut at = Point::new(cluster.grid.columns[0].x, above.y + BADGE_TOP);
+    if is_final {
+        shapes.extend(padlock(
+            Point::new(at.x + PADLOCK_OFFSET, at.y + PADLOCK_OFFSET),
+            PADLOCK_SIZE,
+            new_ink(),
+        ));
+        at.x += PADLOCK_WIDTH;
+    }
+    for badge in badges.into_iter().map(|badge| badge.sized(font)) {
+        if at.x + badge.width() > sheet.size.0 {
+            break;
+        }
+        shapes.extend(badge.shapes(at));
+        sheet.keep_clear(badge.frame(at));
+        at.x += badge.width() + BADGE_GAP;
+    }
+    sheet.layer("versions", shapes);
+}

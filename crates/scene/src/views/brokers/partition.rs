@@ -1,0 +1,157 @@
+//! Chooses the partitions that are drawn. If not all fit, the worst ones get a row.
+
+use crate::drawing::Sheet;
+use crate::marks::resolve_highlights;
+use crate::target::Target;
+use crate::worst_first::{rank, sort_by_cached_key};
+use partitura_engine::base::{BrokerId, Micros, Offset, PartitionId};
+use partitura_engine::observe::PartitionView;
+use partitura_engine::sim::Focus;
+use partitura_run::symptom::{Symptom, SymptomKind};
+use std::cell::LazyCell;
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+use tiny_sort::stable::sort_by_key;
+
+/// The minimum time for which the former leader is marked, in virtual time.
+const FORMER_LEADER_US: Micros = 3_000_000;
+
+/// A partition that has a row in the view *Brokers*.
+pub(super) struct PartitionRow<'v> {
+    /// The row's index from the top, counted from 0.
+    pub(super) index: usize,
+    pub(super) partition: &'v PartitionView,
+    pub(super) id: PartitionId,
+    /// The number of records that have been sent, and are neither acknowledged nor failed.
+    pub(super) waiting: u64,
+    /// The number of acknowledged records that the leader does not have.
+    pub(super) lost: u64,
+    /// The offsets of duplicates near the end of the leader's log.
+    pub(super) duplicates: Vec<Offset>,
+}
+
+impl PartitionRow<'_> {
+    /// Returns the symptom that blocks the records for the partition; `None` if they are merely in flight.
+    pub(super) fn blocking_symptom<'s>(&self, sheet: &Sheet<'s>) -> Option<&'s Symptom> {
+        let mut symptoms = sheet.shown.symptoms.all_of_partition(self.partition.index);
+        symptoms.find(|symptom| symptom.kind == SymptomKind::RecordsWait)
+    }
+
+    /// Returns the previous leader, for a while after the change, and for as long as it is out of sync.
+    pub(super) fn former_leader(&self, sheet: &Sheet) -> Option<BrokerId> {
+        let change = sheet.run.projections().leader_change(self.partition.index)?;
+        let is_recent = sheet.now < change.at_us + FORMER_LEADER_US;
+        (is_recent || !self.partition.isr.contains(&change.from)).then_some(change.from)
+    }
+}
+
+/// The partitions that are candidates for a row.
+pub(super) struct RowCandidates<'v> {
+    partitions: Vec<&'v PartitionView>,
+    /// The targets that the step highlights or the user has selected. Their partitions get a row first.
+    pinned: Vec<Target>,
+    /// Whether the user has opened the only candidate from the overview.
+    pub(super) is_opened: bool,
+}
+
+impl<'v> RowCandidates<'v> {
+    /// Collects the candidates for a row: all partitions, or only the highlighted ones in a close-up that highlights
+    /// some.
+    pub(super) fn wanted(sheet: &Sheet<'v>) -> Self {
+        let shown = sheet.shown;
+        let playback = sheet.playback;
+        // The rows of a step are the same before and after its question.
+        let pointers = match playback.step() {
+            Some(step) if playback.is_lesson() => &step.highlight[..],
+            _ => &[],
+        };
+        let mut pinned = resolve_highlights(
+            pointers,
+            &shown.view,
+            &sheet.world.topic().producer,
+            (sheet.world.dictionary(), &shown.palette),
+        )
+        .targets;
+        let mut partitions: Vec<&PartitionView> = shown.view.partitions.iter().collect();
+        let is_marked = |partition: &&PartitionView| pinned.contains(&Target::Partition(partition.index));
+        let opened = sheet.request.choices.replicas.filter(|_| !playback.is_lesson());
+        let opened = opened.and_then(|index| shown.view.partitions.get(usize::from(index)));
+        if let Some(partition) = opened {
+            partitions = vec![partition];
+        } else if shown.details.is_close_up() && partitions.iter().any(is_marked) {
+            partitions.retain(is_marked);
+        }
+        pinned.extend(sheet.request.choices.selected);
+        Self {
+            partitions,
+            pinned,
+            is_opened: opened.is_some(),
+        }
+    }
+
+    pub(super) fn count(&self) -> usize {
+        self.partitions.len()
+    }
+
+    /// Splits the partitions into up to `rows` rows and the other partitions, the worst first.
+    pub(super) fn split(self, sheet: &Sheet, rows: usize) -> (Vec<PartitionRow<'v>>, Vec<&'v PartitionView>) {
+        let mut others = self.partitions;
+        let symptoms = sheet.shown.marked_symptoms();
+        let mut first = 0;
+        if others.len() > rows {
+            let is_pinned = |index| self.pinned.iter().any(|target| target.partition() == Some(index));
+            sort_by_cached_key(&mut others, |partition| {
+                (Reverse(is_pinned(partition.index)), rank(partition, &symptoms))
+            });
+            first = (sheet.request.choices.page % others.len().div_ceil(rows) * rows).min(others.len() - rows);
+        }
+
+        // The ledger reads the logs, which is slow with many partitions.
+        let has_losses = sheet.shown.symptoms.of_kind(SymptomKind::RecordsLost).is_some();
+        let needs_counts = has_losses || sheet.playback.is_lesson();
+        let ledgers = LazyCell::new(|| sheet.world.ledger_by_partition());
+        let ledger_of = |index: u16| ledgers.get(usize::from(index)).copied().unwrap_or_default();
+
+        // The counts could reveal the answer to an open question.
+        let may_tell = !(sheet.playback.is_lesson() && sheet.playback.is_asking());
+        let row = |(row_index, partition): (usize, &'v PartitionView)| {
+            let ledger = needs_counts.then(|| ledger_of(partition.index));
+            let ledger = ledger.unwrap_or_default();
+            let on_their_way = ledger
+                .sent
+                .saturating_sub(ledger.acknowledged + ledger.outcomes.refused);
+            let stuck = sheet.shown.symptoms.waiting_for(partition.index);
+            // Search the end of the log first, which is cheap. The ledger then confirms that a write was duplicated.
+            let repeats = duplicates(sheet.world, partition.index);
+            let has_duplicates =
+                may_tell && !repeats.is_empty() && ledger_of(partition.index).outcomes.stored_twice > 0;
+            Some(PartitionRow {
+                id: sheet.world.topic_id()?.partition_at(partition.index),
+                index: row_index,
+                partition,
+                waiting: if stuck > 0 { stuck } else { on_their_way },
+                duplicates: if has_duplicates { repeats } else { Vec::new() },
+                lost: if may_tell { ledger.outcomes.lost } else { 0 },
+            })
+        };
+
+        // The rows keep their order when one gets worse than another.
+        let mut shown: Vec<&PartitionView> = others.drain(first..first + rows).collect();
+        sort_by_key(&mut shown, |partition| partition.index);
+        (shown.into_iter().enumerate().filter_map(row).collect(), others)
+    }
+}
+
+fn duplicates(world: Focus, partition: u16) -> Vec<Offset> {
+    /// How many offsets at the end of the log are searched for duplicates. A producer has at most five requests in
+    /// flight, so the duplicate of a small batch follows soon.
+    const SEARCHED: u64 = 32;
+    let end = world.leader_of(partition).map_or(0, |leader| leader.log().end());
+    let mut seen = BTreeSet::new();
+    let is_repeat = |offset: &Offset| {
+        world
+            .record_at(partition, *offset)
+            .is_some_and(|record| !seen.insert((record.subject, record.sequence)))
+    };
+    (end.saturating_sub(SEARCHED)..end).filter(is_repeat).collect()
+}

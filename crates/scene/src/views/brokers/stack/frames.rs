@@ -1,0 +1,180 @@
+//! The box of each broker: its name, the role of its replica, its session with the wire to the controller, and the crown.
+
+use super::Stack;
+use super::layout::Shelf;
+use crate::drawing::Sheet;
+use crate::sessions::is_cut;
+use crate::views::brokers::broker::{BrokerLook, add_hotspot, role_badges};
+use crate::views::brokers::controller::{self, Heartbeat};
+use crate::views::brokers::role::Role;
+use partitura_draw::symbols::{CrownState, crown};
+use partitura_draw::{Course, Ink, PathData, Point, Shape, around};
+use partitura_lesson::Detail;
+
+const TURN_RADIUS: f64 = 12.0;
+/// The width of a tooth of the zigzag that shows a network cut.
+const TOOTH: f64 = 9.0;
+
+/// Draws the boxes and the controller, and returns the heartbeats in flight.
+pub(super) fn draw(sheet: &mut Sheet, stack: &Stack) -> Vec<Heartbeat> {
+    let layout = &stack.layout;
+    let mut hearts = Vec::new();
+    for (index, shelf) in layout.shelves.iter().enumerate() {
+        let (broker, frame) = (shelf.broker, shelf.frame);
+        let look = BrokerLook::new(sheet, broker);
+        let mut shapes = look.frame(frame);
+        shapes.extend(labels(sheet, stack, shelf, &look));
+        shapes.extend(role_badges(
+            sheet,
+            broker,
+            Point::new(frame.right() - sheet.font, frame.y),
+            shelf.strip.w,
+        ));
+        sheet.layer(format!("broker-{}", broker.id.0), shapes);
+        add_hotspot(sheet, broker, frame, shelf.name);
+
+        if let Some(card) = layout.controller {
+            let y = frame.centre().y;
+            let centre = Point::new(frame.right() - 0.3 * sheet.font - layout.ring / 2.0, y);
+            look.draw_session(sheet, broker, centre, layout.ring / 2.0);
+
+            // The wires of lower brokers run further out, so that none cross.
+            let x = frame.right() + 0.4 * sheet.font + layout.wire_pitch * (index as f64 + 0.5);
+            let corners = [
+                Point::new(frame.right(), y),
+                Point::new(x, y),
+                Point::new(x, card.bottom()),
+            ];
+            let heart = (1.2 * sheet.font).min(1.5 * layout.wire_pitch);
+            hearts.extend(controller::draw_wire(
+                sheet,
+                broker,
+                &Course::through(&corners, TURN_RADIUS),
+                heart,
+            ));
+        }
+    }
+
+    layout
+        .controller
+        .into_iter()
+        .for_each(|card| controller::draw_card(sheet, card));
+    draw_cuts(sheet, stack);
+    hearts
+}
+
+/// Returns the broker's name, and below it what is wrong with the broker, or else the role of its replica. A high box has
+/// space for both.
+fn labels(sheet: &Sheet, stack: &Stack, shelf: &Shelf, look: &BrokerLook) -> Vec<Shape> {
+    let partition = stack.row.partition;
+    let change = sheet.run.projections().leader_change(partition.index);
+    let role = stack.replica(shelf.broker.id).map(|(replica, _)| {
+        let (text, ink) = replica.role_text(&stack.row);
+        let mut variants = vec![text.to_owned(), text.replace("out of sync", "behind")];
+        if replica.role == Role::Leader && sheet.shown.details.has(Detail::Epoch) {
+            variants.insert(0, format!("leader, epoch {}", replica.view.leader_epoch));
+        } else if replica.role == Role::Leader && change.is_some_and(|change| !partition.isr.contains(&change.from)) {
+            variants.insert(0, "new leader".to_owned());
+        }
+        (variants, ink, replica.role)
+    });
+
+    let width = shelf.name.w - 2.0;
+    let blank = |ink: Ink| sheet.text(shelf.name.x, 0.0, ink, "");
+    let ink = look.ink.unwrap_or(Ink::Text);
+    let fault = blank(ink).fitting(&look.faults, width);
+    let has_third_line = shelf.name.h >= 4.2 * sheet.font;
+    let role = match role {
+        None => blank(Ink::Faint).fitting(&["no replica".to_owned()], width),
+        Some((.., Role::Offline | Role::Absent)) if fault.is_some() && !partition.elr.contains(&shelf.broker.id) => {
+            None
+        }
+        Some((variants, ink, _)) => blank(ink).fitting(&variants, width),
+    };
+    let role = role.filter(|_| fault.is_none() || has_third_line);
+
+    let lines = Vec::from_iter(
+        [blank(ink).strong().fitting(&look.names, width), fault, role]
+            .into_iter()
+            .flatten(),
+    );
+    let pitch = (1.3 * sheet.font).min((shelf.name.h - 2.0) / lines.len().max(1) as f64);
+    let first_y = shelf.name.centre().y - pitch * (lines.len() as f64 - 1.0) / 2.0;
+    let placed = (0..).zip(lines).map(|(index, mut line)| {
+        line.at.y += first_y + pitch * f64::from(index);
+        Shape::Text(line)
+    });
+    placed.collect()
+}
+
+/// Draws a zigzag line between neighbouring brokers that a network cut separates.
+fn draw_cuts(sheet: &mut Sheet, stack: &Stack) {
+    let mut path = PathData::default();
+    for pair in stack.layout.shelves.windows(2) {
+        if is_cut(&sheet.shown.view, pair[0].broker.id.into(), pair[1].broker.id.into()) {
+            let (above, reach) = (pair[0].frame, (0.12 * stack.layout.gap).max(2.0));
+            let y = above.bottom() + reach + 2.0;
+            let corner = |tooth: u32| {
+                (
+                    above.x + TOOTH * f64::from(tooth),
+                    y + [-reach, reach][tooth as usize % 2],
+                )
+            };
+            path.add_lines(&Vec::from_iter((0..=(above.w / TOOTH) as u32).map(corner)));
+        }
+    }
+    if !path.is_empty() {
+        sheet.layer("cuts", vec![Ink::Bad.stroke(2.5).path(path)]);
+    }
+}
+
+/// Draws the leader's crown. After a leader change it moves, and a faint one stays with the former leader.
+pub(super) fn draw_crowns(sheet: &mut Sheet, stack: &Stack) -> Option<()> {
+    let partition = stack.row.partition;
+    let wearer = stack.crowned(sheet)?;
+    let shelf = stack.shelf(wearer)?;
+    let column = shelf.name.x - shelf.frame.x;
+    let is_on_the_corner = column < sheet.font;
+    let width = if is_on_the_corner {
+        1.45 * sheet.font
+    } else {
+        (0.62 * column).min(0.7 * shelf.frame.h)
+    };
+    let place = |shelf: &Shelf| match is_on_the_corner {
+        true => Point::new(shelf.frame.x + 0.1 * width, shelf.frame.y - 0.1 * width),
+        false => Point::new(shelf.frame.x + 0.52 * column, shelf.frame.centre().y),
+    };
+
+    let mut shapes = Vec::new();
+    let role = |broker| stack.replica(broker).map(|(replica, _)| replica.role);
+    if let Some(former) = stack.row.former_leader(sheet).filter(|former| *former != wearer)
+        && let Some(old) = stack.shelf(former)
+    {
+        let state = if role(former) == Some(Role::Deposed) {
+            CrownState::Stale
+        } else {
+            CrownState::Former
+        };
+        shapes.push(crown(place(old), width, state));
+
+        // An arrow shows where the crown came from.
+        let (from, to) = (place(old), place(shelf));
+        let reach = 0.7 * width.copysign(to.y - from.y);
+        let (start, tip) = (Point::new(from.x, from.y + reach), Point::new(to.x, to.y - reach));
+        let mut arrow = Course::Arc(start, tip, 0.0).path();
+        arrow.add_arrow(start, tip, 0.2 * width);
+        shapes.push(Ink::Crown.stroke(0.08 * width).path(arrow));
+    }
+
+    let is_unresponsive = partition.leader.is_none() || role(wearer) == Some(Role::Absent);
+    let state = if is_unresponsive {
+        CrownState::Unresponsive
+    } else {
+        CrownState::Active
+    };
+    let centre = Point::new(place(shelf).x, sheet.ease("crown", "y", place(shelf).y));
+    shapes.push(crown(centre, width, state));
+    sheet.layer(format!("crown-P{}", partition.index), shapes);
+    sheet.keep_clear(around(centre, width, width));
+    Some(())
+}

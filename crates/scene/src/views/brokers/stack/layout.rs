@@ -1,0 +1,185 @@
+//! The layout of the stack: a shelf for each broker, below a line with the producers and the controller.
+
+use super::MAX_BROKERS;
+use crate::drawing::{ProducerCard, Sheet};
+use crate::views::brokers::partition::PartitionRow;
+use partitura_draw::{Point, Rect};
+use partitura_engine::observe::BrokerView;
+use partitura_lesson::Detail;
+
+/// The range of the distance between two shelves, in multiples of the font size.
+const MIN_PITCH_EMS: f64 = 2.9;
+const MAX_PITCH_EMS: f64 = 12.0;
+/// The share of that distance that lies between two shelves. The producer's ribbon runs there.
+const GAP_SHARE: f64 = 0.25;
+const STRIP_SHARE: f64 = 0.76;
+const MAX_STRIP_HEIGHT: f64 = 76.0;
+/// The height for each shelf, in multiples of the font size, from which the cards above have two lines.
+const EMS_FOR_TALL_CARDS: f64 = 8.5;
+
+/// The widths that differ between a narrow and a wide picture, in multiples of the font size.
+struct Spacing {
+    margin: f64,
+    /// From the left edge to the shelves, where the producer's ribbon comes down.
+    trunk: f64,
+    /// The crown, left of a broker's name. A narrow picture has it on the shelf's corner.
+    crown: f64,
+    name: f64,
+    /// Right of the strips, where the followers fetch.
+    fetch: f64,
+    ring: f64,
+    /// The distance between two wires to the controller.
+    wire: f64,
+    card: f64,
+}
+
+impl Spacing {
+    const NARROW: Self = Self {
+        margin: 0.3,
+        trunk: 1.3,
+        crown: 0.4,
+        name: 5.7,
+        fetch: 1.2,
+        ring: 2.1,
+        wire: 0.55,
+        card: 6.0,
+    };
+    const WIDE: Self = Self {
+        margin: 1.1,
+        trunk: 3.0,
+        crown: 3.8,
+        name: 8.2,
+        fetch: 3.0,
+        ring: 4.2,
+        wire: 1.5,
+        card: 11.4,
+    };
+}
+
+/// The row of one broker.
+pub(super) struct Shelf<'v> {
+    pub(super) broker: &'v BrokerView,
+    pub(super) frame: Rect,
+    /// The space for the broker's name and role.
+    pub(super) name: Rect,
+    pub(super) strip: Rect,
+}
+
+/// The bounds of the stack's parts.
+pub(super) struct Layout<'v> {
+    pub(super) producers: ProducerCard,
+    /// The space between the cards of the producers and the controller.
+    pub(super) head: Rect,
+    /// The controller's card, if heartbeats are drawn.
+    pub(super) controller: Option<Rect>,
+    pub(super) shelves: Vec<Shelf<'v>>,
+    /// The height of the space between two shelves.
+    pub(super) gap: f64,
+    /// The x at which the producer's ribbon comes down.
+    pub(super) trunk_x: f64,
+    /// The x of the line along which the followers fetch.
+    pub(super) fetch_x: f64,
+    /// The diameter of a session's ring, at the right end of a shelf.
+    pub(super) ring: f64,
+    pub(super) wire_pitch: f64,
+    /// The column of the consumer. It has no width if consumers are not drawn.
+    pub(super) card: Rect,
+}
+
+impl<'v> Layout<'v> {
+    pub(super) fn new(sheet: &mut Sheet<'v>, row: &PartitionRow) -> Self {
+        let ((width, height), font) = (sheet.size, sheet.font);
+        let spacing = if sheet.is_narrow() {
+            Spacing::NARROW
+        } else {
+            Spacing::WIDE
+        };
+        let (view, details) = (&*sheet.shown.view, sheet.shown.details);
+        let has_shelf =
+            |broker: &&BrokerView| view.brokers.len() <= MAX_BROKERS || row.partition.replicas.contains(&broker.id);
+        let brokers = Vec::from_iter(view.brokers.iter().filter(has_shelf));
+        let count = brokers.len().max(1) as f64;
+
+        // From the top: the cards, and a gap above each shelf. The last shelf has half a gap below it.
+        let margin = spacing.margin * font;
+        let head_height = ProducerCard::height(font, height >= EMS_FOR_TALL_CARDS * font * count);
+        let free = height - head_height - margin.min(0.015 * height) - 0.75 * font;
+        let pitch = (free / (count + 0.1))
+            .clamp(MIN_PITCH_EMS * font, MAX_PITCH_EMS * font)
+            .floor();
+        let top = (margin.min(0.015 * height) + 0.45 * (free - count * pitch).max(0.0)).floor();
+        let gap = (GAP_SHARE * pitch).round();
+        sheet.grow_to(top + head_height + count * pitch + 0.75 * font);
+
+        // From the right: the consumer, the wires, the rings and the followers' line. The strips get the rest.
+        let has_consumers = !details.is_close_up() || details.has(Detail::Lag);
+        let has_heartbeats = details.has(Detail::Heartbeats) && !(has_consumers && sheet.is_narrow());
+        let card_width = if has_consumers { spacing.card * font } else { 0.0 };
+        let card = Rect::new(
+            width - margin - card_width,
+            top + head_height,
+            card_width,
+            count * pitch,
+        );
+        let wire_pitch = spacing.wire * font;
+        let wires = if has_heartbeats { count * wire_pitch } else { 0.0 };
+        let right = card.x
+            - wires
+            - if has_consumers || has_heartbeats {
+                0.6 * font
+            } else {
+                0.4 * font
+            };
+        let ring = if has_heartbeats {
+            (spacing.ring * font).min(pitch - gap - 4.0)
+        } else {
+            0.0
+        };
+        let strips_right = right - ring - (spacing.fetch + 0.4) * font;
+        let left = margin + spacing.trunk * font;
+
+        let shelf = |(index, broker): (usize, &'v BrokerView)| {
+            let frame = Rect::new(left, card.y + gap + pitch * index as f64, right - left, pitch - gap);
+            let name = Rect::new(left + spacing.crown * font, frame.y, spacing.name * font, frame.h);
+            let h = (STRIP_SHARE * frame.h).min(MAX_STRIP_HEIGHT).round();
+            Shelf {
+                broker,
+                frame,
+                name,
+                strip: Rect::new(name.right(), frame.centre().y - h / 2.0, strips_right - name.right(), h),
+            }
+        };
+
+        let producers = ProducerCard::new(sheet, Point::new(margin, top), head_height);
+        let controller_width = font * if sheet.is_narrow() { 7.4 } else { 11.0 };
+        let controller = Rect::new(card.x - controller_width, top, controller_width, head_height);
+        let head_right = if has_heartbeats { controller.x } else { width - margin };
+        Self {
+            head: Rect::new(
+                producers.rect.right(),
+                top,
+                head_right - producers.rect.right(),
+                head_height,
+            ),
+            producers,
+            controller: has_heartbeats.then_some(controller),
+            shelves: brokers.into_iter().enumerate().map(shelf).collect(),
+            gap,
+            trunk_x: margin + 0.4 * spacing.trunk * font,
+            fetch_x: strips_right + 0.8 * spacing.fetch * font,
+            ring,
+            wire_pitch,
+            card,
+        }
+    }
+
+    /// How far the outline of the ISR is from its shelves.
+    pub(super) fn isr_margin(&self) -> f64 {
+        (0.2 * self.gap).clamp(2.0, 7.0).floor()
+    }
+
+    /// The centre line of the gap above a shelf.
+    pub(super) fn ribbon_y(&self, shelf: &Shelf) -> f64 {
+        shelf.frame.y - self.gap / 2.0 - 1.0
+    }
+}

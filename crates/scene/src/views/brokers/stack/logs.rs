@@ -1,0 +1,147 @@
+//! The logs of the replicas, and the marks on them: the high watermark, the acknowledgements, and a dropped duplicate.
+
+use super::Stack;
+use crate::drawing::{CaptionStyle, Sheet};
+use crate::palette::record_of;
+use crate::views::brokers::replica::Replica;
+use crate::views::brokers::role::Role;
+use partitura_draw::symbols::{commit_mark, cursor, tick_symbol, watermark};
+use partitura_draw::{Ink, Point, RecordLook, Rect, Shape, Strip};
+use partitura_lesson::Detail;
+
+/// How long a dropped duplicate is shown, in wall-clock time.
+const DUPLICATE_MS: f64 = 4_000.0;
+/// The instance of its tile.
+const DUPLICATE: u16 = u16::MAX;
+
+pub(super) fn draw(sheet: &mut Sheet, stack: &Stack) {
+    let row = &stack.row;
+    for (replica, strip) in &stack.replicas {
+        let is_read = replica.role.has_crown();
+        let slot = replica.draw_log(sheet, row, strip, stack.cursor.filter(|_| is_read));
+        replica.add_hotspot(sheet, row, strip.rect);
+
+        // What the log lacks is named where it would be.
+        if let Some((ink, texts)) = replica.note(sheet, row) {
+            let (x, y) = (slot.right().midpoint(strip.rect.right()), slot.centre().y);
+            let inside = texts.iter().map(|text| sheet.text(x, y, ink, text).strong().middle());
+            let inside = inside.filter(|label| label.width() <= strip.rect.right() - slot.right());
+            let below = sheet.text(slot.right(), strip.rect.bottom() + 0.65 * sheet.font, ink, &texts[0]);
+            let variants = Vec::from_iter(inside.chain([below.strong().end()]));
+            sheet.caption(CaptionStyle::Patched, variants);
+        }
+
+        let mut shapes = acknowledgements(sheet, stack, replica, strip);
+        if is_read {
+            let committed = row
+                .partition
+                .committed
+                .filter(|_| sheet.shown.details.has(Detail::Commits));
+            let committed = committed.filter(|offset| stack.cursor.is_some() && strip.shows(*offset));
+            shapes.extend(
+                committed
+                    .into_iter()
+                    .flat_map(|offset| commit_mark(strip.border(offset), strip.rect)),
+            );
+            shapes.extend(
+                stack
+                    .cursor
+                    .map(|offset| cursor(strip.border(offset), strip.rect, Ink::Text)),
+            );
+            draw_watermark(sheet, stack, replica, strip);
+            draw_duplicate(sheet, stack, strip, slot);
+        }
+        sheet.layer(format!("marks-{}", replica.id()), shapes);
+    }
+}
+
+/// Draws a tick on each acknowledged record, and a dot on the others. Empty unless the replica is or was the leader,
+/// because only a leader acknowledges.
+fn acknowledgements(sheet: &Sheet, stack: &Stack, replica: &Replica, strip: &Strip) -> Vec<Shape> {
+    let view = replica.view;
+    let has_led = replica.role.has_crown() || replica.role == Role::Deposed || view.diverges_at < view.log_end;
+    let is_asked = sheet
+        .shown
+        .details
+        .chosen()
+        .is_some_and(|details| details.has(Detail::Acks));
+    if !is_asked || !has_led || !strip.shows_each_record() {
+        return Vec::new();
+    }
+
+    // The new leader has acknowledged the retry of a record that this replica will delete.
+    let end = if stack.row.lost > 0 {
+        view.log_end
+    } else {
+        view.log_end.min(view.diverges_at)
+    };
+    let radius = (0.2 * strip.pitch.min(strip.rect.h)).clamp(3.5, 8.0);
+    let sections = strip.sections.iter().filter(|section| !section.is_compressed);
+    let mut shapes = Vec::new();
+    for (offset, cell) in sections
+        .flat_map(|section| strip.cells(section))
+        .filter(|(offset, _)| *offset < end)
+    {
+        let centre = Point::new(cell.centre().x, strip.rect.bottom() + 0.3 * radius);
+        match replica.is_acknowledged(sheet, &stack.row, offset) {
+            true => shapes.extend(tick_symbol(centre, radius)),
+            false => shapes.push(Ink::Paper.fill().edged(Ink::Warn, 1.5).circle(centre, 0.75 * radius)),
+        }
+    }
+    shapes
+}
+
+/// Draws the leader's high watermark across all replicas, with its name in a gap between two of them.
+fn draw_watermark(sheet: &mut Sheet, stack: &Stack, leader: &Replica, strip: &Strip) -> Option<()> {
+    let x = leader.watermark(sheet, strip)?;
+    let all = stack
+        .replicas
+        .iter()
+        .map(|(_, strip)| strip.rect)
+        .reduce(|all, rect| all.union(&rect))?;
+    sheet.front.push(watermark(x, (all.y - 3.0, all.bottom() + 3.0), true));
+
+    let shelves = stack
+        .layout
+        .shelves
+        .iter()
+        .filter(|shelf| shelf.broker.id != leader.broker.id);
+    let gaps = shelves
+        .map(|shelf| stack.layout.ribbon_y(shelf) + 1.0)
+        .filter(|y| *y > all.y);
+    let labels = gaps.chain([all.bottom() + sheet.font]).flat_map(|y| {
+        let label = |x: f64| sheet.text(x, y, Ink::Ok, "high watermark").strong();
+        [label(x - 6.0).end(), label(x + 6.0)]
+    });
+    let labels = Vec::from_iter(labels.filter(|label| label.bounds().x >= stack.layout.shelves[0].frame.x));
+    sheet.caption(CaptionStyle::Patched, labels);
+    Some(())
+}
+
+/// Draws a retried record that the leader already has. It gets as far as the free `slot`, and is dropped there.
+fn draw_duplicate(sheet: &mut Sheet, stack: &Stack, strip: &Strip, slot: Rect) -> Option<()> {
+    let dropped = sheet.run.projections().dropped_duplicate?;
+    if dropped.partition != stack.row.partition.index || sheet.age_ms(dropped.at_us) > DUPLICATE_MS {
+        return None;
+    }
+
+    // In a lesson, a duplicate that the step is not about would distract.
+    let record = sheet.world.record_at(dropped.partition, dropped.offset)?;
+    let id = (record.subject, record.sequence);
+    let is_named = sheet
+        .drawing
+        .tiles
+        .iter()
+        .any(|tile| tile.is_named() && record_of(tile) == Some(id));
+    if sheet.playback.is_lesson() && !is_named {
+        return None;
+    }
+
+    let tile = sheet.keyed_tile(id, DUPLICATE, slot, true).with_look(RecordLook::Void);
+    sheet.record(
+        tile.named("duplicate, dropped".to_owned())
+            .along([Point::new(slot.centre().x, strip.rect.y)]),
+    );
+    sheet.say(format!("The leader drops a duplicate of offset {}.", dropped.offset));
+    Some(())
+}

@@ -1,0 +1,100 @@
+//! The replicas of one partition, stacked with their offsets aligned. The producer's ribbon leads to the leader, the
+//! followers fetch from it, and each broker's heartbeats go up to the controller.
+
+mod frames;
+mod head;
+mod layout;
+mod logs;
+mod routes;
+
+use super::descriptions;
+use super::partition::{PartitionRow, RowCandidates};
+use super::replica::Replica;
+use super::{consumer, isr, traffic};
+use crate::drawing::Sheet;
+use crate::target::Target;
+use layout::{Layout, Shelf};
+use partitura_draw::Strip;
+use partitura_engine::base::{BrokerId, Offset};
+use partitura_engine::observe::ConsumerView;
+
+/// Up to this many brokers all get a row, even those without a replica.
+pub(super) const MAX_BROKERS: usize = 4;
+
+/// The data and the layout from which all parts of the stack are drawn.
+struct Stack<'v> {
+    row: PartitionRow<'v>,
+    layout: Layout<'v>,
+    /// The replicas, the leader first, each with its strip.
+    replicas: Vec<(Replica<'v>, Strip)>,
+    /// The consumer that owns the partition, if consumers are drawn.
+    owner: Option<&'v ConsumerView>,
+    /// The next offset of the group, if consumers are drawn.
+    cursor: Option<Offset>,
+}
+
+impl Stack<'_> {
+    fn shelf(&self, broker: BrokerId) -> Option<&Shelf<'_>> {
+        self.layout.shelves.iter().find(|shelf| shelf.broker.id == broker)
+    }
+
+    fn replica(&self, broker: BrokerId) -> Option<&(Replica<'_>, Strip)> {
+        self.replicas.iter().find(|(replica, _)| replica.broker.id == broker)
+    }
+
+    /// The broker that has the crown. Without a leader, it stays with the last one.
+    fn crowned(&self, sheet: &Sheet) -> Option<BrokerId> {
+        let change = sheet.run.projections().leader_change(self.row.partition.index);
+        self.row.partition.leader.or(change.map(|change| change.from))
+    }
+}
+
+pub(super) fn draw<'v>(sheet: &mut Sheet<'v>, wanted: RowCandidates<'v>) {
+    sheet.use_large_text();
+    let is_opened = wanted.is_opened;
+    let Some(row) = wanted.split(sheet, 1).0.pop() else {
+        return sheet.nothing_to_show("The topic does not exist.");
+    };
+
+    let layout = Layout::new(sheet, &row);
+    let partition = row.partition;
+    let has_consumers = layout.card.w > 0.0;
+    let mut consumers = sheet.shown.view.consumers.iter().filter(|_| has_consumers);
+    let first = consumers.clone().next();
+    let owner = consumers.find(|one| one.owned.iter().any(|owned| owned.partition == partition.index));
+    let cursor = partition.position.or(partition.committed).filter(|_| has_consumers);
+
+    let replicas = Replica::all(sheet, &row);
+    let content = Replica::content(sheet, &row, &replicas, cursor);
+    let with_strip = |replica: Replica<'v>| {
+        let shelf = layout
+            .shelves
+            .iter()
+            .find(|shelf| shelf.broker.id == replica.broker.id)?;
+        let cell_width = sheet.cell_width(shelf.strip, content.offsets.end, true);
+        Some((replica, Strip::new(shelf.strip, cell_width, content.clone())))
+    };
+    let stack = Stack {
+        replicas: replicas.into_iter().filter_map(with_strip).collect(),
+        row,
+        layout,
+        owner,
+        cursor,
+    };
+    descriptions::describe(sheet, std::slice::from_ref(&stack.row), None, has_consumers);
+
+    // From back to front.
+    let frames = Vec::from_iter(stack.layout.shelves.iter().map(|shelf| (shelf.broker.id, shelf.frame)));
+    isr::draw(sheet, partition, &frames, stack.layout.isr_margin());
+    let hearts = frames::draw(sheet, &stack);
+    let card = routes::card(sheet, &stack);
+    let routes = routes::draw(sheet, &stack, card);
+    logs::draw(sheet, &stack);
+    frames::draw_crowns(sheet, &stack);
+    head::draw(sheet, &stack, is_opened);
+    if let Some(consumer) = owner.or(first) {
+        consumer::draw(sheet, consumer, card);
+        sheet.target(Target::Group, card);
+    }
+    traffic::animate(sheet, routes, hearts, sheet.font);
+}

@@ -1,0 +1,169 @@
+//! The lines of the stack: the producer's ribbon to the leader, the followers' fetches, and the line to the consumer.
+
+use super::Stack;
+use crate::drawing::{CaptionStyle, ReaderLine, Sheet};
+use crate::process::ProcessStatus;
+use crate::views::brokers::traffic::{self, TrafficRoute};
+use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, path_along};
+use partitura_engine::base::{BrokerId, NodeId};
+use partitura_engine::observe::FlightKind;
+use partitura_lesson::Detail;
+
+const TURN_RADIUS: f64 = 10.0;
+/// The width of the producer's ribbon, as a share of the gap in which it runs, and its limits.
+const RIBBON_SHARE: f64 = 0.26;
+const MIN_RIBBON: f64 = 3.5;
+const MAX_RIBBON: f64 = 9.0;
+const CARD_HEIGHT_EMS: f64 = 4.8;
+
+/// Returns the free slot at the end of a replica's log.
+fn slot(stack: &Stack, broker: BrokerId) -> Option<Rect> {
+    let (replica, strip) = stack.replica(broker)?;
+    Some(strip.slot(strip.border(replica.view.log_end)))
+}
+
+/// Returns the bounds of the consumer's card. It stays in the middle when the leader changes.
+pub(super) fn card(sheet: &Sheet, stack: &Stack) -> Rect {
+    let column = stack.layout.card;
+    let h = (CARD_HEIGHT_EMS * sheet.font).min(column.h);
+    Rect {
+        y: column.centre().y + (stack.layout.gap - h) / 2.0,
+        h,
+        ..column
+    }
+}
+
+/// Draws all lines, and returns them as the routes of the records.
+pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, card: Rect) -> Vec<TrafficRoute> {
+    let layout = &stack.layout;
+    // The ribbon moves to a new leader.
+    let crowned = stack.crowned(sheet);
+    let ribbon = |broker: BrokerId| Some((layout.ribbon_y(stack.shelf(broker)?), slot(stack, broker)?));
+    let to_leader = crowned.and_then(ribbon).map(|(y, slot)| {
+        let rise = slot.y - y;
+        let y = sheet.ease("ribbon", "y", y);
+        layout.producers.ribbon(layout.trunk_x, y, Rect { y: y + rise, ..slot })
+    });
+
+    let reader = reader_line(stack, crowned, card);
+    let routes = traffic::routes(sheet, &stack.row, &|kind, leader, to| match (kind, to) {
+        (FlightKind::Produce, _) if to == leader.into() => to_leader.clone(),
+        (FlightKind::Produce, NodeId::Broker(id)) => {
+            ribbon(BrokerId(id)).map(|(y, slot)| layout.producers.ribbon(layout.trunk_x, y, slot))
+        }
+        (_, NodeId::Broker(id)) => fetch_line(stack, leader, BrokerId(id)),
+        _ => reader
+            .as_ref()
+            .filter(|_| stack.owner.is_some())
+            .map(|line| line.courses.clone()),
+    });
+
+    let width = (RIBBON_SHARE * layout.gap).clamp(MIN_RIBBON, MAX_RIBBON);
+    let ribbon = |courses: &[Course]| Ink::Edge.stroke(width).flat().faded(0.5).path(path_along(courses));
+    let mut shapes = Vec::from_iter(to_leader.as_deref().map(ribbon));
+    let mut arrows = PathData::default();
+    crowned
+        .and_then(|leader| slot(stack, leader))
+        .into_iter()
+        .for_each(|slot| sheet.add_arrowhead(&mut arrows, slot));
+    for route in &routes {
+        match route.kind {
+            FlightKind::Produce if crowned.map(NodeId::from) != Some(route.to) => shapes.push(ribbon(&route.courses)),
+            FlightKind::Replicate => shapes.extend(fetch(sheet, stack, route)),
+            _ => {}
+        }
+    }
+    shapes.extend(reader.map(|line| {
+        if stack.owner.is_some() {
+            line.live(0.6 * width)
+        } else {
+            line.idle(Ink::Edge)
+        }
+    }));
+    sheet.layer(format!("ways-P{}", stack.row.partition.index), shapes);
+    sheet.front.push(Ink::Edge.fill().path(arrows));
+    draw_stuck(sheet, stack, crowned);
+    routes
+}
+
+/// Returns the line from the leader's cursor to the consumer.
+fn reader_line(stack: &Stack, leader: Option<BrokerId>, card: Rect) -> Option<ReaderLine> {
+    let (shelf, (_, strip)) = (stack.shelf(leader?)?, stack.replica(leader?)?);
+    let y = shelf.frame.bottom() + 0.45 * stack.layout.gap;
+    let lane = Rect {
+        w: shelf.frame.right() - TURN_RADIUS - strip.rect.x,
+        ..strip.rect
+    };
+    Some(ReaderLine::new(
+        lane,
+        strip.border(stack.cursor?),
+        y,
+        Some(Point::new(card.x, card.centre().y)),
+    ))
+}
+
+/// Returns the line on which records come from the end of the leader's log to the end of a follower's.
+fn fetch_line(stack: &Stack, leader: BrokerId, follower: BrokerId) -> Option<Vec<Course>> {
+    let [from, to] =
+        [slot(stack, leader)?, slot(stack, follower)?].map(|slot| Point::new(slot.right(), slot.centre().y));
+    let x = stack.layout.fetch_x;
+    Some(Course::through(
+        &[from, Point::new(x, from.y), Point::new(x, to.y), to],
+        TURN_RADIUS,
+    ))
+}
+
+/// Draws a follower's fetch as an arrow to the leader, because it is the follower that asks. One that does not run has
+/// none.
+fn fetch(sheet: &mut Sheet, stack: &Stack, route: &TrafficRoute) -> Option<Shape> {
+    let shelf = stack
+        .layout
+        .shelves
+        .iter()
+        .find(|shelf| route.to == shelf.broker.id.into())?;
+    let first = route
+        .courses
+        .first()
+        .filter(|_| ProcessStatus::from(shelf.broker.process).runs())?;
+    let mut path = path_along(&route.courses);
+    if route.passed_us.is_none() && stack.replica(shelf.broker.id)?.0.view.log_end > 0 {
+        return Some(Ink::Edge.stroke(1.2).dashed().path(path));
+    }
+
+    let tip = first.at(0.0);
+    path.add_arrow(Point::new(tip.x + 1.0, tip.y), tip, 0.4 * sheet.font);
+    let is_below = tip.y < shelf.frame.y;
+    let y = if is_below {
+        shelf.frame.y - stack.layout.gap / 2.0
+    } else {
+        shelf.frame.bottom() + stack.layout.gap / 2.0
+    };
+    let label = sheet.text(stack.layout.fetch_x, y, Ink::Soft, "fetch").middle();
+    sheet.caption(CaptionStyle::Patched, [label]);
+    Some(Ink::Soft.stroke(0.13 * sheet.font).path(path))
+}
+
+/// Draws the records that wait in the producers, on the ribbon to the leader.
+fn draw_stuck(sheet: &mut Sheet, stack: &Stack, leader: Option<BrokerId>) -> Option<()> {
+    let row = &stack.row;
+    row.blocking_symptom(sheet)?;
+    let (shelf, slot) = (stack.shelf(leader?)?, slot(stack, leader?)?);
+    let status = ProcessStatus::from_broker(shelf.broker, &sheet.shown.view);
+    let is_closed = !status.runs() || status == ProcessStatus::CutOff || row.partition.unavailable_since_us.is_some();
+
+    let h = (0.6 * stack.layout.gap).max(8.0);
+    let left = shelf.name.x + sheet.font;
+    let tier = Rect::new(
+        left,
+        stack.layout.ribbon_y(shelf) - h / 2.0,
+        shelf.frame.right() - left,
+        h,
+    );
+    let stuck = if sheet.shown.details.has(Detail::Buffer) {
+        row.waiting
+    } else {
+        0
+    };
+    sheet.stuck_records("producers", tier, slot, stuck, is_closed, Ink::Warn);
+    Some(())
+}

@@ -1,0 +1,175 @@
+//! The lines from the cursors to their consumers, and the copies of records on them. In a rebalance, a line lets go of
+//! its consumer, and swings to another.
+
+use super::Card;
+use crate::drawing::{ReaderLine, Sheet, StoredRecord};
+use crate::rates::record_flow;
+use crate::views::flow::Flow;
+use crate::views::flow::layout::Layout;
+use crate::views::flow::partitions::Row;
+use crate::views::flow::sources::Ribbons;
+use partitura_draw::symbols::ConsumerStatus;
+use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Shape, around};
+
+const THINNEST: f64 = 2.5;
+/// The share of a card's height in which its lines end, and the most distance between two of them.
+const CARD_SHARE: f64 = 0.6;
+const MAX_PITCH: f64 = 10.0;
+/// Measured rates jitter, so a line keeps its width until the change is more than this, in pixels.
+const MIN_WIDTH_CHANGE: f64 = 1.5;
+/// The widest line, as a share of the space below its strip, and of the picture's width. It needs space to bend.
+const LINE_SHARE: f64 = 0.7;
+const MAX_WIDTH_SHARE: f64 = 0.05;
+const CURSOR_PITCH: f64 = 6.0;
+const LOOSE_END_RADIUS: f64 = 4.0;
+/// Tells the copy of a record that blocks its partition from the original.
+const BLOCKING: u16 = Row::INSTANCE + (1 << 13);
+
+/// The cursor of a group in a partition, with its line.
+pub(in crate::views::flow) struct Line {
+    pub(in crate::views::flow) partition: u16,
+    /// The index of the group among those of the picture.
+    pub(in crate::views::flow) group: usize,
+    pub(in crate::views::flow) line: ReaderLine,
+}
+
+pub(in crate::views::flow) fn draw_lines(
+    sheet: &mut Sheet,
+    flow: &Flow,
+    layout: &Layout,
+    rows: &[Row],
+    cards: &[Card],
+    ribbons: &Ribbons,
+) -> Vec<Line> {
+    let mut lines = Vec::new();
+    for row in rows {
+        let index = row.partition.index;
+        let mut shapes = Vec::new();
+        for (group, cursor) in row.cursors.iter().enumerate() {
+            let Some(cursor) = cursor else { continue };
+            // Groups at the same offset have their cursors side by side.
+            let earlier = row.cursors[..group].iter().filter(|other| **other == Some(*cursor));
+            let x = row.strip.border(*cursor) + CURSOR_PITCH * earlier.count() as f64;
+            let y = row.bounds.line_y(group, row.cursors.len());
+            let of_group = || cards.iter().filter(|card| card.member.group == group);
+            let owners = Vec::from_iter(of_group().filter(|card| card.member.partitions.contains(&index)));
+            let mut add = |line: ReaderLine| {
+                lines.push(Line {
+                    partition: index,
+                    group,
+                    line,
+                });
+            };
+
+            if owners.is_empty() {
+                // The only consumer of a group will get the partition back.
+                let only = of_group().next().filter(|_| of_group().count() == 1);
+                let line = ReaderLine::new(row.strip.rect, x, y, only.map(|card| inlet(card, rows, index)));
+                shapes.extend(without_owner(&line, only.is_some()));
+                add(line);
+            }
+            for (number, card) in owners.iter().enumerate() {
+                let mut end = inlet(card, rows, index);
+                end.y = sheet.ease(("line", index, group, number), "y", end.y);
+                let line = ReaderLine::new(row.strip.rect, x, y, Some(end));
+                match card.member.look.mood() {
+                    ConsumerStatus::Works if number > 0 => shapes.push(Ink::Edge.stroke(1.5).path(last_curve(&line))),
+                    ConsumerStatus::Works => shapes.push(live(sheet, flow, row, group, &line, ribbons)),
+                    _ => shapes.extend(line.broken()),
+                }
+                if group == 0 {
+                    draw_blocking(sheet, flow, row, &line);
+                }
+                add(line);
+            }
+        }
+        sheet.layer(format!("lines-{index}"), shapes);
+    }
+
+    if let Some((overview, card)) = layout.overview.zip(cards.last()) {
+        let from = Point::new(overview.strip.right(), overview.strip.centre().y);
+        let line = Course::Horizontal(from, Point::new(card.rect.x, card.rect.centre().y));
+        sheet.layer(
+            "lines-rest",
+            vec![Ink::Edge.stroke(THINNEST).faded(0.45).path(line.path())],
+        );
+    }
+    lines
+}
+
+fn last_curve(line: &ReaderLine) -> PathData {
+    line.courses.last().map(|course| course.path()).unwrap_or_default()
+}
+
+/// Returns the point at which the line of a partition reaches a card. The lines of a card lie side by side.
+fn inlet(card: &Card, rows: &[Row], partition: u16) -> Point {
+    let own = rows.iter().map(|row| row.partition.index);
+    let own = Vec::from_iter(own.filter(|index| card.member.partitions.contains(index)));
+    let position = own.iter().position(|index| *index == partition);
+    let aside = position.map_or(0.0, |position| position as f64 - (own.len() - 1) as f64 / 2.0);
+    let pitch = (CARD_SHARE * card.rect.h / own.len().max(1) as f64).min(MAX_PITCH);
+    Point::new(card.rect.x, card.rect.centre().y + aside * pitch)
+}
+
+/// Draws the line of a partition that nobody reads. It has a loose end, unless it `is_attached` to a card.
+fn without_owner(line: &ReaderLine, is_attached: bool) -> Vec<Shape> {
+    match is_attached {
+        true => vec![line.idle(Ink::Edge)],
+        false => vec![
+            line.idle(Ink::Warn),
+            Ink::Paper
+                .fill()
+                .edged(Ink::Warn, 2.0)
+                .circle(line.end(), LOOSE_END_RADIUS),
+        ],
+    }
+}
+
+/// Draws the line of a consumer that reads, with the copies on it. If it is behind, the line has the scale of the ribbons.
+fn live(sheet: &mut Sheet, flow: &Flow, row: &Row, group: usize, line: &ReaderLine, ribbons: &Ribbons) -> Shape {
+    let index = row.partition.index;
+    let read = record_flow(sheet.run, flow.groups[group].party, row.id);
+    let width = read.map_or(0.0, |read| read.per_s(sheet.now)) * ribbons.width_per_rate;
+    let width = sheet.settle(("out", index, group), width, MIN_WIDTH_CHANGE);
+
+    // The rate out only says something new if it differs from the rate in.
+    let is_behind = row.read_symptom.is_some();
+    let thinnest = THINNEST.min(0.5 * row.bounds.margin_below());
+    let most = (LINE_SHARE * row.bounds.margin_below()).min(MAX_WIDTH_SHARE * sheet.size.0);
+    let width = if is_behind {
+        width.min(most).max(thinnest)
+    } else {
+        thinnest
+    };
+    let width = sheet.ease(("out", index, group), "width", 10.0 * width) / 10.0;
+    if let Some(read) = read {
+        sheet.copies(line, width, read, Row::INSTANCE, group as u16);
+    }
+    line.live(width)
+}
+
+/// Draws the copy of a record that blocks its partition, in front of the consumer that fails at it. A ring shows the
+/// time to the next attempt.
+fn draw_blocking(sheet: &mut Sheet, flow: &Flow, row: &Row, line: &ReaderLine) -> Option<()> {
+    let mut all = sheet.run.projections().retries.blocking().iter();
+    let blocking = all.rfind(|one| one.partition == row.id && Some(one.offset) == row.cursors[0])?;
+    let record = StoredRecord::at(row.log?, blocking.offset)?;
+
+    let side = (0.5 * row.strip.rect.h).clamp(14.0, 30.0);
+    let end = line.courses.last()?.at(0.0);
+    let bounds = around(Point::new(end.x - side, end.y), side, side);
+    let mut tile = sheet.keyed_tile(record.id, BLOCKING, bounds, flow.names_keys);
+    tile = tile
+        .named(format!("failed {}×", blocking.attempts))
+        .with_look(RecordLook::Failed);
+
+    let delay_us = sheet.world.group().application.delay_after(blocking.attempts);
+    let next_us = blocking
+        .paused_until_us
+        .or(delay_us.map(|delay_us| blocking.tried_us + delay_us));
+    if let Some(next_us) = next_us.filter(|next_us| *next_us > blocking.tried_us) {
+        tile = tile.timed(next_us.saturating_sub(sheet.now) as f64 / (next_us - blocking.tried_us) as f64);
+    }
+    sheet.record_once(tile.along(line.points().filter(|point| point.x < bounds.x)));
+    Some(())
+}

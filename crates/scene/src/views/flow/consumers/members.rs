@@ -1,0 +1,187 @@
+//! The state of each consumer, as its card shows it.
+
+use crate::drawing::{ConsumerLook, Sheet};
+use crate::process::ProcessStatus;
+use crate::rates::utilization;
+use crate::real_clients::{SHORT_NAME, client_name};
+use crate::views::flow::{Flow, Group};
+use partitura_draw::symbols::ConsumerStatus;
+use partitura_engine::apps::consumer_app::WorkerTask;
+use partitura_engine::base::NodeId;
+use partitura_engine::observe::{ConsumerView, ShareMemberView};
+use partitura_format::seconds_down;
+use partitura_lesson::Detail;
+use partitura_run::symptom::{Severity, SymptomKind};
+
+/// Below this utilization, a consumer is not the cause of its lag.
+const NEARLY_SATURATED: f64 = 0.9;
+/// The poll timer appears once less than this share of it is left.
+const TIMER_SHOWN_BELOW: f64 = 0.8;
+
+/// A consumer, or all consumers that have no card of their own.
+pub(super) struct Member {
+    pub(super) look: ConsumerLook,
+    /// The index of its group among those of the picture.
+    pub(super) group: usize,
+    /// The partitions that are assigned to it. One that has crashed or hangs keeps them until the coordinator removes
+    /// it.
+    pub(super) partitions: Vec<u16>,
+    /// The fraction that is left of the session timeout if the consumer is down, or of `max.poll.interval.ms` if it is
+    /// slow.
+    pub(super) timeout: Option<f64>,
+    /// The record of each worker. Empty without workers, and while the consumer is not running.
+    pub(super) workers: Vec<Option<WorkerTask>>,
+}
+
+impl Member {
+    pub(super) fn new(look: ConsumerLook, group: usize) -> Self {
+        Self {
+            look,
+            group,
+            partitions: Vec::new(),
+            timeout: None,
+            workers: Vec::new(),
+        }
+    }
+}
+
+/// Returns the members of all groups in the picture, group after group.
+pub(super) fn members(sheet: &Sheet, flow: &Flow) -> Vec<Member> {
+    if let Some(group) = &flow.share_group {
+        return group.members.iter().map(|member| share_member(flow, member)).collect();
+    }
+
+    let mut members = Vec::new();
+    for (index, group) in flow.groups.iter().enumerate() {
+        let name = group.focus.group().name();
+        for consumer in group.view.consumers.iter().filter(|consumer| *consumer.group == *name) {
+            let mut member = member(sheet, flow, group, index, consumer);
+            // With several groups, and in a close-up, a card has the name of its service.
+            if flow.groups.len() > 1 || flow.is_close_up {
+                member.look = member.look.named_after(name);
+            }
+            members.push(member);
+        }
+    }
+
+    // A utilization gets a number where it is the point: outside a lesson, or beside a consumer that cannot keep up.
+    let is_saturated = |member: &Member| member.look.busy >= Some(NEARLY_SATURATED);
+    let shows_busy = sheet.shown.details.has(Detail::Load) || members.iter().any(is_saturated);
+    members
+        .iter_mut()
+        .for_each(|member| member.look.shows_busy = shows_busy);
+    members
+}
+
+fn member(sheet: &Sheet, flow: &Flow, group: &Group, index: usize, consumer: &ConsumerView) -> Member {
+    let node = consumer.node;
+    let has_partitions = !consumer.owned.is_empty() || consumer.owned_elsewhere > 0;
+    let mut look = ConsumerLook::new(Some(node), ProcessStatus::from_consumer(consumer), has_partitions);
+    let mood = look.mood();
+    look.name = consumer
+        .client_id
+        .as_ref()
+        .map(|id| client_name(&sheet.world, id, SHORT_NAME));
+    look.busy = utilization(sheet.run, group.focus, node.number())
+        .filter(|_| mood == ConsumerStatus::Works && !flow.is_close_up);
+
+    let symptom = flow.symptoms.of_node(node);
+    let is_failing = mood == ConsumerStatus::Works && flow.traffic.is_service_down && index == 0;
+    look.severity = match symptom {
+        Some(symptom)
+            if symptom.kind == SymptomKind::LagGrows && look.busy.is_some_and(|busy| busy < NEARLY_SATURATED) =>
+        {
+            Some(Severity::Warning)
+        }
+        Some(symptom) => Some(symptom.severity),
+        None => is_failing.then_some(Severity::Warning),
+    };
+
+    let mut listed = group.view.group.member_list.iter();
+    let listed = listed.find(|member| member.consumer == node.number());
+    let timeout = match listed {
+        None => None,
+        Some(_) if look.status.runs() => poll_interval(sheet, flow, group, consumer),
+        Some(_) => session(sheet, group, node),
+    };
+    let is_thrown_out = consumer.busy && listed.is_none() && group.view.group.members > 0;
+    look.notes = match mood {
+        _ if let Some((_, notes)) = &timeout => notes.clone(),
+        ConsumerStatus::Works | ConsumerStatus::Waits if is_thrown_out => vec!["thrown out".to_owned()],
+        ConsumerStatus::Works if is_failing => vec!["fails".to_owned()],
+        ConsumerStatus::Works if symptom.is_some_and(|symptom| symptom.kind == SymptomKind::PartitionBlocked) => {
+            vec!["blocked".to_owned()]
+        }
+        _ => Vec::new(),
+    };
+
+    Member {
+        partitions: match mood {
+            ConsumerStatus::Works => consumer.owned.iter().map(|owned| owned.partition).collect(),
+            ConsumerStatus::Crashed | ConsumerStatus::Hangs => listed.map_or_else(Vec::new, |one| one.assigned.clone()),
+            ConsumerStatus::Spare | ConsumerStatus::Waits | ConsumerStatus::Closed => Vec::new(),
+        },
+        timeout: timeout.map(|(left, _)| left),
+        workers: if mood == ConsumerStatus::Works {
+            consumer.workers.clone()
+        } else {
+            Vec::new()
+        },
+        ..Member::new(look, index)
+    }
+}
+
+/// Returns the fraction left of a timeout, and the variants of a note that says when `event` is due.
+fn countdown(event: &str, left_us: u64, whole_us: u64) -> (f64, Vec<String>) {
+    let left = seconds_down(left_us);
+    (
+        left_us as f64 / whole_us.max(1) as f64,
+        vec![format!("{event} in {left}"), left],
+    )
+}
+
+fn session(sheet: &Sheet, group: &Group, node: NodeId) -> Option<(f64, Vec<String>)> {
+    let session = sheet.world.group_named(&group.view.group.id)?.1.session_of(node)?;
+    Some(countdown(
+        "out",
+        session.end.checked_sub(sheet.now)?,
+        session.end - session.start,
+    ))
+}
+
+/// Returns what is left of the consumer's processing deadline: `max.poll.interval.ms`, or the session timeout if it
+/// heartbeats between records. `None` unless it is busy, has no workers and has used a fifth of the time.
+fn poll_interval(sheet: &Sheet, flow: &Flow, group: &Group, consumer: &ConsumerView) -> Option<(f64, Vec<String>)> {
+    let config = &group.focus.group().consumer;
+    let limit = if config.heartbeats_between_records {
+        session(sheet, group, consumer.node)?
+    } else {
+        let whole_us = Some(config.max_poll_interval_us).filter(|_| config.has_poll_limit)?;
+        let left_us = (flow.traffic.work.polled_us(consumer.node) + whole_us).checked_sub(sheet.now)?;
+        countdown("poll", left_us, whole_us)
+    };
+    (consumer.busy && consumer.workers.is_empty() && limit.0 < TIMER_SHOWN_BELOW).then_some(limit)
+}
+
+fn share_member(flow: &Flow, member: &ShareMemberView) -> Member {
+    let status = if member.closed {
+        ProcessStatus::Closed
+    } else {
+        member.process.into()
+    };
+    let holds = (member.holds > 0 && status.runs()).then(|| format!("holds {}", member.holds));
+    let look = ConsumerLook {
+        name: Some(format!("member {}", member.node.number())),
+        notes: Vec::from_iter(holds),
+        severity: flow.symptoms.of_node(member.node).map(|symptom| symptom.severity),
+        ..ConsumerLook::new(Some(member.node), status, !member.partitions.is_empty())
+    };
+    Member {
+        partitions: if member.is_member {
+            member.partitions.clone()
+        } else {
+            Vec::new()
+        },
+        ..Member::new(look, 0)
+    }
+}

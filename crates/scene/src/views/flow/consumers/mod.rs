@@ -1,0 +1,239 @@
+//! The consumers: a card for each, and a line to it from each cursor that it owns.
+
+mod lines;
+mod members;
+
+pub(super) use lines::{Line, draw_lines};
+
+use super::Flow;
+use super::layout::Layout;
+use super::output::Output;
+use super::partitions::Row;
+use crate::drawing::{Click, ConsumerLook, Sheet};
+use crate::target::Target;
+use crate::worst_first::sort_by_cached_key;
+use members::{Member, members};
+use partitura_draw::symbols::{ConsumerStatus, Workers};
+use partitura_draw::{Point, RecordLook, Rect, Shape};
+use partitura_engine::base::NodeId;
+use partitura_format::percent_rounded;
+use partitura_lesson::ViewId;
+
+/// The most cards in a picture.
+const MAX_CARDS: usize = 12;
+/// The share of its row that a card takes.
+const FILL: f64 = 0.88;
+/// The most height of a card, in multiples of the font size. A narrow one in a close-up has two lines below its symbol.
+const MAX_HEIGHT_EMS: f64 = 4.0;
+const MAX_UPRIGHT_HEIGHT_EMS: f64 = 5.0;
+const WORKERS_PADDING: f64 = 4.0;
+/// How far from the right a new card slides in.
+const SLIDE_IN_DISTANCE: f64 = 60.0;
+/// Tells the records that workers have in hand from those in the log.
+const IN_HAND: u16 = Row::INSTANCE + (1 << 14);
+
+/// A consumer with the bounds of its card.
+pub(super) struct Card {
+    member: Member,
+    pub(super) rect: Rect,
+}
+
+impl Card {
+    /// The consumer; `None` for the card that all others share.
+    pub(super) fn node(&self) -> Option<NodeId> {
+        self.member.look.node
+    }
+
+    /// Whether the consumer belongs to the shown group.
+    pub(super) fn is_of_shown_group(&self) -> bool {
+        self.member.group == 0
+    }
+
+    /// The middle of the card's right edge.
+    pub(super) fn exit(&self) -> Point {
+        Point::new(self.rect.right(), self.rect.centre().y)
+    }
+}
+
+/// Returns the most height of a card.
+pub(super) fn max_height(sheet: &Sheet) -> f64 {
+    MAX_HEIGHT_EMS * sheet.font
+}
+
+/// Lays out the cards. If not all fit, those that the lesson points at or that read a visible row get one.
+pub(super) fn lay_out(sheet: &mut Sheet, flow: &Flow, layout: &Layout) -> Vec<Card> {
+    let mut members = members(sheet, flow);
+    let column = layout.cards;
+    let max_cards = match layout.overview {
+        Some(_) => layout.rows.len() + 1,
+        None => ((FILL * column.h / (sheet.font + 1.0)) as usize).clamp(2, MAX_CARDS),
+    };
+    if members.len() > max_cards {
+        let first_row = |member: &Member| {
+            layout
+                .rows
+                .iter()
+                .position(|(index, _)| member.partitions.contains(index))
+        };
+        sort_by_cached_key(&mut members, |member| {
+            let number = member.look.node.map(NodeId::number);
+            let is_pointed =
+                number.is_some_and(|number| sheet.shown.pointed.targets.contains(&Target::Consumer(number)));
+            let row = first_row(member);
+            (
+                !is_pointed && row.is_none(),
+                row.unwrap_or(usize::MAX),
+                member.look.severity.is_none(),
+                number,
+            )
+        });
+        let rest = members.split_off(max_cards - 1);
+        members.push(summary(&rest));
+    }
+
+    // With one consumer for each row, the cards line up with the rows.
+    let rows = Vec::from_iter(layout.rows.iter().map(|(_, row)| *row).chain(layout.overview));
+    let pitch = column.h / members.len().max(1) as f64;
+    let workers = members.iter().map(|member| member.workers.len()).max().unwrap_or(0);
+    let usual = if flow.is_close_up && sheet.is_narrow() {
+        MAX_UPRIGHT_HEIGHT_EMS * sheet.font
+    } else {
+        max_height(sheet)
+    };
+    let max_height = usual.max(workers as f64 * Workers::PITCH + 2.0 * WORKERS_PADDING);
+    let is_aligned = members.len() == rows.len();
+    let card = |(index, member): (usize, Member)| {
+        let (space, y) = match is_aligned {
+            true => (rows[index].all, rows[index].line_y(0, 1)),
+            false => {
+                let space = Rect::new(0.0, column.y + pitch * index as f64, 0.0, pitch);
+                (space, space.centre().y)
+            }
+        };
+        let height = (FILL * space.h).min(max_height).floor();
+        let top = (y - height / 2.0).min(space.bottom() - 1.0 - height);
+
+        let part = ("card", member.look.node);
+        let late = sheet.motion.ease_from(part, "late", SLIDE_IN_DISTANCE, 0.0);
+        let rect = Rect::new(
+            column.x + late,
+            sheet.ease(part, "y", top),
+            column.w,
+            sheet.ease(part, "h", height),
+        );
+        Card { member, rect }
+    };
+    members.into_iter().enumerate().map(card).collect()
+}
+
+/// Returns one card for all consumers that have none of their own.
+fn summary(rest: &[Member]) -> Member {
+    let spare = rest
+        .iter()
+        .filter(|member| member.look.mood() == ConsumerStatus::Spare)
+        .count();
+    let look = ConsumerLook {
+        has_partitions: spare < rest.len(),
+        notes: Vec::from_iter((spare > 0).then(|| format!("{spare} idle"))),
+        severity: rest.iter().filter_map(|member| member.look.severity).min(),
+        busy: rest.iter().filter_map(|member| member.look.busy).max_by(f64::total_cmp),
+        ..ConsumerLook::several(format!("+{}", rest.len()))
+    };
+    Member {
+        partitions: rest.iter().flat_map(|member| &member.partitions).copied().collect(),
+        ..Member::new(look, 0)
+    }
+}
+
+pub(super) fn draw_cards(sheet: &mut Sheet, flow: &Flow, cards: &[Card], output: Option<&Output>) {
+    for Card { member, rect } in cards {
+        let mut look = member.look.clone();
+        if let Some(notes) = look.node.zip(output).and_then(|(node, output)| output.notes_of(node)) {
+            look.notes = notes;
+        }
+
+        let mut card = sheet.consumer_card(&look);
+        card.symbol.timeout = member.timeout;
+        let shapes = match member.workers.is_empty() {
+            true => card.shapes(*rect),
+            false => [
+                card.frame(*rect),
+                draw_workers(sheet, flow, member, *rect, card.dial(*rect)),
+            ]
+            .concat(),
+        };
+
+        let (id, click) = match look.node {
+            Some(NodeId::Consumer(number)) => (format!("consumer-{number}"), Click::on(Target::Consumer(number))),
+            Some(node) => (format!("member-{}", node.number()), Click::to(ViewId::Queue.into())),
+            None => ("consumer-rest".to_owned(), Click::to(ViewId::Groups.into())),
+        };
+        sheet.layer(&id, shapes);
+        sheet.keep_clear(*rect);
+        click.target.into_iter().for_each(|target| sheet.target(target, *rect));
+        let description = describe(&card.name, member, &look);
+        sheet.hotspot(id, *rect, description, click).value = card.symbol.busy.map(|busy| (100.0 * busy).round() as u64);
+    }
+
+    let own = cards
+        .iter()
+        .filter(|card| card.is_of_shown_group())
+        .map(|card| card.rect);
+    if let Some(all) = own.reduce(|all, card| all.union(&card)) {
+        sheet.target(Target::Group, all);
+        sheet
+            .drawing
+            .targets
+            .extend(flow.share_group.as_ref().map(|_| ("share groups".to_owned(), all)));
+    }
+}
+
+/// Draws the workers right of the consumer's symbol, each with the record that it processes.
+fn draw_workers(sheet: &mut Sheet, flow: &Flow, member: &Member, card: Rect, dial: (Point, f64)) -> Vec<Shape> {
+    let (centre, radius) = dial;
+    let from = Point::new(centre.x + radius + 2.0, centre.y);
+    let bounds = Rect::new(from.x, card.y, card.right() - from.x, card.h).inset(WORKERS_PADDING);
+    let workers = Workers::new(bounds, member.workers.len());
+    for (index, task) in member.workers.iter().enumerate() {
+        let Some(task) = task else { continue };
+        let look = if task.has_failed {
+            RecordLook::Failed
+        } else {
+            RecordLook::Plain
+        };
+        let tile = sheet.keyed_tile(
+            (task.subject, task.sequence),
+            IN_HAND,
+            workers.slot(index),
+            flow.names_keys,
+        );
+        sheet.record_once(tile.with_look(look).without_name().along([centre]));
+    }
+    workers.shapes(from, |worker| member.workers[worker].is_some())
+}
+
+fn describe(name: &str, member: &Member, look: &ConsumerLook) -> String {
+    const MAX_LISTED: usize = 8;
+    let mut parts = Vec::from_iter(
+        ConsumerLook {
+            busy: None,
+            ..look.clone()
+        }
+        .card(0.0)
+        .notes
+        .into_iter()
+        .take(1),
+    );
+    let partitions = Vec::from_iter(member.partitions.iter().map(|index| format!("P{index}")));
+    parts.extend(match partitions.len() {
+        0 => None,
+        1..=MAX_LISTED => Some(format!("has {}", partitions.join(", "))),
+        count => Some(format!("has {count} partitions")),
+    });
+    parts.extend(look.busy.map(|busy| percent_rounded((1_000.0 * busy) as u64) + " busy"));
+    if !member.workers.is_empty() {
+        let at_work = member.workers.iter().flatten().count();
+        parts.push(format!("{at_work} of {} workers have a record", member.workers.len()));
+    }
+    format!("{name}: {}", parts.join(", "))
+}

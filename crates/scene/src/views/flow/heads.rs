@@ -1,0 +1,170 @@
+//! The headings of the columns. A click on one leads to the view that has more about it.
+
+use super::layout::Layout;
+use super::output::Output;
+use super::{Flow, sources};
+use crate::computation::known_partitions;
+use crate::drawing::{Click, Sheet};
+use crate::symptom_marks::SymptomMark;
+use partitura_draw::{Ink, Point, Rect, Shape};
+use partitura_lesson::ViewId;
+use partitura_run::symptom::{Symptom, SymptomArea};
+
+const GAP: f64 = 6.0;
+
+/// The heading of a column.
+struct Head {
+    /// The name by which tests find the heading, such as `keys`.
+    id: &'static str,
+    left: f64,
+    right: f64,
+    /// What the column has, such as `Topic`.
+    kind: String,
+    /// The name of the topic or the group, which is set off in bold. It stays if not both fit.
+    name: String,
+    /// The destination of a click, and a description of what it shows.
+    leads: Option<(ViewId, &'static str)>,
+}
+
+impl Head {
+    fn new(id: &'static str, left: f64, right: f64, kind: impl Into<String>) -> Self {
+        Self {
+            id,
+            left,
+            right,
+            kind: kind.into(),
+            name: String::new(),
+            leads: None,
+        }
+    }
+
+    /// Draws the heading, and returns the x at which it ends.
+    fn draw(self, sheet: &mut Sheet, line: Rect, shapes: &mut Vec<Shape>) -> f64 {
+        let y = line.centre().y;
+        let width = self.right - self.left;
+        let mut kind = sheet.text(self.left, y, Ink::Faint, &self.kind);
+        let mut name = sheet.text(self.left, y, Ink::Soft, &self.name).strong();
+        if kind.width() + name.width() <= width {
+            name.at.x += kind.width();
+        } else if name.width() <= width && !name.text.is_empty() || kind.width() > width {
+            kind.text.clear();
+            name = name.fit(width);
+        } else {
+            name.text.clear();
+        }
+
+        let right = self.left + kind.width() + name.width();
+        if let Some((view, about)) = self
+            .leads
+            .filter(|_| !sheet.request.choices.is_preview && right > self.left)
+        {
+            let description = format!("{}: {about}", format!("{} {}", self.kind, self.name).trim());
+            let bounds = Rect::new(self.left, y - 0.7 * sheet.font, right - self.left, 1.4 * sheet.font);
+            sheet.hotspot(format!("head-{}", self.id), bounds, description, Click::to(view.into()));
+            if !sheet.playback.is_lesson() && right + sheet.font <= self.right {
+                let chevron = sheet.text(right + 2.0, y, Ink::Faint, "›");
+                sheet.drawing.hints.push(Shape::Text(chevron));
+            }
+        }
+        shapes.extend(
+            [kind, name]
+                .into_iter()
+                .filter(|label| !label.text.is_empty())
+                .map(Shape::Text),
+        );
+        right
+    }
+}
+
+/// Returns a short label for how the producers choose a partition, such as `hash mod 6`.
+pub(super) fn partitioner(sheet: &Sheet, flow: &Flow) -> String {
+    match sources::is_keyless(sheet, flow) {
+        true => "no key".to_owned(),
+        false if sheet.world.real_producers().next().is_some() => "partitioner".to_owned(),
+        false => format!("hash mod {}", known_partitions(&flow.view)),
+    }
+}
+
+pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout, output: Option<&Output>) {
+    let mut shapes = Vec::new();
+    let mut left = layout
+        .producers
+        .as_ref()
+        .map_or(0.0, |card| card.rect.right() + 2.0 * GAP);
+    if flow.has_keys {
+        let text = partitioner(sheet, flow);
+        let start = layout.gate.centre().x - sheet.text(0.0, 0.0, Ink::Faint, &text).width() / 2.0;
+        let keys = Head {
+            leads: Some((ViewId::Keys, "Where any key goes, and your own keys")),
+            ..Head::new("keys", layout.keys.x, start - GAP, "Keys")
+        };
+        keys.draw(sheet, layout.head, &mut shapes);
+        left = Head::new("hash", start, layout.cards.x, text).draw(sheet, layout.head, &mut shapes) + GAP;
+    }
+
+    // The records that wait for `send()` take the place of the topic's heading.
+    let group_left = layout.cards.x.min(layout.cards.right() - 5.0 * sheet.font);
+    if flow.send_backlog() == 0 {
+        let kind = if flow.is_close_up && flow.view.partitions.len() == 1 {
+            "Log"
+        } else {
+            "Topic"
+        };
+        let topic = Head {
+            name: sheet.world.topic().name.clone(),
+            leads: Some((ViewId::Brokers, "The brokers that hold these partitions")),
+            ..Head::new("lanes", left.max(layout.strips.x), group_left - GAP, format!("{kind} "))
+        };
+        let end = topic.draw(sheet, layout.head, &mut shapes) + sheet.font + GAP;
+        draw_symptom(
+            sheet,
+            flow,
+            Point::new(end, layout.head.centre().y),
+            group_left - GAP - end,
+        );
+    }
+
+    let output_left = output.map(|_| Output::boxes(sheet, layout).x);
+    if !flow.is_close_up && flow.groups.len() == 1 {
+        let right = output_left.map_or(sheet.size.0, |left| left - GAP);
+        group(flow, group_left, right).draw(sheet, layout.head, &mut shapes);
+    }
+    if let Some((output, left)) = output.zip(output_left) {
+        let head = Head::new("tail", left, sheet.size.0, output.heading(sheet));
+        head.draw(sheet, layout.head, &mut shapes);
+    }
+    sheet.layer("heads", shapes);
+}
+
+fn group(flow: &Flow, left: f64, right: f64) -> Head {
+    if let Some(group) = &flow.share_group {
+        return Head {
+            name: group.id.clone(),
+            leads: Some((ViewId::Queue, "The share group beside a work queue")),
+            ..Head::new("consumers", left, right, "Share group ")
+        };
+    }
+
+    Head {
+        name: flow.view.group.id.clone(),
+        leads: Some((ViewId::Groups, "Who owned which partition when, and each rebalance")),
+        ..Head::new("consumers", left, right, "Group ")
+    }
+}
+
+/// Draws a badge for the worst symptom that has no shape in the picture, such as a broker that is down.
+fn draw_symptom(sheet: &mut Sheet, flow: &Flow, left: Point, width: f64) {
+    let has_no_shape = |symptom: &&Symptom| {
+        matches!(symptom.kind.area(), SymptomArea::Cluster | SymptomArea::Systems)
+            || symptom.partitions.is_empty() && symptom.nodes.is_empty()
+    };
+    if let Some(mark) = flow.symptoms.iter().find(has_no_shape).map(SymptomMark::from) {
+        let badge = mark.badge_within(width, sheet.font);
+        let left = Point::new(
+            left.x + (width - badge.width()).min(0.0),
+            left.y.max(badge.frame(left).h / 2.0),
+        );
+        sheet.layer("trouble", badge.shapes(left).to_vec());
+        sheet.hotspot(mark.id(), badge.frame(left), mark.sentence, Click::NOTHING);
+    }
+}

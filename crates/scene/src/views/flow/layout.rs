@@ -1,0 +1,292 @@
+//! The positions of the picture's columns and rows. They depend on counts and on the size, and not on measured rates,
+//! so they stand still while a run plays.
+
+use super::output::Output;
+use super::partitions::{ChosenRow, choose_rows};
+use super::{Flow, hash, sources};
+use crate::drawing::{ProducerCard, RowBounds, Sheet};
+use partitura_draw::{Point, Rect};
+
+/// The most height that a row takes.
+const MAX_PITCH: f64 = 300.0;
+/// The height of a row, in multiples of the font size, below which the rows that matter take space from the others.
+const COMFORTABLE_EMS: f64 = 4.0;
+// The heights of rows, as multiples of the height of a plain one.
+const LAGGING_WEIGHT: f64 = 2.8;
+const TIGHT_WEIGHT: f64 = 2.0;
+const OVERVIEW_WEIGHT: f64 = 1.6;
+/// The height of a strip whose tiles have one line or two, in multiples of the font size.
+const ONE_LINE_EMS: f64 = 1.7;
+const TWO_LINES_EMS: f64 = 3.1;
+/// The share of a row's free space that lies above its strip, if the ribbons of the keys run there.
+const SHARE_ABOVE: f64 = 0.68;
+/// The distance between two keys if there is space, in multiples of the font size.
+const KEY_PITCH_EMS: f64 = 5.4;
+/// The least height of the keys' column, as a share of the rows'.
+const MIN_KEYS_SHARE: f64 = 0.6;
+/// The height for each row, in multiples of the font size, from which the producers' card has two lines.
+const EMS_FOR_TALL_CARD: f64 = 7.0;
+
+/// The widths that differ between a narrow and a wide picture, in pixels or as shares of the picture's width.
+struct Spacing {
+    margin: f64,
+    max_keys_share: f64,
+    /// From the keys to the hash, where a salt splits a ribbon.
+    split_share: f64,
+    gate: f64,
+    /// From the hash to the names of the partitions, where the ribbons scatter.
+    fan_share: f64,
+    /// The width of all ribbons that hang from the producers' card.
+    trunk: f64,
+    /// From the strips to the consumers.
+    lines_share: f64,
+    card_ems: f64,
+    card_beside_output_ems: f64,
+    /// Right of the consumers, where failed records go down.
+    rail: f64,
+}
+
+impl Spacing {
+    const NARROW: Self = Self {
+        margin: 4.0,
+        max_keys_share: 0.18,
+        split_share: 0.08,
+        gate: 14.0,
+        fan_share: 0.065,
+        trunk: 10.0,
+        lines_share: 0.03,
+        card_ems: 6.0,
+        card_beside_output_ems: 3.2,
+        rail: 7.0,
+    };
+    const WIDE: Self = Self {
+        margin: 16.0,
+        max_keys_share: 0.14,
+        split_share: 0.105,
+        gate: 24.0,
+        fan_share: 0.095,
+        trunk: 24.0,
+        lines_share: 0.04,
+        card_ems: 11.4,
+        card_beside_output_ems: 11.2,
+        rail: 14.0,
+    };
+}
+
+/// The optional parts of the picture.
+pub(super) struct Parts {
+    pub(super) has_output: bool,
+    pub(super) side_topics: usize,
+    /// The width that the names of the side topics need.
+    pub(super) side_names_width: f64,
+    pub(super) hash_lines: usize,
+}
+
+/// The bounds of the picture's parts. The columns reach from the first row of the topic to its last.
+pub(super) struct Layout {
+    /// The line of the headings.
+    pub(super) head: Rect,
+    /// The card of the producers, if the keys are not drawn.
+    pub(super) producers: Option<ProducerCard>,
+    /// The names of the keys, or the ribbons that hang from the producers' card.
+    pub(super) keys: Rect,
+    pub(super) gate: Rect,
+    /// The names of the partitions.
+    pub(super) names: Rect,
+    pub(super) strips: Rect,
+    pub(super) cards: Rect,
+    pub(super) output: Rect,
+    /// The x of the line on which failed records go down.
+    pub(super) rail_x: f64,
+    /// The partitions that have a row, each with its bounds.
+    pub(super) rows: Vec<(u16, RowBounds)>,
+    /// The row that all other partitions share.
+    pub(super) overview: Option<RowBounds>,
+    pub(super) side_rows: Vec<RowBounds>,
+    /// The lines that show how a key is hashed.
+    pub(super) hash: Rect,
+}
+
+impl Layout {
+    pub(super) fn new(sheet: &mut Sheet, flow: &Flow, parts: &Parts) -> Self {
+        let spacing = if sheet.is_narrow() {
+            Spacing::NARROW
+        } else {
+            Spacing::WIDE
+        };
+        let (width, height) = sheet.size;
+        let margin = spacing.margin.min((0.015 * height).floor());
+        let hash_height = parts.hash_lines as f64 * hash::line_height(sheet);
+        let all_rows = flow.view.partitions.len() + parts.side_topics;
+        let head_height = match flow.has_keys {
+            true => sheet.font + 3.0,
+            false => ProducerCard::height(sheet.font, height >= EMS_FOR_TALL_CARD * sheet.font * all_rows as f64),
+        };
+
+        // The picture grows if not even the lowest rows fit.
+        let around_rows = 2.0 * margin + head_height + hash_height;
+        let min_side_pitch = 2.0 * sheet.font;
+        let sides_height = parts.side_topics as f64 * min_side_pitch;
+        let min_height = flow.view.partitions.len().min(3) as f64 * min_pitch(sheet) + sides_height;
+        let free = (height - around_rows).max(min_height);
+        sheet.grow_to(around_rows + free);
+
+        let chosen = choose_rows(sheet, flow, free - sides_height);
+        let has_overview = chosen.len() < flow.view.partitions.len();
+        let pitches = pitches(sheet, &chosen, has_overview, parts.side_topics, free);
+        let top = margin + 0.45 * (free - pitches.iter().sum::<f64>());
+        let head = Rect::new(0.0, sheet.ease("head", "y", top), width, head_height);
+        let main_rows = chosen.len() + usize::from(has_overview);
+        let main_height = sheet.ease("rows", "height", pitches[..main_rows].iter().sum());
+
+        let mut layout = Self::columns(sheet, flow, parts, &spacing, head, main_height);
+        layout.output.h += pitches[main_rows..].iter().sum::<f64>();
+        layout.hash = Rect::new(
+            spacing.margin,
+            margin + head_height + free,
+            width - 2.0 * spacing.margin,
+            hash_height,
+        );
+        let mut y = top + head_height;
+        for (index, pitch) in pitches.into_iter().enumerate() {
+            let partition = chosen.get(index).map(|row| row.partition);
+            let part = (partition, index.checked_sub(main_rows));
+            let bounds = Rect {
+                y: sheet.ease(part, "y", y),
+                h: sheet.motion.ease_from(part, "pitch", sheet.font, pitch),
+                ..layout.strips
+            };
+            match partition {
+                Some(partition) => {
+                    let row = row_bounds(sheet, flow, &chosen[index], &chosen, bounds, pitch);
+                    layout.rows.push((partition, row));
+                }
+                None if index < main_rows => layout.overview = Some(RowBounds::filled(bounds)),
+                None => layout.side_rows.push(RowBounds::new(bounds)),
+            }
+            y += pitch;
+        }
+        layout
+    }
+
+    /// Lays out the columns below `head`, from both edges inwards. The strips get the rest.
+    fn columns(sheet: &Sheet, flow: &Flow, parts: &Parts, spacing: &Spacing, head: Rect, height: f64) -> Self {
+        let (width, font) = (sheet.size.0, sheet.font);
+        let column = |left: f64, right: f64| Rect::new(left, head.bottom(), right - left, height);
+
+        let rail = if parts.side_topics == 0 { 0.0 } else { spacing.rail };
+        let right = width - spacing.margin;
+        let output = column(right - if parts.has_output { Output::width(sheet) } else { 0.0 }, right);
+        let has_workers = flow.share_group.is_none() && sheet.world.group().application.workers > 1;
+        let card_width = match parts.has_output {
+            _ if has_workers => (0.3 * width).min(320.0),
+            true => spacing.card_beside_output_ems * font,
+            false => spacing.card_ems * font,
+        };
+        let cards = column(output.x - rail - card_width, output.x - rail);
+
+        let (keys, gate, names_x) = if flow.has_keys {
+            let keys_width = sources::names_width(sheet, flow).min(spacing.max_keys_share * width);
+            // Keys that stand close together fan out gracefully.
+            let h = (KEY_PITCH_EMS * font * sheet.world.known_keys().len() as f64)
+                .max(MIN_KEYS_SHARE * height)
+                .min(height);
+            let keys = Rect::new(spacing.margin, head.bottom() + (height - h) / 2.0, keys_width, h);
+            let gate_x = keys.right() + spacing.split_share * width;
+            let gate = Rect {
+                x: gate_x,
+                w: spacing.gate,
+                ..keys
+            };
+            (keys, gate, gate.right() + spacing.fan_share * width)
+        } else {
+            let keys = column(spacing.margin + 0.5 * font, spacing.margin + 0.5 * font + spacing.trunk);
+            (
+                keys,
+                column(keys.right(), keys.right()),
+                keys.right() + 0.25 * spacing.trunk,
+            )
+        };
+        let digits = (flow.view.partitions.len().max(2) - 1).ilog10() + 1;
+        let names_width = font * (1.1 + 0.65 * f64::from(digits));
+        // All strips begin at the same x.
+        let names_right = (names_x + names_width).max(parts.side_names_width);
+        let names = column(names_right - names_width, names_right);
+
+        let corner = Point::new(spacing.margin, head.y);
+        Self {
+            head,
+            producers: (!flow.has_keys).then(|| ProducerCard::new(sheet, corner, head.h)),
+            keys,
+            gate,
+            names,
+            strips: column(names.right() + 2.0, cards.x - spacing.lines_share * width),
+            cards,
+            output,
+            rail_x: output.x,
+            rows: Vec::new(),
+            overview: None,
+            side_rows: Vec::new(),
+            hash: Rect::default(),
+        }
+    }
+}
+
+/// Places the strip of `row`, one of `all`, in `bounds`. The row's height eases towards `pitch`.
+fn row_bounds(
+    sheet: &mut Sheet,
+    flow: &Flow,
+    row: &ChosenRow,
+    all: &[ChosenRow],
+    bounds: Rect,
+    pitch: f64,
+) -> RowBounds {
+    let is_hot = |row: &ChosenRow| row.matters && row.is_lagging;
+    let usual = RowBounds::strip_height(pitch);
+    // The ribbons of the keys get the space that a thin line to the consumer does not need.
+    let (height, share_above) = match flow.has_keys && !is_hot(row) {
+        true if !row.matters && all.iter().any(is_hot) => (usual.min(ONE_LINE_EMS * sheet.font), SHARE_ABOVE),
+        true => (usual.min(TWO_LINES_EMS * sheet.font), SHARE_ABOVE),
+        false => (usual, 0.5),
+    };
+    let height = sheet.ease(row.partition, "strip", height).min(bounds.h);
+    RowBounds::with_strip(
+        bounds,
+        height,
+        sheet.ease(row.partition, "above", 100.0 * share_above) / 100.0,
+    )
+}
+
+/// The height of the lowest row that still has space for its name.
+pub(super) fn min_pitch(sheet: &Sheet) -> f64 {
+    sheet.font + 1.0
+}
+
+/// The height from which a row has space for all its parts.
+pub(super) fn comfortable_pitch(sheet: &Sheet) -> f64 {
+    COMFORTABLE_EMS * sheet.font
+}
+
+/// Divides the height `free` among the partitions' rows, the overview and the side topics, in that order.
+fn pitches(sheet: &Sheet, chosen: &[ChosenRow], has_overview: bool, side_topics: usize, free: f64) -> Vec<f64> {
+    let count = chosen.len() + usize::from(has_overview) + side_topics;
+    let is_tight = free / (count as f64) < comfortable_pitch(sheet);
+    let large = if is_tight { TIGHT_WEIGHT } else { 1.0 };
+    let weight = |row: &ChosenRow| match row.matters {
+        true if row.is_lagging => large.max(LAGGING_WEIGHT),
+        true => large,
+        false => 1.0,
+    };
+    let mut weights: Vec<f64> = chosen.iter().map(weight).collect();
+    weights.extend(has_overview.then_some(large * OVERVIEW_WEIGHT));
+    weights.resize(count, large);
+
+    // If the plain rows would be too low, the others give some of their extra height back.
+    let extra: f64 = weights.iter().map(|weight| weight - 1.0).sum();
+    let plain = (free / (count as f64 + extra))
+        .max(min_pitch(sheet))
+        .min(free / count as f64);
+    let per_extra = (free - plain * count as f64) / extra.max(f64::EPSILON);
+    let pitch = |weight: &f64| (plain + per_extra * (weight - 1.0)).min(MAX_PITCH);
+    weights.iter().map(pitch).collect()
+}

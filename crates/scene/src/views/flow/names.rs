@@ -1,0 +1,154 @@
+//! Chooses the keys that stand out, and the records that get a name: those that the lesson step or the user points at,
+//! and the latest ones with a text value.
+
+use super::Flow;
+use crate::drawing::Sheet;
+use partitura_engine::base::{KeyId, Micros};
+use partitura_lesson::Step;
+use partitura_run::RecordName;
+use partitura_run::projections::traffic::{NamedRecord, RecordId};
+
+/// The maximum number of recent records that are named automatically.
+const MAX_RECENT: usize = 5;
+/// The height that a picture needs for each of them, in pixels.
+const HEIGHT_PER_RECENT: f64 = 100.0;
+/// Outside a lesson, a processed record keeps its name until it is this old.
+const RECENT_US: Micros = 20_000_000;
+
+type Names = Vec<(RecordId, Option<String>)>;
+
+/// Sets the named records and the highlighted keys of the sheet.
+pub(super) fn choose(sheet: &mut Sheet, flow: &Flow) {
+    sheet.named = record_names(sheet, flow);
+    sheet.highlighted_keys = highlighted_keys(sheet, flow);
+}
+
+/// Returns the progress of the named records, in the order in which they were sent.
+pub(super) fn named<'r>(sheet: &Sheet, flow: &Flow<'r>) -> Vec<&'r NamedRecord> {
+    let all = flow.traffic.named.all().iter();
+    all.filter(|record| sheet.is_named(record.id)).collect()
+}
+
+/// Returns the current step, unless the user has left the lesson.
+fn lesson_step<'r>(sheet: &Sheet<'r>) -> Option<&'r Step> {
+    sheet.playback.step().filter(|_| sheet.playback.is_lesson())
+}
+
+/// Returns the key that the user has chosen, or else the keys that the lesson step is about.
+fn highlighted_keys(sheet: &Sheet, flow: &Flow) -> Vec<KeyId> {
+    let dictionary = sheet.world.dictionary();
+    let chosen = sheet.request.choices.key.as_deref();
+    if let Some(key) = chosen
+        .filter(|_| flow.has_keys)
+        .and_then(|key| dictionary.find_key(key))
+    {
+        return vec![key];
+    }
+    let Some(step) = lesson_step(sheet) else {
+        return Vec::new();
+    };
+
+    let pointers = step.highlight.iter();
+    let pointed_at = pointers.filter_map(|pointer| dictionary.find_key(pointer.target.key()?));
+    let keys: Vec<KeyId> = pointed_at
+        .chain(sheet.named.iter().map(|((subject, _), _)| *subject))
+        .collect();
+    if keys.is_empty() && chosen.is_none() {
+        // A step without highlights keeps those of the whole lesson.
+        return sheet.shown.palette.highlighted_keys().to_vec();
+    }
+    keys
+}
+
+fn record_names(sheet: &Sheet, flow: &Flow) -> Names {
+    let playback = sheet.playback;
+    if playback.has_sent_own_key() {
+        let sent = playback.own_record();
+        return Vec::from_iter(sent.and_then(|record| Some((record.id, Some(value(flow, record.id)?)))));
+    }
+
+    let step = lesson_step(sheet);
+    let pointers = step.iter().flat_map(|step| &step.highlight);
+    let of_step: Vec<(RecordName, Option<String>)> = pointers
+        .filter_map(|pointer| Some((RecordName::from_target(&pointer.target)?, pointer.label.clone())))
+        .collect();
+    let control_used_us = playback.control_use().map(|used| used.at_us);
+    let mut names = pointed_names(sheet, flow, &of_step, control_used_us);
+
+    // Other records would distract from those that the step names, until the user takes over. In a close-up, each tile
+    // has its name on it.
+    if of_step.is_empty() && !flow.is_close_up || control_used_us.is_some() {
+        let since_us = control_used_us.or(step.map(|step| step.at_us));
+        let since_us = since_us.unwrap_or(sheet.now.saturating_sub(RECENT_US));
+        let recent = flow.traffic.named.all().iter().rev();
+        let recent = recent
+            .filter(|record| record.handled.is_none() || record.sent_us >= since_us)
+            .filter(|record| !is_skipped(flow, record) && names.iter().all(|(id, _)| *id != record.id))
+            .filter_map(|record| Some((record.id, Some(value(flow, record.id)?))));
+        let recent: Names = recent
+            .take(((sheet.size.1 / HEIGHT_PER_RECENT) as usize).clamp(1, MAX_RECENT))
+            .collect();
+        names.extend(recent);
+    }
+    names
+}
+
+/// Returns the names of the records that the lesson points at, and of the one that the user has selected.
+fn pointed_names(
+    sheet: &Sheet,
+    flow: &Flow,
+    of_step: &[(RecordName, Option<String>)],
+    control_used_us: Option<Micros>,
+) -> Names {
+    let id_of = |name: &RecordName| Some((sheet.world.dictionary().find_key(&name.subject)?, name.sequence));
+
+    // A record sent before the user operated a lesson control is still the same record, so it keeps the step's label.
+    let predates_control = |(name, _): &&(RecordName, Option<String>)| {
+        let record = id_of(name).and_then(|id| tracked(flow, id));
+        record
+            .zip(control_used_us)
+            .is_some_and(|(record, used_us)| record.sent_us < used_us)
+    };
+    let labelled = sheet
+        .shown
+        .pointed
+        .records
+        .iter()
+        .chain(of_step.iter().filter(predates_control));
+    let selected = sheet
+        .request
+        .choices
+        .record
+        .as_ref()
+        .filter(|_| !sheet.playback.is_asking());
+    let all = labelled
+        .map(|(name, label)| (name, label.clone()))
+        .chain(selected.map(|name| (name, None)));
+
+    // A record can be listed twice. A label from the lesson then wins over its value or its name.
+    let mut names = Names::new();
+    for (name, label) in all {
+        let Some(id) = id_of(name) else { continue };
+        match names.iter_mut().find(|(other, _)| *other == id) {
+            Some((_, earlier)) => *earlier = label.or(earlier.take()),
+            None => names.push((id, label.or_else(|| value(flow, id)).or(Some(name.label())))),
+        }
+    }
+    names
+}
+
+/// Whether the group has passed a record without processing it. Such a record is only counted.
+fn is_skipped(flow: &Flow, record: &NamedRecord) -> bool {
+    let partition = flow.view.partitions.get(usize::from(record.partition));
+    let is_passed = record.offset.is_some() && record.offset < partition.and_then(|partition| partition.position);
+    is_passed && record.handled.is_none() && flow.traffic.work.skipped(record.partition) > 0
+}
+
+fn tracked<'r>(flow: &Flow<'r>, id: RecordId) -> Option<&'r NamedRecord> {
+    flow.traffic.named.all().iter().find(|record| record.id == id)
+}
+
+/// Returns a record's value, if it is a text.
+fn value(flow: &Flow, id: RecordId) -> Option<String> {
+    tracked(flow, id)?.text.as_deref().map(str::to_owned)
+}

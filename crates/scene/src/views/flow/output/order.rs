@@ -1,0 +1,179 @@
+//! The named records, listed in the order in which they were read.
+
+use crate::drawing::Sheet;
+use crate::views::flow::consumers::Card;
+use crate::views::flow::partitions::Row;
+use crate::views::flow::{Flow, names};
+use partitura_draw::{Course, Ink, Label, PathData, Point, RecordLook, Rect, Shape, Travel};
+use partitura_format::ordinal;
+use partitura_run::projections::traffic::{Handler, HandlingOutcome, NamedRecord, RecordId};
+use tiny_sort::stable::sort_by_key;
+
+/// The most height of an entry, in multiples of the font size.
+const MAX_PITCH_EMS: f64 = 6.0;
+const RADIUS: f64 = 9.0;
+const PADDING: f64 = 4.0;
+/// Tells the listed records from those in the logs.
+const LISTED: u16 = Row::INSTANCE + (1 << 12);
+
+/// A named record that was read.
+pub(in crate::views::flow) struct ReadRecord {
+    id: RecordId,
+    name: String,
+    handler: Handler,
+    /// Its position in the order of sending, from 1.
+    rank: usize,
+    look: RecordLook,
+    age_ms: f64,
+}
+
+pub(super) fn read_records(sheet: &Sheet, flow: &Flow) -> Vec<ReadRecord> {
+    let sent = names::named(sheet, flow);
+    let mut read: Vec<(usize, &NamedRecord)> = (1..).zip(sent).filter(|(_, record)| record.handled.is_some()).collect();
+    sort_by_key(&mut read, |(_, record)| record.turn);
+
+    let listed = |&(rank, named): &(usize, &NamedRecord)| {
+        let (handler, handled) = named.handled?;
+        // A record only counts as late relative to the other records in the list.
+        let overtakes = |(_, other): &(usize, &NamedRecord)| {
+            other.turn < named.turn && other.id.0 == named.id.0 && other.id.1 > named.id.1
+        };
+        Some(ReadRecord {
+            id: named.id,
+            name: sheet.named.iter().find(|(id, _)| *id == named.id)?.1.clone()?,
+            handler,
+            rank,
+            look: match handled.outcome {
+                HandlingOutcome::Skipped => RecordLook::Skipped,
+                _ if read.iter().any(overtakes) => RecordLook::Late,
+                _ => RecordLook::Plain,
+            },
+            age_ms: sheet.age_ms(handled.at_us),
+        })
+    };
+    read.iter().filter_map(listed).collect()
+}
+
+pub(super) fn description(records: &[ReadRecord]) -> Option<String> {
+    let names = Vec::from_iter(records.iter().map(|record| &*record.name));
+    (!names.is_empty()).then(|| format!("Read in this order: {}.", names.join("; ")))
+}
+
+pub(super) fn shapes(
+    sheet: &mut Sheet,
+    flow: &Flow,
+    column: Rect,
+    records: &[ReadRecord],
+    cards: &[Card],
+) -> Vec<Shape> {
+    let count = names::named(sheet, flow).len().max(2);
+    let pitch = (column.h / count as f64).min(MAX_PITCH_EMS * sheet.font);
+    let gap = (0.14 * pitch).min(sheet.font);
+    let top = column.centre().y - (pitch * count as f64 - gap) / 2.0;
+
+    let mut shapes = Vec::new();
+    let mut arrows = PathData::default();
+    for index in 0..count {
+        let entry = Rect::new(column.x, top + pitch * index as f64, column.w, pitch - gap);
+        if index > 0 {
+            let tip = Point::new(entry.centre().x, entry.y - 0.3 * gap);
+            arrows.add_arrow(Point::new(tip.x, 0.0), tip, 0.4 * gap);
+        }
+        let Some(record) = records.get(index) else {
+            shapes.push(Ink::Edge.stroke(1.0).dashed().rect(entry, RADIUS));
+            continue;
+        };
+
+        let card = cards
+            .iter()
+            .find(|card| card.node().map(Handler::Node) == Some(record.handler));
+        let line = card.map(|card| Course::Horizontal(card.exit(), Point::new(entry.x, entry.centre().y)));
+        shapes.extend(line.map(|line| Ink::Soft.stroke(1.5).path(line.path())));
+        let edge = if record.look == RecordLook::Late {
+            (Ink::Warn, 2.0)
+        } else {
+            (Ink::Edge, 1.0)
+        };
+        shapes.push(Ink::Panel.fill().edged(edge.0, edge.1).rect(entry, RADIUS));
+
+        let (bounds, labels) = content(sheet, record, entry, records.len() > 1);
+        shapes.extend(labels.into_iter().map(Shape::Text));
+        let mut tile = sheet
+            .keyed_tile(record.id, LISTED, bounds, true)
+            .with_look(record.look)
+            .without_name();
+        tile.travel = Some(Travel {
+            route: line.into_iter().flat_map(Course::points).collect(),
+            age_ms: record.age_ms,
+            after: Some(Sheet::copy_id(record.id, Row::INSTANCE, 0)),
+        });
+        sheet.record(tile);
+    }
+    shapes.push(Ink::Soft.stroke(1.5).path(arrows));
+    shapes
+}
+
+/// Returns the bounds of an entry's tile, and its texts. A high entry has the name below the tile, and beside the tile
+/// when the record was sent, if it `has_rank`.
+fn content(sheet: &Sheet, record: &ReadRecord, entry: Rect, has_rank: bool) -> (Rect, Vec<Label>) {
+    let font = sheet.font;
+    let inner = entry.inset(PADDING);
+    let side = (1.4 * font).min(inner.h);
+    let name_lines = ((inner.h - side - 3.0) / font) as usize;
+    if name_lines == 0 {
+        let tile = Rect::new(
+            inner.x + 1.0,
+            entry.centre().y - side / 2.0,
+            side.min(0.2 * inner.w),
+            side,
+        );
+        let beside = Rect::new(
+            tile.right() + PADDING,
+            entry.y,
+            entry.right() - tile.right() - PADDING,
+            entry.h,
+        );
+        return (tile, wrapped(sheet, &record.name, beside));
+    }
+
+    let tile = Rect::new(inner.x + 2.0, inner.y + 2.0, side, side);
+    let below = Rect::new(
+        inner.x,
+        tile.bottom() + 2.0,
+        inner.w + PADDING,
+        inner.bottom() - tile.bottom(),
+    );
+    let mut labels = wrapped(sheet, &record.name, below);
+    let ink = if record.look == RecordLook::Late {
+        Ink::Warn
+    } else {
+        Ink::Soft
+    };
+    let rank = ordinal(record.rank);
+    let left = tile.right() + 1.5 * PADDING;
+    let variants = [format!("sent {rank}"), rank].map(|text| sheet.text(left, tile.centre().y, ink, text));
+    labels.extend(
+        variants
+            .into_iter()
+            .find(|label| has_rank && label.width() <= entry.right() - left),
+    );
+    (tile, labels)
+}
+
+/// Sets `text` in `bounds`, on two lines if it is too long for one and there is space.
+fn wrapped(sheet: &Sheet, text: &str, bounds: Rect) -> Vec<Label> {
+    let y = bounds.centre().y;
+    let line = |y: f64, text: &str| sheet.text(bounds.x, y, Ink::Text, text);
+    let middle = text
+        .match_indices(' ')
+        .map(|(at, _)| at)
+        .min_by_key(|at| at.abs_diff(text.len() / 2));
+    let lines = match middle.filter(|_| line(y, text).width() > bounds.w && bounds.h >= 2.0 * sheet.font) {
+        Some(at) => vec![
+            line(y - 0.5 * sheet.font, &text[..at]),
+            line(y + 0.5 * sheet.font, &text[at + 1..]),
+        ],
+        None => vec![line(y, text)],
+    };
+    lines.into_iter().map(|line| line.fit(bounds.w)).collect()
+}

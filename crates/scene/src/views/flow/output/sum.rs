@@ -1,0 +1,169 @@
+//! The partial counts of a salted key, which merge into one total.
+
+use crate::drawing::{CaptionStyle, Sheet};
+use crate::views::flow::Flow;
+use crate::views::flow::consumers::Card;
+use partitura_draw::{Course, Ink, Point, Rect, Shape};
+use partitura_engine::base::{KeyId, NodeId};
+use partitura_format::{counted, grouped};
+use partitura_lesson::IntendedSymptom;
+use partitura_run::projections::traffic::{Handler, Routes};
+
+/// The width of all ribbons into the total, as a share of its width.
+const RIBBONS_SHARE: f64 = 0.4;
+const THINNEST: f64 = 1.3;
+const RADIUS: f64 = 11.0;
+/// The font size of the total, and the distance between the lines of its box, as multiples of the usual size.
+const TOTAL_SCALE: f64 = 1.5;
+const LINE_PITCH: f64 = 1.3;
+
+/// The count of one subject (an unsalted key), summed over the consumers.
+pub(in crate::views::flow) struct Sum {
+    subject: KeyId,
+    name: String,
+    counts: Vec<PartialCount>,
+    total: u64,
+    /// The number of the subject's records that were sent; `None` while a lesson question is open, which also hides the
+    /// total.
+    sent: Option<u64>,
+}
+
+/// The records of the subject that one consumer has counted.
+struct PartialCount {
+    node: NodeId,
+    count: u64,
+    /// How many of them had no salt yet, if others have one.
+    unsalted: u64,
+}
+
+impl Sum {
+    pub(super) fn new(sheet: &Sheet, flow: &Flow, subject: KeyId) -> Self {
+        let world = sheet.world;
+        let slot = flow.traffic.routes.index_of(subject);
+        let (total, key_count) = world.reads().total_about(subject);
+        let has_few_salts = (2..=2 * Routes::PARTS).contains(&key_count);
+        let parts = has_few_salts.then(|| world.reads().partial_counts(subject));
+        let parts = Vec::from_iter(parts.into_iter().flatten());
+        let count = |node: NodeId| {
+            let count = Some(flow.traffic.work.count(Handler::Node(node), slot?)).filter(|count| *count > 0)?;
+            let own = parts.iter().filter(|part| NodeId::Consumer(part.consumer) == node);
+            let salted: u64 = own.filter(|part| part.key != subject).map(|part| part.count).sum();
+            Some(PartialCount {
+                node,
+                count,
+                unsalted: if salted == 0 { 0 } else { count.saturating_sub(salted) },
+            })
+        };
+        Self {
+            subject,
+            name: sheet.shown.palette.text(subject).to_owned(),
+            counts: flow
+                .view
+                .consumers
+                .iter()
+                .filter_map(|consumer| count(consumer.node))
+                .collect(),
+            total,
+            sent: (!sheet.playback.is_asking()).then(|| world.writes().about(subject).sent),
+        }
+    }
+
+    pub(super) fn notes_of(&self, node: NodeId) -> Option<Vec<String>> {
+        let count = grouped(self.counts.iter().find(|partial| partial.node == node)?.count);
+        Some(vec![format!("{count} × {}", self.name), count])
+    }
+
+    pub(super) fn description(&self) -> Option<String> {
+        let consumers = counted(self.counts.len() as u64, "consumer");
+        self.sent.map(|_| {
+            format!(
+                "The counts of {consumers} for {} add up to {}.",
+                self.name,
+                grouped(self.total)
+            )
+        })
+    }
+
+    pub(super) fn shapes(&self, sheet: &mut Sheet, body: Rect, cards: &[Card]) -> Vec<Shape> {
+        let ink = Ink::without_letters(sheet.shown.palette.colour(self.subject));
+        let counts = cards.iter().filter_map(|card| {
+            let partial = self.counts.iter().find(|partial| Some(partial.node) == card.node())?;
+            Some((card, partial))
+        });
+
+        // The ribbons enter the box side by side, each as wide as its share of the total.
+        let all = RIBBONS_SHARE * body.w;
+        let mut top = body.centre().y - all / 2.0;
+        let mut shapes = Vec::new();
+        for (card, partial) in counts {
+            let width = all * partial.count as f64 / self.total.max(partial.count) as f64;
+            let ribbon = Course::Horizontal(card.exit(), Point::new(body.x, top + width / 2.0));
+            shapes.push(
+                ink.stroke(width.max(THINNEST).round())
+                    .flat()
+                    .faded(0.6)
+                    .path(ribbon.path()),
+            );
+            top += width;
+            self.explain(sheet, card.rect, partial);
+        }
+
+        shapes.push(Ink::Panel.fill().edged(ink, 2.0).rect(body, RADIUS));
+        shapes.extend(self.labels(sheet, body));
+        shapes
+    }
+
+    /// Says below a consumer's card why its count is higher than the others. A narrow card has its count there.
+    fn explain(&self, sheet: &mut Sheet, card: Rect, partial: &PartialCount) {
+        let y = card.bottom() + 0.75 * sheet.font;
+        if sheet.is_narrow() {
+            let ink = Ink::Key(sheet.shown.palette.colour(self.subject));
+            let count = sheet
+                .text(card.centre().x, y, ink, grouped(partial.count))
+                .strong()
+                .middle();
+            let above = count.clone().at(count.at.x, card.y - 0.3 * sheet.font);
+            return sheet.caption(CaptionStyle::Filled, [above, count]);
+        } else if partial.unsalted == 0 || !sheet.playback.is_lesson() {
+            return;
+        }
+        let count = grouped(partial.unsalted);
+        let texts = [
+            format!("{count} from before the salt"),
+            format!("{count} before the salt"),
+        ];
+        let labels = texts.map(|text| sheet.text(card.centre().x, y, Ink::Soft, text).middle());
+        sheet.caption(
+            CaptionStyle::Plain,
+            labels.into_iter().filter(|label| label.width() <= 1.35 * card.w),
+        );
+    }
+
+    /// Returns the total, and how it compares with the number of records sent.
+    fn labels(&self, sheet: &Sheet, body: Rect) -> Vec<Shape> {
+        let Point { x, y } = body.centre();
+        let pitch = (LINE_PITCH * sheet.font).max(0.26 * body.h);
+        let line = |y: f64, ink: Ink, text: String| sheet.text(x, y, ink, text).middle();
+        let name = line(y - pitch, Ink::Soft, format!("all {}", self.name));
+        let name = name.clone().or(name.text(&self.name), body.w);
+
+        let total = self.sent.map_or_else(|| "?".to_owned(), |_| grouped(self.total));
+        let total = line(y, Ink::Text, total).strong();
+        let scale = (body.w / total.width() - 0.1).clamp(1.0, TOTAL_SCALE);
+        let total = total.size(scale * sheet.font).at(x, y + 0.36 * scale * sheet.font);
+
+        let state = self.sent.map(|sent| match self.total.checked_sub(sent) {
+            Some(0) => line(y + pitch, Ink::Ok, "✓ exact".to_owned()),
+            Some(more) => line(
+                y + pitch,
+                sheet.shown.ink_of(IntendedSymptom::Repeated),
+                format!("+{}", grouped(more)),
+            ),
+            None => line(y + pitch, Ink::Soft, format!("of {}", grouped(sent))),
+        });
+        let labels = [name, total]
+            .into_iter()
+            .chain(state.filter(|state| state.width() <= body.w));
+        labels.map(Shape::Text).collect()
+    }
+}

@@ -1,0 +1,220 @@
+//! What a partition's strip says about its group: the cursors, the backlog, the committed offset, and the rates of a
+//! partition that falls behind.
+
+use super::Row;
+use crate::drawing::{CaptionStyle, Sheet, StoredRecord};
+use crate::rates::rate_text;
+use crate::symptom_marks::severity_ink;
+use crate::views::flow::Flow;
+use crate::views::flow::consumers::Line;
+use partitura_draw::symbols::commit_mark;
+use partitura_draw::{Ink, Label, PathData, Rect, Shape};
+use partitura_engine::base::Offset;
+use partitura_format::{grouped, two_digits_rounded};
+use partitura_lesson::IntendedSymptom;
+use partitura_run::symptom::{Symptom, SymptomKind};
+use std::cmp::Ordering;
+
+/// A short backlog gets a bracket once its first record has waited this long, in wall-clock time.
+const WAITED_MS: f64 = 500.0;
+/// The space below a strip, in multiples of the font size, from which a bracket fits above the reader's line.
+const EMS_FOR_BRACKET: f64 = 3.4;
+/// The height of a row from which its backlog has a number, and the space above a strip from which its symptom is named.
+const EMS_FOR_COUNT: f64 = 1.6;
+const EMS_FOR_SYMPTOM: f64 = 0.8;
+/// If more partitions than these lag, their backlogs say enough.
+const MAX_NAMED_LAGS: usize = 3;
+const LABEL_GAP: f64 = 12.0;
+
+/// Draws the marks of a row. Only the first row names its committed offset while that is up to date.
+pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, row: &Row, lines: &[Line], is_first: bool) {
+    let symptom = row.read_symptom.map(|symptom| severity_ink(symptom.severity));
+    let mut shapes = Vec::new();
+    if let Some(cursor) = row.cursors[0] {
+        let has_count = row.waiting > 0 && row.bounds.all.h >= EMS_FOR_COUNT * sheet.font;
+        if has_count && !sheet.count_backlog(&row.strip, cursor, row.waiting, symptom.unwrap_or(Ink::Text)) {
+            shapes.extend(bracket(sheet, row, cursor));
+        }
+        shapes.extend(commits(sheet, row, cursor, is_first));
+        shapes.extend(repeats(sheet, flow, row, cursor));
+    }
+    if row.skipped > 0 {
+        let ink = sheet.shown.ink_of(IntendedSymptom::Skipped);
+        below(
+            sheet,
+            row,
+            row.strip.rect.x,
+            ink,
+            format!("{} never processed", grouped(row.skipped)),
+        );
+    }
+    if !flow.is_close_up && row.bounds.margin() >= EMS_FOR_SYMPTOM * sheet.font {
+        name_symptom(sheet, flow, row);
+    }
+
+    for line in lines.iter().filter(|line| line.partition == row.partition.index).rev() {
+        let ink = if line.group == 0 {
+            symptom.unwrap_or(Ink::Text)
+        } else {
+            Ink::Soft
+        };
+        shapes.push(line.line.cursor(ink));
+    }
+    sheet.layer(format!("lane-{}-marks", row.partition.index), shapes);
+}
+
+/// Draws a bracket with a count below a backlog that is not compressed, if there is space and the records do not just
+/// pass through.
+fn bracket(sheet: &mut Sheet, row: &Row, cursor: Offset) -> Option<Shape> {
+    let first = StoredRecord::at(row.log?, cursor)?;
+    let has_waited = sheet.age_ms(first.sent_us) >= WAITED_MS && row.strip.shows_each_record();
+    let is_complete = row.end == row.log?.end();
+    if row.waiting < 2 || !has_waited || !is_complete || row.bounds.margin_below() < EMS_FOR_BRACKET * sheet.font {
+        return None;
+    }
+
+    let span = row.strip.between(row.strip.border(cursor), row.strip.end()).inset(4.0);
+    let top = row.strip.rect.bottom() + 4.0;
+    let y = top + 0.6 * sheet.font;
+    let label = sheet.text(span.centre().x, y, Ink::Text, format!("{} wait", grouped(row.waiting)));
+    sheet.caption(CaptionStyle::Filled, [label.strong().middle()]);
+    let corners = [(span.x, top), (span.x, y), (span.right(), y), (span.right(), top)];
+    Some(Ink::Text.stroke(1.5).path(PathData::lines(&corners)))
+}
+
+/// Draws the committed offset, and frames the records between it and the cursor. A crash repeats or skips them.
+fn commits(sheet: &mut Sheet, row: &Row, cursor: Offset, is_first: bool) -> Vec<Shape> {
+    let Some(committed) = row.committed.map(|offset| offset.min(row.end)) else {
+        return Vec::new();
+    };
+    let is_at_risk = row.partition.position.is_none() && committed != cursor;
+    let is_discussed = sheet.playback.is_lesson() || is_at_risk;
+    if !is_discussed && (!row.strip.shows_each_record() || !row.strip.shows(committed)) {
+        return Vec::new();
+    }
+
+    let x = row.strip.border(committed);
+    let mut shapes = commit_mark(x, row.strip.rect).to_vec();
+    if !is_discussed {
+        return shapes;
+    }
+
+    let count = grouped(committed.abs_diff(cursor));
+    let (risk, text) = match committed.cmp(&cursor) {
+        Ordering::Less => (Ink::Warn, format!("{count} not committed")),
+        Ordering::Greater => (
+            sheet.shown.ink_of(IntendedSymptom::Skipped),
+            format!("{count} committed early"),
+        ),
+        Ordering::Equal if is_first && row.skipped == 0 => (Ink::Ok, "committed".to_owned()),
+        Ordering::Equal => return shapes,
+    };
+    let ink = if is_at_risk { risk } else { Ink::Ok };
+    if committed != cursor {
+        shapes.push(frame(row, committed.min(cursor), committed.max(cursor), ink));
+    }
+    if row.skipped == 0 {
+        below(sheet, row, x, ink, text);
+    }
+    shapes
+}
+
+/// Frames the records that the group has processed before, and will read again.
+fn repeats(sheet: &mut Sheet, flow: &Flow, row: &Row, cursor: Offset) -> Option<Shape> {
+    // Workers finish records out of order, so no single offset shows which are redelivered.
+    let is_in_order = sheet.world.group().application.workers <= 1 && row.shared.is_none();
+    let reached = flow.traffic.work.reached(row.partition.index).min(row.end);
+    if !is_in_order || reached <= cursor || row.partition.position.is_none() {
+        return None;
+    }
+
+    let text = format!("{} read again", grouped(reached - cursor));
+    above(sheet, row, row.strip.border(cursor), Ink::Warn, &[text]);
+    Some(frame(row, cursor, reached, Ink::Warn))
+}
+
+fn frame(row: &Row, from: Offset, to: Offset, ink: Ink) -> Shape {
+    let (left, right) = (row.strip.border(from), row.strip.border(to));
+    let bounds = Rect {
+        x: left,
+        w: right - left,
+        ..row.strip.rect
+    };
+    ink.stroke(2.5).rect(bounds, 3.0)
+}
+
+/// Names the symptom of a row. For a partition that falls behind, the rate in stands against the rate out.
+fn name_symptom(sheet: &mut Sheet, flow: &Flow, row: &Row) {
+    let stuck_is_drawn = row.stuck > 0 && row.read_symptom.is_none();
+    let symptom = row.read_symptom.or(row.write_symptom).or(row.replica_symptom);
+    let Some(symptom) = symptom.filter(|_| !stuck_is_drawn) else {
+        return;
+    };
+
+    let lags = |symptom: &Symptom| {
+        matches!(
+            symptom.kind,
+            SymptomKind::LagGrows | SymptomKind::LagStays | SymptomKind::LagDrains
+        )
+    };
+    let of_partitions = flow
+        .view
+        .partitions
+        .iter()
+        .filter_map(|one| flow.symptoms.of_partition(one.index));
+    if lags(symptom) && of_partitions.filter(|other| lags(other)).count() > MAX_NAMED_LAGS {
+        return;
+    }
+
+    let ink = severity_ink(symptom.severity);
+    let (rate_in, rate_out) = (row.partition.in_per_s, row.partition.out_per_s);
+    let is_overloaded = symptom.kind == SymptomKind::LagGrows && rate_in > rate_out;
+    if !is_overloaded {
+        return above(sheet, row, row.strip.rect.x, ink, &[symptom.kind.label().to_owned()]);
+    }
+
+    let x = row.strip.rect.centre().x;
+    let rate_y = row.bounds.ribbon_y(row.bounds.ribbon_width());
+    for (rate, direction, y) in [
+        (rate_in, "in", rate_y),
+        (rate_out, "out", row.bounds.line_y(0, row.cursors.len())),
+    ] {
+        let texts = [
+            format!("{} a second {direction}", two_digits_rounded(rate.into())),
+            format!("{} {direction}", rate_text(rate.into())),
+        ];
+        let labels = texts.map(|text| sheet.text(x, y, ink, text).strong().middle());
+        let fitting = Vec::from_iter(
+            labels
+                .into_iter()
+                .filter(|label| label.width() < 0.6 * row.strip.rect.w),
+        );
+        sheet.caption(CaptionStyle::Patched, fitting);
+    }
+}
+
+/// Writes the first of `texts` that fits above the strip, from `x` on.
+fn above(sheet: &mut Sheet, row: &Row, x: f64, ink: Ink, texts: &[String]) {
+    let y = row.strip.rect.y - 0.7 * sheet.font;
+    let label = |text: &String| inside(sheet.text(x + 3.0, y, ink, text).strong(), row);
+    let variants = Vec::from_iter(texts.iter().map(label));
+    sheet.caption(CaptionStyle::Patched, variants);
+}
+
+/// Writes `text` below the strip: left of `x` if it fits, and otherwise right of it.
+fn below(sheet: &mut Sheet, row: &Row, x: f64, ink: Ink, text: String) {
+    let y = row.strip.rect.bottom() + 0.75 * sheet.font;
+    let left = sheet.text(x - LABEL_GAP, y, ink, &text).strong().end();
+    let right = inside(sheet.text(x + 0.5 * LABEL_GAP, y, ink, text).strong(), row);
+    let fits_left = left.bounds().x >= row.strip.rect.x;
+    sheet.caption(
+        CaptionStyle::Patched,
+        fits_left.then_some(left).into_iter().chain([right]),
+    );
+}
+
+/// Moves a label to the left until it ends within the row.
+fn inside(mut label: Label, row: &Row) -> Label {
+    label.at.x -= (label.bounds().right() - row.strip.rect.right()).max(0.0);
+    label
+}

@@ -1,0 +1,114 @@
+//! The strips of the topic's partitions.
+
+mod arrivals;
+mod choose;
+mod marks;
+mod overview;
+mod row;
+
+pub(super) use choose::{ChosenRow, choose_rows};
+pub(super) use row::Row;
+
+use super::consumers::Line;
+use super::layout::Layout;
+use super::retries::Redrives;
+use super::sources::Ribbons;
+use super::{Flow, describe};
+use crate::drawing::{Click, LogPicture, Sheet, StoredRecord};
+use crate::symptom_marks::severity_ink;
+use crate::target::Target;
+use partitura_draw::{Ink, RecordLook};
+use partitura_engine::base::NodeId;
+use partitura_engine::server::share::RecordState;
+
+/// Lays out the strip of each partition that has a row.
+pub(super) fn lay_out<'f, 'r: 'f>(sheet: &mut Sheet<'r>, flow: &'f Flow, layout: &Layout) -> Vec<Row<'f>> {
+    let rows = layout.rows.iter();
+    rows.map(|(index, bounds)| Row::new(sheet, flow, *index, *bounds))
+        .collect()
+}
+
+pub(super) fn draw(
+    sheet: &mut Sheet,
+    flow: &Flow,
+    layout: &Layout,
+    rows: &[Row],
+    ribbons: &Ribbons,
+    lines: &[Line],
+    redrives: &Redrives,
+) {
+    let mut names = Vec::new();
+    for (number, row) in rows.iter().enumerate() {
+        let index = row.partition.index;
+        let id = format!("lane-{index}");
+        let symptom = row.worst_symptom().map(|symptom| severity_ink(symptom.severity));
+        let ways = arrivals::Ways::new(sheet, row, ribbons, redrives);
+        let group = sheet.world;
+        if let Some(log) = row.log {
+            sheet.log(&LogPicture {
+                id: &id,
+                instance: Row::INSTANCE,
+                log,
+                strip: &row.strip,
+                symptom,
+                shows_keys: flow.names_keys,
+                look: &|record| look(row, record, &|offset| group.has_handled(row.id, offset)),
+                travel: &|record| ways.of_stored(record),
+            });
+        }
+        arrivals::draw(sheet, flow, row, &ways);
+        marks::draw(sheet, flow, row, lines, number == 0);
+
+        // The only log of a close-up is not introduced as a partition.
+        if !flow.is_close_up || flow.view.partitions.len() > 1 {
+            let y = row.bounds.strip.centre().y;
+            let name = sheet.text(
+                layout.names.right() - 3.0,
+                y,
+                symptom.unwrap_or(Ink::Text),
+                format!("P{index}"),
+            );
+            names.push(name.ink.text(name.strong().end()));
+        }
+
+        let bounds = row.strip.rect;
+        let pointed = sheet.shown.pointed.targets.iter().copied();
+        let others = pointed.filter(|target| target.partition() == Some(index) && *target != Target::Partition(index));
+        for target in others.chain([Target::Partition(index)]) {
+            sheet.target(target, bounds);
+        }
+        let click = Click::on(Target::Partition(index));
+        sheet.hotspot(id, bounds, describe::partition(row), click).value = Some(row.waiting);
+    }
+    sheet.layer("partition-names", names);
+    overview::draw(sheet, flow, layout);
+}
+
+/// Returns the state of a stored record for the shown group. `has_handled` tells whether the group has got an offset.
+fn look(row: &Row, record: &StoredRecord, has_handled: &dyn Fn(u64) -> bool) -> RecordLook {
+    let offset = record.offset;
+    let is_read = if let Some(state) = row.shared {
+        match state.records.iter().find(|in_flight| in_flight.offset == offset) {
+            Some(in_flight)
+                if let NodeId::ShareConsumer(member) = in_flight.member
+                    && in_flight.state == RecordState::Acquired =>
+            {
+                return RecordLook::Acquired(member);
+            }
+            Some(in_flight) => in_flight.state != RecordState::Available,
+            None => offset < state.end,
+        }
+    } else if row.skipped > 0 || !row.partition.begun.is_empty() {
+        // The cursor does not tell which records were skipped, or which ones the workers have finished early.
+        has_handled(offset)
+    } else if let Some(committed) = row.committed.filter(|_| row.partition.position.is_none()) {
+        // What a crashed consumer has not committed is part of the backlog again.
+        offset < committed
+    } else {
+        // A record is pale once all groups have read it.
+        row.cursors
+            .iter()
+            .all(|cursor| cursor.is_some_and(|cursor| offset < cursor))
+    };
+    if is_read { RecordLook::Read } else { RecordLook::Plain }
+}

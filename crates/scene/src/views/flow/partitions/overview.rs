@@ -1,0 +1,97 @@
+//! The partitions without a row of their own, each as a thin strip: pale up to the cursor, and strong behind it.
+
+use crate::drawing::{Click, Sheet};
+use crate::symptom_marks::severity_ink;
+use crate::views::flow::Flow;
+use crate::views::flow::layout::Layout;
+use partitura_draw::{Ink, PathData, READ_OPACITY, Rect, Strip, StripContent};
+use partitura_engine::base::ShortMap;
+use partitura_engine::observe::PartitionView;
+use partitura_format::{counted, grouped};
+use partitura_lesson::ViewId;
+
+/// The range of the distance between two thin strips. If they do not fit, they get several columns.
+const MIN_PITCH: f64 = 3.5;
+const MAX_PITCH: f64 = 9.0;
+const FILL: f64 = 0.7;
+const COLUMN_GAP: f64 = 6.0;
+const CELL_WIDTH: f64 = 2.0;
+
+pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
+    let Some(bounds) = layout.overview.map(|row| row.strip) else {
+        return;
+    };
+    let has_row = |partition: &&PartitionView| layout.rows.iter().any(|(index, _)| *index == partition.index);
+    let rest = Vec::from_iter(flow.view.partitions.iter().filter(|partition| !has_row(partition)));
+    let columns = rest.len().div_ceil(((bounds.h / MIN_PITCH) as usize).max(1));
+    let rows = rest.len().div_ceil(columns);
+    let pitch = (bounds.h / rows as f64).min(MAX_PITCH);
+    let column_width = (bounds.w + COLUMN_GAP) / columns as f64;
+    let per_s = rest.iter().map(|partition| f64::from(partition.in_per_s)).sum::<f64>() / rest.len() as f64;
+    let stride = sheet.stride("overview", per_s);
+
+    let mut ground = PathData::default();
+    let mut read = PathData::default();
+    let mut backlogs: ShortMap<Ink, PathData> = ShortMap::new();
+    for (position, partition) in rest.iter().enumerate() {
+        let x = bounds.x + column_width * (position / rows) as f64;
+        let rect = Rect::new(
+            x,
+            bounds.y + pitch * (position % rows) as f64,
+            column_width - COLUMN_GAP,
+            FILL * pitch,
+        );
+        let symptom = flow.symptoms.of_partition(partition.index);
+        let ink = symptom.map(|symptom| severity_ink(symptom.severity));
+        let (cursor, end) = borders(sheet, flow, partition, rect, stride);
+        let between = |left: f64, right: f64| Rect::new(left, rect.y, right - left, rect.h);
+
+        ground.add_box(rect, 0.0);
+        if cursor > x {
+            read.add_box(between(x, cursor), 0.0);
+        }
+        if cursor < end || ink.is_some() {
+            let backlog = between(cursor, end.max(cursor + CELL_WIDTH));
+            backlogs.or_default(ink.unwrap_or(Ink::Soft)).add_box(backlog, 0.0);
+        }
+    }
+
+    let name = sheet.text(
+        layout.names.right() - 3.0,
+        bounds.centre().y,
+        Ink::Soft,
+        format!("+{}", rest.len()),
+    );
+    let backlogs = backlogs.into_iter().map(|(ink, path)| ink.fill().path(path));
+    sheet.layer(
+        "lane-rest",
+        vec![Ink::Cell.fill().path(ground), Ink::Soft.text(name.strong().end())],
+    );
+    sheet.layer(
+        "lane-rest-read",
+        vec![Ink::Edge.fill().faded(1.5 * READ_OPACITY).path(read)],
+    );
+    sheet.layer("lane-rest-backlogs", backlogs.collect());
+
+    let waiting = rest.iter().map(|partition| partition.unprocessed).max().unwrap_or(0);
+    let others = counted(rest.len() as u64, "other partition");
+    let description = format!("{others}: at most {} waiting in each", grouped(waiting));
+    let click = Click::to(ViewId::Brokers.into());
+    sheet.hotspot("lane-rest".to_owned(), bounds, description, click).value = Some(waiting);
+}
+
+/// Returns the x of the cursor and of the log's end, in a thin strip that fills `rect`.
+fn borders(sheet: &Sheet, flow: &Flow, partition: &PartitionView, rect: Rect, stride: u64) -> (f64, f64) {
+    let log = sheet.world.log_of(flow.topic.partition_at(partition.index));
+    let offsets = log.map_or(0..0, |log| log.start()..log.end());
+    let cursor = offsets.end.saturating_sub(partition.unprocessed);
+    let content = StripContent {
+        offsets,
+        cursor: Some(cursor),
+        pinned: Vec::new(),
+        stride,
+        half_backlog: sheet.half_backlog(),
+    };
+    let strip = Strip::new(rect, CELL_WIDTH, content);
+    (strip.border(cursor), strip.end())
+}

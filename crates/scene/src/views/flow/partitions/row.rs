@@ -1,0 +1,177 @@
+//! A partition with its strip, its cursors and its symptoms.
+
+use crate::drawing::{RowBounds, Sheet};
+use crate::views::flow::{Flow, names};
+use partitura_draw::{Rect, Strip, StripContent};
+use partitura_engine::base::{Offset, PartitionId};
+use partitura_engine::log::Log;
+use partitura_engine::observe::{PartitionView, SharePartitionView};
+use partitura_lesson::Detail;
+use partitura_run::symptom::{Symptom, SymptomArea, SymptomKind};
+
+/// A partition that has a row.
+pub(in crate::views::flow) struct Row<'f> {
+    pub(in crate::views::flow) partition: &'f PartitionView,
+    pub(in crate::views::flow) id: PartitionId,
+    /// The partition's log; `None` until a broker has created it.
+    pub(in crate::views::flow) log: Option<&'f Log>,
+    pub(in crate::views::flow) bounds: RowBounds,
+    pub(in crate::views::flow) strip: Strip,
+    /// The offset at which the strip ends. Later records are still drawn on their way to it.
+    pub(super) end: Offset,
+    /// The next offset of each of the picture's groups; `None` for one that has no consumer and no committed offset.
+    pub(in crate::views::flow) cursors: Vec<Option<Offset>>,
+    /// The committed offset of the shown group, if it is drawn.
+    pub(in crate::views::flow) committed: Option<Offset>,
+    /// The state of the partition in the share group that is drawn.
+    pub(super) shared: Option<&'f SharePartitionView>,
+    /// The number of records that the shown group has not processed.
+    pub(in crate::views::flow) waiting: u64,
+    /// The number of records that the shown group has passed without processing them.
+    pub(super) skipped: u64,
+    /// The number of records for the partition that are stuck in the producers.
+    pub(super) stuck: u64,
+    /// The symptom that blocks or limits writes.
+    pub(in crate::views::flow) write_symptom: Option<&'f Symptom>,
+    /// The symptom that holds up the group.
+    pub(in crate::views::flow) read_symptom: Option<&'f Symptom>,
+    /// The symptom of the partition's replicas.
+    pub(in crate::views::flow) replica_symptom: Option<&'f Symptom>,
+}
+
+impl<'f> Row<'f> {
+    /// The instance of the tiles in the topic's own logs.
+    pub(in crate::views::flow) const INSTANCE: u16 = 0;
+
+    pub(super) fn new<'r: 'f>(sheet: &mut Sheet<'r>, flow: &'f Flow, index: u16, bounds: RowBounds) -> Self {
+        let partition = &flow.view.partitions[usize::from(index)];
+        let id = flow.topic.partition_at(index);
+        let log = sheet.world.world().log_of(id);
+        let start = log.map_or(0, Log::start);
+        let end = log.map_or(0, |log| sheet.arrived_end(log, 1));
+
+        let mut shares = flow.share_group.iter().flat_map(|group| &group.partitions);
+        let shared = shares.find(|state| state.partition == index);
+        let has_commits = sheet.shown.details.has(Detail::Commits) && flow.share_group.is_none();
+        let mut cursors = match shared {
+            Some(state) => vec![Some(state.start)],
+            None => cursors(sheet, flow, index, has_commits),
+        };
+        cursors
+            .iter_mut()
+            .flatten()
+            .for_each(|cursor| *cursor = (*cursor).clamp(start, end.max(start)));
+        let committed = partition.committed.filter(|_| has_commits);
+
+        let skipped = skipped(sheet, flow, index);
+        let named = names::named(sheet, flow)
+            .into_iter()
+            .filter(|record| record.partition == index);
+        let mut pinned: Vec<Offset> = named.filter_map(|record| record.offset).collect();
+        pinned.extend(cursors.iter().flatten());
+        // Outside a lesson, the uncommitted records only matter once their consumer is gone.
+        pinned.extend(committed.filter(|_| sheet.playback.is_lesson() || partition.position.is_none()));
+        pinned.extend(
+            flow.traffic
+                .work
+                .last_skipped(index)
+                .filter(|_| skipped > 0 && has_commits),
+        );
+
+        let content = StripContent {
+            offsets: start..end,
+            cursor: cursors.iter().flatten().copied().min(),
+            pinned,
+            stride: sheet.stride(index, partition.in_per_s.into()),
+            half_backlog: sheet.half_backlog(),
+        };
+        let cell_width = sheet.cell_width(bounds.strip, end, flow.names_keys);
+        let (stuck, write_symptom) = stuck_writes(sheet, flow, index);
+        let is_weak =
+            |symptom: &&Symptom| symptom.kind.area() == SymptomArea::Cluster && Some(*symptom) != write_symptom;
+        let read_symptom = flow.symptoms.of_partition_in(index, SymptomArea::Reading);
+        Self {
+            partition,
+            id,
+            log,
+            bounds,
+            strip: Strip::new(bounds.strip, cell_width, content),
+            end,
+            cursors,
+            committed,
+            shared,
+            waiting: shared.map_or(partition.unprocessed, |state| state.lag),
+            skipped,
+            stuck,
+            write_symptom,
+            read_symptom: read_symptom.filter(|_| flow.share_group.is_none()),
+            replica_symptom: flow.symptoms.all_of_partition(index).find(is_weak),
+        }
+    }
+
+    /// The free slot for the next record, in which the ribbons end.
+    pub(in crate::views::flow) fn next_slot(&self) -> Rect {
+        self.strip.slot(self.strip.end())
+    }
+
+    /// The worse of the symptoms of writing and of reading.
+    pub(super) fn worst_symptom(&self) -> Option<&'f Symptom> {
+        let symptoms = self.read_symptom.into_iter().chain(self.write_symptom);
+        symptoms.min_by_key(|symptom| symptom.severity)
+    }
+}
+
+/// Returns the next offset of each group in the partition.
+fn cursors(sheet: &Sheet, flow: &Flow, index: u16, has_commits: bool) -> Vec<Option<Offset>> {
+    let cursors = flow.groups.iter().map(|group| {
+        let partition = group.view.partitions.get(usize::from(index))?;
+        let name = group.focus.group().name();
+        let has_consumers = group.view.consumers.iter().any(|consumer| *consumer.group == *name);
+        partition
+            .position
+            .or(partition.committed)
+            .or(has_consumers.then_some(0))
+    });
+    let mut cursors: Vec<Option<Offset>> = cursors.collect();
+
+    // A crashed consumer's position stays visible until the next consumer takes over. An empty group has no position,
+    // because its offsets may be reset.
+    let has_crashed = flow.view.partitions[usize::from(index)].position.is_none() && flow.view.group.members > 0;
+    if has_commits && has_crashed && sheet.world.group().application.workers <= 1 {
+        cursors[0] = flow.traffic.work.position(index).or(cursors[0]);
+    }
+    cursors
+}
+
+fn skipped(sheet: &Sheet, flow: &Flow, index: u16) -> u64 {
+    if sheet.world.group().application.workers <= 1 {
+        return flow.traffic.work.skipped(index);
+    }
+
+    // Workers can also skip records below the last offset that they have finished. Only the engine counts those.
+    let reads = sheet.world.consumer_group_reads();
+    let of_group = reads.iter().find(|reads| reads.group == sheet.world.group().name());
+    let never_read = of_group.and_then(|reads| reads.partitions.get(usize::from(index)));
+    never_read.map_or(0, |never_read| never_read.records)
+}
+
+/// Returns the number of records that are stuck in the producers, and the symptom that holds them up.
+fn stuck_writes<'f>(sheet: &Sheet, flow: &'f Flow, index: u16) -> (u64, Option<&'f Symptom>) {
+    let closes = |symptom: &&Symptom| {
+        symptom.kind.area() == SymptomArea::Writing
+            || matches!(symptom.kind, SymptomKind::NoLeader | SymptomKind::ClusterDown)
+    };
+    let symptom = flow.symptoms.all_of_partition(index).find(closes);
+
+    // An open lesson question hides the symptoms, but not the stuck records.
+    let all = &sheet.shown.symptoms;
+    if all
+        .of_kind(SymptomKind::Throttled)
+        .or(all.of_kind(SymptomKind::SendBlocked))
+        .is_none()
+    {
+        return (all.waiting_for(index), symptom);
+    }
+    let stuck = flow.traffic.unacknowledged(index);
+    (stuck, symptom.or(flow.symptoms.of_producers().filter(|_| stuck > 0)))
+}

@@ -1,0 +1,219 @@
+//! The retry topics and the dead-letter topic, as strips below those of the topic. A consumer writes a failed record to
+//! the end of the next strip. A redrive is one more cursor.
+
+mod redrives;
+mod row;
+mod topics;
+
+pub(super) use redrives::Redrives;
+pub(super) use row::names_width;
+pub(super) use topics::{SideTopic, side_topics};
+
+use super::Flow;
+use super::consumers::{Card, Line};
+use super::layout::Layout;
+use super::partitions::Row;
+use crate::drawing::{CaptionStyle, LogPicture, ReaderLine, Sheet, StoredRecord};
+use crate::palette::tile_id;
+use crate::rates::record_flow;
+use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Travel, path_along, symbols};
+use partitura_engine::apps::application::ConsumerRole;
+use partitura_run::projections::system::Party;
+use row::SideRow;
+
+const TURN_RADIUS: f64 = 10.0;
+
+/// Where the failed records of a row come from.
+struct Origin {
+    /// The points at which they leave their consumers. Each way ends at the same x.
+    exits: Vec<Vec<Point>>,
+    /// The instance of their tiles in the log that they were read from.
+    instance: u16,
+    /// The line on which they were read, unless it depends on their partition.
+    line: Option<ReaderLine>,
+}
+
+pub(super) fn draw(
+    sheet: &mut Sheet,
+    flow: &Flow,
+    layout: &Layout,
+    topics: &[SideTopic],
+    rows: &[Row],
+    cards: &[Card],
+    lines: &[Line],
+) -> Redrives {
+    let side_rows = row::lay_out(sheet, flow, layout, topics);
+    let redrives = Redrives::draw(sheet, flow, layout, rows, &side_rows);
+    let own = Vec::from_iter(cards.iter().filter(|card| card.is_of_shown_group()));
+    let exits = match own[..] {
+        [only] if cards.len() == 1 => vec![vec![Point::new(only.rect.centre().x, only.rect.bottom())]],
+        _ => Vec::from_iter(
+            own.iter()
+                .map(|card| vec![card.exit(), Point::new(layout.rail_x, card.exit().y)]),
+        ),
+    };
+    let mut origin = Origin {
+        exits,
+        instance: Row::INSTANCE,
+        line: None,
+    };
+
+    for row in &side_rows {
+        let entrance = draw_failures(sheet, row, &origin);
+        draw_log(sheet, flow, row, &origin, lines, &entrance, &redrives);
+        row.draw_labels_and_card(sheet, layout);
+        origin = Origin {
+            exits: vec![vec![Point::new(row.card.centre().x, row.card.bottom())]],
+            instance: row.topic.instance(),
+            line: row.line.clone(),
+        };
+    }
+    redrives
+}
+
+/// Draws the line on which failed records come from the consumers above to the end of the row's strip. Returns its last
+/// part, which all of them share.
+fn draw_failures(sheet: &mut Sheet, row: &SideRow, origin: &Origin) -> Vec<Point> {
+    let Some(&rail) = origin.exits.last().and_then(|exit| exit.last()) else {
+        return Vec::new();
+    };
+    let slot = row.next_slot();
+    let y = row.bounds.ribbon_y(0.0);
+    let entrance = vec![
+        Point::new(rail.x, y),
+        Point::new(slot.centre().x, y),
+        Point::new(slot.centre().x, slot.y),
+    ];
+
+    let is_used = row.topic.entered > 0;
+    let ink = match row.topic.role {
+        _ if !is_used => Ink::Edge,
+        ConsumerRole::DeadLetter => Ink::Bad,
+        _ => Ink::Warn,
+    };
+    let width = if is_used {
+        (0.08 * row.bounds.strip.h).clamp(2.0, 4.0)
+    } else {
+        1.2
+    };
+    let mut shapes = Vec::new();
+    for (index, exit) in origin.exits.iter().enumerate() {
+        // The first consumer draws the whole line. The others only join it.
+        let join = exit
+            .last()
+            .map(|last| Point::new(rail.x, y.min(last.y + 2.0 * TURN_RADIUS)));
+        let onward = if index == 0 {
+            entrance.clone()
+        } else {
+            Vec::from_iter(join)
+        };
+        let courses = Course::through(&[&exit[..], &onward].concat(), TURN_RADIUS);
+        shapes.push(ink.stroke(width).dashed_if(!is_used).path(path_along(&courses)));
+    }
+    let mut arrow = PathData::default();
+    sheet.add_arrowhead(&mut arrow, slot);
+    sheet.front.push(ink.fill().path(arrow));
+    sheet.layer(format!("{}-failures", row.topic.id()), shapes);
+
+    let text = match row.topic.role {
+        ConsumerRole::Retry(tier) => format!("attempt {tier} failed"),
+        _ => "last attempt failed".to_owned(),
+    };
+    let label = sheet
+        .text(slot.centre().x.midpoint(rail.x), y, ink, text)
+        .strong()
+        .middle();
+    let fits = label.width() + 2.0 * TURN_RADIUS <= rail.x - slot.centre().x && row.bounds.margin() >= sheet.font;
+    if is_used && fits {
+        sheet.caption(CaptionStyle::Patched, [label]);
+    }
+    entrance
+}
+
+fn draw_log(
+    sheet: &mut Sheet,
+    flow: &Flow,
+    row: &SideRow,
+    origin: &Origin,
+    lines: &[Line],
+    entrance: &[Point],
+    redrives: &Redrives,
+) {
+    let (topic, id) = (row.topic, row.topic.id());
+    let Some(side) = topic.shown else {
+        return sheet.layer(id, symbols::open_lane(row.strip.rect, row.next_slot(), None));
+    };
+
+    // A failed record is read once more on its way here: from its cursor, through its consumer, and down.
+    let (clock, named) = (sheet.clock(), sheet.named.clone());
+    let is_followed = sheet.follows_each_record || !sheet.is_too_fast(row.per_s.ceil() as u32);
+    let travel = |record: &StoredRecord| {
+        let is_named = named.iter().any(|(id, _)| *id == record.id);
+        if !is_named && !(is_followed && clock.is_recent(record.sent_us)) {
+            return None;
+        }
+        let entry = side.log.entries_from(record.offset).next()?;
+        let headers = entry.batch.headers().get(entry.index_of(record.offset))?;
+        let age_ms = clock.age_ms(record.sent_us);
+        if headers.attempt == 0 && headers.redrives > 0 {
+            return Some(redrives.travel(side.id.index, age_ms));
+        }
+
+        let of_partition = lines
+            .iter()
+            .find(|line| (line.partition, line.group) == (headers.original_partition.index, 0));
+        let line = origin.line.as_ref().or(of_partition.map(|line| &line.line));
+        let mut route = Vec::from_iter(line.into_iter().flat_map(ReaderLine::points));
+        route.extend(
+            route
+                .last()
+                .zip(entrance.first())
+                .map(|(card, rail)| Point::new(rail.x, card.y)),
+        );
+        route.extend(entrance);
+        Some(Travel {
+            route,
+            age_ms,
+            after: Some(tile_id(record.id, origin.instance)),
+        })
+    };
+
+    let logs = sheet.world.retry_logs();
+    let waits = |record: &StoredRecord| logs.waits(side.id, record.offset);
+    let is_alarming = topic.role == ConsumerRole::DeadLetter && topic.waiting > 0;
+    sheet.log(&LogPicture {
+        id: &id,
+        instance: topic.instance(),
+        log: side.log,
+        strip: &row.strip,
+        symptom: is_alarming.then_some(Ink::Bad),
+        shows_keys: flow.names_keys,
+        look: &|record| {
+            if waits(record) {
+                RecordLook::Plain
+            } else {
+                RecordLook::Read
+            }
+        },
+        travel: &travel,
+    });
+    for record in (row.end..side.log.end()).filter_map(|offset| StoredRecord::at(side.log, offset)) {
+        let mut tile = sheet.keyed_tile(record.id, topic.instance(), row.next_slot(), flow.names_keys);
+        tile.travel = travel(&record);
+        sheet.record_once(tile);
+    }
+
+    sheet.count_backlog(
+        &row.strip,
+        side.next,
+        side.waiting,
+        if is_alarming { Ink::Bad } else { Ink::Text },
+    );
+    if let Some(line) = &row.line {
+        let width = (0.08 * row.bounds.strip.h).clamp(2.0, 4.0);
+        sheet.layer(format!("{id}-line"), vec![line.live(width), line.cursor(Ink::Text)]);
+        if let Some(read) = record_flow(sheet.run, Party::Group(sheet.world.group), side.id) {
+            sheet.copies(line, width, read, topic.instance(), 0);
+        }
+    }
+}

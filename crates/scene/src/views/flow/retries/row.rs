@@ -1,0 +1,203 @@
+//! The row of a retry topic or the DLQ: its name, its strip, and the card of its reader.
+
+use super::topics::{SideTopic, named_offsets};
+use crate::drawing::{Click, ConsumerLook, ReaderLine, RowBounds, Sheet, StoredRecord};
+use crate::rates::record_flow;
+use crate::target::Target;
+use crate::views::flow::layout::Layout;
+use crate::views::flow::{Flow, consumers};
+use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, Strip, StripContent};
+use partitura_engine::apps::application::ConsumerRole;
+use partitura_engine::base::Offset;
+use partitura_format::{counted, grouped, time_exact};
+use partitura_run::projections::system::Party;
+
+/// The most width of the topics' names, as a share of the picture's.
+const MAX_NAMES_SHARE: f64 = 0.3;
+const NAME_GAP: f64 = 8.0;
+/// The space between a card and the line of failed records above it.
+const CARD_GAP: f64 = 4.0;
+/// A failed record crosses the picture twice: to its partition, and from there to its retry topic.
+const CROSSINGS: u8 = 2;
+
+/// A retry topic or the DLQ with its position on screen.
+pub(super) struct SideRow<'t> {
+    pub(super) topic: &'t SideTopic<'t>,
+    pub(super) bounds: RowBounds,
+    pub(super) strip: Strip,
+    /// The offset at which the strip ends. Later records are still drawn on their way to it.
+    pub(super) end: Offset,
+    /// The number of records that come to the drawn partition in a second.
+    pub(super) per_s: f64,
+    pub(super) card: Rect,
+    /// The cursor with its line to the card; `None` for a DLQ that no redrive has read.
+    pub(super) line: Option<ReaderLine>,
+}
+
+pub(super) fn lay_out<'t>(
+    sheet: &mut Sheet,
+    flow: &Flow,
+    layout: &Layout,
+    topics: &'t [SideTopic],
+) -> Vec<SideRow<'t>> {
+    let row = |(topic, &bounds): (&'t SideTopic, &RowBounds)| {
+        let written = topic
+            .shown
+            .and_then(|side| record_flow(sheet.run, Party::Output(sheet.world.group), side.id));
+        let per_s = written.map_or(0.0, |written| written.per_s(sheet.now));
+        let end = topic.shown.map_or(0, |side| sheet.arrived_end(side.log, CROSSINGS));
+        let next = topic.shown.map_or(0, |side| side.next.min(end));
+        let content = StripContent {
+            offsets: topic.shown.map_or(0, |side| side.log.start())..end,
+            cursor: Some(next),
+            pinned: topic.shown.map_or_else(Vec::new, |side| named_offsets(sheet, side.log)),
+            stride: sheet.stride(topic.id(), per_s),
+            half_backlog: sheet.half_backlog(),
+        };
+        let strip = Strip::new(
+            bounds.strip,
+            sheet.cell_width(bounds.strip, end, flow.names_keys),
+            content,
+        );
+
+        let top = bounds.ribbon_y(0.0) + CARD_GAP;
+        let height = (bounds.all.bottom() - top).min(consumers::max_height(sheet));
+        let y = bounds.line_y(0, 1);
+        let card = Rect {
+            y: (y - height / 2.0).min(bounds.all.bottom() - height),
+            h: height,
+            ..layout.cards
+        };
+        let has_reader = topic.role != ConsumerRole::DeadLetter || topic.done > 0;
+        let inlet = Point::new(card.x, y.min(card.bottom() - 0.3 * card.h));
+        SideRow {
+            topic,
+            line: has_reader.then(|| ReaderLine::new(bounds.strip, strip.border(next), y, Some(inlet))),
+            bounds,
+            strip,
+            end,
+            per_s,
+            card,
+        }
+    };
+    topics.iter().zip(&layout.side_rows).map(row).collect()
+}
+
+/// Returns the width that the names of the topics need, left of their strips.
+pub(in crate::views::flow) fn names_width(sheet: &Sheet, topics: &[SideTopic]) -> f64 {
+    let widths = topics
+        .iter()
+        .map(|topic| name(sheet, topic, 0.0, 0.0).width() + NAME_GAP);
+    widths.fold(0.0, f64::max)
+}
+
+/// Returns the topic's name, which ends at `right`. If it is too long, its role stands for it.
+fn name(sheet: &Sheet, topic: &SideTopic, right: f64, y: f64) -> Label {
+    let role = match topic.role {
+        ConsumerRole::Retry(tier) => format!("retry topic {tier}"),
+        _ => "dead letters".to_owned(),
+    };
+    let label = |text: &str| {
+        sheet
+            .text(right, y, Ink::Text, text)
+            .strong_if(!sheet.is_narrow())
+            .end()
+    };
+    label(&topic.name).or(label(&role), MAX_NAMES_SHARE * sheet.size.0)
+}
+
+impl SideRow<'_> {
+    /// The free slot for the next record.
+    pub(super) fn next_slot(&self) -> Rect {
+        self.strip.slot(self.strip.end())
+    }
+
+    pub(super) fn draw_labels_and_card(&self, sheet: &mut Sheet, layout: &Layout) {
+        let topic = self.topic;
+        let right = self.strip.rect.x - NAME_GAP;
+        let y = self.strip.rect.centre().y;
+        let rise = (0.62 * sheet.font).min(self.bounds.all.h / 4.0);
+        let mut shapes = vec![Shape::Text(name(sheet, topic, right, y - rise))];
+
+        let (ink, texts) = self.notes();
+        let clock_width = if topic.delay_us.is_some() {
+            1.2 * sheet.font
+        } else {
+            0.0
+        };
+        let mut notes = texts
+            .into_iter()
+            .map(|text| sheet.text(right, y + rise, ink, text).end());
+        if let Some(note) = notes.find(|note| note.width() + clock_width <= right) {
+            let centre = Point::new(note.bounds().x - 0.6 * sheet.font, y + rise);
+            shapes.extend(self.clock(sheet, centre));
+            shapes.push(Shape::Text(note));
+        }
+
+        if self.line.is_some() {
+            let count = grouped(topic.done);
+            let (name, notes) = match topic.delay_us {
+                Some(_) if topic.done == 0 => ("retry", Vec::new()),
+                Some(_) => ("retry", vec![format!("{count} succeeded"), format!("{count} OK")]),
+                None => ("redrive", vec![format!("{count} sent back")]),
+            };
+            let look = ConsumerLook {
+                notes,
+                ..ConsumerLook::several(name.to_owned())
+            };
+            shapes.extend(look.card(sheet.font).shapes(self.card));
+            sheet.keep_clear(self.card);
+        }
+        sheet.layer(format!("{}-labels", topic.id()), shapes);
+
+        let bounds = Rect {
+            x: layout.keys.x,
+            w: self.strip.rect.right() - layout.keys.x,
+            ..self.strip.rect
+        };
+        let click = Click::on(Target::FailedRecords);
+        sheet.hotspot(topic.id(), bounds, topic.description(), click).value = Some(topic.waiting);
+    }
+
+    /// Returns the colour and the variants of the line below the topic's name, the longest first.
+    fn notes(&self) -> (Ink, Vec<String>) {
+        let topic = self.topic;
+        let shown = topic
+            .shown
+            .filter(|side| topic.partitions > 1 && side.log.records() > 0);
+        let in_partition = |text: &str| shown.map(|side| format!("{text} · P{}", side.id.index));
+        let (ink, text) = match topic.delay_us {
+            Some(delay_us) => (Ink::Soft, time_exact(delay_us)),
+            None if topic.waiting == 0 => (Ink::Soft, "DLQ".to_owned()),
+            None if shown.is_some_and(|side| side.waiting < topic.waiting) => {
+                return (Ink::Bad, vec![format!("{} dead in all", grouped(topic.waiting))]);
+            }
+            None => (Ink::Bad, counted(topic.waiting, "dead letter")),
+        };
+        (ink, in_partition(&text).into_iter().chain([text]).collect())
+    }
+
+    /// Draws the clock of a retry topic. Its face shows how much of the delay the first record has left.
+    fn clock(&self, sheet: &Sheet, centre: Point) -> Vec<Shape> {
+        let Some(delay_us) = self.topic.delay_us else {
+            return Vec::new();
+        };
+        let radius = 0.42 * sheet.font;
+        let first = self.topic.shown.and_then(|side| StoredRecord::at(side.log, side.next));
+        let Some(first) = first else {
+            let hands = PathData::scaled_lines(centre, radius, &[(0.0, -0.6), (0.0, 0.0), (0.45, 0.25)]);
+            return vec![
+                Ink::Soft.stroke(1.3).circle(centre, radius),
+                Ink::Soft.stroke(1.3).path(hands),
+            ];
+        };
+
+        let left = (first.sent_us + delay_us).saturating_sub(sheet.now) as f64 / delay_us.max(1) as f64;
+        let mut sector = PathData::arc(centre, radius, left);
+        sector.add('L', &[centre.x, centre.y]);
+        vec![
+            Ink::Warn.stroke(1.5).circle(centre, radius),
+            Ink::Warn.fill().path(sector.closed()),
+        ]
+    }
+}

@@ -1,0 +1,132 @@
+//! The retry topics and the dead-letter topic, each with the partition that its strip shows.
+
+use crate::drawing::Sheet;
+use crate::views::flow::Flow;
+use partitura_engine::apps::application::ConsumerRole;
+use partitura_engine::base::{Micros, Offset};
+use partitura_engine::log::{Log, LogEntry};
+use partitura_engine::observe::SideLog;
+use partitura_format::{counted, time_exact};
+use std::cmp::Reverse;
+
+/// How many offsets at the end of a log are searched for named records.
+const SEARCHED: u64 = 200;
+/// With this many records in each partition, any partition shows what the topic does.
+const BUSY: u64 = 8;
+
+/// A retry topic or the dead-letter topic.
+pub(in crate::views::flow) struct SideTopic<'r> {
+    pub(super) role: ConsumerRole,
+    pub(super) name: String,
+    /// How long a record waits in a retry topic; `None` for the dead-letter topic.
+    pub(super) delay_us: Option<Micros>,
+    /// The partition that is drawn; `None` until the topic exists.
+    pub(super) shown: Option<SideLog<'r>>,
+    pub(super) partitions: usize,
+    /// The number of records that wait in all partitions.
+    pub(in crate::views::flow) waiting: u64,
+    /// The number of records that have come to the topic.
+    pub(super) entered: u64,
+    /// The number of retries that have succeeded, or of dead letters that were redriven.
+    pub(super) done: u64,
+}
+
+impl SideTopic<'_> {
+    /// The id of the topic's row.
+    pub(super) fn id(&self) -> String {
+        match self.role {
+            ConsumerRole::Retry(tier) => format!("retry-{tier}"),
+            _ => "dead-letters".to_owned(),
+        }
+    }
+
+    /// The instance of the topic's tiles.
+    pub(super) fn instance(&self) -> u16 {
+        match self.role {
+            ConsumerRole::Retry(tier) => tier.into(),
+            _ => u8::MAX.into(),
+        }
+    }
+
+    pub(in crate::views::flow) fn description(&self) -> String {
+        let name = &self.name;
+        match self.delay_us {
+            Some(delay_us) => {
+                let (waiting, delay) = (counted(self.waiting, "record"), time_exact(delay_us));
+                format!("{name} holds {waiting} for {delay} each, and {} succeeded", self.done)
+            }
+            None if self.done == 0 => format!("{name} has {}", counted(self.waiting, "dead letter")),
+            None => format!(
+                "{name} has {}, and keeps {} that a redrive has read",
+                counted(self.waiting, "dead letter"),
+                self.done
+            ),
+        }
+    }
+}
+
+pub(in crate::views::flow) fn side_topics<'r>(sheet: &Sheet<'r>, flow: &Flow) -> Vec<SideTopic<'r>> {
+    let world = sheet.world;
+    let roles = world.group().side_roles();
+    if roles.is_empty() || flow.share_group.is_some() {
+        return Vec::new();
+    }
+
+    let view = world.retries();
+    let retry_logs = world.retry_logs();
+    let topic = |role: ConsumerRole| {
+        let logs = retry_logs.logs(role);
+        let tier = view.tiers.iter().find(|tier| role == ConsumerRole::Retry(tier.tier));
+        let counts = sheet.run.projections().retries.counts(role);
+        let (waiting, entered, done) = match tier {
+            Some(tier) => (tier.waiting, counts.failed_in + counts.followed_in, counts.processed),
+            None => (view.dead, view.counters.sent_to_dead_letters, view.counters.redriven),
+        };
+        SideTopic {
+            role,
+            name: world.topic_for(role),
+            delay_us: tier.map(|tier| tier.delay_us),
+            shown: choose_partition(sheet, flow, &logs),
+            partitions: logs.len(),
+            waiting,
+            entered,
+            done,
+        }
+    };
+    roles.into_iter().map(topic).collect()
+}
+
+/// Chooses the partition that has a named record. Otherwise the choice must not change with each record: in a busy
+/// topic it is always the same, and in a quiet one it is where records wait.
+fn choose_partition<'r>(sheet: &Sheet, flow: &Flow, logs: &[SideLog<'r>]) -> Option<SideLog<'r>> {
+    let is_busy = logs.iter().all(|side| side.log.end() >= BUSY);
+    let usual = flow.traffic.named.all().first().map(|record| record.partition);
+    logs.iter().copied().max_by_key(|side| {
+        let has_named = !named_offsets(sheet, side.log).is_empty();
+        let is_usual = sheet.playback.is_lesson() && Some(side.id.index) == usual && side.log.records() > 0;
+        (
+            has_named,
+            is_usual,
+            !is_busy && side.waiting > 0,
+            side.log.records() > 0,
+            Reverse(side.id.index),
+        )
+    })
+}
+
+/// Returns the offsets of the named records near the end of `log`, the newest first.
+pub(super) fn named_offsets(sheet: &Sheet, log: &Log) -> Vec<Offset> {
+    if sheet.named.is_empty() {
+        return Vec::new();
+    }
+    let records = log
+        .entries_from(log.end().saturating_sub(SEARCHED))
+        .flat_map(LogEntry::records);
+    let mut offsets = Vec::from_iter(
+        records
+            .filter(|(_, record)| sheet.is_named(record.id()))
+            .map(|(offset, _)| offset),
+    );
+    offsets.reverse();
+    offsets
+}

@@ -1,0 +1,44 @@
+//! The records that wait for `send()`, because the producer's buffer is full.
+
+use crate::drawing::{CaptionStyle, Sheet};
+use crate::symptom_marks::severity_ink;
+use crate::views::flow::Flow;
+use crate::views::flow::layout::Layout;
+use partitura_draw::symbols::striped;
+use partitura_draw::{Ink, Rect};
+use partitura_format::grouped;
+
+/// The pile grows more slowly than a backlog in a log.
+const SCALE: f64 = 6.0;
+const GAP: f64 = 6.0;
+
+/// Draws the pile beside the producers' card, in place of the topic's heading. With keys, only its count is drawn.
+pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
+    let backlog = flow.send_backlog();
+    if backlog == 0 {
+        return;
+    }
+
+    let ink = flow
+        .symptoms
+        .of_producers()
+        .map_or(Ink::Warn, |symptom| severity_ink(symptom.severity));
+    let mut left = layout.strips.x;
+    if let Some(card) = &layout.producers {
+        let share = backlog as f64 / (backlog as f64 + SCALE * sheet.half_backlog());
+        let x = card.rect.right() + GAP;
+        let pile = Rect::new(
+            x,
+            card.rect.y + 2.0,
+            0.5 * share * (layout.cards.x - x),
+            card.rect.h - 4.0,
+        );
+        sheet.layer("send-backlog", striped(pile, ink));
+        left = pile.right() + GAP;
+    }
+
+    let count = grouped(backlog);
+    let texts = [format!("{count} wait for send()"), format!("{count} wait"), count];
+    let labels = texts.map(|text| sheet.text(left, layout.head.centre().y, ink, text).strong());
+    sheet.caption(CaptionStyle::Plain, labels);
+}

@@ -1,0 +1,189 @@
+//! Which key sends how many records to which row.
+
+use super::{first_partitions, partition_by, partition_of, partitioners};
+use crate::computation::known_partitions;
+use crate::drawing::Sheet;
+use crate::real_clients::producer_names;
+use crate::views::flow::Flow;
+use crate::views::flow::layout::Layout;
+use partitura_engine::base::{KeyId, ShortMap};
+use partitura_format::counted;
+use partitura_lesson::Target;
+use partitura_run::projections::traffic::{Route, RouteKey};
+use tiny_sort::stable::sort_by_key;
+
+/// The highest playback speed at which the eye can follow the sticky partitioner from row to row.
+const MAX_STICKY_SPEED: f64 = 0.2;
+/// The least distance between two keys, in multiples of the font size.
+const MIN_PITCH_EMS: f64 = 1.8;
+/// The most keys that get a row.
+pub(super) const MAX_KEYS: usize = 12;
+
+/// The start of one or more ribbons: a key, a producer, or several keys that share a row.
+pub(super) struct Source {
+    /// The key without its salt or second part; `None` for all keys without a row of their own.
+    pub(super) subject: Option<KeyId>,
+    pub(super) name: String,
+    /// Whether this is one of two producers that write the same key, and are drawn instead of it.
+    pub(super) is_producer: bool,
+    /// The source's bands, in the order of their rows.
+    pub(super) bands: Vec<Band>,
+}
+
+/// The records of a source that have one key, and go to one row.
+pub(super) struct Band {
+    pub(super) key: RouteKey,
+    /// The index of the row in the layout. The overview comes after the others.
+    pub(super) row: usize,
+    pub(super) per_s: f64,
+    /// Whether the records have no key, and no producer is currently sending to the row.
+    pub(super) is_idle: bool,
+    /// The key's partition before the partition count changed, if it differs from the current one.
+    pub(super) moved_from: Option<u16>,
+}
+
+/// Returns the sources from top to bottom. Without keys, the producers are the only one.
+pub(super) fn sources(sheet: &Sheet, flow: &Flow, layout: &Layout) -> Vec<Source> {
+    let routes: Vec<Route> = flow.traffic.routes.all(sheet.now).collect();
+    let (subjects, left_out) = match flow.has_keys {
+        true => subjects(sheet, flow, &routes, layout),
+        false => (Vec::new(), 0),
+    };
+
+    // Routes without a source or a row of their own merge into one band.
+    let row_of = |partition| {
+        let own = layout.rows.iter().position(|(index, _)| *index == partition);
+        own.unwrap_or(layout.rows.len())
+    };
+    let mut rates: ShortMap<(Option<KeyId>, usize, RouteKey), f64> = ShortMap::new();
+    let row_count = layout.rows.len() + usize::from(layout.overview.is_some());
+    let merged = if super::is_keyless(sheet, flow) {
+        RouteKey::None
+    } else {
+        RouteKey::Many
+    };
+    for row in (0..row_count).filter(|_| !flow.has_keys) {
+        rates.or_default((None, row, merged));
+    }
+    for route in routes.iter().filter(|route| row_of(route.partition) < row_count) {
+        let subject = route.subject.filter(|subject| subjects.contains(subject));
+        let key = if subject.is_some() { route.key } else { merged };
+        *rates.or_default((subject, row_of(route.partition), key)) += route.per_s;
+    }
+
+    let last = flow.view.producers.iter().filter_map(|producer| producer.last);
+    let current_rows: Vec<usize> = last.map(|last| row_of(last.partition)).collect();
+    let band = |(&(subject, row, key), &per_s): (&(Option<KeyId>, usize, RouteKey), &f64)| {
+        let partition = layout.rows.get(row).map(|(index, _)| *index);
+        let hashed = subject.and_then(|subject| key.hashed(subject)).zip(partition);
+        Band {
+            key,
+            row,
+            per_s,
+            is_idle: key == RouteKey::None && sheet.speed <= MAX_STICKY_SPEED && !current_rows.contains(&row),
+            moved_from: hashed.and_then(|(key, now)| moved_from(sheet, flow, sheet.shown.palette.text(key), now)),
+        }
+    };
+    let source = |subject: Option<KeyId>| Source {
+        subject,
+        name: match subject {
+            Some(subject) => sheet.shown.palette.text(subject).to_owned(),
+            None if !flow.has_keys => {
+                producer_names(sheet.world).unwrap_or_else(|| counted(flow.view.producers.len() as u64, "producer"))
+            }
+            None if left_out == 0 => "others".to_owned(),
+            None => format!("+{left_out}"),
+        },
+        is_producer: false,
+        bands: rates.iter().filter(|((of, ..), _)| *of == subject).map(band).collect(),
+    };
+
+    let has_rest = left_out > 0 || rates.keys().any(|(subject, ..)| subject.is_none());
+    let all = subjects.iter().copied().map(Some).chain(has_rest.then_some(None));
+    let sources: Vec<Source> = all.map(source).collect();
+    match &sources[..] {
+        [only] if flow.has_keys => two_producers(sheet, flow, only, &row_of).unwrap_or(sources),
+        _ => sources,
+    }
+}
+
+/// Returns the names of two producers that write the topic's only key with different partitioners: their labels in the
+/// current lesson step, or else their numbers. Empty in any other run.
+pub(super) fn producer_labels(sheet: &Sheet, flow: &Flow) -> Vec<String> {
+    let producers = &flow.view.producers;
+    if sheet.world.keys().len() != 1 || producers.len() != 2 || partitioners(sheet, flow).len() != 2 {
+        return Vec::new();
+    }
+    let label = |number: u8| {
+        let mut pointers = sheet.playback.step().into_iter().flat_map(|step| &step.highlight);
+        let pointer = pointers.find(|pointer| pointer.target == Target::Producer(number));
+        pointer
+            .and_then(|pointer| pointer.label.clone())
+            .unwrap_or_else(|| format!("producer {number}"))
+    };
+    producers.iter().map(|producer| label(producer.node.number())).collect()
+}
+
+/// Splits the only key into its two producers. `None` unless their partitioners differ, and both hash the key.
+fn two_producers(sheet: &Sheet, flow: &Flow, key: &Source, row_of: &dyn Fn(u16) -> usize) -> Option<Vec<Source>> {
+    let per_s = key.bands.iter().map(|band| band.per_s).sum::<f64>() / 2.0;
+    let source = |(name, class)| {
+        let partition = partition_by(&class, &key.name, known_partitions(&flow.view))?;
+        let band = Band {
+            key: RouteKey::Own,
+            row: row_of(partition),
+            per_s,
+            is_idle: false,
+            moved_from: None,
+        };
+        Some(Source {
+            subject: key.subject,
+            name,
+            is_producer: true,
+            bands: vec![band],
+        })
+    };
+    let both = producer_labels(sheet, flow).into_iter().zip(partitioners(sheet, flow));
+    both.map(source)
+        .collect::<Option<Vec<_>>>()
+        .filter(|sources| !sources.is_empty())
+}
+
+fn moved_from(sheet: &Sheet, flow: &Flow, key: &str, now: u16) -> Option<u16> {
+    let first = first_partitions(sheet);
+    let count = flow.view.partitions.len() as u16;
+    if first == count || partition_of(sheet, flow, key, count) != Some(now) {
+        return None;
+    }
+    partition_of(sheet, flow, key, first).filter(|before| *before != now)
+}
+
+/// Returns the subjects (unsalted keys) that get a row, and the number left out. They keep the order of the workload, so
+/// that the hash visibly scatters them.
+fn subjects(sheet: &Sheet, flow: &Flow, routes: &[Route], layout: &Layout) -> (Vec<KeyId>, usize) {
+    let workload = sheet.world.keys();
+    let highlighted = &sheet.highlighted_keys;
+    let is_tracked = |subject: &KeyId| flow.traffic.routes.index_of(*subject).is_some();
+    let mut subjects: Vec<KeyId> = workload.iter().copied().take_while(is_tracked).collect();
+    let untracked = workload.len() - subjects.len();
+    for subject in routes.iter().filter_map(|route| route.subject) {
+        if !subjects.contains(&subject) && (untracked == 0 || highlighted.contains(&subject)) {
+            subjects.push(subject);
+        }
+    }
+
+    // A typed key that the workload does not have takes a row, too.
+    let is_new = |key: &str| subjects.iter().all(|subject| sheet.shown.palette.text(*subject) != key);
+    let typed = usize::from(sheet.request.choices.key.as_deref().is_some_and(is_new));
+    let max_rows = ((layout.keys.h / (MIN_PITCH_EMS * sheet.font)) as usize).clamp(3, MAX_KEYS + typed) - typed;
+    let all = subjects.len() + untracked;
+    if all > max_rows {
+        // The workload lists its most frequent subjects first.
+        let mut kept = subjects.clone();
+        sort_by_key(&mut kept, |subject| !highlighted.contains(subject));
+        kept.truncate(max_rows - 1);
+        subjects.retain(|subject| kept.contains(subject));
+    }
+    let left_out = all - subjects.len();
+    (subjects, left_out)
+}

@@ -1,0 +1,51 @@
+//! Where the records come from: the keys and the hash, or the producers' card, and the ribbons to the strips.
+
+mod backlog;
+mod bands;
+mod keys;
+mod partitioner;
+mod ribbons;
+
+pub(super) use keys::names_width;
+pub(super) use partitioner::{first_partitions, is_keyless, partition_by, partition_of, partitioners};
+pub(super) use ribbons::Ribbons;
+
+use super::Flow;
+use super::layout::Layout;
+use super::partitions::Row;
+use crate::drawing::{Click, Sheet};
+use crate::rates::rate_text;
+use crate::symptom_marks::severity_ink;
+use crate::target::Target;
+
+pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout, rows: &[Row]) -> Ribbons {
+    let sources = bands::sources(sheet, flow, layout);
+    let mut ribbons = Ribbons::new(sheet, flow, layout, rows, &sources);
+    if let Some(card) = &layout.producers {
+        ribbons.hang_from(card, layout);
+        ribbons.draw(sheet, flow, &sources);
+
+        let symptom = flow
+            .symptoms
+            .of_producers()
+            .map(|symptom| severity_ink(symptom.severity));
+        sheet.layer("producers", card.shapes(symptom));
+        sheet.target(Target::Producers, card.rect);
+        let per_s: u32 = flow.view.partitions.iter().map(|partition| partition.in_per_s).sum();
+        let description = format!("{}: {}", sources[0].name, rate_text(per_s.into()));
+        sheet.hotspot(
+            "producers".to_owned(),
+            card.rect,
+            description,
+            Click::on(Target::Producers),
+        );
+    } else {
+        let key_rows = keys::lay_out(sheet, layout, &sources, &ribbons);
+        ribbons.pass_the_hash(sheet, layout, &sources, &key_rows);
+        ribbons.draw(sheet, flow, &sources);
+        keys::draw(sheet, flow, layout, &sources, &key_rows, &ribbons);
+        keys::draw_typed(sheet, flow, layout, rows, &key_rows, &ribbons);
+    }
+    backlog::draw(sheet, flow, layout);
+    ribbons
+}

@@ -1,0 +1,52 @@
+//! Asks the producers' partitioners where a key goes.
+
+use crate::drawing::Sheet;
+use crate::views::flow::Flow;
+use partitura_engine::apps::workload::KeyRule;
+use partitura_engine::base::NodeId;
+use partitura_engine::client::producer::partitioner_class::PartitionerClass;
+use partitura_run::projections::traffic::RouteKey;
+
+/// Returns the distinct partitioners that the producers use.
+pub(in crate::views::flow) fn partitioners(sheet: &Sheet, flow: &Flow) -> Vec<PartitionerClass> {
+    let mut classes = Vec::new();
+    for producer in &flow.view.producers {
+        if let NodeId::Producer(number) = producer.node
+            && let class = sheet.world.partitioner_of(number)
+            && !classes.contains(&class)
+        {
+            classes.push(class);
+        }
+    }
+    classes
+}
+
+/// Returns the partition that the first producer chooses for `key`, or `None` if its partitioner does not hash keys.
+pub(in crate::views::flow) fn partition_of(sheet: &Sheet, flow: &Flow, key: &str, partitions: u16) -> Option<u16> {
+    partition_by(partitioners(sheet, flow).first()?, key, partitions)
+}
+
+pub(in crate::views::flow) fn partition_by(class: &PartitionerClass, key: &str, partitions: u16) -> Option<u16> {
+    let hash = class.by_key().hash().filter(|_| partitions > 0)?;
+    u16::try_from(hash.partition(class.part_of(key).as_bytes(), partitions.into())?).ok()
+}
+
+/// The topic's initial partition count. In a lesson, this is the scenario's count, even if a change has restarted the
+/// run.
+pub(in crate::views::flow) fn first_partitions(sheet: &Sheet) -> u16 {
+    match sheet.run.scenario().setup.topics.get(sheet.world.topic.0) {
+        Some(topic) if sheet.playback.is_lesson() => topic.partitions,
+        _ => sheet.world.topic().partitions,
+    }
+}
+
+/// Whether most records have no key.
+pub(in crate::views::flow) fn is_keyless(sheet: &Sheet, flow: &Flow) -> bool {
+    let routes = || flow.traffic.routes.all(sheet.now);
+    let keyless = || routes().filter(|route| route.key == RouteKey::None);
+    let all: f64 = routes().map(|route| route.per_s).sum();
+
+    // The measured rates lag behind a change of the key rule.
+    let is_most = 2.0 * keyless().map(|route| route.per_s).sum::<f64>() >= all;
+    keyless().next().is_some() && (*sheet.world.key_rule() == KeyRule::None || is_most)
+}

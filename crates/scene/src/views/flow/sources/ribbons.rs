@@ -1,0 +1,301 @@
+//! The ribbons from the sources to the ends of the strips. A ribbon's width is its rate, and records travel along it.
+
+use super::bands::Source;
+use super::keys::KeyRows;
+use crate::drawing::{ProducerCard, RowBounds, Sheet, turn_into};
+use crate::rates::usual_rate;
+use crate::views::flow::Flow;
+use crate::views::flow::layout::Layout;
+use crate::views::flow::partitions::Row;
+use partitura_draw::{Course, Ink, PathData, Point, Rect, around, path_along};
+use partitura_engine::base::KeyId;
+use partitura_run::projections::traffic::{RouteKey, Samples};
+
+/// The ribbons keep their scale until the rate exceeds the usual one by this factor.
+const RESCALE_FACTOR: f64 = 1.3;
+/// The busiest row has ribbons of the full width if it gets at least this share of all records.
+const MIN_FULL_SHARE: f64 = 0.42;
+/// The change of that share that is too small to rescale the ribbons for.
+const MIN_SHARE_CHANGE: f64 = 0.15;
+/// How much wider than its free slot the ribbons of a row may be together.
+const MAX_SLOT_SHARE: f64 = 1.25;
+/// The rate that counts as full in a run that sends only single records.
+const RATE_OF_SINGLE_RECORDS: f64 = 50.0;
+const THINNEST: f64 = 1.5;
+/// The width of an idle ribbon from the producers' card, as a share of the trunk.
+const MIN_TRUNK_SHARE: f64 = 0.3;
+/// Measured rates jitter, so a ribbon keeps its width until the change is more than this, in pixels.
+const MIN_WIDTH_CHANGE: f64 = 1.2;
+/// How long the ribbon of a key takes to split, in wall-clock time. It is slow because salting is the main event of its
+/// lesson step.
+const SPLIT_MS: f64 = 2_000.0;
+/// Salted ribbons have moved apart after this share of the way to the hash.
+const SPLIT_SHARE: f64 = 0.4;
+/// The wall-clock seconds that a dot takes to cross the picture.
+const CROSSING_S: f64 = 3.2;
+
+// The opacity of a ribbon in each state.
+const HIGHLIGHTED_OPACITY: f64 = 0.68;
+const PLAIN_OPACITY: f64 = 0.52;
+const QUIET_OPACITY: f64 = 0.4;
+const IDLE_OPACITY: f64 = 0.12;
+const MOVED_OPACITY: f64 = 0.8;
+
+/// The ribbon of one band.
+pub(super) struct Ribbon {
+    /// The index of its source, and of its band there.
+    pub(super) source: usize,
+    pub(super) band: usize,
+    subject: Option<KeyId>,
+    key: RouteKey,
+    /// The partition of its row; `None` for the overview.
+    pub(super) partition: Option<u16>,
+    row: usize,
+    pub(super) width: f64,
+    /// The centre line above its strip.
+    y: f64,
+    /// The slot in which it ends, and how far right of that slot's centre.
+    slot: Rect,
+    aside: f64,
+    pub(super) courses: Vec<Course>,
+}
+
+/// All ribbons, source after source.
+pub(in crate::views::flow) struct Ribbons {
+    pub(super) all: Vec<Ribbon>,
+    /// The width of a ribbon for one record per second.
+    pub(in crate::views::flow) width_per_rate: f64,
+    full_rate: f64,
+}
+
+impl Ribbons {
+    /// Gives each band its width, and its place above its strip.
+    pub(super) fn new(sheet: &mut Sheet, flow: &Flow, layout: &Layout, rows: &[Row], sources: &[Source]) -> Self {
+        let of_overview = |row: RowBounds| {
+            let end = Point::new(row.strip.right() - sheet.font, row.strip.y + sheet.font / 2.0);
+            (None, row, around(end, 2.0 * sheet.font, sheet.font))
+        };
+        let ends = rows
+            .iter()
+            .map(|row| (Some(row.partition.index), row.bounds, row.next_slot()));
+        let ends = Vec::from_iter(ends.chain(layout.overview.map(of_overview)));
+        let max_width = |(_, row, slot): &(_, RowBounds, Rect)| row.ribbon_width().min(MAX_SLOT_SHARE * slot.w);
+
+        let measured: f64 = sources
+            .iter()
+            .flat_map(|source| &source.bands)
+            .map(|band| band.per_s)
+            .sum();
+        let usual = Some(usual_rate(sheet.world))
+            .filter(|rate| *rate > 0.0)
+            .unwrap_or(RATE_OF_SINGLE_RECORDS);
+        let full_rate = if measured > RESCALE_FACTOR * usual {
+            measured
+        } else {
+            usual
+        };
+        let widest = ends.iter().map(max_width).fold(THINNEST, f64::max);
+        let bands = || sources.iter().flat_map(|source| &source.bands);
+        let into = |row: usize| {
+            bands()
+                .filter(|band| band.row == row)
+                .map(|band| band.per_s)
+                .sum::<f64>()
+        };
+        let busiest = (0..ends.len()).map(into).fold(0.0, f64::max) / full_rate;
+        let full_share = sheet.settle("busiest", busiest.clamp(MIN_FULL_SHARE, 1.0), MIN_SHARE_CHANGE);
+        let full_share = sheet.ease("busiest", "share", 100.0 * full_share) / 100.0;
+        let (full_width, thinnest) = match flow.has_keys {
+            true => (widest / full_share, THINNEST),
+            false => (
+                layout.keys.w,
+                (MIN_TRUNK_SHARE * layout.keys.w).min(0.7 * layout.keys.w / ends.len() as f64),
+            ),
+        };
+        let width_per_rate = full_width / full_rate;
+
+        let mut all = Vec::new();
+        for (source_index, source) in sources.iter().enumerate() {
+            for (band_index, band) in source.bands.iter().enumerate() {
+                let Some(&(partition, _, slot)) = ends.get(band.row) else {
+                    continue;
+                };
+                let part = (source_index, band.key, band.row);
+                all.push(Ribbon {
+                    source: source_index,
+                    band: band_index,
+                    subject: source.subject,
+                    key: band.key,
+                    partition,
+                    row: band.row,
+                    width: sheet
+                        .settle(part, band.per_s * width_per_rate, MIN_WIDTH_CHANGE)
+                        .max(thinnest),
+                    y: 0.0,
+                    slot,
+                    aside: 0.0,
+                    courses: Vec::new(),
+                });
+            }
+        }
+
+        // The ribbons of a row lie side by side, in the order of their sources, and turn down around one centre.
+        for (index, end) in ends.iter().enumerate() {
+            let wanted: f64 = all
+                .iter()
+                .filter(|ribbon| ribbon.row == index)
+                .map(|ribbon| ribbon.width)
+                .sum();
+            let total = wanted.min(max_width(end));
+            let middle = end.1.ribbon_y(total);
+            let mut top = middle - total / 2.0;
+            for ribbon in all.iter_mut().filter(|ribbon| ribbon.row == index) {
+                ribbon.width *= total / wanted;
+                ribbon.y = top + ribbon.width / 2.0;
+                ribbon.aside = middle - ribbon.y;
+                top += ribbon.width;
+            }
+        }
+        Self {
+            all,
+            width_per_rate,
+            full_rate,
+        }
+    }
+
+    /// Leads the ribbons down from the producers' card. The one to the first row is the rightmost, so that none cross.
+    pub(super) fn hang_from(&mut self, card: &ProducerCard, layout: &Layout) {
+        let mut right = layout.keys.x + self.all.iter().map(|ribbon| ribbon.width).sum::<f64>();
+        for ribbon in &mut self.all {
+            ribbon.courses = card.ribbon(right - ribbon.width / 2.0, ribbon.y, ribbon.slot);
+            right -= ribbon.width;
+        }
+    }
+
+    /// Leads the ribbons from their keys straight through the hash, which scatters them.
+    pub(super) fn pass_the_hash(&mut self, sheet: &mut Sheet, layout: &Layout, sources: &[Source], keys: &KeyRows) {
+        let start_x = layout.keys.right();
+        let split_x = start_x + SPLIT_SHARE * (layout.gate.x - start_x);
+        for own in self.all.chunk_by_mut(|a, b| a.source == b.source) {
+            // A key's ribbons leave it as one, and salted ones have moved apart before the hash.
+            let index = own[0].source;
+            let pitch = keys.salt_pitch(index, &sources[index]);
+            let mut top = keys.ys[index] - own.iter().map(|ribbon| ribbon.width).sum::<f64>() / 2.0;
+            let mut split_top = keys.ys[index] - own.iter().map(|ribbon| ribbon.width.max(pitch)).sum::<f64>() / 2.0;
+            for ribbon in own {
+                let start = Point::new(start_x, top + ribbon.width / 2.0);
+                let away = split_top + ribbon.width.max(pitch) / 2.0 - start.y;
+                let part = (ribbon.subject, ribbon.key, ribbon.row);
+                let y = start.y + sheet.motion.ease_in_time(part, "split", (0.0, away), SPLIT_MS);
+                let (split, hashed) = (Point::new(split_x, y), Point::new(layout.gate.right(), y));
+
+                // The curve ends before the turn begins, even if the slot is the strip's first.
+                let turn_x = ribbon.slot.centre().x + ribbon.aside - (ribbon.slot.y - ribbon.y);
+                let above = Point::new(
+                    turn_x.min(layout.names.x + 0.2 * layout.names.w).max(hashed.x),
+                    ribbon.y,
+                );
+                ribbon.courses = vec![
+                    Course::Horizontal(start, split),
+                    Course::Arc(split, hashed, 0.0),
+                    Course::Horizontal(hashed, above),
+                ];
+                ribbon.courses.extend(turn_into(above, ribbon.slot, ribbon.aside));
+                top += ribbon.width;
+                split_top += ribbon.width.max(pitch);
+            }
+        }
+    }
+
+    pub(super) fn draw(&self, sheet: &mut Sheet, flow: &Flow, sources: &[Source]) {
+        let any_moved = sources
+            .iter()
+            .flat_map(|source| &source.bands)
+            .any(|band| band.moved_from.is_some());
+        for own in self.all.chunk_by(|a, b| a.source == b.source) {
+            let source = &sources[own[0].source];
+            let ink = source
+                .subject
+                .map_or(Ink::Edge, |key| Ink::without_letters(sheet.shown.palette.colour(key)));
+            // Ribbons fade while a highlighted or moved key needs the attention.
+            let opacity = match source.subject {
+                Some(key) if sheet.highlighted_keys.contains(&key) => HIGHLIGHTED_OPACITY,
+                Some(key) if sheet.is_quiet(key) || any_moved => QUIET_OPACITY,
+                _ => PLAIN_OPACITY,
+            };
+
+            let shape = |ribbon: &Ribbon| {
+                let band = &source.bands[ribbon.band];
+                let paint = match band.moved_from {
+                    _ if band.per_s == 0.0 && flow.has_keys => ink.stroke(1.2).dashed().faded(0.7),
+                    _ if band.is_idle => ink.stroke(ribbon.width).flat().faded(IDLE_OPACITY),
+                    Some(_) => ink.stroke(ribbon.width).flat().faded(MOVED_OPACITY),
+                    None => ink.stroke(ribbon.width).flat().faded(opacity),
+                };
+                paint.path(path_along(&ribbon.courses))
+            };
+            sheet.layer(format!("ribbons-{}", own[0].source), own.iter().map(shape).collect());
+        }
+        self.draw_arrowheads(sheet);
+        self.draw_dots(sheet, flow);
+    }
+
+    /// Draws an arrowhead into each free slot that a ribbon leads to.
+    fn draw_arrowheads(&self, sheet: &mut Sheet) {
+        let mut arrows = PathData::default();
+        let mut slots: Vec<Rect> = Vec::new();
+        for Ribbon { slot, .. } in self.all.iter().filter(|ribbon| ribbon.partition.is_some()) {
+            if !slots.contains(slot) {
+                slots.push(*slot);
+                sheet.add_arrowhead(&mut arrows, *slot);
+            }
+        }
+        sheet.front.push(Ink::Edge.fill().path(arrows));
+    }
+
+    /// Draws a sample of the sent records as dots, if they are too many to follow.
+    fn draw_dots(&self, sheet: &mut Sheet, flow: &Flow) {
+        if sheet.follows_each_record {
+            return;
+        }
+
+        // Each level halves the samples, so that they reach back far enough at any rate.
+        sheet.dot_speed = sheet.size.0 / CROSSING_S;
+        let on_the_way = self.full_rate * sheet.speed * CROSSING_S;
+        let level = (2.0 * on_the_way / Samples::KEPT as f64).log2().ceil().max(0.0) as u32;
+        let mut passed = vec![Vec::new(); self.all.len()];
+        for sample in flow.traffic.sent.newest(level) {
+            if let Some(index) = self.find(sample.id.0, sample.key, sample.partition) {
+                passed[index].push((sample.at_us, sample.id));
+            }
+        }
+        for (ribbon, passed) in self.all.iter().zip(passed).filter(|(_, passed)| !passed.is_empty()) {
+            sheet.stream(&ribbon.courses, ribbon.width, passed.into_iter());
+        }
+    }
+
+    /// Returns the index of the ribbon that carries a record. If none has its key, any from its source to its row will
+    /// do.
+    fn find(&self, subject: KeyId, key: RouteKey, partition: u16) -> Option<usize> {
+        let source = Some(subject).filter(|_| self.all.iter().any(|ribbon| ribbon.subject == Some(subject)));
+        let row = Some(partition).filter(|_| self.all.iter().any(|ribbon| ribbon.partition == Some(partition)));
+        let fits = |ribbon: &Ribbon| (ribbon.subject, ribbon.partition) == (source, row);
+        let exact = self.all.iter().position(|ribbon| fits(ribbon) && ribbon.key == key);
+        exact.or_else(|| self.all.iter().position(fits))
+    }
+
+    /// Returns the ribbon of a key without a salt into a partition.
+    pub(super) fn of_unsalted(&self, subject: KeyId, partition: u16) -> Option<&Ribbon> {
+        let wanted = (Some(subject), RouteKey::Own, Some(partition));
+        self.all
+            .iter()
+            .find(|ribbon| (ribbon.subject, ribbon.key, ribbon.partition) == wanted)
+    }
+
+    /// Returns the points that a record passes on its way to the end of its partition.
+    pub(in crate::views::flow) fn route(&self, subject: KeyId, key: RouteKey, partition: u16) -> Vec<Point> {
+        let ribbon = self.find(subject, key, partition).map(|index| &self.all[index]);
+        let courses = ribbon.into_iter().flat_map(|ribbon| &ribbon.courses);
+        courses.flat_map(|course| course.points()).collect()
+    }
+}
