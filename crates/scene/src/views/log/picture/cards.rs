@@ -1,12 +1,12 @@
 //! The writers, right of the logs. A wire leads to each log that one writes to. It is amber while a transaction is open there.
 
 use super::layout::PlacedLog;
-use crate::drawing::{Click, Sheet};
+use crate::drawing::{Click, Sheet, turn_into};
 use crate::real_clients::SHORT_NAME;
 use crate::target::Target;
 use crate::views::log::writers::LogWriter;
 use partitura_draw::symbols::{self, ConsumerSymbol};
-use partitura_draw::{Course, Ink, Point, Rect, Shape, around, text_at};
+use partitura_draw::{Course, Ink, Point, Rect, Shape, around, path_along, text_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::log::TransactionState;
 use partitura_format::{grouped, shortened_among, time_up};
@@ -41,11 +41,14 @@ pub(super) fn draw(sheet: &mut Sheet, writers: &[LogWriter], logs: &[PlacedLog],
                 .as_ref()
                 .is_some_and(|own| own.partitions.contains(&log.replica.id.0));
             let from = Point::new(rect.x, centre.y);
-            let to = Point::new(log.lane.right() + 2.0, log.tiles.centre().y);
-            let mut wire = Course::Horizontal(from, to).path();
-            wire.add_arrow(Point::new(to.x + 9.0, to.y), to, 5.0);
+            let slot = log.next_slot();
+            let above = Point::new(log.lane.right(), log.lane.y - 0.4 * log.line);
+            let onward = turn_into(above, slot, 0.0);
+            let mut wire = path_along(&[vec![Course::Horizontal(from, above)], onward].concat());
+            let tip = Point::new(slot.centre().x, slot.y);
+            wire.add_arrow(Point::new(tip.x, above.y), tip, 5.0);
             if is_open || writer.topics.contains(&log.topic.name) {
-                sheet.back.push(
+                sheet.front.push(
                     if is_open {
                         Ink::Warn.stroke(3.0)
                     } else {
@@ -119,10 +122,16 @@ fn card(sheet: &Sheet, writer: &LogWriter, label: &str, rect: Rect) -> Vec<Shape
             shapes.extend(symbols::producer(centre, -0.62 * radius, Ink::Soft));
         }
     }
+    // The transactional ids of real clients are long.
+    let min_font = if sheet.playback.is_lesson() {
+        sheet.min_font
+    } else {
+        9.0
+    };
     let name = line(1.0, label);
     let name = name
         .clone()
-        .size((font * (rect.w - 3.0) / name.clone().strong().width()).clamp(9.0, font));
+        .size((font * (rect.w - 3.0) / name.clone().strong().width()).clamp(min_font, font));
     shapes.push(Ink::Text.text(name.strong().fit(rect.w)));
     let notice = writer
         .process

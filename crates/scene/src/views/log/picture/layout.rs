@@ -1,17 +1,19 @@
 //! The layout of the logs. Text has a fixed height. Records, bars and readers share the remaining space.
 
-use crate::drawing::Sheet;
+use crate::drawing::{Sheet, turn_into};
 use crate::views::log::scene::{LogScene, ReplicaLog, TopicLogs};
 use crate::views::log::strip::COLUMNS;
-use partitura_draw::Rect;
+use partitura_draw::{Course, Point, Rect};
 use std::ops::Range;
 
 /// The minimum and maximum height of a record.
-const TILE: (f64, f64) = (16.0, 190.0);
+const TILE: (f64, f64) = (16.0, 92.0);
 /// The height of the retention bars, as a multiple of the height of a record. `READER` is that factor for the row of a
 /// group.
 const LIFE: f64 = 1.3;
 const READER: f64 = 0.6;
+/// The height of the row in which the producers' ribbon runs, in lines of text.
+const RIBBON_LINES: f64 = 0.9;
 /// The possible capacities of a lane, in columns. A lane moves to the next one only when it is full, so that its
 /// records rarely shift.
 const SLOTS: [usize; 9] = [4, 6, 8, 10, 12, 15, 19, 23, COLUMNS];
@@ -27,10 +29,12 @@ pub(super) struct PlacedLog<'s> {
     /// The line for the topic's retention policy. Only the first log of a topic can have one.
     pub(super) policy: Option<Rect>,
     pub(super) head: Rect,
+    /// The row of the producers' ribbon. It has no height without them.
+    pub(super) ribbon: Rect,
     pub(super) lifetime_bars: Rect,
     pub(super) brackets: Rect,
     pub(super) lane: Rect,
-    /// The row of the records in the lane. Their offsets are below it.
+    /// The row of the records in the lane.
     pub(super) tiles: Rect,
     /// The row below the lane, for the label of the high watermark or last stable offset. Its height can be 0.
     pub(super) foot: Rect,
@@ -63,14 +67,25 @@ impl PlacedLog<'_> {
         self.replica.strip.border(u64::MAX)
     }
 
-    /// The free area at the right end of the lane, where new records enter.
-    pub(super) fn inlet(&self) -> Rect {
-        Rect::new(
-            self.tiles.right(),
-            self.tiles.y,
-            self.lane.right() - self.tiles.right(),
-            self.tiles.h,
-        )
+    /// The free slot for the next record.
+    pub(super) fn next_slot(&self) -> Rect {
+        let active = self.replica.strip.frames.last().map_or(0, |frame| frame.columns.start);
+        let x = self.border(self.end().max(active));
+        let pitch = (self.tiles.w / slots(self.topic) as f64).min(self.lane.right() - x);
+        let gap = (0.08 * pitch).min(8.0);
+        Rect::new(x + gap, self.tiles.y, pitch - 2.0 * gap, self.tiles.h)
+    }
+
+    /// The way from the producers to the free slot. It is empty if the log has no row for it.
+    pub(super) fn ribbon_courses(&self) -> Vec<Course> {
+        let start = Point::new(self.ribbon.x + self.ribbon.h, self.ribbon.centre().y);
+        let slot = self.next_slot();
+        let start = Point::new(start.x.min(slot.centre().x), start.y);
+        if self.ribbon.h > 0.0 {
+            turn_into(start, slot, 0.0)
+        } else {
+            Vec::new()
+        }
     }
 }
 
@@ -84,21 +99,35 @@ struct Scale {
     has_segments: bool,
     /// Whether there is space for explanatory lines, such as the retention policy.
     has_notes: bool,
-    /// Whether there is space below a lane to label the high watermark or last stable offset.
+    /// Whether there is space above a lane for the producers' ribbon, and below it to label the high watermark or last
+    /// stable offset.
     has_feet: bool,
 }
 
 pub(super) fn lay_out<'s>(sheet: &mut Sheet, scene: &'s LogScene, bounds: Rect) -> Vec<PlacedLog<'s>> {
     let is_free = sheet.shown.details.is_free();
     let height = |scale| stack(scene, bounds, scale, is_free).1 - bounds.y;
-    let mut scale = Scale {
-        line: (1.3 * sheet.font).round(),
+    let scale_for = |font: f64| Scale {
+        line: (1.3 * font).round(),
         tile: TILE.0,
         gap: 3.0,
         has_segments: scene.has_segments,
         has_notes: true,
         has_feet: true,
     };
+    // Many logs in a low picture need smaller text.
+    let small = (sheet.font, sheet.min_font);
+    sheet.use_large_text();
+    let lowest = Scale {
+        has_notes: is_free,
+        has_feet: false,
+        tile: 1.5 * sheet.font,
+        ..scale_for(sheet.font)
+    };
+    if height(lowest) > bounds.h {
+        (sheet.font, sheet.min_font) = small;
+    }
+    let mut scale = scale_for(sheet.font);
     scale.has_notes = is_free
         || height(Scale {
             tile: 1.5 * TILE.0,
@@ -169,18 +198,17 @@ fn stack(scene: &LogScene, bounds: Rect, scale: Scale, is_free: bool) -> (Vec<Pl
         y += height;
         Rect::new(bounds.x, y - height, bounds.w, height)
     };
-    let pad = (0.12 * tile).clamp(2.0, 12.0);
+    let pad = (0.08 * tile).clamp(2.0, 6.0);
     for topic in &scene.topics {
         let has_policy = scale.has_notes && !topic.policy.is_empty() && (is_free || !topic.is_usual);
-        let inlet = if topic.has_producers {
-            (0.5 * bounds.w / slots(topic) as f64).max(0.07 * bounds.w).min(64.0)
-        } else {
-            pad
-        };
+        // The slot for the next record needs space even if the lane is full.
+        let inlet = bounds.w / (slots(topic) + 1) as f64;
         for (index, replica) in topic.replicas.iter().enumerate() {
             row(if logs.is_empty() { 0.0 } else { scale.gap });
             let policy = (has_policy && index == 0).then(|| row(line));
             let head = row(line + 0.5 * pad);
+            let has_ribbon = topic.has_producers && replica.is_read && scale.has_feet;
+            let ribbon = row(if has_ribbon { RIBBON_LINES * line } else { 0.0 });
             let lifetime_bars = row(if replica.lifetimes.is_empty() {
                 0.0
             } else {
@@ -198,7 +226,7 @@ fn stack(scene: &LogScene, bounds: Rect, scale: Scale, is_free: bool) -> (Vec<Pl
                 false => 4.0 + 0.5 * pad,
             });
             let above = pad + if scale.has_segments { line } else { 0.0 };
-            let lane = row(above + tile + 0.85 * line + 0.9 * pad);
+            let lane = row(above + tile + pad);
             let tiles = Rect::new(lane.x + pad, lane.y + above, lane.w - pad - inlet, tile);
             let pitch = tiles.w / slots(topic) as f64;
             let ends = (0..replica.strip.columns.len()).scan(tiles.x, |x, column| {
@@ -217,6 +245,7 @@ fn stack(scene: &LogScene, bounds: Rect, scale: Scale, is_free: bool) -> (Vec<Pl
                 line,
                 policy,
                 head,
+                ribbon,
                 lifetime_bars,
                 brackets,
                 lane,
@@ -225,7 +254,7 @@ fn stack(scene: &LogScene, bounds: Rect, scale: Scale, is_free: bool) -> (Vec<Pl
                 readers: replica
                     .readers
                     .iter()
-                    .map(|_| row((READER * tile).clamp(16.0, 76.0) + line))
+                    .map(|_| row((READER * tile).clamp(16.0, 52.0) + line))
                     .collect(),
                 latest: has_latest(scene).then(|| row(0.9 * tile + 6.0 * line)),
                 borders: [tiles.x].into_iter().chain(ends).collect(),

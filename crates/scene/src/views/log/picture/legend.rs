@@ -12,7 +12,7 @@ pub(in crate::views) fn legend() -> Vec<LegendEntry> {
     entries([
         (
             tile(RecordLook::Plain),
-            "A record. Its offset is below it. Below the log, it is one that a group has got.",
+            "A record. Below the log, it is a copy that a group has got.",
         ),
         (tile(RecordLook::Uncommitted), "A record that is not committed yet."),
         (tile(RecordLook::Void), "A record of a transaction that was aborted."),

@@ -52,7 +52,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             None => shapes.push(bar(top)),
         }
         let y = if lifetime.is_replaced { limit } else { top } - log.line / 2.0;
-        let mut label = text_at(x, y, font - 1.0, &lifetime.label).strong().middle();
+        let mut label = text_at(x, y, font, &lifetime.label).strong().middle();
         label.at.x += (log.lifetime_bars.x - label.bounds().x).max(0.0)
             - (label.bounds().right() - log.lifetime_bars.right()).max(0.0);
         // Where neighbouring labels would overlap, only the first is drawn.
@@ -67,7 +67,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             );
         }
         let left = format!("{} left", seconds_down(lifetime.left_us));
-        let left = text_at(x, top - log.line / 2.0, font - 1.0, left).middle();
+        let left = text_at(x, top - log.line / 2.0, font, left).middle();
         if lifetime.label.is_empty() && left.width() <= slot.w && top - log.line >= limit {
             shapes.push(Ink::Soft.text(left));
         }
@@ -82,7 +82,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     let name = text_at(
         log.lifetime_bars.right(),
         limit - log.line / 2.0,
-        font - 1.0,
+        font,
         Setting::RETENTION_MS.name,
     )
     .end();

@@ -47,7 +47,7 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
     let margin = (0.02 * width).clamp(6.0, 20.0);
     let (cards, gutter) = match writers.is_empty() {
         true => (0.0, 0.0),
-        false => ((0.17 * width).clamp(72.0, 180.0), (0.05 * width).max(14.0)),
+        false => ((0.17 * width).clamp(88.0, 180.0), (0.05 * width).max(14.0)),
     };
     let bounds = Rect::new(margin, 2.0, width - 2.0 * margin - cards - gutter, height - 4.0);
     let logs = layout::lay_out(sheet, &scene, bounds);

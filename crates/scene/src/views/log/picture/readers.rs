@@ -1,14 +1,17 @@
-//! Draws a group below a log: its consumer at its position, and to the left the records that it has processed.
+//! Draws a group below a log: its cursor with a line to its consumer, and to the left the records that it has processed.
 
 use super::layout::PlacedLog;
 use super::records::tile;
-use crate::drawing::{Click, Sheet};
+use crate::drawing::{Click, ReaderLine, Sheet};
 use crate::target::Target;
 use crate::views::log::readers::GroupReadProgress;
 use crate::views::log::strip::ColumnContent;
 use partitura_draw::symbols::{self, ConsumerStatus, ConsumerSymbol};
-use partitura_draw::{Ink, Label, PathData, Point, RecordLook, Rect, Shape, Tile, around, draw_tiles, text_at};
+use partitura_draw::{Ink, Label, Point, RecordLook, Rect, Shape, Tile, around, draw_tiles, text_at};
 use partitura_lesson::IntendedSymptom;
+
+/// The length of the line from a cursor to its consumer, in multiples of the consumer's radius.
+const LINE_LENGTH: f64 = 2.0;
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     for (reader, row) in log.replica.readers.iter().zip(&log.readers) {
@@ -19,25 +22,23 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         let radius = 0.42 * way.h;
         let y = way.centre().y + 0.05 * way.h;
         let x = log.border(reader.reach);
-        let symbol = around(
-            Point::new((x + radius).min(row.right() - radius), y),
-            2.0 * radius,
-            2.0 * radius,
-        );
-        let mut shapes = vec![
-            Ink::Edge
-                .stroke(2.0)
-                .path(PathData::lines(&[(log.tiles.x, y), (symbol.x, y)])),
-        ];
-        shapes.push(
-            Ink::Text
-                .stroke(1.5)
-                .dashed_if(reader.mood != ConsumerStatus::Works)
-                .path(PathData::lines(&[(x, y), (x, way.y)])),
-        );
-        shapes.extend(got(sheet, log, reader, way));
+        let symbol_x = (x + LINE_LENGTH * radius).min(row.right() - 2.0 * radius);
+        let symbol = Rect::new(symbol_x, y - radius, 2.0 * radius, 2.0 * radius);
+        let lane = Rect {
+            w: symbol.x.max(x) - log.lane.x,
+            ..log.lane
+        };
+        let line = ReaderLine::new(lane, x, y, Some(Point::new(lane.right(), y)));
+        let mut shapes = match reader.mood {
+            ConsumerStatus::Works => vec![line.live(3.0), line.cursor(Ink::Text)],
+            _ => vec![line.idle(Ink::Edge), line.cursor(Ink::Text)],
+        };
+        // The copies only tell something if a group may not get what it has passed.
+        if log.topic.has_transactions || !reader.skipped.is_empty() || !reader.counts.is_empty() {
+            shapes.extend(got(sheet, log, reader, way));
+        }
         let consumer = ConsumerSymbol {
-            number: reader.owner.filter(|_| radius >= 12.0),
+            number: reader.owner.filter(|_| radius >= 12.0 && !sheet.playback.is_lesson()),
             ..ConsumerSymbol::new(reader.mood)
         };
         shapes.extend(consumer.shapes(symbol.centre(), radius));

@@ -6,7 +6,7 @@ use crate::drawing::{Click, Sheet};
 use crate::target::Target;
 use crate::views::log::brackets::BracketOutcome;
 use crate::views::log::strip::{ColumnContent, StripColumn};
-use partitura_draw::{Ink, RecordLook, Rect, Tile, draw_tiles, symbols, text_at};
+use partitura_draw::{Course, Ink, RecordLook, Rect, Shape, Tile, draw_tiles, symbols, text_at};
 use partitura_format::grouped;
 
 /// The tile of a column that has a record.
@@ -28,6 +28,9 @@ pub(super) fn tile(sheet: &Sheet, log: &PlacedLog, index: usize, rect: Rect) -> 
         Some(BracketOutcome::Aborted) => RecordLook::Void,
         Some(BracketOutcome::Open | BracketOutcome::Decided) => RecordLook::Uncommitted,
         _ if replica.lines[1].is_some_and(|border| index >= border) => RecordLook::Uncommitted,
+        _ if !replica.readers.is_empty() && replica.readers.iter().all(|reader| reader.got.contains(&index)) => {
+            RecordLook::Read
+        }
         _ => RecordLook::Plain,
     };
     // A record can be in several topics and replicas, and twice in one log.
@@ -35,10 +38,19 @@ pub(super) fn tile(sheet: &Sheet, log: &PlacedLog, index: usize, rect: Rect) -> 
     let tile = sheet
         .tile(*id, log_number << 8 | (column.offsets.start % 256) as u16, rect)
         .with_look(look);
-    let tile = if replica.is_down { tile.quiet_if(true) } else { tile };
+    let name = sheet.shown.palette.text(id.0);
+    let tile = tile.quiet_if(replica.is_down);
+    let tile = if key.letters.is_empty() {
+        tile
+    } else {
+        tile.with_text(name)
+    };
     Some(match value {
-        Some(value) if key.letters.is_empty() || **value == *sheet.shown.palette.text(id.0) => tile.with_text(value),
-        Some(value) => tile.with_text(&format!("{}: {value}", key.letters)),
+        Some(value) if key.letters.is_empty() || **value == *name => tile.with_text(value),
+        Some(value) => tile
+            .with_text(value)
+            .with_text(&format!("{}: {value}", key.letters))
+            .with_text(&format!("{name}: {value}")),
         None => tile,
     })
 }
@@ -52,8 +64,8 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         .columns
         .iter()
         .any(|column| column.content == ColumnContent::More);
-    let mut taken = f64::MIN;
-    let size = (sheet.font - 1.0).min(0.8 * log.line);
+    let mut route = Vec::from_iter(log.ribbon_courses().into_iter().flat_map(Course::points));
+    route.push(log.next_slot().centre());
     for (index, column) in replica
         .strip
         .columns
@@ -63,14 +75,21 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     {
         let rect = log.tile(index);
         let centre = rect.centre();
-        let radius = 0.5 * rect.w.min(rect.h).min(64.0);
-        match (&column.content, tile(sheet, log, index, rect)) {
+        let radius = 0.42 * rect.w.min(rect.h).min(48.0);
+        let offset = column.offsets.start;
+        let has_space =
+            |tile: &Tile| tile.has_two_lines() && Tile::width_for(&offset.to_string(), tile.min_font) <= rect.w;
+        let tile =
+            tile(sheet, log, index, rect).map(|tile| if has_space(&tile) { tile.numbered(offset) } else { tile });
+        match (&column.content, tile) {
             _ if replica.strip.is_freed(index) && column.content != ColumnContent::More => {
-                shapes.push(symbols::empty_slots([rect], Ink::Edge));
+                shapes.extend(empty_slot(sheet, column, rect));
             }
             // The records of a busy log move too often for the eye to follow.
             (_, Some(tile)) if is_busy && !tile.is_named() => tiles.push(tile),
-            (_, Some(tile)) if replica.is_leader => sheet.record(tile.along([log.inlet().centre()])),
+            (_, Some(tile)) if replica.is_leader => {
+                sheet.record(tile.along(route.iter().copied().take_while(|point| point.x <= centre.x)))
+            }
             (_, Some(tile)) => sheet.record(tile.without_name().along(None)),
             (ColumnContent::Marker { commit: true }, _) => shapes.extend(symbols::tick_symbol(centre, radius)),
             (ColumnContent::Marker { .. }, _) => {
@@ -80,23 +99,25 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
                     outcome_ink(sheet, BracketOutcome::Aborted),
                 ));
             }
-            (ColumnContent::More, _) => shapes.push(Ink::Soft.text(text_at(centre.x, centre.y, size, "…").middle())),
-            _ => shapes.push(symbols::empty_slots([rect], Ink::Edge)),
-        }
-        let label = text_at(centre.x, rect.bottom() + 0.5 * log.line, size, number(column)).middle();
-        // Offsets that would cover each other are left out.
-        if !label.text.is_empty()
-            && label.bounds().x >= taken.max(log.lane.x)
-            && label.bounds().right() <= log.lane.right()
-        {
-            taken = label.bounds().right() + 0.4 * size;
-            shapes.push(Ink::Soft.text(label));
+            (ColumnContent::More, _) => {
+                shapes.push(Ink::Soft.text(text_at(centre.x, centre.y, sheet.font, "…").middle()))
+            }
+            _ => shapes.extend(empty_slot(sheet, column, rect)),
         }
         add_tooltip(sheet, log, index, rect);
     }
     shapes.extend(draw_tiles(tiles.iter()));
     sheet.layer(format!("records-{}", log.id), shapes);
     sheet.keep_clear(log.span(0..log.end(), log.tiles));
+}
+
+/// Draws the slot of removed records, with their offsets if they fit.
+fn empty_slot(sheet: &Sheet, column: &StripColumn, rect: Rect) -> impl Iterator<Item = Shape> + use<> {
+    let label = sheet
+        .text(rect.centre().x, rect.centre().y, Ink::Soft, number(column))
+        .middle();
+    let label = Some(label).filter(|label| label.width() <= rect.w).map(Shape::Text);
+    [symbols::empty_slots([rect], Ink::Edge)].into_iter().chain(label)
 }
 
 fn number(column: &StripColumn) -> String {
@@ -152,10 +173,8 @@ fn add_tooltip(sheet: &mut Sheet, log: &PlacedLog, column_index: usize, rect: Re
         let own = pointed
             .is_marking
             .then_some(Target::Offset(index, column.offsets.start));
-        // The target includes the offset label below the record.
-        let h = rect.h + 0.9 * log.line;
         for target in pointed.targets.iter().copied().filter(is_here).chain(own) {
-            sheet.target(target, Rect { h, ..rect });
+            sheet.target(target, rect);
         }
     }
 }

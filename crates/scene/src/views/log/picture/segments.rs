@@ -1,24 +1,18 @@
-//! The lane of a log, and a frame for each of its segments.
+//! The lane of a log, its producers, and a frame for each of its segments.
 
 use super::layout::PlacedLog;
 use crate::drawing::Sheet;
 use crate::target::Target;
 use crate::views::log::cleanup::SegmentState;
-use partitura_draw::{Ink, Point, Rect, Shape, around, symbols, text_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, path_along, symbols, text_at};
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
     let replica = log.replica;
-    let mut shapes = if replica.is_down {
-        symbols::card(log.lane, true, None)
-    } else {
-        symbols::lane(
-            log.lane,
-            replica
-                .store
-                .as_ref()
-                .and_then(|store| store.symptom.as_ref())
-                .map(|_| Ink::Bad),
-        )
+    let symptom = replica.store.as_ref().and_then(|store| store.symptom.as_ref());
+    let mut shapes = match replica.store {
+        _ if replica.is_down => symbols::card(log.lane, true, None),
+        Some(_) => symbols::lane(log.lane, symptom.map(|_| Ink::Bad)),
+        None => symbols::open_lane(log.lane, log.next_slot(), None),
     };
     let rim = (0.5 * (log.tiles.x - log.lane.x)).min(4.0);
     for (frame, (state, label)) in replica
@@ -42,15 +36,29 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
     if let Some(store) = &replica.store {
         shapes.extend(super::store::symbols_in_lane(log, store, sheet.font));
     }
-    if log.topic.has_producers && replica.is_leader {
-        let inlet = log.inlet();
-        let radius = (0.3 * inlet.w).min(0.5 * inlet.h);
-        shapes.extend(symbols::producer(inlet.centre(), -radius, Ink::Soft));
-        if log.topic.is_shown && replica.id.0.index == 0 {
-            sheet.target(Target::Producers, around(inlet.centre(), 2.4 * radius, 2.4 * radius));
-        }
+    if log.topic.has_producers && replica.is_read {
+        shapes.extend(producers(sheet, log));
     }
     sheet.layer(format!("lane-{}", log.id), shapes);
+}
+
+/// Draws the producers above the log, with their ribbon to its end.
+fn producers(sheet: &mut Sheet, log: &PlacedLog) -> Vec<Shape> {
+    let (row, slot) = (log.ribbon, log.next_slot());
+    let symbol = Rect { w: row.h, ..row };
+    if log.topic.is_shown && log.replica.id.0.index == 0 {
+        sheet.target(Target::Producers, if row.h > 0.0 { symbol } else { slot });
+    }
+
+    let mut arrow = PathData::default();
+    sheet.add_arrowhead(&mut arrow, slot);
+    let mut shapes = vec![Ink::Edge.fill().path(arrow)];
+    if row.h > 0.0 {
+        let ribbon = Ink::Edge.stroke(0.3 * row.h).flat().faded(0.5);
+        shapes.push(ribbon.path(path_along(&log.ribbon_courses())));
+        shapes.extend(symbols::producer(symbol.centre(), 0.45 * row.h, Ink::Soft));
+    }
+    shapes
 }
 
 /// Draws the frame of a segment with its label. A closed segment gets a ring for its remaining retention time.
@@ -65,9 +73,6 @@ pub(super) fn segment(rect: Rect, state: SegmentState, label: &str, font: f64) -
     let edge = ink.stroke(1.2).dashed_if(state == SegmentState::Deleted);
     let mut shapes = vec![ground.rect(rect, 6.0), edge.rect(rect, 6.0)];
     let mut at = Point::new(rect.x + 4.0, rect.y + 0.72 * font);
-    let size = (font - 1.0)
-        .min((rect.w - 4.0) / (0.58 * label.chars().count().max(1) as f64))
-        .max(9.0);
     if let SegmentState::Closed(Some(left)) = state
         && rect.w >= 6.5 * font
     {
@@ -79,6 +84,9 @@ pub(super) fn segment(rect: Rect, state: SegmentState, label: &str, font: f64) -
         ));
         at.x += 1.3 * font;
     }
-    shapes.push(ink.text(text_at(at.x, at.y, size, label).fit(rect.right() - at.x + 1.0)));
+    // A narrow frame has space only for `7 s` of `7 s left`.
+    let variants = [label, label.trim_end_matches(" left")].map(str::to_owned);
+    let label = text_at(at.x, at.y, font, "").ink(ink);
+    shapes.extend(label.fitting(&variants, rect.right() - at.x + 1.0).map(Shape::Text));
     shapes
 }

@@ -3,7 +3,7 @@
 use super::layout::PlacedLog;
 use crate::drawing::{Click, Sheet};
 use crate::views::log::scene::StoreRow;
-use partitura_draw::symbols::{self, Badge};
+use partitura_draw::symbols;
 use partitura_draw::{Ink, Point, Rect, Shape, around, text_at};
 
 pub(super) fn draw_head(sheet: &mut Sheet, log: &PlacedLog, symptom: Option<&str>) {
@@ -16,7 +16,7 @@ pub(super) fn draw_head(sheet: &mut Sheet, log: &PlacedLog, symptom: Option<&str
     let mut right = head.right();
     shapes.push(Ink::Text.text(name));
     if let Some(symptom) = symptom {
-        let badge = Badge::new(symptom, Ink::Bad);
+        let badge = sheet.badge(symptom, Ink::Bad);
         right -= badge.width();
         shapes.extend(badge.shapes(Point::new(right, y)));
     }

@@ -53,12 +53,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         let ink = outcome_ink(sheet, one.outcome);
         let is_open = matches!(one.outcome, BracketOutcome::Open | BracketOutcome::Decided);
         shapes.push(ink.stroke(2.0).path(bracket(rect, is_open)));
-        let label = text_at(
-            rect.x + 6.0,
-            rect.centre().y + 1.0,
-            sheet.font - 1.0,
-            one.outcome.label(),
-        );
+        let label = text_at(rect.x + 6.0, rect.centre().y + 1.0, sheet.font, one.outcome.label());
         // No bracket follows an open one in its row, so the label can use the rest of the row.
         let max_width = if is_open { row.right() } else { rect.right() } - rect.x - 8.0;
         shapes.extend((label.width() <= max_width).then(|| ink.text(label)));

@@ -32,7 +32,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         .or(committed.map(|border| (border, "high watermark", Ink::Ok)))
         .filter(|_| log.foot.h > 0.0)
     {
-        let label = |x: f64| text_at(x, log.foot.centre().y, sheet.font - 1.0, name);
+        let label = |x: f64| text_at(x, log.foot.centre().y, sheet.font, name);
         let x = log.border(border);
         let width = label(0.0).width();
         shapes.push(ink.text(if x + width + 5.0 <= row.right() {
