@@ -1,4 +1,4 @@
-//! The topic with the records that wait, and the reader with its sockets.
+//! The topic with its logs and a close-up of the records that wait, and the reader with its sockets.
 
 use super::fields::{listed, misfit};
 use super::gate::gate;
@@ -6,13 +6,15 @@ use super::layout::SchemasLayout;
 use super::model::{Halt, ReaderState, SchemasModel};
 use super::registry::cache;
 use super::writer::origin;
-use crate::drawing::{Click, Sheet};
+use crate::drawing::{Click, LogPicture, RowBounds, Sheet};
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
-use partitura_draw::symbols::{ConsumerStatus, ConsumerSymbol, card, lane, tick_symbol};
-use partitura_draw::{Ink, Point, Rect, text_at};
+use partitura_draw::symbols::{ConsumerStatus, ConsumerSymbol, card, cursor, lane, tick_symbol};
+use partitura_draw::{Ink, Point, RecordLook, Rect, Strip, StripContent, text_at};
+use partitura_engine::server::broker::Replica;
 use partitura_format::{counted, grouped};
 use partitura_run::symptom::Severity;
+use std::mem::take;
 
 impl ReaderState<'_> {
     fn symptom(&self) -> Option<Severity> {
@@ -34,22 +36,75 @@ fn topic(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
     let reader = &model.reader;
     let name = &model.topic.topic().name;
     let font = sheet.font;
-    let mut shapes = lane(rect, reader.symptom().map(severity_ink));
-    let title = text_at(rect.x + 4.0, rect.y - 0.45 * layout.title, font + 1.0, name).strong();
-    shapes.push(Ink::Text.text(title.fit(rect.w - 8.0)));
+    let mut shapes = reader
+        .symptom()
+        .map_or_else(Vec::new, |symptom| lane(rect, Some(severity_ink(symptom))));
+    // The bin of the unsent records has its label at the left.
+    let left = rect.x + 6.0 * font;
+    let title = text_at(left, rect.bottom() + 0.8 * font, font + 1.0, name).strong();
+    shapes.push(Ink::Text.text(title.fit(rect.right() - left)));
     if let Some(halt) = reader.halt {
         let count = format!("{} waiting", grouped(reader.backlog));
         shapes.push(
             halt.ink().text(
-                text_at(rect.right() - 6.0, rect.bottom() + font, font, count)
+                text_at(rect.right() - 6.0, rect.y - 0.45 * layout.title, font, count)
                     .strong()
                     .end(),
             ),
         );
     }
     sheet.layer("topic", shapes);
-    let description = format!("The topic {name} has {} to read.", counted(reader.backlog, "record"));
+    let top = rect.bottom() + 1.3 * font;
+    let logs = Rect::new(
+        left,
+        top,
+        rect.right() - layout.padding - left,
+        layout.reader.bottom() - top,
+    );
+    strips(sheet, model, logs);
+    let description = format!("The topic “{name}” has {} to read.", counted(reader.backlog, "record"));
     sheet.part(name, rect, description, Click::NOTHING);
+}
+
+/// Draws the logs of the first partitions in `bounds`, each with the group's cursor.
+fn strips(sheet: &mut Sheet, model: &SchemasModel, bounds: Rect) {
+    const MAX_STRIPS: usize = 3;
+    let logs = Vec::from_iter(model.topic.longest_logs().map(Replica::log).take(MAX_STRIPS));
+    let h = bounds.h / logs.len() as f64;
+    for (index, log) in (0..).zip(logs) {
+        let y = bounds.y + h * f64::from(index);
+        let rect = RowBounds::filled(Rect { y, h, ..bounds }).strip;
+        let next = sheet.run.projections().traffic.work.position(index).unwrap_or(0);
+        let content = StripContent {
+            offsets: log.start()..log.end(),
+            cursor: Some(next),
+            pinned: Vec::new(),
+            stride: 1,
+            half_backlog: sheet.half_backlog(),
+        };
+        let strip = Strip::new(rect, sheet.cell_width(rect, log.end(), false), content);
+
+        // A named record has its name in the close-up.
+        let named = take(&mut sheet.named);
+        sheet.log(&LogPicture {
+            id: &format!("lane-{index}"),
+            instance: 0,
+            log,
+            strip: &strip,
+            symptom: None,
+            shows_keys: false,
+            look: &|record| {
+                if record.offset < next {
+                    RecordLook::Read
+                } else {
+                    RecordLook::Plain
+                }
+            },
+            travel: &|_| None,
+        });
+        sheet.named = named;
+        sheet.front.push(cursor(strip.border(next), rect, Ink::Text));
+    }
 }
 
 fn consumer(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
@@ -88,7 +143,7 @@ fn consumer(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
         _ if reader.halt == Some(Halt::Waits) => " It waits for the registry.".to_owned(),
         _ => String::new(),
     };
-    let description = format!("The group {name} reads {}.{state}", listed(reader.schema));
+    let description = format!("The group “{name}” reads {}.{state}", listed(reader.schema));
     // A group may have the name of its topic.
     if *name == model.topic.topic().name {
         return sheet.say(description);
