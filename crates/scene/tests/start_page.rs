@@ -88,11 +88,9 @@ fn live() -> String {
     let drawing = DrawnView::of(ViewId::Flow)
         .unwrap()
         .draw(request, Motion::default().at(0.0, true, false));
-    // The records in the cards would be a sixth of its bytes, and it stands only until the app has arrived.
     let elements: String = drawing
         .layers
         .iter()
-        .filter(|layer| !layer.id.ends_with("-records"))
         .map(|layer| svg_elements(&layer.shapes, None))
         .collect();
     let caption = live::caption(playback.run());
