@@ -40,7 +40,7 @@ function watchSeek() {
     let began;
     new MutationObserver(() => {
       if (document.querySelector("#app .page")) began ??= performance.now();
-      const hasPicture = document.querySelector("#app [data-layer=sum]") && !document.querySelector(".seeking");
+      const hasPicture = document.querySelector("#app [data-layer=output]") && !document.querySelector(".seeking");
       if (hasPicture) done(performance.now() - began);
     }).observe(document, { subtree: true, childList: true });
   });
@@ -57,9 +57,12 @@ async function seekTime(browser, url) {
   return [time];
 }
 
-/** Plays for five seconds. Returns the time in script, style and layout, that of all tasks, and the frames a second. */
-async function playTime(browser, url, link) {
-  const { page, counters } = await newPage(browser);
+/**
+ * Plays for five seconds, on a processor that is `rate` times slower. Returns the time in script, style and layout, the
+ * same for each frame, the time in all tasks, and the frames a second.
+ */
+async function playTime(browser, url, link, rate = 1) {
+  const { page, devtools, counters } = await newPage(browser);
   await page.addInitScript(() => {
     const ask = requestAnimationFrame;
     globalThis.drawn = new Set();
@@ -72,6 +75,7 @@ async function playTime(browser, url, link) {
   await page.goto(url + link);
   await arrive(page, link);
   await page.waitForTimeout(SETTLED_MS);
+  await devtools.send("Emulation.setCPUThrottlingRate", { rate });
   await page.evaluate(() => drawn.clear());
   const before = await counters();
   await page.keyboard.press("Space");
@@ -81,7 +85,7 @@ async function playTime(browser, url, link) {
   await page.close();
   const spent = (...names) => names.reduce((sum, name) => sum + after[name] - before[name], 0);
   const pageTime = spent("ScriptDuration", "RecalcStyleDuration", "LayoutDuration");
-  return [pageTime, spent("TaskDuration"), (frames * 1000) / PLAYED_MS];
+  return [pageTime, (1000 * pageTime) / frames, spent("TaskDuration"), (frames * 1000) / PLAYED_MS];
 }
 
 /** Counts the frames, canvas calls, changes of the page and running animations in two seconds of a pause. */
@@ -119,10 +123,16 @@ async function pasteTime(browser, url) {
   return [time];
 }
 
-const whilePlaying = ["ms in script, style and layout", "ms in all tasks", "frames a second"];
+const whilePlaying = [
+  "ms in script, style and layout",
+  "µs of them in each frame",
+  "ms in all tasks",
+  "frames a second",
+];
 const MEASURES = [
   { what: "opening the last step of A hot key, four times slower", units: ["ms"], measure: seekTime },
   { what: "a hot key, playing for 5 s", units: whilePlaying, measure: (...at) => playTime(...at, hotKey) },
+  { what: "the same, four times slower", units: whilePlaying, measure: (...at) => playTime(...at, hotKey, 4) },
   { what: "the limits, playing for 5 s", units: whilePlaying, measure: (...at) => playTime(...at, limits) },
   { what: "a paused page, in 2 s", units: ["frames, calls, changes and animations"], measure: pausedDrawing },
   { what: "20,000 pasted partitions, until their report is there", units: ["ms"], measure: pasteTime },
