@@ -82,7 +82,12 @@ impl Motion {
     /// Applies hysteresis to a measurement: returns the value kept for `part`, unless `value` differs from it by more
     /// than 7 % and by more than `min_change`. A change to or from 0, or while the run is paused, always passes.
     pub fn settle(&mut self, part: impl Hash, value: f64, min_change: f64) -> f64 {
-        let (kept, is_used) = self.settled.entry(id(part)).or_insert((value, true));
+        self.settle_id(id(part), value, min_change)
+    }
+
+    /// Not generic, so that the page has its code only once.
+    fn settle_id(&mut self, id: u64, value: f64, min_change: f64) -> f64 {
+        let (kept, is_used) = self.settled.entry(id).or_insert((value, true));
         if self.is_exact || value == 0.0 || *kept == 0.0 || (*kept - value).abs() > min_change.max(0.07 * value) {
             *kept = value;
         }
@@ -103,8 +108,13 @@ impl Motion {
     /// Like [`Motion::ease_from`], but the first animation of a new part takes `first_ms`, so that the viewer can
     /// follow the change.
     pub fn ease_in_time(&mut self, part: impl Hash, name: &'static str, (from, to): (f64, f64), first_ms: f64) -> f64 {
+        self.ease_id(id(part), name, (from, to), first_ms)
+    }
+
+    /// Not generic, so that the page has its code only once.
+    fn ease_id(&mut self, id: u64, name: &'static str, (from, to): (f64, f64), first_ms: f64) -> f64 {
         let now_ms = self.now_ms;
-        let eased = self.eased.entry((id(part), name)).or_insert(Eased {
+        let eased = self.eased.entry((id, name)).or_insert(Eased {
             from,
             to: from,
             since_ms: now_ms,
