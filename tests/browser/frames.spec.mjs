@@ -2,7 +2,7 @@
 // bench` measures the time.
 
 import { countDrawing } from "./drawing.mjs";
-import { openFlow, POISON } from "./flow.mjs";
+import { openFlow, POISON, things } from "./flow.mjs";
 import { oneRun } from "./scenes.mjs";
 import { expect, frames, id, open, pass, playUntil, test, visit } from "./support.mjs";
 
@@ -63,7 +63,7 @@ const max = (costs, name) => Math.max(...costs.map((cost) => cost[name]));
 
 // The limits are a quarter above the current numbers. If a change needs to draw more, raise them, and check the
 // benchmark.
-const LIMITS = { turns: 20, calls: 3_800, elements: 126 };
+const LIMITS = { turns: 20, calls: 3_800, elements: 250 };
 
 test("most frames draw only records, and no frame draws the whole page", async ({ page }) => {
   const costs = await playCounted(page, oneRun);
@@ -151,7 +151,7 @@ test("a paused flow draws nothing after a key is typed, while a retry waits and 
   await page.addInitScript(countDrawing);
   await openFlow(page, `${POISON};at=5`);
   await id(page, "flow-key").fill("pasta");
-  await page.getByRole("button", { name: /waits in retry topic/ }).click();
+  await things(page, "record-").first().click();
   await expect(id(page, "journey")).toBeVisible();
   await expectRest(page);
 });

@@ -26,7 +26,7 @@ use std::ops::Range;
 /// The highest rate at which a strip has a cell for each record, in records per second of wall-clock time.
 const FOLLOWED_PER_S: f64 = 7.0;
 /// The most cells by which a faster strip scrolls in a second.
-const SCROLLED_PER_S: f64 = 3.0;
+const SCROLLED_PER_S: f64 = 2.0;
 /// The width of a cell, as a share of its strip's height, and what it gets in addition, so that a low strip has
 /// not too many.
 const CELL_ASPECT: f64 = 0.6;

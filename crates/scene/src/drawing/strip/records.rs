@@ -89,7 +89,13 @@ impl Sheet<'_> {
         for (number, section) in runs.rev().enumerate() {
             let id = format!("{id}-cells-{number}");
             let shapes = self.cells(picture, section, slot);
-            let scrolled = self.motion.scroll(&id, strip.origin(section), MAX_GLIDE * strip.pitch);
+            // A glide repaints the picture in each frame. That is only worth it if the eye can follow each record.
+            let max_glide = if strip.shows_each_record() {
+                MAX_GLIDE * strip.pitch
+            } else {
+                0.0
+            };
+            let scrolled = self.motion.scroll(&id, strip.origin(section), max_glide);
             self.scrolling_layer(id, shapes, scrolled);
         }
         self.keep_clear(Rect {
