@@ -12,6 +12,7 @@ pub const READ_OPACITY: f64 = 0.3;
 /// The width of a letter on a tile, for a font size of 1.
 pub(super) fn em(letter: char) -> f64 {
     match letter {
+        'W' => 1.1,
         '…' | 'm' | 'w' => 0.95,
         'f' | 'i' | 'j' | 'l' | 'r' | 't' | ' ' | ':' => 0.42,
         _ => 0.66,

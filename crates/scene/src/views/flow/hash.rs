@@ -6,7 +6,7 @@ use super::sources::{is_keyless, partitioners};
 use super::{Flow, names};
 use crate::computation::{self, known_partitions};
 use crate::drawing::{Click, Sheet};
-use partitura_draw::{Colour, Ink, Label, PathData, Point, Rect, Shape};
+use partitura_draw::{Colour, Ink, Label, PathData, Point, Rect, Shape, Tile};
 use partitura_engine::base::KeyId;
 use partitura_engine::client::producer::key_hash::Algorithm;
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
@@ -14,6 +14,7 @@ use partitura_format::{grouped, shortened};
 use partitura_lesson::{Detail, ViewId};
 use partitura_run::projections::traffic::NamedRecord;
 
+const MIN_LETTERS: usize = 5;
 const MAX_LETTERS: usize = 20;
 /// The width of the arrow between two steps, and the padding of the key and the partition.
 const ARROW_WIDTH: f64 = 13.0;
@@ -221,6 +222,14 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, chains: &[HashChain]) {
     sheet.hotspot("flow-hash".to_owned(), frame, description, click);
 }
 
+/// Returns the width of a step. A typed key may have only wide letters.
+fn width_of(label: &Label) -> f64 {
+    let as_key = Tile::width_for(&label.text, label.size);
+    label
+        .width()
+        .max(if label.text.starts_with('"') { as_key } else { 0.0 })
+}
+
 /// Adds the shapes of a chain to `shapes`, and returns the x at which it ends.
 fn draw_chain(sheet: &Sheet, chain: &HashChain, line: Rect, shapes: &mut Vec<Shape>) -> f64 {
     const LEVELS: usize = 4;
@@ -232,7 +241,7 @@ fn draw_chain(sheet: &Sheet, chain: &HashChain, line: Rect, shapes: &mut Vec<Sha
         Vec::from_iter(texts.iter().enumerate().map(label))
     };
     let excess = |labels: &[Label]| {
-        let texts: f64 = labels.iter().map(Label::width).sum();
+        let texts: f64 = labels.iter().map(width_of).sum();
         texts + 4.0 * PADDING + ARROW_WIDTH * (labels.len() - 1) as f64 - line.w
     };
 
@@ -241,9 +250,12 @@ fn draw_chain(sheet: &Sheet, chain: &HashChain, line: Rect, shapes: &mut Vec<Sha
         .map(labels)
         .find(|labels| excess(labels) <= 0.0)
         .unwrap_or_else(|| labels(LEVELS));
-    labels[0] = labels[0]
-        .clone()
-        .fit(labels[0].width() + 0.5 - excess(&labels).max(0.0));
+    let key = labels[0].text.clone();
+    for letters in (MIN_LETTERS..key.chars().count()).rev() {
+        if excess(&labels) > 0.0 {
+            labels[0].text = shortened(&key, letters);
+        }
+    }
 
     let mut x = line.x;
     for (index, mut label) in labels.into_iter().enumerate() {
@@ -253,7 +265,7 @@ fn draw_chain(sheet: &Sheet, chain: &HashChain, line: Rect, shapes: &mut Vec<Sha
             shapes.push(Ink::Edge.fill().path(arrow));
             x += ARROW_WIDTH;
         }
-        let width = label.width() + if label.strong { 2.0 * PADDING } else { 0.0 };
+        let width = width_of(&label) + if label.strong { 2.0 * PADDING } else { 0.0 };
         if label.strong {
             shapes.push(Ink::Key(chain.colour).fill().rect(Rect { x, w: width, ..line }, 6.0));
             label.ink = Ink::OnKey;
