@@ -113,7 +113,7 @@ test("a click on a part of the picture marks it, in each view that has parts", a
     await show(view);
     await press(page, "Mark a part");
     const area = page.locator(`[data-mark="${part}"]`).first();
-    // An offset is the number below its record.
+    // An offset is the number at the bottom of its record.
     await area.click({ position: { x: 5, y: view === "log" ? (await area.boundingBox()).height - 4 : 5 } });
     await expect(field(page, `Label of ${part}`)).toBeFocused();
     await page.keyboard.type(`in ${view}`);

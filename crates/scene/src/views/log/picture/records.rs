@@ -88,7 +88,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             // The records of a busy log move too often for the eye to follow.
             (_, Some(tile)) if is_busy && !tile.is_named() => tiles.push(tile),
             (_, Some(tile)) if replica.is_leader => {
-                sheet.record(tile.along(route.iter().copied().take_while(|point| point.x <= centre.x)))
+                sheet.record(tile.along(route.iter().copied().take_while(|point| point.x <= centre.x)));
             }
             (_, Some(tile)) => sheet.record(tile.without_name().along(None)),
             (ColumnContent::Marker { commit: true }, _) => shapes.extend(symbols::tick_symbol(centre, radius)),
@@ -100,7 +100,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
                 ));
             }
             (ColumnContent::More, _) => {
-                shapes.push(Ink::Soft.text(text_at(centre.x, centre.y, sheet.font, "…").middle()))
+                shapes.push(Ink::Soft.text(text_at(centre.x, centre.y, sheet.font, "…").middle()));
             }
             _ => shapes.extend(empty_slot(sheet, column, rect)),
         }
@@ -170,10 +170,12 @@ fn add_tooltip(sheet: &mut Sheet, log: &PlacedLog, column_index: usize, rect: Re
         let index = replica.id.0.index;
         let is_here =
             |target: &Target| matches!(target, Target::Offset(of, at) if *of == index && column.offsets.contains(at));
-        let own = pointed
-            .is_marking
-            .then_some(Target::Offset(index, column.offsets.start));
-        for target in pointed.targets.iter().copied().filter(is_here).chain(own) {
+        if pointed.is_marking {
+            // The rest of the tile marks the record.
+            let number = Rect::new(rect.x, rect.bottom() - rect.h / 3.0, rect.w, rect.h / 3.0);
+            sheet.target(Target::Offset(index, column.offsets.start), number);
+        }
+        for target in pointed.targets.iter().copied().filter(is_here) {
             sheet.target(target, rect);
         }
     }
