@@ -23,7 +23,7 @@ use output::Output;
 use partitura_engine::base::TopicId;
 use partitura_engine::observe::{ClusterView, ShareGroupView};
 use partitura_engine::sim::Focus;
-use partitura_lesson::Detail;
+use partitura_lesson::{Detail, ViewId};
 use partitura_run::projections::system::Party;
 use partitura_run::projections::traffic::Traffic;
 use partitura_run::symptom::Symptoms;
@@ -67,7 +67,12 @@ impl<'r> Flow<'r> {
         let (shown, world) = (sheet.shown, sheet.world);
         let view = shown.own_view(sheet.run);
         let share_group = chosen_share_group(sheet);
-        let is_close_up = shown.details.is_close_up();
+        // A close-up of the brokers says nothing about how to draw this view.
+        let is_own_step = sheet
+            .playback
+            .step()
+            .is_some_and(|step| step.view == Some(ViewId::Flow.name()));
+        let is_close_up = is_own_step && shown.details.is_close_up();
 
         let mut groups = vec![Group {
             focus: world,

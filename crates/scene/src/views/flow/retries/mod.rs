@@ -149,7 +149,8 @@ fn draw_log(
     let is_followed = sheet.follows_each_record || !sheet.is_too_fast(row.per_s.ceil() as u32);
     let travel = |record: &StoredRecord| {
         let is_named = named.iter().any(|(id, _)| *id == record.id);
-        if !is_named && !(is_followed && clock.is_recent(record.sent_us)) {
+        let is_on_its_way = is_followed && clock.is_recent(record.sent_us);
+        if !is_named && !is_on_its_way {
             return None;
         }
         let entry = side.log.entries_from(record.offset).next()?;

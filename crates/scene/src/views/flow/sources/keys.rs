@@ -152,7 +152,14 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout, sources: &[S
             &source.name,
         );
         let name = name.strong_if(!is_quiet).end().fit_among(bar.x - BAR_GAP, &names);
-        shapes.push(Shape::Text(name));
+        if source.is_producer {
+            // The name is the step's label.
+            sheet.keep_clear(name.bounds());
+            sheet.drawing.labels.push(Shape::Text(name));
+            sheet.needs_no_mark(Target::Producers);
+        } else {
+            shapes.push(Shape::Text(name));
+        }
 
         for ribbon in &ribbons {
             label_ribbon(
@@ -221,10 +228,6 @@ fn add_hotspot(sheet: &mut Sheet, source: &Source, ribbons: &[&Ribbon], bounds: 
         Some(key) => (format!("key-{}", source.name), Target::Key(key), &*source.name),
         None => ("producers".to_owned(), Target::Producers, "Other keys"),
     };
-    if source.is_producer {
-        // The name is the step's label.
-        sheet.needs_no_mark(Target::Producers);
-    }
     source
         .subject
         .into_iter()
@@ -294,13 +297,14 @@ pub(super) fn draw_typed(sheet: &mut Sheet, flow: &Flow, layout: &Layout, rows: 
             .dictionary()
             .find_key(key)
             .and_then(|subject| all.of_unsalted(subject, index));
-        let courses = ribbon.map(|ribbon| ribbon.courses.clone()).unwrap_or_else(|| {
+        let own_way = || {
             let y = keys.typed_y.unwrap_or(layout.keys.y);
             let [start, hashed] = [layout.keys.right(), layout.gate.right()].map(|x| Point::new(x, y));
             let above = Point::new(layout.strips.x, row.bounds.ribbon_y(0.0));
             let to_the_row = [Course::Arc(start, hashed, 0.0), Course::Horizontal(hashed, above)];
             to_the_row.into_iter().chain(turn_into(above, slot, 0.0)).collect()
-        });
+        };
+        let courses: Vec<Course> = ribbon.map_or_else(own_way, |ribbon| ribbon.courses.clone());
         shapes.push(Ink::Focus.stroke(2.5).path(path_along(&courses)));
         shapes.push(Ink::Focus.fill().circle(courses[0].at(0.0), 4.5));
 
