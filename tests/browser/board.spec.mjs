@@ -36,7 +36,7 @@ test("what cannot be connected or changed says why, a click in the map connects,
   await expect(id(page, "card-problem")).toContainText("brokers");
   await id(page, "part-name").fill("app");
   await id(page, "part-name").press("Enter");
-  await expect(id(page, "card-problem")).toHaveText("Another part is called app.");
+  await expect(id(page, "card-problem")).toHaveText("Another part is called “app”.");
   await openCard(page, "app");
   await press(page, "remove-part");
   await expect(id(page, "part-app")).toHaveCount(0);
