@@ -1,6 +1,5 @@
 //! Rates of records and the utilization of consumers. Each is computed here, so that all views agree.
 
-use crate::drawing::StoredRecord;
 use partitura_engine::base::{Offset, PartitionId};
 use partitura_engine::command::Region;
 use partitura_engine::sim::{Command, Focus};
@@ -45,8 +44,9 @@ pub(crate) fn utilization(run: &Run, group: Focus, number: u8) -> Option<f64> {
     // The measured rate lags behind changes. A consumer that works through a long backlog is fully busy.
     let is_behind = |partition: PartitionId, next: Offset| {
         let log = world.log_of(partition).filter(|log| log.end() > next + LONG_BACKLOG);
-        let first = log.and_then(|log| StoredRecord::at(log, next));
-        first.is_some_and(|first| first.sent_us + LONG_BACKLOG_US < world.now())
+        let entry = log.and_then(|log| log.entries_from(next).next());
+        let sent_us = entry.and_then(|entry| Some(entry.batch.sent_us(entry.record_at(next)?.0)));
+        sent_us.is_some_and(|sent_us| sent_us + LONG_BACKLOG_US < world.now())
     };
     let owned = || app.consumer().owned();
     if workers <= 1 && app.consumer().is_busy() && owned().any(|own| is_behind(own.partition, own.processed)) {
