@@ -61,7 +61,9 @@ impl<'f> Row<'f> {
             .iter_mut()
             .flatten()
             .for_each(|cursor| *cursor = (*cursor).clamp(start, end.max(start)));
+        // Like the cursors, it cannot be among the records that retention has deleted.
         let committed = partition.committed.filter(|_| has_commits);
+        let committed = committed.map(|offset| offset.max(start));
 
         let skipped = skipped(sheet, flow, index);
         let named = names::named(sheet, flow)

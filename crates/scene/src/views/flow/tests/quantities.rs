@@ -195,3 +195,15 @@ fn a_record_that_is_read_stays_in_its_strip_until_it_is_deleted() {
     });
     assert_eq!(offsets, [&[][..], &[0, 1], &[1]]);
 }
+
+#[test]
+fn records_that_retention_has_deleted_do_not_count_as_uncommitted() {
+    let retention = "retention.ms=3000;segment.ms=1000;log.retention.check.interval.ms=1000";
+    let link = format!("empty-cluster;rate=20;{retention};log.initial.task.delay.ms=0;@5=crash:c1");
+    let playback = open(&link, 25 * SECOND);
+    let picture = picture(&playback);
+    let oldest = picture.log("lane-0").cells.iter().map(|cell| cell.0.offset).min();
+    assert!(playback.run().focus().view().partitions[0].committed < oldest);
+    assert_eq!(numbers(&picture, " not committed"), [0_u64; 0]);
+    assert!(!picture.hotspot("lane-0").description.contains("not committed"));
+}
