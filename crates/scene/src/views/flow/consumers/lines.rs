@@ -111,7 +111,7 @@ fn inlet(card: &Card, rows: &[Row], partition: u16) -> Point {
     Point::new(card.rect.x, card.rect.centre().y + aside * pitch)
 }
 
-/// Draws the line of a partition that nobody reads. It has a loose end, unless it `is_attached` to a card.
+/// Draws the line of a partition without an owner. It has a loose end, unless it `is_attached` to a card.
 fn without_owner(line: &ReaderLine, is_attached: bool) -> Vec<Shape> {
     match is_attached {
         true => vec![line.idle(Ink::Edge)],

@@ -21,7 +21,7 @@ pub(in crate::views::flow) struct ReadRecord {
     id: RecordId,
     name: String,
     handler: Handler,
-    /// Its position in the order of sending, from 1.
+    /// The record's position in the order of sending, from 1.
     rank: usize,
     look: RecordLook,
     age_ms: f64,
