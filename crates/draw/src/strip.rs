@@ -64,7 +64,7 @@ pub struct Strip {
 impl Strip {
     /// Lays out a log in `rect`, with cells that are about `cell_width` pixels wide.
     pub fn new(rect: Rect, cell_width: f64, content: StripContent) -> Self {
-        const MIN_CELLS: f64 = 4.0;
+        const MIN_CELLS: f64 = 2.0;
         let more_width = (MORE_SHARE * cell_width).clamp(MORE_WIDTH.start, MORE_WIDTH.end);
         let slots = ((rect.w - more_width) / cell_width).floor().max(MIN_CELLS + 1.0);
         let mut strip = Self {

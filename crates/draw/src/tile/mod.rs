@@ -55,6 +55,13 @@ pub enum RecordLook {
     Typed,
 }
 
+impl RecordLook {
+    /// Returns the state of a stored record that has no other than being read or not.
+    pub fn read_if(is_read: bool) -> Self {
+        if is_read { Self::Read } else { Self::Plain }
+    }
+}
+
 /// The route of a moving tile.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Travel {

@@ -17,8 +17,9 @@ pub(crate) use writer::{ProducerCard, turn_into};
 use super::captions::CaptionStyle;
 use super::sheet::Sheet;
 use crate::rates::usual_rate;
-use partitura_draw::{Ink, Rect, Strip, Tile, text_at};
+use partitura_draw::{Ink, Rect, Strip, StripContent, Tile, text_at};
 use partitura_engine::base::Offset;
+use partitura_engine::log::{Log, LogEntry};
 use partitura_format::{compact_down, grouped};
 use std::hash::Hash;
 use std::ops::Range;
@@ -49,6 +50,40 @@ impl Sheet<'_> {
             true => ((per_s / SCROLLED_PER_S).ceil().min(1e9) as u64).next_power_of_two(),
             false => 1,
         }
+    }
+
+    /// Lays out a strip in `rect`. With `shows_keys`, its cells are wide enough for the names of the keys, if those fit.
+    pub(crate) fn strip(&self, rect: Rect, content: StripContent, shows_keys: bool) -> Strip {
+        Strip::new(rect, self.cell_width(rect, content.offsets.end, shows_keys), content)
+    }
+
+    /// Returns what the strips of a partition's replicas must show, so that an offset has the same place in all `logs`.
+    /// They get `per_s` records in a second of virtual time.
+    pub(crate) fn aligned_content(&mut self, logs: &[&Log], per_s: f64) -> StripContent {
+        let ends = || logs.iter().map(|log| log.end());
+        let named = logs.iter().flat_map(|log| self.named_offsets(log));
+        StripContent {
+            offsets: logs.iter().map(|log| log.start()).min().unwrap_or(0)..ends().max().unwrap_or(0),
+            cursor: ends().min(),
+            pinned: named.chain(ends()).collect(),
+            stride: self.stride("replicas", per_s),
+            half_backlog: self.half_backlog(),
+        }
+    }
+
+    /// Returns the offsets of the named records near the end of `log`, the newest first.
+    pub(crate) fn named_offsets(&self, log: &Log) -> Vec<Offset> {
+        const SEARCHED: u64 = 200;
+        if self.named.is_empty() {
+            return Vec::new();
+        }
+        let records = log
+            .entries_from(log.end().saturating_sub(SEARCHED))
+            .flat_map(LogEntry::records);
+        let named = records.filter(|(_, record)| self.is_named(record.id()));
+        let mut offsets = Vec::from_iter(named.map(|(offset, _)| offset));
+        offsets.reverse();
+        offsets
     }
 
     /// Returns the width of a cell in a strip that fills `rect`. It has space for the offset `end`, and with

@@ -51,13 +51,30 @@ pub(crate) struct LogPicture<'a> {
     pub(crate) symptom: Option<Ink>,
     /// Whether the tiles name their keys.
     pub(crate) shows_keys: bool,
+    /// Whether a named record gets its frame and its name here. Off if it has a tile of its own elsewhere.
+    pub(crate) shows_names: bool,
     /// Returns the state of a record.
     pub(crate) look: &'a dyn Fn(&StoredRecord) -> RecordLook,
     /// Returns the route on which a record has come, if the eye can follow it.
     pub(crate) travel: &'a dyn Fn(&StoredRecord) -> Option<Travel>,
 }
 
-impl LogPicture<'_> {
+impl<'a> LogPicture<'a> {
+    /// Returns the picture of a log whose records are unread and at rest.
+    pub(crate) fn new(id: &'a str, log: &'a Log, strip: &'a Strip) -> Self {
+        Self {
+            id,
+            instance: 0,
+            log,
+            strip,
+            symptom: None,
+            shows_keys: true,
+            shows_names: true,
+            look: &|_| RecordLook::Plain,
+            travel: &|_| None,
+        }
+    }
+
     /// The free slot for the log's next record.
     pub(crate) fn next_slot(&self) -> Rect {
         self.strip.slot(self.strip.border(self.log.end()))
@@ -142,6 +159,7 @@ impl Sheet<'_> {
 
     fn stored_tile(&self, picture: &LogPicture, record: &StoredRecord, rect: Rect) -> Tile {
         let mut tile = self.keyed_tile(record.id, picture.instance, rect, picture.shows_keys);
+        tile.title = tile.title.filter(|_| picture.shows_names);
         tile.look = match (picture.look)(record) {
             RecordLook::Read if tile.is_named() => RecordLook::Plain,
             look => look,

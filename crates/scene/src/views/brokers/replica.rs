@@ -155,15 +155,11 @@ impl<'v> Replica<'v> {
             offset if cursor.is_some_and(|cursor| offset < cursor) => RecordLook::Read,
             _ => RecordLook::Plain,
         };
+        let id = format!("records-{}", self.id());
         let picture = LogPicture {
-            id: &format!("records-{}", self.id()),
             instance: self.broker.id.0.into(),
-            log: self.log,
-            strip,
-            symptom: None,
-            shows_keys: true,
             look: &look,
-            travel: &|_| None,
+            ..LogPicture::new(&id, self.log, strip)
         };
         sheet.log(&picture);
         self.draw_fallen(sheet, strip);

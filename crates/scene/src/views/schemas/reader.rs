@@ -10,11 +10,10 @@ use crate::drawing::{Click, LogPicture, RowBounds, Sheet};
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
 use partitura_draw::symbols::{ConsumerStatus, ConsumerSymbol, card, cursor, lane, tick_symbol};
-use partitura_draw::{Ink, Point, RecordLook, Rect, Strip, StripContent, text_at};
+use partitura_draw::{Ink, Point, RecordLook, Rect, StripContent, text_at};
 use partitura_engine::server::broker::Replica;
 use partitura_format::{counted, grouped};
 use partitura_run::symptom::Severity;
-use std::mem::take;
 
 impl ReaderState<'_> {
     fn symptom(&self) -> Option<Severity> {
@@ -82,27 +81,14 @@ fn strips(sheet: &mut Sheet, model: &SchemasModel, bounds: Rect) {
             stride: 1,
             half_backlog: sheet.half_backlog(),
         };
-        let strip = Strip::new(rect, sheet.cell_width(rect, log.end(), false), content);
-
-        // A named record has its name in the close-up.
-        let named = take(&mut sheet.named);
+        let strip = sheet.strip(rect, content, false);
         sheet.log(&LogPicture {
-            id: &format!("lane-{index}"),
-            instance: 0,
-            log,
-            strip: &strip,
-            symptom: None,
             shows_keys: false,
-            look: &|record| {
-                if record.offset < next {
-                    RecordLook::Read
-                } else {
-                    RecordLook::Plain
-                }
-            },
-            travel: &|_| None,
+            // A named record has its name in the close-up.
+            shows_names: false,
+            look: &|record| RecordLook::read_if(record.offset < next),
+            ..LogPicture::new(&format!("lane-{index}"), log, &strip)
         });
-        sheet.named = named;
         sheet.front.push(cursor(strip.border(next), rect, Ink::Text));
     }
 }

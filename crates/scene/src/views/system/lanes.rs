@@ -9,7 +9,6 @@ use partitura_engine::log::Log;
 use partitura_format::grouped;
 use partitura_run::projections::traffic::RecordId;
 use partitura_run::symptom::Severity;
-use std::mem::take;
 
 const MAX_STRIP_HEIGHT: f64 = 44.0;
 /// The height from which a lane has text.
@@ -128,8 +127,7 @@ impl<'w> Card<'_, 'w> {
 
 /// Draws the strips of the card `id`, in front of its own layer.
 pub(super) fn draw_strips(sheet: &mut Sheet, id: &str, lanes: Vec<PlacedLane>) {
-    // A named record has a tile of its own, which follows it from card to card.
-    let named = take(&mut sheet.named);
+    let named = sheet.named.clone();
     sheet.lists_keys = true;
     let mut cursors = Vec::new();
     for (index, PlacedLane { lane, strip }) in lanes.into_iter().enumerate() {
@@ -145,20 +143,11 @@ pub(super) fn draw_strips(sheet: &mut Sheet, id: &str, lanes: Vec<PlacedLane>) {
             slowest.is_some_and(|cursor| record.offset < cursor) && named.iter().all(|(id, _)| *id != record.id)
         };
         sheet.log(&LogPicture {
-            id: &id,
-            instance: 0,
-            log,
-            strip: &strip,
             symptom: ink,
-            shows_keys: true,
-            look: &|record| {
-                if is_read(record) {
-                    RecordLook::Read
-                } else {
-                    RecordLook::Plain
-                }
-            },
-            travel: &|_| None,
+            // A named record has a tile of its own, which follows it from card to card.
+            shows_names: false,
+            look: &|record| RecordLook::read_if(is_read(record)),
+            ..LogPicture::new(&id, log, &strip)
         });
         let cursor = |offset: &Offset| symbols::cursor(strip.border(*offset), strip.rect, Ink::Text);
         cursors.extend(lane.cursors.iter().map(cursor));
@@ -167,5 +156,4 @@ pub(super) fn draw_strips(sheet: &mut Sheet, id: &str, lanes: Vec<PlacedLane>) {
         }
     }
     sheet.layer(format!("cursors-of-{id}"), cursors);
-    sheet.named = named;
 }

@@ -6,7 +6,7 @@ use crate::views::brokers::descriptions;
 use crate::views::brokers::partition::PartitionRow;
 use crate::views::brokers::replica::Replica;
 use crate::views::brokers::role::Role;
-use partitura_draw::{Ink, Label, Point, Rect, Shape, Strip, symbols, text_at};
+use partitura_draw::{Ink, Label, Point, Rect, Shape, symbols, text_at};
 use partitura_format::percent_rounded;
 use partitura_lesson::Detail;
 
@@ -67,8 +67,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
                 continue;
             };
             let layout = CellLayout::new(rect);
-            let cell_width = sheet.cell_width(layout.strip, content.offsets.end, false);
-            let strip = Strip::new(layout.strip, cell_width, content.clone());
+            let strip = sheet.strip(layout.strip, content.clone(), false);
 
             let edge = match replica.role {
                 // The ISR has an outline already, and the crown marks its leader.

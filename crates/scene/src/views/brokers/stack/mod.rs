@@ -71,8 +71,7 @@ pub(super) fn draw<'v>(sheet: &mut Sheet<'v>, wanted: RowCandidates<'v>) {
             .shelves
             .iter()
             .find(|shelf| shelf.broker.id == replica.broker.id)?;
-        let cell_width = sheet.cell_width(shelf.strip, content.offsets.end, true);
-        Some((replica, Strip::new(shelf.strip, cell_width, content.clone())))
+        Some((replica, sheet.strip(shelf.strip, content.clone(), true)))
     };
     let stack = Stack {
         replicas: replicas.into_iter().filter_map(with_strip).collect(),

@@ -46,14 +46,12 @@ pub(super) fn draw(
         let group = sheet.world;
         if let Some(log) = row.log {
             sheet.log(&LogPicture {
-                id: &id,
                 instance: Row::INSTANCE,
-                log,
-                strip: &row.strip,
                 symptom,
                 shows_keys: flow.names_keys,
                 look: &|record| look(row, record, &|offset| group.has_handled(row.id, offset)),
                 travel: &|record| ways.of_stored(record),
+                ..LogPicture::new(&id, log, &row.strip)
             });
         }
         arrivals::draw(sheet, flow, row, &ways);
@@ -110,5 +108,5 @@ fn look(row: &Row, record: &StoredRecord, has_handled: &dyn Fn(u64) -> bool) -> 
             .iter()
             .all(|cursor| cursor.is_some_and(|cursor| offset < cursor))
     };
-    if is_read { RecordLook::Read } else { RecordLook::Plain }
+    RecordLook::read_if(is_read)
 }

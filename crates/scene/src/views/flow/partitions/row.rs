@@ -87,7 +87,6 @@ impl<'f> Row<'f> {
             stride: sheet.stride(index, partition.in_per_s.into()),
             half_backlog: sheet.half_backlog(),
         };
-        let cell_width = sheet.cell_width(bounds.strip, end, flow.names_keys);
         let (stuck, write_symptom) = stuck_writes(sheet, flow, index);
         let is_weak =
             |symptom: &&Symptom| symptom.kind.area() == SymptomArea::Cluster && Some(*symptom) != write_symptom;
@@ -97,7 +96,7 @@ impl<'f> Row<'f> {
             id,
             log,
             bounds,
-            strip: Strip::new(bounds.strip, cell_width, content),
+            strip: sheet.strip(bounds.strip, content, flow.names_keys),
             end,
             cursors,
             committed,

@@ -180,23 +180,14 @@ fn draw_log(
     };
 
     let logs = sheet.world.retry_logs();
-    let waits = |record: &StoredRecord| logs.waits(side.id, record.offset);
     let is_alarming = topic.role == ConsumerRole::DeadLetter && topic.waiting > 0;
     sheet.log(&LogPicture {
-        id: &id,
         instance: topic.instance(),
-        log: side.log,
-        strip: &row.strip,
         symptom: is_alarming.then_some(Ink::Bad),
         shows_keys: flow.names_keys,
-        look: &|record| {
-            if waits(record) {
-                RecordLook::Plain
-            } else {
-                RecordLook::Read
-            }
-        },
+        look: &|record| RecordLook::read_if(!logs.waits(side.id, record.offset)),
         travel: &travel,
+        ..LogPicture::new(&id, side.log, &row.strip)
     });
     for record in (row.end..side.log.end()).filter_map(|offset| StoredRecord::at(side.log, offset)) {
         let mut tile = sheet.keyed_tile(record.id, topic.instance(), row.next_slot(), flow.names_keys);

@@ -1,6 +1,6 @@
 //! The row of a retry topic or the DLQ: its name, its strip, and the card of its reader.
 
-use super::topics::{SideTopic, named_offsets};
+use super::topics::SideTopic;
 use crate::drawing::{Click, ConsumerLook, ReaderLine, RowBounds, Sheet, StoredRecord};
 use crate::rates::record_flow;
 use crate::target::Target;
@@ -50,15 +50,11 @@ pub(super) fn lay_out<'t>(
         let content = StripContent {
             offsets: topic.shown.map_or(0, |side| side.log.start())..end,
             cursor: Some(next),
-            pinned: topic.shown.map_or_else(Vec::new, |side| named_offsets(sheet, side.log)),
+            pinned: topic.shown.map_or_else(Vec::new, |side| sheet.named_offsets(side.log)),
             stride: sheet.stride(topic.id(), per_s),
             half_backlog: sheet.half_backlog(),
         };
-        let strip = Strip::new(
-            bounds.strip,
-            sheet.cell_width(bounds.strip, end, flow.names_keys),
-            content,
-        );
+        let strip = sheet.strip(bounds.strip, content, flow.names_keys);
 
         let top = bounds.ribbon_y(0.0) + CARD_GAP;
         let height = (bounds.all.bottom() - top).min(consumers::max_height(sheet));

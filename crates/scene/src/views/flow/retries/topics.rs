@@ -3,14 +3,11 @@
 use crate::drawing::Sheet;
 use crate::views::flow::Flow;
 use partitura_engine::apps::application::ConsumerRole;
-use partitura_engine::base::{Micros, Offset};
-use partitura_engine::log::{Log, LogEntry};
+use partitura_engine::base::Micros;
 use partitura_engine::observe::SideLog;
 use partitura_format::{counted, time_exact};
 use std::cmp::Reverse;
 
-/// How many offsets at the end of a log are searched for named records.
-const SEARCHED: u64 = 200;
 /// With this many records in each partition, any partition shows what the topic does.
 const BUSY: u64 = 8;
 
@@ -102,7 +99,7 @@ fn choose_partition<'r>(sheet: &Sheet, flow: &Flow, logs: &[SideLog<'r>]) -> Opt
     let is_busy = logs.iter().all(|side| side.log.end() >= BUSY);
     let usual = flow.traffic.named.all().first().map(|record| record.partition);
     logs.iter().copied().max_by_key(|side| {
-        let has_named = !named_offsets(sheet, side.log).is_empty();
+        let has_named = !sheet.named_offsets(side.log).is_empty();
         let is_usual = sheet.playback.is_lesson() && Some(side.id.index) == usual && side.log.records() > 0;
         (
             has_named,
@@ -112,21 +109,4 @@ fn choose_partition<'r>(sheet: &Sheet, flow: &Flow, logs: &[SideLog<'r>]) -> Opt
             Reverse(side.id.index),
         )
     })
-}
-
-/// Returns the offsets of the named records near the end of `log`, the newest first.
-pub(super) fn named_offsets(sheet: &Sheet, log: &Log) -> Vec<Offset> {
-    if sheet.named.is_empty() {
-        return Vec::new();
-    }
-    let records = log
-        .entries_from(log.end().saturating_sub(SEARCHED))
-        .flat_map(LogEntry::records);
-    let mut offsets = Vec::from_iter(
-        records
-            .filter(|(_, record)| sheet.is_named(record.id()))
-            .map(|(offset, _)| offset),
-    );
-    offsets.reverse();
-    offsets
 }
