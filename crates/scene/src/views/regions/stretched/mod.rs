@@ -24,6 +24,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
     let Some(model) = Stretched::from_sheet(sheet) else {
         return sheet.nothing_to_show("The topic does not exist now.");
     };
+    sheet.lists_keys = true;
     let layout = Layout::new(sheet, &model);
     sites::draw_grounds(sheet, &layout, &model);
     links::draw(sheet, &layout, &model);

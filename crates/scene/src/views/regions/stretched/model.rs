@@ -1,7 +1,7 @@
 //! The replicas of one partition, each in its site, and the latencies of the last writes.
 
 use crate::drawing::Sheet;
-use partitura_engine::base::{BrokerId, Micros, Offset};
+use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::log::Log;
 use partitura_engine::observe::{Flight, FlightKind};
 use partitura_run::projections::round_trips::RoundTrips;
@@ -115,11 +115,6 @@ impl<'w> Stretched<'w> {
     pub(super) fn farthest_us(&self) -> Micros {
         let all = self.pairs().map(|(one, other)| self.latency_us(one, other));
         all.max().unwrap_or(0)
-    }
-
-    /// The highest log end offset among the replicas.
-    pub(super) fn end(&self) -> Offset {
-        self.sites.iter().map(|site| site.log.end()).max().unwrap_or(0)
     }
 
     /// Returns the latencies of the last acknowledged writes, followed by the wait so far of the oldest unacknowledged

@@ -2,19 +2,10 @@
 
 use super::layout::Layout;
 use super::model::{Site, Stretched};
-use crate::drawing::{Click, Sheet};
+use crate::drawing::{Click, LogPicture, Sheet, StoredRecord};
 use crate::target::Target;
-use partitura_draw::symbols::{CrownState, card, crown, lane, machines, ring};
-use partitura_draw::{Ink, Point, Rect, Shape, around, between, text_at};
-use partitura_engine::base::Offset;
-use partitura_engine::log::{Log, LogEntry};
-use partitura_run::projections::traffic::RecordId;
-use std::ops::Range;
-
-/// The number of records shown for each replica.
-const TILES: u64 = 6;
-/// The highest rate at which tiles are animated, in records per second of wall-clock time.
-const MAX_PER_S: f64 = 8.0;
+use partitura_draw::symbols::{CrownState, card, crown, machines, ring};
+use partitura_draw::{Ink, Point, Rect, Shape, StripContent, Travel, around, between, text_at};
 
 /// Draws the background of each site. The backgrounds of sites that are close together merge.
 pub(super) fn draw_grounds(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
@@ -24,21 +15,15 @@ pub(super) fn draw_grounds(sheet: &mut Sheet, layout: &Layout, model: &Stretched
 }
 
 pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
+    let logs = Vec::from_iter(model.sites.iter().map(|site| site.log));
+    let content = sheet.aligned_content(&logs, sheet.world.rate().into());
     for (index, (site, rect)) in model.sites.iter().zip(layout.sites).enumerate() {
         let id = sheet.shown.view.broker_ids.of(site.broker);
         let leads = model.leader == Some(index);
         let mut shapes = card(rect, site.is_down, None);
         shapes.extend(head(site, rect, &format!("broker {id}"), leads, sheet.font));
-        shapes.extend(lane(lane_of(rect), None));
-        if site.is_in_sync && !site.is_down {
-            shapes.push(
-                Ink::Ok
-                    .stroke(1.5)
-                    .rect(lane_of(rect), (0.25 * lane_of(rect).h).min(9.0)),
-            );
-        }
         sheet.layer(format!("site-{index}"), shapes);
-        draw_records(sheet, layout, model, index);
+        draw_records(sheet, layout, model, index, content.clone());
         let state = match (site.is_down, leads, site.is_in_sync) {
             (true, ..) => "is down".to_owned(),
             (_, true, _) => format!("leads P{}", model.partition),
@@ -59,7 +44,12 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
 
 fn lane_of(site: Rect) -> Rect {
     let pad = 0.08 * site.h;
-    Rect::new(site.x + pad, site.y + 0.42 * site.h, site.w - 2.0 * pad, 0.5 * site.h)
+    Rect::new(
+        site.x + pad + 2.0,
+        site.y + 0.45 * site.h,
+        site.w - 2.0 * pad - 4.0,
+        0.45 * site.h,
+    )
 }
 
 /// Draws a site's header: a machine, the broker's name, and the crown of a leader. While the broker's session runs out,
@@ -88,40 +78,35 @@ fn head(site: &Site, rect: Rect, name: &str, leads: bool, font: f64) -> Vec<Shap
     shapes
 }
 
-fn records_in(log: &Log, offsets: Range<Offset>) -> impl Iterator<Item = (Offset, RecordId)> {
-    let records = log
-        .entries_between(offsets.start, offsets.end)
-        .flat_map(LogEntry::records);
-    let within = records.filter(move |(offset, _)| offsets.contains(offset));
-    within.map(|(offset, record)| (offset, (record.subject, record.sequence)))
-}
-
-/// Draws the records of a replica, and those in flight to it. An offset has the same slot in all replicas that are up.
-fn draw_records(sheet: &mut Sheet, layout: &Layout, model: &Stretched, index: usize) {
+/// Draws the log of a replica, and the records in flight to it. A replica that is in sync is green.
+fn draw_records(sheet: &mut Sheet, layout: &Layout, model: &Stretched, index: usize, content: StripContent) {
     let site = &model.sites[index];
-    let lane = lane_of(layout.sites[index]);
-    let end = if site.is_down { site.log.end() } else { model.end() };
-    let first = end.saturating_sub(TILES);
-    let pitch = (lane.w - 6.0) / TILES as f64;
-    let slot = |offset: Offset| {
-        let x = lane.x + 3.0 + ((offset - first) as f64 + 0.5) * pitch;
-        around(Point::new(x, lane.centre().y), 0.82 * pitch, 0.72 * lane.h)
-    };
+    let strip = sheet.strip(lane_of(layout.sites[index]), content, true);
     let instance = u16::from(site.broker.0);
     let leads = model.leader == Some(index);
-    let is_slow = f64::from(sheet.world.rate()) * sheet.speed <= MAX_PER_S;
     let link = model.leader.filter(|_| !leads).map(|leader| layout.link(leader, index));
-    let origin = link.map_or(layout.producer.centre(), |(from, _)| from);
-    for (offset, id) in records_in(site.log, first..end) {
-        let tile = sheet.tile(id, instance, slot(offset)).along(is_slow.then_some(origin));
-        sheet.record(if leads { tile } else { tile.without_name() });
-    }
+    let travel = Travel {
+        route: vec![link.map_or(layout.producer.centre(), |(from, _)| from)],
+        ..Travel::default()
+    };
+    let (clock, is_slow) = (sheet.clock(), !sheet.is_too_fast(sheet.world.rate()));
+    sheet.log(&LogPicture {
+        instance,
+        symptom: (site.is_in_sync && !site.is_down).then_some(Ink::Ok),
+        shows_names: leads,
+        travel: &|record| (is_slow && clock.is_recent(record.sent_us)).then(|| travel.clone()),
+        ..LogPicture::new(&format!("replica-{index}"), site.log, &strip)
+    });
+
     let (Some((records, share)), Some((from, to)), Some(leader)) = (site.incoming, link, model.leader) else {
         return;
     };
-    let coming = site.log.end().max(first)..site.log.end() + u64::from(records);
-    for (offset, id) in records_in(model.sites[leader].log, coming) {
-        let rect = around(between(from, to, share), slot(offset).w, slot(offset).h);
-        sheet.record(sheet.tile(id, instance, rect).along([origin]).without_name());
+    let slot = strip.slot(strip.border(site.log.end()));
+    let rect = around(between(from, to, share), slot.w, slot.h);
+    // The first record stands for its batch.
+    if let Some(record) = StoredRecord::at(model.sites[leader].log, site.log.end()).filter(|_| records > 0) {
+        let mut tile = sheet.keyed_tile(record.id, instance, rect, true).without_name();
+        tile.travel = Some(travel);
+        sheet.record_once(tile);
     }
 }
