@@ -62,14 +62,15 @@ fn the_tail_has_a_tile_for_each_record_and_is_red_once_its_region_is_lost() {
     assert!(before.bounds_of("part tail").is_some() && !has_red(&before));
     go_to(&mut playback, 14_430_000);
     let after = wide(&playback);
-    let tiles_in = |part| {
-        let bounds = after.bounds_of(part).unwrap();
-        after.tiles.iter().filter(|tile| bounds.contains(&tile.rect)).count() as u64
-    };
+    let tail = after.bounds_of("part tail").unwrap();
+    let [source, remote] = ["log-east-orders", "log-west-east.orders"].map(|id| &after.log(id).cells);
     let missing = playback.run().world().mirrored_from(Region::East).unwrap().not_mirrored;
     assert!(missing > 0 && has_red(&after));
-    assert_eq!(tiles_in("part tail"), missing);
-    assert_eq!(tiles_in("part orders") - tiles_in("part west east.orders"), missing);
+    assert_eq!(
+        source.iter().filter(|(_, cell)| tail.contains(cell)).count() as u64,
+        missing
+    );
+    assert_eq!((source.len() - remote.len()) as u64, missing);
 }
 
 #[test]
@@ -102,7 +103,14 @@ fn the_repeats_are_as_long_as_their_share_of_the_log_even_if_the_offsets_differ(
     let metrics = playback.run().world().mirrored_from(Region::East).unwrap();
     let [repeats, log] = ["part repeats", "part orders"].map(|part| drawing.bounds_of(part).unwrap());
     let share = metrics.processed_twice as f64 / (metrics.written - metrics.not_mirrored) as f64;
-    assert!((repeats.w / (repeats.right() - log.x) - share).abs() < 0.02);
+    // The first record of the log has a whole cell.
+    let first = drawing
+        .log("log-east-orders")
+        .cells
+        .iter()
+        .map(|(_, cell)| cell.right())
+        .fold(log.right(), f64::min);
+    assert!((repeats.w / (repeats.right() - first) - share).abs() < 0.02);
 }
 
 #[test]

@@ -98,11 +98,11 @@ fn draw_client(sheet: &mut Sheet, columns: &[Column], (region, topic): (Region, 
 /// The edge from the producer to the end of its log.
 fn write_edge(sheet: &mut Sheet, column: &Column, port: Point) -> Vec<Shape> {
     let source = &column.pair.source;
-    let last = column.scale.x(source.stored.end.saturating_sub(1));
-    let x = last.midpoint(column.scale.x(source.stored.end));
+    let strip = &column.strips.source;
+    let x = strip.slot(strip.end()).centre().x;
     let course = [Course::Vertical(port, outer_edge(column.source_lane, source.region, x))];
     let width = (2.0 * f64::from(source.topic.rate()).ln_1p()).min(16.0);
-    if column.scale.tiles().is_empty() {
+    if sheet.is_too_fast(source.topic.rate()) {
         sheet.stream(&course, width, last_batches(source.log));
     }
     sheet.edge(&course, width)
@@ -114,7 +114,7 @@ fn read_lines(columns: &[Column], region: Region, port: Point) -> Vec<Shape> {
     for column in columns {
         for (log, lane) in column.logs() {
             if let Some(at) = log.group_at.filter(|_| log.is_read && log.region == region) {
-                let course = Course::Vertical(port, outer_edge(lane, region, column.scale.x(at)));
+                let course = Course::Vertical(port, outer_edge(lane, region, column.strips.x(at)));
                 shapes.push(Ink::Text.stroke(1.5).path(course.path()));
             }
         }

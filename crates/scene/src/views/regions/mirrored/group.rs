@@ -6,7 +6,7 @@ use super::{Column, part_name};
 use crate::drawing::{Click, Sheet};
 use crate::views::regions::captions::Captions;
 use crate::views::regions::symbols::arrow;
-use partitura_draw::symbols::{again_symbol, striped};
+use partitura_draw::symbols::again_symbol;
 use partitura_draw::{Ink, PathData, Point, Shape, symbols, text_at};
 use partitura_format::counted;
 
@@ -18,7 +18,7 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, column: &Column, captions
     }
     for (log, lane) in column.logs() {
         let is_shown = log.is_read || column.shows_offsets || log.region == column.origin();
-        let at = log.group_at.filter(|_| is_shown).map(|at| column.scale.x(at));
+        let at = log.group_at.filter(|_| is_shown).map(|at| column.strips.x(at));
         shapes.extend(at.map(|x| symbols::cursor(x, lane, if log.is_read { Ink::Text } else { Ink::Faint })));
     }
     shapes.extend(translation(sheet, layout, column, captions).unwrap_or_default());
@@ -31,7 +31,7 @@ fn processed(column: &Column) -> Vec<Shape> {
     for (log, lane) in column.logs() {
         let y = outer_edge(lane, log.region, 0.0).y;
         for stretch in &log.processed {
-            lines.add_lines(&[(column.scale.x(stretch.start), y), (column.scale.x(stretch.end), y)]);
+            lines.add_lines(&[(column.strips.x(stretch.start), y), (column.strips.x(stretch.end), y)]);
         }
     }
     vec![Ink::Ok.stroke((0.07 * column.source_lane.h).max(3.0)).path(lines)]
@@ -39,31 +39,27 @@ fn processed(column: &Column) -> Vec<Shape> {
 
 /// Shades the offset ranges that were processed in both regions, across both logs and the gap between them.
 fn repeats(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut Captions) -> Vec<Shape> {
-    let scale = &column.scale;
+    let strips = &column.strips;
     let origin = column.origin();
     let all = column.pair.repeats();
     let mut shapes = Vec::new();
     for stretch in &all {
-        let [above, below] = column.logs().map(|(_, lane)| scale.stretch(lane, stretch));
+        let [above, below] = column.logs().map(|(_, lane)| strips.stretch(lane, stretch));
         shapes.push(Ink::Warn.fill().faded(0.16).rect(above.union(&below), 0.0));
-        for (_, lane) in column.logs() {
-            if let Some(bar) = scale.in_bar(lane, stretch) {
-                shapes.push(Ink::Cell.fill().rect(bar, 0.0));
-                shapes.extend(striped(bar, Ink::Warn));
-            }
-        }
+        shapes.extend([above, below].map(|rect| Ink::Warn.stroke(2.5).rect(rect, 3.0)));
     }
     let Some(longest) = all.iter().max_by_key(|stretch| stretch.end - stretch.start) else {
         return shapes;
     };
-    let own = scale.stretch(column.remote_lane, longest);
+    let own = strips.stretch(column.remote_lane, longest);
     let twice = column.pair.metrics.processed_twice;
     for (_, lane) in column.logs() {
-        let radius = 0.36 * lane.h;
-        let bar = scale.in_bar(lane, longest).filter(|bar| bar.w > 12.0);
+        let rect = strips.stretch(lane, longest);
+        let radius = (0.36 * lane.h).min(0.5 * rect.w);
         shapes.extend(
-            bar.into_iter()
-                .flat_map(|bar| again_symbol(bar.centre(), radius.min(0.5 * bar.w))),
+            again_symbol(rect.centre(), radius)
+                .into_iter()
+                .filter(|_| rect.w > 12.0),
         );
     }
     let text = format!("{} twice", column.count(twice));
@@ -83,8 +79,8 @@ fn repeats(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut C
 fn arrow_ends(column: &Column) -> Option<(Point, Point)> {
     let (at, translated) = column.pair.translation().filter(|_| column.shows_offsets)?;
     Some((
-        inner_edge(column.source_lane, column.origin(), column.scale.x(at)),
-        inner_edge(column.remote_lane, column.origin().other(), column.scale.x(translated)),
+        inner_edge(column.source_lane, column.origin(), column.strips.x(at)),
+        inner_edge(column.remote_lane, column.origin().other(), column.strips.x(translated)),
     ))
 }
 

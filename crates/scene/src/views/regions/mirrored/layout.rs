@@ -79,7 +79,7 @@ impl Layout {
 
     /// The lane in `region` for the records that were written in `origin`.
     pub(super) fn lane(&self, region: Region, origin: Region) -> Rect {
-        self.row(region, self.column(origin), 0.5, 0.81)
+        self.row(region, self.column(origin), 0.52, 0.79)
     }
 
     /// The centre y of the row with the names of a region's topics.

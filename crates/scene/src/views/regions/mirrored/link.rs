@@ -18,6 +18,8 @@ use partitura_run::projections::traffic::RecordId;
 const NAME: &str = "MirrorMaker";
 /// The minimum width of a channel, which is its width when records are drawn as dots.
 const MIN_WIDTH: f64 = 26.0;
+/// The width of a channel whose records are tiles, in cells.
+const CELLS: f64 = 10.0;
 /// An edge has dots for at most this many batches.
 const MAX_BATCHES: usize = 2_000;
 
@@ -48,9 +50,14 @@ pub(super) fn draw_channel(
     let origin = column.origin();
     let (left, right) = column.edges();
     pair.mirror_runs?;
-    let tiles = column.scale.stretch(column.source_lane, &column.scale.tiles());
-    let width = tiles.w.max(MIN_WIDTH);
-    let x = (tiles.right() - width / 2.0).max(left + width / 2.0);
+    let is_fast = sheet.is_too_fast(pair.source.topic.rate());
+    let strip = &column.strips.source;
+    let width = if is_fast {
+        MIN_WIDTH
+    } else {
+        (CELLS * strip.pitch).min(strip.end() - left).max(MIN_WIDTH)
+    };
+    let x = (strip.end() - width / 2.0).max(left + width / 2.0);
     let card_width = text_at(0.0, 0.0, layout.font, NAME).width() + 20.0;
     let card_x = x.min(right - card_width / 2.0).max(left + card_width / 2.0);
     let mirror = around(Point::new(card_x, layout.middle_y()), card_width, 1.9 * layout.font);
@@ -59,7 +66,7 @@ pub(super) fn draw_channel(
         let from = inner_edge(column.source_lane, origin, x);
         let to = inner_edge(column.remote_lane, origin.other(), x);
         let band = around(between(from, to, 0.5), width, from.distance(to));
-        if column.scale.tiles().is_empty() {
+        if is_fast {
             // Dots are drawn in front of all layers, so their route skips MirrorMaker's card.
             let courses = [
                 Course::Vertical(from, outer_edge(mirror, origin, x)),

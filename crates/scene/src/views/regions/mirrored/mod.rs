@@ -8,7 +8,7 @@ mod link;
 mod logs;
 mod model;
 mod offsets;
-mod scale;
+mod strips;
 
 use super::captions::Captions;
 use super::symbols::Client;
@@ -21,14 +21,14 @@ use partitura_draw::{Ink, Point, Rect, symbols, text_at};
 use partitura_engine::command::Region;
 use partitura_format::{capitalised, grouped};
 use partitura_lesson::Detail;
-use scale::Scale;
+use strips::Strips;
 
 const REGIONS: [Region; 2] = [Region::East, Region::West];
 
 /// A source log and its remote log, with their lanes on screen.
 struct Column<'w> {
     pair: LogPair<'w>,
-    scale: Scale,
+    strips: Strips,
     source_lane: Rect,
     remote_lane: Rect,
     /// Whether the translated offset and the records processed in both regions are drawn.
@@ -39,17 +39,18 @@ impl<'w> Column<'w> {
     fn new(sheet: &mut Sheet, layout: &Layout, pair: LogPair<'w>) -> Self {
         let origin = pair.source.region;
         let source_lane = layout.lane(origin, origin);
+        let remote_lane = layout.lane(origin.other(), origin);
         let is_about_offsets = sheet.shown.details.has(Detail::Offsets);
         Self {
-            scale: Scale::new(
+            strips: Strips::new(
                 sheet,
                 &pair,
-                source_lane,
+                [source_lane, remote_lane],
                 is_about_offsets && !sheet.shown.details.is_free(),
             ),
             pair,
             source_lane,
-            remote_lane: layout.lane(origin.other(), origin),
+            remote_lane,
             shows_offsets: is_about_offsets && !sheet.playback.is_asking(),
         }
     }
@@ -103,6 +104,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
     let layout = Layout::new(sheet, of_west.as_ref().map(|_| main));
     let pairs = [of_east].into_iter().chain(of_west);
     let columns: Vec<Column> = pairs.map(|pair| Column::new(sheet, &layout, pair)).collect();
+    sheet.lists_keys = true;
     let mut captions = Captions::default();
     for region in REGIONS {
         draw_band(sheet, &layout, region);

@@ -1,7 +1,7 @@
 //! Finds records and offset ranges in a log, without reading all of it.
 
 use partitura_engine::base::Offset;
-use partitura_engine::log::{Log, LogEntry, Record};
+use partitura_engine::log::{Log, LogEntry};
 use std::ops::Range;
 use tiny_sort::stable::sort;
 
@@ -10,12 +10,6 @@ const PROBES: u64 = 64;
 /// The maximum number of batches searched for a record. Only batches whose timestamps are late enough to contain it
 /// count.
 const MAX_BATCHES: usize = 2_048;
-
-/// Returns the records of `log` from the offset `from` on, each with its offset.
-pub(super) fn records_from(log: &Log, from: Offset) -> impl Iterator<Item = (Offset, &Record)> {
-    let all = log.entries_from(from).flat_map(LogEntry::records);
-    all.skip_while(move |(offset, _)| *offset < from)
-}
 
 /// Finds the source offset of the record at `offset` in the remote log, or `None` if it is not found. The search relies
 /// on MirrorMaker keeping the record's timestamp.

@@ -1,0 +1,78 @@
+//! The strips of a source log and of its remote log. A record has the same x in both.
+
+use super::model::{LogPair, RegionLog};
+use crate::drawing::Sheet;
+use partitura_draw::{Rect, Strip, StripContent};
+use partitura_engine::base::Offset;
+use std::ops::Range;
+
+/// The number of cells that a lane has space for, unless they would be too narrow or too wide.
+const CELLS: f64 = 24.0;
+const MIN_CELL_WIDTH: f64 = 15.0;
+const MAX_CELL_ASPECT: f64 = 0.75;
+
+pub(super) struct Strips {
+    pub(super) source: Strip,
+    pub(super) remote: Strip,
+}
+
+impl Strips {
+    /// Lays out both logs. With `shows_all`, they are compressed to their whole length, so that stretches can be compared.
+    /// The records that only a lost region has keep their cells.
+    pub(super) fn new(sheet: &mut Sheet, pair: &LogPair, [source, remote]: [Rect; 2], shows_all: bool) -> Self {
+        let offsets = pair.source.stored.clone();
+        let lost = pair
+            .tail()
+            .rev()
+            .take(if pair.source.is_down { CELLS as usize } else { 0 });
+        let per_s = if pair.source.is_down {
+            0
+        } else {
+            pair.source.topic.rate()
+        };
+        let content = StripContent {
+            cursor: Some(if shows_all { offsets.start } else { pair.tail().start }),
+            pinned: sheet
+                .named_offsets(pair.source.log)
+                .into_iter()
+                .filter(|_| !shows_all)
+                .chain(lost)
+                .collect(),
+            offsets,
+            stride: sheet.stride(pair.source.region as u8, per_s.into()),
+            half_backlog: if shows_all { 0.0 } else { sheet.half_backlog() },
+        };
+
+        // The markers of transactions are not mirrored, so the offsets of the remote log can be lower.
+        let own = |offset: Offset| pair.remote.own_offset(offset);
+        let of_remote = StripContent {
+            offsets: own(content.offsets.start)..own(content.offsets.end),
+            cursor: content.cursor.map(own),
+            pinned: content.pinned.iter().copied().map(own).collect(),
+            ..content
+        };
+        let cell_width = (source.w / CELLS).min(MAX_CELL_ASPECT * source.h).max(MIN_CELL_WIDTH);
+        Self {
+            remote: Strip::new(remote, cell_width, of_remote),
+            source: Strip::new(source, cell_width, content),
+        }
+    }
+
+    /// Returns the x of the border in front of a source offset.
+    pub(super) fn x(&self, offset: Offset) -> f64 {
+        self.source.border(offset)
+    }
+
+    /// Returns the part of `lane` that shows the source offsets `offsets`.
+    pub(super) fn stretch(&self, lane: Rect, offsets: &Range<Offset>) -> Rect {
+        let x = self.x(offsets.start);
+        Rect::new(x, lane.y, (self.x(offsets.end) - x).max(0.0), lane.h)
+    }
+}
+
+impl RegionLog<'_> {
+    /// Returns the offset in this log that is as far from its end as the source offset `offset`.
+    pub(super) fn own_offset(&self, offset: Offset) -> Offset {
+        (offset + self.log.end()).saturating_sub(self.stored.end)
+    }
+}
