@@ -3,13 +3,13 @@
 use super::layout::{ControllersLayout, strip};
 use super::log::{MetadataLog, ReplicaLog};
 use super::quorum::log_strip;
-use crate::drawing::{Click, Sheet};
+use crate::drawing::{Click, LogPicture, Sheet};
 use crate::process::ProcessStatus;
 use crate::sessions::Session;
 use crate::target::Target;
 use partitura_draw::symbols::{CrownState, card, cross_symbol, crown};
-use partitura_draw::{Course, Ink, Point, Rect, Shape, Tile, around, draw_tiles, symbols, text_at};
-use partitura_engine::observe::{BrokerView, ClusterView, PartitionView, RecordView};
+use partitura_draw::{Course, Ink, Point, Rect, Shape, symbols, text_at};
+use partitura_engine::observe::{BrokerView, ClusterView, PartitionView};
 use partitura_format::counted;
 
 /// The offset added to a broker's id to get its animation id, which keeps it apart from the controllers' ids.
@@ -44,7 +44,6 @@ pub(super) fn draw<'r>(
         shapes.extend(card(rect, !status.runs(), None));
         shapes.extend(head(sheet, view, broker, session, strip(rect, 0.04, 0.32)));
         shapes.extend(log.shapes(sheet, &replica_log));
-        shapes.extend(replica(sheet, view, partition, broker, replica_bounds(rect)));
         sheet.layer(format!("broker-{}", id.0), shapes);
         let name = view.broker_ids.of(id);
         let state = status.broker_text(broker);
@@ -65,6 +64,7 @@ pub(super) fn draw<'r>(
             )
             .value = Some(fetched);
     }
+    replicas(sheet, partition, layout);
     leader(sheet, view, partition, layout);
     let left_out = view.brokers.len() - layout.brokers.len();
     if left_out > 0 {
@@ -124,41 +124,31 @@ fn crown_position(cell: Rect) -> (Point, f64) {
     (Point::new(cell.x + width * 0.7, cell.centre().y), width)
 }
 
-/// Returns the shapes of the latest records in a broker's replica. An in-sync replica has a green outline.
-fn replica(
-    sheet: &Sheet,
-    view: &ClusterView,
-    partition: &PartitionView,
-    broker: &BrokerView,
-    cell: Rect,
-) -> Vec<Shape> {
-    let replicas = || view.replicas.iter().filter(|other| other.partition == partition.index);
-    let Some(own) = replicas().find(|other| other.broker == broker.id) else {
-        return Vec::new();
-    };
-    let mut shapes = symbols::lane(cell, own.in_sync.then_some(Ink::Ok));
-    let left = cell.x + crown_position(cell).1 * 1.4;
-    let radius = (cell.h * 0.2).min(6.0);
-    let slots = ((cell.right() - 4.0 - left) / (2.5 * radius)) as u64;
-    let slots = slots.min(own.last.len() as u64);
-    let first = replicas()
-        .map(|other| other.log_end)
-        .max()
-        .unwrap_or(0)
-        .saturating_sub(slots);
-    let tile = |record: &RecordView| {
-        let x = left + radius * (1.25 + 2.5 * (record.offset - first) as f64);
-        let rect = around(Point::new(x, cell.centre().y), 2.1 * radius, 2.8 * radius);
-        sheet.tile((record.subject, record.sequence), 0, rect)
-    };
-    let tiles: Vec<Tile> = own
-        .last
-        .iter()
-        .filter(|record| record.offset >= first)
-        .map(tile)
-        .collect();
-    shapes.extend(draw_tiles(tiles.iter()));
-    shapes
+/// Draws the log of each broker that has a replica of the partition. A replica that is in sync is green.
+fn replicas(sheet: &mut Sheet, partition: &PartitionView, layout: &ControllersLayout) -> Option<()> {
+    let (world, id) = (
+        sheet.world.world(),
+        sheet.world.topic_id()?.partition_at(partition.index),
+    );
+    let replicas = layout.brokers.iter();
+    let replicas = Vec::from_iter(
+        replicas.filter_map(|&(broker, card)| Some((broker, card, world.replica_at(broker, id)?.log()))),
+    );
+    let logs = Vec::from_iter(replicas.iter().map(|(.., log)| *log));
+    let content = sheet.aligned_content(&logs, partition.in_per_s.into());
+    for (broker, card, log) in replicas {
+        let cell = replica_bounds(card);
+        let crown = 1.5 * crown_position(cell).1;
+        let bounds = Rect::new(cell.x + crown, cell.y, cell.w - crown - 2.0, cell.h);
+        let strip = sheet.strip(bounds, content.clone(), false);
+        sheet.log(&LogPicture {
+            instance: broker.0.into(),
+            symptom: partition.isr.contains(&broker).then_some(Ink::Ok),
+            shows_keys: false,
+            ..LogPicture::new(&format!("replica-{}", broker.0), log, &strip)
+        });
+    }
+    Some(())
 }
 
 fn leader(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionView, layout: &ControllersLayout) {

@@ -5,7 +5,7 @@ use crate::drawing::{Click, Sheet};
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
 use partitura_draw::symbols::{ConsumerStatus, ConsumerSymbol, Stack, card, cross_symbol};
-use partitura_draw::{Course, Ink, Point, Rect, Shape, Tile, draw_tiles, symbols, text_at};
+use partitura_draw::{Course, Ink, Point, Rect, Shape, symbols, text_at};
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_format::{counted, grouped};
@@ -122,19 +122,18 @@ fn producers(sheet: &mut Sheet, rect: Rect, partition: u16, waiting: Option<u64>
         .value = Some(waiting.unwrap_or(0));
 }
 
-/// Draws the consumers' box with the records processed in the last second.
+/// Draws the consumers' box. Its symbol shows whether they have got a record in the last second.
 fn consumers(sheet: &mut Sheet, view: &ClusterView, rect: Rect, partition: u16) {
-    let (mut shapes, (centre, radius), bounds) = client(sheet, rect, ["Consumer", "Cons."], None);
+    let (mut shapes, (centre, radius), _) = client(sheet, rect, ["Consumer", "Cons."], None);
     let processed = sheet.run.projections().traffic.processed.newest(0);
     let recent = processed.take_while(|sample| sheet.now < sample.at_us + LIVE_US);
     let recent: Vec<_> = recent.filter(|sample| sample.partition == partition).collect();
-    shapes.extend(ConsumerSymbol::new(ConsumerStatus::Works).shapes(centre, radius));
-    let stack = Stack::with_side(bounds, 12.0);
-    let slots = recent.iter().zip(0..stack.capacity());
-    let tiles: Vec<Tile> = slots
-        .map(|(sample, index)| sheet.tile(sample.id, 0, stack.slot(index)))
-        .collect();
-    shapes.extend(draw_tiles(tiles.iter()));
+    let status = if recent.is_empty() {
+        ConsumerStatus::Waits
+    } else {
+        ConsumerStatus::Works
+    };
+    shapes.extend(ConsumerSymbol::new(status).shapes(centre, radius));
     sheet.layer("consumers", shapes);
     let gets = if recent.is_empty() { "gets no" } else { "reads" };
     let description = format!("The group “{}” {gets} records of P{partition}.", view.group.id);
