@@ -204,6 +204,11 @@ impl Strip {
         self.sections.last().map_or(self.rect.x, |last| last.right)
     }
 
+    /// The offset that the next record of the strip gets.
+    pub fn end_offset(&self) -> u64 {
+        self.offsets.end
+    }
+
     /// Whether each cell shows the record after that of its left neighbour.
     pub fn shows_each_record(&self) -> bool {
         self.stride == 1

@@ -16,7 +16,7 @@ const MOVING: f64 = 0.78;
 /// stops at once.
 const MAX_PER_S: f64 = 12.0;
 /// How many of each partition's latest records are read from its log.
-const TAIL: u64 = 16;
+pub(super) const TAIL: u64 = 16;
 /// The maximum number of a topic's partitions whose logs are read. No picture has space for more.
 pub(super) const MAX_PARTITIONS: u16 = 8;
 
@@ -110,6 +110,21 @@ impl Journeys {
     pub(super) fn arrival(&self, journey: &Journey, stop: Stop) -> Option<Micros> {
         let found = journey.stops.iter().find(|(own, _)| *own == stop);
         found.map(|(_, at_us)| *at_us).filter(|at_us| *at_us <= self.now)
+    }
+
+    /// Returns the path of a row of the table, or of a record of the stream.
+    pub(super) fn of(&self, is_row: bool, id: RecordId) -> Option<&Journey> {
+        self.all
+            .iter()
+            .find(|journey| (journey.is_row, journey.id) == (is_row, id))
+    }
+
+    /// Whether the record has reached `stop` in the run, but not yet in the picture.
+    pub(super) fn is_due_at(&self, journey: &Journey, stop: Stop) -> bool {
+        journey
+            .stops
+            .iter()
+            .any(|(own, at_us)| *own == stop && *at_us > self.now)
     }
 
     /// Returns the moves from stop to stop that the record has begun, each with its progress from 0 to 1.

@@ -46,9 +46,9 @@ impl JoinLayout {
 
         // The relative widths of a producer's fan-out, a topic, a repartition, a link and the tasks.
         let [fan, lane, cross, link, card] = if sheet.is_narrow() {
-            [0.3, 1.1, 1.5, 0.5, 4.1]
+            [0.25, 1.5, 1.2, 0.4, 4.1]
         } else {
-            [0.7, 1.25, 1.7, 0.65, 3.3]
+            [0.5, 1.7, 1.4, 0.55, 3.3]
         };
         let before = topology.repartition.map_or([0.0; 2], |_| [lane, cross]);
         let after = topology.table.map_or([0.3, 0.0, 0.0], |_| [link, lane, fan]);
@@ -153,25 +153,9 @@ impl JoinLayout {
         ))
     }
 
-    /// Returns the slots for records in a lane, in offset order. A table row is wider than a stream record.
-    pub(super) fn slots(&self, role: TopicRole, index: u16) -> Vec<Rect> {
-        let Some(lane) = self.bounds(Stop::Lane(role, index)) else {
-            return Vec::new();
-        };
-        let is_table = role == TopicRole::Table;
-        let half = (lane.w - 9.0) / 2.0;
-        let width = if is_table {
-            (1.6 * self.tile).min(half)
-        } else {
-            self.tile
-        };
-        let count = (((lane.w - 3.0) / (width + 3.0)) as u32).clamp(1, 8);
-        let margin = (lane.w - f64::from(count) * (width + 3.0) + 3.0) / 2.0;
-        let slot = |slot_index: u32| {
-            let away = margin + f64::from(slot_index) * (width + 3.0) + width / 2.0;
-            let x = if is_table { lane.right() - away } else { lane.x + away };
-            around(Point::new(x, lane.centre().y + 3.0), width, self.tile)
-        };
-        (0..count).map(slot).collect()
+    /// Returns the bounds of the strip in a lane, below the partition's name.
+    pub(super) fn strip(&self, role: TopicRole, index: u16) -> Option<Rect> {
+        let lane = self.bounds(Stop::Lane(role, index))?;
+        Some(around(lane.centre(), lane.w - 4.0, self.tile + 4.0))
     }
 }

@@ -9,6 +9,7 @@
 
 mod counts;
 mod journey;
+mod lanes;
 mod layout;
 mod lines;
 mod rows;
@@ -30,6 +31,7 @@ struct Scene<'w> {
     topology: Topology<'w>,
     layout: JoinLayout,
     journeys: Journeys,
+    lanes: Vec<lanes::Lane<'w>>,
 }
 
 /// Whether the run has an application that joins, or that counts without windows.
@@ -41,15 +43,18 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     let Some(topology) = Topology::find(sheet.world) else {
         return sheet.nothing_to_show("No application of this run joins or counts.");
     };
+    let (layout, journeys) = (JoinLayout::new(sheet, &topology), Journeys::new(sheet, &topology));
     let scene = Scene {
-        layout: JoinLayout::new(sheet, &topology),
-        journeys: Journeys::new(sheet, &topology),
+        lanes: lanes::lay_out(sheet, &topology, &layout, &journeys),
         topology,
+        layout,
+        journeys,
     };
     let tasks = tasks::all(sheet, &scene);
     topics::draw_edges(sheet, &scene);
     sheet.layer("trails", travellers::trails(sheet, &scene));
     topics::draw(sheet, &scene);
+    lanes::draw(sheet, &scene.lanes);
     tasks::draw(sheet, &scene, &tasks);
     travellers::draw(sheet, &scene, &tasks);
 }

@@ -1,34 +1,15 @@
-//! The lanes of the topics, the repartition, and the edges between them.
+//! The frames of the topics, the repartition, and the edges between them.
 
 use super::Scene;
 use super::journey::{Journey, Stop};
 use super::topology::{TopicRole, partitions};
 use crate::destination::Destination;
 use crate::drawing::{Click, Sheet};
-use crate::palette::tile_id;
 use crate::target::Target;
-use partitura_draw::symbols::{card, lane};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, Tile, draw_tiles, text_at, text_on_baseline};
+use partitura_draw::symbols::card;
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, text_at, text_on_baseline};
 use partitura_engine::sim::Focus;
 use partitura_format::counted;
-use tiny_sort::stable::sort_by_key;
-
-impl Scene<'_> {
-    /// Returns the records that a partition's lane shows, each with its slot. Highlighted records have priority, then
-    /// the newest.
-    pub(super) fn in_lane(&self, sheet: &Sheet, role: TopicRole, index: u16) -> Vec<(&Journey, Rect)> {
-        let slots = self.layout.slots(role, index);
-        let stop = Stop::Lane(role, index);
-        let arrived = |journey| Some((self.journeys.arrival(journey, stop)?, journey));
-        let mut own: Vec<_> = self.journeys.all.iter().filter_map(arrived).collect();
-        sort_by_key(&mut own, |(at_us, journey)| {
-            std::cmp::Reverse((is_named(sheet, journey), *at_us))
-        });
-        own.truncate(slots.len());
-        sort_by_key(&mut own, |(at_us, _)| *at_us);
-        own.into_iter().map(|(_, journey)| journey).zip(slots).collect()
-    }
-}
 
 /// Whether the record is a stream record that the lesson's step points at or that the user follows.
 pub(super) fn is_named(sheet: &Sheet, journey: &Journey) -> bool {
@@ -96,22 +77,20 @@ fn draw_topic(sheet: &mut Sheet, scene: &Scene, role: TopicRole, topic: Focus, f
     let all = partitions(topic);
     let drawn = scene.layout.lanes(role);
     let mut shapes = vec![Ink::Edge.stroke(1.0).faded(0.6).rect(frame, 12.0)];
-    let mut tiles: Vec<Tile> = Vec::new();
     for index in 0..drawn {
         let Some(rect) = scene.layout.bounds(Stop::Lane(role, index)) else {
             continue;
         };
-        shapes.extend(lane(rect, None));
         let size = sheet.font.min(13.0);
-        let label = text_at(rect.x + 6.0, rect.y + 3.0 + size / 2.0, size, format!("P{index}"));
+        let label = text_at(
+            rect.x + 1.0,
+            rect.centre().y - scene.layout.tile / 2.0 - 0.85 * size,
+            size,
+            format!("P{index}"),
+        );
         shapes.push(Ink::Text.text(label.strong()));
         if topic.topic == sheet.world.topic {
             sheet.target(Target::Partition(index), rect);
-        }
-        for (journey, slot) in scene.in_lane(sheet, role, index) {
-            let subject = journey.id.0;
-            let tile = Tile::new(tile_id(journey.id, 0), sheet.shown.palette.mark(subject), slot);
-            tiles.push(tile.quiet_if(sheet.is_quiet(subject)));
         }
     }
     let mut count = counted(all.into(), "partition");
@@ -121,7 +100,6 @@ fn draw_topic(sheet: &mut Sheet, scene: &Scene, role: TopicRole, topic: Focus, f
     let max_width = frame.w + if sheet.is_narrow() { 40.0 } else { 50.0 };
     shapes.extend(heading(sheet, scene, (frame.centre().x, max_width), name, &count));
     sheet.layer(format!("topic-{role:?}"), shapes);
-    sheet.layer(format!("records-{role:?}"), draw_tiles(tiles.iter()));
     let kind = if role == TopicRole::Table { "table" } else { "stream" };
     let description = format!("The {kind} {name} has {}.", counted(all.into(), "partition"));
     sheet.part(name, frame, description, Click::to(Destination::flow(topic)));

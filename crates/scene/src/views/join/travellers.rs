@@ -29,7 +29,7 @@ pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
             continue;
         }
         remaining -= usize::from(travels);
-        let [start, end] = [from, to].map(|stop| bounds_at(sheet, scene, (tasks, bars), journey, stop));
+        let [start, end] = [from, to].map(|stop| bounds_at(scene, (tasks, bars), journey, stop));
         let Some(end) = end else { continue };
         let (rect, origin) = match start.zip(scene.layout.course(from, to)) {
             Some((start, course)) => {
@@ -67,25 +67,11 @@ fn within(rect: Rect, (width, height): (f64, f64)) -> Rect {
 }
 
 /// Returns the bounds of a record at one of its stops, or `None` if the stop is not drawn.
-fn bounds_at(
-    sheet: &Sheet,
-    scene: &Scene,
-    state: (&[Task], CountScale),
-    journey: &Journey,
-    stop: Stop,
-) -> Option<Rect> {
+fn bounds_at(scene: &Scene, state: (&[Task], CountScale), journey: &Journey, stop: Stop) -> Option<Rect> {
     let small = |centre: Point| around(centre, scene.layout.tile, scene.layout.tile);
     match stop {
         Stop::Source(_) | Stop::Repartition => Some(small(scene.layout.bounds(stop)?.centre())),
-        Stop::Lane(role, index) => {
-            let shown = scene.in_lane(sheet, role, index);
-            let slots = scene.layout.slots(role, index);
-            let own = shown.iter().find(|(other, _)| std::ptr::eq(*other, journey));
-            own.map(|(_, slot)| slot)
-                .or(slots.get(shown.len()))
-                .or(slots.last())
-                .copied()
-        }
+        Stop::Lane(role, index) => scene.cell_of(journey, role, index),
         Stop::Task(index) => {
             let task = state.0.iter().find(|task| task.index == index)?;
             let Some(placed) = task.line(kind_of(journey)?, journey.id.0) else {

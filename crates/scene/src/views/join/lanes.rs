@@ -1,0 +1,103 @@
+//! The strip of each partition. A record is in it once its tile has arrived, and is pale once its copy has left.
+
+use super::Scene;
+use super::journey::{Journey, Journeys, Stop, TAIL};
+use super::layout::JoinLayout;
+use super::topology::{TopicRole, Topology};
+use crate::drawing::{LogPicture, Sheet, StoredRecord};
+use partitura_draw::symbols::cursor;
+use partitura_draw::{Ink, RecordLook, Rect, Strip, StripContent};
+use partitura_engine::base::Offset;
+use partitura_engine::log::Log;
+
+/// A partition with its strip.
+pub(super) struct Lane<'w> {
+    role: TopicRole,
+    index: u16,
+    log: &'w Log,
+    strip: Strip,
+    /// The offset of the first record that has not left for its next stop.
+    cursor: Offset,
+}
+
+pub(super) fn lay_out<'w>(
+    sheet: &mut Sheet,
+    topology: &Topology<'w>,
+    layout: &JoinLayout,
+    journeys: &Journeys,
+) -> Vec<Lane<'w>> {
+    let mut lanes = Vec::new();
+    for (role, topic) in topology.topics() {
+        for (index, replica) in (0..).zip(topic.longest_logs()) {
+            let Some(bounds) = layout.strip(role, index) else { break };
+            let (log, stop) = (replica.log(), Stop::Lane(role, index));
+            let first = |is_wanted: &dyn Fn(&Journey) -> bool| {
+                let journey = |record: &StoredRecord| journeys.of(role == TopicRole::Table, record.id);
+                let found = newest(log).find(|record| journey(record).is_some_and(is_wanted));
+                found.map_or(log.end(), |record| record.offset)
+            };
+            let end = first(&|journey| journeys.is_due_at(journey, stop));
+            let cursor = first(&|journey| journeys.legs(journey).iter().all(|(from, ..)| *from != stop)).min(end);
+            let content = StripContent {
+                offsets: log.start()..end,
+                cursor: Some(cursor),
+                pinned: if role == TopicRole::Table {
+                    Vec::new()
+                } else {
+                    sheet.named_offsets(log)
+                },
+                stride: sheet.stride(
+                    (role as u8, index),
+                    f64::from(topic.rate()) / f64::from(topic.partition_count()),
+                ),
+                half_backlog: sheet.half_backlog(),
+            };
+            let strip = Strip::new(bounds, 0.85 * layout.tile, content);
+            lanes.push(Lane {
+                role,
+                index,
+                log,
+                strip,
+                cursor,
+            });
+        }
+    }
+    lanes
+}
+
+/// Returns the records at the end of `log` whose journeys are known, the oldest first.
+fn newest(log: &Log) -> impl Iterator<Item = StoredRecord> {
+    (log.end().saturating_sub(TAIL)..log.end()).filter_map(|offset| StoredRecord::at(log, offset))
+}
+
+impl Scene<'_> {
+    /// Returns the bounds of a record in a partition: its cell, or the free slot while it is on its way there.
+    pub(super) fn cell_of(&self, journey: &Journey, role: TopicRole, index: u16) -> Option<Rect> {
+        let lane = self
+            .lanes
+            .iter()
+            .find(|lane| (lane.role, lane.index) == (role, index))?;
+        let has_arrived = self.journeys.arrival(journey, Stop::Lane(role, index)).is_some();
+        Some(match newest(lane.log).find(|record| record.id == journey.id) {
+            Some(record) if has_arrived => lane.strip.cell(record.offset),
+            _ => lane.strip.slot(lane.strip.end()),
+        })
+    }
+}
+
+pub(super) fn draw(sheet: &mut Sheet, lanes: &[Lane]) {
+    // The tasks have the names of the keys.
+    sheet.lists_keys = true;
+    for lane in lanes {
+        let id = format!("lane-{:?}-{}", lane.role, lane.index);
+        sheet.log(&LogPicture {
+            // A named record has a tile of its own, which follows it to its task.
+            shows_names: false,
+            look: &|record| RecordLook::read_if(record.offset < lane.cursor),
+            ..LogPicture::new(&id, lane.log, &lane.strip)
+        });
+        sheet
+            .front
+            .push(cursor(lane.strip.border(lane.cursor), lane.strip.rect, Ink::Text));
+    }
+}
