@@ -51,7 +51,12 @@ pub(super) fn draw(
     let x = board.x(reader);
     shapes.extend(match side {
         MigrationSide::Queue => draw_queue(sheet, row, board, columns, reader),
-        MigrationSide::Kafka => symbols::lane(lane, None),
+        MigrationSide::Kafka => {
+            sheet
+                .front
+                .push(symbols::cursor(x - board.pitch / 2.0, lane, Ink::Text));
+            symbols::open_lane(lane, board.slot(board.x(columns.list.len()), lane.centre().y), None)
+        }
     });
 
     let entry = [from, corner, end];
