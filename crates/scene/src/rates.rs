@@ -53,13 +53,19 @@ pub(crate) fn utilization(run: &Run, group: Focus, number: u8) -> Option<f64> {
         return Some(1.0);
     }
 
-    let region = if std::ptr::eq(world, run.world()) {
-        Region::East
-    } else {
-        Region::West
-    };
-    let traffic = run.projections().system.of(region);
-    let flows = owned().filter_map(|own| traffic.flow(Party::Group(group.group), own.partition));
-    let per_s: f64 = flows.map(|flow| flow.per_s(run.now())).sum();
+    let per_s: f64 = owned().map(|own| rate_out(run, group, own.partition)).sum();
     Some((per_s * each_us as f64 / 1e6 / f64::from(workers)).min(1.0))
+}
+
+/// Returns the records of a partition that the group processes in a second: the rate out that the views and the headline
+/// show. The engine has no such rate for a retry topic, so that one is measured here.
+fn rate_out(run: &Run, group: Focus, partition: PartitionId) -> f64 {
+    let world = group.world();
+    match world.topics().find(|topic| topic.topic_id() == Some(partition.topic)) {
+        Some(topic) => world
+            .on(topic.topic, group.group)
+            .reads()
+            .out_rate(partition.index, world.now()),
+        None => record_flow(run, Party::Group(group.group), partition).map_or(0.0, |flow| flow.per_s(run.now())),
+    }
 }
