@@ -37,7 +37,10 @@ impl DrawnLog {
                 .flat_map(LogEntry::records)
         });
         let stored = stored.filter(|(offset, _)| *offset >= log.start());
-        let mut all = log.entries_from(log.start()).flat_map(LogEntry::records);
+        // The newest records may still be drawn on their way to the strip.
+        let mut all = log
+            .entries_between(log.start(), strip.end_offset())
+            .flat_map(LogEntry::records);
         Self {
             id: picture.id.to_owned(),
             rect: strip.rect,
@@ -87,7 +90,8 @@ fn the_strips_of_all_steps_are_true_and_can_be_read() {
     for lesson in BUILT_IN.iter().filter_map(|(id, _)| Scenario::built_in(id)) {
         for (number, step) in (1..).zip(&lesson.steps) {
             let view = step.view.map_or(ViewId::Brokers, |name| ViewId::named(name).unwrap());
-            if !matches!(view, ViewId::Flow | ViewId::Brokers) {
+            // The faults of the other views, whose text may be smaller, are checked with those views.
+            if !matches!(view, ViewId::Flow | ViewId::Brokers | ViewId::Log) {
                 continue;
             }
 
@@ -124,6 +128,14 @@ fn random_run() -> impl Strategy<Value = String> {
             "processing.ms=60",
             "failure.policy=retry-topics;dead.letters=on;failure.percent=40",
         ]),
+        one_of(&[
+            "racks=3",
+            "controllers=3",
+            "retention.ms=3000;segment.ms=1000;log.retention.check.interval.ms=1000;log.initial.task.delay.ms=1000",
+            "cleanup.policy=compact;segment.ms=1000;log.cleaner.backoff.ms=1000",
+            "transactional.id=shop",
+            "mirror.topic=events",
+        ]),
     ];
     let action = one_of(&[
         "crash:b1",
@@ -134,6 +146,7 @@ fn random_run() -> impl Strategy<Value = String> {
         "add-partitions:41",
         "group:shipping:1",
         "send:anna:hello",
+        "crash:c1",
     ]);
     let actions = prop::collection::vec(
         (1..12, action).prop_map(|(at, action)| format!(";@{at}={action}")),
@@ -146,7 +159,7 @@ fn random_run() -> impl Strategy<Value = String> {
 
 proptest! {
     #![proptest_config(ProptestConfig {
-        cases: 24,
+        cases: 36,
         max_shrink_iters: 0,
         rng_seed: prop::test_runner::RngSeed::Fixed(1),
         failure_persistence: None,
@@ -158,7 +171,7 @@ proptest! {
         let mut playback = open(&link, 0);
         for at_us in [3_000_000, 11_000_000, 24_000_000] {
             go_to(&mut playback, at_us);
-            for view in [ViewId::Flow, ViewId::Brokers, ViewId::System] {
+            for view in [ViewId::Flow, ViewId::Brokers, ViewId::System, ViewId::Controllers, ViewId::Regions] {
                 for size in [PHONE_SIZE, PROJECTOR_SIZE] {
                     let faults = drawing(&playback, view, size).faults();
                     prop_assert!(faults.is_empty(), "{view:?} at {at_us}, {size:?}: {faults:?}");

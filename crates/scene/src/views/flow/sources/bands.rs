@@ -175,7 +175,7 @@ fn subjects(sheet: &Sheet, flow: &Flow, routes: &[Route], layout: &Layout) -> (V
     // A typed key that the workload does not have takes a row, too.
     let is_new = |key: &str| subjects.iter().all(|subject| sheet.shown.palette.text(*subject) != key);
     let typed = usize::from(sheet.request.choices.key.as_deref().is_some_and(is_new));
-    let max_rows = ((layout.keys.h / (MIN_PITCH_EMS * sheet.font)) as usize).clamp(3, MAX_KEYS + typed) - typed;
+    let max_rows = ((layout.keys.h / (MIN_PITCH_EMS * sheet.font)) as usize).clamp(1 + typed, MAX_KEYS + typed) - typed;
     let all = subjects.len() + untracked;
     if all > max_rows {
         // The workload lists its most frequent subjects first.
