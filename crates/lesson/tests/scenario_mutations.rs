@@ -1,7 +1,7 @@
 //! No scenario file can make the engine panic, and every error has a valid position.
 
 use partitura_engine::setup::decimal::parse_duration;
-use partitura_engine::setup::{Setting, Setup};
+use partitura_engine::setup::{Limits, Setting, Setup};
 use partitura_engine::sim::World;
 use partitura_lesson::{Glossary, Scenario, Target, Text};
 use proptest::prelude::*;
@@ -123,14 +123,29 @@ proptest! {
     }
 
     #[test]
-    fn any_setting_value_is_accepted_or_rejected(index in 0..100_usize, value in "\\PC{0,30}|-?[0-9.]{0,22}") {
-        let settings: Vec<&Setting> = Setting::all().collect();
-        let setting = settings[index % settings.len()];
-        // With nine brokers there is one for each rack.
-        let mut setup = Setup { brokers: 9, ..Setup::new(1, "topic") };
-        match setting.apply(&value, &mut setup) {
-            Ok(()) => prop_assert_eq!(setting.canonical(&value).unwrap(), setting.read(&setup)),
-            Err(error) => prop_assert!(error.to_string().starts_with(setting.name), "{}", error),
-        }
+    fn any_setting_value_is_accepted_or_rejected(
+        index in 0..Setting::all().count(),
+        value in "\\PC{0,30}|-?[0-9.]{0,22}",
+    ) {
+        is_read_back_or_rejected(Setting::all().nth(index).unwrap(), &value);
+    }
+}
+
+#[test]
+fn each_small_number_is_accepted_or_rejected_by_each_setting() {
+    for setting in Setting::all() {
+        (0..=20).for_each(|number| is_read_back_or_rejected(setting, &number.to_string()));
+    }
+}
+
+fn is_read_back_or_rejected(setting: &Setting, value: &str) {
+    // Only racks that have a broker count, so there must be a broker for each.
+    let mut setup = Setup {
+        brokers: Limits::MAX_BROKERS,
+        ..Setup::new(1, "topic")
+    };
+    match setting.apply(value, &mut setup) {
+        Ok(()) => assert_eq!(setting.canonical(value).unwrap(), setting.read(&setup), "{}", setting.name),
+        Err(error) => assert!(error.to_string().starts_with(setting.name), "{error}"),
     }
 }
