@@ -70,7 +70,9 @@ fn outlined_shape(outline: &Outline, paint: &Paint) -> Html {
     let fill = paint.fill.map_or(AttrValue::Static("none"), colour);
     let (stroke, edge) = paint.stroke.map(|(ink, width)| (colour(ink), px(width))).unzip();
     let dashes = paint.dash_array();
-    let opacity = paint.opacity_text();
+    // Unlike `opacity`, these do not make the browser composite each shape by itself, which is slow.
+    let fill_opacity = paint.fill.and_then(|_| paint.opacity_text());
+    let stroke_opacity = paint.stroke.and_then(|_| paint.opacity_text());
     let ends = paint.is_flat.then_some("butt");
     match outline {
         Outline::Rect(rect, corner) => {
@@ -78,19 +80,27 @@ fn outlined_shape(outline: &Outline, paint: &Paint) -> Html {
             html! {
                 <rect
                     {x} {y} {width} {height} {rx}
-                    {fill} {stroke} stroke-width={edge} stroke-dasharray={dashes} {opacity}
+                    {fill} {stroke} stroke-width={edge} stroke-dasharray={dashes}
+                    fill-opacity={fill_opacity} stroke-opacity={stroke_opacity}
                 />
             }
         }
         Outline::Circle(centre, radius) => {
             let [cx, cy, r] = [centre.x, centre.y, *radius].map(px);
-            html! { <circle {cx} {cy} {r} {fill} {stroke} stroke-width={edge} stroke-dasharray={dashes} {opacity} /> }
+            html! {
+                <circle
+                    {cx} {cy} {r}
+                    {fill} {stroke} stroke-width={edge} stroke-dasharray={dashes}
+                    fill-opacity={fill_opacity} stroke-opacity={stroke_opacity}
+                />
+            }
         }
         Outline::Path(d) => {
             html! {
                 <path
                     d={d.clone()}
-                    {fill} {stroke} stroke-width={edge} stroke-dasharray={dashes} stroke-linecap={ends} {opacity}
+                    {fill} {stroke} stroke-width={edge} stroke-dasharray={dashes} stroke-linecap={ends}
+                    fill-opacity={fill_opacity} stroke-opacity={stroke_opacity}
                 />
             }
         }
