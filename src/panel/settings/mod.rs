@@ -26,7 +26,7 @@ use partitura_scene::panel::lesson_settings::LessonSettings;
 use partitura_scene::panel::result::Trial;
 use partitura_scene::panel::setting_search;
 use partitura_scene::panel::setting_sections::{self as sections, Below, Section};
-use partitura_scene::panel::settings::Values;
+use partitura_scene::panel::settings::{Values, notes};
 use row::{SettingRow, sides};
 use send::SendForm;
 use std::rc::Rc;
@@ -86,6 +86,7 @@ pub(super) fn SettingsPanel() -> Html {
     );
     let run = page.run(page.playback.on().shown());
     let lesson = use_memo((page.counts.intents, values.clone()), |_| LessonSettings::from_run(run));
+    let notes = use_memo((page.counts.intents, values.clone()), |_| notes(run));
     let on_variant = use_callback(context.clone(), |trial, context| {
         super::result::try_with(context, trial);
     });
@@ -94,6 +95,7 @@ pub(super) fn SettingsPanel() -> Html {
         <SettingsList
             view_id={page.layout.view}
             {values}
+            {notes}
             {lesson}
             {on_variant}
             problems={Rc::new(page.playback.problems().clone())}
@@ -111,6 +113,8 @@ struct SettingsListProps {
     pub view_id: ViewId,
     /// The values of all settings.
     pub values: Rc<Values>,
+    /// The settings that do not apply as written.
+    pub notes: Rc<Vec<String>>,
     /// The settings and variants of the lesson. They are listed first, and not repeated below.
     pub lesson: Rc<LessonSettings>,
     /// Plays a variant of the lesson.
@@ -202,7 +206,7 @@ fn SettingsList(props: &SettingsListProps) -> Html {
             if props.values.changes > 0 { { change_summary(props) } }
             { search::field(&query, is_searching.then_some(found.len()), &on_query) }
             { topics::owners(&props.values) }
-            { for props.values.notes.iter().map(|note| html! {
+            { for props.notes.iter().map(|note| html! {
                 <p class="setting-note" role="note" data-testid="setting-note">{ note }{ "." }</p>
             }) }
             if is_searching {

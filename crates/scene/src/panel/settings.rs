@@ -20,8 +20,6 @@ pub struct Values {
     pub original_seed: u64,
     /// Number of changes and actions by the user.
     pub changes: usize,
-    /// Settings that Kafka accepts but does not apply as written. One sentence each, without a full stop.
-    pub notes: Vec<String>,
     /// The topic that these values belong to, if the run has several topics.
     pub topic: Option<String>,
     /// The group that these values belong to; `None` if they apply to all groups.
@@ -55,13 +53,17 @@ impl Values {
             topic: run.scope_prefix(Scope::Topic).map(str::to_owned),
             group: run.scope_prefix(Scope::Group).map(str::to_owned),
             is_design: run.scenario().challenge.is_some(),
-            notes: notes_with_actions(
-                run.world().setup(),
-                run.plan()
-                    .actions
-                    .iter()
-                    .map(|action| (action.at_us, action.command.clone())),
-            ),
         }
     }
+}
+
+/// Returns the settings that Kafka accepts but does not apply as written: one sentence each, without a full stop. This
+/// tries each setting, so it is too slow to repeat while a run plays.
+#[must_use]
+pub fn notes(run: &Run) -> Vec<String> {
+    let actions = run.plan().actions.iter();
+    notes_with_actions(
+        run.world().setup(),
+        actions.map(|action| (action.at_us, action.command.clone())),
+    )
 }
