@@ -12,23 +12,14 @@ struct Eased {
     is_used: bool,
 }
 
-#[derive(Debug, Clone, Copy)]
-struct Scroll {
-    origin: f64,
-    total: f64,
-    is_used: bool,
-}
-
 /// The animation state of one picture, kept from one layout to the next. A *part* is any hashable value that identifies
 /// an element across layouts.
 #[derive(Debug, Clone, Default)]
 pub struct Motion {
     /// The animated values, keyed by the hash of the part and the name of the property.
     eased: BTreeMap<(u64, &'static str), Eased>,
-    /// The value that `settle` holds for each part, and whether the current layout has used it.
-    settled: BTreeMap<u64, (f64, bool)>,
-    /// The scrolling parts.
-    scrolls: BTreeMap<u64, Scroll>,
+    /// The values that `settle` and `scroll` keep for each part, and whether the current layout has used them.
+    kept: BTreeMap<u64, (f64, bool)>,
     now_ms: f64,
     ends_ms: f64,
     virtual_ms: f64,
@@ -57,13 +48,15 @@ impl Motion {
         self.now_ms < self.ends_ms
     }
 
-    /// Begins a layout. Animations are skipped if the picture was empty, its size has changed, or virtual time has
+    /// Begins a layout. Animations are skipped if the picture was empty, the window was resized, or virtual time has
     /// jumped. `speed` is the ratio of virtual time to wall-clock time.
     pub fn begin(&mut self, size: (f64, f64), now_us: u64, speed: f64) {
         let virtual_ms = now_us as f64 / 1_000.0;
         self.has_jumped =
             (std::mem::replace(&mut self.virtual_ms, virtual_ms) - virtual_ms).abs() > 1_500.0 * speed.max(1.0);
-        self.is_instant = self.is_still || self.size != size || self.eased.is_empty() || self.has_jumped;
+        // The text of a lesson changes the height in the middle of a clip.
+        let is_resized = self.size.0 != size.0 || self.size.1 != size.1 && self.is_exact;
+        self.is_instant = self.is_still || is_resized || self.eased.is_empty() || self.has_jumped;
         self.size = size;
     }
 
@@ -75,8 +68,7 @@ impl Motion {
     /// Ends a layout, and drops the state of the parts that it did not use.
     pub fn end(&mut self) {
         self.eased.retain(|_, eased| std::mem::take(&mut eased.is_used));
-        self.scrolls.retain(|_, scroll| std::mem::take(&mut scroll.is_used));
-        self.settled.retain(|_, (_, is_used)| std::mem::take(is_used));
+        self.kept.retain(|_, (_, is_used)| std::mem::take(is_used));
     }
 
     /// Applies hysteresis to a measurement: returns the value kept for `part`, unless `value` differs from it by more
@@ -87,12 +79,19 @@ impl Motion {
 
     /// Not generic, so that the page has its code only once.
     fn settle_id(&mut self, id: u64, value: f64, min_change: f64) -> f64 {
-        let (kept, is_used) = self.settled.entry(id).or_insert((value, true));
-        if self.is_exact || value == 0.0 || *kept == 0.0 || (*kept - value).abs() > min_change.max(0.07 * value) {
+        let is_exact = self.is_exact;
+        let kept = self.kept(id, value);
+        if is_exact || value == 0.0 || *kept == 0.0 || (*kept - value).abs() > min_change.max(0.07 * value) {
             *kept = value;
         }
-        *is_used = true;
         *kept
+    }
+
+    /// Returns the value that is kept for `id`, which is `first` for a new part.
+    fn kept(&mut self, id: u64, first: f64) -> &mut f64 {
+        let (kept, is_used) = self.kept.entry(id).or_insert((first, true));
+        *is_used = true;
+        kept
     }
 
     /// Returns the current value of the property `name` of `part`, which eases towards `to`. A new part starts at `to`.
@@ -139,17 +138,11 @@ impl Motion {
     /// Returns how far `part`, which is now at `origin`, has scrolled in all. A move of more than `max_step` is a jump,
     /// and does not count.
     pub fn scroll(&mut self, part: impl Hash, origin: f64, max_step: f64) -> f64 {
-        let scroll = self.scrolls.entry(id(part)).or_insert(Scroll {
-            origin,
-            total: 0.0,
-            is_used: true,
-        });
-        let step = origin - std::mem::replace(&mut scroll.origin, origin);
-        if step.abs() <= max_step && !self.is_instant {
-            scroll.total += step;
-        }
-        scroll.is_used = true;
-        scroll.total
+        let step = origin - std::mem::replace(self.kept(id((&part, "origin")), origin), origin);
+        let counts = step.abs() <= max_step && !self.is_instant;
+        let total = self.kept(id((&part, "total")), 0.0);
+        *total += if counts { step } else { 0.0 };
+        *total
     }
 
     /// Returns the current value of the property `name` of `part` without changing its target. `None` if the property

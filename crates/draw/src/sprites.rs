@@ -30,22 +30,23 @@ struct Sprite {
 #[derive(Debug, Clone, Default)]
 pub struct Sprites {
     all: BTreeMap<TileId, Sprite>,
-    size: (f64, f64),
+    width: f64,
 }
 
 impl Sprites {
-    /// Whether the last scene that the sprites followed had this `size`.
-    pub fn has_followed(&self, size: (f64, f64)) -> bool {
-        self.size == size
+    /// Whether the last scene that the sprites followed had this `width`.
+    pub fn has_followed(&self, width: f64) -> bool {
+        self.width == width
     }
 
-    /// Updates the sprites' targets from the tiles of a new scene.
-    pub fn follow_tiles(&mut self, size: (f64, f64), tiles: &[Tile], is_playing: bool) {
-        if std::mem::replace(&mut self.size, size) != self.size {
+    /// Updates the sprites' targets from the tiles of a new scene. Another `width` ends all movement. Another height
+    /// does not, because the text of a lesson changes it in the middle of a clip.
+    pub fn follow_tiles(&mut self, width: f64, tiles: &[Tile], is_playing: bool) {
+        if std::mem::replace(&mut self.width, width) != width {
             self.all.clear();
         }
 
-        let usual_speed = self.size.0 / CROSSING_MS;
+        let usual_speed = self.width / CROSSING_MS;
         let mut before = std::mem::take(&mut self.all);
         for (tile, travel) in tiles.iter().filter_map(|tile| Some((tile, tile.travel.as_ref()?))) {
             let sprite = match before.remove(&tile.id) {
@@ -138,7 +139,7 @@ impl Sprites {
         let seen = self.all.values().filter(|sprite| {
             sprite.is_in_flight && !sprite.is_waiting && !(sprite.tile.merges && sprite.has_arrived())
         });
-        let mut tiles: Vec<Tile> = seen.map(|sprite| sprite.tile_in_flight(self.size.0)).collect();
+        let mut tiles: Vec<Tile> = seen.map(|sprite| sprite.tile_in_flight(self.width)).collect();
         sort_by_key(&mut tiles, |tile| tile.title.is_some());
         tiles
     }

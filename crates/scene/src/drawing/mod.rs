@@ -152,8 +152,8 @@ impl Drawing {
             sprites.clear();
         }
         // The records in the first drawing arrived earlier, so they are not animated.
-        let is_playing = is_playing && sprites.has_followed(self.size);
-        sprites.follow_tiles(self.size, &self.tiles, is_playing);
+        let is_playing = is_playing && sprites.has_followed(self.size.0);
+        sprites.follow_tiles(self.size.0, &self.tiles, is_playing);
     }
 
     /// Draws the travelling tiles that `is_chosen` accepts at their final positions. Returns the records, and then
