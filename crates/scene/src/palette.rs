@@ -33,7 +33,7 @@ impl Palette {
         let keys = run.focus().known_keys();
         let pointers = run.scenario().steps.iter().flat_map(|step| &step.highlight);
         let named = pointers.filter_map(|pointer| texts.find_key(pointer.target.key()?));
-        let named: BTreeSet<KeyId> = named.collect();
+        let named: Vec<KeyId> = named.collect();
         let highlighted_keys = keys.iter().copied().filter(|key| named.contains(key));
         // Real clients can have thousands of keys. The first ones get a letter of their own.
         let real = run.focus().real_keys().filter(|key| !keys.contains(key)).take(26);

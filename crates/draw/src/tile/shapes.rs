@@ -3,7 +3,6 @@
 use super::{RecordLook, Tile, outline, pegged};
 use crate::tag_layout::TAG_PADDING;
 use crate::{Ink, Paint, PathData, Point, Rect, Shape, text_at};
-use std::collections::BTreeMap;
 
 /// The opacity of a record that is dimmed because other records are highlighted.
 const QUIET: f64 = 0.6;
@@ -244,12 +243,16 @@ impl Tile {
 
 /// Draws tiles without their names. Plain tiles are merged into one path for each colour and one text for each row.
 pub fn draw_tiles<'t>(tiles: impl Iterator<Item = &'t Tile> + Clone) -> Vec<Shape> {
-    let mut paths: BTreeMap<_, PathData> = BTreeMap::new();
+    // Sorted, so that a path stays the same element of the page while the tiles change.
+    let mut paths: Vec<(PlainLook, PathData)> = Vec::new();
     let mut rows: Vec<Shape> = Vec::new();
     let mut words: Vec<Shape> = Vec::new();
     for (tile, look) in tiles.clone().filter_map(|tile| Some((tile, tile.plain_look()?))) {
-        let path = paths.entry(look).or_default();
-        path.add_record(tile.rect);
+        let index = paths.partition_point(|(other, _)| *other < look);
+        if paths.get(index).is_none_or(|(other, _)| *other != look) {
+            paths.insert(index, (look, PathData::default()));
+        }
+        paths[index].1.add_record(tile.rect);
         for Line { text, size, y } in tile.lines().into_iter().flatten() {
             let ink = look.paint().1;
             // A row of tiles gives each letter the same width, which is too coarse for words.

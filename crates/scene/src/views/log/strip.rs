@@ -2,11 +2,11 @@
 
 use crate::palette::Palette;
 use partitura_draw::KeyMark;
+use partitura_engine::base::ShortMap;
 use partitura_engine::base::{KeyId, Offset, ProducerId};
 use partitura_engine::log::{Log, LogEntry, RemoteSegment};
 use partitura_format::shortened;
 use partitura_run::projections::traffic::RecordId;
-use std::collections::BTreeMap;
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -167,8 +167,8 @@ impl LogStrip {
     }
 
     /// The column with the newest record of each subject; `None` if the strip leaves records out.
-    pub(crate) fn newest_of_each_key(&self) -> Option<BTreeMap<KeyId, usize>> {
-        let mut newest = BTreeMap::new();
+    pub(crate) fn newest_of_each_key(&self) -> Option<ShortMap<KeyId, usize>> {
+        let mut newest = ShortMap::new();
         for (index, column) in self.columns.iter().enumerate() {
             match column.content {
                 ColumnContent::Record { id, .. } => newest.insert(id.0, index),
