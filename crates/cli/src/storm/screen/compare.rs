@@ -300,12 +300,14 @@ impl Comparison {
             self.equal("Flow: waiting", counter, moment.waiting(role));
         }
         if !moment.events.has_writes_in_flight() && scene.letters.iter().all(|letter| !letter.is_leaving) {
-            // The strip also has the dead letters that were redriven, so only their absence is wrong.
+            // The strip shows some of the dead letters, among them those that were redriven.
             let strip = hotspots.iter().find(|hotspot| hotspot.id == "dead-letters");
-            let mut records = hotspots.iter().filter(|hotspot| hotspot.id.starts_with("record"));
-            let has_tile = records.any(|record| strip.is_some_and(|strip| strip.rect.overlaps(&record.rect)));
+            let records = hotspots.iter().filter(|hotspot| hotspot.id.starts_with("record"));
+            let tiles = records.filter(|record| strip.is_some_and(|strip| strip.rect.overlaps(&record.rect)));
+            let logs = moment.focus.retry_logs().logs(ConsumerRole::DeadLetter);
+            let stored = logs.iter().map(|side| side.log.records()).max().unwrap_or(0);
             let dead = moment.waiting(ConsumerRole::DeadLetter);
-            self.within("Flow: tiles in the DLQ", has_tile.into(), dead.min(1)..=1);
+            self.within("Flow: tiles in the DLQ", tiles.count() as u64, dead.min(1)..=stored);
         }
     }
 
