@@ -104,6 +104,9 @@ pub(super) fn partition(row: &Row) -> String {
         }
         _ => {}
     }
+    if row.expired > 0 {
+        text += &format!(", {} deleted unread", grouped(row.expired));
+    }
     for symptom in [row.write_symptom, row.read_symptom, row.replica_symptom]
         .into_iter()
         .flatten()

@@ -48,6 +48,16 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, row: &Row, lines: &[Line], is
             format!("{} never processed", grouped(row.skipped)),
         );
     }
+    if row.expired > 0 {
+        let ink = sheet.shown.ink_of(IntendedSymptom::Skipped);
+        below(
+            sheet,
+            row,
+            row.strip.rect.x,
+            ink,
+            format!("{} deleted unread", grouped(row.expired)),
+        );
+    }
     if !flow.is_close_up && row.bounds.margin() >= EMS_FOR_SYMPTOM * sheet.font {
         name_symptom(sheet, flow, row);
     }

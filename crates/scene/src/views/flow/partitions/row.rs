@@ -29,6 +29,8 @@ pub(in crate::views::flow) struct Row<'f> {
     pub(in crate::views::flow) waiting: u64,
     /// The number of records that the shown group has passed without processing them.
     pub(super) skipped: u64,
+    /// The number of offsets that retention has deleted ahead of the shown group. They still count as its lag.
+    pub(in crate::views::flow) expired: u64,
     /// The number of records for the partition that are stuck in the producers.
     pub(super) stuck: u64,
     /// The symptom that blocks or limits writes.
@@ -57,6 +59,7 @@ impl<'f> Row<'f> {
             Some(state) => vec![Some(state.start)],
             None => cursors(sheet, flow, index, has_commits),
         };
+        let expired = cursors[0].map_or(0, |cursor| start.saturating_sub(cursor));
         cursors
             .iter_mut()
             .flatten()
@@ -103,6 +106,7 @@ impl<'f> Row<'f> {
             shared,
             waiting: shared.map_or(partition.unprocessed, |state| state.lag),
             skipped,
+            expired: if partition.committed.is_some() { expired } else { 0 },
             stuck,
             write_symptom,
             read_symptom: read_symptom.filter(|_| flow.share_group.is_none()),

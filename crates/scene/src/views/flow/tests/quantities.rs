@@ -206,4 +206,15 @@ fn records_that_retention_has_deleted_do_not_count_as_uncommitted() {
     assert!(playback.run().focus().view().partitions[0].committed < oldest);
     assert_eq!(numbers(&picture, " not committed"), [0_u64; 0]);
     assert!(!picture.hotspot("lane-0").description.contains("not committed"));
+
+    // The timeline counts them as lag, so the picture must account for them.
+    let (deleted, partition) = (
+        numbers(&picture, " deleted unread"),
+        &playback.run().focus().view().partitions[0],
+    );
+    let uncommitted = playback.run().projections().traffic.work.position(0).unwrap() - partition.committed.unwrap();
+    assert_eq!(
+        uncommitted + deleted[0] + picture.hotspot("lane-0").value.unwrap(),
+        partition.lag
+    );
 }
