@@ -52,7 +52,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
         }
         if cursor < end || ink.is_some() {
             let backlog = between(cursor, end.max(cursor + CELL_WIDTH));
-            backlogs.or_default(ink.unwrap_or(Ink::Soft)).add_box(backlog, 0.0);
+            backlogs.or_default(ink.unwrap_or(Ink::Text)).add_box(backlog, 0.0);
         }
     }
 
@@ -65,12 +65,9 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
     let backlogs = backlogs.into_iter().map(|(ink, path)| ink.fill().path(path));
     sheet.layer(
         "lane-rest",
-        vec![Ink::Cell.fill().path(ground), Ink::Soft.text(name.strong().end())],
+        vec![Ink::Line.fill().path(ground), Ink::Soft.text(name.strong().end())],
     );
-    sheet.layer(
-        "lane-rest-read",
-        vec![Ink::Edge.fill().faded(1.5 * READ_OPACITY).path(read)],
-    );
+    sheet.layer("lane-rest-read", vec![Ink::Soft.fill().faded(READ_OPACITY).path(read)]);
     sheet.layer("lane-rest-backlogs", backlogs.collect());
 
     let waiting = rest.iter().map(|partition| partition.unprocessed).max().unwrap_or(0);
