@@ -142,6 +142,19 @@ impl Label {
         self.fit_among(width, &[])
     }
 
+    /// Leaves out the last parts of a note that is wider than `width` pixels, because a part of a word or of a number
+    /// misleads. What remains ends at a punctuation mark, or is the first word, or is empty.
+    pub fn fit_parts(mut self, width: f64) -> Self {
+        while self.width() > width.max(0.0) {
+            let mark = [". ", ", ", ": ", " · "]
+                .iter()
+                .filter_map(|mark| self.text.rfind(mark))
+                .max();
+            self.text.truncate(mark.or_else(|| self.text.find(' ')).unwrap_or(0));
+        }
+        self
+    }
+
     /// Shortens a name to fit into `width` pixels, and keeps the part that distinguishes it from `others`.
     pub fn fit_among(mut self, width: f64, others: &[&str]) -> Self {
         let space = (width / self.size / self.em()).floor().max(0.0);
@@ -199,5 +212,12 @@ mod tests {
         assert_eq!(label("coordinator").fit(100.0).text, "coordinator");
         assert_eq!(label("coordinator").fit(31.0).text, "coor…");
         assert_eq!(label("coordinator").fit(2.0).text, "");
+    }
+
+    #[test]
+    fn a_note_that_does_not_fit_loses_whole_parts() {
+        let note = Label::new(0.0, 0.0, 10.0, Ink::Text, "4200 stored, 12 twice").mono();
+        let texts = [130.0, 100.0, 50.0, 20.0].map(|width| note.clone().fit_parts(width).text);
+        assert_eq!(texts, ["4200 stored, 12 twice", "4200 stored", "4200", ""]);
     }
 }

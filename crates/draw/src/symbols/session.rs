@@ -27,6 +27,7 @@ pub enum SessionState {
 /// Draws a session as a countdown ring with the fraction `left` remaining, from 0 to 1. An expiring session shows the
 /// text `countdown`, or else a broken heart.
 pub fn session(centre: Point, radius: f64, left: f64, state: SessionState, countdown: Option<&str>) -> Vec<Shape> {
+    const MIN_FONT: f64 = 13.0;
     let ink = if state == SessionState::Alive {
         Ink::Ok
     } else {
@@ -35,7 +36,7 @@ pub fn session(centre: Point, radius: f64, left: f64, state: SessionState, count
     let mut shapes = ring(centre, 0.87 * radius, left, ink).to_vec();
     let pen = (0.07 * radius).max(1.2);
     let width = 0.8 * radius;
-    let text = |size: f64, text: &str| text_at(centre.x, centre.y, size.max(10.0), text).strong().middle();
+    let text = |size: f64, text: &str| text_at(centre.x, centre.y, size.max(MIN_FONT), text).strong().middle();
     shapes.push(match (state, countdown) {
         (SessionState::Alive, _) => heart(centre, width),
         (SessionState::Expiring, Some(left)) => Ink::Bad.text(text(0.44 * radius, left)),

@@ -106,7 +106,7 @@ impl<'r> Sheet<'r> {
         let of_step = of_step.filter_map(|pointer| texts.find_key(pointer.target.key()?));
         let frequent = run.focus().known_keys().iter().take(FREQUENT_KEYS);
         let frequent = frequent.map(|key| shown.palette.text(*key));
-        Self {
+        let mut sheet = Self {
             request,
             playback,
             run,
@@ -139,7 +139,11 @@ impl<'r> Sheet<'r> {
                 ..Drawing::default()
             },
             motion,
+        };
+        if playback.is_lesson() {
+            sheet.use_large_text();
         }
+        sheet
     }
 
     pub(crate) fn finish(mut self) -> Drawing {
@@ -157,7 +161,7 @@ impl<'r> Sheet<'r> {
         self.drawing
     }
 
-    /// Sets up a view of logs: all its text has one size, which can be read on a phone and on a projector.
+    /// Gives all text one size, which can be read on a phone and on a projector. Each picture of a lesson has it.
     pub(crate) fn use_large_text(&mut self) {
         const WIDTH_FOR_LARGER_TEXT: f64 = 760.0;
         self.font = if self.size.0 < WIDTH_FOR_LARGER_TEXT {
@@ -166,7 +170,11 @@ impl<'r> Sheet<'r> {
             15.0
         };
         self.min_font = self.font;
+    }
 
+    /// Sets up a view whose subject is the logs: its text is large, and each record travels if the eye can follow it.
+    pub(crate) fn focus_on_logs(&mut self) {
+        self.use_large_text();
         // The configured rate is steady, unlike the measured one. It is too low only if other parts of the run write to
         // the topic.
         let measured: u32 = self
@@ -177,6 +185,11 @@ impl<'r> Sheet<'r> {
             .map(|partition| partition.in_per_s)
             .sum();
         self.follows_each_record = !self.is_too_fast(self.world.rate().max(measured / 2));
+    }
+
+    /// The font size of a detail. It is below the usual one, unless that is the smallest.
+    pub(crate) fn small_font(&self) -> f64 {
+        (self.font - 1.0).max(self.min_font)
     }
 
     /// Creates a label in the picture's font size, whose lowercase letters are vertically centred on `y`.
@@ -350,6 +363,7 @@ impl<'r> Sheet<'r> {
     pub(crate) fn symptom_badge(&mut self, mark: Option<SymptomMark>, left: Point) {
         if let Some(mark) = mark {
             let badge = mark.badge_within(f64::INFINITY, self.min_font);
+            let left = Point::new(left.x, left.y.max(badge.frame(left).h / 2.0));
             self.layer("trouble", badge.shapes(left).to_vec());
             self.hotspot(mark.id(), badge.frame(left), mark.sentence, Click::NOTHING);
         }

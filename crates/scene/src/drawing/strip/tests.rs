@@ -5,6 +5,7 @@ use crate::drawing::Drawing;
 use crate::drawing::tests::drawing;
 use crate::lesson::still::{PHONE_SIZE, PROJECTOR_SIZE};
 use crate::playing::{go_to, moments_of, open, open_step};
+use crate::views::DrawnView;
 use partitura_draw::{Rect, Shape};
 use partitura_engine::log::LogEntry;
 use partitura_lesson::{BUILT_IN, Scenario, ViewId};
@@ -90,11 +91,9 @@ fn the_strips_of_all_steps_are_true_and_can_be_read() {
     for lesson in BUILT_IN.iter().filter_map(|(id, _)| Scenario::built_in(id)) {
         for (number, step) in (1..).zip(&lesson.steps) {
             let view = step.view.map_or(ViewId::Brokers, |name| ViewId::named(name).unwrap());
-            // The faults of the other views, whose text may be smaller, are checked with those views.
-            if !matches!(view, ViewId::Flow | ViewId::Brokers | ViewId::Log) {
+            if DrawnView::of(view).is_none() {
                 continue;
             }
-
             let is_low = step.ask.is_some() || step.control.is_some();
             let low = if is_low { LOW_PHONE_SIZE } else { PHONE_SIZE };
             let mut playback = open_step(&lesson.id, number, step.at_us + 1);
@@ -134,7 +133,7 @@ fn random_run() -> impl Strategy<Value = String> {
             "retention.ms=3000;segment.ms=1000;log.retention.check.interval.ms=1000;log.initial.task.delay.ms=1000",
             "cleanup.policy=compact;segment.ms=1000;log.cleaner.backoff.ms=1000",
             "transactional.id=shop",
-            "mirror.topic=events",
+            "more.topics=west.events;west.events/rate=0;mirror.topic=events",
         ]),
     ];
     let action = one_of(&[

@@ -249,7 +249,12 @@ fn draw_client(sheet: &mut Sheet, client: NodeId, columns: &Columns, y: f64) -> 
         } else {
             grouped(waiting)
         };
-        let label = text_at(bounds.right(), bounds.bottom() + line / 2.0 + 2.0, sheet.font, text);
+        let label = text_at(
+            bounds.right(),
+            (bounds.bottom() + line / 2.0 + 2.0).min(sheet.drawing.size.1 - 0.6 * sheet.font),
+            sheet.font,
+            text,
+        );
         sheet.front.push(Ink::Soft.text(label.end()));
     }
     let throttled = if is_throttled { " It is throttled." } else { "" };

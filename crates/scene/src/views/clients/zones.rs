@@ -3,14 +3,17 @@
 //! The width of a band shows its throughput. Cross-zone traffic adds to the bar below the columns.
 
 use super::parts::{band, card, highest_load, name_with_symbol, per_second, purpose, stack, text, title, unread};
+use crate::drawing::LogPicture;
 use crate::drawing::Sheet;
+use partitura_draw::Shape;
 use partitura_draw::symbols::CrownState;
-use partitura_draw::{Course, Ink, KeyMark, Point, RecordLook, Rect, Tile, TileId, around, draw_tiles, symbols};
+use partitura_draw::{Course, Ink, Point, RecordLook, Rect, around, symbols};
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::client::consumer::Consumer;
+use partitura_engine::observe::ReplicaView;
 use partitura_format::{grouped, time_down};
 use partitura_lesson::IntendedSymptom;
-use std::collections::BTreeSet;
+use tiny_sort::stable::sort;
 
 const MARGIN: f64 = 8.0;
 const MIN_HEIGHT: f64 = 245.0;
@@ -22,8 +25,6 @@ const BAR_HEADING_HEIGHT: f64 = 30.0;
 /// also counts those not drawn.
 const MAX_NODES: usize = 3;
 const MAX_PARTITIONS: usize = 4;
-/// How many of a partition's latest offsets are drawn.
-const TILES: u64 = 6;
 /// The latency at which a consumer's latency bar is full.
 const LONGEST_DELAY_US: Micros = 600_000;
 /// The kinds of traffic, in the order in which a record passes through them.
@@ -182,9 +183,12 @@ fn course(start: Rect, end: Rect) -> Course {
 }
 
 /// The brokers that a consumer fetches from.
-fn read_replicas(sheet: &Sheet, consumer: u8) -> BTreeSet<NodeId> {
+fn read_replicas(sheet: &Sheet, consumer: u8) -> Vec<NodeId> {
     let owned = sheet.world.consumer(consumer).into_iter().flat_map(Consumer::owned);
-    owned.filter_map(|owned| Some(owned.read_replica?.into())).collect()
+    let mut brokers: Vec<NodeId> = owned.filter_map(|owned| Some(owned.read_replica?.into())).collect();
+    sort(&mut brokers);
+    brokers.dedup();
+    brokers
 }
 
 /// Draws a broker with the tail of each of its logs. A record is hollow until the broker's own high watermark has
@@ -220,34 +224,39 @@ fn draw_broker(sheet: &mut Sheet, id: BrokerId, rect: Rect) {
     }
     let logs = Rect::new(rect.x + 6.0, rect.y + 1.4 * line, rect.w - 12.0, rect.h - 2.7 * line);
     let row = logs.h / replicas.len().clamp(1, MAX_PARTITIONS) as f64;
-    let step = (logs.w / TILES as f64).min(row);
-    let mark = KeyMark::blank();
-    let mut tiles = Vec::new();
     for (replica, index) in replicas.iter().take(MAX_PARTITIONS).zip(0..) {
-        let partition_replicas = shown
-            .view
-            .replicas
-            .iter()
-            .filter(|other| other.partition == replica.partition);
-        let first = partition_replicas
-            .map(|candidate| candidate.log_end)
-            .max()
-            .unwrap_or(0)
-            .saturating_sub(TILES);
-        for offset in first.max(replica.log_start)..replica.log_end {
-            let along = (offset - first) as f64 + 0.5 - TILES as f64 / 2.0;
-            let centre = Point::new(x + step * along, logs.y + row * (f64::from(index) + 0.5));
-            let look = if offset < replica.high_watermark {
-                RecordLook::Plain
-            } else {
-                RecordLook::Uncommitted
-            };
-            tiles.push(
-                Tile::new(TileId::default(), mark.clone(), around(centre, 0.8 * step, 0.8 * step)).with_look(look),
-            );
-        }
+        draw_log(
+            sheet,
+            replica,
+            Rect {
+                y: logs.y + row * f64::from(index),
+                h: row - 1.0,
+                ..logs
+            },
+        );
     }
-    sheet.front.extend(draw_tiles(tiles.iter()));
+}
+
+/// Draws the strip of a replica. An offset has the same place in all replicas of the partition.
+fn draw_log(sheet: &mut Sheet, replica: &ReplicaView, rect: Rect) -> Option<()> {
+    let (world, id) = (
+        sheet.world.world(),
+        sheet.world.topic_id()?.partition_at(replica.partition),
+    );
+    let logs = Vec::from_iter(world.brokers().filter_map(|broker| Some(broker.replica(id)?.log())));
+    let content = sheet.aligned_content(&logs, sheet.world.rate().into());
+    let strip = sheet.strip(rect, content, false);
+    let name = format!("P{}-B{}", replica.partition, replica.broker.0);
+    sheet.log(&LogPicture {
+        instance: replica.broker.0.into(),
+        shows_keys: false,
+        look: &|record| match record.offset < replica.high_watermark {
+            true => RecordLook::Plain,
+            false => RecordLook::Uncommitted,
+        },
+        ..LogPicture::new(&name, world.replica_at(replica.broker, id)?.log(), &strip)
+    });
+    Some(())
 }
 
 /// Draws a consumer, with a bar for the latency of its last record and a pile for its unread records.
@@ -284,7 +293,9 @@ fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
         let share = (delay_us as f64 / LONGEST_DELAY_US as f64).min(1.0);
         let track = Rect::new(rect.x + 8.0, rect.bottom() - 13.0, rect.w - 16.0, 7.0);
         let ink = if share > 0.5 { Ink::Warn } else { Ink::Soft };
-        text(sheet, ink, last, rect.w, format!("latency {}", time_down(delay_us)));
+        let label = |text: String| sheet.text(last.x, last.y, ink, text).middle();
+        let label = label(format!("latency {}", time_down(delay_us))).or(label(time_down(delay_us)), rect.w);
+        sheet.front.push(Shape::Text(label));
         let bar = Rect {
             w: (track.w * share).max(2.0),
             ..track
@@ -294,10 +305,12 @@ fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
             .extend([Ink::Line.fill().rect(track, 3.0), ink.fill().rect(bar, 3.0)]);
     }
     let world = sheet.world;
-    let sources: BTreeSet<&str> = read_replicas(sheet, number)
+    let mut sources: Vec<&str> = read_replicas(sheet, number)
         .into_iter()
         .filter_map(|broker| world.world().zone_of(broker))
         .collect();
+    sort(&mut sources);
+    sources.dedup();
     if let Some(zone) = world.zone_of(node).filter(|_| !sources.is_empty()) {
         let delay = sheet
             .run
@@ -307,7 +320,7 @@ fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
             .map(|us| format!(" Its last record took {}.", time_down(us)));
         sheet.say(format!(
             "Consumer {number} in zone {zone} reads from zone {}, and has {} unread records.{}",
-            Vec::from_iter(sources).join(" and "),
+            sources.join(" and "),
             grouped(unread),
             delay.unwrap_or_default()
         ));

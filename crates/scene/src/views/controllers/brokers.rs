@@ -106,7 +106,7 @@ fn head(sheet: &Sheet, view: &ClusterView, broker: &BrokerView, session: Session
     let status = ProcessStatus::from_broker(broker, view);
     let id = view.broker_ids.of(broker.id);
     let start = centre.x + radius * 1.2 + 4.0;
-    let size = sheet.font.min(bounds.h * 0.45).max(10.0);
+    let size = sheet.font.min(bounds.h * 0.45).max(sheet.min_font);
     let has_space = bounds.h >= 22.0 && bounds.right() - start >= 4.0 * size;
     let state = status.notice().filter(|_| has_space);
     let line = |down: f64, text: String| text_at(start, centre.y + down * size, size, text);

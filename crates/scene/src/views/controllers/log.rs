@@ -4,7 +4,7 @@
 use crate::drawing::Sheet;
 use partitura_draw::symbols::crown_outline;
 use partitura_draw::{Colour, Ink, Point, Rect, Shape, around, between, text_at};
-use partitura_engine::base::{BrokerIds, Micros, Offset};
+use partitura_engine::base::{Micros, Offset};
 use partitura_engine::wire::{MetadataEntry, MetadataRecord};
 
 /// The range of metadata log offsets that all replicas show, and the entries in flight to a replica.
@@ -98,7 +98,7 @@ impl<'r> MetadataLog<'r> {
                 0.4
             };
             let look = ((offset as Offset) < replica.committed, opacity);
-            let tile = tile(entry, rect, look, &sheet.shown.view.broker_ids);
+            let tile = tile(sheet, entry, rect, look);
             if share < 0.999 { &mut self.flights } else { &mut shapes }.extend(tile);
         }
         shapes
@@ -118,7 +118,7 @@ fn is_fresh(sheet: &Sheet, entry: &MetadataEntry) -> bool {
 }
 
 /// Returns the tile of a metadata entry. The colour shows its epoch, and the label what has changed.
-fn tile(entry: &MetadataEntry, rect: Rect, (is_committed, opacity): (bool, f64), ids: &BrokerIds) -> Vec<Shape> {
+fn tile(sheet: &Sheet, entry: &MetadataEntry, rect: Rect, (is_committed, opacity): (bool, f64)) -> Vec<Shape> {
     let ink = Ink::Key(Colour::from_rank([4, 6, 7][entry.epoch as usize % 3]));
     let (paint, symbol) = if is_committed {
         (ink.fill().faded(opacity), Ink::OnKey)
@@ -139,13 +139,13 @@ fn tile(entry: &MetadataEntry, rect: Rect, (is_committed, opacity): (bool, f64),
         MetadataRecord::Partition { partition, .. } => format!("P{}", partition.index),
         MetadataRecord::RegisterBroker { broker, .. }
         | MetadataRecord::BrokerRegistrationChange { broker, .. }
-        | MetadataRecord::UnregisterBroker { broker } => format!("B{}", ids.of(*broker)),
+        | MetadataRecord::UnregisterBroker { broker } => format!("B{}", sheet.shown.view.broker_ids.of(*broker)),
         MetadataRecord::Topic { .. } | MetadataRecord::RemoveTopic(_) => "T".to_owned(),
         MetadataRecord::ProducerIds { .. } => "id".to_owned(),
         _ => "set".to_owned(),
     };
-    let size = (rect.h * 0.4).clamp(10.0, 14.0);
+    let size = (rect.h * 0.4).min(14.0).max(sheet.min_font);
     let label = text_at(rect.centre().x, rect.centre().y, size, text).strong().middle();
-    shapes.extend((label.width() + 2.0 <= rect.w && rect.h >= 13.0).then(|| symbol.text(label)));
+    shapes.extend((label.width() + 2.0 <= rect.w && rect.h >= size + 2.0).then(|| symbol.text(label)));
     shapes
 }

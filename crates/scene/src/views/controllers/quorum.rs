@@ -140,7 +140,7 @@ fn head(sheet: &mut Sheet, view: &ClusterView, controller: &ControllerView, rect
     let (centre, crown) = crown_position(rect);
     let left = centre.x + crown * 0.65;
     let width = rect.right() - 5.0 - left;
-    let size = sheet.font.min(rect.h * 0.2).max(10.0);
+    let size = sheet.font.min(rect.h * 0.2).max(sheet.min_font);
     let line = |down: f64, text: &str| text_at(left, centre.y + down * size, size, text);
     let name = line(-0.55, &format!("Controller {number}")).strong();
     let name = name.clone().or(name.text(format!("Ctrl {number}")), width);

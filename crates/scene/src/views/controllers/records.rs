@@ -80,7 +80,7 @@ fn client(
     [long, short]: [&str; 2],
     symptom: Option<Severity>,
 ) -> (Vec<Shape>, (Point, f64), Rect) {
-    let size = sheet.font.min(rect.w / 6.0).max(10.0);
+    let size = sheet.font.min(rect.w / 6.0).max(sheet.min_font);
     let name = |text: &str| text_at(rect.centre().x, rect.y + size, size, text).strong().middle();
     let mut shapes = card(rect, false, symptom.map(severity_ink));
     shapes.push(Ink::Text.text(name(long).or(name(short), rect.w - 2.0)));
@@ -103,7 +103,11 @@ fn producers(sheet: &mut Sheet, rect: Rect, partition: u16, waiting: Option<u64>
         let stack = Stack::with_side(bounds, 12.0);
         let full = (u64::from(sheet.world.rate()) * FULL_S).max(waiting).max(1);
         let pile = stack.squares((waiting * stack.capacity()).div_ceil(full));
-        let line = |text: String| text_at(rect.centre().x, bounds.y - 9.0, 11.0, text).strong().middle();
+        let line = |text: String| {
+            text_at(rect.centre().x, bounds.y - 9.0, sheet.min_font, text)
+                .strong()
+                .middle()
+        };
         let label = line(format!("{} wait", grouped(waiting))).or(line(grouped(waiting)), rect.w - 2.0);
         shapes.extend([Ink::Bad.fill().path(pile), Ink::Bad.text(label)]);
     }

@@ -11,7 +11,7 @@ const DESCRIPTION: &str = "Before Kafka 4.0, not played: ZooKeeper is a second s
 
 pub(super) fn draw(sheet: &mut Sheet, bounds: Rect) {
     let is_upright = bounds.h > bounds.w;
-    let size = sheet.font - 1.0;
+    let size = sheet.small_font();
     let pad = if is_upright { 10.0 } else { 5.0 };
     let line = |down: f64, text: &str| text_at(bounds.centre().x, bounds.y + down * size, size, text).middle();
     let mut shapes = vec![Ink::Edge.stroke(1.5).dashed().rect(bounds, 14.0)];
@@ -35,7 +35,7 @@ pub(super) fn draw(sheet: &mut Sheet, bounds: Rect) {
     } else {
         [0.0, 0.6].map(|from| Rect::new(inner.x + inner.w * from, inner.y, inner.w * 0.4, inner.h))
     };
-    shapes.extend(sessions(keeper, kafka, is_upright));
+    shapes.extend(sessions(keeper, kafka, is_upright, size));
     let (frame, below) = system(keeper, "ZooKeeper", size);
     shapes.extend(frame.into_iter().chain(ensemble(below, is_upright)));
     let (frame, below) = system(kafka, "Kafka", size);
@@ -127,7 +127,7 @@ fn brokers(bounds: Rect) -> Vec<Shape> {
 }
 
 /// A line for each broker's session, with `zookeeper.session.timeout.ms`.
-fn sessions(keeper: Rect, kafka: Rect, is_upright: bool) -> Vec<Shape> {
+fn sessions(keeper: Rect, kafka: Rect, is_upright: bool, size: f64) -> Vec<Shape> {
     let mut lines = PathData::default();
     for share in [0.17, 0.5, 0.83] {
         let x = keeper.x + keeper.w * share;
@@ -156,6 +156,6 @@ fn sessions(keeper: Rect, kafka: Rect, is_upright: bool) -> Vec<Shape> {
             .fill()
             .edged(Ink::Edge, 3.0)
             .circle(centre, (gap * 0.36).clamp(17.0, 24.0)),
-        Ink::Soft.text(text_at(centre.x, centre.y, 11.0, "18 s").strong().middle()),
+        Ink::Soft.text(text_at(centre.x, centre.y, size, "18 s").strong().middle()),
     ]
 }

@@ -17,7 +17,7 @@ impl DisksScene {
             .flat_map(|machine| &machine.lanes)
             .any(|lane| lane.partition.is_none())
         {
-            legend += " A grey one is a replica of another topic.";
+            legend += " Grey is another topic.";
         }
         if self.left_out > 0 {
             legend += &format!(" Not drawn: {}.", counted(self.left_out as u64, "partition"));

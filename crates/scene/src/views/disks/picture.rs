@@ -27,7 +27,13 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
     sheet.grow_to(scene.size.1);
     sheet.say(scene.description());
     for rack in &scene.racks {
-        let name = text_at(rack.rect.centre().x, rack.rect.bottom() - 9.0, 12.0, &rack.name).middle();
+        let name = text_at(
+            rack.rect.centre().x,
+            rack.rect.bottom() - 9.0,
+            sheet.badge_font(),
+            &rack.name,
+        )
+        .middle();
         sheet.back.extend([
             Ink::Edge.stroke(2.0).rect(rack.rect, 6.0),
             Ink::Soft.text(name.fit(rack.rect.w)),
@@ -52,8 +58,14 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
         .lamps
         .iter()
         .for_each(|(all, bounds)| lamps::draw(sheet, all, &scene.machines, *bounds));
-    let legend = text_at(scene.size.0 / 2.0, scene.size.1 - 9.0, 11.0, scene.legend()).middle();
-    sheet.front.push(Ink::Faint.text(legend.fit(scene.size.0)));
+    let legend = text_at(
+        scene.size.0 / 2.0,
+        scene.size.1 - 9.0,
+        sheet.badge_font(),
+        scene.legend(),
+    )
+    .middle();
+    sheet.front.push(Ink::Faint.text(legend.fit_parts(scene.size.0)));
     sheet.symptom_badge(
         SymptomMark::from_worst(&sheet.shown.marked_symptoms()),
         Point::new(8.0, 9.5),
@@ -102,12 +114,17 @@ fn draw_receipts(sheet: &mut Sheet, receipts: &Receipts) {
     shapes.push(Ink::Text.text(text_at(
         rect.x + 0.8 * rect.h,
         y,
-        12.0,
+        sheet.badge_font(),
         format!("{} acknowledged", grouped(receipts.acknowledged)),
     )));
-    let lost = text_at(rect.right() - 10.0, y, 12.0, format!("{} lost", grouped(receipts.lost)))
-        .strong()
-        .end();
+    let lost = text_at(
+        rect.right() - 10.0,
+        y,
+        sheet.badge_font(),
+        format!("{} lost", grouped(receipts.lost)),
+    )
+    .strong()
+    .end();
     let shows_losses = !sheet.playback.has_only_earlier_losses();
     shapes.extend((shows_losses && receipts.lost > 0).then(|| Ink::Bad.text(lost)));
     let blocks = receipts
@@ -132,6 +149,7 @@ fn draw_receipts(sheet: &mut Sheet, receipts: &Receipts) {
 }
 
 fn draw_machine(sheet: &mut Sheet, machine: &Machine) {
+    let font = sheet.badge_font();
     let layout = machine.layout;
     let status = machine.status;
     let id = format!("machine-{}", machine.broker.0);
@@ -141,9 +159,9 @@ fn draw_machine(sheet: &mut Sheet, machine: &Machine) {
         _ if status.runs() => symbols::card(layout.frame, false, Some(status.ink())),
         _ => symbols::dead_card(layout.frame, status.ink()),
     };
-    shapes.extend(head(machine));
+    shapes.extend(head(machine, font));
     if status != ProcessStatus::Removed {
-        shapes.extend(layout.memory.into_iter().flat_map(|memory| chip(machine, memory)));
+        shapes.extend(layout.memory.into_iter().flat_map(|memory| chip(machine, memory, font)));
         let bow = (layout.disk.w * 0.03).min(6.0);
         let body = Rect {
             h: layout.disk.h - bow / 2.0,
@@ -156,7 +174,7 @@ fn draw_machine(sheet: &mut Sheet, machine: &Machine) {
             machine
                 .level
                 .iter()
-                .flat_map(|one| level(one, layout.disk, machine.has_only_level())),
+                .flat_map(|one| level(one, layout.disk, machine.has_only_level(), font)),
         );
         shapes.push(
             if is_full {
@@ -171,7 +189,7 @@ fn draw_machine(sheet: &mut Sheet, machine: &Machine) {
                 .lanes
                 .iter()
                 .filter(|_| !machine.has_only_level())
-                .flat_map(lane),
+                .flat_map(|one| lane(one, font)),
         );
     }
     sheet.layer(&id, shapes);
@@ -192,7 +210,7 @@ fn draw_machine(sheet: &mut Sheet, machine: &Machine) {
 
 /// Returns a machine's header: a power symbol (struck out during a power cut), the name, and the state or the disk
 /// usage.
-fn head(machine: &Machine) -> Vec<Shape> {
+fn head(machine: &Machine, font: f64) -> Vec<Shape> {
     const BOLT: [(f64, f64); 6] = [
         (0.25, -1.0),
         (-0.62, 0.12),
@@ -226,9 +244,9 @@ fn head(machine: &Machine) -> Vec<Shape> {
         .status
         .notice()
         .or(used)
-        .map(|text| text_at(right, at.y, 11.0, text).end().fit(right - at.x - 28.0));
+        .map(|text| text_at(right, at.y, font, text).end().fit_parts(right - at.x - 28.0));
     let space = notice.as_ref().map_or(right, |notice| notice.bounds().x) - at.x - 9.0;
-    let name = text_at(at.x + 8.0, at.y, 13.0, &machine.name).strong();
+    let name = text_at(at.x + 8.0, at.y, font.max(13.0), &machine.name).strong();
     shapes.push(Ink::Text.text(name.clone().or(name.text(machine.name.replace("Broker ", "B")), space)));
     shapes.extend(notice.map(|notice| ink.text(notice)));
     shapes
@@ -236,7 +254,7 @@ fn head(machine: &Machine) -> Vec<Shape> {
 
 /// Returns the shapes of the memory chip and its arrow to the disk. A ring around the arrow counts down to the
 /// write-back.
-fn chip(machine: &Machine, memory: Rect) -> Vec<Shape> {
+fn chip(machine: &Machine, memory: Rect, font: f64) -> Vec<Shape> {
     const ARROW: [(f64, f64); 7] = [
         (-0.35, -1.0),
         (0.35, -1.0),
@@ -259,8 +277,8 @@ fn chip(machine: &Machine, memory: Rect) -> Vec<Shape> {
     let at = Point::new(memory.centre().x, memory.bottom() + 0.46 * gap);
     let radius = (0.32 * gap).min(12.0);
     if machine.layout.frame.w >= NARROW {
-        shapes.push(Ink::Soft.text(text_at(memory.x, memory.bottom() + 11.0, 11.0, "memory")));
-        shapes.push(Ink::Soft.text(text_at(memory.right(), disk.y - 11.0, 11.0, "disk").end()));
+        shapes.push(Ink::Soft.text(text_at(memory.x, memory.bottom() + 11.0, font, "memory")));
+        shapes.push(Ink::Soft.text(text_at(memory.right(), disk.y - 11.0, font, "disk").end()));
     }
     let arrow = |ink: Ink, size: f64| ink.fill().path(PathData::scaled_lines(at, size, &ARROW).closed());
     match machine.flush_mode {
@@ -271,7 +289,7 @@ fn chip(machine: &Machine, memory: Rect) -> Vec<Shape> {
         ),
         Some(FlushMode::Flushed) => shapes.extend([
             arrow(Ink::Ok, 1.1 * radius),
-            Ink::Ok.text(text_at(at.x + 1.3 * radius, at.y, 11.0, "fsync").strong()),
+            Ink::Ok.text(text_at(at.x + 1.3 * radius, at.y, font, "fsync").strong()),
         ]),
         None => {}
     }
@@ -280,7 +298,7 @@ fn chip(machine: &Machine, memory: Rect) -> Vec<Shape> {
 
 /// Returns the shapes of a disk's fill level. With `is_alone` the level replaces the record blocks; otherwise it is a
 /// pale background for them.
-fn level(level: &DiskLevel, disk: Rect, is_alone: bool) -> Vec<Shape> {
+fn level(level: &DiskLevel, disk: Rect, is_alone: bool, font: f64) -> Vec<Shape> {
     let opacity = if is_alone { 1.0 } else { 0.35 };
     let x = disk.centre().x;
     let mut shapes = Vec::new();
@@ -291,7 +309,7 @@ fn level(level: &DiskLevel, disk: Rect, is_alone: bool) -> Vec<Shape> {
             }
             DiskContent::Deleted => {
                 shapes.push(Ink::Edge.fill().faded(0.45 * opacity).rect(*bounds, 0.0));
-                let name = text_at(x, bounds.centre().y, 12.0, "deleted").middle();
+                let name = text_at(x, bounds.centre().y, font, "deleted").middle();
                 shapes.extend((is_alone && bounds.h >= 24.0).then(|| Ink::Text.text(name)));
             }
         }
@@ -307,7 +325,7 @@ fn level(level: &DiskLevel, disk: Rect, is_alone: bool) -> Vec<Shape> {
     shapes
 }
 
-fn lane(lane: &ReplicaLane) -> Vec<Shape> {
+fn lane(lane: &ReplicaLane, font: f64) -> Vec<Shape> {
     let rect = lane.rect;
     let ink = Ink::Key(colour(lane.partition));
     let leads = lane.role == ReplicaRole::Leader;
@@ -325,7 +343,7 @@ fn lane(lane: &ReplicaLane) -> Vec<Shape> {
     }
     if has_both || (!leads && rect.w >= 20.0) {
         let name = lane.partition.map_or("…".to_owned(), |index| format!("P{index}"));
-        shapes.push(Ink::Soft.text(text_at(if leads { x + 9.0 } else { x }, y, 11.0, name).middle()));
+        shapes.push(Ink::Soft.text(text_at(if leads { x + 9.0 } else { x }, y, font, name).middle()));
     }
     shapes
 }

@@ -130,7 +130,7 @@ fn chosen_share_group(sheet: &Sheet) -> Option<(Party, ShareGroupView)> {
 }
 
 pub(super) fn draw(sheet: &mut Sheet) {
-    sheet.use_large_text();
+    sheet.focus_on_logs();
     let topic = sheet
         .world
         .topic_id()

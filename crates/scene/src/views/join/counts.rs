@@ -26,8 +26,8 @@ impl CountScale {
 
     /// Returns the part of `line` that spans the counts from `from` to `to`.
     pub(super) fn part(self, line: Rect, from: u64, to: u64) -> Rect {
-        let unit = 0.56 * line.w / self.longest as f64;
-        let x = line.x + 0.24 * line.w + from as f64 * unit;
+        let unit = 0.52 * line.w / self.longest as f64;
+        let x = line.x + 0.28 * line.w + from as f64 * unit;
         Rect::new(x, line.y, to.saturating_sub(from) as f64 * unit, line.h)
     }
 }
@@ -98,7 +98,7 @@ fn bar(sheet: &Sheet, bars: CountScale, placed: &PlacedLine, total: u64) -> Vec<
     let colour = Ink::without_letters(palette.colour(placed.key));
     let mut shapes = vec![colour.fill().faded(if is_quiet { 0.45 } else { 1.0 }).path(path)];
     let y = line.centre().y;
-    let size = sheet.font.min(line.h);
+    let size = sheet.font.min(line.h).max(sheet.min_font);
     let radius = (0.4 * line.h).min(0.035 * line.w).max(6.0);
     let symbol = Point::new(line.right() - radius, y);
     if is_part && !is_quiet {

@@ -82,10 +82,10 @@ fn line_shapes(sheet: &Sheet, placed: &PlacedLine) -> Vec<Shape> {
     let colour = Ink::Key(sheet.shown.palette.colour(placed.key));
     let paint = colour.fill().faded(if sheet.is_quiet(placed.key) { 0.7 } else { 1.0 });
     let label = |text: String| {
-        let size = (0.46 * row.h).min(row.w / 10.0).clamp(10.0, 15.0);
+        let size = (0.46 * row.h).min(row.w / 10.0).clamp(sheet.min_font, 15.0);
         let left = knob.x + radius + 2.0;
         let label = text_at((left + row.right()) / 2.0, knob.y, size, text);
-        label.strong().middle().fit(row.right() - left)
+        label.strong().middle().fit_parts(row.right() - left)
     };
     let mut shapes = Vec::new();
     let fault = sheet.shown.ink_of(IntendedSymptom::Dropped);

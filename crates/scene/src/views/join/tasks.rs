@@ -64,7 +64,7 @@ pub(super) fn all<'j>(sheet: &Sheet, scene: &'j Scene) -> Vec<Task<'j>> {
         own.truncate(((bounds.h / LINE.0) as usize).clamp(1, 8));
         sort_by_key(&mut own, |(id, _)| *id);
         let height = (bounds.h / own.len().max(3) as f64).clamp(LINE.0, LINE.1);
-        let gap = (0.2 * height).max(3.0);
+        let gap = (0.2 * height).min(height - sheet.min_font - 2.0).max(1.5);
         let placed = own
             .into_iter()
             .enumerate()

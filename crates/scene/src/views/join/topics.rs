@@ -81,7 +81,7 @@ fn draw_topic(sheet: &mut Sheet, scene: &Scene, role: TopicRole, topic: Focus, f
         let Some(rect) = scene.layout.bounds(Stop::Lane(role, index)) else {
             continue;
         };
-        let size = sheet.font.min(13.0);
+        let size = sheet.small_font();
         let label = text_at(
             rect.x + 1.0,
             rect.centre().y - scene.layout.tile / 2.0 - 0.85 * size,

@@ -10,7 +10,7 @@ use super::topics::is_named;
 use crate::drawing::Sheet;
 use crate::palette::tile_id;
 use partitura_draw::{Ink, Point, Rect, Shape, Tile, around, point_along};
-use std::collections::BTreeMap;
+use partitura_engine::base::ShortMap;
 
 /// The maximum number of records drawn in flight at once, not counting highlighted records.
 const MAX: usize = 40;
@@ -52,11 +52,12 @@ pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
 fn tile(sheet: &Sheet, journey: &Journey, rect: Rect) -> Tile {
     let subject = journey.id.0;
     // A table row can have the same id as a stream record. A highlight always means the stream record.
-    let tile = if journey.is_row {
+    let mut tile = if journey.is_row {
         Tile::new(tile_id(journey.id, 1), sheet.shown.palette.mark(subject), rect).quiet_if(sheet.is_quiet(subject))
     } else {
         sheet.tile(journey.id, 0, rect)
     };
+    tile.min_font = sheet.min_font;
     tile.with_text(&reading(sheet, subject, Some(journey)))
 }
 
@@ -90,7 +91,7 @@ fn bounds_at(scene: &Scene, state: (&[Task], CountScale), journey: &Journey, sto
 /// Draws the edges that records of the highlighted keys have taken, in the keys' colours, so that their routes stay
 /// visible.
 pub(super) fn trails(sheet: &Sheet, scene: &Scene) -> Vec<Shape> {
-    let mut taken = BTreeMap::new();
+    let mut taken = ShortMap::new();
     let featured_keys = sheet.shown.palette.highlighted_keys();
     let is_highlighted = |journey: &&Journey| {
         let key = journey.id.0;
@@ -98,7 +99,7 @@ pub(super) fn trails(sheet: &Sheet, scene: &Scene) -> Vec<Shape> {
     };
     for journey in scene.journeys.all.iter().filter(is_highlighted) {
         for (from, to, progress) in scene.journeys.legs(journey) {
-            let furthest: &mut f64 = taken.entry((journey.id.0, from, to)).or_default();
+            let furthest: &mut f64 = taken.or_default((journey.id.0, from, to));
             *furthest = furthest.max(progress);
         }
     }

@@ -4,9 +4,9 @@ use super::producer;
 use crate::drawing::Sheet;
 use partitura_draw::{Ink, Point, Rect, Shape, Tile, around, draw_tiles, text_at};
 use partitura_engine::base::Micros;
+use partitura_engine::base::ShortMap;
 use partitura_engine::wire::WorkItem;
 use partitura_run::projections::traffic::RecordId;
-use std::collections::BTreeSet;
 
 /// The number of waiting jobs from which they are drawn as a pile.
 pub(super) const MIN_PILE: u64 = 3;
@@ -69,7 +69,7 @@ pub(super) struct ProductRow {
     pub(super) source: Point,
     /// The height of a tile. All other sizes follow from it.
     pub(super) unit: f64,
-    taken: BTreeSet<(RecordId, u16)>,
+    taken: ShortMap<(RecordId, u16), ()>,
     /// The tiles that are drawn without animation.
     still: Vec<Tile>,
 }
@@ -94,7 +94,7 @@ impl ProductRow {
             body,
             source,
             unit,
-            taken: BTreeSet::new(),
+            taken: ShortMap::new(),
             still: Vec::new(),
         }
     }
@@ -132,7 +132,7 @@ impl ProductRow {
     /// the first original shows the job's name.
     pub(super) fn tile(&mut self, sheet: &Sheet, job: Job, role: TileRole, rect: Rect, way: TileRoute) -> Tile {
         let mut instance = role as u16;
-        while !self.taken.insert((job.id, instance)) {
+        while self.taken.insert((job.id, instance), ()).is_some() {
             instance += 2;
         }
         let tile = sheet.tile(job.id, self.number * TILES_PER_JOB + instance, rect);
@@ -174,7 +174,7 @@ impl ProductRow {
 pub(super) fn title(sheet: &Sheet, start: Point, width: f64, name: &str, note: &str) -> [Shape; 2] {
     let name = text_at(start.x, start.y, 1.12 * sheet.font, name).strong();
     let indent = name.width() + sheet.font;
-    let note = text_at(start.x + indent, start.y, sheet.font, note).fit(width - indent);
+    let note = text_at(start.x + indent, start.y, sheet.font, note).fit_parts(width - indent);
     [Ink::Text.text(name), Ink::Soft.text(note)]
 }
 

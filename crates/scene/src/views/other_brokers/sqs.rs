@@ -16,7 +16,7 @@ use partitura_format::{counted, seconds_down};
 const MAX_ABANDONED: usize = 6;
 
 pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, side: &ComparedBroker) {
-    side.draw_panel(sheet, row, "hides a job, then deletes it");
+    side.draw_panel(sheet, row, "hides, then deletes");
     let bin = Bin::new(row);
     let unit = row.unit;
     let workers = side.workers(sheet, row, bin.workers_right(row));

@@ -38,7 +38,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     // The flag is outside the card, because the stored position outlives the process.
     let foot = Point::new(middle.x + (0.3 * clear).min(clear - 0.6 * size), stored);
     shapes.extend(flag(layout.log_x(), foot, size));
-    let label = text_at(rect.x + 4.0, stored, (font - 2.0).max(10.0), "stored");
+    let label = text_at(rect.x + 4.0, stored, sheet.small_font(), "stored");
     let label_bounds = label.bounds();
     if label_bounds.right() < rect.x + 0.55 * rect.w
         && label_bounds.y > rect.y + 1.7 * font

@@ -5,8 +5,9 @@ use crate::drawing::Sheet;
 use partitura_draw::{Point, Rect};
 
 const MARGIN: f64 = 7.0;
-/// The minimum distance from one line to the next.
-const MIN_PITCH: f64 = 19.0;
+/// What a tile and a line need at least in addition to the height of the tile's text.
+const TILE_EXTRA: f64 = 3.0;
+const LINE_EXTRA: f64 = 9.0;
 const MAX_LINES: usize = 10;
 /// The height is divided among at least this many lines, so that a few lines do not grow too tall.
 const FEWEST_LINES: usize = 6;
@@ -29,6 +30,7 @@ pub(super) struct Layout {
     /// without an outbox.
     pub(super) strip: f64,
     tile_width: f64,
+    min_tile_height: f64,
 }
 
 /// The vertical dimensions of the layout, which do not depend on the run.
@@ -58,7 +60,7 @@ impl Layout {
     /// Returns the number of lines that fit into the picture.
     pub(super) fn max_lines(sheet: &Sheet) -> usize {
         let bands = Bands::new(sheet);
-        (((bands.end - bands.lines) / MIN_PITCH) as usize).clamp(1, MAX_LINES)
+        (((bands.end - bands.lines) / (sheet.min_font + LINE_EXTRA)) as usize).clamp(1, MAX_LINES)
     }
 
     pub(super) fn new(sheet: &mut Sheet, model: &Model) -> Self {
@@ -119,6 +121,7 @@ impl Layout {
             pitch: pitch.min((height - bands.lines) / lines as f64),
             padding: sheet.ease(0, "padding", padding),
             strip: sheet.ease(0, "strip", strip),
+            min_tile_height: sheet.min_font + TILE_EXTRA,
             tile_width: sheet.ease(0, "tile", tile_width),
         }
     }
@@ -131,7 +134,7 @@ impl Layout {
     /// Returns the bounds of a line's first or second tile in a column.
     pub(super) fn cell(&self, column: Rect, line: usize, is_second: bool) -> Rect {
         let before = if is_second { self.tile_width + TILE_GAP } else { 0.0 };
-        let height = (0.66 * self.pitch).clamp(13.0, 40.0);
+        let height = (0.66 * self.pitch).clamp(self.min_tile_height, 40.0);
         let x = (column.x + self.padding + before).min(column.right() - self.tile_width);
         Rect::new(x, self.y(line) - height / 2.0, self.tile_width, height)
     }

@@ -18,8 +18,8 @@ pub(super) fn draw_database(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let (mut shapes, side) = cylinder(rect, is_down);
     let name = text_at(rect.centre().x, (rect.y + side.y) / 2.0, font, "Database");
     shapes.push(Ink::Text.text(name.strong().middle().fit(rect.w)));
-    let heading =
-        |x: f64, name: &str| text_on_baseline(x, layout.top - 0.35 * font, (font - 1.0).max(10.0), name).middle();
+    let small = sheet.small_font();
+    let heading = |x: f64, name: &str| text_on_baseline(x, layout.top - 0.35 * font, small, name).middle();
     let tables = [(false, &*model.topic.topic().name), (true, "outbox")];
     for (is_outbox, name) in tables.into_iter().take(1 + usize::from(model.has_outbox())) {
         let cell = layout.table_cell(0, is_outbox);
@@ -28,7 +28,11 @@ pub(super) fn draw_database(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         let table = Rect::new(cell.x - 2.0, top, cell.w + 4.0, side.bottom() - top);
         let rule = PathData::lines(&[(table.x, layout.top), (table.right(), layout.top)]);
         shapes.push(Ink::Edge.stroke(1.0).path(rule));
-        shapes.push(Ink::Soft.text(heading(cell.centre().x, name).fit(table.w + 2.0)));
+        // A heading that is wider than its table reaches outwards.
+        let label = heading(cell.centre().x, name).fit(table.w + layout.strip + 2.0 * layout.padding);
+        let outwards = (label.width() - table.w).max(0.0) / if is_outbox { 2.0 } else { -2.0 };
+        let (x, y) = (label.at.x + outwards, label.at.y);
+        shapes.push(Ink::Soft.text(label.at(x, y)));
         if is_outbox {
             sheet.part_bounds("outbox", table);
             let x = layout.log_x();

@@ -128,15 +128,19 @@ impl Slots {
         font: f64,
         writer: Option<Schema>,
     ) -> Vec<Shape> {
-        let size = font.min(self.pitch() / 1.3);
         let name = |field: &SchemaField| {
-            let label = |text: String| text_at(x, self.top + self.peg_of(*field).below, size, text);
+            let label = |text: String| text_at(x, self.top + self.peg_of(*field).below, font, text);
             let default = if field.has_default { " = default" } else { "" };
             let is_misfit = writer.is_some_and(|writer| !field.is_resolved_by(writer));
             let [long, short] = [default, ""].map(|more| label(format!("{}{more}", field.name)).strong_if(is_misfit));
             if is_misfit { Ink::Bad } else { Ink::Text }.text(long.or(short, width))
         };
-        schema.fields().iter().filter(|_| size >= 10.0).map(name).collect()
+        schema
+            .fields()
+            .iter()
+            .filter(|_| font <= self.pitch())
+            .map(name)
+            .collect()
     }
 }
 

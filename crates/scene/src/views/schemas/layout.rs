@@ -41,7 +41,7 @@ impl SchemasLayout {
         let registry = Rect::new(side, MARGIN, width - 2.0 * side, 0.39 * height);
         let top = registry.bottom() + (0.05 * height).max(12.0);
         let card = |x: f64, w: f64| Rect::new(x, top, w, height - MARGIN - top);
-        let (own, readers) = if is_narrow { (0.235, 0.25) } else { (0.18, 0.21) };
+        let (own, readers) = if is_narrow { (0.255, 0.28) } else { (0.18, 0.21) };
         let service = card(MARGIN, own * width);
         let reader = card(width - MARGIN - readers * width, readers * width);
         let below = 0.28 * service.h;

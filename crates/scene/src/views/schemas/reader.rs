@@ -107,7 +107,7 @@ fn consumer(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
     let radius = 0.62 * font;
     let centre = Point::new(rect.x + layout.padding + radius, y + 1.0);
     shapes.extend(ConsumerSymbol::new(mood).shapes(centre, radius));
-    let title = text_at(centre.x + radius + 4.0, y, font + 1.0, name).strong();
+    let title = text_at(centre.x + radius + 4.0, y, font, name).strong();
     shapes.push(Ink::Text.text(title.fit(rect.w - 2.6 * font - 2.0 * radius)));
     let stuck = reader.waiting.first().filter(|_| reader.halt == Some(Halt::Misfit));
     let writer = stuck.map(|(_, schema)| *schema);

@@ -70,7 +70,7 @@ fn compatibility_check(model: &SchemasModel, zone: Rect, font: f64) -> Vec<Shape
     shapes.extend(slots.names(reader, (x, zone.right() + 6.0 - x), font, Some(writer)));
     let [record, sockets] = if reader == new { ["old", "new"] } else { ["new", "old"] };
     let text = format!("{record} record → {sockets} reader");
-    let caption = |x: f64| text_at(x, zone.bottom() + 0.8 * font, (font - 2.0).max(10.0), &text);
+    let caption = |x: f64| text_at(x, zone.bottom() + 0.8 * font, font, &text);
     let x = (edge - caption(0.0).width() / 2.0).max(zone.x - 4.0);
     shapes.push(Ink::Soft.text(caption(x)));
     shapes
@@ -100,7 +100,7 @@ fn versions(model: &SchemasModel, zone: Rect, font: f64) -> Vec<Shape> {
     for (id, schema) in (1..).zip(model.versions) {
         let x = zone.x + (f64::from(id) - 0.5) * pitch;
         shapes.push(slots.piece(*schema, x - slots.width() / 2.0 + slots.body, Ink::Edge));
-        let label = |text: String| text_at(x, zone.bottom() + 0.8 * font, (font - 2.0).max(10.0), text).middle();
+        let label = |text: String| text_at(x, zone.bottom() + 0.8 * font, font, text).middle();
         shapes.push(Ink::Soft.text(label(format!("schema {id}")).or(label(format!("#{id}")), pitch)));
     }
     shapes
@@ -155,7 +155,7 @@ pub(super) fn cache(tray: Rect, known: &[(u8, Schema)], is_needed: bool, font: f
         (true, false) => Ink::Edge.stroke(1.0).dashed(),
         (false, _) => Ink::Cell.fill(),
     };
-    let name = text_at(tray.x + 5.0, tray.centre().y, (font - 2.0).max(10.0), "cache");
+    let name = text_at(tray.x + 5.0, tray.centre().y, font, "cache");
     let left = name.bounds().right() + 4.0;
     let mut shapes = vec![paint.rect(tray, 6.0), Ink::Soft.text(name)];
     let pitch = (tray.right() - left) / known.len().max(3) as f64;

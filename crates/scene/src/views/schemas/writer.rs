@@ -31,7 +31,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayo
     // The bin is drawn where the gate's label would be.
     if writer.unsent.is_empty() {
         let gate = layout.gate;
-        let size = (font - 2.0).max(10.0);
+        let size = sheet.small_font();
         shapes.push(Ink::Soft.text(text_at(gate.centre().x, gate.bottom() + font, size, "serializer").middle()));
     }
     shapes.extend(bin(sheet, model, layout));

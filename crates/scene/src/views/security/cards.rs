@@ -7,7 +7,7 @@ use crate::destination::Destination;
 use crate::drawing::{Click, Sheet};
 use crate::palette::tile_id;
 use crate::target::Target;
-use partitura_draw::symbols::{self, Badge, ConsumerStatus, ConsumerSymbol, SessionState, Stack, card, lane};
+use partitura_draw::symbols::{self, ConsumerStatus, ConsumerSymbol, SessionState, Stack, card, lane};
 use partitura_draw::{Colour, Ink, KeyMark, Point, RecordLook, Rect, Shape, Tile, text_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::sim::Focus;
@@ -296,7 +296,7 @@ fn other_resource(
         let countdown = format!("{} s", left_us / 1_000_000);
         let state = match (left_us > 0, is_refused) {
             (_, false) if group.state() != GroupStateName::Stable && group.members().next().is_some() => {
-                let badge = Badge::new("rebalancing", Ink::Warn);
+                let badge = sheet.badge("rebalancing", Ink::Warn);
                 shapes.extend(badge.shapes(Point::new(bounds.centre().x - badge.width() / 2.0, bounds.centre().y)));
                 return shapes;
             }

@@ -97,7 +97,7 @@ impl<'a> SecurityLayout<'a> {
             walls.extend([(Gate::Tls, wall(0.3 * width)), (Gate::Password, wall(0.425 * width))]);
         }
 
-        let font = (width / 52.0).min(pitch * 0.42).clamp(11.0, 18.0);
+        let font = (width / 52.0).min(pitch * 0.42).clamp(sheet.badge_font(), 18.0);
         let badge = (
             font * if authenticates { 6.4 } else { 7.5 },
             (font * 2.1).min(pitch - 4.0),

@@ -24,7 +24,7 @@ pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], layout: &Sec
             if gate != Gate::Acl {
                 doors.push((row.card.centre().y, application.passes(gate), refuses));
                 if refuses {
-                    let badge = Badge::new(application.note, Ink::Bad);
+                    let badge = sheet.badge(application.note, Ink::Bad);
                     let y = row.card.centre().y + layout.tile * 0.9 + Badge::HEIGHT * 0.7;
                     notes.extend(badge.shapes(Point::new((x - badge.width() / 2.0).max(row.card.right() + 6.0), y)));
                 }

@@ -62,7 +62,7 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
         let symptom = symptoms.of_broker(broker.id).map(|symptom| symptom.severity);
         let has_crashed = status.is_gone() && !matches!(status, ProcessStatus::Stopped | ProcessStatus::Removed);
         shapes.extend(symbols::card(rect, has_crashed, symptom.map(severity_ink)));
-        let text = |text: String| text_at(rect.centre().x, rect.centre().y, sheet.font - 1.0, text).middle();
+        let text = |text: String| text_at(rect.centre().x, rect.centre().y, sheet.small_font(), text).middle();
         let short = text(format!("Broker {id}")).or(text(id.to_string()), rect.w - 6.0);
         shapes.push(
             symptom

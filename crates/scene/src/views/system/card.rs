@@ -13,8 +13,6 @@ use partitura_run::projections::traffic::RecordId;
 use partitura_run::symptom::Symptoms;
 use std::rc::Rc;
 
-/// The smallest font size of a title.
-const MIN_TITLE_PX: f64 = 10.0;
 /// The largest padding on each side of a card, as a share of its width.
 const PADDING_SHARE: f64 = 0.05;
 
@@ -177,21 +175,26 @@ impl<'c, 'w> Card<'c, 'w> {
         let font = self.sheet.font;
         self.ports.is_down = heading.is_down;
         let has_note = body.y - top > 2.6 * font;
-        let font = font.min(body.w / 6.6 + 1.0).max(11.0);
+        let (font, min_font) = (
+            font.min(body.w / 6.6 + 1.0).max(self.sheet.badge_font()),
+            self.sheet.min_font,
+        );
         let y = (top + body.y) / 2.0 + 1.0 - if has_note { 0.65 * font } else { 0.0 };
         let title = text_at(body.x, y, font + if has_note { 1.0 } else { 0.0 }, &heading.title).strong();
         let smaller = title
             .clone()
-            .size((font - 1.0).max(MIN_TITLE_PX))
+            .size((font - 1.0).max(min_font))
             .text(heading.short_title.unwrap_or(&heading.title));
-        let smallest = smaller.clone().size(MIN_TITLE_PX);
+        let smallest = smaller.clone().size(min_font);
         let must_shrink = smaller.width() > body.w && smallest.width() <= body.w;
         let smaller = if must_shrink { smallest } else { smaller };
 
         // The second line of a long name takes the place of the note, but not that of a symptom.
         let may_wrap = smaller.width() > body.w && !(has_note && heading.mark.is_some());
         let bounds = Rect::new(body.x, top, body.w, body.y - top);
-        let lines = may_wrap.then(|| in_two_lines(&heading.title, bounds)).flatten();
+        let lines = may_wrap
+            .then(|| in_two_lines(&heading.title, bounds, min_font))
+            .flatten();
         let has_note = has_note && lines.is_none();
         match lines {
             Some(lines) => self.shapes.extend(lines.map(|line| Ink::Text.text(line))),
@@ -201,13 +204,13 @@ impl<'c, 'w> Card<'c, 'w> {
             }
         }
         if has_note {
-            let note = |text: String| text_at(body.x, y + 1.3 * font, font - 1.0, text);
+            let note = |text: String| text_at(body.x, y + 1.3 * font, (font - 1.0).max(min_font), text);
             self.shapes.push(match &heading.mark {
                 Some(mark) => {
                     let text = format!("{} {}", mark.severity.symbol(), mark.label);
-                    severity_ink(mark.severity).text(note(text).strong().fit(body.w))
+                    severity_ink(mark.severity).text(note(text).strong().fit_parts(body.w))
                 }
-                None => Ink::Soft.text(note(heading.note.clone()).fit(body.w)),
+                None => Ink::Soft.text(note(heading.note.clone()).fit_parts(body.w)),
             });
         }
         let facts = [heading.note]
@@ -273,7 +276,7 @@ impl<'c, 'w> Card<'c, 'w> {
 
     /// Returns a small label at `at`, centred vertically on that point.
     pub(super) fn small(&self, at: Point, text: impl Into<String>) -> Label {
-        text_at(at.x, at.y, (self.sheet.font - 1.0).max(10.0), text)
+        text_at(at.x, at.y, self.sheet.small_font(), text)
     }
 
     pub(super) fn finish(mut self) -> (Vec<Shape>, Vec<PlacedLane<'w>>, Ports) {
@@ -286,21 +289,21 @@ impl<'c, 'w> Card<'c, 'w> {
 pub(super) fn min_width_for(name: &str) -> f64 {
     const MAX_PX: f64 = 200.0;
     const ROUNDING_PX: f64 = 3.0;
-    let title = text_at(0.0, 0.0, MIN_TITLE_PX, name).strong();
+    let title = text_at(0.0, 0.0, Tile::MIN_FONT, name).strong();
     (title.width() / (1.0 - 2.0 * PADDING_SHARE) + ROUNDING_PX).min(MAX_PX)
 }
 
 /// Breaks a name after a hyphen, a dot or an underscore. Returns `None` if no two lines fit into `bounds`.
-fn in_two_lines(name: &str, bounds: Rect) -> Option<[Label; 2]> {
-    const LINE_PX: f64 = 1.1 * MIN_TITLE_PX;
-    if bounds.h < 2.0 * LINE_PX {
+fn in_two_lines(name: &str, bounds: Rect, font: f64) -> Option<[Label; 2]> {
+    let pitch = 1.1 * font;
+    if bounds.h < 2.0 * pitch {
         return None;
     }
-    let first_y = bounds.y + (bounds.h - LINE_PX) / 2.0 + 1.0;
-    let line = |y, text: &str| text_at(bounds.x, y, MIN_TITLE_PX, text).strong();
+    let first_y = bounds.y + (bounds.h - pitch) / 2.0 + 1.0;
+    let line = |y, text: &str| text_at(bounds.x, y, font, text).strong();
     name.rmatch_indices(['-', '.', '_'])
         .map(|(index, _)| name.split_at(index + 1))
-        .map(|(first, second)| [line(first_y, first), line(first_y + LINE_PX, second)])
+        .map(|(first, second)| [line(first_y, first), line(first_y + pitch, second)])
         .find(|lines| lines.iter().all(|line| line.width() <= bounds.w))
 }
 
@@ -310,7 +313,7 @@ mod tests {
 
     #[test]
     fn a_long_name_breaks_where_both_lines_fit() {
-        let lines = |name, height| in_two_lines(name, Rect::new(0.0, 0.0, 70.0, height));
+        let lines = |name, height| in_two_lines(name, Rect::new(0.0, 0.0, 70.0, height), 10.0);
         let texts = lines("partial-counts-dlq", 30.0).unwrap().map(|line| line.text);
         assert_eq!(texts, ["partial-", "counts-dlq"]);
         assert!(lines("partial-counts-dlq", 20.0).is_none());

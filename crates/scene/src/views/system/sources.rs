@@ -7,7 +7,7 @@ use crate::real_clients::{and_more, client_name};
 use crate::symptom_marks::{SymptomMark, severity_ink};
 use crate::target::Target;
 use partitura_draw::symbols::striped;
-use partitura_draw::{Ink, PathData, Point, Rect, around, symbols};
+use partitura_draw::{Ink, PathData, Point, Rect, around, symbols, text_at};
 use partitura_engine::command::Region;
 use partitura_engine::sim::Focus;
 use partitura_format::{bytes_down, counted, grouped};
@@ -85,8 +85,9 @@ pub(super) fn draw(card: &mut Card) {
     // A lesson shows the number of producers, and the design board shows their name.
     let is_named = !name.is_empty() && !card.sheet.playback.is_lesson();
     facts.extend(is_named.then(|| count.clone()));
+    let is_wide = text_at(0.0, 0.0, card.sheet.min_font, "Producers").strong().width() <= card.body.w;
     card.frame(Heading {
-        short_title: (!is_named).then_some("Producers"),
+        short_title: (!is_named).then_some(if is_wide { "Producers" } else { "Prod." }),
         mark,
         facts,
         ..Heading::new(if is_named { name.to_owned() } else { count }, note, click(card))

@@ -148,8 +148,11 @@ impl WindowRecords<'_> {
             colour: palette.colour(subject),
             ..KeyMark::blank()
         };
-        Tile::new(tile_id(record.id, self.row as u16), mark, rect)
-            .quiet_if(!palette.highlighted_keys().contains(&subject))
+        Tile {
+            min_font: sheet.min_font,
+            ..Tile::new(tile_id(record.id, self.row as u16), mark, rect)
+        }
+        .quiet_if(!palette.highlighted_keys().contains(&subject))
     }
 
     /// Draws the last dropped records as a stack between this bucket and the next.

@@ -84,7 +84,13 @@ fn draw_window(sheet: &mut Sheet, delivery: &WindowRecords, row: &WindowRow, lev
     }
     if has_begun {
         let count = grouped(window.count.saturating_sub(delivery.on_their_way(sheet)));
-        let label = text_at(foot.x + 0.6 * size, foot.y - 0.42 * size, 0.72 * size, count).strong();
+        let label = text_at(
+            foot.x + 0.6 * size,
+            foot.y - 0.42 * size,
+            (0.72 * size).max(sheet.min_font),
+            count,
+        )
+        .strong();
         shapes.push(if is_shut { Ink::Text } else { Ink::Soft }.text(label.fit(0.7 * rect.w)));
     }
     sheet.layer(id.clone(), shapes);
@@ -139,15 +145,10 @@ fn bars(axis: &Axis, window: &Window, row: &WindowRow, levels: &RowLayout, font:
             size,
             ink,
         ));
-        let label = text_at(
-            closes + size + 6.0,
-            y + levels.bar / 2.0,
-            font.min(levels.bar),
-            "grace ends",
-        );
+        let label = text_at(closes + size + 6.0, y + levels.bar / 2.0, font, "grace ends");
         let bounds = label.bounds();
         let next_end = axis.x(2 * window.end - window.start);
-        let fits = levels.bar >= 12.0 && bounds.right() < next_end && reached < bounds.x;
+        let fits = levels.bar + 3.0 >= font && bounds.right() < next_end && reached < bounds.x;
         shapes.extend(fits.then(|| Ink::Soft.text(label)));
     }
     shapes

@@ -68,7 +68,7 @@ pub(super) fn draw<'v>(
 ) {
     // An expert's overview of a large cluster needs smaller text.
     if sheet.playback.is_lesson() {
-        sheet.use_large_text();
+        sheet.focus_on_logs();
     }
 
     let shown = sheet.shown;

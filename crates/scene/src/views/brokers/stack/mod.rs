@@ -50,7 +50,7 @@ impl Stack<'_> {
 }
 
 pub(super) fn draw<'v>(sheet: &mut Sheet<'v>, wanted: RowCandidates<'v>) {
-    sheet.use_large_text();
+    sheet.focus_on_logs();
     let is_opened = wanted.is_opened;
     let Some(row) = wanted.split(sheet, 1).0.pop() else {
         return sheet.nothing_to_show("The topic does not exist.");

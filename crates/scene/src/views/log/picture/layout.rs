@@ -117,7 +117,7 @@ pub(super) fn lay_out<'s>(sheet: &mut Sheet, scene: &'s LogScene, bounds: Rect) 
     };
     // Many logs in a low picture need smaller text.
     let small = (sheet.font, sheet.min_font);
-    sheet.use_large_text();
+    sheet.focus_on_logs();
     let lowest = Scale {
         has_notes: is_free,
         has_feet: false,

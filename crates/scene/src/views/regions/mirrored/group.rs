@@ -63,7 +63,7 @@ fn repeats(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut C
         );
     }
     let text = format!("{} twice", column.count(twice));
-    let label = text_at(own.centre().x, 0.0, 1.1 * layout.font, &text).strong().middle();
+    let label = text_at(own.centre().x, 0.0, layout.font, &text).strong().middle();
     let rows = [layout.name_y(origin.other()), layout.gap_y(origin.other())];
     captions.add_near(Ink::Warn, column.edges(), &label, &rows);
     let description = format!(

@@ -89,7 +89,7 @@ impl Layout {
 
     /// The centre y of the caption row in the gap between the regions, next to `region`.
     pub(super) fn gap_y(&self, region: Region) -> f64 {
-        self.y(region, 1.0 + 0.85 * self.font / self.band_height)
+        self.y(region, 1.0 + 0.62 * self.font / self.band_height)
     }
 
     /// The centre y of the gap between the regions.

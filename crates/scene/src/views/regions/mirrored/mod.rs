@@ -157,7 +157,7 @@ fn draw_band(sheet: &mut Sheet, layout: &Layout, region: Region) {
         (Ink::Text, "")
     };
     let long = label(format!("{}{state}", capitalised(name)));
-    shapes.push(ink.text(long.or(label(capitalised(name)), end - x)));
+    shapes.push(ink.text(long.or(label(capitalised(name)).size(layout.font), end - x)));
     sheet.layer(format!("region-{name}"), shapes);
     let description = format!("The region {name} is {}.", if is_down { "down" } else { "up" });
     sheet.part(

@@ -26,7 +26,7 @@ impl Layout {
         let ground = (0.022 * height).min(0.018 * width);
         let waits_height = (0.25 * height).clamp(70.0, 150.0);
         let map = Rect::new(0.0, 0.0, width, height - waits_height - 4.0).inset(ground + 5.0);
-        let w = (0.26 * width).clamp(116.0, 280.0);
+        let w = (0.26 * width).clamp(122.0, 280.0);
         let h = (0.28 * map.h).clamp(54.0, 112.0);
         let share = (model.farthest_us() as f64 / FARTHEST_US).min(1.0).sqrt();
         let spread = sheet.ease(0, "spread", 100.0 * share) / 100.0;
