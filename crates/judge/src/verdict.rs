@@ -83,7 +83,7 @@ impl RequirementVerdict {
 pub fn flaw_metric(report: &FlawReport, amount: u64) -> (&'static str, String) {
     let label = match report.flaw {
         ViolationKind::Late => return ("Late by", time_down(amount)),
-        ViolationKind::Lost if report.still_waits => "Stuck on the way",
+        ViolationKind::Lost if report.still_waits => "Will be stuck to the end",
         ViolationKind::Lost => "Will never arrive",
         ViolationKind::Invented => "Without a row",
         ViolationKind::Twice => "Written twice",
