@@ -11,7 +11,8 @@ use partitura_engine::sim::{Focus, World};
 use partitura_format::{counted, grouped, listed, time_exact};
 use partitura_lesson::challenge::ChallengeDatabase;
 use partitura_run::symptom::{BROKER_LIMIT_PERMILLE, Bottleneck, BottleneckCause, ConsumerLoad};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
+use tiny_sort::stable::sort;
 
 /// The label under which the records of Kafka's internal topics count towards a broker's load.
 const COMMITS: &str = "commits";
@@ -210,7 +211,9 @@ fn shared_by(way: &DeliveryPath, focus: Focus, partition: u16) -> String {
     const SAMPLE: u64 = 200;
     let end = focus.leader_of(partition).map_or(0, |leader| leader.log().end());
     let records = (end.saturating_sub(SAMPLE)..end).filter_map(|offset| focus.record_at(partition, offset));
-    let keys: BTreeSet<KeyId> = records.filter_map(|record| record.key).collect();
+    let mut keys: Vec<KeyId> = records.filter_map(|record| record.key).collect();
+    sort(&mut keys);
+    keys.dedup();
     let is_by_subject = way.design.setup.topics[way.design.source()].workload.key == KeyRule::Subject;
     if !is_by_subject || !(2..=6).contains(&keys.len()) {
         return String::new();

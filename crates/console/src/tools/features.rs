@@ -10,6 +10,7 @@ use partitura_engine::wire::{
     AdminApi, Feature, KafkaVersion, METADATA_VERSIONS, UpgradeType, metadata_level, metadata_name,
 };
 use std::collections::BTreeMap;
+use tiny_sort::stable::sort_by_key;
 
 pub(super) static TOOL: Tool = Tool {
     name: "kafka-features",
@@ -141,7 +142,8 @@ fn describe(call: &Call) -> Outcome {
             })?;
         (broker.version(), broker.features(), broker.image().offset)
     };
-    let by_name = BTreeMap::from(Feature::ALL.map(|feature| (feature.name(), feature)));
+    let mut by_name = Feature::ALL.map(|feature| (feature.name(), feature));
+    sort_by_key(&mut by_name, |(name, _)| *name);
     for (name, feature) in by_name {
         let (min, max) = version.supported(feature).into_inner();
         let [min, max_text, now] = [min, max, levels.seen_by(version, feature)].map(|level| match feature {

@@ -91,13 +91,14 @@ impl Entry {
     pub(super) fn topic(&self) -> Option<Topic> {
         // A value can have commas, too. Its further pieces have no `=`.
         let configs = self.get(Label::Configs)?.split([',', ' ']);
-        let configs: BTreeMap<&str, &str> = configs.filter_map(|piece| piece.split_once('=')).collect();
-        let min_isr = configs.get(Setting::MIN_INSYNC_REPLICAS.name);
-        let unclean = configs.get(Setting::UNCLEAN_LEADER_ELECTION_ENABLE.name);
+        let configs = configs.filter_map(|piece| piece.split_once('='));
+        let value_of = |setting: &Setting| Some(configs.clone().rfind(|(name, _)| *name == setting.name)?.1);
+        let min_isr = value_of(Setting::MIN_INSYNC_REPLICAS);
+        let unclean = value_of(Setting::UNCLEAN_LEADER_ELECTION_ENABLE);
         Some(Topic {
             name: self.topic_name()?.to_owned(),
             partition_count: Some(self.get(Label::PartitionCount)?.parse().ok()?),
-            min_isr: min_isr.map(|value| value.parse()).transpose().ok()?,
+            min_isr: min_isr.map(str::parse).transpose().ok()?,
             // Kafka accepts a boolean in any case (`ConfigDef.parseType`).
             is_unclean: unclean.map_or(Ok(false), |value| value.to_lowercase().parse()).ok()?,
             partitions: Vec::new(),

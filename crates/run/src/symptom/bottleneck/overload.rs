@@ -3,11 +3,10 @@
 
 use super::{BottleneckCause, Finding};
 use partitura_engine::apps::application::WorkerOrder;
-use partitura_engine::base::KeyId;
+use partitura_engine::base::{KeyId, ShortMap};
 use partitura_engine::observe::ConsumerView;
 use partitura_engine::sim::Focus;
 use partitura_format::{counted, shortened, two_digits_rounded};
-use std::collections::BTreeMap;
 
 /// The load at which a broker is at its limit, in thousandths of capacity. Backpressure keeps producers from sending
 /// more than the broker can store.
@@ -149,12 +148,12 @@ impl ConsumerLoad<'_> {
         let end = self.focus.leader_of(self.partition)?.log().end();
         let records = (2 * self.of_partition as u64).max(SAMPLES / 4).min(end);
         let offsets = (end - records..end).step_by((records / SAMPLES).max(1) as usize);
-        let mut counts = BTreeMap::<KeyId, u32>::new();
+        let mut counts = ShortMap::<KeyId, u32>::new();
         let mut all = 0_u32;
         for record in offsets.filter_map(|offset| self.focus.record_at(self.partition, offset)) {
             all += 1;
             if let Some(key) = record.key {
-                *counts.entry(key).or_default() += 1;
+                *counts.or_default(key) += 1;
             }
         }
         let (key, count) = counts.into_iter().max_by_key(|(_, count)| *count)?;
