@@ -79,12 +79,13 @@ pub(super) fn SettingsPanel() -> Html {
         }
     });
     let page = context.read();
-    // With the same values and the same callback, the long list is not drawn again.
-    let values = use_memo(
-        Values::from_run(page.run(page.playback.on().shown()), page.playback.is_comparing()),
-        Values::clone,
-    );
     let run = page.run(page.playback.on().shown());
+    let version = Values::version(run, page.playback.is_playing());
+    let current = use_memo((page.counts, page.playback.run_number(), version), |_| {
+        Values::from_run(run, page.playback.is_comparing())
+    });
+    // With the same values and the same callback, the long list is not drawn again.
+    let values = (*use_memo(current, Rc::clone)).clone();
     let lesson = use_memo((page.counts.intents, values.clone()), |_| LessonSettings::from_run(run));
     let notes = use_memo((page.counts.intents, values.clone()), |_| notes(run));
     let on_variant = use_callback(context.clone(), |trial, context| {

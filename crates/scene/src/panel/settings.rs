@@ -29,6 +29,18 @@ pub struct Values {
 }
 
 impl Values {
+    /// Returns numbers that change when a run's values may have changed by themselves, because reading all values is too
+    /// slow for each refresh of the panel. Some follow a command with a delay, so they are also read once a second.
+    #[must_use]
+    pub fn version(run: &Run, is_playing: bool) -> [u64; 3] {
+        let now = run.now();
+        let scripted = run.world().setup().commands.iter().map(|(at_us, _)| *at_us);
+        let all = scripted.chain(run.plan().actions.iter().map(|action| action.at_us));
+        let executed = all.filter(|at_us| *at_us <= now).count();
+        let moment = if is_playing { now / 1_000_000 } else { now };
+        [executed as u64, run.focus().partition_count().into(), moment]
+    }
+
     /// The current values of a run. `is_compared` says whether another run is beside it.
     #[must_use]
     pub fn from_run(run: &Run, is_compared: bool) -> Self {
