@@ -145,7 +145,12 @@ fn is_read_back_or_rejected(setting: &Setting, value: &str) {
         ..Setup::new(1, "topic")
     };
     match setting.apply(value, &mut setup) {
-        Ok(()) => assert_eq!(setting.canonical(value).unwrap(), setting.read(&setup), "{}", setting.name),
+        Ok(()) => assert_eq!(
+            setting.canonical(value).unwrap(),
+            setting.read(&setup),
+            "{}",
+            setting.name
+        ),
         Err(error) => assert!(error.to_string().starts_with(setting.name), "{error}"),
     }
 }

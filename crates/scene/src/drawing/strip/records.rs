@@ -158,7 +158,12 @@ impl Sheet<'_> {
     }
 
     fn stored_tile(&self, picture: &LogPicture, record: &StoredRecord, rect: Rect) -> Tile {
-        let mut tile = self.keyed_tile(record.id, picture.instance, rect, picture.shows_keys);
+        // A record that is sent without a key can get one in a later topic.
+        let tile = Tile {
+            mark: self.shown.palette.mark(record.id.0),
+            ..self.tile(record.id, picture.instance, rect)
+        };
+        let mut tile = self.with_key(tile, record.id.0, picture.shows_keys && record.key.is_some());
         tile.title = tile.title.filter(|_| picture.shows_names);
         tile.look = match (picture.look)(record) {
             RecordLook::Read if tile.is_named() => RecordLook::Plain,
@@ -176,17 +181,21 @@ impl Sheet<'_> {
     /// do not fit, it has the initial of a key that the picture lists. It is never dimmed, because a pale tile is one
     /// that was read.
     pub(crate) fn keyed_tile(&self, id: RecordId, instance: u16, rect: Rect, shows_key: bool) -> Tile {
-        let mut tile = self.tile(id, instance, rect).quiet_if(false);
+        self.with_key(self.tile(id, instance, rect), id.0, shows_key)
+    }
+
+    fn with_key(&self, tile: Tile, subject: KeyId, shows_key: bool) -> Tile {
+        let mut tile = tile.quiet_if(false);
         let letters = take(&mut tile.mark.letters);
         if !shows_key || letters.is_empty() {
             return tile;
         }
 
-        let name = self.shown.palette.text(id.0);
+        let name = self.shown.palette.text(subject);
         let is_initial = name
             .get(..letters.len())
             .is_some_and(|start| start.eq_ignore_ascii_case(&letters));
-        match Tile::width_for(self.longest_key, self.min_font) <= rect.w {
+        match Tile::width_for(self.longest_key, self.min_font) <= tile.rect.w {
             true => tile.with_text(name),
             false if self.lists_keys && is_initial => tile.with_text(&letters),
             false => tile,

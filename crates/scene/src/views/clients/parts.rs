@@ -76,7 +76,7 @@ pub(super) fn name_with_symbol(sheet: &mut Sheet, centre: Point, width: f64, nod
 pub(super) fn card(sheet: &mut Sheet, node: NodeId, rect: Rect, symptom: Option<Ink>) {
     let is_down = !sheet.world.is_alive(node);
     let name = name(sheet, node);
-    sheet.front.extend(symbols::card(rect, is_down, symptom));
+    sheet.layer(format!("card-{name}"), symbols::card(rect, is_down, symptom));
     if is_down {
         sheet.say(format!("{name} is down."));
     }

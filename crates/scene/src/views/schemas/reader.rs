@@ -39,8 +39,8 @@ fn topic(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
         .symptom()
         .map_or_else(Vec::new, |symptom| lane(rect, Some(severity_ink(symptom))));
     // The bin of the unsent records has its label at the left.
-    let left = rect.x + 6.0 * font;
-    let title = text_at(left, rect.bottom() + 0.8 * font, font + 1.0, name).strong();
+    let left = rect.x + 5.3 * font;
+    let title = text_at(left, rect.bottom() + 0.8 * font, font, name).strong();
     shapes.push(Ink::Text.text(title.fit(rect.right() - left)));
     if let Some(halt) = reader.halt {
         let count = format!("{} waiting", grouped(reader.backlog));

@@ -64,7 +64,7 @@ fn repeats(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut C
     }
     let text = format!("{} twice", column.count(twice));
     let label = text_at(own.centre().x, 0.0, layout.font, &text).strong().middle();
-    let rows = [layout.name_y(origin.other()), layout.gap_y(origin.other())];
+    let rows = layout.caption_rows(origin.other());
     captions.add_near(Ink::Warn, column.edges(), &label, &rows);
     let description = format!(
         "The group has processed {} of {} in both regions.",

@@ -92,6 +92,11 @@ impl Layout {
         self.y(region, 1.0 + 0.62 * self.font / self.band_height)
     }
 
+    /// The rows for a caption about a log in `region`, the best first. The last is between the log and the clients.
+    pub(super) fn caption_rows(&self, region: Region) -> [f64; 3] {
+        [self.name_y(region), self.gap_y(region), self.y(region, 0.42)]
+    }
+
     /// The centre y of the gap between the regions.
     pub(super) fn middle_y(&self) -> f64 {
         self.bounds.centre().y

@@ -127,7 +127,7 @@ fn draw_tail(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut
         shapes.extend(cross_symbol(symbol, radius, Ink::Bad));
         let text = format!("{} only in {name}", column.count(pair.metrics.not_mirrored));
         let label = text_at(own.centre().x, 0.0, layout.font, &text).strong().middle();
-        let rows = [layout.name_y(origin), layout.gap_y(origin)];
+        let rows = layout.caption_rows(origin);
         captions.add_near(Ink::Bad, column.edges(), &label, &rows);
     }
     sheet.layer(format!("tail-{name}"), shapes);
