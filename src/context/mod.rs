@@ -166,6 +166,14 @@ impl RunContext {
         shown.clone()
     }
 
+    /// Like [`RunContext::shown`], but never of an earlier moment. A picture compares it with the logs of the run.
+    pub fn shown_now(&self, side: Side) -> Rc<ShownRun> {
+        if self.shown(side).view.now_us != self.read().run(side).now() {
+            self.0.shown.borrow_mut()[side as usize].0 = None;
+        }
+        self.shown(side)
+    }
+
     /// Returns how the two compared runs differ, or `None` if there is no comparison.
     pub fn contrast(&self) -> Option<Contrast> {
         let page = self.read();

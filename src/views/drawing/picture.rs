@@ -13,6 +13,7 @@ use crate::views::mark_area::mark_areas;
 use partitura_draw::Shape;
 use partitura_lesson::ViewId;
 use partitura_run::Side;
+use partitura_run::redraw::DuePart;
 use partitura_scene::drawing::{Drawing, DrawingRequest};
 use partitura_scene::views::DrawnView;
 use std::cell::RefCell;
@@ -40,7 +41,6 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
     let context = use_run(Pace::Picture(props.side));
     let choices = use_choices(props.is_preview);
     let animator = use_mut_ref(Animator::default);
-    let update = use_force_update();
     let canvas = use_node_ref();
     let described = use_mut_ref(|| (f64::NEG_INFINITY, AttrValue::default()));
     let on_choice = use_memo(side, |&side| {
@@ -53,9 +53,11 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
     use_effect({
         let animator = animator.clone();
         let canvas = canvas.clone();
+        // The headline and the counter are drawn along with the picture, so that all show one moment.
+        let redraw = context.callback(move |context, ()| context.advance(|_| ((), Some(DuePart::Picture(side)))));
         move || {
             if let Some(canvas) = canvas.cast() {
-                Animator::show(&animator, &canvas, Callback::from(move |()| update.force_update()));
+                Animator::show(&animator, &canvas, redraw);
             }
         }
     });
@@ -67,7 +69,7 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
             return Html::default();
         };
 
-        let shown = context.shown(side);
+        let shown = context.shown_now(side);
         let mut described = described.borrow_mut();
         let is_playing = playback.is_playing();
         let request = DrawingRequest {
