@@ -3,6 +3,7 @@
 //! ahead of it.
 
 use crate::{Point, RecordLook, Tile, TileId, between};
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, VecDeque};
 use tiny_sort::stable::sort_by_key;
 
@@ -48,7 +49,12 @@ impl Sprites {
 
         let usual_speed = self.width / CROSSING_MS;
         let mut before = std::mem::take(&mut self.all);
-        for (tile, travel) in tiles.iter().filter_map(|tile| Some((tile, tile.travel.as_ref()?))) {
+        let mut moving = Vec::from_iter(tiles.iter().filter_map(|tile| Some((tile, tile.travel.as_ref()?))));
+        // A new tile may have to wait for another new one, which has set off earlier.
+        sort_by_key(&mut moving, |(_, travel)| {
+            (travel.after.is_some(), Reverse(travel.age_ms as u64))
+        });
+        for (tile, travel) in moving {
             let sprite = match before.remove(&tile.id) {
                 Some(mut sprite) => {
                     let last = std::mem::replace(&mut sprite.tile, tile.clone());
@@ -68,7 +74,7 @@ impl Sprites {
                     let mut sprite = Sprite {
                         tile: tile.clone(),
                         at: way.pop_front().unwrap_or(tile.rect.centre()),
-                        is_waiting: travels && self.is_held_back(tile),
+                        is_waiting: travels && (is_held_back(tile, &before) || is_held_back(tile, &self.all)),
                         way,
                         speed: usual_speed,
                         is_in_flight: false,
@@ -105,16 +111,10 @@ impl Sprites {
         self.all.get(&tile.id).is_some_and(|sprite| sprite.is_in_flight)
     }
 
-    /// Whether the tile that `tile` must follow is still on its way.
-    fn is_held_back(&self, tile: &Tile) -> bool {
-        let first = tile.travel.as_ref().and_then(|travel| self.all.get(&travel.after?));
-        first.is_some_and(|first| !first.way.is_empty())
-    }
-
     /// Advances all sprites by `ms` milliseconds of wall-clock time.
     pub fn advance(&mut self, ms: f64) {
         let waiting = self.all.values().filter(|sprite| sprite.is_waiting);
-        let released = waiting.filter(|sprite| !self.is_held_back(&sprite.tile));
+        let released = waiting.filter(|sprite| !is_held_back(&sprite.tile, &self.all));
         let released: Vec<TileId> = released.map(|sprite| sprite.tile.id).collect();
         for sprite in self.all.values_mut() {
             sprite.is_waiting &= !released.contains(&sprite.tile.id);
@@ -143,6 +143,12 @@ impl Sprites {
         sort_by_key(&mut tiles, |tile| tile.title.is_some());
         tiles
     }
+}
+
+/// Whether the tile that `tile` must follow is among `sprites`, and still on its way.
+fn is_held_back(tile: &Tile, sprites: &BTreeMap<TileId, Sprite>) -> bool {
+    let first = tile.travel.as_ref().and_then(|travel| sprites.get(&travel.after?));
+    first.is_some_and(|first| !first.way.is_empty())
 }
 
 impl Sprite {
@@ -201,5 +207,35 @@ impl Sprite {
         } else {
             between(self.at, target, step / distance)
         };
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{KeyMark, Rect};
+
+    #[test]
+    fn a_copy_waits_for_its_record_even_if_it_is_listed_first() {
+        let tile = |instance: u16| {
+            let id = TileId {
+                instance,
+                ..TileId::default()
+            };
+            Tile::new(id, KeyMark::blank(), Rect::new(300.0, 0.0, 10.0, 10.0))
+                .along([Point::new(0.0, 5.0), Point::new(290.0, 5.0)])
+        };
+        let (record, mut copy) = (tile(0), tile(1));
+        copy.travel.as_mut().unwrap().after = Some(record.id);
+        let mut sprites = Sprites::default();
+        sprites.follow_tiles(400.0, &[copy, record], true);
+
+        let mut instances_after = |ms: f64| {
+            sprites.advance(ms);
+            Vec::from_iter(sprites.in_flight().iter().map(|tile| tile.id.instance))
+        };
+        assert_eq!(instances_after(100.0), [0]);
+        instances_after(CROSSING_MS);
+        assert!(instances_after(100.0).contains(&1));
     }
 }
