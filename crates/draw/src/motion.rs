@@ -28,6 +28,9 @@ pub struct Motion {
     is_instant: bool,
     is_still: bool,
     is_exact: bool,
+    /// The speed at which records travelled in the last layout, or 0 if they did not.
+    travel_speed: f64,
+    travels_since_us: u64,
 }
 
 impl Motion {
@@ -63,6 +66,16 @@ impl Motion {
     /// Whether virtual time has jumped far since the previous layout.
     pub fn has_jumped(&self) -> bool {
         self.has_jumped
+    }
+
+    /// Returns the virtual time since which records travel at `speed`, which is 0 while they do not travel. An earlier
+    /// record has been drawn at rest, and must not set off again.
+    pub fn travels_since(&mut self, speed: f64, now_us: u64) -> u64 {
+        let speed = if self.is_exact { 0.0 } else { speed };
+        if std::mem::replace(&mut self.travel_speed, speed) != speed && speed > 0.0 || now_us < self.travels_since_us {
+            self.travels_since_us = now_us;
+        }
+        self.travels_since_us
     }
 
     /// Ends a layout, and drops the state of the parts that it did not use.
@@ -135,11 +148,11 @@ impl Motion {
         eased.value(now_ms)
     }
 
-    /// Returns how far `part`, which is now at `origin`, has scrolled in all. A move of more than `max_step` is a jump,
-    /// and does not count.
+    /// Returns how far `part`, which is now at `origin`, has scrolled in all. A move to the right, or by more than
+    /// `max_step`, is a jump, and does not count.
     pub fn scroll(&mut self, part: impl Hash, origin: f64, max_step: f64) -> f64 {
         let step = origin - std::mem::replace(self.kept(id((&part, "origin")), origin), origin);
-        let counts = step.abs() <= max_step && !self.is_instant;
+        let counts = (-max_step..0.0).contains(&step) && !self.is_instant;
         let total = self.kept(id((&part, "total")), 0.0);
         *total += if counts { step } else { 0.0 };
         *total

@@ -11,6 +11,8 @@ pub(crate) struct WallClock {
     pub(super) now: Micros,
     /// Virtual time per unit of wall-clock time.
     pub(super) speed: f64,
+    /// Records that set off before this time are at rest.
+    pub(super) travels_since_us: Micros,
 }
 
 impl WallClock {
@@ -21,6 +23,6 @@ impl WallClock {
 
     /// Whether a record that set off at `at_us` may still be drawn on its way.
     pub(crate) fn is_recent(self, at_us: Micros) -> bool {
-        self.age_ms(at_us) < RECENT_MS
+        at_us >= self.travels_since_us && self.age_ms(at_us) < RECENT_MS
     }
 }

@@ -39,6 +39,8 @@ pub(crate) struct Sheet<'r> {
     pub(crate) min_font: f64,
     /// Whether the records are few enough for each to travel as a tile. Otherwise a sample is shown as dots.
     pub(crate) follows_each_record: bool,
+    /// The virtual time since which records travel as tiles without a break.
+    pub(super) travels_since_us: Micros,
     /// The longest name among the frequent keys.
     pub(super) longest_key: &'r str,
     /// Whether the picture lists the names of the keys, so that an initial on a tile can be looked up.
@@ -118,6 +120,7 @@ impl<'r> Sheet<'r> {
             font: (size.0 / 62.0).min(size.1 / 32.0).clamp(11.0, 15.0),
             min_font: Tile::MIN_FONT,
             follows_each_record: false,
+            travels_since_us: 0,
             longest_key: frequent
                 .max_by_key(|name| Tile::width_for(name, 100.0) as u32)
                 .unwrap_or_default(),
@@ -176,7 +179,7 @@ impl<'r> Sheet<'r> {
     pub(crate) fn focus_on_logs(&mut self) {
         self.use_large_text();
         // The configured rate is steady, unlike the measured one. It is too low only if other parts of the run write to
-        // the topic.
+        // the topic, or if it has just fallen.
         let measured: u32 = self
             .shown
             .view
@@ -184,7 +187,10 @@ impl<'r> Sheet<'r> {
             .iter()
             .map(|partition| partition.in_per_s)
             .sum();
-        self.follows_each_record = !self.is_too_fast(self.world.rate().max(measured / 2));
+        let rate = self.world.rate();
+        self.follows_each_record = !self.is_too_fast(if measured / 2 > rate { measured } else { rate });
+        let speed = if self.follows_each_record { self.speed } else { 0.0 };
+        self.travels_since_us = self.motion.travels_since(speed, self.now);
     }
 
     /// The font size of a detail. It is below the usual one, unless that is the smallest.
@@ -211,6 +217,7 @@ impl<'r> Sheet<'r> {
         WallClock {
             now: self.now,
             speed: self.speed,
+            travels_since_us: self.travels_since_us,
         }
     }
 

@@ -9,7 +9,7 @@ use partitura_run::projections::traffic::RecordId;
 use std::mem::take;
 
 /// The number of cells by which a strip can scroll between two drawings, and still glide.
-const MAX_GLIDE: f64 = 2.5;
+const MAX_GLIDE: f64 = 1.5;
 
 /// A record at its offset in a log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

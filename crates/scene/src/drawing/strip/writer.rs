@@ -109,7 +109,10 @@ impl Sheet<'_> {
         }
         let is_on_the_way = |offset: &Offset| {
             let record = StoredRecord::at(log, *offset);
-            record.is_some_and(|record| self.age_ms(record.sent_us) < f64::from(crossings) * ARRIVAL_MS)
+            let sent_us = record
+                .map(|record| record.sent_us)
+                .filter(|sent_us| *sent_us >= self.travels_since_us);
+            sent_us.is_some_and(|sent_us| self.age_ms(sent_us) < f64::from(crossings) * ARRIVAL_MS)
         };
         let newest = (log.end().saturating_sub(MAX_ON_THE_WAY)..log.end()).rev();
         newest.take_while(is_on_the_way).last().unwrap_or(log.end())

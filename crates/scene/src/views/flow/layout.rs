@@ -143,7 +143,7 @@ impl Layout {
         layout.output.h += pitches[main_rows..].iter().sum::<f64>();
         layout.hash = Rect::new(
             spacing.margin,
-            margin + head_height + free,
+            sheet.ease("hash", "y", margin + head_height + free),
             width - 2.0 * spacing.margin,
             hash_height,
         );
