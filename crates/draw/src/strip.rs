@@ -9,6 +9,8 @@ use tiny_sort::stable::sort;
 
 /// The share of a strip that a backlog fills before it is compressed.
 const UNCOMPRESSED_SHARE: f64 = 0.5;
+/// The share of [`StripContent::half_backlog`] from which a backlog is compressed whatever the stride.
+const LONG_BACKLOG_SHARE: f64 = 0.5;
 /// The width of the sign for older records, as a share of a cell's width, and its limits in pixels.
 const MORE_SHARE: f64 = 0.4;
 const MORE_WIDTH: Range<f64> = 8.0..20.0;
@@ -24,7 +26,9 @@ pub struct StripContent {
     pub offsets: Range<u64>,
     /// The next offset of the reader that is furthest behind. The backlog reaches from there to the end.
     pub cursor: Option<u64>,
-    /// The offsets that keep a cell however old they are, the most important first.
+    /// The offsets of records that stay in view however old they are, the most important first.
+    pub named: Vec<u64>,
+    /// Further offsets that keep a cell, such as those of cursors. With a stride, that cell may show a neighbour.
     pub pinned: Vec<u64>,
     /// The number of records for each cell. Above 1, a cell shows one of them, so that a fast log scrolls slowly.
     pub stride: u64,
@@ -57,7 +61,7 @@ pub struct Strip {
     /// Whether the log has older records than the strip shows.
     pub has_more: bool,
     offsets: Range<u64>,
-    pinned: Vec<u64>,
+    named: Vec<u64>,
     stride: u64,
 }
 
@@ -73,15 +77,25 @@ impl Strip {
             sections: Vec::new(),
             has_more: false,
             offsets: content.offsets.clone(),
-            pinned: content.pinned,
+            named: content.named.clone(),
             stride: 1,
         };
-        strip.pinned.retain(|offset| content.offsets.contains(offset));
+        strip.named.retain(|offset| content.offsets.contains(offset));
 
         // The last slot stays free for the next record.
         let capacity = slots as u64 - 1;
         // A log that fills the strip must still fill it with a stride.
         let max_stride = (content.offsets.end.saturating_sub(content.offsets.start) / (capacity + 2)).max(1);
+        // A long backlog must not shrink to a few cells.
+        let backlog = content
+            .cursor
+            .map_or(0, |cursor| content.offsets.end.saturating_sub(cursor));
+        let is_long = backlog as f64 >= LONG_BACKLOG_SHARE * content.half_backlog && backlog > capacity;
+        let max_stride = if is_long {
+            max_stride.min(backlog / capacity)
+        } else {
+            max_stride
+        };
         strip.stride = content.stride.clamp(1, 1 << max_stride.ilog2());
         let all = strip.all_cells();
         if all.end - all.start <= capacity {
@@ -89,7 +103,7 @@ impl Strip {
             return strip;
         }
 
-        strip.fit_long_log(capacity, content.cursor, content.half_backlog);
+        strip.fit_long_log(capacity, &content);
         let shift = rect.right() - strip.pitch - strip.end();
         for section in &mut strip.sections {
             (section.left, section.right) = (section.left + shift, section.right + shift);
@@ -118,14 +132,19 @@ impl Strip {
     }
 
     /// Divides `capacity` cells between the backlog and the records before it.
-    fn fit_long_log(&mut self, capacity: u64, cursor: Option<u64>, half_backlog: f64) {
+    fn fit_long_log(&mut self, capacity: u64, content: &StripContent) {
         let all = self.all_cells();
-        let cursor = cursor.map_or(all.end, |offset| self.cell_after(offset));
+        let cursor = content.cursor.map_or(all.end, |offset| self.cell_after(offset));
 
         // Each pinned cell can need a compressed stretch beside it.
         let ends = [cursor, all.end - 1].into_iter().filter(|cell| *cell < all.end);
         let mut pins: Vec<u64> = Vec::new();
-        for cell in ends.chain(self.pinned.iter().map(|offset| self.cell_of(*offset))) {
+        let pinned = content
+            .named
+            .iter()
+            .chain(&content.pinned)
+            .filter(|offset| self.offsets.contains(offset));
+        for cell in ends.chain(pinned.map(|offset| self.cell_of(*offset))) {
             if !pins.contains(&cell) && pins.len() as u64 <= capacity / 2 {
                 pins.push(cell);
             }
@@ -144,7 +163,9 @@ impl Strip {
             .max(capacity.saturating_sub(cursor - all.start) as f64)
             .min(longest);
         let excess = (backlog - plain).max(0.0);
-        let half = (half_backlog / self.stride as f64).max(longest - plain).max(1.0);
+        let half = (content.half_backlog / self.stride as f64)
+            .max(longest - plain)
+            .max(1.0);
         let backlog_width = backlog.min(plain) + (longest - plain) * excess / (excess + half);
 
         let read_width = capacity as f64 - backlog_width;
@@ -261,8 +282,8 @@ impl Strip {
     /// Returns the offset and the bounds of each record in a section that is not compressed.
     pub fn cells(&self, section: &Section) -> impl Iterator<Item = (u64, Rect)> {
         section.cells.clone().map(|cell| {
-            let pinned = self.pinned.iter().copied().find(|offset| self.cell_of(*offset) == cell);
-            let offset = pinned.unwrap_or((cell * self.stride).max(self.offsets.start));
+            let named = self.named.iter().copied().find(|offset| self.cell_of(*offset) == cell);
+            let offset = named.unwrap_or((cell * self.stride).max(self.offsets.start));
             (offset, self.slot(self.left_of(cell)))
         })
     }
@@ -307,7 +328,8 @@ mod tests {
         let content = StripContent {
             offsets,
             cursor,
-            pinned: pinned.to_vec(),
+            named: pinned.to_vec(),
+            pinned: Vec::new(),
             stride,
             half_backlog: 30.0,
         };
@@ -347,6 +369,12 @@ mod tests {
         let cursors =
             Vec::from_iter((0..500).map(|lag| strip(0..1_000, Some(1_000 - lag), &[], 1).border(1_000 - lag)));
         assert!(cursors.is_sorted_by(|shorter, longer| shorter > longer));
+    }
+
+    #[test]
+    fn a_fast_log_still_compresses_a_long_backlog() {
+        let fast = strip(0..1_000, Some(960), &[], 64);
+        assert!(fast.sections.iter().any(|section| section.is_compressed));
     }
 
     #[test]

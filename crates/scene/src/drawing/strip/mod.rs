@@ -65,7 +65,8 @@ impl Sheet<'_> {
         StripContent {
             offsets: logs.iter().map(|log| log.start()).min().unwrap_or(0)..ends().max().unwrap_or(0),
             cursor: ends().min(),
-            pinned: named.chain(ends()).collect(),
+            named: named.collect(),
+            pinned: ends().collect(),
             stride: self.stride("replicas", per_s),
             half_backlog: self.half_backlog(),
         }

@@ -69,8 +69,8 @@ impl<'v> Replica<'v> {
 
         let named = sheet.run.projections().traffic.named.all().iter();
         let named = named.filter(|record| record.partition == row.partition.index && sheet.is_named(record.id));
-        let mut pinned: Vec<Offset> = named.filter_map(|record| record.offset).collect();
-        pinned.extend(
+        let named = named.filter_map(|record| record.offset).collect();
+        let mut pinned = Vec::from_iter(
             views()
                 .filter(|view| view.diverges_at < view.log_end)
                 .map(|view| view.diverges_at),
@@ -86,6 +86,7 @@ impl<'v> Replica<'v> {
         StripContent {
             offsets: views().map(|view| view.log_start).min().unwrap_or(0)..end,
             cursor: shortest.into_iter().chain(cursor).min(),
+            named,
             pinned,
             stride: sheet.stride(row.partition.index, row.partition.in_per_s.into()),
             half_backlog: sheet.half_backlog(),

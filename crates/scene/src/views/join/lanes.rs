@@ -41,7 +41,8 @@ pub(super) fn lay_out<'w>(
             let content = StripContent {
                 offsets: log.start()..end,
                 cursor: Some(cursor),
-                pinned: if role == TopicRole::Table {
+                pinned: Vec::new(),
+                named: if role == TopicRole::Table {
                     Vec::new()
                 } else {
                     sheet.named_offsets(log)

@@ -42,7 +42,8 @@ impl LogStrip {
             .take(if sheet.named.is_empty() { 0 } else { SEARCHED });
         let named = searched.filter(|offset| id_at(*offset).is_some_and(|id| sheet.is_named(id)));
         let content = StripContent {
-            pinned: named.collect(),
+            pinned: Vec::new(),
+            named: named.collect(),
             offsets,
             cursor: Some(position),
             stride: 1,

@@ -85,6 +85,7 @@ fn borders(sheet: &Sheet, flow: &Flow, partition: &PartitionView, rect: Rect, st
     let content = StripContent {
         offsets,
         cursor: Some(cursor),
+        named: Vec::new(),
         pinned: Vec::new(),
         stride,
         half_backlog: sheet.half_backlog(),

@@ -72,8 +72,7 @@ impl<'f> Row<'f> {
         let named = names::named(sheet, flow)
             .into_iter()
             .filter(|record| record.partition == index);
-        let mut pinned: Vec<Offset> = named.filter_map(|record| record.offset).collect();
-        pinned.extend(cursors.iter().flatten());
+        let mut pinned: Vec<Offset> = cursors.iter().flatten().copied().collect();
         // Outside a lesson, the uncommitted records only matter once their consumer is gone.
         pinned.extend(committed.filter(|_| sheet.playback.is_lesson() || partition.position.is_none()));
         pinned.extend(
@@ -86,6 +85,7 @@ impl<'f> Row<'f> {
         let content = StripContent {
             offsets: start..end,
             cursor: cursors.iter().flatten().copied().min(),
+            named: named.filter_map(|record| record.offset).collect(),
             pinned,
             stride: sheet.stride(index, partition.in_per_s.into()),
             half_backlog: sheet.half_backlog(),

@@ -50,7 +50,8 @@ pub(super) fn lay_out<'t>(
         let content = StripContent {
             offsets: topic.shown.map_or(0, |side| side.log.start())..end,
             cursor: Some(next),
-            pinned: topic.shown.map_or_else(Vec::new, |side| sheet.named_offsets(side.log)),
+            pinned: Vec::new(),
+            named: topic.shown.map_or_else(Vec::new, |side| sheet.named_offsets(side.log)),
             stride: sheet.stride(topic.id(), per_s),
             half_backlog: sheet.half_backlog(),
         };

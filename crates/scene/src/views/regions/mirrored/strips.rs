@@ -32,12 +32,12 @@ impl Strips {
         };
         let content = StripContent {
             cursor: Some(if shows_all { offsets.start } else { pair.tail().start }),
-            pinned: sheet
-                .named_offsets(pair.source.log)
-                .into_iter()
-                .filter(|_| !shows_all)
-                .chain(lost)
-                .collect(),
+            named: if shows_all {
+                Vec::new()
+            } else {
+                sheet.named_offsets(pair.source.log)
+            },
+            pinned: lost.collect(),
             offsets,
             stride: sheet.stride(pair.source.region as u8, per_s.into()),
             half_backlog: if shows_all { 0.0 } else { sheet.half_backlog() },
@@ -48,6 +48,7 @@ impl Strips {
         let of_remote = StripContent {
             offsets: own(content.offsets.start)..own(content.offsets.end),
             cursor: content.cursor.map(own),
+            named: content.named.iter().copied().map(own).collect(),
             pinned: content.pinned.iter().copied().map(own).collect(),
             ..content
         };
