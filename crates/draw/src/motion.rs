@@ -1,5 +1,6 @@
 //! Animates layout changes with easing, and keeps small fluctuations of measured rates out of the layout.
 
+use crate::tag_layout::TagPositions;
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
@@ -31,6 +32,8 @@ pub struct Motion {
     /// The speed at which records travelled in the last layout, or 0 if they did not.
     travel_speed: f64,
     travels_since_us: u64,
+    /// Where the labels of the last layout were. Empty after a jump, and while the run is paused.
+    pub tags: TagPositions,
 }
 
 impl Motion {
@@ -61,6 +64,9 @@ impl Motion {
         let is_resized = self.size.0 != size.0 || self.size.1 != size.1 && self.is_exact;
         self.is_instant = self.is_still || is_resized || self.eased.is_empty() || self.has_jumped;
         self.size = size;
+        if self.is_instant || self.is_exact {
+            self.tags.clear();
+        }
     }
 
     /// Whether virtual time has jumped far since the previous layout.

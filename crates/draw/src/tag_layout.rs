@@ -9,6 +9,11 @@ pub(crate) const TAG_PADDING: f64 = 7.0;
 /// What it costs to cover an avoided and a spared area, as a distance from the target in pixels.
 const AVOIDED_COST: f64 = 60.0;
 const SPARED_COST: f64 = 110.0;
+/// How much better a position must be for a label to leave the one that it has.
+const MOVE_COST: f64 = 120.0;
+
+/// The text of each label, with the position of its frame relative to the centre of its target.
+pub type TagPositions = Vec<(String, Point)>;
 
 /// Positions the record names and lesson labels of one picture, and tracks which space is taken.
 pub struct TagLayout {
@@ -17,6 +22,8 @@ pub struct TagLayout {
     taken: Vec<Rect>,
     avoided: Vec<Rect>,
     spared: Vec<Rect>,
+    before: TagPositions,
+    placed: TagPositions,
 }
 
 impl TagLayout {
@@ -28,6 +35,8 @@ impl TagLayout {
             taken,
             avoided: Vec::new(),
             spared: Vec::new(),
+            before: Vec::new(),
+            placed: Vec::new(),
         }
     }
 
@@ -41,6 +50,17 @@ impl TagLayout {
     #[must_use]
     pub fn sparing(self, spared: Vec<Rect>) -> Self {
         Self { spared, ..self }
+    }
+
+    /// Sets the positions of the last layout. A label keeps its position unless another is much better.
+    #[must_use]
+    pub fn continuing(self, before: TagPositions) -> Self {
+        Self { before, ..self }
+    }
+
+    /// Returns the positions of the labels, for the next layout.
+    pub fn finish(self) -> TagPositions {
+        self.placed
     }
 
     fn height(&self) -> f64 {
@@ -62,7 +82,7 @@ impl TagLayout {
     fn call_out(&mut self, tile: &mut Tile, text: String) {
         let label = text_at(0.0, 0.0, self.font, text).strong().fit(self.widest());
         let near = tile.rect.inset(if tile.timer.is_some() { -10.0 } else { -5.0 });
-        tile.callout = Some((self.find(near, label.width() + 8.0, true), label.text));
+        tile.callout = Some((self.find(&label.text, near, label.width() + 8.0, true), label.text));
     }
 
     /// Returns the width in pixels of a lesson step's label with `text`, including its padding.
@@ -72,7 +92,7 @@ impl TagLayout {
 
     /// Draws a lesson step's label in free space near the top or bottom edge of `near`.
     pub fn label(&mut self, near: Rect, text: &str) -> [Shape; 2] {
-        let frame = self.find(near, self.label_width(text), false);
+        let frame = self.find(text, near, self.label_width(text), false);
         let label = text_at(frame.centre().x, frame.centre().y, self.font, text).strong();
         [
             Ink::Focus.fill().rect(frame, 9.0),
@@ -97,7 +117,7 @@ impl TagLayout {
 
     /// Finds and reserves the free position for a frame that is closest to the top edge of `near`, or else to its
     /// bottom edge. If none is free, the frame covers other text.
-    fn find(&mut self, near: Rect, width: f64, has_stem: bool) -> Rect {
+    fn find(&mut self, text: &str, near: Rect, width: f64, has_stem: bool) -> Rect {
         let bounds = self.bounds;
         let candidate = |rows: i32, sideways: i32, is_below: bool| {
             let away = 7.0 * f64::from(rows.abs());
@@ -131,6 +151,14 @@ impl TagLayout {
             self.height(),
         );
         candidates.extend((has_stem && beside.x >= 0.0).then_some((20.0, beside)));
+        let centre = near.centre();
+        let before = self.before.iter().filter(|(other, _)| other == text);
+        let before = before.map(|(_, at)| Rect::new(centre.x + at.x, centre.y + at.y, width, self.height()));
+        candidates.extend(
+            before
+                .filter(|frame| bounds.contains(frame))
+                .map(|frame| (-MOVE_COST, frame)),
+        );
         sort_by(&mut candidates, |a, b| a.0.total_cmp(&b.0));
         let is_off = |others: &[Rect], frame: &Rect| !others.iter().any(|other| other.overlaps(&frame.inset(-1.0)));
         // Covering an area has a fixed cost, because a position far from the target is even less clear.
@@ -150,6 +178,8 @@ impl TagLayout {
             .or(candidates.first().map(|(_, frame)| *frame))
             .unwrap_or(candidate(0, 0, false).1);
         self.taken.push(frame);
+        self.placed
+            .push((text.to_owned(), Point::new(frame.x - centre.x, frame.y - centre.y)));
         frame
     }
 
@@ -164,5 +194,24 @@ impl TagLayout {
         frames
             .map(|frame| (frame.centre().distance(near.centre()), frame))
             .collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_label_stays_where_it_has_had_to_go() {
+        let (bounds, target) = (Rect::new(0.0, 0.0, 400.0, 300.0), Rect::new(150.0, 150.0, 100.0, 30.0));
+        let place = |taken: Vec<Rect>, before: TagPositions| {
+            let mut layout = TagLayout::new(bounds, 13.0, taken).continuing(before);
+            layout.label(target, "hot");
+            layout.finish()
+        };
+        let usual = place(Vec::new(), Vec::new());
+        let aside = place(vec![Rect::new(0.0, 0.0, 400.0, 150.0)], usual.clone());
+        assert_ne!(aside, usual);
+        assert_eq!(place(Vec::new(), aside.clone()), aside);
     }
 }

@@ -82,7 +82,8 @@ impl Sheet<'_> {
         let font = self.min_font.max(MIN_TAG_FONT);
         let mut label_layout = TagLayout::new(Rect::new(0.0, 2.0, drawing.size.0, drawing.size.1 - 2.0), font, taken)
             .avoiding(take(&mut self.kept_clear))
-            .sparing([captions, on_tiles].concat());
+            .sparing([captions, on_tiles].concat())
+            .continuing(take(&mut self.motion.tags));
         drawing.tiles.iter_mut().for_each(|tile| label_layout.name(tile));
         for (near, text) in self.notes.drain(..) {
             drawing.labels.extend(label_layout.label(near, &text));
@@ -100,6 +101,7 @@ impl Sheet<'_> {
                     .flat_map(|text| label_layout.tied_label(rect.inset(-2.0), text)),
             );
         }
+        self.motion.tags = label_layout.finish();
     }
 
     /// Registers the records as targets that a step can highlight. A highlighted key gets the bounds of its first
