@@ -38,6 +38,6 @@ pub use shape::{Layer, Outline, Shape};
 pub use sprites::Sprites;
 pub use strip::{Section, Strip, StripContent};
 pub use svg::{StaticPicture, escaped, svg_elements, svg_file};
-pub use tag_layout::TagLayout;
+pub use tag_layout::{TagLayout, TagPositions};
 pub use theme::Theme;
 pub use tile::{Peg, PegForm, READ_OPACITY, RecordLook, Tile, TileId, Travel, draw_tiles, pegged};

@@ -10,7 +10,7 @@ pub(crate) const TAG_PADDING: f64 = 7.0;
 const AVOIDED_COST: f64 = 60.0;
 const SPARED_COST: f64 = 110.0;
 /// How much better a position must be for a label to leave the one that it has.
-const MOVE_COST: f64 = 120.0;
+const MOVE_COST: f64 = 100.0;
 
 /// The text of each label, with the position of its frame relative to the centre of its target.
 pub type TagPositions = Vec<(String, Point)>;
