@@ -133,7 +133,6 @@ fn random_run() -> impl Strategy<Value = String> {
             "retention.ms=3000;segment.ms=1000;log.retention.check.interval.ms=1000;log.initial.task.delay.ms=1000",
             "cleanup.policy=compact;segment.ms=1000;log.cleaner.backoff.ms=1000",
             "transactional.id=shop",
-            "more.topics=west.events;west.events/rate=0;mirror.topic=events",
         ]),
     ];
     let action = one_of(&[

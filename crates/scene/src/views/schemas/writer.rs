@@ -95,7 +95,7 @@ fn bin(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) -> Vec<S
         rect.right() + 5.0,
         rect.bottom() - 0.7 * sheet.font,
         sheet.font,
-        "not sent",
+        "unsent",
     );
     vec![
         Ink::Bad.fill().faded(0.14).path(outline()),
