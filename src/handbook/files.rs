@@ -5,7 +5,7 @@ use crate::context::library;
 use futures::future::{try_join, try_join_all};
 use partitura_handbook::{Chapter, HandbookStep};
 use partitura_lesson::Scenario;
-use std::collections::BTreeSet;
+use tiny_sort::stable::sort;
 use yew::Html;
 
 #[derive(PartialEq)]
@@ -26,7 +26,9 @@ pub async fn load(id: String) -> Result<ChapterFiles, String> {
     let ids = contents.linked_chapters();
     let wanted = ids.iter().skip_while(|known| **known != id).take(2);
     let moments: Vec<HandbookStep> = moments.0.into_iter().filter(|moment| moment.chapter == id).collect();
-    let lessons: BTreeSet<&str> = moments.iter().map(|moment| moment.lesson.as_str()).collect();
+    let mut lessons: Vec<&str> = moments.iter().map(|moment| moment.lesson.as_str()).collect();
+    sort(&mut lessons);
+    lessons.dedup();
     let chapters = try_join_all(wanted.map(|id| library::chapter(id)));
     let (chapters, lessons) = try_join(chapters, library::lessons(lessons)).await?;
     let mut chapters = chapters.into_iter();

@@ -19,8 +19,6 @@ struct Eased {
 pub struct Motion {
     /// The animated values, keyed by the hash of the part and the name of the property.
     eased: BTreeMap<(u64, &'static str), Eased>,
-    /// The values that `settle` and `scroll` keep for each part, and whether the current layout has used them.
-    kept: BTreeMap<u64, (f64, bool)>,
     now_ms: f64,
     ends_ms: f64,
     virtual_ms: f64,
@@ -87,7 +85,6 @@ impl Motion {
     /// Ends a layout, and drops the state of the parts that it did not use.
     pub fn end(&mut self) {
         self.eased.retain(|_, eased| std::mem::take(&mut eased.is_used));
-        self.kept.retain(|_, (_, is_used)| std::mem::take(is_used));
     }
 
     /// Applies hysteresis to a measurement: returns the value kept for `part`, unless `value` differs from it by more
@@ -99,18 +96,29 @@ impl Motion {
     /// Not generic, so that the page has its code only once.
     fn settle_id(&mut self, id: u64, value: f64, min_change: f64) -> f64 {
         let is_exact = self.is_exact;
-        let kept = self.kept(id, value);
+        let kept = self.kept(id, "settled", value);
         if is_exact || value == 0.0 || *kept == 0.0 || (*kept - value).abs() > min_change.max(0.07 * value) {
             *kept = value;
         }
         *kept
     }
 
-    /// Returns the value that is kept for `id`, which is `first` for a new part.
-    fn kept(&mut self, id: u64, first: f64) -> &mut f64 {
-        let (kept, is_used) = self.kept.entry(id).or_insert((first, true));
-        *is_used = true;
-        kept
+    /// Returns a value that is kept from layout to layout without being animated. It is `first` for a new part.
+    fn kept(&mut self, id: u64, name: &'static str, first: f64) -> &mut f64 {
+        &mut self.entry(id, name, first, Self::LASTS_MS).to
+    }
+
+    /// Returns the state of a property, and marks it as used. A new one rests at `first`.
+    fn entry(&mut self, id: u64, name: &'static str, first: f64, lasts_ms: f64) -> &mut Eased {
+        let eased = self.eased.entry((id, name)).or_insert(Eased {
+            from: first,
+            to: first,
+            since_ms: self.now_ms,
+            lasts_ms,
+            is_used: true,
+        });
+        eased.is_used = true;
+        eased
     }
 
     /// Returns the current value of the property `name` of `part`, which eases towards `to`. A new part starts at `to`.
@@ -131,35 +139,32 @@ impl Motion {
 
     /// Not generic, so that the page has its code only once.
     fn ease_id(&mut self, id: u64, name: &'static str, (from, to): (f64, f64), first_ms: f64) -> f64 {
-        let now_ms = self.now_ms;
-        let eased = self.eased.entry((id, name)).or_insert(Eased {
-            from,
-            to: from,
-            since_ms: now_ms,
-            lasts_ms: first_ms,
-            is_used: true,
-        });
-        eased.is_used = true;
-        if self.is_instant {
+        let (now_ms, is_instant) = (self.now_ms, self.is_instant);
+        let eased = self.entry(id, name, from, first_ms);
+        let mut ends_ms = 0.0;
+        if is_instant {
             (eased.from, eased.to, eased.lasts_ms) = (to, to, Self::LASTS_MS);
         } else if (eased.to - to).abs() > Self::MIN {
             let left_ms = (eased.since_ms + eased.lasts_ms - now_ms).max(Self::LASTS_MS);
             (eased.from, eased.since_ms, eased.lasts_ms) = (eased.value(now_ms), now_ms, left_ms);
-            self.ends_ms = self.ends_ms.max(now_ms + left_ms);
+            ends_ms = now_ms + left_ms;
         } else if eased.from == eased.to {
             // A change below the threshold must not start an animation.
             eased.from = to;
         }
         eased.to = to;
-        eased.value(now_ms)
+        let value = eased.value(now_ms);
+        self.ends_ms = self.ends_ms.max(ends_ms);
+        value
     }
 
     /// Returns how far `part`, which is now at `origin`, has scrolled in all. A move to the right, or by more than
     /// `max_step`, is a jump, and does not count.
     pub fn scroll(&mut self, part: impl Hash, origin: f64, max_step: f64) -> f64 {
-        let step = origin - std::mem::replace(self.kept(id((&part, "origin")), origin), origin);
+        let id = id(part);
+        let step = origin - std::mem::replace(self.kept(id, "origin", origin), origin);
         let counts = (-max_step..0.0).contains(&step) && !self.is_instant;
-        let total = self.kept(id((&part, "total")), 0.0);
+        let total = self.kept(id, "scrolled", 0.0);
         *total += if counts { step } else { 0.0 };
         *total
     }

@@ -67,7 +67,7 @@ pub struct Strip {
 
 impl Strip {
     /// Lays out a log in `rect`, with cells that are about `cell_width` pixels wide.
-    pub fn new(rect: Rect, cell_width: f64, content: StripContent) -> Self {
+    pub fn new(rect: Rect, cell_width: f64, content: &StripContent) -> Self {
         const MIN_CELLS: f64 = 2.0;
         let more_width = (MORE_SHARE * cell_width).clamp(MORE_WIDTH.start, MORE_WIDTH.end);
         let slots = ((rect.w - more_width) / cell_width).floor().max(MIN_CELLS + 1.0);
@@ -103,7 +103,7 @@ impl Strip {
             return strip;
         }
 
-        strip.fit_long_log(capacity, &content);
+        strip.fit_long_log(capacity, content);
         let shift = rect.right() - strip.pitch - strip.end();
         for section in &mut strip.sections {
             (section.left, section.right) = (section.left + shift, section.right + shift);
@@ -333,7 +333,7 @@ mod tests {
             stride,
             half_backlog: 30.0,
         };
-        Strip::new(RECT, 40.0, content)
+        Strip::new(RECT, 40.0, &content)
     }
 
     fn cells(strip: &Strip) -> Vec<(u64, Rect)> {

@@ -4,8 +4,8 @@ use super::document::{Document, HitKind};
 use super::index::{IN_NAME, IN_TITLE, Scores, SearchIndex};
 use super::words::{name_key, stem, without_stop_words, words};
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
-use tiny_sort::stable::sort_by_key;
+use std::collections::BTreeMap;
+use tiny_sort::stable::{sort, sort_by_key};
 
 /// The maximum number of words read from a query. Further words are ignored.
 const MAX_WORDS: usize = 12;
@@ -62,10 +62,12 @@ impl SearchIndex {
         let mut ranked: Vec<(usize, Score)> = scores.into_iter().filter(is_good).collect();
         sort_by_key(&mut ranked, |(_, score)| Reverse(score.points));
 
-        let stems: BTreeSet<&str> = wanted
+        let mut stems: Vec<&str> = wanted
             .iter()
             .flat_map(|word| self.stems_for(word).into_keys())
             .collect();
+        sort(&mut stems);
+        stems.dedup();
         let of_kind = |kind: HitKind| {
             let found = ranked
                 .iter()
@@ -151,7 +153,7 @@ impl SearchIndex {
         nearest.map(|(_, known, _)| known)
     }
 
-    fn hit(&self, document: &Document, points: u32, stems: &BTreeSet<&str>) -> Hit {
+    fn hit(&self, document: &Document, points: u32, stems: &[&str]) -> Hit {
         let excerpt = match document.kind {
             HitKind::Term => document.text.clone(),
             // An excerpt would give away the answer, so show one only if the title does not explain the match.
@@ -168,12 +170,10 @@ impl SearchIndex {
     }
 
     /// Returns the first sentence of `text` that contains the most of `stems`, shortened if it is too long.
-    fn excerpt(&self, text: &str, stems: &BTreeSet<&str>) -> String {
+    fn excerpt(&self, text: &str, stems: &[&str]) -> String {
         let count = |sentence: &str| {
-            let own = words(sentence).filter_map(|word| self.stems.get(&word));
-            own.filter(|stem| stems.contains(stem.as_str()))
-                .collect::<BTreeSet<_>>()
-                .len()
+            let own = Vec::from_iter(words(sentence).filter_map(|word| Some(self.stems.get(&word)?.as_str())));
+            stems.iter().filter(|stem| own.contains(stem)).count()
         };
         let sentences = text.lines().flat_map(|line| line.split_inclusive(". "));
         let best = sentences

@@ -11,11 +11,12 @@ pub use trails::{Hop, Trail, Trails};
 use super::fetches::Fetch;
 use super::traffic::RecordId;
 use partitura_engine::apps::application::StreamOperation;
-use partitura_engine::base::{EventId, GroupIndex, KeyId, Micros, NodeId, Offset, PartitionId, System, TopicId, grown};
+use partitura_engine::base::{
+    EventId, GroupIndex, KeyId, Micros, NodeId, Offset, PartitionId, ShortMap, System, TopicId, grown,
+};
 use partitura_engine::command::Region;
 use partitura_engine::sim::World;
 use partitura_engine::trace::{Event, Fact};
-use std::collections::BTreeMap;
 
 /// A writer or a reader of a partition. An application is identified by the index of its group in the setup.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -56,7 +57,7 @@ pub struct RegionTraffic {
     /// process.
     systems: Vec<(System, RecordFlow)>,
     /// The number of distinct records processed, by application and subject. Only for applications that count records.
-    counted: BTreeMap<(GroupIndex, KeyId), u32>,
+    counted: ShortMap<(GroupIndex, KeyId), u32>,
 }
 
 impl RegionTraffic {
@@ -229,7 +230,7 @@ impl RegionTraffic {
 
     fn count(&mut self, application: GroupIndex, subject: KeyId) {
         if self.counted.len() < Self::MAX_COUNTED || self.counted.contains_key(&(application, subject)) {
-            *self.counted.entry((application, subject)).or_default() += 1;
+            *self.counted.or_default((application, subject)) += 1;
         }
     }
 }

@@ -53,7 +53,7 @@ impl Sheet<'_> {
     }
 
     /// Lays out a strip in `rect`. With `shows_keys`, its cells are wide enough for the names of the keys, if those fit.
-    pub(crate) fn strip(&self, rect: Rect, content: StripContent, shows_keys: bool) -> Strip {
+    pub(crate) fn strip(&self, rect: Rect, content: &StripContent, shows_keys: bool) -> Strip {
         Strip::new(rect, self.cell_width(rect, content.offsets.end, shows_keys), content)
     }
 

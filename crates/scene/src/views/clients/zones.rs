@@ -245,7 +245,7 @@ fn draw_log(sheet: &mut Sheet, replica: &ReplicaView, rect: Rect) -> Option<()> 
     );
     let logs = Vec::from_iter(world.brokers().filter_map(|broker| Some(broker.replica(id)?.log())));
     let content = sheet.aligned_content(&logs, sheet.world.rate().into());
-    let strip = sheet.strip(rect, content, false);
+    let strip = sheet.strip(rect, &content, false);
     let name = format!("P{}-B{}", replica.partition, replica.broker.0);
     sheet.log(&LogPicture {
         instance: replica.broker.0.into(),

@@ -140,7 +140,7 @@ fn replicas(sheet: &mut Sheet, partition: &PartitionView, layout: &ControllersLa
         let cell = replica_bounds(card);
         let crown = 1.5 * crown_position(cell).1;
         let bounds = Rect::new(cell.x + crown, cell.y, cell.w - crown - 2.0, cell.h);
-        let strip = sheet.strip(bounds, content.clone(), false);
+        let strip = sheet.strip(bounds, &content, false);
         sheet.log(&LogPicture {
             instance: broker.0.into(),
             symptom: partition.isr.contains(&broker).then_some(Ink::Ok),

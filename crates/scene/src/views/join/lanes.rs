@@ -53,7 +53,7 @@ pub(super) fn lay_out<'w>(
                 ),
                 half_backlog: sheet.half_backlog(),
             };
-            let strip = Strip::new(bounds, 0.85 * layout.tile, content);
+            let strip = Strip::new(bounds, 0.85 * layout.tile, &content);
             lanes.push(Lane {
                 role,
                 index,

@@ -49,7 +49,7 @@ impl LogStrip {
             stride: 1,
             half_backlog: sheet.half_backlog(),
         };
-        Self(Strip::new(bounds, row.pitch(), content))
+        Self(Strip::new(bounds, row.pitch(), &content))
     }
 
     /// The left edge of a record.

@@ -82,7 +82,7 @@ fn strips(sheet: &mut Sheet, model: &SchemasModel, bounds: Rect) {
             stride: 1,
             half_backlog: sheet.half_backlog(),
         };
-        let strip = sheet.strip(rect, content, false);
+        let strip = sheet.strip(rect, &content, false);
         sheet.log(&LogPicture {
             shows_keys: false,
             // A named record has its name in the close-up.

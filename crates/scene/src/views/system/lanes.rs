@@ -79,7 +79,7 @@ impl<'w> Card<'_, 'w> {
                 stride: self.sheet.stride((&self.node.name, self.placed.len()), lane.per_s),
                 half_backlog: half,
             };
-            let strip = Strip::new(bounds, cell_width, content);
+            let strip = Strip::new(bounds, cell_width, &content);
             self.ports.rows.push(CardRow {
                 of: lane.of,
                 rect: row,

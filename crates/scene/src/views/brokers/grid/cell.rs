@@ -67,7 +67,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
                 continue;
             };
             let layout = CellLayout::new(rect);
-            let strip = sheet.strip(layout.strip, content.clone(), false);
+            let strip = sheet.strip(layout.strip, &content, false);
 
             let edge = match replica.role {
                 // The ISR has an outline already, and the crown marks its leader.

@@ -71,7 +71,7 @@ pub(super) fn draw<'v>(sheet: &mut Sheet<'v>, wanted: RowCandidates<'v>) {
             .shelves
             .iter()
             .find(|shelf| shelf.broker.id == replica.broker.id)?;
-        Some((replica, sheet.strip(shelf.strip, content.clone(), true)))
+        Some((replica, sheet.strip(shelf.strip, &content, true)))
     };
     let stack = Stack {
         replicas: replicas.into_iter().filter_map(with_strip).collect(),

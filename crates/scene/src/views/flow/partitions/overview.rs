@@ -90,6 +90,6 @@ fn borders(sheet: &Sheet, flow: &Flow, partition: &PartitionView, rect: Rect, st
         stride,
         half_backlog: sheet.half_backlog(),
     };
-    let strip = Strip::new(rect, CELL_WIDTH, content);
+    let strip = Strip::new(rect, CELL_WIDTH, &content);
     (strip.border(cursor), strip.end())
 }

@@ -99,7 +99,7 @@ impl<'f> Row<'f> {
             id,
             log,
             bounds,
-            strip: sheet.strip(bounds.strip, content, flow.names_keys),
+            strip: sheet.strip(bounds.strip, &content, flow.names_keys),
             end,
             cursors,
             committed,

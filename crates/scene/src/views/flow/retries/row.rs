@@ -55,7 +55,7 @@ pub(super) fn lay_out<'t>(
             stride: sheet.stride(topic.id(), per_s),
             half_backlog: sheet.half_backlog(),
         };
-        let strip = sheet.strip(bounds.strip, content, flow.names_keys);
+        let strip = sheet.strip(bounds.strip, &content, flow.names_keys);
 
         let top = bounds.ribbon_y(0.0) + CARD_GAP;
         let height = (bounds.all.bottom() - top).min(consumers::max_height(sheet));

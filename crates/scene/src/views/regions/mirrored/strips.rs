@@ -54,8 +54,8 @@ impl Strips {
         };
         let cell_width = (source.w / CELLS).min(MAX_CELL_ASPECT * source.h).max(MIN_CELL_WIDTH);
         Self {
-            remote: Strip::new(remote, cell_width, of_remote),
-            source: Strip::new(source, cell_width, content),
+            remote: Strip::new(remote, cell_width, &of_remote),
+            source: Strip::new(source, cell_width, &content),
         }
     }
 

@@ -23,7 +23,7 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
         let mut shapes = card(rect, site.is_down, None);
         shapes.extend(head(site, rect, &format!("broker {id}"), leads, sheet.font));
         sheet.layer(format!("site-{index}"), shapes);
-        draw_records(sheet, layout, model, index, content.clone());
+        draw_records(sheet, layout, model, index, &content);
         let state = match (site.is_down, leads, site.is_in_sync) {
             (true, ..) => "is down".to_owned(),
             (_, true, _) => format!("leads P{}", model.partition),
@@ -79,7 +79,7 @@ fn head(site: &Site, rect: Rect, name: &str, leads: bool, font: f64) -> Vec<Shap
 }
 
 /// Draws the log of a replica, and the records in flight to it. A replica that is in sync is green.
-fn draw_records(sheet: &mut Sheet, layout: &Layout, model: &Stretched, index: usize, content: StripContent) {
+fn draw_records(sheet: &mut Sheet, layout: &Layout, model: &Stretched, index: usize, content: &StripContent) {
     let site = &model.sites[index];
     let strip = sheet.strip(lane_of(layout.sites[index]), content, true);
     let instance = u16::from(site.broker.0);
