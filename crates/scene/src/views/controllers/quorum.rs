@@ -141,18 +141,18 @@ fn head(sheet: &mut Sheet, view: &ClusterView, controller: &ControllerView, rect
     let left = centre.x + crown * 0.65;
     let width = rect.right() - 5.0 - left;
     let size = sheet.font.min(rect.h * 0.2).max(sheet.min_font);
+    // In a low card, the crown and the frame tell the role.
+    let has_role = rect.h >= 4.0 * size;
     let line = |down: f64, text: &str| text_at(left, centre.y + down * size, size, text);
-    let name = line(-0.55, &format!("Controller {number}")).strong();
+    let name = line(if has_role { -0.55 } else { 0.0 }, &format!("Controller {number}")).strong();
     let name = name.clone().or(name.text(format!("Ctrl {number}")), width);
     let short = match status.runs() {
         true => role.rsplit(' ').next().unwrap_or_default(),
         false => "off",
     };
     let mut shapes = card(rect, !status.runs(), None);
-    shapes.extend([
-        Ink::Text.text(name),
-        ink.text(line(0.55, &role).or(line(0.55, short), width)),
-    ]);
+    shapes.push(Ink::Text.text(name));
+    shapes.extend(has_role.then(|| ink.text(line(0.55, &role).or(line(0.55, short), width))));
     let description = format!(
         "Controller {number}: {role}. Its metadata log has {} entries.",
         controller.log_end
