@@ -48,5 +48,13 @@ pub(in crate::views::flow) fn is_keyless(sheet: &Sheet, flow: &Flow) -> bool {
 
     // The measured rates lag behind a change of the key rule.
     let is_most = 2.0 * keyless().map(|route| route.per_s).sum::<f64>() >= all;
-    keyless().next().is_some() && (*sheet.world.key_rule() == KeyRule::None || is_most)
+    let newest = flow
+        .view
+        .producers
+        .iter()
+        .filter_map(|producer| producer.last)
+        .max_by_key(|last| last.at_us);
+    let has_keys_again =
+        newest.is_some_and(|last| last.key.is_some()) && !sheet.world.topic().producer.partitioner_ignore_keys;
+    keyless().next().is_some() && (*sheet.world.key_rule() == KeyRule::None || is_most && !has_keys_again)
 }
