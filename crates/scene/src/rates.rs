@@ -2,6 +2,7 @@
 
 use partitura_engine::base::{Offset, PartitionId};
 use partitura_engine::command::Region;
+use partitura_engine::observe::PartitionView;
 use partitura_engine::sim::{Command, Focus};
 use partitura_format::two_digits_rounded;
 use partitura_run::Run;
@@ -19,6 +20,13 @@ pub(crate) fn usual_rate(world: Focus) -> f64 {
         });
     let rates = later.chain([world.topic().workload.rate.per_second, world.rate()]);
     rates.max().unwrap_or(0).into()
+}
+
+/// Returns the records that a partition's log gets in a second. Those that wait in the producers do not count.
+pub(crate) fn stored_per_s(partition: &PartitionView) -> f64 {
+    partition
+        .unavailable_since_us
+        .map_or(partition.in_per_s.into(), |_| 0.0)
 }
 
 /// Formats a rate, such as `600/s`. It is rounded to two significant digits, because it is a measurement.

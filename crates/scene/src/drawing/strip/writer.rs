@@ -127,7 +127,12 @@ impl Sheet<'_> {
         let share = stuck as f64 / (stuck as f64 + STUCK_SCALE * self.half_backlog());
         let length = share * (front - tier.x).max(0.0);
 
-        let mut shapes = striped(Rect::new(front - length, tier.y, length, tier.h), ink);
+        let pile = Rect::new(front - length, tier.y, length, tier.h);
+        self.keep_clear(Rect {
+            w: length + 2.0 * radius,
+            ..pile
+        });
+        let mut shapes = striped(pile, ink);
         if is_closed {
             shapes.extend(no_entry_symbol(barrier, radius));
         }

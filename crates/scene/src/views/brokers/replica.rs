@@ -5,6 +5,7 @@ use super::partition::PartitionRow;
 use super::role::Role;
 use crate::drawing::{Click, LogPicture, Sheet, StoredRecord};
 use crate::process::ProcessStatus;
+use crate::rates::stored_per_s;
 use crate::target::Target;
 use partitura_draw::{Ink, RecordLook, Rect, Strip, StripContent};
 use partitura_engine::base::{Micros, Offset};
@@ -88,7 +89,7 @@ impl<'v> Replica<'v> {
             cursor: shortest.into_iter().chain(cursor).min(),
             named,
             pinned,
-            stride: sheet.stride(row.partition.index, row.partition.in_per_s.into()),
+            stride: sheet.stride(row.partition.index, stored_per_s(row.partition)),
             half_backlog: sheet.half_backlog(),
         }
     }

@@ -1,6 +1,7 @@
 //! A partition with its strip, its cursors and its symptoms.
 
 use crate::drawing::{RowBounds, Sheet};
+use crate::rates::stored_per_s;
 use crate::views::flow::{Flow, names};
 use partitura_draw::{Rect, Strip, StripContent};
 use partitura_engine::base::{Offset, PartitionId};
@@ -87,7 +88,7 @@ impl<'f> Row<'f> {
             cursor: cursors.iter().flatten().copied().min(),
             named: named.filter_map(|record| record.offset).collect(),
             pinned,
-            stride: sheet.stride(index, partition.in_per_s.into()),
+            stride: sheet.stride(index, stored_per_s(partition)),
             half_backlog: sheet.half_backlog(),
         };
         let (stuck, write_symptom) = stuck_writes(sheet, flow, index);
