@@ -215,6 +215,20 @@ mod tests {
     }
 
     #[test]
+    fn records_travel_only_from_the_last_start_or_change_of_speed() {
+        let mut motion = Motion::default();
+        let mut since = |is_playing, speed, now_us| motion.at(0.0, false, is_playing).travels_since(speed, now_us);
+        let moments = [
+            since(true, 1.0, 10),
+            since(true, 1.0, 20),
+            since(false, 1.0, 30),
+            since(true, 1.0, 30),
+            since(true, 0.5, 40),
+        ];
+        assert_eq!(moments, [10, 10, 10, 30, 40]);
+    }
+
+    #[test]
     fn nothing_moves_with_reduced_motion() {
         let mut motion = Motion::default();
         place(&mut motion, 0.0, true, 10.0);

@@ -129,6 +129,15 @@ impl Sprites {
         self.all.values().any(|sprite| !sprite.has_arrived())
     }
 
+    /// Removes the sprites that are only finishing their routes, and whose records are drawn `at_rest` by now.
+    pub fn drop_leaving(&mut self, at_rest: &[TileId]) {
+        for (id, sprite) in &mut self.all {
+            if sprite.is_leaving && at_rest.contains(id) {
+                (sprite.is_in_flight, sprite.way) = (false, VecDeque::new());
+            }
+        }
+    }
+
     /// Removes all sprites, for when the run has jumped in time.
     pub fn clear(&mut self) {
         *self = Self::default();

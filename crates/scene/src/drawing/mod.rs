@@ -31,7 +31,7 @@ use crate::marks::MarkBounds;
 use crate::shown::ShownRun;
 use edge::Stream;
 use partitura_board::PartId;
-use partitura_draw::{ArrowKey, Dot, Layer, Rect, Shape, Sprites, StaticPicture, Tile, around, draw_tiles};
+use partitura_draw::{ArrowKey, Dot, Layer, Rect, Shape, Sprites, StaticPicture, Tile, TileId, around, draw_tiles};
 use partitura_run::playback::Playback;
 use partitura_run::{Run, Side};
 use std::rc::Rc;
@@ -102,6 +102,8 @@ pub struct Drawing {
     pub(crate) main_path: Vec<(String, String)>,
     /// The tiles of the records that keep their identity from one drawing to the next.
     pub(crate) tiles: Vec<Tile>,
+    /// The ids of the tiles that are part of their strips, and do not travel.
+    at_rest: Vec<TileId>,
     /// The bounds of labels that lie on the path of dots. The dots are hidden while they pass.
     pub(crate) before_dots: Vec<Rect>,
     pub(crate) movement: Option<Rc<dyn Movement>>,
@@ -154,6 +156,7 @@ impl Drawing {
         // The records in the first drawing arrived earlier, so they are not animated.
         let is_playing = is_playing && sprites.has_followed(self.size.0);
         sprites.follow_tiles(self.size.0, &self.tiles, is_playing);
+        sprites.drop_leaving(&self.at_rest);
     }
 
     /// Draws the travelling tiles that `is_chosen` accepts at their final positions. Returns the records, and then

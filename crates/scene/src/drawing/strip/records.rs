@@ -11,6 +11,9 @@ use std::mem::take;
 /// The number of cells by which a strip can scroll between two drawings, and still glide.
 const MAX_GLIDE: f64 = 1.5;
 
+/// Added to the instance of a tile whose record is in its log more than once.
+const REPEATED: u16 = 1 << u8::BITS;
+
 /// A record at its offset in a log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct StoredRecord {
@@ -24,6 +27,16 @@ pub(crate) struct StoredRecord {
 }
 
 impl StoredRecord {
+    /// Returns the instance of the record's tile in a log whose tiles have `of_log`. A redrive puts a record into the
+    /// topic's own log for a second time, where it must not take over the tile of the first.
+    pub(crate) fn instance(&self, of_log: u16) -> u16 {
+        if self.is_forwarded && of_log == 0 {
+            REPEATED
+        } else {
+            of_log
+        }
+    }
+
     /// Looks up the record at `offset`. `None` for a transaction marker, and for a record that is deleted.
     pub(crate) fn at(log: &Log, offset: Offset) -> Option<Self> {
         let entry = log.entries_from(offset).next().filter(|_| offset >= log.start())?;
@@ -145,10 +158,11 @@ impl Sheet<'_> {
             if tile.travel.is_some() {
                 // A duplicate has the id of its original.
                 while self.drawing.tiles.iter().any(|other| other.id == tile.id) {
-                    tile.id.instance = tile.id.instance.wrapping_add(1 << u8::BITS);
+                    tile.id.instance = tile.id.instance.wrapping_add(REPEATED);
                 }
                 self.record(tile);
             } else {
+                self.drawing.at_rest.push(tile.id);
                 tiles.push(tile);
             }
             self.stored_records.push((record, rect));
@@ -161,7 +175,7 @@ impl Sheet<'_> {
         // A record that is sent without a key can get one in a later topic.
         let tile = Tile {
             mark: self.shown.palette.mark(record.id.0),
-            ..self.tile(record.id, picture.instance, rect)
+            ..self.tile(record.id, record.instance(picture.instance), rect)
         };
         let mut tile = self.with_key(tile, record.id.0, picture.shows_keys && record.key.is_some());
         tile.title = tile.title.filter(|_| picture.shows_names);

@@ -71,7 +71,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, row: &Row, ways: &Ways) {
         .into_iter()
         .flat_map(|log| (row.end..log.end()).filter_map(|at| StoredRecord::at(log, at)));
     for record in stored {
-        let mut tile = sheet.keyed_tile(record.id, Row::INSTANCE, slot, flow.names_keys);
+        let mut tile = sheet.keyed_tile(record.id, record.instance(Row::INSTANCE), slot, flow.names_keys);
         tile.travel = ways.of_stored(&record);
         sheet.record_once(tile);
     }

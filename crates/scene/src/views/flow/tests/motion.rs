@@ -3,6 +3,7 @@
 use super::*;
 use crate::drawing::MovingShapes;
 use crate::drawing::tests::drawing_in_motion;
+use crate::palette::{record_of, tile_id};
 use partitura_draw::{Motion, around};
 
 /// Plays on in steps of `frame_us`, and calls `look` with each picture, ten times a second.
@@ -48,6 +49,21 @@ fn a_failed_record_is_written_to_each_next_strip_and_stays_in_all() {
         "{:?}",
         redriven.texts()
     );
+}
+
+#[test]
+fn a_redriven_record_is_a_new_tile_that_comes_from_the_dlq() {
+    let playback = open_step("retry-topics", 4, 64 * SECOND);
+    let id = (playback.run().world().dictionary().find_key("ben").unwrap(), 4);
+    let picture = picture(&playback);
+    let (partition, dlq) = (picture.log("lane-1").rect, picture.log("dead-letters").rect);
+    let mut tiles = picture
+        .tiles
+        .iter()
+        .filter(|tile| record_of(tile) == Some(id) && partition.contains(&tile.rect));
+    let redriven = tiles.next_back().unwrap();
+    assert_ne!(redriven.id, tile_id(id, 0));
+    assert!(redriven.travel.as_ref().unwrap().route[0].y >= dlq.y);
 }
 
 #[test]
