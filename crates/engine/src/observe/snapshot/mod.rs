@@ -6,7 +6,7 @@ mod partitions;
 mod servers;
 
 use super::{ClusterView, RecordView};
-use crate::base::{BrokerId, KeyId, Micros, Offset, PartitionId};
+use crate::base::{BrokerId, Micros, Offset, PartitionId};
 use crate::server::broker::{Broker, Replica};
 use crate::sim::{Focus, World};
 
@@ -58,21 +58,6 @@ impl Focus<'_> {
         entry
             .record_at(offset)
             .map(|(index, _)| self.record_view(id, entry, index))
-    }
-
-    /// Finds the partition of a record by its subject and its sequence number within the subject, from 1. Reads the
-    /// leaders' logs.
-    #[must_use]
-    pub fn partition_of_record(&self, subject: KeyId, sequence: u32) -> Option<u16> {
-        let topic = self.topic_id()?;
-        (0..self.partition_count()).find(|index| {
-            let replica = self.leader_replica(PartitionId { topic, index: *index });
-            let mut entries = replica.into_iter().flat_map(|replica| replica.log.entries_backwards());
-            entries.any(|entry| {
-                let mut records = entry.batch.records().iter();
-                records.any(|record| (record.subject, record.sequence) == (subject, sequence))
-            })
-        })
     }
 }
 
