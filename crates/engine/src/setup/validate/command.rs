@@ -8,7 +8,7 @@ use crate::setup::setting::{self, Redeployment, Setting};
 use crate::setup::{Limits, Scope, Setup, checked_fields, decimal, write_action, write_action_for};
 use crate::wire::UpgradeType;
 use partitura_format::grouped_ascii;
-use std::collections::BTreeSet;
+use tiny_sort::stable::sort;
 
 /// The maximum size of the value of a record that the user sends manually, in bytes.
 pub(crate) const MAX_SENT_BYTES: usize = 1_000;
@@ -202,11 +202,13 @@ fn check_rack(command: &Command, setup: &Setup) -> Result<(), SetupProblem> {
         Command::AddBroker(rack) => rack.as_deref(),
         _ => None,
     });
-    let racks: BTreeSet<&str> = setup.racks.iter().map(String::as_str).chain(added).collect();
+    let mut racks: Vec<&str> = setup.racks.iter().map(String::as_str).chain(added).collect();
+    sort(&mut racks);
+    racks.dedup();
     let wrong = if setup.racks.is_empty() {
         "the brokers have no rack: set racks, as racks = 3".to_owned()
-    } else if matches!(command, Command::Rack { .. }) && !racks.contains(rack.as_str()) {
-        format!("there is no rack {rack}, only {}", Vec::from_iter(racks).join(", "))
+    } else if matches!(command, Command::Rack { .. }) && !racks.contains(&rack.as_str()) {
+        format!("there is no rack {rack}, only {}", racks.join(", "))
     } else {
         return Ok(());
     };
