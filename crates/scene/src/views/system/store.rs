@@ -88,7 +88,7 @@ pub(super) fn draw(card: &mut Card, bounds: Rect) -> Vec<String> {
             let long = card.small(at, format!("{name} {}", grouped(count)));
             let short = card.small(at, name);
             let label = if pitch >= 6.0 * card.sheet.font { long } else { short };
-            card.shapes.push(Ink::Soft.text(label.middle().fit(pitch - 2.0)));
+            card.shapes.push(Ink::Soft.text(label.middle().fit_parts(pitch - 2.0)));
         }
         let twice = if too_many > 0 {
             format!(" ({} counted twice)", grouped(too_many))
