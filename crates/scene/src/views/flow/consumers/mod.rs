@@ -75,19 +75,24 @@ pub(super) fn lay_out(sheet: &mut Sheet, flow: &Flow, layout: &Layout) -> Vec<Ca
                 .iter()
                 .position(|(index, _)| member.partitions.contains(index))
         };
+        let is_pointed = |member: &Member| {
+            let target = member.look.node.map(|node| Target::Consumer(node.number()));
+            target.is_some_and(|target| sheet.shown.pointed.targets.contains(&target))
+        };
         sort_by_cached_key(&mut members, |member| {
             let number = member.look.node.map(NodeId::number);
-            let is_pointed =
-                number.is_some_and(|number| sheet.shown.pointed.targets.contains(&Target::Consumer(number)));
             let row = first_row(member);
             (
-                !is_pointed && row.is_none(),
+                !is_pointed(member) && row.is_none(),
                 row.unwrap_or(usize::MAX),
                 member.look.severity.is_none(),
                 number,
             )
         });
-        let rest = members.split_off(max_cards - 1);
+        // A consumer of the other partitions would sit beside a row that it does not read.
+        let is_shown =
+            |member: &&Member| layout.overview.is_none() || first_row(member).is_some() || is_pointed(member);
+        let rest = members.split_off(members.iter().take_while(is_shown).count().clamp(1, max_cards - 1));
         members.push(summary(&rest));
     }
 
