@@ -1,7 +1,6 @@
 //! The picture *Regions*. It has two arrangements: two clusters with MirrorMaker between them, and one cluster whose
 //! brokers are in several sites.
 
-mod captions;
 mod mirrored;
 mod stretched;
 mod symbols;

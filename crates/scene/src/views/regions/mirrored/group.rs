@@ -4,16 +4,15 @@
 use super::layout::{Layout, inner_edge, outer_edge};
 use super::{Column, part_name};
 use crate::drawing::{Click, Sheet};
-use crate::views::regions::captions::Captions;
 use crate::views::regions::symbols::arrow;
 use partitura_draw::symbols::again_symbol;
-use partitura_draw::{Ink, PathData, Point, Shape, symbols, text_at};
+use partitura_draw::{Ink, PathData, Shape, symbols, text_at};
 use partitura_format::counted;
 
-pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut Captions) {
+pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, column: &Column) {
     let mut shapes = Vec::new();
     if column.shows_offsets {
-        shapes.extend(repeats(sheet, layout, column, captions));
+        shapes.extend(repeats(sheet, layout, column));
         shapes.extend(processed(column));
     }
     for (log, lane) in column.logs() {
@@ -21,7 +20,7 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, column: &Column, captions
         let at = log.group_at.filter(|_| is_shown).map(|at| column.strips.x(at));
         shapes.extend(at.map(|x| symbols::cursor(x, lane, if log.is_read { Ink::Text } else { Ink::Faint })));
     }
-    shapes.extend(translation(sheet, layout, column, captions).unwrap_or_default());
+    shapes.extend(translation(sheet, layout, column).unwrap_or_default());
     sheet.layer(format!("group-{}", column.origin().name()), shapes);
 }
 
@@ -38,7 +37,7 @@ fn processed(column: &Column) -> Vec<Shape> {
 }
 
 /// Shades the offset ranges that were processed in both regions, across both logs and the gap between them.
-fn repeats(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut Captions) -> Vec<Shape> {
+fn repeats(sheet: &mut Sheet, layout: &Layout, column: &Column) -> Vec<Shape> {
     let strips = &column.strips;
     let origin = column.origin();
     let all = column.pair.repeats();
@@ -65,7 +64,7 @@ fn repeats(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut C
     let text = format!("{} twice", column.count(twice));
     let label = text_at(own.centre().x, 0.0, layout.font, &text).strong().middle();
     let rows = layout.caption_rows(origin.other());
-    captions.add_near(Ink::Warn, column.edges(), &label, &rows);
+    column.caption(sheet, label.ink(Ink::Warn), &rows);
     let description = format!(
         "The group has processed {} of {} in both regions.",
         counted(twice, "record"),
@@ -75,27 +74,13 @@ fn repeats(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut C
     shapes
 }
 
-/// The ends of the arrow from the group's offset to the translated one, if that is drawn.
-fn arrow_ends(column: &Column) -> Option<(Point, Point)> {
-    let (at, translated) = column.pair.translation().filter(|_| column.shows_offsets)?;
-    Some((
-        inner_edge(column.source_lane, column.origin(), column.strips.x(at)),
-        inner_edge(column.remote_lane, column.origin().other(), column.strips.x(translated)),
-    ))
-}
-
-/// Keeps the captions off the arrow that shows MirrorMaker's offset translation.
-pub(super) fn keep_arrow_free(column: &Column, captions: &mut Captions) {
-    if let Some((from, to)) = arrow_ends(column) {
-        captions.avoid_line(from, to);
-    }
-}
-
 /// Draws the arrow from the group's offset in the source to the translated offset. The further it points back, the more
 /// records are processed again.
-fn translation(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut Captions) -> Option<Vec<Shape>> {
-    let (from, to) = arrow_ends(column)?;
+fn translation(sheet: &mut Sheet, layout: &Layout, column: &Column) -> Option<Vec<Shape>> {
+    let (at, translated) = column.pair.translation().filter(|_| column.shows_offsets)?;
     let target = column.origin().other();
+    let from = inner_edge(column.source_lane, column.origin(), column.strips.x(at));
+    let to = inner_edge(column.remote_lane, target, column.strips.x(translated));
     let mut shapes = vec![arrow(from, to, (0.2 * layout.font).max(2.5), Ink::Warn)];
     shapes.push(symbols::cursor(to.x, column.remote_lane, Ink::Faint));
     let text = if sheet.is_narrow() {
@@ -103,14 +88,8 @@ fn translation(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &m
     } else {
         "translated offset"
     };
-    let label = text_at(to.x + 2.0 * layout.font, 0.0, layout.font, text).end();
-    captions.add_near(
-        Ink::Warn,
-        column.edges(),
-        &label,
-        &[layout.gap_y(target), layout.middle_y()],
-    );
-    let (at, translated) = column.pair.translation()?;
+    let label = text_at(to.x - 4.0, 0.0, layout.font, text).end();
+    column.caption(sheet, label.ink(Ink::Warn), &[layout.gap_y(target), layout.middle_y()]);
     let early = counted(at.saturating_sub(translated), "offset");
     sheet.say(format!(
         "The translated offset in {} is {early} too early.",

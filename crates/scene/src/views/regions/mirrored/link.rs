@@ -5,7 +5,6 @@ use super::model::{LogPair, RegionLog};
 use super::{Column, REGIONS};
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
-use crate::views::regions::captions::Captions;
 use partitura_draw::symbols::card;
 use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, around, between, text_at};
 use partitura_engine::base::{Micros, System};
@@ -40,12 +39,7 @@ fn is_open(pair: &LogPair) -> bool {
 
 /// Draws the channel from a source log to its remote log. Returns the bounds for MirrorMaker's card, or `None` if no
 /// MirrorMaker replicates the log.
-pub(super) fn draw_channel(
-    sheet: &mut Sheet,
-    layout: &Layout,
-    column: &Column,
-    captions: &mut Captions,
-) -> Option<Rect> {
+pub(super) fn draw_channel(sheet: &mut Sheet, layout: &Layout, column: &Column) -> Option<Rect> {
     let pair = &column.pair;
     let origin = column.origin();
     let (left, right) = column.edges();
@@ -61,7 +55,6 @@ pub(super) fn draw_channel(
     let card_width = text_at(0.0, 0.0, layout.font, NAME).width() + 20.0;
     let card_x = x.min(right - card_width / 2.0).max(left + card_width / 2.0);
     let mirror = around(Point::new(card_x, layout.middle_y()), card_width, 1.9 * layout.font);
-    captions.avoid(mirror);
     let shapes = if is_open(pair) {
         let from = inner_edge(column.source_lane, origin, x);
         let to = inner_edge(column.remote_lane, origin.other(), x);
@@ -73,7 +66,6 @@ pub(super) fn draw_channel(
                 Course::Vertical(inner_edge(mirror, origin, x), to),
             ];
             sheet.stream(&courses, width, last_batches(pair.remote.log));
-            captions.avoid(band);
         }
         let mut shapes = vec![Ink::Edge.fill().faded(0.22).rect(band, 0.0)];
         // No chevrons while offsets are shown: they would lie under the translation arrow and the ranges processed

@@ -4,7 +4,6 @@ use super::layout::{Layout, inner_edge, outer_edge};
 use super::model::RegionLog;
 use super::{Column, part_name};
 use crate::drawing::{Click, LogPicture, Sheet, StoredRecord};
-use crate::views::regions::captions::Captions;
 use crate::views::regions::symbols::Client;
 use partitura_draw::symbols::{cross_symbol, empty_slots};
 use partitura_draw::{Ink, Point, RecordLook, Rect, Strip, Travel, around, between, text_at};
@@ -16,7 +15,7 @@ use std::ops::Range;
 /// The time allowed for MirrorMaker to write the records that it has fetched.
 const WRITING_US: Micros = 30_000;
 
-pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut Captions) {
+pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, column: &Column) {
     for (log, rect) in column.logs() {
         draw_log(sheet, layout, column, log);
         let name = &log.topic.topic().name;
@@ -24,10 +23,10 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, column: &Column, captions
             1 => name.clone(),
             count => format!("{name}, P{} of {count}", column.pair.partition),
         };
-        let label = text_at(rect.x + 4.0, layout.name_y(log.region), layout.font, text);
-        captions.add(Ink::Soft, column.edges(), [label]);
+        let label = sheet.text(rect.x + 4.0, 0.0, Ink::Soft, text);
+        column.caption(sheet, label, &[layout.name_y(log.region)]);
     }
-    draw_tail(sheet, layout, column, captions);
+    draw_tail(sheet, layout, column);
     draw_in_flight(sheet, column);
 }
 
@@ -103,7 +102,7 @@ fn slots_from(strip: &Strip, left: f64) -> Vec<Rect> {
 
 /// Draws the records that only the source has, and their empty slots in the remote log. They are marked as a fault
 /// while the source region is down.
-fn draw_tail(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut Captions) {
+fn draw_tail(sheet: &mut Sheet, layout: &Layout, column: &Column) {
     let pair = &column.pair;
     let strips = &column.strips;
     let origin = column.origin();
@@ -128,7 +127,7 @@ fn draw_tail(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut
         let text = format!("{} only in {name}", column.count(pair.metrics.not_mirrored));
         let label = text_at(own.centre().x, 0.0, layout.font, &text).strong().middle();
         let rows = layout.caption_rows(origin);
-        captions.add_near(Ink::Bad, column.edges(), &label, &rows);
+        column.caption(sheet, label.ink(Ink::Bad), &rows);
     }
     sheet.layer(format!("tail-{name}"), shapes);
     let description = format!("Only {name} has {}.", counted(pair.metrics.not_mirrored, "record"));

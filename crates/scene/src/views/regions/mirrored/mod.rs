@@ -10,14 +10,13 @@ mod model;
 mod offsets;
 mod strips;
 
-use super::captions::Captions;
 use super::symbols::Client;
-use crate::drawing::{Click, Sheet};
+use crate::drawing::{CaptionStyle, Click, Sheet};
 use crate::target::{SystemPart, Target};
 use layout::Layout;
 use model::{LogPair, RegionLog, is_down};
 use partitura_draw::symbols::cross_symbol;
-use partitura_draw::{Ink, Point, Rect, symbols, text_at};
+use partitura_draw::{Ink, Label, Point, Rect, symbols, text_at};
 use partitura_engine::command::Region;
 use partitura_format::{capitalised, grouped};
 use partitura_lesson::Detail;
@@ -73,6 +72,25 @@ impl<'w> Column<'w> {
         (self.source_lane.x, self.source_lane.right())
     }
 
+    /// Writes `label` within the column, in the first of `rows` that has space, and as near to its own x as possible.
+    fn caption(&self, sheet: &mut Sheet, label: Label, rows: &[f64]) {
+        const SHIFTS: [f64; 9] = [0.0, -15.0, 15.0, -30.0, 30.0, -50.0, 50.0, -75.0, 75.0];
+        let (left, right) = self.edges();
+        let label = label.fit(right - left);
+        let bounds = label.bounds();
+        let moved = |shift: f64, y: f64| {
+            let shift = shift.min(right - bounds.right()).max(left - bounds.x);
+            label.clone().at(label.at.x + shift, label.at.y + y)
+        };
+        // A count can lie on the arrow of the translation.
+        let style = if label.strong {
+            CaptionStyle::Patched
+        } else {
+            CaptionStyle::Plain
+        };
+        sheet.caption(style, rows.iter().flat_map(|y| SHIFTS.map(|shift| moved(shift, *y))));
+    }
+
     /// Formats a count of records for the whole topic. With several partitions it says `in all`, because the picture
     /// shows only one.
     fn count(&self, records: u64) -> String {
@@ -105,21 +123,18 @@ pub(super) fn draw(sheet: &mut Sheet) {
     let pairs = [of_east].into_iter().chain(of_west);
     let columns: Vec<Column> = pairs.map(|pair| Column::new(sheet, &layout, pair)).collect();
     sheet.lists_keys = true;
-    let mut captions = Captions::default();
     for region in REGIONS {
         draw_band(sheet, &layout, region);
     }
     for column in &columns {
-        group::keep_arrow_free(column, &mut captions);
-        let mirror = link::draw_channel(sheet, &layout, column, &mut captions);
-        logs::draw(sheet, &layout, column, &mut captions);
-        group::draw(sheet, &layout, column, &mut captions);
+        let mirror = link::draw_channel(sheet, &layout, column);
+        logs::draw(sheet, &layout, column);
+        group::draw(sheet, &layout, column);
         mirror
             .into_iter()
             .for_each(|rect| link::draw_mirror(sheet, column, rect));
     }
     clients::draw(sheet, &layout, &columns);
-    sheet.layer("captions", captions.shapes);
 }
 
 /// Draws the background of a region, with its machines and its name.

@@ -2,8 +2,7 @@
 
 use super::layout::Layout;
 use super::model::Stretched;
-use crate::drawing::Sheet;
-use crate::views::regions::captions::Captions;
+use crate::drawing::{CaptionStyle, Sheet};
 use crate::views::regions::symbols::arrow;
 use partitura_draw::symbols::tick_symbol;
 use partitura_draw::{Course, Ink, PathData, Point, Shape, between, text_at};
@@ -11,14 +10,8 @@ use partitura_format::time_down;
 
 pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
     let mut shapes = Vec::new();
-    let mut captions = Captions::default();
     let [low, left, right] = layout.sites.map(|site| site.centre());
     let middle = between(low, between(left, right, 0.5), 0.6);
-    layout
-        .sites
-        .into_iter()
-        .chain([layout.producer])
-        .for_each(|rect| captions.avoid(rect));
     for (one, other) in model.pairs() {
         let (from, to) = layout.link(one, other);
         let line = PathData::lines(&[(from.x, from.y), (to.x, to.y)]);
@@ -34,14 +27,18 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
         } * sheet.font;
         let at = between(on_line, middle, away / on_line.distance(middle).max(1.0));
         let label = text_at(at.x, at.y, 1.1 * sheet.font, &latency).middle();
-        captions.add(Ink::Soft, (0.0, sheet.size.0), [label]);
+        let is_free = layout
+            .sites
+            .iter()
+            .chain([&layout.producer])
+            .all(|rect| !rect.overlaps(&label.bounds()));
+        sheet.caption(CaptionStyle::Plain, is_free.then(|| label.ink(Ink::Soft)));
         let [one, other] = [one, other].map(|index| model.sites[index].rack);
         sheet.say(format!("The racks {one} and {other} are {latency} apart."));
     }
     for follower in 0..model.sites.len() {
         shapes.extend(round_trip(sheet, layout, model, follower).unwrap_or_default());
     }
-    shapes.extend(captions.shapes);
     sheet.layer("links", shapes);
 }
 
