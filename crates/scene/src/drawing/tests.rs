@@ -1,10 +1,11 @@
 //! Each step that shows a drawing, at each size: no two texts overlap, and all that the step marks is in view.
 
 use super::*;
+use crate::lesson::still::{PHONE_SIZE, PROJECTOR_SIZE};
 use crate::playing::{SIZES, go_to, moments_of, open_step};
 use crate::views::DrawnView;
 use partitura_draw::{Ink, Motion, Rect, Shape};
-use partitura_lesson::{BUILT_IN, Scenario, ViewId};
+use partitura_lesson::{BUILT_IN, Scenario, Step, ViewId};
 use std::collections::BTreeSet;
 
 /// The picture of that view, for a room of that size.
@@ -135,44 +136,68 @@ impl Drawing {
     }
 }
 
-/// Checks all steps of all lessons that show that view.
-pub(crate) fn assert_steps_are_legible(view: ViewId) {
-    assert_steps_are_legible_in(view, |_| true);
+/// Returns the texts that are smaller than `min_size`.
+fn small_texts(drawing: &Drawing, min_size: f64) -> impl Iterator<Item = String> {
+    let shapes = drawing.shapes_of("").chain(&drawing.labels);
+    shapes.filter_map(move |shape| match shape {
+        Shape::Text(label) if label.size < min_size => Some(format!("\"{}\" has {} px", label.text, label.size)),
+        Shape::Letters { size, .. } if *size < min_size => Some(format!("a tile has {size} px")),
+        _ => None,
+    })
 }
 
-/// Checks the steps that show that view, in the lessons whose id `is_chosen` accepts.
-pub(crate) fn assert_steps_are_legible_in(view: ViewId, is_chosen: fn(&str) -> bool) {
-    const MOMENTS: u64 = 5;
+/// Returns the faults of a step's pictures, at five moments and at each size.
+fn faults_of_step(lesson: &str, number: usize, step: &Step, view: ViewId) -> Vec<String> {
+    /// The size of the picture on a phone, above a question or a control.
+    const LOW_PHONE_SIZE: (f64, f64) = (PHONE_SIZE.0, 198.0);
+    let low = (step.ask.is_some() || step.control.is_some()).then_some(LOW_PHONE_SIZE);
+    let sizes = Vec::from_iter(SIZES.into_iter().chain([PHONE_SIZE, PROJECTOR_SIZE]).chain(low));
+    let mut playback = open_step(lesson, number, step.at_us + 1);
+    let mut missing: Vec<Option<Vec<String>>> = vec![None; SIZES.len()];
     let mut all = Vec::new();
-    let mut steps = 0;
-    let ids = BUILT_IN.iter().map(|(id, _)| *id).filter(|id| is_chosen(id));
-    for lesson in ids.filter_map(Scenario::built_in) {
-        let own = (1..)
-            .zip(&lesson.steps)
-            .filter(|(_, step)| step.view.unwrap_or(ViewId::Brokers.name()) == view.name());
-        for (number, step) in own {
-            let mut playback = open_step(&lesson.id, number, step.at_us + 1);
-            let mut missing: [Option<Vec<String>>; SIZES.len()] = Default::default();
-            steps += 1;
-            for at_us in moments_of(step, MOMENTS) {
-                go_to(&mut playback, at_us);
-                for (size, missing) in SIZES.into_iter().zip(&mut missing) {
-                    let drawing = drawing(&playback, view, size);
-                    let mut faults = drawing.faults();
-                    faults.extend((drawing.size != size).then(|| "it is larger than its room".to_owned()));
-                    let place = format!("{} step {number} at {at_us}, {size:?}", lesson.id);
-                    all.extend(faults.into_iter().map(|fault| format!("{place}: {fault}")));
-                    // A record can be marked before it is sent.
-                    let never = missing.get_or_insert_with(|| drawing.missing.clone());
-                    never.retain(|name| drawing.missing.contains(name));
-                }
+    for at_us in moments_of(step, 5) {
+        go_to(&mut playback, at_us);
+        for (index, &size) in sizes.iter().enumerate() {
+            let drawing = drawing(&playback, view, size);
+            let mut faults = drawing.faults();
+            faults.extend(small_texts(&drawing, if size == PROJECTOR_SIZE { 15.0 } else { 13.0 }));
+            if let Some(missing) = missing.get_mut(index) {
+                faults.extend((drawing.size != size).then(|| "it is larger than its room".to_owned()));
+                // A record can be marked before it is sent.
+                let never = missing.get_or_insert_with(|| drawing.missing.clone());
+                never.retain(|name| drawing.missing.contains(name));
             }
-            for (size, never) in SIZES.into_iter().zip(missing) {
-                let never = never.into_iter().flatten();
-                all.extend(never.map(|name| format!("{} step {number}, {size:?}: {name} is not drawn", lesson.id)));
+            all.extend(faults.into_iter().map(|fault| format!("at {at_us}, {size:?}: {fault}")));
+        }
+    }
+    all.extend(
+        missing
+            .into_iter()
+            .flatten()
+            .flatten()
+            .map(|name| format!("{name} is not drawn")),
+    );
+    all
+}
+
+#[test]
+fn each_step_is_legible_and_its_strips_are_true() {
+    let mut all = Vec::new();
+    let mut views = BTreeSet::new();
+    for lesson in BUILT_IN.iter().filter_map(|(id, _)| Scenario::built_in(id)) {
+        for (number, step) in (1..).zip(&lesson.steps) {
+            let view = step.view.map_or(ViewId::Brokers, |name| ViewId::named(name).unwrap());
+            if DrawnView::of(view).is_some() {
+                views.insert(view.name());
+                let faults = faults_of_step(&lesson.id, number, step, view);
+                all.extend(
+                    faults
+                        .iter()
+                        .map(|fault| format!("{} step {number} {fault}", lesson.id)),
+                );
             }
         }
     }
-    assert!(steps > 0, "no step shows {view:?}");
+    assert!(views.len() >= 14, "{views:?}");
     assert!(all.is_empty(), "{}", all.join("\n"));
 }

@@ -1,20 +1,16 @@
-//! The rules of the strip hold in all steps of all lessons, and in random runs.
+//! The rules of the strip hold in each drawing that a test checks, and in random runs.
 
 use super::{LogPicture, StoredRecord};
 use crate::drawing::Drawing;
 use crate::drawing::tests::drawing;
 use crate::lesson::still::{PHONE_SIZE, PROJECTOR_SIZE};
-use crate::playing::{go_to, moments_of, open, open_step};
-use crate::views::DrawnView;
-use partitura_draw::{Rect, Shape};
+use crate::playing::{go_to, open};
+use partitura_draw::Rect;
 use partitura_engine::log::LogEntry;
-use partitura_lesson::{BUILT_IN, Scenario, ViewId};
+use partitura_lesson::ViewId;
 use partitura_run::projections::traffic::RecordId;
 use proptest::prelude::*;
 use std::collections::BTreeMap;
-
-/// The size of the picture on a phone, above a question or a control.
-const LOW_PHONE_SIZE: (f64, f64) = (PHONE_SIZE.0, 198.0);
 
 /// A log, and what its strip shows of it.
 #[derive(Clone)]
@@ -72,46 +68,6 @@ impl DrawnLog {
         let broken = rules.into_iter().filter(|(holds, _)| !holds);
         broken.map(|(_, fault)| format!("{}: {fault}", self.id))
     }
-}
-
-/// Returns the texts that are smaller than `min_size`.
-fn small_texts(drawing: &Drawing, min_size: f64) -> impl Iterator<Item = String> {
-    let shapes = drawing.shapes_of("").chain(&drawing.labels);
-    shapes.filter_map(move |shape| match shape {
-        Shape::Text(label) if label.size < min_size => Some(format!("\"{}\" has {} px", label.text, label.size)),
-        Shape::Letters { size, .. } if *size < min_size => Some(format!("a tile has {size} px")),
-        _ => None,
-    })
-}
-
-#[test]
-fn the_strips_of_all_steps_are_true_and_can_be_read() {
-    let mut all = Vec::new();
-    let mut strips = 0;
-    for lesson in BUILT_IN.iter().filter_map(|(id, _)| Scenario::built_in(id)) {
-        for (number, step) in (1..).zip(&lesson.steps) {
-            let view = step.view.map_or(ViewId::Brokers, |name| ViewId::named(name).unwrap());
-            if DrawnView::of(view).is_none() {
-                continue;
-            }
-            let is_low = step.ask.is_some() || step.control.is_some();
-            let low = if is_low { LOW_PHONE_SIZE } else { PHONE_SIZE };
-            let mut playback = open_step(&lesson.id, number, step.at_us + 1);
-            for at_us in moments_of(step, 3) {
-                go_to(&mut playback, at_us);
-                for (size, min_font) in [(low, 13.0), (PHONE_SIZE, 13.0), (PROJECTOR_SIZE, 15.0)] {
-                    let drawing = drawing(&playback, view, size);
-                    let faults = drawing.faults().into_iter().chain(small_texts(&drawing, min_font));
-                    all.extend(
-                        faults.map(|fault| format!("{} step {number} at {at_us}, {size:?}: {fault}", lesson.id)),
-                    );
-                    strips += drawing.logs.len();
-                }
-            }
-        }
-    }
-    assert!(strips > 1_000, "{strips}");
-    assert!(all.is_empty(), "{}", all.join("\n"));
 }
 
 /// The link of a random run, with faults in its first 12 seconds.

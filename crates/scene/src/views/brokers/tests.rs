@@ -1,7 +1,7 @@
 //! Plays runs, and asks the picture what it shows.
 
 use crate::choices::Choices;
-use crate::drawing::tests::{assert_steps_are_legible, drawing, drawing_with};
+use crate::drawing::tests::{drawing, drawing_with};
 use crate::drawing::{Drawing, MovingShapes};
 use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use partitura_draw::{Ink, Outline, Rect, Shape};
@@ -43,11 +43,6 @@ fn crowned(picture: &Drawing) -> u8 {
     (1..=3)
         .find(|broker| is_below(picture.hotspot(&format!("cell-P0-B{broker}")).rect))
         .unwrap()
-}
-
-#[test]
-fn each_step_is_legible() {
-    assert_steps_are_legible(ViewId::Brokers);
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use crate::choices::{Choices, ClientsPicture};
 use crate::drawing::Drawing;
-use crate::drawing::tests::{assert_steps_are_legible, drawing, drawing_with};
+use crate::drawing::tests::{drawing, drawing_with};
 use crate::playing::{SIZES, WIDE, open};
 use partitura_draw::{Ink, Shape};
 use partitura_lesson::ViewId;
@@ -21,11 +21,6 @@ fn widths(scene: &Drawing, is_ink: impl Fn(Ink) -> bool) -> Vec<f64> {
         .filter(|(ink, _)| is_ink(*ink))
         .map(|(_, width)| width)
         .collect()
-}
-
-#[test]
-fn no_two_texts_overlap_in_any_step_and_none_is_cut_off() {
-    assert_steps_are_legible(ViewId::Clients);
 }
 
 #[test]

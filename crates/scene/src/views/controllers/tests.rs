@@ -1,15 +1,10 @@
 //! The scene says what the quorum does.
 
-use crate::drawing::tests::{assert_steps_are_legible, drawing};
+use crate::drawing::tests::drawing;
 use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use partitura_lesson::ViewId;
 
 const SECOND: u64 = 1_000_000;
-
-#[test]
-fn each_step_is_legible() {
-    assert_steps_are_legible(ViewId::Controllers);
-}
 
 #[test]
 fn clusters_of_other_shapes_are_legible() {

@@ -4,7 +4,7 @@ use super::blocks::BlockState;
 use super::level::DiskContent;
 use super::machine::{Machine, ReplicaRole};
 use super::scene::DisksScene;
-use crate::drawing::tests::{assert_steps_are_legible, drawing};
+use crate::drawing::tests::drawing;
 use crate::playing::{SIZES, WIDE, go_to, open};
 use crate::process::ProcessStatus;
 use crate::shown::ShownRun;
@@ -139,9 +139,4 @@ fn the_level_of_a_disk_passes_the_limit_and_deleted_files_keep_their_space() {
     assert_eq!(level_at(10), (false, false, false));
     assert_eq!(level_at(26), (true, true, true));
     assert_eq!(level_at(40), (false, false, false));
-}
-
-#[test]
-fn each_step_is_legible() {
-    assert_steps_are_legible(ViewId::Disks);
 }

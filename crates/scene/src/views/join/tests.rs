@@ -1,5 +1,5 @@
 use crate::drawing::Drawing;
-use crate::drawing::tests::{assert_steps_are_legible, drawing};
+use crate::drawing::tests::drawing;
 use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use partitura_lesson::ViewId;
 use partitura_run::guess::GivenAnswer;
@@ -23,11 +23,6 @@ fn things<'d>(drawing: &'d Drawing, start: &str) -> Vec<(&'d str, Option<u64>)> 
 fn is_named_record_in(drawing: &Drawing, id: &str) -> bool {
     let named = drawing.tiles.iter().find(|tile| tile.is_named());
     named.is_some_and(|tile| drawing.hotspot(id).rect.contains(&tile.rect))
-}
-
-#[test]
-fn each_step_is_legible() {
-    assert_steps_are_legible(ViewId::Join);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! The picture says what the run did, and is legible for runs of any shape.
 
 use crate::drawing::Drawing;
-use crate::drawing::tests::{assert_steps_are_legible, drawing};
+use crate::drawing::tests::drawing;
 use crate::palette::record_of;
 use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use partitura_draw::{Ink, Shape};
@@ -34,11 +34,6 @@ fn places_of<'d>(drawing: &'d Drawing, playback: &Playback, key: &str) -> Vec<&'
 fn has_red(drawing: &Drawing) -> bool {
     let mut shapes = drawing.layers.iter().flat_map(|layer| layer.shapes.iter());
     shapes.any(|shape| matches!(shape, Shape::Painted(_, paint) if paint.fill == Some(Ink::Bad)))
-}
-
-#[test]
-fn the_steps_are_legible() {
-    assert_steps_are_legible(ViewId::OtherBrokers);
 }
 
 #[test]

@@ -1,5 +1,5 @@
 use crate::choices::Choices;
-use crate::drawing::tests::{assert_steps_are_legible, drawing};
+use crate::drawing::tests::drawing;
 use crate::drawing::{Drawing, DrawingRequest};
 use crate::palette::record_of;
 use crate::playing::{SIZES, WIDE, go_to, open};
@@ -27,11 +27,6 @@ fn tiles<const N: usize>(playback: &Playback, (key, sequence): (&str, u32), part
 
 fn says(picture: &Drawing, expected: &str) -> bool {
     picture.sentences.iter().any(|sentence| sentence.contains(expected))
-}
-
-#[test]
-fn each_step_is_legible() {
-    assert_steps_are_legible(ViewId::Outbox);
 }
 
 #[test]

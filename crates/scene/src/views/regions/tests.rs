@@ -1,7 +1,7 @@
 //! The picture says what the run did.
 
 use crate::drawing::Drawing;
-use crate::drawing::tests::{assert_steps_are_legible, drawing};
+use crate::drawing::tests::drawing;
 use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use crate::status_line::StatusLine;
 use partitura_draw::{Ink, Shape};
@@ -22,11 +22,6 @@ fn says(drawing: &Drawing, expected: &str) -> bool {
 fn has_red(drawing: &Drawing) -> bool {
     let mut shapes = drawing.layers.iter().flat_map(|layer| layer.shapes.iter());
     shapes.any(|shape| matches!(shape, Shape::Painted(_, paint) if paint.fill == Some(Ink::Bad)))
-}
-
-#[test]
-fn the_steps_are_legible() {
-    assert_steps_are_legible(ViewId::Regions);
 }
 
 #[test]

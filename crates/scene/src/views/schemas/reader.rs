@@ -77,10 +77,9 @@ fn strips(sheet: &mut Sheet, model: &SchemasModel, bounds: Rect) {
         let content = StripContent {
             offsets: log.start()..log.end(),
             cursor: Some(next),
-            named: Vec::new(),
-            pinned: Vec::new(),
             stride: 1,
             half_backlog: sheet.half_backlog(),
+            ..StripContent::default()
         };
         let strip = sheet.strip(rect, &content, false);
         sheet.log(&LogPicture {

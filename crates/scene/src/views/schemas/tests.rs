@@ -1,5 +1,5 @@
 use crate::drawing::Drawing;
-use crate::drawing::tests::{assert_steps_are_legible, drawing};
+use crate::drawing::tests::drawing;
 use crate::playing::{SIZES, WIDE, go_to, open};
 use partitura_engine::observe::Measure;
 use partitura_lesson::ViewId;
@@ -21,11 +21,6 @@ fn tiles(picture: &Drawing) -> (usize, usize) {
         tile_bounds().filter(|bounds| lane.contains(bounds)).count(),
         tile_bounds().filter(|bounds| bounds.y > lane.bottom()).count(),
     )
-}
-
-#[test]
-fn each_step_is_legible() {
-    assert_steps_are_legible(ViewId::Schemas);
 }
 
 #[test]

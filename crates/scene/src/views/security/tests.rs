@@ -1,7 +1,7 @@
 //! Each mistake is refused at its own gate, a click gives or takes a right, and *Why?* names the one that is missing.
 
 use crate::drawing::Drawing;
-use crate::drawing::tests::{assert_steps_are_legible, drawing};
+use crate::drawing::tests::drawing;
 use crate::menu::{MenuAction, menu_of};
 use crate::panel::events::{Explanation, explain};
 use crate::playing::{SIZES, WIDE, go_to, open};
@@ -20,11 +20,6 @@ const SECURED: &str =
 fn stored(drawing: &Drawing, topic: &str) -> usize {
     let lane = drawing.bounds_of(&format!("part {topic}")).unwrap();
     drawing.tiles.iter().filter(|tile| lane.contains(&tile.rect)).count()
-}
-
-#[test]
-fn each_step_is_legible() {
-    assert_steps_are_legible(ViewId::Security);
 }
 
 #[test]

@@ -74,10 +74,9 @@ impl<'w> Card<'_, 'w> {
             let content = StripContent {
                 offsets,
                 cursor: lane.cursors.iter().copied().min(),
-                named: Vec::new(),
-                pinned: Vec::new(),
                 stride: self.sheet.stride((&self.node.name, self.placed.len()), lane.per_s),
                 half_backlog: half,
+                ..StripContent::default()
             };
             let strip = Strip::new(bounds, cell_width, &content);
             self.ports.rows.push(CardRow {

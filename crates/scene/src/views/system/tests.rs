@@ -1,7 +1,7 @@
 //! Plays runs, and asks the map what it shows.
 
 use crate::destination::Destination;
-use crate::drawing::tests::{assert_steps_are_legible, assert_steps_are_legible_in, drawing};
+use crate::drawing::tests::drawing;
 use crate::drawing::{Drawing, MovingShapes};
 use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use partitura_draw::{Ink, Outline, Rect, Shape};
@@ -64,11 +64,6 @@ fn followed(link: &str, from_s: u64, seconds: u64) -> Drawing {
     playback.execute(Intent::FollowRecord);
     go_to(&mut playback, (from_s + seconds) * SECOND);
     map(&playback)
-}
-
-#[test]
-fn its_steps_are_legible() {
-    assert_steps_are_legible_in(ViewId::System, |id| id == "fan-out");
 }
 
 #[test]
@@ -302,11 +297,4 @@ fn the_right_arrow_leads_past_the_retry_topics() {
         "{}",
         map.hotspots[next].id
     );
-}
-
-mod sweep {
-    #[test]
-    fn the_steps_of_all_lessons_are_legible() {
-        super::assert_steps_are_legible(super::ViewId::System);
-    }
 }

@@ -1,4 +1,4 @@
-use crate::drawing::tests::{assert_steps_are_legible, drawing};
+use crate::drawing::tests::drawing;
 use crate::drawing::{Drawing, Hotspot};
 use crate::playing::{SIZES, WIDE, open, open_step};
 use partitura_draw::Tile;
@@ -18,11 +18,6 @@ fn named(drawing: &Drawing) -> Vec<&Tile> {
 
 fn holds(bucket: &Hotspot, tile: &Tile) -> bool {
     bucket.rect.contains(&tile.rect.inset(tile.rect.w / 4.0))
-}
-
-#[test]
-fn each_step_is_legible() {
-    assert_steps_are_legible(ViewId::Windows);
 }
 
 #[test]

@@ -85,10 +85,9 @@ fn borders(sheet: &Sheet, flow: &Flow, partition: &PartitionView, rect: Rect, st
     let content = StripContent {
         offsets,
         cursor: Some(cursor),
-        named: Vec::new(),
-        pinned: Vec::new(),
         stride,
         half_backlog: sheet.half_backlog(),
+        ..StripContent::default()
     };
     let strip = Strip::new(rect, CELL_WIDTH, &content);
     (strip.border(cursor), strip.end())

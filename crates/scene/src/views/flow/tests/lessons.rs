@@ -1,12 +1,6 @@
-//! Each step that shows the flow, at each size: no two texts overlap, and each named record is in view.
+//! The steps of the lessons draw what their texts name.
 
 use super::*;
-use crate::drawing::tests::assert_steps_are_legible;
-
-#[test]
-fn no_two_labels_overlap_and_each_named_record_is_in_view() {
-    assert_steps_are_legible(ViewId::Flow);
-}
 
 #[test]
 fn what_the_text_names_is_drawn() {

@@ -1,7 +1,7 @@
 //! The data of the view *Log* in runs of the built-in lessons.
 
 use super::*;
-use crate::drawing::tests::{assert_steps_are_legible, drawing};
+use crate::drawing::tests::drawing;
 use crate::playing::{WIDE, open_step};
 use crate::views::log::files::rows;
 use crate::views::log::strip::{COLUMNS, ColumnContent, StripColumn};
@@ -190,11 +190,6 @@ fn an_application_and_its_transactional_id_are_one_writer() {
             .description
             .contains("reads orders and writes invoices, in transactions. The transactional id billing-c1")
     );
-}
-
-#[test]
-fn each_step_is_legible() {
-    assert_steps_are_legible(ViewId::Log);
 }
 
 #[test]
