@@ -2,7 +2,7 @@
 //! functions.
 
 use super::layout::Layout;
-use super::sources::{is_keyless, partitioners};
+use super::sources::{is_keyless, newest_key, partitioners};
 use super::{Flow, names};
 use crate::computation::{self, known_partitions};
 use crate::drawing::{Click, Sheet};
@@ -144,6 +144,8 @@ fn keys_to_explain(sheet: &Sheet, flow: &Flow) -> Vec<KeyId> {
         keys.retain(|key| *key != subject);
     }
     keys.extend((own().count() == 0).then_some(subject));
+    // The measured routes lag behind a change of the key rule.
+    keys.extend(newest_key(flow).filter(|_| keys.is_empty()));
     let turn = (sheet.age_ms(0) / EACH_MS) as usize;
     Vec::from_iter(keys.get(turn % keys.len().max(1)).copied())
 }

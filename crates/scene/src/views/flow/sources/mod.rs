@@ -7,7 +7,7 @@ mod partitioner;
 mod ribbons;
 
 pub(super) use keys::names_width;
-pub(super) use partitioner::{first_partitions, is_keyless, partition_by, partition_of, partitioners};
+pub(super) use partitioner::{first_partitions, is_keyless, newest_key, partition_by, partition_of, partitioners};
 pub(super) use ribbons::Ribbons;
 
 use super::Flow;

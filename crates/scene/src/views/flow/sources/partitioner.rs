@@ -3,7 +3,7 @@
 use crate::drawing::Sheet;
 use crate::views::flow::Flow;
 use partitura_engine::apps::workload::KeyRule;
-use partitura_engine::base::NodeId;
+use partitura_engine::base::{KeyId, NodeId};
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
 use partitura_run::projections::traffic::RouteKey;
 
@@ -40,6 +40,12 @@ pub(in crate::views::flow) fn first_partitions(sheet: &Sheet) -> u16 {
     }
 }
 
+/// Returns the key of the record that was sent last.
+pub(in crate::views::flow) fn newest_key(flow: &Flow) -> Option<KeyId> {
+    let last = flow.view.producers.iter().filter_map(|producer| producer.last);
+    last.max_by_key(|last| last.at_us)?.key
+}
+
 /// Whether most records have no key.
 pub(in crate::views::flow) fn is_keyless(sheet: &Sheet, flow: &Flow) -> bool {
     let routes = || flow.traffic.routes.all(sheet.now);
@@ -48,13 +54,6 @@ pub(in crate::views::flow) fn is_keyless(sheet: &Sheet, flow: &Flow) -> bool {
 
     // The measured rates lag behind a change of the key rule.
     let is_most = 2.0 * keyless().map(|route| route.per_s).sum::<f64>() >= all;
-    let newest = flow
-        .view
-        .producers
-        .iter()
-        .filter_map(|producer| producer.last)
-        .max_by_key(|last| last.at_us);
-    let has_keys_again =
-        newest.is_some_and(|last| last.key.is_some()) && !sheet.world.topic().producer.partitioner_ignore_keys;
+    let has_keys_again = newest_key(flow).is_some() && !sheet.world.topic().producer.partitioner_ignore_keys;
     keyless().next().is_some() && (*sheet.world.key_rule() == KeyRule::None || is_most && !has_keys_again)
 }
