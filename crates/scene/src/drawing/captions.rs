@@ -2,7 +2,6 @@
 
 use super::sheet::Sheet;
 use partitura_draw::{Ink, Label, Rect, Shape};
-use std::mem::take;
 
 /// How a caption stands out from what is behind it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -48,18 +47,18 @@ impl Sheet<'_> {
         texts.filter_map(Shape::text_bounds).chain(named).collect()
     }
 
-    /// Chooses a variant of each caption.
-    pub(super) fn place_captions(&mut self) -> Vec<PlacedCaption> {
+    /// Chooses a variant of each caption that none of the step's `tags` covers.
+    pub(super) fn place_captions(&self, tags: &[Rect]) -> Vec<PlacedCaption> {
         if self.captions.is_empty() {
             return Vec::new();
         }
 
         let picture = Rect::new(0.0, 0.0, self.drawing.size.0, self.drawing.size.1);
-        let mut taken = [self.taken_space(false), self.taken_space(true)].concat();
+        let mut taken = [&self.taken_space(false), &self.taken_space(true), tags].concat();
         let mut placed = Vec::new();
-        for (style, variants) in take(&mut self.captions) {
+        for &(style, ref variants) in &self.captions {
             let is_free = |frame: Rect| picture.contains(&frame) && !taken.iter().any(|other| other.overlaps(&frame));
-            if let Some(label) = variants.into_iter().find(|label| is_free(style.frame(label))) {
+            if let Some(label) = variants.iter().find(|label| is_free(style.frame(label))).cloned() {
                 let frame = style.frame(&label);
                 taken.push(frame);
                 placed.push(PlacedCaption { frame, style, label });
@@ -68,14 +67,9 @@ impl Sheet<'_> {
         placed
     }
 
-    /// Draws the captions that none of the step's `tags` covers.
-    pub(super) fn draw_captions(&mut self, captions: Vec<PlacedCaption>, tags: &[Rect]) {
+    pub(super) fn draw_captions(&mut self, captions: Vec<PlacedCaption>) {
         let mut shapes = Vec::new();
         for PlacedCaption { frame, style, label } in captions {
-            if tags.iter().any(|tag| tag.overlaps(&frame)) {
-                continue;
-            }
-
             // The width of a text is only an estimate, so a pill has it in its middle.
             let centred = label.clone().middle().at(frame.centre().x, label.at.y);
             let on_pill = if matches!(label.ink, Ink::Key(_)) {

@@ -13,7 +13,7 @@ const MIN_TAG_FONT: f64 = 12.0;
 
 impl Sheet<'_> {
     pub(super) fn draw_marks(&mut self) {
-        let captions = self.place_captions();
+        let mut captions = self.place_captions(&[]);
         self.draw_labels(captions.iter().map(|caption| caption.frame).collect());
         let names = self
             .drawing
@@ -21,7 +21,10 @@ impl Sheet<'_> {
             .iter()
             .filter_map(|tile| Some(tile.callout.as_ref()?.0));
         let tags = Vec::from_iter(names.chain(self.drawing.labels.iter().filter_map(Shape::text_bounds)));
-        self.draw_captions(captions, &tags);
+        if !tags.is_empty() {
+            captions = self.place_captions(&tags);
+        }
+        self.draw_captions(captions);
         self.drawing.before_dots.extend(tags);
         self.note_records();
         let is_selected = |hotspot: &&Hotspot| {
