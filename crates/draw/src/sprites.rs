@@ -62,6 +62,10 @@ impl Sprites {
                     if passed != travel.passed() {
                         sprite.way.extend(travel.route.iter().skip(passed));
                         sprite.pace(usual_speed);
+                    } else {
+                        // The layout may have changed since the sprite set off.
+                        let ahead = sprite.way.iter_mut().rev().zip(travel.route.iter().rev());
+                        ahead.for_each(|(point, now)| *point = *now);
                     }
                     Sprite {
                         is_leaving: false,
@@ -149,7 +153,7 @@ impl Sprites {
             sprite.is_in_flight && !sprite.is_waiting && !(sprite.tile.merges && sprite.has_arrived())
         });
         let mut tiles: Vec<Tile> = seen.map(|sprite| sprite.tile_in_flight(self.width)).collect();
-        sort_by_key(&mut tiles, |tile| tile.title.is_some());
+        sort_by_key(&mut tiles, |tile| (tile.is_named(), tile.look != RecordLook::Typed));
         tiles
     }
 }
