@@ -183,11 +183,11 @@ fn frame(state: &Rc<State>, wall_ms: f64) {
             true => Motion::Playing,
         };
         let due = drawn.turns.next(motion, playback.is_comparing(), wall_ms);
-        if motion != Motion::Seeking || due.is_some() {
+        // A change makes the browser lay out and composite the page, so these wait for a frame that does that anyway.
+        let is_due = due.is_some() || motion == Motion::Resting;
+        if is_due {
             state.targets.playhead.move_to(playback.run().now());
         }
-        // A new text makes the browser lay out the page, so the clock waits for a frame that does that anyway.
-        let is_due = due.is_some() || motion == Motion::Resting;
         write_clock(&state.targets.clock, playback.run().now(), is_due, &mut drawn);
         if motion != Motion::Resting {
             wake_frames();
