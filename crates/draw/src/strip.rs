@@ -139,10 +139,12 @@ impl Strip {
         // Each pinned cell can need a compressed stretch beside it.
         let ends = [cursor, all.end - 1].into_iter().filter(|cell| *cell < all.end);
         let mut pins: Vec<u64> = Vec::new();
+        // With a stride, the cursor's own offset could pin a second cell, and take the space of the backlog.
+        let others = content.pinned.iter().filter(|offset| Some(**offset) != content.cursor);
         let pinned = content
             .named
             .iter()
-            .chain(&content.pinned)
+            .chain(others)
             .filter(|offset| self.offsets.contains(offset));
         for cell in ends.chain(pinned.map(|offset| self.cell_of(*offset))) {
             if !pins.contains(&cell) && pins.len() as u64 <= capacity / 2 {
@@ -375,6 +377,23 @@ mod tests {
     fn a_fast_log_still_compresses_a_long_backlog() {
         let fast = strip(0..1_000, Some(960), &[], 64);
         assert!(fast.sections.iter().any(|section| section.is_compressed));
+    }
+
+    #[test]
+    fn a_long_backlog_has_space_in_a_strip_of_four_cells() {
+        for cursor in 1_500..1_564 {
+            let content = StripContent {
+                offsets: 0..2_040,
+                cursor: Some(cursor),
+                pinned: vec![cursor],
+                stride: 64,
+                half_backlog: 200.0,
+                ..StripContent::default()
+            };
+            let strip = Strip::new(RECT, 80.0, &content);
+            let is_seen = |one: &Section| one.is_compressed && one.right - one.left > 0.9 * strip.pitch;
+            assert!(strip.sections.iter().any(is_seen), "{cursor}");
+        }
     }
 
     #[test]
