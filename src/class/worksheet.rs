@@ -69,6 +69,8 @@ fn question(ask: &Ask, solution: Option<&Solution>) -> Html {
             { ask.question.to_string() }
             if let Some((answer, why)) = answer {
                 <p><b>{ answer }{ ". " }</b>{ why.to_string() }</p>
+            } else if solution == Some(&Solution::Nothing) {
+                <p>for choice in ask.choices() { <b>{ choice.answer.to_string() }{ ": no. " }</b>{ choice.why.to_string() }{ " " } }</p>
             } else {
                 if let Some(hint) = &ask.hint { { format!(" ({hint})") } }
                 <ul>for choice in choices { <li>{ choice }</li> }</ul>

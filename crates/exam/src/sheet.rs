@@ -162,7 +162,10 @@ impl MarkSheet {
 
     fn add_lesson(&mut self, marking: &Marking, part: &'static str, (lesson, solutions): &(Scenario, Vec<Solution>)) {
         for (index, (step, solution)) in lesson.steps.iter().zip(solutions).enumerate() {
-            let Some(ask) = &step.ask else { continue };
+            // A question whose actions all fail cannot be marked.
+            let Some(ask) = step.ask.as_ref().filter(|_| *solution != Solution::Nothing) else {
+                continue;
+            };
             let mark = |given: GivenAnswer| {
                 let verdict = Guess::solved(index, given, *solution).verdict(ask)?;
                 Some(if verdict.right? {

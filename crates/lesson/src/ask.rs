@@ -1,5 +1,6 @@
 //! A quiz question that a lesson step asks before its clip plays. The run decides which answer is right.
 
+use crate::action_answer::ActionQuestion;
 use crate::checkpoint::Checkpoint;
 use crate::file::error::FilePosition;
 use crate::file::error_collector::{ErrorCollector, ErrorReported};
@@ -7,8 +8,10 @@ use crate::file::reader::Table;
 use crate::glossary::Glossary;
 use crate::target::ReferenceScope;
 use crate::text::Text;
-use partitura_engine::sim::World;
+use partitura_engine::base::Micros;
+use partitura_engine::sim::{Command, World};
 use partitura_format::grouped_ascii;
+use std::ops::Range;
 
 /// A quiz question of a lesson step, with its possible answers.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -40,6 +43,11 @@ pub struct Choice {
     pub when: Vec<Checkpoint>,
     /// The explanation of why the choice is right or wrong.
     pub why: Text,
+    /// The actions that replace the script if this choice is played, each with its time. Empty if the clip plays as it
+    /// is written.
+    pub actions: Vec<(Micros, Command)>,
+    /// What `why` claims about the end of the clip with these actions. Empty for a prediction.
+    pub expect: Vec<Checkpoint>,
 }
 
 /// A question whose answer is a number.
@@ -79,18 +87,18 @@ pub enum Solution {
     Choice(usize),
     /// The right number.
     Number(u64),
-    /// No choice is right, because the user has changed the run.
+    /// No choice is right, because the user has changed the run, or because all its actions fail.
     Nothing,
 }
 
-const FIELDS: [&str; 7] = ["question", "hint", "choices", "number", "unit", "within", "why"];
+const FIELDS: [&str; 8] = ["question", "hint", "choices", "goal", "number", "unit", "within", "why"];
 pub(crate) const MAX_CHOICES: usize = 5;
 
 impl Ask {
-    /// Reads `[step.ask]` of the step with that number, from 1.
+    /// Reads `[step.ask]`. `step` is the step's number from 1, and `clip` is the time range that it plays.
     pub(crate) fn read(
         table: &mut Table,
-        step: usize,
+        (step, clip): (usize, &Range<Micros>),
         known: &ReferenceScope,
         glossary: &Glossary,
         faults: &mut ErrorCollector,
@@ -106,9 +114,21 @@ impl Ask {
                     let message = format!("a question has 2 to {MAX_CHOICES} choices, not {}", tables.len());
                     return Err(faults.add(choices.error(message)));
                 }
-                let choices = faults.each(tables, |mut table, faults| {
-                    Choice::read(&mut table, step, known, glossary, faults)
-                });
+                let choices = if table.get("goal").is_some() || tables.iter().any(|one| one.get("do").is_some()) {
+                    let goal = &read_conditions(table, ("goal", "what an action must achieve"), step, known, faults)?;
+                    ActionQuestion {
+                        step,
+                        clip,
+                        goal,
+                        known,
+                        glossary,
+                    }
+                    .read(tables, faults)
+                } else {
+                    faults.each(tables, |mut table, faults| {
+                        Choice::read(&mut table, step, known, glossary, faults)
+                    })
+                };
                 choices.map(Answers::Choices)
             }
             (None, Some(number)) => {
@@ -139,6 +159,29 @@ impl Ask {
         })
     }
 
+    /// The question's choices. Empty if it asks for a number.
+    #[must_use]
+    pub fn choices(&self) -> &[Choice] {
+        match &self.answers {
+            Answers::Choices(choices) => choices,
+            Answers::Number(_) => &[],
+        }
+    }
+
+    /// Whether the answers are actions, of which the chosen one is played. Otherwise they are predictions.
+    #[must_use]
+    pub fn has_actions(&self) -> bool {
+        self.choices().iter().any(|choice| !choice.actions.is_empty())
+    }
+
+    /// The index of the action that the lesson's script plays, which is the right answer. `None` if all actions fail,
+    /// and for predictions.
+    #[must_use]
+    pub fn scripted_choice(&self) -> Option<usize> {
+        let index = self.choices().iter().position(|choice| choice.actions.is_empty());
+        index.filter(|_| self.has_actions())
+    }
+
     /// Returns the current values of all measures that the answers depend on. The values at the start of the clip are
     /// the baseline for `since`.
     #[must_use]
@@ -161,7 +204,7 @@ impl Ask {
             .unwrap_or(Solution::Nothing)
     }
 
-    /// All right answers. A valid question has exactly one.
+    /// All right answers in the run as it is written. A valid prediction has exactly one.
     pub(crate) fn solutions(&self, before: &[u64], world: &World) -> Vec<Solution> {
         let mut values = self.counts(world).into_iter().zip(before);
         let mut next = |checkpoint: &Checkpoint| {
@@ -176,7 +219,7 @@ impl Ask {
             Answers::Choices(choices) => {
                 let holds = choices.iter().map(|choice| {
                     let all: Vec<bool> = choice.when.iter().map(|c| c.holds(next(c))).collect();
-                    all.iter().all(|holds| *holds)
+                    choice.actions.is_empty() && all.iter().all(|holds| *holds)
                 });
                 let holds: Vec<bool> = holds.collect();
                 let right = holds.iter().enumerate().filter(|(_, holds)| **holds);
@@ -211,27 +254,30 @@ impl Choice {
         let answer = answer.and_then(|answer| glossary.paragraph(&answer, faults));
         let why = table.need("why", faults);
         let why = why.and_then(|why| glossary.paragraph(&why, faults));
-        let when = read_when(table, "answer right", step, known, faults);
+        let when = read_conditions(table, ("when", "what makes this answer right"), step, known, faults);
         Ok(Self {
             answer: answer?,
             when: when?,
             why: why?,
+            actions: Vec::new(),
+            expect: Vec::new(),
         })
     }
 }
 
-/// Reads the checkpoints in `when`. `purpose` completes the error message "when must say what makes this".
-pub(crate) fn read_when(
+/// Reads the checkpoints in `field`, which are about the end of the clip. `purpose` says in an error message what they
+/// are for.
+pub(crate) fn read_conditions(
     table: &Table,
-    purpose: &str,
+    (field, purpose): (&'static str, &str),
     step: usize,
     known: &ReferenceScope,
     faults: &mut ErrorCollector,
 ) -> Result<Vec<Checkpoint>, ErrorReported> {
-    let value = table.need("when", faults)?;
+    let value = table.need(field, faults)?;
     let tables = faults.take(value.tables("a checkpoint"))?;
     if tables.is_empty() {
-        return Err(faults.add(value.error(format!("when must say what makes this {purpose}"))));
+        return Err(faults.add(value.error(format!("{field} must say {purpose}"))));
     }
     faults.each(tables, |mut table, faults| {
         let checkpoint = Checkpoint::read(&mut table, step + 1, known, faults)?;

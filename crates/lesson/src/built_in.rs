@@ -3,7 +3,7 @@
 //! Native builds contain the files. In a browser only the index is compiled in, and the page loads each file when
 //! a user opens the scenario ([`Scenario::load_built_in`]).
 
-use crate::{Answers, Scenario, Text};
+use crate::{Scenario, Text};
 use std::sync::OnceLock;
 
 // `BUILT_IN`, `QUESTIONS`, `DEFAULT`, `EMPTY` and `BEFORE_AN_INTERVIEW`, made by `build.rs`.
@@ -70,15 +70,16 @@ impl Scenario {
             words.sum::<usize>() as u64
         };
         let steps = self.steps.iter().map(|step| {
+            let watched = step.viewing_us(&(step.at_us..step.until_us())) / 1000;
             let asked = step.ask.as_ref().map_or(0, |ask| {
-                let choices = match &ask.answers {
-                    Answers::Choices(choices) => choices.iter().map(|choice| choice.answer.clone()).collect(),
-                    Answers::Number(_) => Vec::new(),
-                };
-                QUESTION_MS + (words(std::slice::from_ref(&ask.question)) + words(&choices)) * WORD_MS
+                let mut texts = vec![ask.question.clone()];
+                texts.extend(ask.choices().iter().map(|choice| choice.answer.clone()));
+                // A reader is expected to try one wrong action first.
+                let wrong = ask.choices().iter().find(|choice| !choice.actions.is_empty());
+                texts.extend(wrong.map(|choice| choice.why.clone()));
+                QUESTION_MS + words(&texts) * WORD_MS + wrong.map_or(0, |_| watched)
             });
             let said = step.say.as_ref().map_or(0, |say| words(std::slice::from_ref(say)));
-            let watched = step.viewing_us(&(step.at_us..step.until_us())) / 1000;
             asked + watched + (words(&step.paragraphs) + said) * WORD_MS
         });
         let whole: u64 = steps.sum::<u64>() + words(&self.remember) * WORD_MS;

@@ -4,6 +4,7 @@
 //! **Invariant:** an invalid file is rejected with a list of all its errors, each with a line and column, and no file
 //! can cause a panic.
 
+mod action_answer;
 mod ask;
 mod basis;
 mod built_in;

@@ -51,6 +51,8 @@ pub enum FailureKind {
     },
     /// A question that does not have exactly one right choice, with the number of right ones.
     RightChoices(usize),
+    /// An answer that reaches the goal of its question, although the lesson does not go on from it.
+    ReachesGoal(String),
 }
 
 /// Displays as `60:5: step 3 "One key, one partition": out_of_order since step 2 must be 0, but is 4`.
@@ -82,6 +84,7 @@ impl fmt::Display for FailureKind {
                     None => f.write_str("it does not happen from then on"),
                 }
             }
+            Self::ReachesGoal(answer) => write!(f, "“{answer}” reaches the goal, but has a do"),
             Self::RightChoices(0) => f.write_str("none of its choices is right when the clip is over"),
             Self::RightChoices(n) => write!(f, "{n} of its choices are right when the clip is over"),
         }
@@ -107,11 +110,12 @@ impl Scenario {
             let from_here = later.filter(|checkpoint| checkpoint.since == Some(number));
             before.extend(from_here.map(|checkpoint| (checkpoint.location, checkpoint.observe(&world))));
             let seen = values(&step.checkpoints, &world, &before);
+            let attempts = step.play_answers(&world);
             // Play the clip on a clone of the world if it lasts beyond the start of the next step.
             let next_us = self.steps.get(number).map_or(self.until_us, |next| next.at_us);
             let mut copy = (step.until_us() > next_us).then(|| world.clone());
             let watched = step.watch(copy.as_mut().unwrap_or(&mut world), self.until_us);
-            let kind = broken(&seen).into_iter().chain(watched);
+            let kind = broken(&seen).into_iter().chain(attempts).chain(watched);
             failures.extend(kind.map(|(location, kind)| Failure {
                 step: Some(number),
                 title: step.title.clone(),
@@ -177,6 +181,33 @@ fn broken(seen: &[(Checkpoint, u64)]) -> Vec<(FilePosition, FailureKind)> {
 }
 
 impl Step {
+    /// Plays each answer that is an action, from the world at the `start` of the clip. Checks what its explanation
+    /// claims, and that only the scripted one reaches the goal.
+    fn play_answers(&self, start: &World) -> Vec<(FilePosition, FailureKind)> {
+        let Some(ask) = self.ask.as_ref().filter(|ask| ask.has_actions()) else {
+            return Vec::new();
+        };
+        let mut wrong = Vec::new();
+        for choice in ask.choices() {
+            let counted = choice
+                .when
+                .iter()
+                .chain(&choice.expect)
+                .filter(|one| one.since.is_some());
+            let before = Vec::from_iter(counted.map(|one| (one.location, one.observe(start))));
+            let end = choice.play(start, self.until_us());
+            wrong.extend(broken(&values(&choice.expect, &end, &before)));
+
+            let missed = broken(&values(&choice.when, &end, &before));
+            if choice.actions.is_empty() {
+                wrong.extend(missed);
+            } else if missed.is_empty() {
+                wrong.push((ask.location, FailureKind::ReachesGoal(choice.answer.to_string())));
+            }
+        }
+        wrong
+    }
+
     /// Plays the clip. Checks whether its events are visible and its question has one answer.
     fn watch(&self, world: &mut World, end: Micros) -> Vec<(FilePosition, FailureKind)> {
         /// The length of each slice of the playback. It is short enough for the trace to still hold all events of the
@@ -207,7 +238,7 @@ impl Step {
         play(world, self.until_us(), &mut times);
         if let (Some(ask), Some(before)) = (&self.ask, before) {
             let right = ask.solutions(&before, world).len();
-            if right != 1 {
+            if right != 1 && !ask.has_actions() {
                 wrong.push((ask.location, FailureKind::RightChoices(right)));
             }
         }

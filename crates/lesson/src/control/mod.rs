@@ -4,6 +4,7 @@ mod effect;
 mod read;
 
 pub use effect::{ControlChange, ControlEffect};
+pub(crate) use read::read_commands;
 
 use crate::{Checkpoint, Metric, Speed, Text};
 use partitura_engine::base::Micros;

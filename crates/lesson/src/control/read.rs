@@ -1,7 +1,7 @@
 //! Reads `[step.control]`.
 
-use super::{Control, ControlEffect, ControlKind, ControlOutcome, ControlValue};
-use crate::ask::read_when;
+use super::{Control, ControlChange, ControlEffect, ControlKind, ControlOutcome, ControlValue};
+use crate::ask::read_conditions;
 use crate::file::error::FieldResult;
 use crate::file::error_collector::{ErrorCollector, ErrorReported};
 use crate::file::reader::{Table, Value};
@@ -10,6 +10,7 @@ use crate::target::ReferenceScope;
 use crate::{Metric, Speed};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::check_key;
+use partitura_engine::sim::Command;
 use std::ops::Range;
 
 /// The fields of which a control has exactly one.
@@ -70,7 +71,7 @@ impl Control {
                 let text = table
                     .need("text", faults)
                     .and_then(|text| glossary.paragraph(&text, faults));
-                let when = read_when(&table, "outcome true", step, known, faults)?;
+                let when = read_conditions(&table, ("when", "what makes this outcome true"), step, known, faults)?;
                 Ok(ControlOutcome { text: text?, when })
             })
         });
@@ -182,6 +183,21 @@ fn read_range(value: &Value, faults: &mut ErrorCollector) -> Result<impl Iterato
     let [from, to] = ["from", "to"].map(|name| range.read(name, faults, |end| end.integer(0..=u64::MAX)));
     let by = range.read_if_there("by", faults, |by| by.integer(1..=u32::MAX.into()))?;
     Ok((from?..=to?).step_by(by.unwrap_or(1) as usize))
+}
+
+/// Reads the `do` of an answer. It acts on the running system, so it has only actions and live settings.
+pub(crate) fn read_commands(list: &Value, known: &ReferenceScope) -> FieldResult<Vec<Command>> {
+    let command = |effect: ControlEffect| match effect {
+        ControlEffect::Fixed(ControlChange::Action(command)) => Ok(command),
+        ControlEffect::Fixed(ControlChange::Setting(scoped, value)) => scoped.command(&value).map_err(|_| {
+            let name = scoped.setting.name;
+            list.error(format!(
+                "{name} cannot change during a run: write an action, such as redeploy-producers"
+            ))
+        }),
+        ControlEffect::Measured(_) => Err(list.error("the do of an answer cannot have a number in braces".to_owned())),
+    };
+    read_effects(list, VALUE, known)?.into_iter().map(command).collect()
 }
 
 /// Reads `do`, which is one effect or a list of them, with `value` substituted for `{}`.

@@ -131,7 +131,12 @@ fn read_step(
     let highlight = read_highlight(table, &during, &clip, faults);
     let ask = table.get("ask").map(|value| {
         let mut ask = faults.take(value.table("a question"))?;
-        Ask::read(&mut ask, number, &during, context.glossary, faults)
+        let ask = Ask::read(&mut ask, (number, &clip), &during, context.glossary, faults)?;
+        if ask.has_actions() && (metric.is_none() || clip.is_empty()) {
+            let message = "answers that are actions need a step with a run to play them, and a figure to compare them";
+            return Err(faults.add(value.error(message.to_owned())));
+        }
+        Ok(ask)
     });
     let control = table.get("control").map(|value| {
         let mut control = faults.take(value.table("a control"))?;
