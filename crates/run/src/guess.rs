@@ -1,5 +1,6 @@
 //! The answer to a question of a lesson, and the solution that the run has shown.
 
+use partitura_engine::base::ShortMap;
 use partitura_engine::sim::World;
 use partitura_lesson::{Answers, Ask, Solution, Text};
 
@@ -28,6 +29,8 @@ pub struct Guess {
     before: Option<Vec<u64>>,
     /// The solution that the run has shown; `None` until the clip is over.
     pub solution: Option<Solution>,
+    /// The number with which each action has ended that the reader has tried, by the index of its choice.
+    pub(crate) results: ShortMap<usize, String>,
 }
 
 /// The assessment of an answer to a lesson's question.
@@ -52,7 +55,13 @@ impl Guess {
             is_watched: true,
             before: None,
             solution: None,
+            results: ShortMap::new(),
         }
+    }
+
+    /// Returns the number with which an action has ended, or `None` if the reader has not tried that choice.
+    pub fn result_of(&self, choice: usize) -> Option<&str> {
+        self.results.get(&choice).map(String::as_str)
     }
 
     /// An answer whose solution is known without its clip.
@@ -71,7 +80,10 @@ impl Guess {
     /// Computes the solution from the run at the end of the clip. Does nothing if it is already known, or if `begin`
     /// was not called.
     pub fn solve(&mut self, ask: &Ask, world: &World) {
-        if let Some(before) = self.before.as_ref().filter(|_| self.solution.is_none()) {
+        if ask.has_actions() {
+            // The world may be that of a wrong answer.
+            self.solution = Some(ask.scripted_choice().map_or(Solution::Nothing, Solution::Choice));
+        } else if let Some(before) = self.before.as_ref().filter(|_| self.solution.is_none()) {
             self.solution = Some(ask.solution(before, world));
         }
     }

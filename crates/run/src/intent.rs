@@ -30,7 +30,8 @@ pub enum Intent {
     GoToStep(usize),
     /// Plays the clip of a step that waits for the reader. Does nothing otherwise.
     PlayClip,
-    /// Answers the question of the open step, and plays its clip. Does nothing if no question is open.
+    /// Answers the question of the open step, and plays its clip. Does nothing if no question is open. An action can be
+    /// followed by another one, which is played from the same moment.
     Answer(GivenAnswer),
     /// Skips the rest of the open step's clip, and gives the verdict on its question.
     FinishClip,

@@ -74,7 +74,7 @@ impl ShownRun {
             step.map(before_the_answer).unwrap_or_default().into()
         } else if playback.has_sent_own_key() {
             Cow::default()
-        } else if playback.control_use().is_some() {
+        } else if playback.has_own_changes() {
             after_a_change(targets).into()
         } else {
             Cow::from(targets)

@@ -179,14 +179,19 @@ impl Playback {
     }
 
     /// Whether the user has changed the run, so that the lesson's text no longer describes it. Changes made with a
-    /// step's control do not count.
+    /// step's control or by an answer do not count.
     pub fn has_left_lesson(&self) -> bool {
-        !self.run().scenario().steps.is_empty() && self.run().plan().changes() > 0 && self.control_use().is_none()
+        !self.run().scenario().steps.is_empty() && self.run().plan().changes() > 0 && !self.has_own_changes()
+    }
+
+    /// Whether the run has changes that the open step offers: those of its control, or of a wrong answer.
+    pub fn has_own_changes(&self) -> bool {
+        self.control_use().is_some() || self.wrong_attempt().is_some()
     }
 
     /// Whether the open step plays as its lesson has written it: the person has changed nothing, and used no control.
     pub fn plays_as_written(&self) -> bool {
-        self.is_lesson && !self.has_left_lesson() && self.control_use().is_none()
+        self.is_lesson && !self.has_left_lesson() && !self.has_own_changes()
     }
 
     /// Returns the virtual time that one second on the screen covers, in which a lesson shows only one change. Returns
@@ -371,10 +376,13 @@ impl Playback {
         if let Some(guess) = self.guesses.iter_mut().find(|guess| guess.step == step) {
             guess.solve(&ask, world);
         }
+        self.end_attempt();
     }
 
     pub(super) fn answer(&mut self, given: GivenAnswer) {
-        if self.is_asking() {
+        if self.action_question().is_some() && !self.has_left_lesson() {
+            self.try_answer(given);
+        } else if self.is_asking() {
             self.guesses.push(Guess::new(self.step, given));
             self.go_to_step(self.step);
         }

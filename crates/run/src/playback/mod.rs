@@ -2,6 +2,7 @@
 //! every [`Intent`].
 
 mod acting;
+mod attempt;
 mod auto_pause;
 mod board;
 mod branch;

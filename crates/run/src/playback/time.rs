@@ -78,7 +78,7 @@ impl Playback {
         if self.step().is_some_and(|step| to < step.at_us) && self.is_lesson {
             self.leave_control();
         }
-        if self.is_lesson && !self.has_left_lesson() && self.control_use().is_none() {
+        if self.plays_as_written() {
             let last = self.run().step_at(to);
             let step = (self.step.min(last)..last)
                 .find(|step| !self.is_revealed(*step))

@@ -48,7 +48,7 @@ impl Playback {
         let before = self.version(change);
         let now = self.now();
         let is_return = matches!(intent, Intent::Return(_));
-        let is_reset = matches!(intent, Intent::Forget | Intent::BackToLesson);
+        let is_reset = matches!(intent, Intent::Forget | Intent::BackToLesson | Intent::Answer(_));
         let answer = self.carry_out(intent);
         if self.plans() != before.run.plans {
             // The control no longer explains all changes.

@@ -20,7 +20,8 @@ impl Playback {
 
     /// Returns the title of the step with that index, or `None` if it would give an answer away.
     pub fn title_of(&self, step: usize) -> Option<&str> {
-        let is_secret = !self.is_revealed(step) || step == self.step && self.awaits_verdict();
+        let is_open = self.awaits_verdict() || self.is_trying_answers();
+        let is_secret = !self.is_revealed(step) || step == self.step && is_open;
         let step = self.run().scenario().steps.get(step).filter(|_| !is_secret)?;
         Some(&step.title)
     }

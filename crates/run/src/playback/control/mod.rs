@@ -56,7 +56,7 @@ impl Playback {
     /// button was pressed, and not in a run with other changes.
     pub fn control(&self) -> Option<&Control> {
         let is_early = self.is_asking() || self.awaits_verdict() || self.awaited_button().is_some();
-        let is_barred = is_early || self.has_left_lesson() || self.is_comparing();
+        let is_barred = is_early || self.is_trying_answers() || self.has_left_lesson() || self.is_comparing();
         self.step()?.control.as_ref().filter(|_| !is_barred)
     }
 
@@ -210,10 +210,10 @@ impl Playback {
         }
     }
 
-    /// Reverts the control's changes, if there are any, which restarts the run.
+    /// Reverts the changes of the control or of a wrong answer, if there are any, which restarts the run.
     pub(super) fn take_control_back(&mut self) {
         self.control.cancel();
-        if self.control.used.take().is_some() {
+        if self.control.used.take().is_some() || self.wrong_attempt().is_some() {
             let forgotten = self.runs.left.forget();
             forgotten.expect("invariant plan-was-played-before");
             self.restart();

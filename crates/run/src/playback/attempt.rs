@@ -1,0 +1,206 @@
+//! Plays the answer that the reader has chosen, if the answers of a question are actions.
+//!
+//! The lesson's script plays the right answer. A wrong one is a plan with other actions, which lasts until the reader
+//! tries another answer or opens another step.
+
+use super::Playback;
+use crate::guess::{GivenAnswer, Guess};
+use crate::{Action, Plan};
+use partitura_lesson::{Ask, Choice};
+
+impl Playback {
+    /// The open step's question, if its answers are actions.
+    pub fn action_question(&self) -> Option<&Ask> {
+        self.step()?.ask.as_ref().filter(|ask| ask.has_actions())
+    }
+
+    /// The index of the wrong answer whose actions are the only changes of the run.
+    pub fn wrong_attempt(&self) -> Option<usize> {
+        let plan = self.run().plan();
+        let is_played = |choice: &Choice| {
+            let actions = plan.actions.iter().map(|action| (&action.at_us, &action.command));
+            !choice.actions.is_empty() && actions.eq(choice.actions.iter().map(|(at_us, command)| (at_us, command)))
+        };
+        let index = self.action_question()?.choices().iter().position(is_played)?;
+        (plan.settings.is_empty() && plan.seed == plan.scenario.setup.seed).then_some(index)
+    }
+
+    /// The index of the answer that the run plays, whether it is right or wrong.
+    pub fn attempt(&self) -> Option<usize> {
+        let scripted = || self.action_question()?.scripted_choice();
+        self.wrong_attempt().or_else(scripted).filter(|_| !self.is_asking())
+    }
+
+    /// The index of the answer that the reader must still see before the lesson goes on: the right one or, if there is
+    /// none, the first that has not been tried.
+    pub fn next_attempt(&self) -> Option<usize> {
+        let ask = self.action_question()?;
+        let is_open = |index: &usize| self.guess().is_none_or(|guess| guess.result_of(*index).is_none());
+        match ask.scripted_choice() {
+            Some(right) => Some(right).filter(|right| is_open(right) && self.attempt() != Some(*right)),
+            None => (0..ask.choices().len()).find(is_open),
+        }
+    }
+
+    /// Whether the lesson goes on with [`Playback::next_attempt`], because the reader's answers have failed so far.
+    pub fn owes_attempt(&self) -> bool {
+        self.is_lesson
+            && !self.is_asking()
+            && !self.is_at_summary
+            && !self.has_left_lesson()
+            && self.next_attempt().is_some()
+    }
+
+    /// Whether the step's title and text do not describe the run yet, because the reader is still trying its answers.
+    pub fn is_trying_answers(&self) -> bool {
+        match self.action_question().map(Ask::scripted_choice) {
+            Some(Some(_)) => self.wrong_attempt().is_some(),
+            Some(None) => self.next_attempt().is_some(),
+            None => false,
+        }
+    }
+
+    /// Plays the clip with an answer's actions. Only the first answer counts as the reader's guess.
+    pub(super) fn try_answer(&mut self, given: GivenAnswer) -> Option<()> {
+        let index = match given {
+            GivenAnswer::Choice(index) => index,
+            GivenAnswer::Pass | GivenAnswer::Number(_) => self.next_attempt()?,
+        };
+        let choice = self.action_question()?.choices().get(index)?;
+        let actions = choice.actions.iter().cloned();
+        let plan = Plan {
+            actions: actions.map(|(at_us, command)| Action { at_us, command }).collect(),
+            ..self.run().plan().unchanged()
+        };
+        self.runs.left.play(plan).ok()?;
+        self.control = Default::default();
+        self.restart();
+        self.seen = None;
+
+        let step = self.step;
+        match self.guesses.iter_mut().find(|guess| guess.step == step) {
+            Some(guess) => (guess.is_watched, guess.solution) = (true, None),
+            None => self.guesses.push(Guess::new(step, given)),
+        }
+        self.go_to_step(step);
+        self.arrive_soon();
+        Some(())
+    }
+
+    /// Keeps the number with which the played answer has ended.
+    pub(super) fn end_attempt(&mut self) -> Option<()> {
+        let (step, attempt) = (self.step, self.attempt()?);
+        let (_, value) = self.metric()?;
+        let guess = self.guesses.iter_mut().find(|guess| guess.step == step)?;
+        guess.results.insert(attempt, value);
+        Some(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Run;
+    use crate::intent::{Intent, UndoDirection};
+    use crate::link::Link;
+    use partitura_engine::observe::Measure;
+    use partitura_lesson::{BUILT_IN, Scenario};
+
+    fn open(link: &str) -> Playback {
+        let (link, problems) = Link::parse(link);
+        assert_eq!(problems, []);
+        let mut playback = Playback::at(Run::open(link.plan(link.lesson())).unwrap(), link.step, link.at_us);
+        playback.set_lesson(true);
+        watch(&mut playback);
+        playback
+    }
+
+    fn watch(playback: &mut Playback) {
+        let mut frames = 0..;
+        while playback.is_playing() || playback.seek().is_some() {
+            playback.frame(frames.next().unwrap() * 100_000, || true);
+        }
+    }
+
+    fn answer(playback: &mut Playback, given: GivenAnswer) {
+        playback.execute(Intent::Answer(given));
+        assert!(playback.awaits_verdict());
+        watch(playback);
+        assert!(!playback.awaits_verdict() && !playback.has_left_lesson());
+    }
+
+    fn read(playback: &Playback, measure: &Measure) -> u64 {
+        measure.read(playback.run().focus(), None, None)
+    }
+
+    #[test]
+    fn a_wrong_answer_runs_and_the_lesson_goes_on_from_the_right_one() {
+        let mut playback = open("v1;scenario=salting;step=2");
+        answer(&mut playback, GivenAnswer::Choice(0));
+        assert_eq!(read(&playback, Measure::GROUP_MEMBERS), 5);
+        assert!(read(&playback, Measure::UNPROCESSED) > 100);
+        assert_eq!((playback.title_of(1), playback.caption()), (None, None));
+
+        answer(&mut playback, GivenAnswer::Pass);
+        assert_eq!((playback.attempt(), playback.next_attempt()), (Some(2), None));
+        assert!(read(&playback, Measure::UNPROCESSED) < 20 && playback.title_of(1).is_some());
+        let (guess, ask) = playback.guesses().next().unwrap();
+        assert_eq!(
+            guess.verdict(ask).unwrap().right,
+            Some(false),
+            "the first answer counts"
+        );
+
+        answer(&mut playback, GivenAnswer::Choice(1));
+        playback.execute(Intent::NextStep);
+        assert_eq!((playback.step_number(), playback.run().plan().changes()), (2, 0));
+    }
+
+    #[test]
+    fn without_a_right_answer_each_is_played_in_turn() {
+        let mut playback = open("v1;scenario=hot-partition;step=4");
+        for index in 0..2 {
+            assert!(playback.is_trying_answers());
+            answer(&mut playback, GivenAnswer::Pass);
+            assert_eq!(playback.attempt(), Some(index));
+        }
+        assert!(!playback.is_trying_answers());
+    }
+
+    #[test]
+    fn a_link_and_undo_restore_an_attempt() {
+        let mut playback = open("v1;scenario=salting;step=2");
+        answer(&mut playback, GivenAnswer::Choice(1));
+        let opened = open(&playback.link().to_fragment().unwrap());
+        assert_eq!((opened.attempt(), opened.metric()), (Some(1), playback.metric()));
+
+        answer(&mut playback, GivenAnswer::Choice(0));
+        playback.execute(Intent::Revert(UndoDirection::Undo));
+        watch(&mut playback);
+        assert_eq!((playback.attempt(), playback.metric()), (Some(1), opened.metric()));
+    }
+
+    #[test]
+    fn each_answer_of_each_lesson_has_the_same_number_whether_it_is_watched_or_skipped() {
+        let mut played = 0;
+        for lesson in BUILT_IN.iter().filter_map(|(id, _)| Scenario::built_in(id)) {
+            for (number, step) in (1..).zip(&lesson.steps) {
+                let Some(ask) = step.ask.as_ref().filter(|ask| ask.has_actions()) else {
+                    continue;
+                };
+                let link = format!("v1;scenario={};step={number}", lesson.id);
+                let [mut watched, mut skipped] = [open(&link), open(&link)];
+                for index in 0..ask.choices().len() {
+                    answer(&mut watched, GivenAnswer::Choice(index));
+                    skipped.execute(Intent::Answer(GivenAnswer::Choice(index)));
+                    skipped.execute(Intent::FinishClip);
+                    let [one, other] = [&watched, &skipped].map(|playback| playback.guess()?.result_of(index));
+                    assert!(one.is_some() && one == other, "{link}, answer {index}");
+                    assert_eq!(watched.run().world().last_not_done(), None, "{link}, answer {index}");
+                    played += 1;
+                }
+            }
+        }
+        assert!(played >= 14, "{played}");
+    }
+}
