@@ -47,15 +47,18 @@ impl Palette {
     fn with_highlighted_keys(texts: &Dictionary, keys: &[KeyId], highlighted_keys: Vec<KeyId>) -> Self {
         let mut ranks = vec![None; texts.key_count()];
         let names: Vec<&str> = keys.iter().map(|key| &**texts.key_text(*key)).collect();
-        let mut next_colour = highlighted_keys.len();
+        // Highlighted keys come first only if the colours run out. So lessons with the same keys have the same colours.
+        let first = if keys.len() > Colour::COUNT {
+            &highlighted_keys[..]
+        } else {
+            &[]
+        };
+        let mut next_colour = first.len();
         for (key, label) in keys.iter().zip(labels(&names)) {
-            let rank = highlighted_keys
-                .iter()
-                .position(|other| other == key)
-                .unwrap_or_else(|| {
-                    next_colour += 1;
-                    next_colour - 1
-                });
+            let rank = first.iter().position(|other| other == key).unwrap_or_else(|| {
+                next_colour += 1;
+                next_colour - 1
+            });
             if let Some(entry) = ranks.get_mut(key.index()) {
                 *entry = Some((label.into(), Colour::for_key(rank)));
             }

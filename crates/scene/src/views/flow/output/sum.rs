@@ -113,7 +113,7 @@ impl Sum {
         shapes
     }
 
-    /// Says below a consumer's card why its count is higher than the others. A narrow card has its count there.
+    /// Says beside a consumer's card why its count is higher than the others. A narrow card has its count there.
     fn explain(&self, sheet: &mut Sheet, card: Rect, partial: &PartialCount) {
         let y = card.bottom() + 0.75 * sheet.font;
         if sheet.is_narrow() {
@@ -132,10 +132,14 @@ impl Sum {
             format!("{count} from before the salt"),
             format!("{count} before the salt"),
         ];
-        let labels = texts.map(|text| sheet.text(card.centre().x, y, Ink::Soft, text).middle());
+        let label = |y: f64, text: &String| sheet.text(card.centre().x, y, Ink::Soft, text).middle();
+        let labels = [y, card.y - 0.75 * sheet.font].map(|y| texts.each_ref().map(|text| label(y, text)));
         sheet.caption(
             CaptionStyle::Plain,
-            labels.into_iter().filter(|label| label.width() <= 1.35 * card.w),
+            labels
+                .into_iter()
+                .flatten()
+                .filter(|label| label.width() <= 1.35 * card.w),
         );
     }
 
