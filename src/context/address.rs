@@ -185,11 +185,12 @@ fn playback_of(link: &Link, scenario: Rc<Scenario>) -> Result<Playback, String> 
     Ok(playback)
 }
 
-/// Returns the notice for a link to a removed lesson, which says what the link has lost.
+/// Returns the notice for a link to a removed lesson, which says what it opens, and what it has lost.
 fn moved_lesson_notice(fragment: &str) -> Option<Problems> {
+    let moved = MovedLink::parse(fragment)?;
     Some(Problems {
         title: MovedLink::TITLE.to_owned(),
-        outcome: MovedLink::parse(fragment)?.notice()?,
+        outcome: moved.notice().unwrap_or_else(|| moved.redirect()),
         lines: Vec::new(),
     })
 }

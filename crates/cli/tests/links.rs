@@ -55,7 +55,7 @@ fn the_text_has_the_task_and_the_answers_but_no_control_characters() {
     let text = String::from_utf8(output.stdout).unwrap();
     assert!(text.starts_with("Week 3\nGuess first\n"), "{text}");
     assert!(
-        text.contains("--until 40s") && text.contains("choice 2: After about 9 seconds"),
+        text.contains("--until 50s") && text.contains("choice 2: After about 9 seconds"),
         "{text}"
     );
 }

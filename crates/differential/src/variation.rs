@@ -13,8 +13,8 @@ type Script = &'static [(u64, &'static str)];
 /// The core lessons, each with its story in fewer seconds.
 #[rustfmt::skip]
 const LESSONS: [(&str, Script); 5] = [
-    ("where-does-my-key-go", &[(12, "key:none"), (16, "key:subject")]),
-    ("celebrity-ad", &[(14, "key:salt:8:tacos")]),
+    ("keys-and-partitions", &[(12, "key:none"), (16, "key:subject")]),
+    ("hot-partition", &[(14, "key:salt:8:book")]),
     ("compound-keys", &[(12, "key:compound:region:6:zipf:2")]),
     ("broker-dies", &[(6, "crash:b3"), (20, "start:b3")]),
     ("retry-topics", &[(7, "downstream:down"), (10, "downstream:up"), (27, "poison:none"), (28, "redrive:all")]),
@@ -66,10 +66,11 @@ pub(crate) fn named(name: &str) -> Option<Scenario> {
     } else {
         Setting::GROUP_CONSUMER_SESSION_TIMEOUT_MS
     };
-    for (setting, value) in chosen
-        .into_iter()
-        .chain([(session, "10000"), (Setting::REPLICA_ASSIGNMENT, "")])
-    {
+    for (setting, value) in chosen.into_iter().chain([
+        (session, "10000"),
+        (Setting::REPLICA_ASSIGNMENT, ""),
+        (Setting::HEARTBEAT_INTERVAL_MS, "3000"),
+    ]) {
         setting.apply(value, setup).expect("the tables have valid values");
     }
 

@@ -22,13 +22,14 @@ static INDEX: LazyLock<SearchIndex> = LazyLock::new(|| {
 const BEST: &[(&str, &str)] = &[
     ("kafka-in-one-picture", "basics"),
     ("world-cup", "partition, ordering"),
-    ("where-does-my-key-go", "hash, hashing, murmur, partition key"),
+    ("keys-and-partitions", "hash, hashing, murmur, partition key"),
     ("one-owner", "consumer group, What is a consumer group?"),
     ("broker-dies", "replica, replication, leader election, failover"),
     (
-        "celebrity-ad",
-        "hot, hot partitions, hot key, hot spot, salt, salting, skew, hot partiton",
+        "hot-partition",
+        "hot, hot partitions, hot key, hot spot, skew, hot partiton",
     ),
+    ("salting", "salt, salting"),
     ("what-acks-buys", "acks, acks=all, durability"),
     ("said-twice", "idempotent, idempotence, idempot, idempotant, duplicates"),
     ("backpressure", "backpressure, back pressure, backpresure, backp"),
@@ -130,5 +131,5 @@ fn the_best_match_comes_first_whatever_its_kind() {
     assert_ne!(best("why is kafka fast").kind, HitKind::Lesson);
     assert_eq!(best("dead lettre").address, lesson_address("retry-topics", None));
     assert_eq!(best("offset").address, lesson_address("before-or-after", None));
-    assert_eq!(best("hot partition").address, lesson_address("celebrity-ad", None));
+    assert_eq!(best("hot partition").address, lesson_address("hot-partition", None));
 }

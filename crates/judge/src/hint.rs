@@ -92,7 +92,7 @@ hints! {
          and let it emit only final counts.";
     CountByKey, "clicks-per-minute", [KEY],
         "A stream step counts by [key], so give the records one.";
-    Merge, "celebrity-ad", [STREAM_OPERATION],
+    Merge, "salting", [STREAM_OPERATION],
         "Each salted [key] has its own partial count. Let a second step merge them, and commit often \
          (`commit.interval.ms`).";
     Outbox, "dual-write", [SERVICE_WRITES],
@@ -169,7 +169,7 @@ hints! {
     ExactCount, "rebuild-state", [],
         "Write the changelog and the offsets in one [transaction] (`processing.guarantee`), and let the readers skip \
          aborted records (`isolation.level`).";
-    OneKey, "where-does-my-key-go", [KEY],
+    OneKey, "keys-and-partitions", [KEY],
         "Kafka guarantees [ordering] only within a partition. Give the records that need it the same key, and let \
          the key choose the partition (`partitioner.class`, `partitioner.ignore.keys`).";
     KeepOrder, "retries-in-order", [RETRY_KEEP_ORDER, FAILURE_POLICY],
@@ -189,9 +189,9 @@ hints! {
         "For lower [latency], let the broker answer as soon as it has a record (`fetch.min.bytes`).";
     SendAtOnce, "compression", [],
         "Let a [batch] wait for only a few milliseconds (`linger.ms`).";
-    SplitKey, "celebrity-ad", [KEY],
+    SplitKey, "salting", [KEY],
         "A [hot key] has one consumer, however many there are. Give it a [salt], or a larger one.";
-    LessWork, "celebrity-ad", [SINK_DEDUP],
+    LessWork, "hot-partition", [SINK_DEDUP],
         "This [hot key] needs its ordering, so it has one consumer. Only less work per record helps. Does this \
          database need an idempotent consumer?";
     MorePartitions, "one-owner", [CONSUMERS],

@@ -95,7 +95,7 @@ impl Design {
             ],
             explanation: "Kafka guarantees ordering only within a partition. Several consumers now share what one key had, \
                           so a total needs a second aggregation, in a stream step or in the sink.",
-            lesson: "celebrity-ad",
+            lesson: "salting",
         })
     }
 

@@ -9,6 +9,10 @@ use std::sync::OnceLock;
 // `BUILT_IN`, `QUESTIONS`, `DEFAULT`, `EMPTY` and `BEFORE_AN_INTERVIEW`, made by `build.rs`.
 include!(concat!(env!("OUT_DIR"), "/index.rs"));
 
+/// The lessons that tell one story about a shop: the first lesson, and the five core subjects. The path before an
+/// interview begins with them.
+pub const STORY: &[&str] = BEFORE_AN_INTERVIEW.split_at(6).0;
+
 /// A cache of the parsed scenarios. Parsing is slow compared with everything else that a page does with a file, and
 /// pages need the same scenario many times.
 static READ: [OnceLock<Scenario>; BUILT_IN.len()] = [const { OnceLock::new() }; BUILT_IN.len()];

@@ -63,6 +63,7 @@ details! {
     Effects = "effects", "The database that the consumers write to, and what it gets twice.";
     Service = "service", "In Flow: the service that the consumers call, also while it is up.";
     OneGroup = "one-group", "In System: only the step's group, with its topic and all that it writes.";
+    OneTopic = "one-topic", "In Flow: only the step's topic, without its retry topics and its DLQ.";
     Authentication = "sign-in", "In Security: the gates for TLS and for the password, also while they refuse no client.";
     Order = "order", "What each consumer has handled last, and what has overtaken what.";
 }

@@ -2,7 +2,7 @@
 
 use partitura_engine::sim::World;
 use partitura_engine::trace::Fact;
-use partitura_lesson::{Answers, Ask, BUILT_IN, EMPTY, Metric, Scenario, Text};
+use partitura_lesson::{Answers, Ask, BUILT_IN, EMPTY, Metric, STORY, Scenario, Text};
 use rayon::prelude::*;
 use std::collections::BTreeMap;
 use std::fs;
@@ -27,9 +27,9 @@ fn every_file_in_the_folder_is_built_in() {
 #[test]
 fn the_core_lessons_keep_their_promises() {
     assert_promises_are_kept(&[
-        "where-does-my-key-go",
-        "celebrity-ad",
-        "compound-keys",
+        "keys-and-partitions",
+        "hot-partition",
+        "salting",
         "broker-dies",
         "retry-topics",
     ]);
@@ -69,7 +69,13 @@ fn every_lesson_is_short_and_has_a_question_a_picture_and_a_summary() {
             if long > MAX_WORDS {
                 wrong.push(format!("{id}, \"{}\": {long} words, at most {MAX_WORDS}", step.title));
             }
-            if step.shows.is_empty() || step.say.is_none() || step.checkpoints.is_empty() {
+            // A clip whose actions all fail is never played as it is written. A control may take the place of `say`.
+            let is_unplayed = step
+                .ask
+                .as_ref()
+                .is_some_and(|ask| ask.has_actions() && ask.scripted_choice().is_none());
+            let lacks_say = step.say.is_none() && step.control.is_none();
+            if step.shows.is_empty() && !is_unplayed || lacks_say || step.checkpoints.is_empty() {
                 wrong.push(format!("{id}, \"{}\": shows, say and expect are needed", step.title));
             }
             if step.button.is_some() == step.ask.is_some() {
@@ -101,6 +107,45 @@ fn every_lesson_is_short_and_has_a_question_a_picture_and_a_summary() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn the_story_is_about_one_shop_and_each_subject_has_a_choice_of_actions() {
+    let lessons = Vec::from_iter(STORY.iter().map(|id| Scenario::built_in(id).unwrap()));
+    let cast = |lesson: &Scenario| {
+        let (topic, group) = (&lesson.setup.topics[0], lesson.setup.groups[0].name().to_owned());
+        (
+            lesson.producer_name.clone(),
+            topic.name.clone(),
+            topic.workload.keys.clone(),
+            group,
+        )
+    };
+    for lesson in &lessons[1..] {
+        assert_eq!(cast(lesson), cast(&lessons[0]), "{}", lesson.id);
+        let mut asks = lesson.steps.iter().filter_map(|step| step.ask.as_ref());
+        assert!(asks.any(Ask::has_actions), "{}", lesson.id);
+    }
+    assert!(
+        lessons
+            .iter()
+            .flat_map(|lesson| &lesson.steps)
+            .all(|step| !step.why.is_empty())
+    );
+    let minutes = Vec::from_iter(lessons[1..].iter().map(Scenario::minutes));
+    assert!(minutes.iter().sum::<u64>() <= 15, "{minutes:?}");
+}
+
+#[test]
+fn salting_continues_the_run_of_the_hot_partition() {
+    let [hot, salting] = ["hot-partition", "salting"].map(|id| Scenario::built_in(id).unwrap());
+    let choice_us = hot.steps.last().unwrap().at_us;
+    let digest = |lesson: &Scenario| {
+        let mut world = World::new(&lesson.setup);
+        world.run_until(choice_us);
+        world.trace().digest()
+    };
+    assert_eq!((digest(&salting), salting.steps[1].at_us), (digest(&hot), choice_us));
 }
 
 /// A story has a scene, a failure and a fix. A reader can only guess after the scene.

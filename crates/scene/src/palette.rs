@@ -265,6 +265,15 @@ mod tests {
     }
 
     #[test]
+    fn the_products_of_the_shop_have_the_same_colours_in_each_lesson() {
+        for id in partitura_lesson::STORY {
+            let playback = crate::playing::open(id, 0);
+            let (palette, keys) = (Palette::from_run(playback.run()), playback.run().focus().keys());
+            assert!(keys.iter().map(|key| palette.colour(*key).index()).eq(0..6), "{id}");
+        }
+    }
+
+    #[test]
     fn a_label_follows_from_its_key_and_has_no_digit() {
         assert_eq!(labels(&["cart-7", "cart-12"]), ["G", "L"]);
         assert_eq!(labels(&["7", "0x2a", "4711", NO_KEY]), ["G", "A", "B", ""]);

@@ -103,7 +103,7 @@ fn live() -> String {
     let [hot, salt] = live::BUTTONS.map(Preset::name);
     format!(
         r##"          <svg class="live-picture" viewBox="0 0 {width} {height}" role="img" aria-label="{about}">{elements}</svg>
-          <p class="live-buttons"><a href="#v1;scenario={lesson}">{hot}</a><a href="#v1;scenario={lesson};step=3">{salt}</a></p>
+          <p class="live-buttons"><a href="#v1;scenario={lesson}">{hot}</a><a href="#v1;scenario=salting">{salt}</a></p>
           <figcaption class="live-caption {tone}"><span>{text}</span></figcaption>
 "##
     )

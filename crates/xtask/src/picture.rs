@@ -6,11 +6,11 @@ use std::fs::File;
 
 /// Each diagram's name in `docs/images`, its lesson, and its step.
 const DIAGRAMS: [(&str, &str, &str); 5] = [
-    ("key-hashing", "where-does-my-key-go", "2"),
-    ("hot-partition", "celebrity-ad", "2"),
-    ("salting", "celebrity-ad", "3"),
+    ("key-hashing", "keys-and-partitions", "3"),
+    ("hot-partition", "hot-partition", "2"),
+    ("salting", "salting", "2"),
     ("leader-failover", "broker-dies", "2"),
-    ("dead-letters", "retry-topics", "3"),
+    ("dead-letters", "retry-topics", "4"),
 ];
 
 /// Draws the diagrams, builds the page, and records the animation from it. Returns `false` if the build fails.

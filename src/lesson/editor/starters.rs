@@ -7,8 +7,8 @@ use yew::prelude::*;
 
 /// The lessons that a new draft can start from, as pairs of lesson id and button label.
 const STARTERS: [(&str, &str); 4] = [
-    ("where-does-my-key-go", "Keys to partitions"),
-    ("celebrity-ad", "Hot partitions, salting"),
+    ("keys-and-partitions", "Keys to partitions"),
+    ("salting", "Hot partitions, salting"),
     ("broker-dies", "Leader failover"),
     ("retry-topics", "Retries, DLQ"),
 ];

@@ -46,9 +46,9 @@ fn assert_only_known_differences(ids: &[String]) {
 #[test]
 fn the_core_lessons_agree_with_kafka() {
     let ids = [
-        "where-does-my-key-go",
-        "celebrity-ad",
-        "compound-keys",
+        "keys-and-partitions",
+        "hot-partition",
+        "salting",
         "broker-dies",
         "retry-topics",
     ];

@@ -16,7 +16,7 @@ pub struct MovedLink {
 
 impl MovedLink {
     /// The title of the notice about a redirected link.
-    pub const TITLE: &str = "This lesson was merged with another one.";
+    pub const TITLE: &str = "This lesson has moved.";
 
     /// Reads a fragment, with or without its `#`. `None` unless it names a lesson that is gone.
     #[must_use]
@@ -24,14 +24,21 @@ impl MovedLink {
         Self::among(MOVED, fragment)
     }
 
+    /// Returns the sentence that says which lesson the link opens now.
+    #[must_use]
+    pub fn redirect(&self) -> String {
+        format!(
+            "The link opens “{}” instead.",
+            question_of(self.lesson).unwrap_or(self.lesson)
+        )
+    }
+
     /// Returns the notice to show after [`MovedLink::TITLE`], or `None` if the redirect has dropped nothing from the
     /// link.
     #[must_use]
     pub fn notice(&self) -> Option<String> {
-        let question = question_of(self.lesson).filter(|_| self.has_left_out)?;
-        Some(format!(
-            "The link opens “{question}” instead. Its settings, actions and moment are left out."
-        ))
+        let notice = || format!("{} Its settings, actions and moment are left out.", self.redirect());
+        self.has_left_out.then(notice)
     }
 
     fn among(moved: &[MovedLesson], fragment: &str) -> Option<Self> {

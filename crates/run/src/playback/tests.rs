@@ -389,17 +389,17 @@ fn a_branch_starts_on_either_side_and_after_another_topic_was_shown() {
 fn in_a_lesson_the_text_follows_the_timeline_and_an_answer_can_be_taken_back() {
     let mut playback = open("v1;scenario=broker-dies");
     playback.set_lesson(true);
-    does(&mut playback, Intent::Scrub(0.5));
+    does(&mut playback, Intent::Scrub(0.4));
     assert!(playback.is_asking(), "the question stops the way");
     assert_eq!((playback.step_number(), playback.moment()), (1, 6_500_000));
 
     does(&mut playback, Intent::Answer(GivenAnswer::Choice(0)));
-    does(&mut playback, Intent::Scrub(0.25));
+    does(&mut playback, Intent::Scrub(0.2));
     let metric = playback.metric().map(|(_, value)| value);
     assert!(metric.is_some() && playback.moment() == 10 * SECOND);
-    does(&mut playback, Intent::Scrub(0.5));
+    does(&mut playback, Intent::Scrub(0.4));
     assert_eq!((playback.step_number(), playback.moment()), (2, 20 * SECOND));
-    does(&mut playback, Intent::Scrub(0.25));
+    does(&mut playback, Intent::Scrub(0.2));
     assert_eq!(playback.metric().map(|(_, value)| value), metric);
 
     does(&mut playback, Intent::Revert(UndoDirection::Undo));

@@ -15,7 +15,7 @@ use partitura_run::preset::Preset;
 use std::rc::Rc;
 
 /// The id of the lesson that explains the picture. Previews of the site show it.
-pub const LESSON: &str = "celebrity-ad";
+pub const LESSON: &str = "hot-partition";
 /// The buttons below the picture.
 pub const BUTTONS: [Preset; 2] = [Preset::HotKey, Preset::Salt];
 

@@ -1,7 +1,7 @@
 //! The order of the lessons.
 
 use partitura_lesson::practice::PathId;
-use partitura_lesson::{BEFORE_AN_INTERVIEW, BUILT_IN, EMPTY, question_of};
+use partitura_lesson::{BEFORE_AN_INTERVIEW, BUILT_IN, EMPTY, STORY, question_of};
 
 /// The lesson that is offered at the end of another one.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -18,12 +18,23 @@ pub struct NextLesson {
 pub fn next_after(id: &str, path: Option<PathId>) -> Option<NextLesson> {
     let all: Vec<&'static str> = match path {
         Some(PathId::Interview) if BEFORE_AN_INTERVIEW.contains(&id) => BEFORE_AN_INTERVIEW.into(),
-        Some(PathId::Interview) | None => BUILT_IN.iter().map(|(id, _)| *id).filter(|id| *id != EMPTY).collect(),
+        Some(PathId::Interview) | None => {
+            let others = BUILT_IN
+                .iter()
+                .map(|(id, _)| *id)
+                .filter(|id| *id != EMPTY && !STORY.contains(id));
+            STORY.iter().copied().chain(others).collect()
+        }
         Some(_) => return None,
     };
     let index = all.iter().position(|known| *known == id)?;
     let id = *all.get(index + 1)?;
     question_of(id).map(|question| NextLesson { id, question })
+}
+
+/// Whether the lesson is the last of the story, so that the page with the story's sentences follows it.
+pub fn ends_story(id: &str, path: Option<PathId>) -> bool {
+    STORY.last() == Some(&id) && matches!(path, Some(PathId::Interview) | None)
 }
 
 /// Returns the lesson's position among the interview questions, from 1, and their count: `(2, 9)` is the second of
@@ -40,8 +51,9 @@ mod tests {
     #[test]
     fn lessons_before_an_interview_follow_each_other() {
         let next = |id, path| next_after(id, path).map(|next| next.id);
-        assert_eq!(next("world-cup", None), Some("where-does-my-key-go"));
-        assert_eq!(next("broker-dies", Some(PathId::Interview)), Some("what-acks-buys"));
+        assert_eq!(next("hot-partition", None), Some("salting"));
+        assert_eq!(next("world-cup", None), Some("one-owner"));
+        assert_eq!(next("what-acks-buys", Some(PathId::Interview)), Some("last-replica"));
         assert_eq!(
             next(
                 BEFORE_AN_INTERVIEW[BEFORE_AN_INTERVIEW.len() - 1],
@@ -50,7 +62,7 @@ mod tests {
             None
         );
         assert_eq!(next("one-of-my-own", None), None);
-        assert_eq!(interview_position("world-cup"), Some((2, BEFORE_AN_INTERVIEW.len())));
+        assert_eq!(interview_position("salting"), Some((4, BEFORE_AN_INTERVIEW.len())));
     }
 
     #[test]

@@ -201,7 +201,7 @@ mod tests {
 
     #[test]
     fn a_variant_that_only_holds_the_script_back_is_not_marked_with_another_one() {
-        let mut run = open("celebrity-ad");
+        let mut run = open("hot-partition");
         run.play(variants(run.plan())[0].plan(run.plan()).unwrap()).unwrap();
         let played = LessonSettings::from_run(&run)
             .variants

@@ -84,7 +84,7 @@ fn the_right_run_is_written_as_its_differences() {
 
 #[test]
 fn a_value_that_the_right_run_keeps_against_the_script_is_written_even_if_the_script_starts_with_it() {
-    let scenario = Rc::new(Scenario::built_in("celebrity-ad").unwrap());
+    let scenario = Rc::new(Scenario::built_in("salting").unwrap());
     let left = Plan::new(scenario.clone());
     let mut right = left.clone();
     right.set(Setting::named("key").unwrap(), "subject").unwrap();

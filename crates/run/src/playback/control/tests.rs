@@ -166,7 +166,7 @@ fn more_partitions_are_added_and_fewer_replay_the_run_to_this_moment() {
 
 #[test]
 fn the_old_run_is_shown_until_a_long_replay_has_arrived() {
-    let mut scenario = Scenario::built_in("celebrity-ad").unwrap();
+    let mut scenario = Scenario::built_in("hot-partition").unwrap();
     Setting::RATE.apply("1000", &mut scenario.setup).unwrap();
     Setting::PROCESSING_MS.apply("1", &mut scenario.setup).unwrap();
     let acks = Page::with_control("name = 'N'\nchoice = ['all', 1]\ndo = 'acks:{}'");
@@ -194,7 +194,7 @@ fn a_control_with_from_plays_the_clip_again_with_its_events() {
 
 #[test]
 fn a_link_opens_the_control_as_it_was() {
-    let mut page = Page::new(Rc::new(Scenario::built_in("celebrity-ad").unwrap()), 1);
+    let mut page = Page::new(Rc::new(Scenario::built_in("hot-partition").unwrap()), 2);
     page.choose(0);
     page.frames(100);
     page.does(Intent::TogglePlay);
@@ -217,7 +217,7 @@ fn any_other_change_leaves_the_story() {
 
 #[test]
 fn the_control_and_the_title_wait_for_the_verdict() {
-    let run = Run::open(Plan::new(Rc::new(Scenario::built_in("celebrity-ad").unwrap()))).unwrap();
+    let run = Run::open(Plan::new(Rc::new(Scenario::built_in("consumer-dies").unwrap()))).unwrap();
     let mut page = Page::from_playback(Playback::at(run, Some(1), None));
     let shown = |playback: &Playback| (playback.control().is_some(), playback.title_of(1).is_some());
     assert_eq!(shown(&page.playback), (false, false));
@@ -266,7 +266,7 @@ fn problem_of(scenario: &Rc<Scenario>, step: usize, input: ControlInput) -> Opti
 }
 
 /// The lessons whose controls are tried without the sweeps, too.
-const SAMPLE: [&str; 3] = ["where-does-my-key-go", "broker-dies", "retry-topics"];
+const SAMPLE: [&str; 4] = ["keys-and-partitions", "hot-partition", "salting", "retry-topics"];
 
 #[test]
 fn every_control_of_every_lesson_changes_the_run_and_has_one_outcome() {
@@ -317,7 +317,7 @@ fn assert_controls_work(lessons: impl Iterator<Item = &'static str>) {
 
 #[test]
 fn a_clip_stops_at_its_end_with_its_verdict_and_play_repeats_it() {
-    let lesson = Rc::new(Scenario::built_in("retry-topics").unwrap());
+    let lesson = Rc::new(Scenario::built_in("compound-keys").unwrap());
     let step = &lesson.steps[1];
     let mut page = Page::new(lesson.clone(), 1);
     let is_resting = |page: &Page| page.playback.run().now() == step.until_us() && !page.playback.is_playing();

@@ -1,6 +1,8 @@
 use super::*;
 use crate::{Plan, Run};
+use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::Micros;
+use partitura_engine::sim::Command;
 use partitura_lesson::Scenario;
 use std::rc::Rc;
 
@@ -34,9 +36,11 @@ fn a_salt_splits_one_route_into_eight_with_the_same_rate() {
 
 #[test]
 fn the_first_record_without_a_key_ends_the_route_of_the_key() {
-    let routes = routes_of(&lesson_at("where-does-my-key-go", 12_180_000), "anna");
-    assert_eq!(routes.len(), 1, "{routes:?}");
-    assert_eq!((routes[0].key, routes[0].partition), (RouteKey::None, 2));
+    let mut run = lesson_at("hot-partition", 12_000_000);
+    run.act(Command::Key(KeyRule::None)).unwrap();
+    run.advance_to(12_180_000, || true);
+    let keys = Vec::from_iter(routes_of(&run, "book").iter().map(|route| route.key));
+    assert_eq!(keys, [RouteKey::None]);
 }
 
 #[test]
@@ -48,13 +52,13 @@ fn a_key_that_moves_leaves_its_old_partition() {
 
 #[test]
 fn the_counts_of_the_consumers_make_the_total() {
-    let run = lesson_at("celebrity-ad", 49_000_000);
+    let run = lesson_at("salting", 54_000_000);
     let traffic = &run.projections().traffic;
-    let ad = run.focus().keys()[0];
-    let index = traffic.routes.index_of(ad).unwrap();
+    let book = run.focus().keys()[0];
+    let index = traffic.routes.index_of(book).unwrap();
     let count = |number| traffic.work.count(Handler::Node(NodeId::Consumer(number)), index);
-    assert_eq!((1..=3).map(count).sum::<u64>(), run.focus().reads().total_about(ad).0);
-    assert!(routes_of(&run, "tacos").iter().all(|route| route.per_s == 0.0));
+    assert_eq!((1..=3).map(count).sum::<u64>(), run.focus().reads().total_about(book).0);
+    assert!(routes_of(&run, "book").iter().all(|route| route.per_s == 0.0));
 }
 
 #[test]

@@ -6,9 +6,9 @@ use partitura_lesson::{BUILT_IN, Scenario, Step};
 
 /// The lessons that the smoke tests play.
 const CORE: [&str; 5] = [
-    "where-does-my-key-go",
-    "celebrity-ad",
-    "compound-keys",
+    "keys-and-partitions",
+    "hot-partition",
+    "salting",
     "broker-dies",
     "retry-topics",
 ];

@@ -6,6 +6,7 @@ use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::Micros;
 use partitura_engine::observe::SideLog;
 use partitura_format::{counted, time_exact};
+use partitura_lesson::Detail;
 use std::cmp::Reverse;
 
 /// With this many records in each partition, any partition shows what the topic does.
@@ -65,7 +66,14 @@ impl SideTopic<'_> {
 pub(in crate::views::flow) fn side_topics<'r>(sheet: &Sheet<'r>, flow: &Flow) -> Vec<SideTopic<'r>> {
     let world = sheet.world;
     let roles = world.group().side_roles();
-    if roles.is_empty() || flow.share_group.is_some() {
+    let is_folded = sheet
+        .shown
+        .details
+        .chosen()
+        .is_some_and(|all| all.has(Detail::OneTopic));
+    // Empty retry topics would give away the answer to the question of what to do.
+    let is_secret = sheet.playback.is_asking() && sheet.playback.action_question().is_some();
+    if roles.is_empty() || is_folded || is_secret || flow.share_group.is_some() {
         return Vec::new();
     }
 

@@ -6,12 +6,11 @@ use super::*;
 fn what_the_text_names_is_drawn() {
     for (lesson, step, at_us, names) in [
         ("kafka-in-one-picture", 1, 2_600_000, ["shop", "billing"]),
-        ("where-does-my-key-go", 5, 23_250_000, ["Java", "Python"]),
-        ("where-does-my-key-go", 4, 16_700_000, ["\"ben\"", "mod 4 = 1"]),
-        ("celebrity-ad", 3, 28_000_000, ["tacos#0", "tacos#2"]),
+        ("two-services", 2, 23_250_000, ["Java", "Python"]),
+        ("salting", 2, 28_000_000, ["book#0", "book#2"]),
         ("compound-keys", 2, 18_000_000, ["region-0", "region-2"]),
-        ("retry-topics", 2, 17_000_000, ["Service", "down"]),
-        ("retry-topics", 2, 19_000_000, ["Service", "up"]),
+        ("retry-topics", 3, 17_000_000, ["Service", "down"]),
+        ("retry-topics", 3, 19_000_000, ["Service", "up"]),
     ] {
         let drawn = picture(&open_step(lesson, step, at_us)).texts();
         for name in names {

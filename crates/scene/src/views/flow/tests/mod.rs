@@ -109,10 +109,16 @@ fn keys_are_hashed_with_the_partition_count_that_the_producers_know() {
 }
 
 #[test]
+fn a_key_is_hashed_as_soon_as_the_records_have_keys_again() {
+    let playback = open("empty-cluster;rate=12;key=none;@10=key:subject", 10_300_000);
+    assert!(picture(&playback).hotspot("flow-hash").description.contains("mod 3 ="));
+}
+
+#[test]
 fn a_phone_has_the_whole_calculation_and_the_keys_in_their_order() {
-    let playback = open_step("where-does-my-key-go", 1, 5 * SECOND);
+    let playback = open_step("keys-and-partitions", 1, 5 * SECOND);
     let picture = drawing(&playback, ViewId::Flow, (390.0, 198.0));
-    assert!(picture.says("mod 4 = 3") && picture.says("P3"), "{:?}", picture.texts());
+    assert!(picture.says("mod 4 = 1") && picture.says("P1"), "{:?}", picture.texts());
 
     let world = playback.run().focus();
     let y_of = |key| {

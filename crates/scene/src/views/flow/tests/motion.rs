@@ -26,8 +26,8 @@ fn watch(playback: &mut Playback, until_us: Micros, frame_us: Micros, mut look: 
 
 #[test]
 fn a_failed_record_is_written_to_each_next_strip_and_stays_in_all() {
-    let mut playback = open_step("retry-topics", 3, 5 * SECOND);
-    let id = (playback.run().world().dictionary().find_key("ben").unwrap(), 4);
+    let mut playback = open_step("retry-topics", 4, 5 * SECOND);
+    let id = (playback.run().world().dictionary().find_key("kite").unwrap(), 7);
     let strips_with_it = |picture: &Drawing| {
         let logs = picture
             .logs
@@ -42,7 +42,7 @@ fn a_failed_record_is_written_to_each_next_strip_and_stays_in_all() {
     seen.dedup();
     assert!(seen.is_sorted() && seen.ends_with(&[2, 3, 4, 5]), "{seen:?}");
 
-    let redriven = picture(&open_step("retry-topics", 4, 64 * SECOND));
+    let redriven = picture(&open_step("retry-topics", 5, 64 * SECOND));
     assert!(strips_with_it(&redriven).contains(&"dead-letters".to_owned()));
     assert!(
         redriven.says("1 sent back") && redriven.says("24 succeeded"),
@@ -53,8 +53,8 @@ fn a_failed_record_is_written_to_each_next_strip_and_stays_in_all() {
 
 #[test]
 fn a_redriven_record_is_a_new_tile_that_comes_from_the_dlq() {
-    let playback = open_step("retry-topics", 4, 64 * SECOND);
-    let id = (playback.run().world().dictionary().find_key("ben").unwrap(), 4);
+    let playback = open_step("retry-topics", 5, 64 * SECOND);
+    let id = (playback.run().world().dictionary().find_key("kite").unwrap(), 7);
     let picture = picture(&playback);
     let (partition, dlq) = (picture.log("lane-1").rect, picture.log("dead-letters").rect);
     let mut tiles = picture
@@ -92,7 +92,7 @@ fn in_a_rebalance_the_lines_let_go_and_connect_again() {
 fn a_steady_run_has_a_steady_picture() {
     let mut strips = Vec::new();
     watch(
-        &mut open("celebrity-ad;rate=1000", 12 * SECOND),
+        &mut open("hot-partition;rate=1000", 12 * SECOND),
         17 * SECOND,
         100_000,
         |picture| {
@@ -105,21 +105,20 @@ fn a_steady_run_has_a_steady_picture() {
 
 #[test]
 fn each_dot_is_on_a_way_that_records_take() {
-    let playback = open_step("celebrity-ad;rate=1000;processing.ms=2;partitions=4", 2, 12 * SECOND);
+    let playback = open_step("hot-partition;rate=1000;processing.ms=2;partitions=4", 2, 12 * SECOND);
     let picture = picture(&playback);
     let mut under_way = MovingShapes::default();
     picture.add_under_way(playback.run(), &mut under_way);
     assert!((15..100).contains(&under_way.dots.len()), "{}", under_way.dots.len());
 
-    // No key goes to P0 or to P3.
-    for strip in ["lane-0", "lane-3"].map(|id| picture.log(id).rect.inset(-6.0)) {
-        assert!(
-            !under_way
-                .dots
-                .iter()
-                .any(|dot| strip.overlaps(&around(dot.centre, 1.0, 1.0)))
-        );
-    }
+    // No key goes to P2.
+    let strip = picture.log("lane-2").rect.inset(-6.0);
+    assert!(
+        !under_way
+            .dots
+            .iter()
+            .any(|dot| strip.overlaps(&around(dot.centre, 1.0, 1.0)))
+    );
 }
 
 #[test]

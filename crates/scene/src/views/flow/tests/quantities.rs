@@ -5,7 +5,7 @@ use partitura_draw::RecordLook;
 use partitura_engine::base::murmur2::partition_of;
 
 /// The hot key at a rate so high that chance hardly changes its share.
-const BUSY: &str = "celebrity-ad;rate=1000;processing.ms=2";
+const BUSY: &str = "salting;rate=1000;processing.ms=2";
 
 fn width(ribbons: &[Stroke]) -> f64 {
     ribbons.iter().map(|ribbon| ribbon.width).sum()
@@ -20,53 +20,53 @@ fn numbers(picture: &Drawing, suffix: &str) -> Vec<u64> {
 #[test]
 fn a_longer_lag_is_a_longer_stretch_with_its_number() {
     let mut playback = open(BUSY, 0);
-    let cursors = [8, 12, 19].map(|seconds| {
+    let cursors = [8, 12, 17].map(|seconds| {
         go_to(&mut playback, seconds * SECOND);
         let picture = picture(&playback);
-        let lag = playback.run().focus().view().partitions[1].unprocessed;
+        let lag = playback.run().focus().view().partitions[2].unprocessed;
         assert!(
             numbers(&picture, " wait").contains(&lag),
             "{lag}: {:?}",
             picture.texts()
         );
-        strokes(&picture, "lines-1")[0].start.x
+        strokes(&picture, "lines-2")[0].start.x
     });
     assert!(cursors.is_sorted_by(|earlier, later| earlier > later), "{cursors:?}");
 }
 
 #[test]
 fn the_rate_into_a_hot_partition_stands_against_the_rate_out() {
-    let playback = open_step("celebrity-ad", 2, 17 * SECOND);
+    let playback = open_step("hot-partition", 2, 15 * SECOND);
     let picture = picture(&playback);
-    let hot = &playback.run().focus().view().partitions[1];
+    let hot = &playback.run().focus().view().partitions[2];
     assert_eq!(numbers(&picture, " a second in"), [u64::from(hot.in_per_s)]);
     assert_eq!(numbers(&picture, " a second out"), [u64::from(hot.out_per_s)]);
 
     let ribbons = Vec::from_iter(
         strokes(&picture, "ribbons-")
             .into_iter()
-            .filter(|one| ends_on(&picture, one, "lane-1")),
+            .filter(|one| ends_on(&picture, one, "lane-2")),
     );
-    assert!(width(&ribbons) > 1.2 * strokes(&picture, "lines-1")[0].width);
+    assert!(width(&ribbons) > 1.2 * strokes(&picture, "lines-2")[0].width);
 }
 
 #[test]
 fn a_salt_splits_a_ribbon_and_keeps_its_share() {
-    for (seconds, count) in [(19, 1), (30, 3)] {
+    for (seconds, count) in [(17, 1), (30, 3)] {
         let picture = picture(&open(BUSY, seconds * SECOND));
-        let tacos = strokes(&picture, "ribbons-0");
-        let share = width(&tacos) / width(&strokes(&picture, "ribbons-"));
-        assert_eq!(tacos.len(), count);
-        assert!((share - 0.6).abs() < 0.08, "{share}");
+        let book = strokes(&picture, "ribbons-0");
+        let share = width(&book) / width(&strokes(&picture, "ribbons-"));
+        assert_eq!(book.len(), count);
+        assert!((share - 0.7).abs() < 0.08, "{share}");
     }
 }
 
 #[test]
 fn the_counts_of_the_consumers_flow_into_the_total() {
-    let picture = picture(&open_step("celebrity-ad", 5, 49 * SECOND));
-    let counts = numbers(&picture, " × tacos");
-    assert_eq!((counts.len(), counts.iter().sum()), (3, 767));
-    assert!(picture.says("767"));
+    let picture = picture(&open_step("salting", 6, 54 * SECOND));
+    let counts = numbers(&picture, " × book");
+    assert_eq!((counts.len(), counts.iter().sum()), (3, 977));
+    assert!(picture.says("977"));
 
     // Without what it counted before the salt, the hot key's consumer has a third, too.
     let salted = counts.iter().max().unwrap() - numbers(&picture, " from before the salt")[0];
@@ -78,18 +78,18 @@ fn the_counts_of_the_consumers_flow_into_the_total() {
 
 #[test]
 fn the_hash_is_that_of_the_salted_key() {
-    let picture = picture(&open_step("celebrity-ad;rate=30", 3, 28 * SECOND));
+    let picture = picture(&open_step("salting", 2, 28 * SECOND));
     let chain = &picture.hotspot("flow-hash").description;
     let key = chain.split('"').nth(1).unwrap();
     assert!(
-        key.starts_with("tacos#") && chain.ends_with(&format!("P{}.", partition_of(key, 3))),
+        key.starts_with("book#") && chain.ends_with(&format!("P{}.", partition_of(key, 3))),
         "{chain}"
     );
 }
 
 #[test]
 fn a_record_that_is_read_after_a_later_one_is_marked() {
-    let picture = picture(&open_step("celebrity-ad", 4, 39_450_000));
+    let picture = picture(&open_step("salting", 4, 42_120_000));
     let ranks = Vec::from_iter(picture.texts().into_iter().filter(|text| text.starts_with("sent ")));
     assert_eq!(ranks, ["sent 2nd", "sent 1st"]);
     assert_eq!(
@@ -104,7 +104,7 @@ fn a_record_that_is_read_after_a_later_one_is_marked() {
 
 #[test]
 fn a_typed_key_falls_into_the_strip_of_its_hash() {
-    let playback = open("where-does-my-key-go", 9 * SECOND);
+    let playback = open("keys-and-partitions", 9 * SECOND);
     for key in ["anna", "Ada", "ü", &"long ".repeat(40)] {
         let picture = picture_with_key(&playback, key);
         let tile = picture

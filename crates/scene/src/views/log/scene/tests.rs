@@ -67,10 +67,10 @@ fn drawn(replica: &ReplicaLog) -> String {
 
 #[test]
 fn of_many_partitions_the_worst_comes_first() {
-    let mut run = run("celebrity-ad", &[("partitions", "24")]);
+    let mut run = run("hot-partition", &[("partitions", "24")]);
     let scene = at(&mut run, 12_000, None);
     let topic = &scene.topics[0];
-    let hot = partitura_engine::base::murmur2::partition_of("tacos", 24);
+    let hot = partitura_engine::base::murmur2::partition_of("book", 24);
     assert!(hot >= 8);
     assert_eq!((topic.replicas[0].id.0.index, topic.hidden), (hot, 16));
 }
