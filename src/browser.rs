@@ -267,3 +267,16 @@ pub fn focus_in_place(element: &web_sys::HtmlElement) {
     options.set_prevent_scroll(true);
     _ = element.focus_with_options(&options);
 }
+
+/// Whether the user has turned on the switch that the browser stores under `key`.
+pub fn is_switched_on(key: &str) -> bool {
+    let stored = storage().and_then(|storage| storage.get_item(key).ok()?);
+    stored.as_deref() == Some("on")
+}
+
+/// Remembers a switch for the next visit, if the browser can.
+pub fn store_switch(key: &str, is_on: bool) {
+    if let Some(storage) = storage() {
+        let _ = storage.set_item(key, if is_on { "on" } else { "off" });
+    }
+}

@@ -25,6 +25,7 @@ mod lesson;
 mod live;
 mod panel;
 mod practice;
+mod presets;
 mod search;
 mod site;
 mod slides;

@@ -1,15 +1,16 @@
-//! The header of the page. A lesson shows its question, the views and a button for the lab. The lab adds the playback
-//! controls.
+//! The header of the page. A lesson and the stage have few buttons, one of which shows the others.
 
 use crate::browser::under;
-use crate::components::button::button;
+use crate::components::button::{Button, button};
 use crate::components::icon::{Icon, icon_svg};
 use crate::components::theme::ThemeButton;
 use crate::components::transport::{self, ClockNodes};
 use crate::context::{MenuKind, Pace, PageState, PanelTab, RunContext, address, use_run};
 use crate::dialogs::{legend, share};
 use crate::lesson::editor;
+use crate::timeline::revert_button;
 use partitura_lesson::ViewId;
+use partitura_run::intent::UndoDirection;
 use yew::prelude::*;
 
 #[partitura_component::component]
@@ -17,6 +18,7 @@ pub(super) fn Header() -> Html {
     let context = use_run(Pace::Controls);
     let page = context.read();
     let is_lab = page.layout.is_lab;
+    let is_stage = page.playback.is_stage();
     let scenario = page.playback.run().scenario();
     let name = scenario
         .question
@@ -35,18 +37,22 @@ pub(super) fn Header() -> Html {
         .on(open_menu(&context, MenuKind::Lessons))
         .html(html! { <><i>{ icon_svg(Icon::Menu) }</i><span><b>{ name }</b>{ icon_svg(Icon::Chevron) }</span></> });
     html! {
-        <header class={if is_lab { "top" } else { "top lesson-top" }}>
+        <header class={if is_lab && !is_stage { "top" } else { "top lesson-top" }}>
             <h1 class="brand">
                 <a href="#" title="All questions" data-testid="home">{ with_icon(Icon::Logo, "Partitura") }</a>
             </h1>
             { lessons }
-            { views(&context, &page) }
-            if page.is_interview() {
+            if !is_stage && (is_lab || page.layout.has_lesson_tools) { { views(&context, &page) } }
+            if is_stage {
+                { stage_controls(&context, &page) }
+            } else if page.is_interview() {
                 { transport::play(page.playback.is_playing(), &context.on_intent()) }
             } else if is_lab {
                 { controls(&context, &page) }
             }
-            <div class="actions">{ actions(&context, &page) }</div>
+            <div class="actions">
+                if is_stage { { stage_actions(&context) } } else { { actions(&context, &page) } }
+            </div>
         </header>
     }
 }
@@ -69,14 +75,42 @@ fn views(context: &RunContext, page: &PageState) -> Html {
     html! { <div class="views choices" role="group" aria-label="Views">{ for ViewId::MAIN.map(view) }</div> }
 }
 
-fn controls(context: &RunContext, page: &PageState) -> Html {
-    let to_lesson = button("ghost to-lesson", "lesson")
+fn to_lesson(context: &RunContext) -> Html {
+    button("ghost to-lesson", "lesson")
         .label("Back to the lesson")
         .on(context.on_change(|page, _| page.back_to_lesson()))
-        .html(html! { <><span>{ "Back to the lesson" }</span><span class="short">{ "Lesson" }</span></> });
+        .html(html! { <><span>{ "Back to the lesson" }</span><span class="short">{ "Lesson" }</span></> })
+}
+
+fn stage_controls(context: &RunContext, page: &PageState) -> Html {
+    let playback = &page.playback;
+    let on_intent = context.on_intent();
     html! {
         <>
-            if page.playback.step().is_some() { { to_lesson } }
+            if playback.step().is_some() { { to_lesson(context) } }
+            { transport::play(playback.is_playing(), &on_intent) }
+            { revert_button(UndoDirection::Undo, playback.next_change(UndoDirection::Undo), &on_intent) }
+        </>
+    }
+}
+
+fn stage_actions(context: &RunContext) -> Html {
+    let present = button("ghost present", "present")
+        .title("Large type for a projector (P)")
+        .on(context.callback(|context, _| crate::slides::toggle(context)));
+    html! { <>{ present.text("Present") }{ workbench(context, "quiet try").pressed(false).text("Workbench") }</> }
+}
+
+fn workbench(context: &RunContext, class: &'static str) -> Button {
+    button(class, "workbench")
+        .title("Workbench: the views, the settings, the timeline and the console")
+        .on(context.on_change(|page, _| page.toggle_workbench()))
+}
+
+fn controls(context: &RunContext, page: &PageState) -> Html {
+    html! {
+        <>
+            if page.playback.step().is_some() { { to_lesson(context) } }
             <p class="crumbs"></p>
             { transport::view(&page.playback, &context.dispatch::<ClockNodes>().get(), &context.on_intent()) }
         </>
@@ -121,9 +155,27 @@ fn actions(context: &RunContext, page: &PageState) -> Html {
         // The other buttons need a run that can be replayed, and an interview candidate needs none of them.
         html! { <>{ theme }{ legend }</> }
     } else if is_lab {
-        html! { <>{ compare(context, page.playback.is_comparing()) }{ share }{ theme }{ legend }{ more }</> }
+        let close = workbench(context, "quiet square").pressed(true).label("Workbench");
+        html! {
+            <>
+                { compare(context, page.playback.is_comparing()) }{ share }{ theme }{ legend }{ more }
+                if page.has_stage() { { close.icon(Icon::Tools) } }
+            </>
+        }
     } else {
-        html! { <>{ legend }{ share }{ theme }{ more }{ try_it(context) }</> }
+        let has_tools = page.layout.has_lesson_tools;
+        let tools = button(if has_tools { "ghost square" } else { "ghost tools" }, "lesson-tools")
+            .label("Tools")
+            .title("Views, timeline, legend, sharing and theme")
+            .pressed(has_tools)
+            .on(context.on_change(|page, _| page.toggle_lesson_tools()));
+        html! {
+                    <>
+                        if has_tools { { legend }{ share }{ theme }{ more } }
+                        if has_tools { { tools.icon(Icon::Tools) } } else { { tools.html(with_icon(Icon::Tools, "Tools")) } }
+        { try_it(context) }
+                    </>
+                }
     }
 }
 
@@ -146,13 +198,12 @@ fn compare(context: &RunContext, is_comparing: bool) -> Html {
 
 fn try_it(context: &RunContext) -> Html {
     let open_lab = context.on_change(|page, _| {
-        page.open_lab();
+        page.try_it_yourself();
         page.layout.tab = PanelTab::Settings;
-        page.say("Click a thing in the picture, or change a setting. Then press Play.");
         gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
     });
     button("quiet try", "lab")
-        .title("Crash brokers, change settings, read every event")
+        .title("Break this run, and repair it")
         .on(open_lab)
         .text("Try it yourself")
 }

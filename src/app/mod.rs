@@ -10,7 +10,6 @@ mod more;
 mod notices;
 mod page;
 mod paper;
-mod presets;
 mod recovery;
 mod shortcuts;
 

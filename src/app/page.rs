@@ -3,7 +3,6 @@
 use super::back_bar::BackBar;
 use super::header::Header;
 use super::more;
-use super::presets::Presets;
 use crate::challenge::{ChallengePanel, WatchedMetric};
 use crate::compare::Pair;
 use crate::components::button::button;
@@ -15,6 +14,7 @@ use crate::lesson::{Task, TextPanel, caption};
 use crate::live::{LiveBar, awaits_picture};
 use crate::panel::{self, Panel};
 use crate::practice::mock::MockClock;
+use crate::presets::Presets;
 use crate::slides::Slide;
 use crate::timeline::Timeline;
 use crate::views::{KeysView, Picture};
@@ -33,7 +33,11 @@ pub(super) fn Page() -> Html {
     let shown = context.shown(Side::Left);
     let layout = &page.layout;
     let is_interview = page.is_interview();
-    let has_panel = !is_interview && panel::is_needed(layout, &shown.pointed);
+    let is_stage = page.playback.is_stage();
+    // A step can point at the timeline.
+    let has_timeline = layout.is_lab && !is_stage && !is_interview
+        || !layout.is_lab && (layout.has_lesson_tools || shown.pointed.timeline);
+    let has_panel = !is_interview && !is_stage && panel::is_needed(layout, &shown.pointed);
     let ondrop = context.callback(|context, event: DragEvent| {
         event.prevent_default();
         files::read(context, files::dropped(&event));
@@ -52,6 +56,8 @@ pub(super) fn Page() -> Html {
         <div
             class="page"
             data-mode={if layout.is_lab { "lab" } else { "lesson" }}
+            data-stage={is_stage.then_some("")}
+            data-timeline={has_timeline.then_some("")}
             data-draw={shown.details.chosen().map(|details| details.to_string())}
             data-challenge={is_challenge.then_some("")}
             data-interview={is_interview.then_some("")}
@@ -79,12 +85,12 @@ pub(super) fn Page() -> Html {
                 if layout.view.is_of_the_run() {
                     if is_challenge {
                         <ChallengePanel on_more={context.callback(more::choose)} {clock} />
-                    } else {
+                    } else if !is_stage {
                         <TextPanel />
                     }
                     <Stage />
                     if has_panel { <Panel /> }
-                    if !is_interview { <Timeline /> }
+                    if has_timeline { <Timeline /> }
                 } else {
                     <Task />
                 }

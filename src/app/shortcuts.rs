@@ -2,11 +2,12 @@
 
 use crate::context::{PageState, RunContext};
 use crate::dialogs::legend;
+use crate::presets;
 use crate::slides;
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
-use partitura_lesson::Answers;
 use partitura_run::guess::GivenAnswer;
 use partitura_run::intent::{Intent, UndoDirection};
+use partitura_run::preset::Preset;
 use partitura_run::speed;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -26,7 +27,7 @@ enum Key {
     Back,
     Faster,
     Slower,
-    /// Chooses the answer with this number, from 1.
+    /// Chooses the answer or the action with this number, from 1.
     Choice(usize),
     Help,
     Search,
@@ -149,7 +150,7 @@ fn press(context: &RunContext, key: Key) {
         Key::Faster => Intent::Speed(speed::faster(speed)),
         Key::Slower => Intent::Speed(speed::slower(speed)),
         Key::Choice(number) if is_choice => Intent::Answer(GivenAnswer::Choice(number - 1)),
-        Key::Choice(_) => return,
+        Key::Choice(number) => return presets::press(context, Preset::ALL[number - 1]),
         Key::Present => return slides::toggle(context),
         Key::Picture => return focus_picture(),
         Key::View(is_nearer) => return context.open_view(view.neighbour(is_nearer)),
@@ -158,13 +159,13 @@ fn press(context: &RunContext, key: Key) {
     });
 }
 
-/// The number of answers of the open question.
+/// The number of answers that can be chosen now. Actions can be tried one after the other.
 fn choices(page: &PageState) -> usize {
-    let step = page.playback.step().filter(|_| page.playback.is_asking());
-    match step.and_then(|step| step.ask.as_ref()).map(|ask| &ask.answers) {
-        Some(Answers::Choices(choices)) => choices.len(),
-        _ => 0,
-    }
+    let playback = &page.playback;
+    let is_open = playback.is_asking() || playback.is_lesson() && playback.action_question().is_some();
+    let ask = playback.step().and_then(|step| step.ask.as_ref());
+    ask.filter(|_| is_open && !playback.is_at_summary())
+        .map_or(0, |ask| ask.choices().len())
 }
 
 fn focus_picture() {
@@ -207,8 +208,12 @@ fn key_of(event: &KeyboardEvent, is_clicked: bool) -> Option<Key> {
         "p" | "P" => Key::Present,
         "g" | "G" => Key::Picture,
         "v" | "V" => Key::View(!event.shift_key()),
-        digit @ ("1" | "2" | "3" | "4" | "5") => Key::Choice(digit.parse().unwrap_or(0)),
-        _ => return None,
+        other => Key::Choice(
+            other
+                .parse()
+                .ok()
+                .filter(|number| (1..=Preset::ALL.len()).contains(number))?,
+        ),
     };
     let within = |selector: &str| is_within(event, selector);
     let taken = match key {

@@ -14,7 +14,7 @@ use yew::{Callback, Html, classes, html};
 
 /// The space that the app has for a picture in windows of 1440 × 900 (`DESK`) and 390 × 844 (`PHONE`), in CSS pixels.
 /// Other windows scale the picture.
-const DESK: (f64, f64) = (1051.0, 755.0);
+const DESK: (f64, f64) = (1051.0, 796.0);
 const PHONE: (f64, f64) = (390.0, 356.0);
 /// The space that other parts take from the picture, in CSS pixels. The answers and the metric do so only on a phone.
 const PANEL_WIDTH: f64 = 300.0;
@@ -36,7 +36,7 @@ pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
         DESK.1 - taken(has_topics, TOPICS_HEIGHT),
     );
     let beside = taken(has_topics && view != ViewId::Clients, TOPICS_HEIGHT)
-        + taken(playback.is_asking() || playback.is_at_summary(), ANSWERS_HEIGHT)
+        + taken(playback.is_asking(), ANSWERS_HEIGHT)
         + taken(playback.metric().is_some(), METRIC_HEIGHT);
     let phone = (PHONE.0, PHONE.1 - beside);
     let picture = match (pictures.picture(phone), pictures.picture(desk)) {

@@ -6,11 +6,11 @@ use crate::lesson::text::{self, asked, number_field, position, prose, step_expla
 use partitura_handbook::lesson_address;
 use partitura_lesson::{Answers, Ask, Glossary, Step};
 use partitura_run::guess::GivenAnswer;
-use partitura_run::intent::Intent;
+use partitura_run::intent::{Intent, UndoDirection};
 use partitura_run::playback::Playback;
 use partitura_scene::lesson::order::next_after;
 use partitura_scene::lesson::still::StepPictures;
-use yew::{Html, html};
+use yew::{Callback, Html, html};
 
 /// Renders `step`, which must be the open step of `pictures`. Its clip is played, and the pictures before and after
 /// are both rendered.
@@ -20,28 +20,51 @@ pub(super) fn played(step: &Step, pictures: &mut StepPictures) -> Result<Html, S
     let Some(ask) = &step.ask else {
         pictures.execute(Intent::PlayClip);
         let after = step.button_label().map(|_| stage(pictures)).transpose()?;
-        let text = step_explanation(step, &lesson, None);
+        let text = step_explanation(step, &lesson, Html::default());
         return Ok(section(pictures.playback(), html! { <>{ before }{ after }</> }, text));
     };
+    let question = html! { <div class="article-question">{ asked(ask, &lesson.glossary) }{ answers(ask, &lesson.glossary) }</div> };
+    if ask.has_actions() {
+        let (stages, texts) = attempts(step, ask, pictures)?;
+        return Ok(section(
+            pictures.playback(),
+            html! { <>{ before }{ stages }</> },
+            html! { <>{ question }{ texts }</> },
+        ));
+    }
+
     pictures.execute(Intent::Answer(GivenAnswer::Pass));
     let playback = pictures.playback();
     let reply = |given| {
         let mut guess = playback.guess().cloned();
         guess.iter_mut().for_each(|guess| guess.given = given);
-        step_explanation(step, &lesson, guess.as_ref())
+        step_explanation(step, &lesson, text::reply(step, &lesson, guess.as_ref()))
     };
-    let choices = match &ask.answers {
-        Answers::Choices(choices) => choices.len(),
-        Answers::Number(_) => 0,
-    };
+    let choices = ask.choices().len();
     let text = html! {
         <>
-            <div class="article-question">{ asked(ask, &lesson.glossary) }{ answers(ask, &lesson.glossary) }</div>
+            { question }
             <div data-reply="pass">{ reply(GivenAnswer::Pass) }</div>
             for choice in 0..choices { <div data-reply={choice.to_string()}>{ reply(GivenAnswer::Choice(choice)) }</div> }
         </>
     };
     Ok(section(playback, html! { <>{ before }{ stage(pictures)? }</> }, text))
+}
+
+/// Plays each answer that is an action as the first one. Returns their pictures and their texts.
+fn attempts(step: &Step, ask: &Ask, pictures: &mut StepPictures) -> Result<(Html, Html), String> {
+    let choices = (0..ask.choices().len()).map(|index| (index.to_string(), GivenAnswer::Choice(index)));
+    let (mut stages, mut texts) = (Vec::new(), Vec::new());
+    for (reply, given) in choices.chain([("pass".to_owned(), GivenAnswer::Pass)]) {
+        if !pictures.playback().is_asking() {
+            pictures.execute(Intent::Revert(UndoDirection::Undo));
+        }
+        pictures.execute(Intent::Answer(given));
+        let text = text::after_attempt(step, pictures.playback(), &Callback::noop());
+        stages.push(html! { <div class="article-attempt" data-reply={reply.clone()}>{ stage(pictures)? }</div> });
+        texts.push(html! { <div data-reply={reply}><fieldset disabled=true>{ text }</fieldset></div> });
+    }
+    Ok((Html::from_iter(stages), Html::from_iter(texts)))
 }
 
 /// Renders the lesson's summary, which must be the open screen of `pictures`.
@@ -68,7 +91,7 @@ fn section(playback: &Playback, stages: Html, text: Html) -> Html {
             data-at={playback.step().map(|step| (step.at_us as f64 / 1e6).to_string())}
         >
             <div class="panel left">
-                <div class="lesson-head">{ position(playback, None) }<span class="ghost square"></span></div>
+                <div class="lesson-head">{ position(playback, None) }</div>
                 <div class="lesson-body" tabindex="0">{ text }</div>
                 { navigation(playback, number) }
             </div>

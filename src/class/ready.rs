@@ -15,7 +15,7 @@ pub(super) fn view() -> Html {
                 <a class="quiet" href={ClassPage::Compose(String::new()).to_string()}>{ "Make your own assignment" }</a>
             </p>
             <p class="practice-lead">
-                { "Page Down, or a remote control, leads from the QR code through four lessons to the homework. " }
+                { "Page Down, or a remote control, leads from the QR code through six lessons to the homework. " }
                 { "Page Up goes back." }
             </p>
             { super::hand_out::view(&assignment()) }

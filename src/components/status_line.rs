@@ -1,5 +1,6 @@
 //! The line above a picture: what is wrong now, or what has just happened.
 
+use super::symptom_badge::symptom_badge;
 use gloo::timers::callback::Timeout;
 use partitura_format::clock_s;
 use partitura_scene::status_line::StatusLine;
@@ -17,6 +18,7 @@ pub fn status_line(line: &StatusLine, has_time: bool) -> Html {
                 <i aria-hidden="true"></i><strong class="tabular">{ &line.text }</strong>
                 if let Some(news) = line.beside.as_ref().filter(|_| has_time) { <small class="beside">{ news }</small> }
                 if let Some(at_us) = line.at_us.filter(|_| has_time) { <small class="mono">{ clock_s(at_us) }</small> }
+                { for line.badges.iter().map(|badge| symptom_badge(Some(badge))) }
             </p>
             <LiveRegion text={line.announcement.clone()} />
         </>

@@ -29,6 +29,7 @@ struct ConsoleSwitch {
 pub fn open(context: &RunContext) {
     context.change(|page| {
         page.open_lab();
+        page.playback.set_stage(false);
         (page.layout.is_text_folded, page.layout.is_panel_folded) = (true, true);
         page.execute(Intent::Speed(Speed::Permille(1_000)));
         page.play();

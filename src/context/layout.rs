@@ -23,6 +23,8 @@ pub struct PageLayout {
     pub(super) site_page: Option<SitePage>,
     /// Whether the page is in lab mode, where everything can be changed, instead of showing just a lesson.
     pub is_lab: bool,
+    /// Whether a lesson shows its views, its timeline and its rarer buttons.
+    pub has_lesson_tools: bool,
     /// Whether runs are shown as slides.
     pub is_presenting: bool,
     /// Whether the ready-made class is being presented.

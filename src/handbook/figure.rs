@@ -8,13 +8,13 @@ use yew::prelude::*;
 
 /// The chapter that has pictures. A lesson is played for each picture, and most lessons would delay the text.
 const CHAPTER: &str = "hot-partitions";
-const LESSON: &str = "celebrity-ad";
+const LESSONS: [&str; 2] = ["hot-partition", "salting"];
 /// A compromise between a phone and a column of text, in CSS pixels. The picture is scaled to fit.
 const SIZE: (f64, f64) = (440.0, 280.0);
 
 /// Draws the last frame of `step`. Returns `None` if the handbook only links to that step.
 pub(super) fn figure(step: &HandbookStep, lessons: &[Scenario]) -> Option<Html> {
-    if step.chapter != CHAPTER || step.lesson != LESSON {
+    if step.chapter != CHAPTER || !LESSONS.contains(&&*step.lesson) {
         return None;
     }
     let lesson = lessons.iter().find(|lesson| lesson.id == step.lesson)?;

@@ -1,14 +1,16 @@
-//! The study plan for an interview: the page before its lessons, and the two pages after them.
+//! The study plan for an interview: the page before its lessons, and the pages after them.
 
 mod plan;
 mod result;
 mod say;
+mod story;
 
 use crate::site::{SiteFrame, SiteSection};
 use partitura_lesson::practice::PathPage;
 use plan::PathPlan;
 use result::PathResult;
 use say::PathSay;
+use story::PathStory;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -22,6 +24,7 @@ pub fn InterviewPath(props: &InterviewPathProps) -> Html {
         <SiteFrame section={SiteSection::Interview}>
             { match props.page {
                 PathPage::Plan => html! { <PathPlan /> },
+                PathPage::Story => html! { <PathStory /> },
                 PathPage::Result => html! { <PathResult /> },
                 PathPage::Say => html! { <PathSay /> },
             } }

@@ -2,7 +2,7 @@
 //!
 //! The visible text is no live region, because its terms are buttons. Screen readers drop those from their sentences.
 
-use super::verdict;
+use super::{attempts, verdict};
 use crate::browser::focus_in_place;
 use crate::context::{Pace, use_run};
 use gloo::timers::callback::Timeout;
@@ -68,8 +68,11 @@ fn plain_text(playback: &Playback) -> String {
             }
             Answers::Number(number) => sentences.push(format!("Enter your guess, in {}.", number.unit)),
         }
+    } else if playback.is_trying_answers() && !playback.awaits_verdict() {
+        sentences.extend(attempts::played(playback).map(|choice| choice.why.to_string()));
     } else if !playback.awaits_verdict() {
-        let guess = playback.guess().zip(step.ask.as_ref());
+        sentences.extend(attempts::played(playback).map(attempts::heading));
+        let guess = playback.guess().zip(step.ask.as_ref().filter(|ask| !ask.has_actions()));
         let verdict = guess.and_then(|(guess, ask)| guess.verdict(ask));
         sentences.extend(verdict.as_ref().map(verdict::plain_text));
         sentences.extend(step.paragraphs.iter().map(Text::to_string));

@@ -52,6 +52,7 @@ pub fn metric(playback: &Playback) -> Html {
 pub fn line(playback: &Playback, symptoms: &Symptoms) -> Html {
     let line = match StatusLine::from_playback(playback, Side::Left, symptoms) {
         Some(line) => line,
+        None if playback.is_asking() && playback.action_question().is_some() => StatusLine::plain("What do you do?"),
         None if playback.is_asking() => StatusLine::plain("What happens next?"),
         // A title such as "A broker dies" would read as an event that has happened.
         None if playback.is_lesson() => StatusLine::plain(""),
@@ -64,7 +65,8 @@ pub fn view(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
     let now = playback.run().now();
     let ahead = playback.ahead().map(|ahead| {
         let seconds = (ahead.at_us.saturating_sub(now) + 500_000) / 1_000_000;
-        format!("In {}: {}.", time_exact(seconds * 1_000_000), ahead.text)
+        // The stage does not give away what a class is waiting for.
+        (!playback.is_stage()).then(|| format!("In {}: {}.", time_exact(seconds * 1_000_000), ahead.text))
     });
     let is_watched = playback.is_lesson() && !playback.is_asking();
     let has_ended = |step: &partitura_lesson::Step| step.run_us.is_some() && playback.is_clip_over();
@@ -89,8 +91,8 @@ pub fn view(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
                     { button("quiet", "go-there").on(on_intent.reform(|_| Intent::GoToOutlook)).text("Skip ahead") }
                 </p>
             }
-            // Wide windows have this button on the timeline.
-            if is_watched && !is_over || !playback.is_lesson() {
+            // The timeline has this button, too. A lesson shows only one of them.
+            if is_watched && !is_over || !playback.is_lesson() && !playback.is_stage() {
                 { button("quiet square phone-play", "caption-play").screen_only().label(label).on(play).icon(icon) }
             } else if is_watched {
                 { button("quiet watch-again", "watch-again").screen_only().on(play)

@@ -1,6 +1,7 @@
 //! A lesson on the page: its questions and texts, the line above the picture, and the editor.
 
 pub mod announcement;
+pub mod attempts;
 pub mod caption;
 pub mod control;
 pub mod editor;
@@ -26,7 +27,11 @@ pub fn TextPanel() -> Html {
     let page = context.read();
     let is_folded = page.layout.is_text_folded;
     let playback = &page.playback;
-    let phase = [playback.is_asking(), playback.is_at_summary()];
+    let phase = [
+        playback.is_asking(),
+        playback.awaits_verdict(),
+        playback.is_at_summary(),
+    ];
     let text = (playback.step_number(), phase);
     use_effect_with(Some(text).filter(|_| !is_folded), |text| {
         if text.is_some() {

@@ -3,6 +3,9 @@
 
 use crate::browser::storage;
 use crate::context::{Pace, use_run};
+use partitura_handbook::lesson_address;
+use partitura_lesson::practice::PathId;
+use partitura_scene::lesson::order::next_after;
 use yew::prelude::*;
 
 /// The storage key for the ids of the finished lessons, which are separated by spaces.
@@ -23,12 +26,14 @@ pub fn use_progress() {
         .filter(|_| !is_own)
         .map(|_| (playback.step_number(), playback.is_asking()));
     let scenario = playback.run().scenario().clone();
+    let path = layout.path.filter(|path| *path == PathId::Interview);
     use_effect_with((page.counts.subjects, step), move |(_, step)| match *step {
-        Some((step, false)) if step + 1 == scenario.steps.len() => finish(&scenario.id),
+        Some((step, false)) if step + 1 == scenario.steps.len() => finish(&scenario.id, path),
         Some((step, _)) => open(
             &scenario.id,
             step,
             scenario.question.as_ref().unwrap_or(&scenario.title),
+            path,
         ),
         None => {}
     });
@@ -46,17 +51,25 @@ pub fn is_done(id: &str) -> bool {
     done().split(' ').any(|known| known == id)
 }
 
-fn finish(id: &str) {
+fn finish(id: &str, path: Option<PathId>) {
     let Some(storage) = storage() else { return };
     if !is_done(id) {
         let _ = storage.set_item(DONE, format!("{} {id}", done()).trim());
     }
-    let _ = storage.remove_item(OPEN);
+    // *Continue* then leads to the next lesson.
+    match next_after(id, path) {
+        Some(next) => open(next.id, 0, next.question, path),
+        None => _ = storage.remove_item(OPEN),
+    }
 }
 
 /// Stores the lesson and step that are open. `step` counts from 0.
-fn open(id: &str, step: usize, question: &str) {
+fn open(id: &str, step: usize, question: &str, path: Option<PathId>) {
+    let link = match path {
+        Some(path) => path.address_of(id, Some(step + 1)),
+        None => lesson_address(id, Some(step + 1)),
+    };
     if let Some(storage) = storage() {
-        let _ = storage.set_item(OPEN, &format!("#v1;scenario={id};step={} {question}", step + 1));
+        let _ = storage.set_item(OPEN, &format!("{link} {question}"));
     }
 }

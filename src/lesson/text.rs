@@ -1,5 +1,6 @@
 //! The text of a lesson: the question or the explanation of the open step, and the navigation buttons.
 
+use super::attempts;
 use super::control::{StepControl, live_text};
 use crate::components::button::button;
 use crate::components::icon::Icon;
@@ -10,7 +11,7 @@ use partitura_lesson::{Answers, Ask, Glossary, Scenario, Span, Step, Text};
 use partitura_run::guess::{GivenAnswer, Guess};
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
-use partitura_scene::lesson::order::{interview_position, next_after};
+use partitura_scene::lesson::order::{ends_story, interview_position, next_after};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, SubmitEvent};
 use yew::{Callback, Html, MouseEvent, TargetCast, classes, html};
@@ -22,6 +23,8 @@ struct LessonTextModel<'a> {
     is_file: bool,
     path: Option<PathId>,
     on_intent: Callback<Intent>,
+    /// Whether the text panel has a button to collapse it.
+    can_fold: bool,
     /// Collapses the text panel.
     on_fold: Callback<MouseEvent>,
     /// Opens the lesson with that id.
@@ -37,6 +40,7 @@ pub fn LessonText() -> Html {
         is_file: page.origin.is_some(),
         path: page.layout.path,
         on_intent: context.on_intent(),
+        can_fold: page.layout.is_lab || page.layout.has_lesson_tools,
         on_fold: context.on_change(|page, _| page.layout.is_text_folded = true),
         on_open: context.callback(RunContext::open_lesson),
     })
@@ -60,7 +64,7 @@ fn view(shown: &LessonTextModel) -> Html {
         <>
             <div class="lesson-head">
                 { position(playback, shown.path) }
-                { fold.on(shown.on_fold.clone()).icon(Icon::FoldLeft) }
+                if shown.can_fold { { fold.on(shown.on_fold.clone()).icon(Icon::FoldLeft) } }
             </div>
             <div class="lesson-body" key={number} tabindex="0" role="group" aria-label="Text">
                 if playback.has_left_lesson() { { changed(shown) } }
@@ -72,7 +76,7 @@ fn view(shown: &LessonTextModel) -> Html {
                 } else if let Some(ask) = step.ask.as_ref().filter(|_| playback.awaits_verdict()) {
                     { watching(ask, shown) }
                 } else {
-                    <div class={text_class}>{ step_explanation(step, scenario, playback.guess()) }{ live }</div>
+                    <div class={text_class}>{ explanation(step, shown) }{ live }</div>
                     <StepControl />
                 }
             </div>
@@ -113,16 +117,18 @@ pub fn position(playback: &Playback, path: Option<PathId>) -> Html {
 }
 
 /// Renders the text shown between a guess and the end of the clip. It explains nothing, because that would give the
-/// answer away and distract from the picture.
+/// answer away and distract from the picture. It does not repeat a prediction, which would read as a caption.
 fn watching(ask: &Ask, shown: &LessonTextModel) -> Html {
     let playback = shown.playback;
-    let guess_text = playback.guess().and_then(|guess| guess.answer_text(ask));
+    let glossary = &playback.run().scenario().glossary;
     html! {
         <>
-            <h2 tabindex="-1" data-testid="watch">{ "Watch the picture" }</h2>
-            <p>{ prose(&ask.question, &playback.run().scenario().glossary) }</p>
-            if let Some(guess_text) = guess_text {
-                <p class="guess" data-testid="guess">{ "You said: " }<strong>{ guess_text }</strong></p>
+            if let Some(choice) = attempts::played(playback) {
+                <h2 tabindex="-1" data-testid="watch">{ "Trying: " }{ prose(&choice.answer, glossary) }</h2>
+                <p>{ "Does it work? Watch the picture and its number." }</p>
+            } else {
+                <h2 tabindex="-1" data-testid="watch">{ "Watch the picture" }</h2>
+                <p>{ prose(&ask.question, glossary) }</p>
             }
             <div class="watching">
                 <progress max="1000" value={playback.clip_permille().to_string()} aria-hidden="true"></progress>
@@ -164,20 +170,47 @@ pub fn summary(scenario: &Scenario) -> Html {
     }
 }
 
-/// Renders the explanation of a step, below the verdict on the guess. Only a wrong guess gets a reply, because the
-/// paragraphs already say why the answer is right.
-pub fn step_explanation(step: &Step, scenario: &Scenario, guess: Option<&Guess>) -> Html {
+fn explanation(step: &Step, shown: &LessonTextModel) -> Html {
+    let playback = shown.playback;
+    let scenario = playback.run().scenario();
+    match playback.action_question() {
+        Some(_) => after_attempt(step, playback, &shown.on_intent),
+        None => step_explanation(step, scenario, reply(step, scenario, playback.guess())),
+    }
+}
+
+/// Renders the attempts so far, below the reason why the last one has failed, or else within the step's explanation.
+pub fn after_attempt(step: &Step, playback: &Playback, on_intent: &Callback<Intent>) -> Html {
+    let row = attempts::row(playback, on_intent);
+    match playback.is_trying_answers() {
+        true => html! { <div class="told">{ attempts::verdict(playback) }{ row }</div> },
+        false => step_explanation(step, playback.run().scenario(), row),
+    }
+}
+
+/// Renders the verdict on a guess. Only a wrong guess gets a reason, because the step's paragraphs already say why the
+/// answer is right.
+pub fn reply(step: &Step, scenario: &Scenario, guess: Option<&Guess>) -> Html {
+    let Some((guess, ask)) = guess.zip(step.ask.as_ref()) else {
+        return Html::default();
+    };
+    let verdict = guess.verdict(ask);
+    html! {
+        if let Some(verdict) = &verdict {
+            { super::verdict::view(verdict, verdict.right == Some(false), None, &scenario.glossary) }
+        } else if let Some(guess_text) = guess.answer_text(ask) {
+            <p class="guess" data-testid="guess">{ "You said: " }<strong>{ guess_text }</strong></p>
+        }
+    }
+}
+
+/// Renders the explanation of a step, with the `reply` to the reader's answer below its title.
+pub fn step_explanation(step: &Step, scenario: &Scenario, reply: Html) -> Html {
     let glossary = &scenario.glossary;
-    let guess = guess.zip(step.ask.as_ref());
-    let verdict = guess.and_then(|(guess, ask)| guess.verdict(ask));
     html! {
         <div class="told">
             <h2 tabindex="-1" data-testid="step-title">{ unbroken(&step.title) }</h2>
-            if let Some(verdict) = &verdict {
-                { super::verdict::view(verdict, verdict.right == Some(false), None, glossary) }
-            } else if let Some(guess_text) = guess.and_then(|(guess, ask)| guess.answer_text(ask)) {
-                <p class="guess" data-testid="guess">{ "You said: " }<strong>{ guess_text }</strong></p>
-            }
+            { reply }
             { for step.paragraphs.iter().map(|text| html! { <p>{ prose(text, glossary) }</p> }) }
             if let Some(say) = &step.say {
                 <blockquote class="say"><b>{ "Say it in the interview" }</b>{ " " }{ prose(say, glossary) }</blockquote>
@@ -204,7 +237,9 @@ fn changed(shown: &LessonTextModel) -> Html {
 }
 
 fn navigation(shown: &LessonTextModel, is_last: bool) -> Html {
-    let next = next_after(&shown.playback.run().scenario().id, shown.path).filter(|_| is_last && !shown.is_file);
+    let id = &shown.playback.run().scenario().id;
+    let ends_story = is_last && !shown.is_file && ends_story(id, shown.path);
+    let next = next_after(id, shown.path).filter(|_| is_last && !shown.is_file && !ends_story);
     let back = button("quiet", "back")
         .disabled(shown.playback.step_number() == 0 && !shown.playback.is_at_summary())
         .on(shown.on_intent.reform(|_| Intent::PreviousStep));
@@ -218,6 +253,18 @@ fn navigation(shown: &LessonTextModel, is_last: bool) -> Html {
     } else if awaits_answer {
         let finish = shown.on_intent.reform(|_| Intent::FinishClip);
         button("strong", "finish-clip").on(finish).text("Show the answer")
+    } else if shown.playback.owes_attempt() {
+        let has_fix = shown
+            .playback
+            .action_question()
+            .and_then(Ask::scripted_choice)
+            .is_some();
+        let show = shown.on_intent.reform(|_| Intent::Answer(GivenAnswer::Pass));
+        button("strong", "show-me")
+            .on(show)
+            .text(if has_fix { "Show what works" } else { "Try the next one" })
+    } else if ends_story {
+        html! { <a class="strong" href={PathPage::Story.address()} data-testid="story-end">{ "The sentences to say" }</a> }
     } else if let Some(id) = next.as_ref().map(|next| next.id) {
         button("strong", "next-lesson")
             .on(shown.on_open.reform(move |_| id))
@@ -299,7 +346,7 @@ fn span(span: &Span, glossary: &Glossary) -> Html {
 pub fn asked(ask: &Ask, glossary: &Glossary) -> Html {
     html! {
         <>
-            <p class="eyebrow">{ "Your guess" }</p>
+            <p class="eyebrow">{ if ask.has_actions() { "Your choice" } else { "Your guess" } }</p>
             <h2 tabindex="-1" data-testid="question">{ prose(&ask.question, glossary) }</h2>
             if let Some(hint) = &ask.hint { <p>{ prose(hint, glossary) }</p> }
         </>

@@ -77,7 +77,7 @@ pub fn turn(context: &RunContext, is_forward: bool) {
     let part = class_part(&page);
     let is_first_step = page.playback.step_number() == 0;
     let next = match is_forward {
-        true => beat.forward(&page.playback, steps(&page)),
+        true => beat.forward(&page.playback),
         false => beat.back(&page.playback),
     };
     drop(page);
@@ -114,13 +114,6 @@ pub fn turn(context: &RunContext, is_forward: bool) {
 fn class_part(page: &PageState) -> Option<usize> {
     let is_class = page.layout.path == Some(PathId::Class);
     is_class.then(|| ready_class::part_of(&page.playback.run().scenario().id))?
-}
-
-/// Returns how many steps of the lesson are presented. The ready-made class leaves some for homework.
-fn steps(page: &PageState) -> usize {
-    let of_class = class_part(page).and_then(|part| ready_class::PARTS[part].steps);
-    let steps = of_class.unwrap_or(page.playback.run().scenario().steps.len());
-    steps.max(page.playback.step_number() + 1)
 }
 
 fn next_lesson(page: &PageState) -> Option<&'static str> {

@@ -6,7 +6,7 @@ use crate::components::icon::Icon;
 use crate::components::metric::{Metric, MetricForm};
 use crate::components::status_line::status_line;
 use crate::components::transport;
-use crate::lesson::{control, text};
+use crate::lesson::{attempts, control, text};
 use partitura_format::clock_s;
 use partitura_lesson::{Ask, Text};
 use partitura_run::intent::Intent;
@@ -65,6 +65,10 @@ pub(super) fn card(playback: &Playback, beat: Beat, on: &Callback<Msg>) -> Html 
             "slide-summary",
             html! { <><h2>{ "Remember" }</h2>{ for scenario.remember.iter().map(paragraph) }</> },
         ),
+        _ if playback.action_question().is_some() && !playback.awaits_verdict() => {
+            let row = attempts::row(playback, &on.reform(Msg::Intent));
+            ("slide-point", html! { <>{ attempts::verdict(playback) }{ row }</> })
+        }
         (_, Beat::Point, Some(verdict)) => (
             "slide-point",
             crate::lesson::verdict::view(&verdict, true, Some("status"), glossary),
@@ -78,9 +82,8 @@ pub(super) fn card(playback: &Playback, beat: Beat, on: &Callback<Msg>) -> Html 
     html! { <div {class} data-testid={class}>{ content }</div> }
 }
 
-/// Renders the slide's footer: the playback controls and the current step or time. `steps` is the number of steps
-/// presented, and `way_out` leads to the full page.
-pub(super) fn foot(playback: &Playback, steps: usize, way_out: Html, on: &Callback<Msg>) -> Html {
+/// Renders the slide's footer: the playback controls and the current step or time. `way_out` leads to the full page.
+pub(super) fn foot(playback: &Playback, way_out: Html, on: &Callback<Msg>) -> Html {
     let key = |id: &'static str, label: &'static str, msg: Msg, icon: Icon| {
         let press = on.reform(move |_| msg.clone());
         button(format!("ghost square {id}"), id)
@@ -94,6 +97,7 @@ pub(super) fn foot(playback: &Playback, steps: usize, way_out: Html, on: &Callba
                 Some(_) => "Your turn",
                 None => playback.title_of(playback.step_number()).unwrap_or("Your guess"),
             };
+            let steps = playback.run().scenario().steps.len();
             format!("{} of {steps} · {title}", playback.step_number() + 1)
         }
         None => clock_s(playback.run().now()),

@@ -1,6 +1,6 @@
 //! One slide: the picture, one caption and one metric.
 
-use super::{Msg, SlidesState, parts, steps, update};
+use super::{Msg, SlidesState, parts, update};
 use crate::browser::has_full_screen;
 use crate::browser::home;
 use crate::challenge::WatchedMetric;
@@ -11,6 +11,7 @@ use crate::context::{Pace, PageState, address, use_run};
 use crate::lesson::Task;
 use crate::lesson::caption::time_symbol;
 use crate::lesson::control::StepControl;
+use crate::presets::Presets;
 use crate::views::Picture;
 use partitura_lesson::Detail;
 use partitura_run::{Run, Side};
@@ -70,8 +71,9 @@ pub fn Slide() -> Html {
             if playback.step().is_none() { <Task /> }
             { parts::card(playback, state.beat(&page), &on) }
             if playback.is_lesson() && state.beat(&page) != Beat::Remember { <StepControl /> }
+            if !page.layout.is_embedded { <Presets /> }
             { time_symbol(playback) }
-            { parts::foot(playback, steps(&page), way_out(&page, &on), &on) }
+            { parts::foot(playback, way_out(&page, &on), &on) }
         </main>
     }
 }

@@ -5,6 +5,8 @@ mod lanes;
 mod scrubber;
 mod tools;
 
+pub use tools::revert_button;
+
 use crate::components::button::button;
 use crate::context::{Pace, use_run};
 use crate::panel::events::show_causes;

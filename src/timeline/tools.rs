@@ -12,19 +12,7 @@ use yew::{Callback, Html, NodeRef, SubmitEvent, html};
 /// is bound to the *Run until* field.
 pub(super) fn view(changes: &[Option<String>; 2], condition: &NodeRef, on_intent: &Callback<Intent>) -> Html {
     let does = |intent: Intent| on_intent.reform(move |_| intent.clone());
-    let revert = |way: UndoDirection, name: &'static str, keys: &str, icon| {
-        let change = changes[way as usize].as_deref();
-        let title = format!(
-            "{}{} ({keys})",
-            capitalised(name),
-            change.map_or(String::new(), |c| format!(": {c}"))
-        );
-        let button = button("ghost square", name).title(title.clone()).label(title);
-        button
-            .disabled(change.is_none())
-            .on(does(Intent::Revert(way)))
-            .icon(icon)
-    };
+    let revert = |way: UndoDirection| revert_button(way, changes[way as usize].as_deref(), on_intent);
     let landmark = |landmark: Landmark| {
         let name = landmark.row();
         let go = |way: &'static str, intent| {
@@ -50,8 +38,8 @@ pub(super) fn view(changes: &[Option<String>; 2], condition: &NodeRef, on_intent
     });
     html! {
         <div class="time-tools">
-            { revert(UndoDirection::Undo, "undo", "Ctrl+Z", Icon::Undo) }
-            { revert(UndoDirection::Redo, "redo", "Ctrl+Shift+Z", Icon::Redo) }
+            { revert(UndoDirection::Undo) }
+            { revert(UndoDirection::Redo) }
             <button type="button" class="ghost" popovertarget="go-to" data-testid="go-to">
                 { "Go to" }{ icon_svg(Icon::Chevron) }
             </button>
@@ -76,6 +64,22 @@ pub(super) fn view(changes: &[Option<String>; 2], condition: &NodeRef, on_intent
             </div>
         </div>
     }
+}
+
+/// Renders the button *Undo* or *Redo*. `change` names what it would revert.
+pub fn revert_button(way: UndoDirection, change: Option<&str>, on_intent: &Callback<Intent>) -> Html {
+    let (name, keys, icon) = match way {
+        UndoDirection::Undo => ("undo", "Ctrl+Z", Icon::Undo),
+        UndoDirection::Redo => ("redo", "Ctrl+Shift+Z", Icon::Redo),
+    };
+    let object = change.map_or(String::new(), |change| format!(": {change}"));
+    let title = format!("{}{object} ({keys})", capitalised(name));
+    button("ghost square", name)
+        .title(title.clone())
+        .label(title)
+        .disabled(change.is_none())
+        .on(on_intent.reform(move |_| Intent::Revert(way)))
+        .icon(icon)
 }
 
 /// The placeholder of the *Run until* field, which is also used if the field is submitted empty.

@@ -23,8 +23,6 @@ pub struct ClassPart {
     pub minutes: u32,
     /// The id of the part's lesson or challenge, if it has one.
     pub id: Option<&'static str>,
-    /// How many steps of its lesson the class sees. `None` for all of them.
-    pub steps: Option<usize>,
     /// The text of the part's slide. Empty for a lesson, which has its own slides.
     pub slide: &'static str,
     /// The notes for the teacher.
@@ -36,19 +34,17 @@ const fn lesson(title: &'static str, minutes: u32, id: &'static str, notes: &'st
         title,
         minutes,
         id: Some(id),
-        steps: None,
         slide: "",
         notes,
     }
 }
 
 /// The parts of the ready-made class, in order.
-pub const PARTS: [ClassPart; 8] = [
+pub const PARTS: [ClassPart; 9] = [
     ClassPart {
         title: "Kafka in 45 minutes",
         minutes: 2,
         id: None,
-        steps: None,
         slide: "Scan the code, or type the address. At each question, guess on your own screen. A wrong guess costs \
                 nothing.",
         notes: "At each question, wait until all have guessed. The next press shows the answer.",
@@ -60,23 +56,26 @@ pub const PARTS: [ClassPart; 8] = [
         "Ask what happens to an order if the shop calls billing while it is down. Before each later step, name the \
          problem, and let the room suggest a fix.",
     ),
-    ClassPart {
-        steps: Some(4),
-        ..lesson(
-            "Keys and partitions",
-            6,
-            "where-does-my-key-go",
-            "Type a student’s name as the key in step 1. Many expect that a hash spreads a few keys evenly. The point: \
-             a producer sends the same key to the same partition, and ordering holds only within a partition. The \
-             class ends after step 4. Steps 5 and 6 are homework: they show that two client libraries can disagree.",
-        )
-    },
     lesson(
-        "A hot partition, and salting",
-        7,
-        "celebrity-ad",
-        "Let neighbours argue at step 3. More consumers and more partitions sound right, but one key has one consumer. \
-         Then ask what the salt costs: the ordering, and a second step for the total.",
+        "Keys and partitions",
+        5,
+        "keys-and-partitions",
+        "Type a student’s name as the key in step 2. Many expect that a hash spreads a few keys evenly. The point: a \
+         producer sends the same key to the same partition, and ordering holds only within a partition.",
+    ),
+    lesson(
+        "A hot partition",
+        3,
+        "hot-partition",
+        "Let neighbours argue at step 4. More consumers and more partitions sound right, but one key has one consumer. \
+         Play both.",
+    ),
+    lesson(
+        "Salting",
+        5,
+        "salting",
+        "Let the room choose at step 2, and play a wrong answer first. Then ask what the salt costs: the ordering, and \
+         a second step for the total.",
     ),
     lesson(
         "Leader failover",
@@ -90,14 +89,13 @@ pub const PARTS: [ClassPart; 8] = [
         7,
         "retry-topics",
         "Kafka does not notice a failed record: the application builds all of this. Ask what happens if the outage of \
-         step 2 outlasts the last retry: good records land in the DLQ. Waiting helps in an outage, and never for a \
+         step 3 outlasts the last retry: good records land in the DLQ. Waiting helps in an outage, and never for a \
          poison pill.",
     ),
     ClassPart {
         title: "A design, in pairs",
         minutes: 11,
         id: Some("comments"),
-        steps: None,
         slide: "Open the last part of your assignment. Give each sink its own consumers, and press Test my design. \
                 Each failed requirement has a hint.",
         notes: "Say that each sink gets its own consumer group, and that both groups read the same topic. Then the \
@@ -107,8 +105,7 @@ pub const PARTS: [ClassPart; 8] = [
         title: "Homework",
         minutes: 2,
         id: None,
-        steps: None,
-        slide: "Finish your design, and steps 5 and 6 of Keys and partitions. Then type your name under Hand in, and \
+        slide: "Finish your design. Then type your name under Hand in, and \
                 send your teacher the link.",
         notes: "Paste the links into Mark a class, for example the whole chat of the class. Begin the next class with \
                 one failed design: click its ✗, and let the room name the cause.",

@@ -10,7 +10,7 @@ use partitura_lesson::{EMPTY, Speed};
 
 /// The link to the free mode that the start page and the menus use, without its `#`. The link sets the load, because
 /// the scenario is also the base of the console, the editor and other links, and so has no traffic itself.
-pub const FREE_MODE: &str = "v1;scenario=empty-cluster;rate=20;processing.ms=8;room=system";
+pub const FREE_MODE: &str = "v1;scenario=empty-cluster;rate=20;processing.ms=8;room=flow";
 /// The `rate` in the link to the free mode, in records per second.
 pub const FREE_RATE: &str = "20";
 /// The settings in the link to the free mode.

@@ -2,8 +2,8 @@
 
 use crate::live_change::live_commands;
 use crate::{Action, Plan, Run};
-use partitura_engine::apps::application::FailurePolicy;
-use partitura_engine::base::{BrokerId, Micros};
+use partitura_engine::apps::workload::{KeyDistribution, KeyRule};
+use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::command::ProcessFault;
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::{Setting, parse_action};
@@ -17,12 +17,13 @@ const CUT_OFF_US: Micros = 1_500_000;
 
 /// The time that a consumer of the free mode needs for a record, in milliseconds.
 pub(crate) const PROCESSING_MS: &str = "8";
-/// A load that is too much for the consumer of one partition, although three consumers could handle the total.
-const HOT: [(&Setting, &str); 3] = [
-    (Setting::RATE, "220"),
-    (Setting::KEYS, "hot:80"),
-    (Setting::KEY, "subject"),
-];
+const PROCESSING_US: u64 = 8_000;
+/// The most records a second with a hot key. More would not show more, and would slow the page down.
+const MAX_HOT_RATE: u64 = 500;
+/// The load with a hot key, in milliseconds of work for each second. It is too much for the consumer of one partition,
+/// although three consumers could handle the total.
+const HOT_WORK_MS: u64 = 1_760;
+const HOT_KEYS: &str = "hot:80";
 const RETRY_TOPICS: [(&Setting, &str); 3] = [
     (Setting::FAILURE_POLICY, "retry-topics"),
     (Setting::RETRY_DELAYS_MS, "1000,2000"),
@@ -32,23 +33,38 @@ const RETRY_TOPICS: [(&Setting, &str); 3] = [
 const POISON_KEY: &str = "pill";
 
 partitura_format::table! {
-    /// A button of the free mode, with its label.
+    /// A button of the free mode, with its label. They are in the order of their number keys.
     pub enum Preset {
         /// A hot key builds up a backlog in one partition.
         HotKey = "Make a key hot",
+        /// One more consumer joins the group.
+        AddConsumer = "Add a consumer",
         /// Salting the hot key drains its backlog.
         Salt = "Salt it",
         /// The leader of the first partition crashes.
         CrashLeader = "Crash the leader",
         /// The brokers that are down start again.
         RestartBroker = "Restart the broker",
-        /// One more consumer joins the group.
-        AddConsumer = "Add a consumer",
-        /// A record fails in each attempt.
+        /// A record fails in each attempt, and so blocks its partition.
         PoisonPill = "Send a poison pill",
-        /// The bug is fixed, and the dead letters go back to their topic.
+        /// The consumers restart with retry topics and a DLQ.
+        RetryTopics = "Add retry topics",
+        /// No record fails any more.
+        FixBug = "Fix the bug",
+        /// The dead letters go back to their topic.
         Redrive = "Redrive",
     }
+}
+
+/// What a [`Preset`] causes or cures.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Trouble {
+    /// The load on the partitions and their consumers.
+    Load,
+    /// The crash and the return of a broker.
+    Failover,
+    /// A record that fails.
+    Retries,
 }
 
 /// What a preset does at one moment of a run.
@@ -60,22 +76,85 @@ pub(crate) struct PresetActions {
 }
 
 impl Preset {
-    /// The view that shows the preset's effect.
-    pub fn view(self) -> ViewId {
+    /// The preset's number key, from 1.
+    pub fn number(self) -> usize {
+        self as usize + 1
+    }
+
+    /// What the preset causes or cures.
+    pub fn trouble(self) -> Trouble {
         match self {
-            Self::CrashLeader | Self::RestartBroker => ViewId::Brokers,
-            _ => ViewId::Flow,
+            Self::HotKey | Self::AddConsumer | Self::Salt => Trouble::Load,
+            Self::CrashLeader | Self::RestartBroker => Trouble::Failover,
+            Self::PoisonPill | Self::RetryTopics | Self::FixBug | Self::Redrive => Trouble::Retries,
         }
     }
 
-    /// Whether the page has this button now. It offers no second crash, which would end the controllers' majority.
+    /// Whether the preset cures a trouble, and so is offered only after that.
+    pub fn is_remedy(self) -> bool {
+        !matches!(
+            self,
+            Self::HotKey | Self::AddConsumer | Self::CrashLeader | Self::PoisonPill
+        )
+    }
+
+    /// The view that shows the preset's effect.
+    pub fn view(self) -> ViewId {
+        match self.trouble() {
+            Trouble::Failover => ViewId::Brokers,
+            Trouble::Load | Trouble::Retries => ViewId::Flow,
+        }
+    }
+
+    /// Whether the page has this button now. A trouble gives way to its remedies. A second crash would also end the
+    /// controllers' majority.
     pub fn is_offered(self, run: &Run) -> bool {
+        let is_hot = || run.value(Setting::KEYS).starts_with("hot") && run.value(Setting::KEY) == "subject";
+        let has_bug = || run.value(Setting::POISON) != "none";
         match self {
+            Self::HotKey => !is_hot(),
+            Self::AddConsumer => true,
+            Self::Salt => is_hot(),
             Self::CrashLeader => stopped_brokers(run.focus()).is_empty(),
             Self::RestartBroker => !stopped_brokers(run.focus()).is_empty(),
+            Self::PoisonPill => !has_bug(),
+            Self::RetryTopics => has_bug() && run.value(Setting::FAILURE_POLICY) != "retry-topics",
+            Self::FixBug => has_bug(),
             Self::Redrive => Measure::DEAD_LETTERS.read(run.focus(), None, None) > 0,
-            _ => true,
         }
+    }
+
+    /// Returns the preset that the plan's last actions up to `now` amount to, and the action that tells it. A link has
+    /// only the actions. `None` if there are none, or if they are of another kind.
+    pub fn last(plan: &Plan, now: Micros) -> Option<(Self, &Action)> {
+        let done = plan.actions.iter().rev().skip_while(|action| action.at_us > now);
+        let last_us = done.clone().next()?.at_us;
+        let mut last = done.take_while(|action| action.at_us == last_us);
+        last.find_map(|action| Some((Self::of(action.command.split().1)?, action)))
+    }
+
+    fn of(command: &Command) -> Option<Self> {
+        let sets = |(name, value): &(String, Option<String>)| {
+            name == Setting::FAILURE_POLICY.name && value.as_deref() == Some("retry-topics")
+        };
+        Some(match command {
+            Command::Distribution(KeyDistribution::Hot { .. }) | Command::Key(KeyRule::Subject) => Self::HotKey,
+            Command::Consumers(_) => Self::AddConsumer,
+            Command::Key(KeyRule::Salt { .. }) => Self::Salt,
+            Command::Process {
+                node: NodeId::Broker(_),
+                fault,
+            } => match fault {
+                ProcessFault::Crash => Self::CrashLeader,
+                ProcessFault::Start => Self::RestartBroker,
+                _ => return None,
+            },
+            Command::Poison(rules) if rules.is_empty() => Self::FixBug,
+            Command::Poison(_) => Self::PoisonPill,
+            Command::RedeployConsumers(fields) if fields.0.iter().any(sets) => Self::RetryTopics,
+            Command::Redrive(_) => Self::Redrive,
+            _ => return None,
+        })
     }
 
     /// Returns what the preset does to `run` now, or a sentence that says why it cannot.
@@ -86,25 +165,45 @@ impl Preset {
             Self::CrashLeader => crash_leader(run.focus()),
             Self::RestartBroker => Ok(restart_brokers(run.focus())),
             Self::AddConsumer => Ok(add_consumer(run)),
-            Self::PoisonPill => send_poison_pill(run),
-            Self::Redrive => redrive(run),
+            Self::PoisonPill => send_poison_pill(),
+            Self::RetryTopics => Ok(PresetActions {
+                commands: changes(run, &RETRY_TOPICS)?,
+                notice: "The consumers restart with two retry topics and a DLQ.".to_owned(),
+            }),
+            Self::FixBug => Ok(PresetActions {
+                commands: changes(run, &[(Setting::POISON, "none")])?,
+                notice: "The bug is fixed. Dead letters stay in the DLQ until a redrive.".to_owned(),
+            }),
+            Self::Redrive => Ok(PresetActions {
+                commands: vec![Command::Redrive(None)],
+                notice: "The dead letters are sent back.".to_owned(),
+            }),
         }
     }
 }
 
 fn make_hot(run: &Run) -> Result<PresetActions, String> {
     let key = first_key(run)?;
-    let mut commands = changes(run, &HOT)?;
+    let processing_us = run.focus().group().application.processing_us;
+    let is_too_fast = processing_us * MAX_HOT_RATE < 1_000 * HOT_WORK_MS;
+    let each_us = if is_too_fast { PROCESSING_US } else { processing_us };
+    let rate = (1_000 * HOT_WORK_MS).div_ceil(each_us).to_string();
+    let hot = [
+        (Setting::RATE, &*rate),
+        (Setting::KEYS, HOT_KEYS),
+        (Setting::KEY, "subject"),
+    ];
+    let mut commands = changes(run, &hot)?;
     if commands.is_empty() {
         return Err(format!("The key {key} is already hot."));
     }
 
-    let mut notice = format!("220 records arrive each second, and 80 % have the key {key}.");
+    let mut notice = format!("{rate} records arrive each second, and 80 % have the key {key}.");
     if run.value(Setting::KEY).starts_with("salt") {
         notice += " The salt is gone.";
     }
-    // A consumer that takes no time would never fall behind.
-    if run.focus().group().application.processing_us == 0 {
+    // A consumer that takes almost no time would never fall behind.
+    if is_too_fast {
         commands.extend(changes(run, &[(Setting::PROCESSING_MS, PROCESSING_MS)])?);
         notice += &format!(" The consumers restart, and now need {PROCESSING_MS} ms per record.");
     }
@@ -158,37 +257,15 @@ fn add_consumer(run: &Run) -> PresetActions {
     }
 }
 
-fn send_poison_pill(run: &Run) -> Result<PresetActions, String> {
-    let mut commands = Vec::new();
-    let mut notice = "This record always fails.".to_owned();
-    // A policy that the user has chosen stays.
-    if run.focus().group().application.policy == FailurePolicy::Stop {
-        commands = changes(run, &RETRY_TOPICS)?;
-        notice += " The consumers restart with two retry topics and a DLQ.";
-    }
-
-    commands.push(Command::Send {
+fn send_poison_pill() -> Result<PresetActions, String> {
+    let send = Command::Send {
         key: Some(POISON_KEY.to_owned()),
         value: "poison pill".to_owned(),
         partition: None,
-    });
-    let rule = format!("key:{POISON_KEY}");
-    let before = run.value(Setting::POISON);
-    let others = before
-        .split_terminator(',')
-        .filter(|other| *other != rule && *other != "none");
-    let rules: Vec<&str> = others.chain([rule.as_str()]).collect();
-    commands.push(Setting::POISON.command(&rules.join(","))?);
-    Ok(PresetActions { commands, notice })
-}
-
-fn redrive(run: &Run) -> Result<PresetActions, String> {
-    let mut commands = changes(run, &[(Setting::POISON, "none")])?;
-    let fix = if commands.is_empty() { "" } else { "The bug is fixed. " };
-    commands.push(Command::Redrive(None));
+    };
     Ok(PresetActions {
-        commands,
-        notice: format!("{fix}The dead letters are sent back."),
+        commands: vec![send, Setting::POISON.command(&format!("key:{POISON_KEY}"))?],
+        notice: "This record always fails.".to_owned(),
     })
 }
 
@@ -201,8 +278,8 @@ fn changes(run: &Run, values: &[(&'static Setting, &str)]) -> Result<Vec<Command
     })
 }
 
-/// The key that gets the most records if the load is skewed.
-fn first_key(run: &Run) -> Result<String, String> {
+/// Returns the key that gets the most records if the load is skewed, or a sentence that says that there is none.
+pub fn first_key(run: &Run) -> Result<String, String> {
     let key = run.focus().keys().first().copied().ok_or("This topic has no keys.")?;
     Ok(run.world().dictionary().key_text(key).to_string())
 }

@@ -64,7 +64,9 @@ impl ShownRun {
         hold_back_new_leaders(&mut view, run, playback.beat_us());
         let selection = playback.run().selection();
         show_group(&mut view, selection.group.as_deref().unwrap_or_default());
-        let step = playback.step().filter(|_| may_point && !playback.has_left_lesson());
+        let step = playback
+            .step()
+            .filter(|_| may_point && !playback.has_left_lesson() && !playback.is_stage());
         // A step's highlights apply only to the step's own topic.
         let step = step.filter(|step| world.focus(&step.selection).topic().name == world.topic().name);
         let drafted = playback.drafted_step();

@@ -26,6 +26,10 @@ impl PageState {
     pub fn back_to_lesson(&mut self) {
         self.set_lab(false);
         self.execute(Intent::BackToLesson);
+        // The stage has played in real time.
+        if let Some(speed) = self.playback.step().and_then(|step| step.speed) {
+            self.execute(Intent::Speed(speed));
+        }
         self.layout.is_view_led = true;
         self.follow_to_view();
     }
@@ -33,6 +37,7 @@ impl PageState {
     fn set_lab(&mut self, is_lab: bool) {
         (self.layout.is_lab, self.layout.lesson_view) = (is_lab, None);
         self.playback.set_lesson(!is_lab);
+        self.playback.set_stage(false);
     }
 
     /// Chooses lesson mode if the lesson runs as written. Runs without steps, changed runs and links to a point in time

@@ -3,6 +3,7 @@
 mod comparing;
 mod lesson;
 mod opening;
+mod stage;
 mod views;
 
 use super::layout::{PageLayout, PanelTab};
@@ -10,6 +11,7 @@ use super::proof::ProofState;
 use crate::browser::prefers_reduced_motion;
 use partitura_lesson::practice::PathId;
 use partitura_lesson::{EMPTY, ViewId};
+use partitura_run::guess::GivenAnswer;
 use partitura_run::handout::OpenRun;
 use partitura_run::intent::Intent;
 use partitura_run::link::{Link, LinkedPage, Origin, Task};
@@ -56,6 +58,7 @@ impl PageState {
         let owes_answer = self.playback.awaits_verdict() && !self.layout.is_presenting;
         let intent = match intent {
             Intent::NextStep if owes_answer && !self.playback.has_left_lesson() => Intent::FinishClip,
+            Intent::NextStep if self.playback.owes_attempt() => Intent::Answer(GivenAnswer::Pass),
             Intent::NextStep if self.playback.awaited_button().is_some() => Intent::PlayClip,
             other => other,
         };
@@ -86,6 +89,7 @@ impl PageState {
         let topic = |playback: &Playback| playback.run().focus().topic().name.clone();
         let step_before = step(&self.playback);
         let topic_before = topic(&self.playback);
+        let stage_view_before = self.playback.stage_view();
 
         // A change of the run leaves the lesson.
         if is_change {
@@ -118,6 +122,9 @@ impl PageState {
             self.follow_step();
             self.follow_to_view();
         }
+        if self.playback.stage_view() != stage_view_before {
+            self.follow_last_action();
+        }
     }
 
     /// Plays the run, unless it plays already.
@@ -133,9 +140,10 @@ impl PageState {
         self.execute(if is_playing { Intent::TogglePlay } else { Intent::Settle });
     }
 
-    /// Opens the panel at `tab`. This switches to lab mode, because only that has the full panel.
+    /// Opens the panel at `tab`. This switches to the workbench, because only that has the full panel.
     pub fn open_tab(&mut self, tab: PanelTab) {
         self.open_lab();
+        self.playback.set_stage(false);
         (self.layout.tab, self.layout.is_panel_folded) = (tab, false);
     }
 

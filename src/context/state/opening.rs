@@ -1,7 +1,7 @@
 //! Puts another run on the screen: that of a link, of a file, or of the start page.
 
 use super::{ChangeCounts, PageState};
-use crate::browser::{is_narrower, prefers_reduced_motion, storage};
+use crate::browser::{is_narrower, is_switched_on, prefers_reduced_motion, store_switch};
 use crate::context::address::{self, OpenedLink};
 use crate::context::proof::ProofState;
 use crate::context::{PageLayout, PanelTab, Problems, SitePage};
@@ -35,7 +35,8 @@ impl PageState {
                 is_at_start,
                 site_page: address::site_page(),
                 is_embedded,
-                is_presenting: is_embedded || was_presenting(),
+                is_presenting: is_embedded || is_switched_on(PRESENTING),
+                has_lesson_tools: is_switched_on(super::stage::LESSON_TOOLS),
                 is_panel_folded: is_narrower(TWO_PANELS_PX),
                 ..PageLayout::default()
             },
@@ -102,6 +103,7 @@ impl PageState {
             self.layout.is_at_start = false;
             // A slide has no space for the editor.
             self.set_presenting(false);
+            self.playback.set_stage(false);
             // An author builds the cluster in the settings, which the run of the start page has collapsed.
             self.layout.is_panel_folded &= self.layout.is_editing || is_narrower(TWO_PANELS_PX);
         } else {
@@ -117,9 +119,7 @@ impl PageState {
             return;
         }
         self.layout.is_presenting = is_presenting;
-        if let Some(storage) = storage() {
-            let _ = storage.set_item(PRESENTING, if is_presenting { "on" } else { "off" });
-        }
+        store_switch(PRESENTING, is_presenting);
     }
 
     fn replace(&mut self, playback: Playback, origin: Option<Rc<Origin>>) {
@@ -172,6 +172,7 @@ impl PageState {
             self.follow_record();
         }
         self.choose_mode(link_state.is_moment, link_state.view_id.is_some());
+        self.choose_stage();
         self.follow_class();
     }
 
@@ -181,12 +182,7 @@ impl PageState {
         let is_slide = matches!(layout.site_page(), Some(SitePage::Class(ClassPage::Slide(_))));
         let is_class = is_slide || layout.path == Some(PathId::Class);
         if std::mem::replace(&mut layout.is_class, is_class) || is_class {
-            layout.is_presenting = is_class || layout.is_embedded || was_presenting();
+            layout.is_presenting = is_class || layout.is_embedded || is_switched_on(PRESENTING);
         }
     }
-}
-
-fn was_presenting() -> bool {
-    let stored = storage().and_then(|storage| storage.get_item(PRESENTING).ok()?);
-    stored.as_deref() == Some("on")
 }

@@ -51,22 +51,26 @@ impl PageState {
     /// topic, which its heading names. A close-up in *Brokers* is about one partition.
     pub fn view_has_topic_bar(view: ViewId, playback: &Playback) -> bool {
         match view.main_view() {
+            _ if playback.is_stage() && playback.run().world().setup().topics.len() < 2 => false,
             ViewId::System | ViewId::Flow => !playback.is_lesson(),
             ViewId::Brokers => !playback.details().is_some_and(|step| step.has(Detail::CloseUp)),
             _ => true,
         }
     }
 
-    /// Whether the picture shows the toolbar of its view. Lessons, slides and comparisons have none, because they need
-    /// the space.
+    /// Whether the picture shows the toolbar of its view. Only the workbench has the space for it.
     pub fn has_picture_tools(&self) -> bool {
-        self.layout.is_lab && !self.layout.is_presenting && !self.playback.is_comparing()
+        let is_workbench = self.layout.is_lab && !self.playback.is_stage();
+        is_workbench && !self.layout.is_presenting && !self.playback.is_comparing()
     }
 
-    /// Returns the view that the bar above the open view leads back to: the lesson's own view, or else the main view of
-    /// a detail view.
+    /// Returns the view that the bar above the open view leads back to: that of the stage or of the lesson, or else the
+    /// main view of a detail view.
     pub fn back_view(&self) -> Option<ViewId> {
         let layout = &self.layout;
+        if self.playback.is_stage() {
+            return Some(self.playback.stage_view()).filter(|own| *own != layout.view);
+        }
         let main_view = Some(layout.view.main_view()).filter(|main_view| *main_view != layout.view);
         layout.lesson_view.or(main_view.filter(|_| !self.playback.is_lesson()))
     }

@@ -23,7 +23,7 @@ const KEYS: &[(&[&str], &str)] = &[
     (&["Ctrl", "Z"], "Undo. With Shift: redo"),
     (&["→", "Page Down"], "Next step"),
     (&["←", "Page Up"], "Previous step"),
-    (&["1", "… 5"], "Answer a question"),
+    (&["1", "… 9"], "Answer a question, or do an action of the free mode"),
     (&["↑"], "Faster"),
     (&["↓"], "Slower"),
     (&["P"], "Present: large type for a projector"),

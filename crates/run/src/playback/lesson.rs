@@ -65,8 +65,11 @@ impl Playback {
         self.is_lesson = is_lesson;
     }
 
-    /// The details that a step has chosen for the picture: the open step of a lesson, or the one in the editor.
+    /// The details that are chosen for the picture: by the stage, the open step of a lesson, or the one in the editor.
     pub fn details(&self) -> Option<Details> {
+        if self.is_stage() {
+            return Some(self.stage_details());
+        }
         let step = self.step().filter(|_| self.is_lesson);
         step.map(|step| step.details)
             .or(self.drafted.as_ref().map(|step| step.details))
@@ -149,7 +152,7 @@ impl Playback {
 
     /// Whether the open step waits for an answer.
     pub fn is_asking(&self) -> bool {
-        self.step().is_some_and(|step| step.ask.is_some()) && self.guess().is_none()
+        self.step().is_some_and(|step| step.ask.is_some()) && self.guess().is_none() && !self.is_stage()
     }
 
     /// The label of the button that the open step waits for, such as `Kill broker 3`. `None` once its clip has begun.
@@ -157,7 +160,7 @@ impl Playback {
         let step = self.step()?;
         let is_at_start = !self.is_playing() && self.moment() == step.at_us;
         let is_as_written = !self.has_left_lesson() && self.control_use().is_none();
-        if is_at_start && is_as_written && !self.is_at_summary {
+        if is_at_start && is_as_written && !self.is_at_summary && !self.is_stage() {
             step.button_label()
         } else {
             None
@@ -457,7 +460,9 @@ impl Playback {
         };
         let now = self.now();
         let from = at_us.saturating_sub(AROUND_US).max(now);
-        if self.step().is_some() || !self.is_playing() {
+        if self.is_stage() {
+            self.pause_at = None;
+        } else if self.step().is_some() || !self.is_playing() {
             self.player.set_speed(Speed::Permille(100));
             self.pause_at = Some(at_us + AROUND_US);
         }

@@ -12,6 +12,7 @@ mod live;
 mod preset;
 mod search;
 mod sides;
+mod stage;
 mod time;
 mod topics;
 mod undo;
@@ -47,6 +48,8 @@ pub struct Playback {
     seek: Option<Seek>,
     /// Whether the playback is in lesson mode, where each step plays its clip and stops.
     is_lesson: bool,
+    /// Whether the run is on the stage whenever it is neither in lesson mode nor compared.
+    is_stage: bool,
     /// The details of the step that an author is writing.
     drafted: Option<DraftedStep>,
     /// The value of the open step's metric at the start of its clip.
@@ -154,6 +157,7 @@ impl Playback {
             pause_at: None,
             seek: None,
             is_lesson: false,
+            is_stage: false,
             drafted: None,
             counted: None,
             guesses: Vec::new(),

@@ -31,15 +31,15 @@ pub enum Move {
 }
 
 impl Beat {
-    /// Returns the effect of the forward key when only the first `steps` steps of the lesson are presented. Outside a
-    /// lesson, the key plays and pauses.
-    pub fn forward(self, playback: &Playback, steps: usize) -> Move {
+    /// Returns the effect of the forward key. Outside a lesson, the key plays and pauses.
+    pub fn forward(self, playback: &Playback) -> Move {
         let Some(step) = playback.step().filter(|_| playback.is_lesson()) else {
             return Move::Do(Intent::TogglePlay);
         };
         let scenario = playback.run().scenario();
-        // Once the step's control has been used, the clip and its takeaway count as shown.
-        let beat = if playback.control_use().is_some() && self == Self::Watch {
+        // The clip and its takeaway count as shown once the step's control has been used, or an action has its verdict.
+        let has_acted = playback.action_question().is_some() && !playback.awaits_verdict();
+        let beat = if (playback.control_use().is_some() || has_acted) && self == Self::Watch {
             Self::Point
         } else {
             self
@@ -51,7 +51,8 @@ impl Beat {
             Self::Watch if playback.seek().is_some_and(|seek| seek.to == step.at_us) => Move::Show(self),
             Self::Watch if !playback.is_clip_over() => Move::Finish(step.until_us()),
             Self::Watch => Move::Show(Self::Point),
-            _ if playback.step_number() + 1 < steps => Move::Do(Intent::NextStep),
+            _ if playback.owes_attempt() => Move::Do(Intent::Answer(GivenAnswer::Pass)),
+            _ if playback.step_number() + 1 < scenario.steps.len() => Move::Do(Intent::NextStep),
             Self::Point if !scenario.remember.is_empty() => Move::Show(Self::Remember),
             _ => Move::NextLesson,
         }

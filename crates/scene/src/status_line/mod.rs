@@ -1,6 +1,9 @@
 //! The line above the picture: the worst [symptom](partitura_run::symptom) while there is one, and else the last
 //! [event](partitura_run::headline) worth a line. In a lesson, the captions of the open step come first.
 
+mod stage;
+
+use crate::symptom_marks::SymptomMark;
 use partitura_board::Board;
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Command;
@@ -28,6 +31,8 @@ pub struct StatusLine {
     pub at_us: Option<Micros>,
     /// A recent event that is shown beside the symptom that displaced it: `Broker 2 now leads P1`.
     pub beside: Option<String>,
+    /// The faults that the headline of the stage is not about.
+    pub badges: Vec<SymptomMark>,
     /// The status line for a screen reader. It has no number that changes all the time.
     pub announcement: String,
 }
@@ -48,6 +53,9 @@ impl StatusLine {
         if playback.plays_as_written() && playback.step().is_some_and(|step| !step.shows.is_empty()) {
             return Self::from_lesson_step(playback, symptoms);
         }
+        if let Some(line) = Self::from_wrong_attempt(playback, symptoms) {
+            return Some(line);
+        }
         if let Some(record) = playback.own_record() {
             let key = record.text.as_deref().unwrap_or_default();
             return Some(Self::plain(&format!("{key} goes to P{}", record.partition)));
@@ -55,10 +63,15 @@ impl StatusLine {
         if let Some(line) = Self::from_futile_action(playback, side, symptoms) {
             return Some(line);
         }
+        let run = playback.runs().or_left(side);
+        if playback.is_stage()
+            && let Some(line) = Self::from_last_action(run, symptoms)
+        {
+            return Some(line);
+        }
         if let Some(line) = Self::from_design(playback, side, symptoms) {
             return Some(line);
         }
-        let run = playback.runs().or_left(side);
         let begun_us = playback.step().map_or(0, |step| step.at_us);
         let begun_us = playback.control_use().map_or(begun_us, |used| used.at_us);
         let is_within = |news: &Headline, us: Micros| run.now() <= news.at_us + us;
@@ -68,7 +81,7 @@ impl StatusLine {
         let news = news.map(|news| news.with_intended(playback.intended_at(news.at_us)));
         let news = news.as_ref();
         let Some(symptom) = symptoms.worst() else {
-            let loose = (!playback.is_lesson())
+            let loose = (!playback.is_lesson() && !playback.is_stage())
                 .then(|| Board::from_run(run).next_step())
                 .flatten();
             // A challenge prescribes the rate and the keys, so they are not worth reporting.
@@ -90,6 +103,17 @@ impl StatusLine {
         // A group that was ready a moment ago would contradict a symptom of its consumers.
         let beside = beside.filter(|_| symptom.kind.area() != SymptomArea::Reading);
         Some(Self::from_symptom(symptom, symptoms, beside))
+    }
+
+    /// Reports the worst symptom of a wrong answer, or else names the answer. Good news would seem to confirm it.
+    fn from_wrong_attempt(playback: &Playback, symptoms: &Symptoms) -> Option<Self> {
+        let index = playback.wrong_attempt().filter(|_| playback.is_lesson())?;
+        let answer = &playback.action_question()?.choices()[index].answer;
+        // A lag that drains has only moved to another partition.
+        Some(match symptoms.iter().find(|one| one.kind != SymptomKind::LagDrains) {
+            Some(symptom) => Self::without_count(symptom, symptoms),
+            None => Self::plain(&format!("You chose: {answer}")),
+        })
     }
 
     /// Says why the user's last action had no effect, for a few seconds.
@@ -189,6 +213,7 @@ impl StatusLine {
             text: text.to_owned(),
             at_us: None,
             beside: None,
+            badges: Vec::new(),
             announcement: text.to_owned(),
         }
     }
@@ -264,6 +289,7 @@ impl StatusLine {
             at_us: None,
             announcement: [format!("{prefix}{problem}.")].into_iter().chain(news).collect(),
             beside,
+            badges: Vec::new(),
         }
     }
 }

@@ -28,7 +28,11 @@ impl Playback {
             IntentOutcome::Done => {
                 self.pause_at = None;
                 self.set_playing(true);
-                IntentOutcome::Said(actions.notice)
+                // The headline of the stage says what has happened.
+                match self.is_stage() {
+                    true => IntentOutcome::Done,
+                    false => IntentOutcome::Said(actions.notice),
+                }
             }
             other => other,
         }

@@ -62,7 +62,7 @@ impl Page {
 }
 
 #[test]
-fn six_presses_show_all_subjects_in_one_run() {
+fn a_few_presses_show_all_subjects_in_one_run() {
     let mut page = Page::open(FREE_MODE);
     page.press(Preset::HotKey, 5);
     let backlog = page.read(Measure::UNPROCESSED);
@@ -79,7 +79,12 @@ fn six_presses_show_all_subjects_in_one_run() {
     assert_ne!(first_leader(page.playback.run().focus()), leader);
     page.press(Preset::AddConsumer, 5);
     assert!(!Preset::Redrive.is_offered(page.playback.run()));
-    page.press(Preset::PoisonPill, 10);
+    page.press(Preset::PoisonPill, 3);
+    let symptoms = Symptoms::from_run(page.playback.run());
+    assert!(symptoms.of_kind(SymptomKind::PartitionBlocked).is_some());
+    page.press(Preset::RetryTopics, 15);
+    page.press(Preset::FixBug, 1);
+    assert_eq!(page.read(Measure::DEAD_LETTERS), 1);
     page.press(Preset::Redrive, 3);
 
     let measures = [

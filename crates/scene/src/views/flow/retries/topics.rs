@@ -5,6 +5,7 @@ use crate::views::flow::Flow;
 use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::Micros;
 use partitura_engine::observe::SideLog;
+use partitura_engine::setup::Setting;
 use partitura_format::{counted, time_exact};
 use partitura_lesson::Detail;
 use std::cmp::Reverse;
@@ -98,7 +99,12 @@ pub(in crate::views::flow) fn side_topics<'r>(sheet: &Sheet<'r>, flow: &Flow) ->
             done,
         }
     };
-    roles.into_iter().map(topic).collect()
+    // Once the bug is fixed, the stage gives the space of the empty retry topics back to the partitions.
+    let is_done = sheet.playback.is_stage()
+        && sheet.run.value(Setting::POISON) == "none"
+        && view.tiers.iter().all(|tier| tier.waiting == 0);
+    let is_needed = |role: &ConsumerRole| !is_done || !matches!(role, ConsumerRole::Retry(_));
+    roles.into_iter().filter(is_needed).map(topic).collect()
 }
 
 /// Chooses the partition that has a named record. Otherwise the choice must not change with each record: in a busy

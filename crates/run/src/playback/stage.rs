@@ -1,0 +1,47 @@
+//! The stage: a run outside a lesson whose picture and headline follow the last action.
+
+use super::Playback;
+use crate::preset::{Preset, Trouble};
+use partitura_lesson::{Detail, Details, Speed, Step, ViewId};
+
+impl Playback {
+    /// Whether the run is shown on the stage.
+    pub fn is_stage(&self) -> bool {
+        self.is_stage && !self.is_lesson && !self.is_comparing()
+    }
+
+    /// Enters or leaves the stage. It has no control for the speed, so it plays in real time.
+    pub fn set_stage(&mut self, is_stage: bool) {
+        self.is_stage = is_stage;
+        if is_stage {
+            self.player.set_speed(Speed::Permille(1_000));
+            self.pause_at = None;
+        }
+    }
+
+    /// The view that shows the effect of the last action. Before any, that of the open step, or else *Flow*.
+    pub fn stage_view(&self) -> ViewId {
+        match (self.last_preset(), self.step()) {
+            (Some(preset), _) => preset.view(),
+            (None, Some(_)) => self.step_view(),
+            (None, None) => ViewId::Flow,
+        }
+    }
+
+    /// The details of the last action's trouble. Those of earlier troubles are left out, to keep the logs large.
+    pub(super) fn stage_details(&self) -> Details {
+        use Detail::{Buffer, CloseUp, Countdown, Hash, Heartbeats, Keys, OneTopic, Sync};
+        let details: &[Detail] = match self.last_preset().map(|preset| (preset, preset.trouble())) {
+            Some((Preset::Salt, _)) => &[Hash, OneTopic],
+            Some((_, Trouble::Failover)) => &[CloseUp, Heartbeats, Countdown, Sync, Buffer, OneTopic],
+            Some((_, Trouble::Retries)) => &[],
+            None if let Some(Step { details, .. }) = self.step() => return *details,
+            Some((_, Trouble::Load)) | None => &[Keys, OneTopic],
+        };
+        details.iter().copied().collect()
+    }
+
+    fn last_preset(&self) -> Option<Preset> {
+        Preset::last(self.run().plan(), self.moment()).map(|(preset, _)| preset)
+    }
+}

@@ -1,0 +1,60 @@
+//! The stage and the workbench. The stage has the picture, a headline and a few actions. The workbench adds the views,
+//! the settings and the timeline.
+
+use super::PageState;
+use crate::browser::{is_switched_on, store_switch};
+
+/// The storage key of the switch that says whether the user prefers the workbench.
+const WORKBENCH: &str = "partitura.workbench";
+/// The storage key of the switch that says whether a lesson shows its views and its timeline.
+pub(super) const LESSON_TOOLS: &str = "partitura.lesson-tools";
+
+impl PageState {
+    /// Whether the run can be shown on the stage.
+    pub fn has_stage(&self) -> bool {
+        let is_lesson = self.playback.step().is_some() && !self.layout.is_editing && !self.playback.run().is_live();
+        (self.is_free_mode() || is_lesson) && !self.playback.is_comparing()
+    }
+
+    /// Whether the page has the buttons that cause and cure troubles.
+    pub fn has_presets(&self) -> bool {
+        !self.layout.is_at_start && (self.is_free_mode() || self.playback.is_stage())
+    }
+
+    /// Leaves the lesson for the stage, or for the workbench if the user has chosen that.
+    pub fn try_it_yourself(&mut self) {
+        self.open_lab();
+        self.set_stage(!is_switched_on(WORKBENCH));
+    }
+
+    /// Opens a link to the free mode on the stage, unless it names a view that the stage would not show.
+    pub(super) fn choose_stage(&mut self) {
+        let fits = self.is_free_mode() && self.layout.view == self.playback.stage_view();
+        self.set_stage(fits && !is_switched_on(WORKBENCH));
+    }
+
+    /// Switches between the stage and the workbench. The browser remembers the choice.
+    pub fn toggle_workbench(&mut self) {
+        let opens = self.playback.is_stage();
+        store_switch(WORKBENCH, opens);
+        self.set_stage(!opens);
+    }
+
+    /// Shows or hides a lesson's views, its timeline and its rarer buttons. The browser remembers the choice.
+    pub fn toggle_lesson_tools(&mut self) {
+        self.layout.has_lesson_tools ^= true;
+        store_switch(LESSON_TOOLS, self.layout.has_lesson_tools);
+    }
+
+    fn set_stage(&mut self, is_stage: bool) {
+        self.playback.set_stage(is_stage && self.has_stage());
+        self.follow_last_action();
+    }
+
+    /// Opens the view that shows the last action, if the run is on the stage.
+    pub(super) fn follow_last_action(&mut self) {
+        if self.playback.is_stage() {
+            self.layout.view = self.playback.stage_view();
+        }
+    }
+}

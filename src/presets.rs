@@ -1,0 +1,55 @@
+//! The buttons above the picture, in the free mode and on the stage.
+
+use crate::components::button::button;
+use crate::context::{Pace, RunContext, use_run};
+use partitura_lesson::ViewId;
+use partitura_run::intent::Intent;
+use partitura_run::preset::Preset;
+use yew::prelude::*;
+
+#[partitura_component::component]
+pub fn Presets() -> Html {
+    let context = use_run(Pace::Still);
+    let has_presets = context.read().has_presets();
+    html! { if has_presets { <Buttons /> } }
+}
+
+/// Renders the buttons that fit the run's state. *Redrive* appears while the run plays.
+#[partitura_component::component]
+fn Buttons() -> Html {
+    let context = use_run(Pace::Controls);
+    let page = context.read();
+    let run = page.playback.run();
+    let offered = Preset::ALL.into_iter().filter(|preset| preset.is_offered(run));
+    let buttons = offered.map(|preset| {
+        let class = if preset.is_remedy() { "strong" } else { "quiet" };
+        let number = preset.number();
+        let inner = html! { <><kbd aria-hidden="true" data-key={number.to_string()}></kbd>{ preset.name() }</> };
+        let button = button(class, format!("preset-{number}")).title(format!("Key: {number}"));
+        let button = button.on(context.callback(move |context, _| press(context, preset)));
+        html! { <li key={number}>{ button.html(inner) }</li> }
+    });
+    let compare = button("ghost", "compare-acks").on(context.callback(|context, _| {
+        context.execute(Intent::CompareAcks);
+        context.open_view(ViewId::Brokers);
+    }));
+    html! {
+        <div class="presets" role="group" aria-label="Things to try" data-screen-only="">
+            <ul>{ for buttons }</ul>
+            if !page.playback.is_stage() && !page.layout.is_presenting {
+                { compare.html(html! { <span>{ "Compare acks " }<small>{ "(new run)" }</small></span> }) }
+            }
+        </div>
+    }
+}
+
+/// Carries out a preset, and opens the view that shows its effect. Does nothing if the page has no button for it now.
+pub fn press(context: &RunContext, preset: Preset) {
+    let page = context.read();
+    let is_offered = page.has_presets() && preset.is_offered(page.playback.run());
+    drop(page);
+    if is_offered {
+        context.execute(Intent::Try(preset));
+        context.open_view(preset.view());
+    }
+}
