@@ -1,4 +1,4 @@
-// After a wrong guess, the right answer and one reply are in sight, and the step's text follows: for every question.
+// After a wrong guess, the right answer and one reply are in sight, and the step's text follows: for every prediction.
 
 import { lessonsWith, press, tagsOf } from "./lessons.mjs";
 import { expect, expectAccessibleInBothThemes, frames, id, phone, test, visit } from "./support.mjs";
@@ -31,7 +31,7 @@ function faultsOfText(isPhone) {
   return faults;
 }
 
-const lessons = lessonsWith(/^\[step\.ask\]/m);
+const lessons = lessonsWith(/^\[step\.ask\](?![^]*^goal = )/m);
 
 for (const [lesson, steps] of lessons) {
   test(`${lesson} has its answers in sight`, tagsOf(lesson), async ({ page }) => {

@@ -19,12 +19,15 @@ import {
   visit,
 } from "./support.mjs";
 
-const HOT_KEY = "./lessons/celebrity-ad/";
-const STEP_3 = `${HOT_KEY}#v1;scenario=celebrity-ad;step=3`;
+const HOT_KEY = "./lessons/hot-partition/";
+const SALTING = "./lessons/salting/";
+const QUESTION = `${SALTING}#v1;scenario=salting;step=2`;
 const built = (name) => readFileSync(join(dist, name), "utf8");
 const seen = (page, selector) => page.locator(selector).filter({ visible: true });
 const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
 const tick = (within, name) => within.getByRole("checkbox", { name }).click();
+
+test.use({ hasLessonTools: false });
 
 /** Opens an article. The returned function lets the app arrive, and waits until it has taken over. */
 async function read(page, address) {
@@ -66,14 +69,14 @@ test("the sitemap has each lesson and chapter, and each page has its steps, its 
   }
 });
 
-for (const [size, guess] of [[phone, "More partitions"], [{ width: 1280, height: 720 }]]) {
+for (const [size, guess] of [[phone, "Add a random number"], [{ width: 1280, height: 720 }]]) {
   test(`nothing moves when the app takes over ${guess ? "a guess" : "a question"} at ${size.width} px`, async ({
     page,
   }) => {
     await page.setViewportSize(size);
-    const takeOver = await read(page, STEP_3);
+    const takeOver = await read(page, QUESTION);
     await expect(page.getByRole("progressbar")).toBeVisible();
-    await expect(page.getByRole("heading", { level: 2 })).toHaveText([/Which change helps/]);
+    await expect(page.getByRole("heading", { level: 2 })).toHaveText([/What do you change/]);
     if (guess) await tick(page, guess);
     await expect(page.getByRole("img")).toBeInViewport({ ratio: 0.99 });
     await expectAccessible(page);
@@ -87,46 +90,43 @@ for (const [size, guess] of [[phone, "More partitions"], [{ width: 1280, height:
         }),
       );
     const before = await positions();
-    expect(before.join()).toContain(guess ? "You said “More partitions”" : "Show me");
+    expect(before.join()).toContain(guess ? "Three keys instead of one" : "Show me");
     await takeOver();
     expect(await positions()).toEqual(before);
   });
 }
 
 test("a reader can go on while the app loads, and finds each guess again", async ({ page }) => {
-  const takeOver = await read(page, HOT_KEY);
-  await tick(page, "Send the clicks");
+  const takeOver = await read(page, "./lessons/broker-dies/");
+  await tick(page, "Kill broker 3");
   await press(page, "Next");
-  await tick(page, "No, all consumers fall behind");
-  await press(page, "Next");
-  await tick(page, "Several keys");
+  await tick(page, "At once");
   await press(page, "Next");
   await seen(page, "summary").click();
   await takeOver();
-  await expect(id(page, "step-number")).toHaveText("Step 4 of 5");
+  await expect(id(page, "step-number")).toHaveText("Step 3 of 5");
   await expect(id(page, "step-why")).toHaveAttribute("open");
-  await expect(id(page, "play-clip")).toHaveText("Send two clicks");
-  for (const verdict of ["That is right", "You said “No, all consumers fall behind”"]) {
-    await press(page, "Back");
-    await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText(verdict));
-  }
+  await expect(id(page, "play-clip")).toHaveText("Retry the write");
+  await press(page, "Back");
+  await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText("You said “At once”"));
 });
 
 test("Share leads to the article at the same step, unless the run was changed", async ({ page, site }) => {
   const shared = async (address, task = "") => {
     await visit(page, address);
+    if (!(await id(page, "share").count())) await id(page, "lesson-tools").click();
     await id(page, "share").click();
     await page.getByLabel("Task", { exact: true }).fill(task);
     return page.getByLabel("Link", { exact: true }).inputValue();
   };
-  expect(await shared("./#v1;scenario=celebrity-ad;partitions=7")).toContain(`${site.url}#v1;`);
+  expect(await shared("./#v1;scenario=hot-partition;partitions=7")).toContain(`${site.url}#v1;`);
   for (const [moment, task, title] of [
-    ["", "", /Which change helps/],
+    ["", "", /What do you change/],
     [";at=22", "", /Three keys instead of one/],
-    ["", "Find the hot key. ".repeat(9), /Which change helps/],
+    ["", "Find the hot key. ".repeat(9), /What do you change/],
   ]) {
-    const link = await shared(`./#v1;scenario=celebrity-ad;step=3${moment}`, task);
-    expect(link).toContain(`${site.url}lessons/celebrity-ad/`);
+    const link = await shared(`./#v1;scenario=salting;step=2${moment}`, task);
+    expect(link).toContain(`${site.url}lessons/salting/`);
     const takeOver = await read(page, link);
     await expect(seen(page, ".lesson-body h2")).toHaveText(title);
     await takeOver();
@@ -142,7 +142,7 @@ test("the folder follows the lesson, and Back and the logo lead where they shoul
   await expect(page).toHaveURL(`${site.url}lessons/one-owner/#v1;scenario=one-owner`);
   await expect(page).not.toHaveTitle(/A hot key/);
   await page.goBack();
-  await expect(title).toContainText("One key gets 60 %");
+  await expect(title).toContainText("One key gets 70 %");
   await id(page, "home").click();
   await expect(id(page, "write")).toBeVisible();
 
@@ -162,12 +162,13 @@ test("the bar is full when the app has arrived, and the article stays if it cann
 }) => {
   complaints.allow(/ERR_FAILED|did not arrive/);
   await page.route("**/*.toml", (route) => route.abort());
-  await page.goto(STEP_3);
+  await page.goto(QUESTION);
   await expect(page.getByRole("alert")).toContainText("did not arrive");
   await expect(page.locator("#loading progress")).toHaveJSProperty("position", 1);
   expect(Number(await page.locator("#loading progress").getAttribute("max"))).toBeGreaterThan(1e6);
-  await tick(page, "Several keys");
-  await expect(seen(page, ".verdict")).toContainText("That is right");
+  await tick(page, "Add consumers");
+  await expect(seen(page, ".tried")).toContainText("that does not work");
+  await expect(seen(page, ".caption")).toContainText("P2 falls behind");
 });
 
 test("a chapter opens at its heading, and stays where its reader is", async ({ page }) => {
@@ -189,7 +190,7 @@ test.describe("without scripts", () => {
     await page.getByRole("link", { name: /^Salting/ }).click();
     await expect(page.getByRole("img")).toHaveCount(5);
     const step = page.locator("[data-step='3']");
-    await expect(step.getByRole("heading")).toHaveText([/Which change helps/]);
+    await expect(step.getByRole("heading")).toHaveText([/What do you change/]);
     await expect(step.getByRole("heading")).toBeInViewport();
     await tick(step, "More consumers");
     await expect(step.getByRole("heading")).toHaveText([/Which change/, /Three keys/, /The answer: Several keys/]);

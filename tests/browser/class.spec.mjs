@@ -11,9 +11,9 @@ test("the ready class is on the start page, with a worksheet and its answers", a
   await page.setViewportSize(phone);
   await visit(page);
   await link(page, /^Teach a class/).click();
-  await expect(page.locator("pre")).toContainText("#assignment;kafka-in-one-picture,where-does-my-key-go,");
+  await expect(page.locator("pre")).toContainText("#assignment;kafka-in-one-picture,keys-and-partitions,");
   await expectAccessible(page);
-  const failover = page.getByRole("listitem").filter({ hasText: "When can producers write to P0 again?" });
+  const failover = page.getByRole("listitem").filter({ hasText: "When can the shop write to P0 again?" });
   await link(page, "Worksheet").click();
   await expect(failover).toContainText("☐ At once");
   await page.goBack();
@@ -32,14 +32,13 @@ test("the remote control leads from the QR code through a lesson to the next one
   await expect(slide.getByRole("img", { name: /QR code/ })).toBeInViewport({ ratio: 1 });
   await expectAccessible(page);
   const address = await id(page, "address").textContent();
-  for (let presses = 0; !page.url().includes("scenario=where-does-my-key-go"); presses++) {
+  for (let presses = 0; !page.url().includes("scenario=keys-and-partitions"); presses++) {
     expect(presses).toBeLessThan(120);
     await page.keyboard.press("PageDown");
     await arrive(page);
-    for (const counter of await id(page, "slide-place").allTextContents()) expect(counter).not.toMatch(/^\d of 6/);
   }
 
-  await visit(page, "./#class;slide=8");
+  await visit(page, "./#class;slide=9");
   await expect(slide.getByRole("heading")).toHaveText("Homework");
   await page.keyboard.press("PageUp");
   await expect(slide).toContainText("Show live comments");
@@ -80,7 +79,7 @@ test("homework goes from the teacher's link to the CSV", async ({ page }) => {
   await link(page, "Your assignment").click();
   await page.reload();
   await expect(link(page, /Book each payment/)).toHaveAttribute("href", /bookers/);
-  await expect(page.locator(".path-lessons small")).toHaveText(["1 of 1 answered", "design saved"]);
+  await expect(page.locator(".path-lessons small")).toHaveText(["1 of 2 answered", "design saved"]);
   await page.getByLabel("Your name").fill(name);
   const file = await saved(page, "Save as a file");
   await page.getByLabel("Your name").fill("Ben");
@@ -92,7 +91,7 @@ test("homework goes from the teacher's link to the CSV", async ({ page }) => {
   await page.getByRole("textbox").fill(`${copy.slice(0, -20)} Sorry, again: ${copy}`);
   await expect(page.getByRole("alert")).toContainText("line 1 (Ben): the link is cut off");
   await expect(id(page, "marked")).toHaveText("2 hand-ins marked.");
-  await expect(id(page, "marks").getByRole("row").first()).toContainText("Guesses made, of 1Requirements met, of 6");
+  await expect(id(page, "marks").getByRole("row").first()).toContainText("Guesses made, of 2Requirements met, of 6");
   await expect(id(page, "marks")).toContainText("The same design for payments as no. 1.");
   await expect(page.getByText("0 of 2 right. The most common mistake (2): At once.")).toBeVisible();
   expect(readFileSync(await saved(page, "Save as CSV"), "utf8")).toBe(partitura("mark", file, copy, "--csv"));

@@ -30,7 +30,7 @@ const says = (page, text) => playUntil(page, (expect) => expect(id(page, "contro
 
 test("a slider changes the run, stays under the pointer, and works with the keyboard", async ({ page }) => {
   await page.setViewportSize(phone);
-  const step = await openControl(page, "celebrity-ad", "control-slider");
+  const step = await openControl(page, "hot-partition", "control-slider");
   const slider = id(page, "control-slider");
   await id(page, "control").scrollIntoViewIfNeeded();
   await expect(slider).toBeInViewport({ ratio: 1 });
@@ -54,22 +54,24 @@ test("a slider changes the run, stays under the pointer, and works with the keyb
   await id(page, "back-to-story").click();
   await expect(id(page, "step-title")).toBeVisible();
   await arrive(page);
-  await expect(id(page, "control-value")).toHaveText("60 %");
+  await id(page, "play-clip").click();
+  await arrive(page);
+  await expect(id(page, "control-value")).toHaveText("70 %");
 
   await slider.press("ArrowLeft");
   await expect(id(page, "step-number")).toContainText(`Step ${step}`);
-  await expect(id(page, "control-value")).not.toHaveText("60 %");
+  await expect(id(page, "control-value")).not.toHaveText("70 %");
   await page.keyboard.press("Control+z");
   await expect(id(page, "step-title")).toBeVisible();
 });
 
 test("a typed key is in the link, and Enter sends a record with it", async ({ page }) => {
-  await openControl(page, "where-does-my-key-go", "control-key");
+  await openControl(page, "keys-and-partitions", "control-key");
   await id(page, "control-key").fill("pasta 1");
   await expect(id(page, "step-title")).toBeVisible();
   await id(page, "control-key").press("Enter");
   await playUntil(page, (expect) => expect(id(page, "caption")).toContainText(/pasta 1 goes to P\d/));
-  await expect(id(page, "control-live")).toContainText("You sent a record");
+  await expect(id(page, "control-live")).toContainText(/Watch the picture|Send it again/);
   await id(page, "play").click();
-  await expect(page).toHaveURL(/=carts\/send:pasta%201:/);
+  await expect(page).toHaveURL(/=send:pasta%201:/);
 });

@@ -1,8 +1,10 @@
 // Low windows, forced colours, touch screens, and what a screen reader gets.
 
-import { expect, expectAccessible, frames, id, pause, phone, playUntil, test, visit } from "./support.mjs";
+import { expect, expectAccessible, frames, id, pause, phone, playUntil, switchOn, test, visit } from "./support.mjs";
 
 const FREE = "./#v1;scenario=empty-cluster;rate=20;at=5;room=flow";
+
+test.beforeEach(({ context }) => context.addInitScript(switchOn, "workbench"));
 
 test("a low window keeps its picture, and a question its first answer", async ({ page }) => {
   await visit(page, FREE);
@@ -50,7 +52,7 @@ test("a screen reader gets the question, then the verdict and the explanation in
   await expect(id(page, "question")).toBeFocused();
 
   await id(page, "answer-1").press("Enter");
-  await expectAnnounced(/^Not quite\. .* The answer: .* Then broker 3 is fenced: the controller/);
+  await expectAnnounced(/^Not quite\. .* The answer: .* The controller misses the heartbeats/);
   await expect(id(page, "step-title")).toBeFocused();
 });
 

@@ -62,7 +62,7 @@ test("the trace is that of the command line, and the metrics count its events", 
     .trimEnd()
     .split("\n")
     .map((line) => line.split(","));
-  expect(lines.map((line) => line.filter((value) => /^\d+$/.test(value)).length)).toEqual(Array(42).fill(head.length));
+  expect(lines.map((line) => line.filter((value) => /^\d+$/.test(value)).length)).toEqual(Array(52).fill(head.length));
   expect(Number(lines.at(-1)[head.indexOf("sent")])).toBe(events.filter(({ fact }) => fact === "RecordSent").length);
 });
 
@@ -83,7 +83,7 @@ test("an exported flow has its lanes, its keys and its named records, also while
 
 test("picture, step and metrics print on one page, dark on white", async ({ page }) => {
   await page.emulateMedia({ colorScheme: "dark" });
-  await openInBrokers(page, "./#v1;scenario=celebrity-ad;step=2");
+  await openInBrokers(page, "./#v1;scenario=hot-partition;step=2");
   for (const landscape of [true, false]) {
     const pdf = await page.pdf({ format: "A4", landscape });
     expect(pdf.toString("latin1").match(/\/Type \/Page\b/g)).toHaveLength(1);
@@ -167,7 +167,7 @@ test("a dialog shows the embed code if the browser does not copy it", async ({ p
 test("exported Brokers and Log have their texts, and the colours of the keys", async ({ page }) => {
   for (const [link, text, colour] of [
     ["at=15.000", "Broker 1 now leads P0", BLUE],
-    ["at=15.000;room=log", "match-events P0", ORANGE],
+    ["at=15.000;room=log", "orders P0", ORANGE],
   ]) {
     await open(page, `./#v1;scenario=broker-dies;${link}`);
     const found = await exportPicture(page, colour);

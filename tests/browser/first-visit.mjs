@@ -1,4 +1,4 @@
-// Measures the first visit of a phone to step 3 of "A hot key", by the link that Share gives. `bench.mjs` prints the
+// Measures the first visit of a phone to step 2 of "Salting", by the link that Share gives. `bench.mjs` prints the
 // results. It also runs by itself, and beside another build: node first-visit.mjs ../../../earlier/dist
 
 import { resolve } from "node:path";
@@ -15,7 +15,8 @@ const UNITS = ["ms until its text and its picture are there", "ms until it can p
 
 async function sharedLink(browser, url) {
   const page = await browser.newPage({ serviceWorkers: "block" });
-  await page.goto(`${url}#v1;scenario=celebrity-ad;step=3`);
+  await page.goto(`${url}#v1;scenario=salting;step=2`);
+  await page.getByTestId("lesson-tools").click();
   await page.getByTestId("share").click();
   const link = await page.getByLabel("Link", { exact: true }).inputValue();
   await page.close();
@@ -31,8 +32,8 @@ function watchVisit() {
     return performance.now();
   };
   const seen = (selector) => [...document.querySelectorAll(selector)].filter((one) => one.checkVisibility());
-  const hasText = () => seen("[data-place=run] h2").some((title) => title.textContent.includes("Which change helps?"));
-  const hasApp = () => document.querySelector("[data-testid=scrubber]")?.ariaValueText >= "00:18.500";
+  const hasText = () => seen("[data-place=run] h2").some((title) => title.textContent.includes("What do you change?"));
+  const hasApp = () => seen("#app .answer").length > 0 && !document.getElementById("article");
   globalThis.visited = Promise.all([until(() => hasText() && seen(".stage-frame svg text").length), until(hasApp)]);
 }
 
@@ -58,7 +59,7 @@ export async function measureFirstVisit(browser, other, rounds = 3) {
     [dist, ...(other ? [resolve(other)] : [])].map((root) => serve({ root, gzip: true })),
   );
   const links = await Promise.all(sites.map(({ url }) => sharedLink(browser, url)));
-  const what = "a first visit to step 3 of A hot key: 1.6 Mbit/s, 100 ms, four times slower";
+  const what = "a first visit to step 2 of Salting: 1.6 Mbit/s, 100 ms, four times slower";
   await printMedians(browser, links, { what, units: UNITS, measure: visit }, rounds);
   await Promise.all(sites.map((site) => site.stop()));
 }

@@ -2,6 +2,7 @@
 
 import { readFile } from "node:fs/promises";
 import {
+  arrive,
   expect,
   expectAccessibleEverywhere,
   frames,
@@ -36,6 +37,8 @@ test("a click crashes the leader, and the link replays the run", smoke, async ({
   }
   await pause(page);
   await expect(page).toHaveURL(/crash:b.*keys:hot/);
+  await id(page, "workbench").click();
+  await arrive(page);
 
   const piles = () => Promise.all([0, 1, 2].map((lane) => value(id(page, `lane-${lane}`))));
   const look = async () => [await id(page, "clock").textContent(), Math.max(...(await piles()))];

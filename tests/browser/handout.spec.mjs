@@ -110,7 +110,7 @@ test("an opened file is in the link and stays in the list", async ({ page }) => 
   await id(page, "share").click();
   await expect(page.getByRole("dialog")).toContainText("does not fit in a link");
   await field(page, "Task").fill("Guess first.");
-  expect(partitura("check", await saved(page))).toContain("OK (5 steps");
+  expect(partitura("check", await saved(page))).toContain("OK (6 steps");
   await page.reload();
   await press(page, "mine.toml");
   await expect(header).toContainText("Large?");

@@ -24,7 +24,7 @@ test("each lesson leads to the next one, and the last one to the wrong guesses, 
   await playUntil(page, (expect) => expect(id(page, "verdict")).toHaveClass(/wrong/));
   await finishLesson(page, "next-lesson");
   await id(page, "next-lesson").click();
-  await expect(page).toHaveURL(/scenario=what-acks-buys;path=interview/);
+  await expect(page).toHaveURL(/scenario=retry-topics;path=interview/);
 
   await visit(page, "./#interview");
   await page.reload();
@@ -45,7 +45,7 @@ test("each lesson leads to the next one, and the last one to the wrong guesses, 
   await link(page, "Say it aloud").click();
   const answers = page.getByRole("list", { name: "Answers" }).getByRole("listitem");
   await expect(answers).toHaveCount(count);
-  await expect(answers.filter({ hasText: "Leader failover" })).toContainText("elects a new leader from the ISR");
+  await expect(answers.filter({ hasText: "Leader failover" })).toContainText("The new leader comes from the ISR");
   await expectAccessibleEverywhere(page);
   await link(page.getByRole("main"), "Flashcards").click();
   await expect(page.locator(".practice-about")).toContainText(`1 of ${count}`);

@@ -23,7 +23,7 @@ const sizes = [
 test("a step asks a question, shows the event, and then tells whether the guess was right", async ({ page }) => {
   await page.setViewportSize(phone);
   await visit(page, `${LEADER_DIES};step=2`);
-  await expect(id(page, "question")).toContainText("When can producers write to P0 again?");
+  await expect(id(page, "question")).toContainText("When can the shop write to P0 again?");
   await expect(page.locator("body")).not.toContainText("A new leader after nine seconds");
   await expect(id(page, "figure")).toHaveCount(0);
   await expect(id(page, "caption")).toHaveText("What happens next?");
@@ -33,15 +33,15 @@ test("a step asks a question, shows the event, and then tells whether the guess 
   await id(page, "answer-1").click();
   await expect(id(page, "watch")).toBeVisible();
   await expect(page.locator("body")).not.toContainText("A new leader after nine seconds");
-  await expect(id(page, "guess")).toContainText("At once");
+  await expect(page.locator("body")).not.toContainText("At once");
 
-  await playUntil(page, (expect) => expect(id(page, "figure")).toHaveText(/Acknowledged since the crash\s*0$/));
+  await playUntil(page, (expect) => expect(id(page, "figure")).toHaveText(/Orders written since the crash\s*0$/));
   await playUntil(page, (expect) => expect(id(page, "fast-forward")).toBeVisible());
   await playUntil(page, (expect) => expect(id(page, "caption")).toContainText("Broker 1 becomes the leader"));
   await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText("You said “At once”"));
   await expect(id(page, "step-title")).toHaveText("A new leader after nine seconds");
   await expect(id(page, "verdict")).toContainText("After about 9 seconds");
-  await expect(id(page, "figure")).toHaveText(/Acknowledged since the crash\s*[1-9]/);
+  await expect(id(page, "figure")).toHaveText(/Orders written since the crash\s*[1-9]/);
   await expectAccessible(page);
   await expectNothingSticksOut(page);
 
@@ -60,7 +60,7 @@ test("a lesson shows settings, seed and further marks only on request, and the l
   for (const other of ["high watermark", "coordinator", "committed offset"]) await expect(mark(other)).toBeHidden();
   await expectAccessible(page);
   await page.keyboard.press("Escape");
-  await id(page, "lab").click();
+  for (const name of ["lab", "workbench"]) await id(page, name).click();
   await arrive(page);
   await id(page, "help").click();
   await expect(mark("committed offset")).toBeVisible();

@@ -9,7 +9,10 @@ const names = readdirSync(folder).flatMap((file) => file.match(/^(.+)\.toml$/)?.
 const sourceOf = (lesson) => readFileSync(new URL(`${lesson}.toml`, folder), "utf8");
 
 /** The sample of each sweep over the lessons. */
-export const CORE_LESSONS = ["where-does-my-key-go", "celebrity-ad", "compound-keys", "broker-dies", "retry-topics"];
+export const CORE_LESSONS = ["keys-and-partitions", "hot-partition", "salting", "broker-dies", "retry-topics"];
+
+/** The lessons about the shop. */
+export const STORY = ["kafka-in-one-picture", ...CORE_LESSONS];
 
 /** The lessons with a step whose source matches, each as its id and the numbers of those steps. */
 export function lessonsWith(pattern) {

@@ -15,6 +15,7 @@
 import { chromium } from "@playwright/test";
 import { launchOptions } from "./chromium.mjs";
 import { serve } from "./server.mjs";
+import { switchOn } from "./support.mjs";
 
 const [seedText = "1", amount = "500"] = process.argv.slice(2);
 if (!/^\d+$/.test(seedText) || !/^(\d+m?|steps(:\d+)?)$/.test(amount)) {
@@ -108,6 +109,7 @@ async function open(hash, [width, height] = SIZES[0], hasRealClock = false) {
   await context.addInitScript(hasRealClock ? () => (window.drawFrames = () => {}) : holdFrames);
   context.on("weberror", (error) => errors.push(error.error().message));
   context.on("console", (message) => message.type() === "error" && errors.push(message.text()));
+  for (const name of ["lesson-tools", "workbench"]) await context.addInitScript(switchOn, name);
   const opened = await context.newPage();
   opened.on("crash", () => errors.push("the tab crashed"));
   opened.on("dialog", (dialog) => dialog.dismiss().catch(() => {}));
@@ -241,6 +243,7 @@ const CONTROLS = "button, summary, a[href], [role^=menuitem], [type=checkbox], [
 const ACTIONS = [
   [30, () => click(CONTROLS)],
   [10, () => click("[role=tab], [data-testid^=view-], [data-testid=lab]")],
+  [6, () => click("[data-testid=workbench], .presets button, .attempt")],
   [
     14,
     async () => {

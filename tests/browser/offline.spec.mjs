@@ -8,12 +8,13 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { test as base } from "@playwright/test";
 import { exported } from "./handouts.mjs";
 import { dist, serve } from "./server.mjs";
-import { Complaints, expect, expectAccessible, id, stopTime, unfold, visit } from "./support.mjs";
+import { Complaints, expect, expectAccessible, id, stopTime, switchOn, unfold, visit } from "./support.mjs";
 
 const test = base.extend({
   tab: async ({ browser }, use) => {
     const context = await browser.newContext();
     await stopTime(context);
+    await context.addInitScript(switchOn, "lesson-tools");
     await use(await context.newPage());
     await context.close();
   },

@@ -33,7 +33,7 @@ test("a panic shows its message, and the reload restores the step", async ({ pag
   await expectAccessible(page);
   await choose(page, "Reload this step");
   await expect(page).toHaveURL(/#v1;scenario=broker-dies;.*path=interview;step=2$/);
-  await expect(id(page, "question")).toContainText("When can producers write to P0 again?");
+  await expect(id(page, "question")).toContainText("When can the shop write to P0 again?");
 });
 
 test("a design survives a panic, also by way of the start page", async ({ page, complaints }) => {
@@ -64,7 +64,7 @@ test("the key of a remote control reloads a slide", async ({ page, complaints })
   await page.keyboard.press("p");
   await plantPanic(page, complaints);
   await Promise.all([page.waitForEvent("load"), page.keyboard.press("PageDown")]);
-  await expect(id(page, "slide-place")).toContainText("3 of 4");
+  await expect(id(page, "slide-place")).toContainText("3 of 5");
 });
 
 test("a lesson in the editor survives a panic", async ({ page, complaints }) => {

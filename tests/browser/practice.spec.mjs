@@ -175,7 +175,7 @@ test("a lesson ends with its score, a missed guess comes back at once, and a fil
   const question = await id(page, "question").textContent();
   // No frame is drawn, so the clip never shows its answer.
   await id(page, "answer-1").click();
-  for (let step = 2; step <= 4; step++) await pressNext(page);
+  for (let step = 2; step <= 5; step++) await pressNext(page);
   await expect(id(page, "score")).toContainText("You guessed 0 of 1 right");
   await id(page, "score").getByRole("link").click();
   await expect(title(page)).toContainText("Flashcards");

@@ -6,7 +6,7 @@ import { arrive, expect, expectAccessible, frames, id, playUntil, test, visit } 
 test.use({ viewport: { width: 1280, height: 720 } });
 
 const CONSUMERS = '[data-layer^="consumer-"]';
-const PAIR = "./#v1;scenario=celebrity-ad;partitions=6;consumers=6;at=18.000;vs.key=none;room=brokers";
+const PAIR = "./#v1;scenario=hot-partition;partitions=6;consumers=6;at=18.000;vs.key=none;room=brokers";
 
 async function present(page, address) {
   await visit(page, address);
@@ -35,29 +35,29 @@ test("one key of a remote control leads through a lesson, and the answer waits f
   await expect(id(page, "play-clip")).toHaveText("Kill broker 3");
   await press(page, "PageDown");
   await press(page, "PageDown");
-  await expect(id(page, "slide-point")).toContainText("Producers write to the leader");
+  await expect(id(page, "slide-point")).toContainText("Any in-sync replica can take over");
   await press(page, "PageDown");
-  await expect(id(page, "question")).toContainText("When can producers write to P0 again?");
+  await expect(id(page, "question")).toContainText("When can the shop write to P0 again?");
   await expect(id(page, "slide")).not.toContainText("Nine seconds");
   await expectReadable(page);
   await expectAccessible(page);
   await press(page, "PageDown");
   await playUntil(page, (expect) => expect(id(page, "play")).toHaveAttribute("data-playing", "false"));
   await expect(id(page, "caption")).toHaveText("Writes resume");
-  await expect(id(page, "figure")).toContainText(/Acknowledged since the crash[1-9]/);
+  await expect(id(page, "figure")).toContainText(/Orders written since the crash[1-9]/);
   await expect(id(page, "verdict")).toHaveCount(0);
   await press(page, "PageDown");
   await expect(id(page, "verdict")).toContainText("After about 9 seconds");
   await press(page, "PageUp");
   await expect(id(page, "play")).toHaveAttribute("data-playing", "true");
-  for (let presses = 0; presses < 10 && !(await id(page, "slide-summary").count()); presses++) {
+  for (let presses = 0; presses < 14 && !(await id(page, "slide-summary").count()); presses++) {
     await expectReadable(page);
     await press(page, "PageDown");
   }
   await expect(id(page, "slide-summary")).toContainText("Remember");
   await expectReadable(page, 3);
   await press(page, "PageDown");
-  await expect(page).toHaveURL(/order-pipeline/);
+  await expect(page).toHaveURL(/retry-topics/);
 });
 
 test("pointing opens nothing, the pointer has a halo, and the view is remembered", async ({ page }) => {
@@ -92,7 +92,7 @@ test("type has 1/40 of the height with two runs side by side, and in the views w
   await expect(id(page, "figure")).toHaveText(["Acknowledged and lost0", "Acknowledged and lost0"]);
   for (const [link, picture] of [
     ["stop-the-world;at=30;room=groups", '[data-layer="lane-P0"]'],
-    ["retry-topics;at=25;room=retries;room.record=ben:4", ".journey"],
+    ["retry-topics;at=25;room=retries;room.record=kite:7", ".journey"],
     ["empty-cluster;rate=5;queue.workers=3;at=10;room=queue", ".q-work"],
     ["queue-or-stream;step=4;room=queue", ".q-share"],
   ]) {

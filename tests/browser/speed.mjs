@@ -8,7 +8,7 @@ import { fileURLToPath } from "node:url";
 import { chromium } from "@playwright/test";
 import { launchOptions } from "./chromium.mjs";
 import { countDrawing } from "./drawing.mjs";
-import { hotKey, lateStep, limits } from "./scenes.mjs";
+import { hotKey, lateStep, limits, question } from "./scenes.mjs";
 import { serve } from "./server.mjs";
 import { unfold } from "./support.mjs";
 
@@ -40,7 +40,9 @@ function watchSeek() {
     let began;
     new MutationObserver(() => {
       if (document.querySelector("#app .page")) began ??= performance.now();
-      const hasPicture = document.querySelector("#app [data-layer=output]") && !document.querySelector(".seeking");
+      const hasPicture =
+        document.querySelector("#app :is([data-layer=output], [data-layer=sum])") &&
+        !document.querySelector(".seeking");
       if (hasPicture) done(performance.now() - began);
     }).observe(document, { subtree: true, childList: true });
   });
@@ -53,6 +55,27 @@ async function seekTime(browser, url) {
   await page.addInitScript(watchSeek);
   await page.goto(url + lateStep);
   const time = await page.evaluate(() => sought);
+  await page.close();
+  return [time];
+}
+
+/** Runs in the page. Presses the first answer, and returns the time until the picture has the consumers that it adds. */
+async function timeAnswer() {
+  const began = performance.now();
+  document.querySelector("[data-testid=answer-1]").click();
+  while (!document.querySelector("[data-testid=consumer-5]")) await new Promise(requestAnimationFrame);
+  await new Promise((done) => setTimeout(done));
+  return performance.now() - began;
+}
+
+/** Measures the time from the press of an answer to its effect, on a processor that is four times slower. */
+async function answerTime(browser, url) {
+  const { page, devtools } = await newPage(browser);
+  await page.goto(url + question);
+  await page.locator("#app [data-testid=consumer-3]").waitFor();
+  await page.waitForTimeout(SETTLED_MS);
+  await devtools.send("Emulation.setCPUThrottlingRate", { rate: 4 });
+  const time = await page.evaluate(timeAnswer);
   await page.close();
   return [time];
 }
@@ -130,12 +153,13 @@ const whilePlaying = [
   "frames a second",
 ];
 const MEASURES = [
-  { what: "opening the last step of A hot key, four times slower", units: ["ms"], measure: seekTime },
+  { what: "opening the last step of Salting, four times slower", units: ["ms"], measure: seekTime },
   { what: "a hot key, playing for 5 s", units: whilePlaying, measure: (...at) => playTime(...at, hotKey) },
   { what: "the same, four times slower", units: whilePlaying, measure: (...at) => playTime(...at, hotKey, 4) },
   { what: "the limits, playing for 5 s", units: whilePlaying, measure: (...at) => playTime(...at, limits) },
   { what: "a paused page, in 2 s", units: ["frames, calls, changes and animations"], measure: pausedDrawing },
   { what: "20,000 pasted partitions, until their report is there", units: ["ms"], measure: pasteTime },
+  { what: "an answer, until its action has taken effect, four times slower", units: ["ms"], measure: answerTime },
 ];
 
 const median = (samples) => samples.toSorted((a, b) => a - b)[Math.floor(samples.length / 2)];

@@ -105,11 +105,11 @@ test("an open lesson can be continued, and a finished one has a mark", async ({ 
   await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
   await expect(page.locator("#continue")).toHaveText("Continue: What happens when a leader dies?");
   await page.locator("#continue").click();
-  for (let step = 1; step <= 4; step++) await pressNext(page);
+  for (let step = 1; step <= 5; step++) await pressNext(page);
   await expect(id(page, "remember").getByRole("listitem")).toHaveCount(3);
   await id(page, "home").click();
   await expect(question(page, "What happens when a leader dies?")).toHaveAttribute("data-done", "");
-  await expect(page.locator("#continue")).toBeHidden();
+  await expect(page.locator("#continue")).toHaveText("Continue: How do retry topics and dead letters work?");
 });
 
 test("no dialog blocks the start page unseen", async ({ page }) => {

@@ -36,7 +36,11 @@ export const test = base.extend({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads from the pattern which fixtures this one needs.
   complaints: async ({}, use) => use(new Complaints()),
 
-  context: async ({ context, site, complaints, trace }, use, testInfo) => {
+  /** Whether a lesson opens with its views, its timeline and its rarer buttons, as after a press on Tools. */
+  hasLessonTools: [true, { option: true }],
+
+  context: async ({ context, site, complaints, hasLessonTools, trace }, use, testInfo) => {
+    if (hasLessonTools) await context.addInitScript(switchOn, "lesson-tools");
     // A service worker would hide requests from the tests, and stay for the next one. offline.spec.mjs has one.
     await context.addInitScript(() => delete Navigator.prototype.serviceWorker);
     await stopTime(context);
@@ -47,6 +51,15 @@ export const test = base.extend({
     expect(complaints.list, "complaints of the page").toEqual([]);
   },
 });
+
+/** Runs in the page. Turns on a switch that the browser remembers: `lesson-tools` or `workbench`. */
+export function switchOn(name) {
+  try {
+    localStorage.setItem(`partitura.${name}`, "on");
+  } catch {
+    // A blank page has no storage.
+  }
+}
 
 /**
  * Makes the page transparent, so that the browser lays it out but paints nothing. Without a GPU, painting takes almost
@@ -192,6 +205,7 @@ export async function holdWasm(page) {
 export async function open(page, address = "./#v1;scenario=world-cup") {
   await visit(page, address);
   for (const name of ["show-me", "play-clip", "lab"]) await clickIfThere(page, name);
+  if (await page.locator("[data-stage]").count()) await id(page, "workbench").click();
   // The free mode opens without its settings, also in a wide window.
   const closed = page.locator(".page:has(.presets) .rail").getByTestId("fold-panel");
   if (page.viewportSize().width >= 1100 && (await closed.isVisible())) await closed.dispatchEvent("click");
@@ -212,7 +226,7 @@ async function clickIfThere(page, name) {
 /** Presses the main button of a step until it is Next, and then once more. */
 export async function pressNext(page) {
   await expect(id(page, "step-number")).toBeVisible();
-  for (const name of ["show-me", "play-clip", "finish-clip"]) await clickIfThere(page, name);
+  for (const name of ["show-me", "play-clip", "finish-clip", "show-me", "finish-clip"]) await clickIfThere(page, name);
   await id(page, "next").click();
 }
 

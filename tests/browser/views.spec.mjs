@@ -20,7 +20,7 @@ test("another view does not end a lesson, and the next step returns to the lesso
 });
 
 test("the header of a lesson is one row at each width", async ({ page }) => {
-  await visit(page, "./#v1;scenario=celebrity-ad");
+  await visit(page, "./#v1;scenario=hot-partition");
   for (const width of [1440, 1121, 1120, 1001, 1000, 761, 760, 360]) {
     await page.setViewportSize({ width, height: 800 });
     const [first, last] = await Promise.all(["lessons", "lab"].map((name) => id(page, name).boundingBox()));
