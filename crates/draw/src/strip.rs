@@ -123,12 +123,17 @@ impl Strip {
         (offset / self.stride).min(self.all_cells().end.saturating_sub(1))
     }
 
-    /// The number of the cell behind the border in front of `offset`. It counts from the end, so that a lag of less
-    /// than a stride does not make a cursor flicker.
+    /// The offset of the record that a cell shows.
+    fn record_in(&self, cell: u64) -> u64 {
+        let named = self.named.iter().copied().find(|offset| self.cell_of(*offset) == cell);
+        named.unwrap_or((cell * self.stride).max(self.offsets.start))
+    }
+
+    /// The number of the first cell that shows `offset` or a later record. So a cursor has only read records behind it,
+    /// also with a stride.
     fn cell_after(&self, offset: u64) -> u64 {
-        let all = self.all_cells();
-        let behind = self.offsets.end.saturating_sub(offset) / self.stride;
-        all.end.saturating_sub(behind).max(all.start)
+        let (all, cell) = (self.all_cells(), self.cell_of(offset));
+        (cell + u64::from(self.record_in(cell) < offset)).clamp(all.start, all.end)
     }
 
     /// Divides `capacity` cells between the backlog and the records before it.
@@ -283,11 +288,8 @@ impl Strip {
 
     /// Returns the offset and the bounds of each record in a section that is not compressed.
     pub fn cells(&self, section: &Section) -> impl Iterator<Item = (u64, Rect)> {
-        section.cells.clone().map(|cell| {
-            let named = self.named.iter().copied().find(|offset| self.cell_of(*offset) == cell);
-            let offset = named.unwrap_or((cell * self.stride).max(self.offsets.start));
-            (offset, self.slot(self.left_of(cell)))
-        })
+        let cells = section.cells.clone();
+        cells.map(|cell| (self.record_in(cell), self.slot(self.left_of(cell))))
     }
 
     /// Returns the offset and the bounds of each stripe in a compressed section: one for each record, or for a sample if
@@ -421,6 +423,10 @@ mod tests {
             let is_inside = |(offset, rect): &(u64, Rect)| (start..start + length).contains(offset) && RECT.contains(rect);
             prop_assert!(cells.iter().all(is_inside));
             prop_assert!(RECT.contains(&strip.slot(strip.end())));
+            if let Some(cursor) = cursor.map(at) {
+                let is_on_its_side = |(offset, rect): &(u64, Rect)| (*offset < cursor) == (rect.x < strip.border(cursor));
+                prop_assert!(cells.iter().all(is_on_its_side));
+            }
             if let Some(first) = pinned.first().filter(|_| length > 0) {
                 prop_assert!(offsets(&strip).contains(first));
             }
