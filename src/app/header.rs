@@ -169,13 +169,11 @@ fn actions(context: &RunContext, page: &PageState) -> Html {
             .title("Views, timeline, legend, sharing and theme")
             .pressed(has_tools)
             .on(context.on_change(|page, _| page.toggle_lesson_tools()));
-        html! {
-                    <>
-                        if has_tools { { legend }{ share }{ theme }{ more } }
-                        if has_tools { { tools.icon(Icon::Tools) } } else { { tools.html(with_icon(Icon::Tools, "Tools")) } }
-        { try_it(context) }
-                    </>
-                }
+        let tools = match has_tools {
+            true => tools.icon(Icon::Tools),
+            false => tools.html(with_icon(Icon::Tools, "Tools")),
+        };
+        html! { <>if has_tools { { legend }{ share }{ theme }{ more } }{ tools }{ try_it(context) }</> }
     }
 }
 

@@ -19,13 +19,13 @@ test("another view does not end a lesson, and the next step returns to the lesso
   await expect(id(page, "back-bar")).toHaveCount(0);
 });
 
-test("the header of a lesson is one row at each width", async ({ page }) => {
+test("the header of a lesson has its buttons in one row, and its views, at each width", async ({ page }) => {
   await visit(page, "./#v1;scenario=hot-partition");
   for (const width of [1440, 1121, 1120, 1001, 1000, 761, 760, 360]) {
     await page.setViewportSize({ width, height: 800 });
     const [first, last] = await Promise.all(["lessons", "lab"].map((name) => id(page, name).boundingBox()));
     expect(Math.abs(first.y - last.y), `at ${width}`).toBeLessThan(8);
-    await expect(id(page, "lab"), `at ${width}`).toBeInViewport({ ratio: 1 });
+    for (const name of ["lab", "view-log"]) await expect(id(page, name), `at ${width}`).toBeInViewport({ ratio: 1 });
   }
 });
 
