@@ -64,6 +64,7 @@ details! {
     Service = "service", "In Flow: the service that the consumers call, also while it is up.";
     OneGroup = "one-group", "In System: only the step's group, with its topic and all that it writes.";
     OneTopic = "one-topic", "In Flow: only the step's topic, without its retry topics and its DLQ.";
+    OnlyDlq = "only-dlq", "In Flow: the DLQ without the retry topics, while no record waits in them.";
     Authentication = "sign-in", "In Security: the gates for TLS and for the password, also while they refuse no client.";
     Order = "order", "What each consumer has handled last, and what has overtaken what.";
 }

@@ -30,9 +30,10 @@ impl Playback {
 
     /// The details of the last action's trouble. Those of earlier troubles are left out, to keep the logs large.
     pub(super) fn stage_details(&self) -> Details {
-        use Detail::{Buffer, CloseUp, Countdown, Hash, Heartbeats, Keys, OneTopic, Sync};
+        use Detail::{Buffer, CloseUp, Countdown, Hash, Heartbeats, Keys, OneTopic, OnlyDlq, Sync};
         let details: &[Detail] = match self.last_preset().map(|preset| (preset, preset.trouble())) {
             Some((Preset::Salt, _)) => &[Hash, OneTopic],
+            Some((Preset::FixBug | Preset::Redrive, _)) => &[OnlyDlq],
             Some((_, Trouble::Failover)) => &[CloseUp, Heartbeats, Countdown, Sync, Buffer, OneTopic],
             Some((_, Trouble::Retries)) => &[],
             None if let Some(Step { details, .. }) = self.step() => return *details,

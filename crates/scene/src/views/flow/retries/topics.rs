@@ -5,7 +5,6 @@ use crate::views::flow::Flow;
 use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::Micros;
 use partitura_engine::observe::SideLog;
-use partitura_engine::setup::Setting;
 use partitura_format::{counted, time_exact};
 use partitura_lesson::Detail;
 use std::cmp::Reverse;
@@ -67,14 +66,10 @@ impl SideTopic<'_> {
 pub(in crate::views::flow) fn side_topics<'r>(sheet: &Sheet<'r>, flow: &Flow) -> Vec<SideTopic<'r>> {
     let world = sheet.world;
     let roles = world.group().side_roles();
-    let is_folded = sheet
-        .shown
-        .details
-        .chosen()
-        .is_some_and(|all| all.has(Detail::OneTopic));
+    let is_chosen = |detail| sheet.shown.details.chosen().is_some_and(|all| all.has(detail));
     // Empty retry topics would give away the answer to the question of what to do.
     let is_secret = sheet.playback.is_asking() && sheet.playback.action_question().is_some();
-    if roles.is_empty() || is_folded || is_secret || flow.share_group.is_some() {
+    if roles.is_empty() || is_chosen(Detail::OneTopic) || is_secret || flow.share_group.is_some() {
         return Vec::new();
     }
 
@@ -99,10 +94,7 @@ pub(in crate::views::flow) fn side_topics<'r>(sheet: &Sheet<'r>, flow: &Flow) ->
             done,
         }
     };
-    // Once the bug is fixed, the stage gives the space of the empty retry topics back to the partitions.
-    let is_done = sheet.playback.is_stage()
-        && sheet.run.value(Setting::POISON) == "none"
-        && view.tiers.iter().all(|tier| tier.waiting == 0);
+    let is_done = is_chosen(Detail::OnlyDlq) && view.tiers.iter().all(|tier| tier.waiting == 0);
     let is_needed = |role: &ConsumerRole| !is_done || !matches!(role, ConsumerRole::Retry(_));
     roles.into_iter().filter(is_needed).map(topic).collect()
 }
