@@ -196,7 +196,7 @@ fn label_ribbon(sheet: &mut Sheet, layout: &Layout, source: &Source, ribbon: &Ri
         (RouteKey::Many, _, KeyRule::Compound { part, .. }) if ribbon.band == 0 && source.subject.is_some() => {
             vec![format!("+ {part}")]
         }
-        (_, Some((from, _)), _) => vec![format!("was P{from}"), format!("P{from}")],
+        (_, Some((from, _)), _) => vec![format!("was P{from}")],
         _ => return,
     };
 
