@@ -18,12 +18,12 @@ async function crash(page, broker) {
 
 test("the timeline follows a click, a drag and the keys, and finds events and conditions", async ({ page }) => {
   await open(page, "./#v1;scenario=broker-dies;at=2.000");
-  await page.mouse.click(...(await point(page, 0.5)));
+  await page.mouse.click(...(await point(page, 0.4)));
   await arrive(page);
   await expect(clock(page)).toHaveText(/^00:(19\.9|20\.0)/);
   await expect(id(page, "broker-B3")).toHaveAccessibleName(/fenced/);
   await page.mouse.down();
-  await page.mouse.move(...(await point(page, 0.1)), { steps: 4 });
+  await page.mouse.move(...(await point(page, 0.08)), { steps: 4 });
   await page.mouse.up();
   await arrive(page);
   await expect(clock(page)).toHaveText(/^00:0(3\.9|4\.0)/);
