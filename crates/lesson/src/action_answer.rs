@@ -56,12 +56,14 @@ impl ActionQuestion<'_> {
     /// Returns the script of the clip with an answer's `commands`. If the script plays an answer, too, they replace its
     /// first actions in the clip.
     fn actions(&self, commands: Vec<Command>, has_scripted: bool) -> Vec<(Micros, Command)> {
+        // All answers share the clip's first moment, so each can start from the same keyframe.
+        let held_us = self.clip.start + 1;
         let script = self.known.setup().commands.iter();
-        let of_clip = script.filter(|(at_us, _)| self.clip.start < *at_us && *at_us <= self.clip.end);
+        let of_clip = script.filter(|(at_us, _)| held_us < *at_us && *at_us <= self.clip.end);
         let replaced_us = of_clip.clone().map(|(at_us, _)| *at_us).min().filter(|_| has_scripted);
         let at_us = replaced_us.unwrap_or(self.clip.start + DELAY_US);
 
-        let mut actions = vec![(self.clip.start, Command::HoldScript)];
+        let mut actions = vec![(held_us, Command::HoldScript)];
         actions.extend(commands.into_iter().map(|command| (at_us, command)));
         actions.extend(of_clip.filter(|(at_us, _)| Some(*at_us) != replaced_us).cloned());
         tiny_sort::stable::sort_by_key(&mut actions, |(at_us, _)| *at_us);

@@ -81,6 +81,14 @@ impl Keyframes {
         self.thin_out();
     }
 
+    /// Adds a keyframe between the planned ones, unless there is one at its moment.
+    pub(super) fn insert(&mut self, keyframe: Keyframe) {
+        if let Err(index) = self.all.binary_search_by_key(&keyframe.at_us(), Keyframe::at_us) {
+            self.all.insert(index, keyframe);
+            self.thin_out();
+        }
+    }
+
     /// Drops every other keyframe until the rest fit in the memory budget.
     fn thin_out(&mut self) {
         while self.bytes() > self.max_bytes {

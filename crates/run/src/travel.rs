@@ -40,6 +40,12 @@ impl Run {
         self.travel.keyframes.allow(Keyframes::MAX_BYTES / runs, span);
     }
 
+    /// Keeps a keyframe of this moment, because the run is about to return to it.
+    pub(super) fn keep_this_moment(&mut self) {
+        let keyframe = self.settled_keyframe();
+        self.travel.keyframes.insert(keyframe);
+    }
+
     /// The memory that the keyframes take, in bytes.
     pub fn keyframe_bytes(&self) -> usize {
         self.travel.keyframes.bytes()

@@ -72,6 +72,9 @@ impl Playback {
             actions: actions.map(|(at_us, command)| Action { at_us, command }).collect(),
             ..self.run().plan().unchanged()
         };
+        if self.step().is_some_and(|step| step.at_us == self.now()) {
+            self.runs.left.keep_this_moment();
+        }
         self.runs.left.play(plan).ok()?;
         self.control = Default::default();
         self.restart();
