@@ -2,6 +2,7 @@
 
 use super::text::prose;
 use crate::components::button::button;
+use crate::components::icon::{Icon, icon_svg};
 use partitura_lesson::Choice;
 use partitura_run::guess::GivenAnswer;
 use partitura_run::intent::Intent;
@@ -44,11 +45,14 @@ pub fn row(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
     let metric = playback.step().and_then(|step| step.metric.as_ref());
     let name = metric.map_or("", |metric| &metric.name);
     let attempt = |(index, choice): (usize, &Choice)| {
-        let result = |value: &str, verdict: &'static str| html! { <b>{ value }<small>{ verdict }</small></b> };
+        // Beside the number, a word would read as its unit.
+        let result = |value: &str, icon: Icon, verdict: &'static str| {
+            html! { <b>{ icon_svg(icon) }{ value }<span class="visually-hidden">{ verdict }</span></b> }
+        };
         let (class, result) = match guess.result_of(index) {
             None => ("attempt", html! { <b>{ "Try it" }</b> }),
-            Some(value) if choice.actions.is_empty() => ("attempt right", result(value, " · works")),
-            Some(value) => ("attempt wrong", result(value, " · fails")),
+            Some(value) if choice.actions.is_empty() => ("attempt right", result(value, Icon::Check, ", works")),
+            Some(value) => ("attempt wrong", result(value, Icon::Close, ", fails")),
         };
         button(class, format!("attempt-{}", index + 1))
             .title(name.to_owned())

@@ -125,7 +125,7 @@ fn watching(ask: &Ask, shown: &LessonTextModel) -> Html {
         <>
             if let Some(choice) = attempts::played(playback) {
                 <h2 tabindex="-1" data-testid="watch">{ "Trying: " }{ prose(&choice.answer, glossary) }</h2>
-                <p>{ "Does it work? Watch the picture and its number." }</p>
+                <p>{ "Does it work? Watch to the end: the first seconds can mislead." }</p>
             } else {
                 <h2 tabindex="-1" data-testid="watch">{ "Watch the picture" }</h2>
                 <p>{ prose(&ask.question, glossary) }</p>

@@ -84,7 +84,7 @@ test("a wrong answer runs and fails, and one press tries the next", async ({ pag
   await press(page, "attempt-3", "finish-clip");
   await arrive(page);
   await expect(id(page, "step-title")).toHaveText("Three keys instead of one");
-  await expect(page.locator(".attempt b")).toHaveText([/^\d{3} · fails$/, "Try it", /^\d\d? · works$/]);
+  await expect(page.locator(".attempt b")).toHaveText([/^\d{3}, fails$/, "Try it", /^\d\d?, works$/]);
   await press(page, "next");
   await expect(id(page, "step-number")).toContainText("Step 3");
   await expect(page).not.toHaveURL(/consumers/);

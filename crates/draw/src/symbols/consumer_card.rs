@@ -135,8 +135,14 @@ impl ConsumerCard {
 
         // On one line, the name shrinks to the number before the note is left out.
         let digits = self.symbol.number.map_or(0, |number| number.to_string().len());
-        let note = note(y, width - 0.8 * self.font * digits as f64).filter(|_| !self.notes.is_empty());
-        let name = name(y, width - note.as_ref().map_or(0.0, |note| note.width() + 1.0));
+        // The number gives way to a figure, because `1` close to `19 %` reads as `119 %`.
+        let is_figure = |note: &String| note.starts_with(|first: char| first.is_ascii_digit());
+        let (reserved, gap) = match self.notes.iter().any(is_figure) {
+            true => (0.0, self.font),
+            false => (0.8 * self.font * digits as f64, 1.0),
+        };
+        let note = note(y, width - reserved).filter(|_| !self.notes.is_empty());
+        let name = name(y, width - note.as_ref().map_or(0.0, |note| note.width() + gap));
         let at_right = |label: Label| label.end().at(left + width, y + 0.36 * self.font);
         [name, note.map(at_right)]
     }

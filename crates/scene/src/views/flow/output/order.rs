@@ -149,14 +149,10 @@ fn content(sheet: &Sheet, record: &ReadRecord, entry: Rect, has_rank: bool) -> (
     } else {
         Ink::Soft
     };
-    let rank = ordinal(record.rank);
     let left = tile.right() + 1.5 * PADDING;
-    let variants = [format!("sent {rank}"), rank].map(|text| sheet.text(left, tile.centre().y, ink, text));
-    labels.extend(
-        variants
-            .into_iter()
-            .find(|label| has_rank && label.width() <= entry.right() - left),
-    );
+    // Without its verb, the rank would read as that of reading.
+    let rank = sheet.text(left, tile.centre().y, ink, format!("sent {}", ordinal(record.rank)));
+    labels.extend(Some(rank).filter(|rank| has_rank && rank.width() <= entry.right() - left));
     (tile, labels)
 }
 

@@ -52,8 +52,10 @@ pub(super) fn draw(
                 .map(|card| vec![card.exit(), Point::new(layout.rail_x, card.exit().y)]),
         ),
     };
+    // Without the retry topics, a line from the consumers would skip them, and would report a failure that is history.
+    let is_folded = side_rows.len() < sheet.world.group().side_roles().len();
     let mut origin = Origin {
-        exits,
+        exits: if is_folded { Vec::new() } else { exits },
         instance: Row::INSTANCE,
         line: None,
     };
