@@ -340,3 +340,18 @@ proptest! {
         prop_assert_eq!(world.trace().digest(), again.trace().digest());
     }
 }
+
+/// Kafka 4.4.0 took 30 to 31 s with steady traffic to one partition. Each record that queues behind a batch wakes the
+/// sender, which then notices the timeout.
+#[test]
+fn a_busy_producer_notices_a_frozen_leader_after_the_request_timeout() {
+    let settings = [
+        ("partitions", "1"),
+        ("replica.assignment", "1:2:3"),
+        ("replication.factor", "3"),
+        ("rate", "10"),
+    ];
+    let world = crate::played::play(3, &settings, &[(10_000, "pause:b1")], 70_000);
+    let longest_ms = crate::played::metric(&world, "longest_ack_ms");
+    assert!((30_000..31_500).contains(&longest_ms), "{longest_ms}");
+}

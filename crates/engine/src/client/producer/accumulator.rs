@@ -42,6 +42,8 @@ pub(super) struct Appended {
     pub(super) new_batch: bool,
     /// Whether all batches of the queue are full now.
     pub(super) all_full: bool,
+    /// Whether the record has joined a batch that waits behind another one.
+    pub(super) is_behind_batch: bool,
 }
 
 /// Whether the first batch of a partition's queue is ready to be sent, or when it will be.
@@ -86,6 +88,7 @@ impl Accumulator {
         now: Micros,
         dictionary: &Dictionary,
     ) -> Option<Appended> {
+        let is_behind_batch = self.queues[partition as usize].len() > 1;
         let tail = self.queues[partition as usize].back_mut()?;
         let BatchState::Open(builder) = &mut tail.state else {
             return None;
@@ -103,6 +106,7 @@ impl Accumulator {
         Some(Appended {
             bytes,
             new_batch: false,
+            is_behind_batch,
             all_full,
         })
     }
@@ -140,6 +144,7 @@ impl Accumulator {
         let appended = Appended {
             bytes: builder.size_bytes(),
             new_batch: true,
+            is_behind_batch: false,
             all_full: builder.is_full(),
         };
         self.buffered_bytes += u64::from(held_bytes);
@@ -184,6 +189,7 @@ impl Accumulator {
         now: Micros,
         dictionary: &Dictionary,
     ) -> Option<(Appended, u32)> {
+        let is_behind_batch = self.queues[partition as usize].len() > 1;
         let tail = self.queues[partition as usize].back_mut()?;
         let BatchState::Open(builder) = &mut tail.state else {
             return None;
@@ -198,6 +204,7 @@ impl Accumulator {
         let appended = Appended {
             bytes: builder.size_bytes() - before,
             new_batch: false,
+            is_behind_batch,
             all_full: builder.is_full(),
         };
         tail.compressed_at_us = self.compressor.compress(self.format.codec, appended.bytes, false, now);

@@ -122,10 +122,22 @@ impl Producer {
         sent
     }
 
-    /// Runs the sender if the append opened a batch or filled the last one.
+    /// Returns whether the sender must run after an append: if that opened a batch, or filled the last one.
+    ///
+    /// Java also wakes its sender whenever another batch waits in the same queue (`RecordAccumulator.tryAppend`). That
+    /// makes no batch ready, so it only matters for when the sender notices a timeout.
+    #[inline(always)]
+    pub(super) fn wakes_sender(&mut self, appended: Appended, ctx: &Ctx) -> bool {
+        if appended.is_behind_batch {
+            self.sender.last_run_us = ctx.now();
+        }
+        appended.new_batch || appended.all_full || appended.is_behind_batch && self.sender.has_missed_timeout
+    }
+
+    /// Runs the sender if the append wakes it.
     #[inline(always)]
     fn wake_sender(&mut self, appended: Appended, sent: EventId, ctx: &mut Ctx) {
-        if appended.new_batch || appended.all_full {
+        if self.wakes_sender(appended, ctx) {
             let cause = ctx.cause();
             ctx.set_cause(sent);
             self.run_sender(ctx);

@@ -149,7 +149,7 @@ impl Producer {
         };
         let cause = ctx.cause();
         let sent = self.note_appended(placed, record, ctx);
-        if appended.new_batch || appended.all_full {
+        if self.wakes_sender(appended, ctx) {
             ctx.set_cause(sent);
             self.run_sender(ctx);
             ctx.set_cause(cause);
