@@ -158,6 +158,7 @@ fn lost_ordering_is_marked_with_its_cause() {
     ];
     assert!(slow(&grown).contains("because of added partitions"));
     assert!(line("ordered-retries-and-more-partitions.toml", &[]).contains("a retry topic and added partitions"));
+    assert!(line("paused-owner.toml", &[]).ends_with("an old owner that works on after a rebalance"));
 }
 
 #[test]

@@ -5,11 +5,12 @@ use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::setup::GroupSetup;
 use partitura_engine::sim::Focus;
-use partitura_engine::trace::GroupHistory;
+use partitura_engine::trace::{GroupHistory, SpanEnd};
 use serde::Serialize;
 
 pub(super) const COMPOUND_KEY: &str = "a compound key";
 const DUPLICATES: &str = "duplicates";
+const OLD_OWNER: &str = "an old owner that works on after a rebalance";
 const ORDER_OF_WRITES: &str = "the order of the writes";
 
 /// The number of records that were processed out of order for one cause.
@@ -40,7 +41,11 @@ impl Reordered {
         }
         let across_partitions = [moves.clone(), in_partition.clone()].concat();
         if in_partition.is_empty() {
-            in_partition.push(ORDER_OF_WRITES);
+            in_partition.push(if has_lost_a_partition(group) {
+                OLD_OWNER
+            } else {
+                ORDER_OF_WRITES
+            });
         }
 
         // Ordered retries only keep the order of one key in one partition.
@@ -140,6 +145,12 @@ fn has_overlapping_owners(group: Focus) -> bool {
         && group.group_during(0..=last_late_us).any(works_on)
 }
 
+/// Whether a member was removed from the group before the last late record. After a pause, it finishes what it had polled.
+fn has_lost_a_partition(group: Focus) -> bool {
+    let mut spans = group.history().into_iter().flat_map(GroupHistory::spans);
+    spans.any(|span| span.end == SpanEnd::Lost && span.until_us <= group.reads().last_late_us)
+}
+
 /// Names what in this run can reorder the records of one key in one partition.
 fn causes_within_a_partition(group: Focus) -> Vec<&'static str> {
     let effects = group.effects();
@@ -156,10 +167,7 @@ fn causes_within_a_partition(group: Focus) -> Vec<&'static str> {
     let candidates = [
         ("another group's redrive", group.groups().any(has_redriven)),
         ("parallel workers", applications(group).any(workers_reorder)),
-        (
-            "an old owner that works on after a rebalance",
-            has_overlapping_owners(group),
-        ),
+        (OLD_OWNER, has_overlapping_owners(group)),
         (DUPLICATES, effects.repeated + effects.ignored > 0),
         (
             "producer retries without idempotence",
