@@ -93,6 +93,8 @@ fn a_share_group_starts_at_the_end_unless_configured_otherwise() {
     assert_eq!(earliest, sent);
     let (latest, sent) = processed("latest");
     assert!(latest > 0 && latest < sent * 3 / 4, "{latest} of {sent}");
+    let (recent, _) = processed("by_duration:PT4S");
+    assert!(latest < recent && recent < sent, "{recent} of {sent}");
 }
 
 #[test]

@@ -9,8 +9,8 @@ config! {
     /// Settings of share groups, on the broker's side.
     #[derive(Debug, Clone, PartialEq, Eq)]
     pub struct ShareConfig as share_settings {
-        /// How long a share consumer has a record before others may get it. Kafka allows 15 000 to 60 000. If the work
-        /// takes longer, it is done twice.
+        /// How long a share consumer has a record before others may get it. If the work takes longer, it is done twice.
+        /// By default a broker allows 15 000 to 60 000. That limit can be raised to an hour.
         #[setting(1130, group.share.record.lock.duration.ms, Group, millis(1, HOUR_MS))]
         pub record_lock_duration_us: Micros = 30_000_000,
         /// How often a share group delivers a record before it gives up. With more attempts, a record that always fails
@@ -20,8 +20,8 @@ config! {
         /// `group.share.partition.max.record.locks`: how many records of a partition a group may have acquired.
         pub max_record_locks: u32 = 2_000,
         /// Where a share group starts to read a partition. latest, Kafka's default, skips records from before its first
-        /// fetch.
-        #[setting(1120, share.auto.offset.reset, Group, Choice(&["earliest", "latest"]))]
+        /// fetch. by_duration starts that long before it.
+        #[setting(1120, share.auto.offset.reset, Group, form::<OffsetSpec>())]
         pub auto_offset_reset: OffsetSpec = OffsetSpec::Latest,
         /// Whether a share group gets the records of open and aborted transactions. With read_committed the leader
         /// leaves them out, and an open transaction holds up all later records.

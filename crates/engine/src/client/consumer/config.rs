@@ -59,11 +59,12 @@ config! {
         pub truncation_detection: TruncationDetection = TruncationDetection::Always,
         /// How members share the partitions. classic: all join again, and one of them assigns the partitions. consumer
         /// (KIP-848): the coordinator assigns them, and only partitions that move stop. Such a partition has no owner
-        /// for up to two heartbeats. streams (KIP-1071) is the same for Kafka Streams.
+        /// for up to two heartbeats. streams (KIP-1071) does that for Kafka Streams. In 4.4 it has no warm-up, and
+        /// ignores num.standby.replicas.
         #[setting(1170, group.protocol, Group, Choice(&["classic", "consumer", "streams"]))]
         pub protocol: Protocol = Protocol::Classic,
-        /// With group.protocol=consumer: how the coordinator assigns partitions. uniform is even and moves few; range
-        /// gives blocks and moves more.
+        /// With group.protocol=consumer: how the coordinator assigns partitions. uniform balances their total number
+        /// and moves few, but can give one member a whole topic. range divides each topic, and moves more.
         // `None` leaves the choice to the broker, which takes uniform.
         #[setting(1180, group.remote.assignor, Group, Choice(&["uniform", "range"]))]
         pub remote_assignor: Option<ServerAssignor> = None,

@@ -14,7 +14,7 @@ use crate::client::defaults::ClientLibrary;
 use crate::log::{Codec, Content};
 use crate::server::share::AcknowledgementMode;
 use crate::setup::decimal;
-use crate::wire::{Acks, AcquireMode, Compatibility, Credentials, IsolationLevel, KafkaVersion, OffsetSpec, Schema};
+use crate::wire::{Acks, AcquireMode, Compatibility, Credentials, IsolationLevel, KafkaVersion, Schema};
 use partitura_format::grouped_ascii;
 use std::sync::Arc;
 
@@ -282,7 +282,6 @@ choices! {
     TruncationDetection: TruncationDetection::Never, TruncationDetection::Always, TruncationDetection::WhileRunning;
     // The broker's default assignor is uniform already, so no value is needed for it.
     Option<ServerAssignor>: None, Some(ServerAssignor::Range);
-    OffsetSpec: OffsetSpec::Earliest, OffsetSpec::Latest;
     IsolationLevel: IsolationLevel::ReadUncommitted, IsolationLevel::ReadCommitted;
     Guarantee: Guarantee::AtLeastOnce, Guarantee::ExactlyOnce, Guarantee::Outbox;
     Codec: Codec::None, Codec::Gzip, Codec::Snappy, Codec::Lz4, Codec::Zstd;

@@ -172,6 +172,22 @@ impl TextForm for Option<OffsetSpec> {
     }
 }
 
+/// `share.auto.offset.reset`, which cannot be `none`.
+impl TextForm for OffsetSpec {
+    const ALLOWED: &'static str = "earliest, latest, or a duration, as by_duration:PT5M for five minutes";
+
+    fn read(text: &str) -> Result<Self, String> {
+        Option::read(text)
+            .ok()
+            .flatten()
+            .ok_or_else(|| wrong(Self::ALLOWED, text))
+    }
+
+    fn write(&self) -> String {
+        Some(*self).write()
+    }
+}
+
 /// Reads `PnDTnHnMn.nS` (`java.time.Duration.parse`).
 fn iso_duration(text: &str) -> Option<Micros> {
     let text = text.to_ascii_uppercase();

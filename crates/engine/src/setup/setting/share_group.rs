@@ -40,9 +40,9 @@ impl ShareConfig {
         let number = value.parse::<u64>();
         let us = number.as_ref().map_or(0, |ms| ms.saturating_mul(1_000)) as Micros;
         match name {
-            "share.auto.offset.reset" => match Option::<OffsetSpec>::read(value) {
-                Ok(Some(spec)) => self.auto_offset_reset = spec,
-                _ => return false,
+            "share.auto.offset.reset" => match OffsetSpec::read(value) {
+                Ok(spec) => self.auto_offset_reset = spec,
+                Err(_) => return false,
             },
             "share.isolation.level" if value == "read_committed" => self.isolation = IsolationLevel::ReadCommitted,
             "share.isolation.level" => self.isolation = IsolationLevel::ReadUncommitted,
