@@ -37,6 +37,7 @@ mod retries;
 mod runs;
 mod setting_names;
 mod share_groups;
+mod sink_lock;
 mod stream_cache;
 mod tiered_storage;
 mod tool_fields;

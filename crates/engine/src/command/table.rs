@@ -814,6 +814,14 @@ commands! {
         | { down: false } []
             trace "downstream is up" page "brought back the service that consumers call" mark "service up";
 
+    /// Sets how long each call to the group's database holds a lock that all its consumers share.
+    109 SinkLock(lock_us: Micros) for Group
+        | (0) [] trace "no lock" page "removed the lock that the consumers share" mark "no lock"
+        | (lock_us) [lock_us]
+            trace "each call holds a lock for {lock_us} µs"
+            page "made each call to the database hold one lock for {lock_us:ms} ms"
+            mark "database lock";
+
     // The systems around Kafka.
 
     /// Sets the request rate of the simulated service, in requests per second.

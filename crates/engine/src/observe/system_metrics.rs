@@ -105,6 +105,12 @@ impl<'w> Focus<'w> {
         self.downstreams[self.group].is_down()
     }
 
+    /// How long each call to the group's database holds the lock that its consumers share; 0 if there is none.
+    #[must_use]
+    pub fn sink_lock_us(&self) -> Micros {
+        self.downstreams[self.group].lock_us()
+    }
+
     /// Returns the applications of the consumers that the group should have, running or not, each with its consumer
     /// number.
     pub fn own_apps(self) -> impl Iterator<Item = (u8, &'w ConsumerApp)> {

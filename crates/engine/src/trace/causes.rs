@@ -37,6 +37,7 @@ impl Causes {
                 | CommandFact::Stall { stalled: true, .. }
                 | CommandFact::Downstream { down: true }
                 | CommandFact::Poison(1..)
+                | CommandFact::SinkLock(1..)
                 | CommandFact::FailurePercent(1..),
             ) => self.slowdown = event.id,
             _ => {}

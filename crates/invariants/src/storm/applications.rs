@@ -175,6 +175,10 @@ impl Applications {
         if self.draw.percent(70) {
             faults.push((until, ends));
         }
+        // It comes on top of the failure, so that attempts fail while they wait for the lock.
+        if at.is_multiple_of(3) {
+            faults.push((at, Command::SinkLock(1_000 + at % 100_000)));
+        }
     }
 
     fn poison(&mut self) -> Vec<Poison> {
@@ -276,6 +280,7 @@ pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> Vec<Command
         let (name, command) = command.split();
         let ends = match command {
             Command::Downstream { down: true } => Command::Downstream { down: false },
+            Command::SinkLock(1..) => Command::SinkLock(0),
             Command::FailurePercent(1..) => Command::FailurePercent(0),
             Command::Poison(rules) if !rules.is_empty() => {
                 kills |= rules.iter().any(|rule| rule.crash);

@@ -239,7 +239,12 @@ const GROUPS: [Section; 2] = [
 const RETRIES: [Section; 2] = [
     section(
         "Failures",
-        &[Setting::POISON, Setting::FAILURE_PERCENT, Setting::DOWNSTREAM],
+        &[
+            Setting::POISON,
+            Setting::FAILURE_PERCENT,
+            Setting::DOWNSTREAM,
+            Setting::SINK_LOCK_MS,
+        ],
     ),
     section(
         "Error handling",

@@ -2,7 +2,7 @@
 //! the store of keys in retry.
 
 use super::{HandledRecords, KeysInRetry, Poison, Sink, SinkMetrics};
-use crate::base::{KeyId, Offset, PartitionId, Random, config, grown};
+use crate::base::{KeyId, Micros, Offset, PartitionId, Random, config, grown};
 use crate::log::{FailureWhy, Record};
 
 /// Result of an attempt to process a record.
@@ -47,6 +47,13 @@ config! {
         /// The name of the database that the application writes to. The map draws a sink that has a name.
         #[setting(1005, sink.name, Consumers, OPTIONAL_NAME, inherited(false))]
         pub name: String = String::new(),
+        /// How long each call to the database holds a lock that the whole group shares, such as that of one row. At
+        /// 50 ms the group makes at most 20 calls per second, however many consumers it has. A batch takes it once.
+        #[setting(
+            1007, sink.lock.ms, Consumers, millis(0, HOUR_MS),
+            live(us => Command::SinkLock(us)), inherited(false)
+        )]
+        pub lock_us: Micros = 0,
     }
 }
 
@@ -62,6 +69,9 @@ pub(crate) struct Downstream {
     failure_percent: u8,
     down: bool,
     dedup: bool,
+    lock_us: Micros,
+    /// The time at which the last call that has asked for the lock releases it.
+    locked_until_us: Micros,
     poison_subjects: Vec<(KeyId, bool)>,
     poison_offsets: Vec<(u16, Offset, bool)>,
     /// Keys with records in retry topics.
@@ -84,6 +94,7 @@ impl Downstream {
             failure_percent: config.failure_percent,
             down: config.down,
             dedup: config.dedup,
+            lock_us: config.lock_us,
             ..Self::default()
         }
     }
@@ -111,6 +122,25 @@ impl Downstream {
     /// Changes the percentage of attempts that fail at random.
     pub(crate) fn set_failure_percent(&mut self, percent: u8) {
         self.failure_percent = percent;
+    }
+
+    /// How long each call holds the lock that the group shares; 0 if there is none.
+    pub(crate) fn lock_us(&self) -> Micros {
+        self.lock_us
+    }
+
+    /// Changes how long later calls hold the lock.
+    pub(crate) fn set_lock_us(&mut self, lock_us: Micros) {
+        self.lock_us = lock_us;
+    }
+
+    /// Queues a call for the lock, first come, first served. Returns the time until the call has released it again, or
+    /// `None` if there is no lock.
+    pub(crate) fn lock(&mut self, now: Micros) -> Option<Micros> {
+        (self.lock_us > 0).then(|| {
+            self.locked_until_us = self.locked_until_us.max(now) + self.lock_us;
+            self.locked_until_us - now
+        })
     }
 
     /// Replaces the poison records, given by subject or by partition and offset. The flag tells whether the

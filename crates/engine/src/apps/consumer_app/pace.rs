@@ -8,6 +8,8 @@ use crate::trace::Fact;
 
 /// The number of records after which older ones count half in the average processing time.
 const RECENT_RECORDS: u64 = 1_000;
+/// The last call counts as one of this many in the average wait for the sink's lock.
+const RECENT_CALLS: u64 = 8;
 
 /// The application's speed.
 #[derive(Debug, Clone, Copy, Default)]
@@ -23,18 +25,22 @@ pub(super) struct ProcessingSpeed {
     recent_records: u64,
     /// The time that the slow ones among them took beyond the usual.
     recent_extra_us: Micros,
+    /// The number of the processing timer that ends the wait for the sink's lock.
+    lock_timer: Option<u32>,
+    /// The moving average of the time that a record has waited for that lock, and held it.
+    recent_lock_us: Micros,
 }
 
 impl ConsumerApp {
-    /// The average processing time per record. It includes the recent slow records, and with batch processing the
-    /// record's share of the fixed cost of a full batch.
+    /// The average processing time per record. It includes the recent slow records and waits for a lock, and with batch
+    /// processing the record's share of the fixed cost of a full batch.
     #[must_use]
     pub fn processing_us(&self) -> Micros {
         let application = &self.config.application;
         let call_us = application.call_us_per_record(self.consumer.config().max_poll_records);
         let pace = &self.state.pace;
         let extra_us = pace.recent_extra_us.checked_div(pace.recent_records).unwrap_or(0);
-        self.usual_record_us() + extra_us + call_us
+        self.usual_record_us() + extra_us + call_us + pace.recent_lock_us
     }
 
     /// The duration of the next call to the downstream service, including all of its records.
@@ -45,6 +51,31 @@ impl ConsumerApp {
             Some(_) => self.batch().map(|current| self.record_us(&current.record, ctx)).sum(),
         };
         application.call_us + records_us
+    }
+
+    /// Queues a call with that many `records` for the sink's lock. Returns the time until the call is over, or `None` if
+    /// there is no lock.
+    pub(super) fn lock_sink(&mut self, records: usize, ctx: &mut AppCtx) -> Option<Micros> {
+        let now = ctx.now();
+        let wait_us = ctx.downstream.lock(now);
+        let recent_us = &mut self.state.pace.recent_lock_us;
+        *recent_us = wait_us.map_or(0, |us| {
+            (*recent_us * (RECENT_CALLS - 1) + us / records as u64) / RECENT_CALLS
+        });
+        wait_us
+    }
+
+    /// Handles the end of the processing timer `number`. Returns whether the call must still wait for the sink's lock.
+    pub(super) fn waits_for_lock(&mut self, number: u32, ctx: &mut AppCtx) -> bool {
+        if self.state.pace.lock_timer == Some(number) {
+            return false;
+        }
+        let Some(wait_us) = self.lock_sink(self.batch_len(), ctx) else {
+            return false;
+        };
+        self.try_in(wait_us, ctx);
+        self.state.pace.lock_timer = Some(self.state.timer);
+        true
     }
 
     /// The processing time of one record, without the fixed cost of its call.

@@ -98,7 +98,7 @@ impl ConsumerApp {
             }
 
             let call_us = self.next_call_us(ctx);
-            if call_us > 0 || self.is_stalled() {
+            if call_us > 0 || self.is_stalled() || ctx.downstream.lock_us() > 0 {
                 return self.try_in(call_us, ctx);
             }
             if !self.handle_front(ctx) {
@@ -124,7 +124,7 @@ impl ConsumerApp {
         } else if self.state.back_off == Some(BackOff::UntilDue) {
             self.state.back_off = None;
             self.work(ctx);
-        } else if !self.state.work.is_empty() && self.handle_front(ctx) {
+        } else if !self.state.work.is_empty() && !self.waits_for_lock(number, ctx) && self.handle_front(ctx) {
             self.work(ctx);
         }
     }
@@ -142,6 +142,7 @@ impl ConsumerApp {
     /// can happen between two records.
     fn take_done(&mut self, ctx: &mut AppCtx) -> Option<RecordRange> {
         let is_whole = self.next_call_us(ctx) == 0
+            && ctx.downstream.lock_us() == 0
             && self.config.application.slow_records.is_none()
             && !self.may_hold_up_record(ctx)
             && !self.has_step_after_record(ctx)

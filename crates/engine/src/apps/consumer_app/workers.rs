@@ -37,6 +37,8 @@ struct Task {
     /// The index of the worker that processes the record.
     worker: u8,
     failed_attempts: u32,
+    /// Whether the attempt has already queued for the sink's lock.
+    has_lock: bool,
     /// The event of the poll that returned the record.
     cause: EventId,
 }
@@ -255,6 +257,7 @@ impl ConsumerApp {
                 state: TaskState::Waiting,
                 worker: 0,
                 failed_attempts: 0,
+                has_lock: false,
                 cause: ctx.cause(),
             });
         }
@@ -274,7 +277,13 @@ impl ConsumerApp {
         let is_stalled = self.is_stalled();
         let is_due = |task: &Task| !is_stalled && matches!(task.state, TaskState::Working(until) if until <= now);
         while let Some(index) = self.state.workers.tasks.iter().position(is_due) {
-            self.end_attempt(index, ctx);
+            let has_lock = std::mem::take(&mut self.state.workers.tasks[index].has_lock);
+            if !has_lock && let Some(wait_us) = self.lock_sink(1, ctx) {
+                let task = &mut self.state.workers.tasks[index];
+                (task.state, task.has_lock) = (TaskState::Working(now + wait_us), true);
+            } else {
+                self.end_attempt(index, ctx);
+            }
         }
         self.store_finished_prefix();
 

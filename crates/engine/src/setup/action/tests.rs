@@ -7,7 +7,7 @@ use crate::setup::{Setup, check_command, check_nodes};
 use crate::trace::{Fact, Names, Trace};
 
 /// Actions that the examples of the reference lack, so that the tests cover each text of a command.
-const MORE: [&str; 54] = [
+const MORE: [&str; 56] = [
     "send-to:0:no key",
     "send-to:63:key:text: with colons",
     "crash:ctrl2",
@@ -58,6 +58,8 @@ const MORE: [&str; 54] = [
     "poison:none",
     "poison:key:a",
     "failure.percent:30",
+    "sink.lock.ms:50",
+    "sink.lock.ms:0",
     "downstream:up",
     "downstream:down",
     "heal",
@@ -143,8 +145,9 @@ fn commands_keep_their_digest() {
     };
     let is_redeployment =
         |command: &Command| matches!(command, Command::RedeployProducers(_) | Command::RedeployConsumers(_));
+    let is_lock = |command: &Command| matches!(command, Command::SinkLock(_));
     let digest_of = |is_wanted: &dyn Fn(&Command) -> bool| {
-        digest_of_any(&|one| is_wanted(one) && !is_newest(one) && !is_redeployment(one))
+        digest_of_any(&|one| is_wanted(one) && !is_newest(one) && !is_redeployment(one) && !is_lock(one))
     };
     let came_later = |command: &Command| {
         matches!(
@@ -211,6 +214,7 @@ fn commands_keep_their_digest() {
     assert_eq!(digest_of(&came_later), "0c088569d2e209c2");
     assert_eq!(digest_of_any(&is_newest), "37cca0cb39f48026");
     assert_eq!(digest_of_any(&is_redeployment), "d82acdc7d5e909fe");
+    assert_eq!(digest_of_any(&is_lock), "c7588e6ad9de2975");
 }
 
 #[test]

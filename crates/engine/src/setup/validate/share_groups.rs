@@ -15,7 +15,7 @@ const FOR_CONSUMER_GROUPS: &[&Setting] = &[
     Setting::DEAD_LETTER_MAX_MESSAGE_BYTES, Setting::WORKERS, Setting::PROCESSING_BATCH_SIZE, Setting::SINK_DEDUP,
     Setting::OUTPUT_TOPIC, Setting::COMMIT, Setting::ENABLE_AUTO_COMMIT, Setting::GROUP_PROTOCOL,
     Setting::PARTITION_ASSIGNMENT_STRATEGY, Setting::MAX_POLL_INTERVAL_MS, Setting::SESSION_TIMEOUT_MS,
-    Setting::CONSUMER_BYTE_RATE, Setting::ISOLATION_LEVEL, Setting::AUTO_OFFSET_RESET,
+    Setting::CONSUMER_BYTE_RATE, Setting::ISOLATION_LEVEL, Setting::AUTO_OFFSET_RESET, Setting::SINK_LOCK_MS,
 ];
 
 fn is_for_consumer_groups(setting: &'static Setting) -> bool {

@@ -17,6 +17,8 @@ pub enum BottleneckCause {
     RetryWrite,
     /// The consumer waits for retries, and later records wait with it.
     Retries,
+    /// The consumers wait for each other at a lock in their database.
+    Lock,
     /// One key alone has more traffic than a consumer can process.
     HotKey,
     /// One partition alone has more traffic than a consumer can process.
@@ -40,6 +42,7 @@ impl BottleneckCause {
             Self::Blocked => "Move the record aside, to a retry topic or a DLQ. More consumers cannot help.",
             Self::RetryWrite => "Check that the retry topic or DLQ exists, has a leader, and accepts the record.",
             Self::Retries => "With retry topics, later records do not wait for one that fails.",
+            Self::Lock => "Write several records in one call. More consumers, or a salt, cannot help.",
             Self::HotKey => "Salt the key, or make the work faster. More partitions, consumers or workers cannot help.",
             Self::TooFewPartitions => {
                 "Add workers behind the consumer, or partitions. More consumers alone cannot help."

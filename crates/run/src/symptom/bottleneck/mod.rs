@@ -132,7 +132,10 @@ fn of_readers(focus: Focus, view: &ClusterView) -> Option<Finding> {
         consumer,
         app,
     };
-    let found = reader.standstill().or_else(|| reader.overload());
+    let found = reader
+        .standstill()
+        .or_else(|| reader.lock())
+        .or_else(|| reader.overload());
     Some(found.unwrap_or_else(|| reader.pace()))
 }
 
@@ -192,6 +195,16 @@ impl LaggingConsumer<'_> {
         let is_idle = self.partition.out_per_s == 0 && self.capacity().is_none_or(|capacity| done < capacity / 2.0);
         let is_blocked = is_idle && self.retries_in_place();
         is_blocked.then(|| Finding::new(BottleneckCause::Blocked, format!("a failing record blocks P{index}")))
+    }
+
+    /// Returns the cause if more records arrive than the lock of the group's database admits.
+    fn lock(&self) -> Option<Finding> {
+        let lock_us = Some(self.focus.sink_lock_us()).filter(|us| *us > 0)?;
+        let admitted = 1e6 * f64::from(self.focus.group().application.batch_size) / lock_us as f64;
+        let arriving: f64 = self.view.partitions.iter().map(|row| f64::from(row.in_per_s)).sum();
+        let [arrive, admits] = [arriving, admitted].map(two_digits_rounded);
+        let sentence = format!("{arrive} records arrive a second, and a lock in the database admits {admits}");
+        (arriving > admitted).then(|| Finding::new(BottleneckCause::Lock, sentence))
     }
 
     /// Returns the cause if more records arrive than the consumer could process at full capacity.

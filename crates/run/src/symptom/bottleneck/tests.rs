@@ -43,6 +43,7 @@ fn each_cause_is_named_with_its_metrics() {
             TooFewConsumers,
             "consumer * from 2 partitions, and handles 50",
         ),
+        ("rate=60;sink.lock.ms=50", Lock, "* a lock in the database admits 20"),
         ("rate=20;poison=offset:1:5", Blocked, "a failing record blocks P1*"),
         (
             "rate=20;poison=offset:1:5;failure.policy=in-place;retry.delays.ms=1;dead.letter.max.message.bytes=200",

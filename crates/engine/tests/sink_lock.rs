@@ -1,0 +1,31 @@
+//! A lock that all consumers of a group share, such as that of one row in their database.
+
+use crate::played::{metric, play};
+
+/// Returns how many records a group has processed in the 20 s after its calls began to hold a lock for 50 ms. It gets
+/// 100 records a second.
+fn processed(settings: &[(&str, &str)], actions: &[(u64, &str)]) -> u64 {
+    let keys = "anna\nbella\ncarla\ndan\neva\nfred";
+    let settings = [&[("rate", "100"), ("partitions", "4"), ("own.keys", keys)], settings].concat();
+    let actions = [&[(10_000, "sink.lock.ms:50")], actions].concat();
+    let [before, after] = [10_000, 30_000].map(|ms| metric(&play(1, &settings, &actions, ms), "processed"));
+    after - before
+}
+
+#[test]
+fn neither_consumers_nor_workers_get_past_the_lock() {
+    for settings in [
+        [("consumers", "1"), ("processing.ms", "0")],
+        [("consumers", "4"), ("processing.ms", "5")],
+        [("consumers", "2"), ("workers", "8")],
+    ] {
+        let count = processed(&settings, &[]);
+        assert!((385..=405).contains(&count), "{settings:?}: {count}");
+    }
+}
+
+#[test]
+fn the_group_keeps_up_with_batches_or_once_the_lock_is_gone() {
+    assert!(processed(&[("consumers", "2"), ("processing.batch.size", "50")], &[]) > 1_900);
+    assert!(processed(&[("consumers", "2")], &[(20_000, "sink.lock.ms:0")]) > 1_900);
+}
