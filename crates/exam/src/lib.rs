@@ -24,7 +24,9 @@ pub use assignment::{Assignment, is_challenge, title_of};
 pub use best_design::{best_choices, best_design};
 pub use design_marks::{DesignMarks, plan_of};
 pub use homework::{AssignmentWork, Homework};
-pub use incident::{Incident, LagCause};
+pub use incident::{
+    CauseFacts, Evidence, Fix, FixOutcome, Incident, IncidentRun, Inspection, LagCause, Observation, OnCallMemory,
+};
 pub use marking::{FORGERY, Marking};
 pub use mock::{
     Clarification, Criterion, Estimate, MockInterview, MockReport, MockRuns, MockStage, MockSubmission, RUBRIC,

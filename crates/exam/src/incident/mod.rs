@@ -1,228 +1,228 @@
-//! Random incidents: a consumer group whose lag has a known cause.
+//! Random incidents: a consumer group whose lag has a known cause, for the learner to find.
 
+mod cause;
+mod evidence;
+mod fix;
+mod memory;
+mod observation;
+mod readings;
+mod run;
 #[cfg(test)]
 mod tests;
 
+pub use cause::{CauseFacts, LagCause};
+pub use evidence::{Evidence, Inspection};
+pub use fix::Fix;
+pub use memory::OnCallMemory;
+pub use observation::Observation;
+pub use run::{FixOutcome, IncidentRun};
+
 use partitura_engine::base::murmur2::partition_for_key;
 use partitura_engine::setup::Setting;
-use partitura_format::{joined, table};
+use partitura_format::joined;
 use partitura_run::trial::Script;
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{RngExt, SeedableRng};
+use std::ops::Range;
 
-/// The group is healthy until then, unless its fault is a setting.
-const FAULT_MS: u64 = 15_000;
+/// The second of the run at which the lag chart begins. The group is stable by then.
+const CHART_FROM_S: u64 = 12;
+/// The seconds in which the trouble can begin.
+const FAULT_S: Range<u64> = 22..30;
+/// The second at which the alert fires.
+const ALERT_S: u64 = 72;
+const KEYS_PER_PARTITION: usize = 4;
+/// The factor by which the work exceeds the capacity, where that is the trouble. With more, the right fix would need
+/// minutes to show.
+const OVERLOAD: Range<f64> = 1.25..1.45;
 
-table! {
-    /// Why the group of an [`Incident`] lags.
-    pub enum LagCause {
-        /// The group keeps up.
-        None = "nothing",
-        /// One key has most of the records, and each consumer has one partition.
-        HotKey = "a hot key",
-        /// The consumer of the hot partition has other partitions, too.
-        HotKeyBesideCold = "a hot key beside cold partitions",
-        /// One consumer is slower than the others.
-        SlowMember = "a slow member",
-        /// Some records take much longer than the others.
-        SlowRecords = "slow records",
-        /// The consumers work at their normal speed, which is not enough.
-        TooFewConsumers = "too few consumers",
-        /// A record fails on every attempt.
-        PoisonPill = "a poison pill",
-        /// The records of a retry topic are not due yet.
-        RetryDelay = "the delay of a retry topic",
-        /// The application processes its records, but commits rarely.
-        MissingCommits = "missing commits",
-        /// Members keep exceeding `max.poll.interval.ms`.
-        RebalanceLoop = "a rebalance loop",
-        /// The lag is left over from an outage, and shrinks.
-        CatchingUp = "a backlog from an outage",
-    }
-}
+/// The names of a topic and its group, and the prefix of its keys.
+const SYSTEMS: [[&str; 3]; 6] = [
+    ["orders", "billing", "shop"],
+    ["clicks", "analytics", "ad"],
+    ["payments", "ledger", "card"],
+    ["trips", "pricing", "city"],
+    ["messages", "search", "room"],
+    ["readings", "alerts", "meter"],
+];
 
-/// A run in which a consumer group lags for a known reason. Names, sizes, rates and client libraries vary.
+/// A run in which a consumer group lags for a known reason. Names, sizes and rates vary.
+#[derive(Debug, Clone)]
 pub struct Incident {
     /// Why the group lags.
     pub cause: LagCause,
     /// The settings and actions of the run.
     pub script: Script,
-    /// The name of the group that lags.
-    pub group: String,
     random: Xoshiro256PlusPlus,
-    keys: Vec<String>,
+    topic: &'static str,
     partitions: u32,
     consumers: u32,
     /// Records per second.
     rate: f64,
-    first_reading_ms: u64,
-    interval_seconds: u64,
+    fault_ms: u64,
 }
 
 impl Incident {
-    /// Generates an incident. The same seed always gives the same one.
-    pub fn from_seed(seed: u64) -> Self {
-        let cause = LagCause::ALL[seed as usize % LagCause::ALL.len()];
-        let mut random = Xoshiro256PlusPlus::seed_from_u64(seed);
-        let partitions = pick(&mut random, &[2, 3, 4, 6, 8, 12, 16]);
+    /// The time of the alert, in microseconds of the run.
+    pub const ALERT_US: u64 = ALERT_S * 1_000_000;
+
+    /// Generates an incident. The same seed always gives the same one, and neighbouring seeds give unrelated ones.
+    #[must_use]
+    pub fn from_seed(seed: u32) -> Self {
+        let mut random = Xoshiro256PlusPlus::seed_from_u64(seed.into());
+        let cause = pick(&mut random, &LagCause::ALL);
+        let partitions = pick(&mut random, &[4, 6, 8]);
         let consumers = match cause {
             LagCause::HotKey => partitions,
-            LagCause::HotKeyBesideCold | LagCause::TooFewConsumers => random.random_range(1..=partitions / 2),
-            LagCause::SlowMember => random.random_range(2..=partitions),
-            _ => random.random_range(1..=partitions),
+            LagCause::TooFewConsumers => partitions / 2,
+            LagCause::UnevenAssignment => 2,
+            _ => pick(&mut random, &[partitions / 2, partitions]),
         };
-        let key_count = partitions * pick(&mut random, &[20, 100]);
+        let [topic, group, key] = pick(&mut random, &SYSTEMS);
         let mut incident = Self {
             cause,
             script: Script::default(),
-            group: pick(&mut random, &["billing", "search.indexer", "ETL_7"]).to_owned(),
-            keys: (0..key_count).map(|number| format!("{seed}-{number}")).collect(),
+            topic,
             partitions,
             consumers,
-            rate: f64::from(partitions * pick(&mut random, &[4, 10, 25, 60, 150])),
-            first_reading_ms: random.random_range(60_000..120_000),
-            interval_seconds: pick(&mut random, &[15, 30, 60, 60, 120]),
+            rate: f64::from(partitions * random.random_range(5..12)),
+            fault_ms: random.random_range(FAULT_S) * 1_000,
             random,
         };
-        incident.script.seed = seed;
-        incident.set_up();
+        incident.script.seed = seed.into();
+        incident.set_up(group, key);
         incident.add_fault();
         incident
     }
 
-    fn set_up(&mut self) {
-        let Self { script, random, .. } = self;
-        // The brokers play no part in these faults, and a run with one is faster.
-        for setting in [
-            Setting::BROKERS,
-            Setting::CONTROLLERS,
-            Setting::OFFSETS_TOPIC_REPLICATION_FACTOR,
-            Setting::REPLICATION_FACTOR,
-            Setting::MIN_INSYNC_REPLICAS,
-        ] {
-            script.set(setting, 1);
-        }
-        script.set(Setting::LINGER_MS, 100);
-        script.set(Setting::TOPIC, pick(random, &["orders", "web.clicks.v2", "AUDIT_LOG"]));
+    fn set_up(&mut self, group: &str, key_prefix: &str) {
+        let keys = self.even_keys(key_prefix);
+        let script = &mut self.script;
+        script.set(Setting::TOPIC, self.topic);
         script.set(Setting::PARTITIONS, self.partitions);
-        script.set(Setting::OWN_KEYS, joined(&self.keys, ","));
-        script.set(Setting::VALUE_BYTES, pick(random, &[100, 1_000]));
+        script.set(Setting::OWN_KEYS, joined(&keys, ","));
         script.set(Setting::RATE, self.rate);
+        // Fewer requests make a faster run.
+        script.set(Setting::LINGER_MS, 200);
+        script.set(Setting::METADATA_MAX_AGE_MS, 5_000);
 
-        script.set(Setting::GROUP_ID, &self.group);
+        script.set(Setting::GROUP_ID, group);
         script.set(Setting::CONSUMERS, self.consumers);
-        let clients = [
-            "none",
-            "java",
-            "confluent-kafka",
-            "kafka-python",
-            "kafkajs",
-            "franz-go",
-            "sarama",
-        ];
-        // Some libraries have no max.poll.interval.ms, or commit a record before it has failed.
-        let needs_java = matches!(self.cause, LagCause::RebalanceLoop | LagCause::RetryDelay);
-        script.set(
-            Setting::CONSUMER_CLIENT,
-            pick(random, if needs_java { &clients[..2] } else { &clients }),
-        );
-        let load = random.random_range(0.05..0.6);
-        self.set_load(load);
+        // Long polls would turn the chart into a sawtooth.
+        script.set(Setting::MAX_POLL_RECORDS, 20);
+        self.set_load(0.3..0.45);
     }
 
-    /// The records per second of a consumer with the most partitions, if the keys are even.
-    fn member_rate(&self) -> f64 {
-        self.rate * f64::from(self.partitions.div_ceil(self.consumers)) / f64::from(self.partitions)
+    /// Draws keys until each partition has the same number, so that only a fault causes skew.
+    fn even_keys(&mut self, prefix: &str) -> Vec<String> {
+        let mut keys = Vec::new();
+        let mut counts = vec![0; self.partitions as usize];
+        while keys.len() < KEYS_PER_PARTITION * counts.len() {
+            let key = format!("{prefix}-{}", self.random.random_range(10..1_000));
+            let count = &mut counts[partition_for_key(key.as_bytes(), self.partitions) as usize];
+            if *count < KEYS_PER_PARTITION && !keys.contains(&key) {
+                *count += 1;
+                keys.push(key);
+            }
+        }
+        keys
     }
 
-    /// Sets the time per record, so that such a consumer is busy for this fraction of its time.
-    fn set_load(&mut self, load: f64) {
-        self.script.set(
-            Setting::PROCESSING_MS,
-            format!("{:.3}", 1_000.0 * load / self.member_rate()),
-        );
+    /// The time per record, in milliseconds, with which an even load keeps each consumer exactly busy.
+    fn budget_ms(&self) -> f64 {
+        1_000.0 * f64::from(self.consumers) / self.rate
+    }
+
+    /// Sets the time per record, so that an even load keeps each consumer busy for such a fraction of its time. Returns
+    /// that fraction.
+    fn set_load(&mut self, load: Range<f64>) -> f64 {
+        let load = self.random.random_range(load);
+        let record_ms = load * self.budget_ms();
+        self.script.set(Setting::PROCESSING_MS, format!("{record_ms:.1}"));
+        load
+    }
+
+    fn act(&mut self, action: String) {
+        self.script.act(self.fault_ms, action);
     }
 
     fn add_fault(&mut self) {
-        let overload = self.random.random_range(1.4..3.0);
+        let overload = self.random.random_range(OVERLOAD);
         match self.cause {
-            LagCause::None => {}
-            LagCause::HotKey | LagCause::HotKeyBesideCold => {
-                let percent = self.random.random_range(50..90);
-                self.set_load(overload * self.member_rate() / (self.rate * f64::from(percent) / 100.0));
-                self.script.act(FAULT_MS, format!("keys:hot:{percent}"));
+            LagCause::HotKey => {
+                let percent = self.random.random_range(65..85);
+                let load = overload * 100.0 / f64::from(percent * self.consumers);
+                self.set_load(load..load + 0.01);
+                self.act(format!("keys:hot:{percent}"));
+            }
+            LagCause::TooFewConsumers => {
+                let load = self.set_load(0.5..0.7);
+                self.act(format!("rate:{:.0}", self.rate * overload / load));
             }
             LagCause::SlowMember => {
                 let number = self.random.random_range(1..=self.consumers);
-                let least_rate = self.rate * f64::from(self.partitions / self.consumers) / f64::from(self.partitions);
-                let record_ms = (1_000.0 * overload / least_rate).ceil();
-                self.script.act(FAULT_MS, format!("slow:c{number}:{record_ms}"));
+                self.act(format!("slow:c{number}:{:.0}", 2.0 * overload * self.budget_ms()));
             }
-            LagCause::SlowRecords => {
-                let (which, rate) = if self.random.random() {
-                    (format!("key:{}", self.keys[0]), self.rate / self.keys.len() as f64)
-                } else {
-                    ("percent:5".to_owned(), 0.05 * self.member_rate())
-                };
-                self.script.set(
-                    Setting::SLOW_RECORDS,
-                    format!("{which}:{:.0}", 1_000.0 * overload / rate),
-                );
-            }
-            LagCause::TooFewConsumers => self.set_load(overload),
             LagCause::PoisonPill => {
-                let partition = partition_for_key(self.keys[0].as_bytes(), self.partitions);
-                let offset = 20.0 * self.rate / f64::from(self.partitions);
+                let partition = self.random.random_range(0..self.partitions);
+                let offset = self.fault_ms as f64 / 1_000.0 * self.rate / f64::from(self.partitions);
                 self.script
                     .set(Setting::POISON, format!("offset:{partition}:{offset:.0}"));
+                self.script.set(Setting::RETRY_DELAYS_MS, 2_000);
             }
-            LagCause::RetryDelay => {
-                self.script.set(Setting::FAILURE_POLICY, "retry-topics");
-                self.script
-                    .set(Setting::FAILURE_PERCENT, self.random.random_range(5..20));
-                self.script.set(
-                    Setting::RETRY_DELAYS_MS,
-                    pick(&mut self.random, &[30_000, 60_000, 600_000]),
-                );
-                self.group += "-retry-1";
+            LagCause::RebalanceLoop => {
+                // The first poll after a deployment is large.
+                self.set_load(0.55..0.65);
+                self.script.set(Setting::MAX_POLL_RECORDS, 500);
+                self.script.set(Setting::MAX_POLL_INTERVAL_MS, 5_000);
+                self.stop_consumers(14_000..18_000);
             }
             LagCause::MissingCommits => {
-                self.script.set(Setting::ENABLE_AUTO_COMMIT, true);
-                self.script.set(Setting::AUTO_COMMIT_INTERVAL_MS, 3_600_000);
+                self.act("redeploy-consumers:enable.auto.commit=true,auto.commit.interval.ms=3600000".to_owned());
             }
-            LagCause::RebalanceLoop => self.add_rebalance_loop(overload),
-            LagCause::CatchingUp => self.add_outage(),
+            LagCause::NoLeader => {
+                self.script.set(Setting::REPLICATION_FACTOR, 1);
+                self.script.set(Setting::MIN_INSYNC_REPLICAS, 1);
+                // No record reaches a partition without a leader, so its lag must be from before.
+                let end_ms = self.stop_consumers(14_000..18_000);
+                let broker = self.random.random_range(1..=3);
+                self.script.act(end_ms - 1_000, format!("stop:b{broker}"));
+            }
+            LagCause::SlowDependency => self.act(format!("sink.lock.ms:{:.1}", 1_200.0 * overload / self.rate)),
+            LagCause::UnevenAssignment => self.add_quiet_topic(overload),
+            LagCause::CatchingUp => {
+                self.set_load(0.6..0.7);
+                self.stop_consumers(20_000..24_000);
+            }
         }
     }
 
-    /// The work gets so slow that a full poll takes longer than `max.poll.interval.ms`.
-    fn add_rebalance_loop(&mut self, overload: f64) {
-        let interval_ms = pick(&mut self.random, &[6_000, 10_000, 20_000]);
-        self.script.set(Setting::MAX_POLL_INTERVAL_MS, interval_ms);
-        let record_ms = overload * (f64::from(interval_ms) / 500.0).max(2_000.0 / self.member_rate());
+    /// Stops all consumers for a time in that range, in milliseconds. Returns the time at which they start again.
+    fn stop_consumers(&mut self, pause_ms: Range<u64>) -> u64 {
+        let end_ms = self.fault_ms + self.random.random_range(pause_ms);
         for number in 1..=self.consumers {
-            self.script.act(FAULT_MS, format!("slow:c{number}:{record_ms:.0}"));
-        }
-    }
-
-    /// The consumers are down for so long that they have not caught up by the second reading.
-    fn add_outage(&mut self) {
-        let load = self.random.random_range(0.45..0.65);
-        self.set_load(load);
-        let end_ms = FAULT_MS + 2_000 * (self.interval_seconds + 30);
-        for number in 1..=self.consumers {
-            self.script.act(FAULT_MS, format!("stop:c{number}"));
+            self.act(format!("stop:c{number}"));
             self.script.act(end_ms, format!("start:c{number}"));
         }
-        self.first_reading_ms = end_ms + 20_000;
+        end_ms
     }
 
-    /// Returns two simulated times, in milliseconds, between which the sign of the cause shows.
-    pub fn readings_ms(&self) -> [u64; 2] {
-        [0, self.interval_seconds].map(|seconds| self.first_reading_ms + seconds * 1_000)
+    /// The group reads a second topic, and is redeployed with the default assignor of KIP-848.
+    fn add_quiet_topic(&mut self, overload: f64) {
+        self.set_load(overload / 2.0..overload / 2.0 + 0.01);
+        let script = &mut self.script;
+        script.set(Setting::MORE_TOPICS, "audit");
+        script.set_named("audit/rate", 1);
+        script.set(Setting::GROUP_TOPICS, format!("{},audit", self.topic));
+        script.set(Setting::GROUP_PROTOCOL, "consumer");
+        // With the default, the group's start would still show in the chart.
+        script.set(Setting::GROUP_CONSUMER_HEARTBEAT_INTERVAL_MS, 1_000);
+        script.set(Setting::GROUP_REMOTE_ASSIGNOR, "range");
+        self.act("redeploy-consumers:group.remote.assignor=uniform".to_owned());
     }
 }
 
-fn pick<T: Copy>(random: &mut Xoshiro256PlusPlus, choices: &[T]) -> T {
-    choices[random.random_range(0..choices.len())]
+fn pick<T: Copy>(random: &mut impl RngExt, choices: &[T]) -> T {
+    // A `usize` would draw other numbers in wasm.
+    choices[random.random_range(0..choices.len() as u32) as usize]
 }

@@ -1,0 +1,123 @@
+//! The causes of consumer lag, and what a good candidate says about each.
+
+use super::Fix;
+use partitura_format::table;
+
+/// What is known about a [`LagCause`].
+#[derive(Debug, Clone, Copy)]
+pub struct CauseFacts {
+    /// The name under which browsers store the cause. It must not change.
+    pub id: &'static str,
+    /// The cause as an answer, without a full stop.
+    pub title: &'static str,
+    /// The fix that removes the cause.
+    pub fix: Fix,
+    /// The id of the lesson that teaches it.
+    pub lesson: &'static str,
+    /// The answer to say in an interview. Kafka's names are in backticks.
+    pub answer: &'static str,
+}
+
+table! {
+    /// Why the group of an [`Incident`](super::Incident) lags. Links rely on the order.
+    pub enum LagCause: CauseFacts {
+        /// One key has most of the records.
+        HotKey = CauseFacts {
+            id: "hot-key",
+            title: "A hot key",
+            fix: Fix::Salt,
+            lesson: "salting",
+            answer: "One partition gets most of the traffic, and a sample shows a hot key. More consumers cannot share \
+                     one key. I salt it, if it can do without ordering.",
+        },
+        /// The traffic has outgrown the consumers.
+        TooFewConsumers = CauseFacts {
+            id: "too-few-consumers",
+            title: "Too few consumers",
+            fix: Fix::AddConsumers,
+            lesson: "one-owner",
+            answer: "The traffic has grown, and all consumers are saturated at their usual time per record. There are \
+                     more partitions than consumers, so I scale the group out.",
+        },
+        /// One consumer is slower than the others.
+        SlowMember = CauseFacts {
+            id: "slow-member",
+            title: "One slow consumer",
+            fix: Fix::ReplaceConsumer,
+            lesson: "one-owner",
+            answer: "The traffic is even, but the lag is on one consumer, which needs much longer per record. I \
+                     suspect its host, and replace that instance.",
+        },
+        /// A record fails on every attempt.
+        PoisonPill = CauseFacts {
+            id: "poison-pill",
+            title: "A poison pill",
+            fix: Fix::AddDeadLetters,
+            lesson: "poison-record",
+            answer: "One partition's offset does not move, and the same record fails again and again: a poison pill. I \
+                     move it to a DLQ, and redrive it after the bug is fixed.",
+        },
+        /// Members keep exceeding `max.poll.interval.ms`.
+        RebalanceLoop = CauseFacts {
+            id: "rebalance-loop",
+            title: "A rebalance loop",
+            fix: Fix::PollFewer,
+            lesson: "slow-not-dead",
+            answer: "A full poll takes longer than `max.poll.interval.ms`. So the consumer is removed, cannot commit, \
+                     and gets the same records again. I lower `max.poll.records`.",
+        },
+        /// The application processes its records, but does not commit.
+        MissingCommits = CauseFacts {
+            id: "missing-commits",
+            title: "Missing commits",
+            fix: Fix::Commit,
+            lesson: "before-or-after",
+            answer: "The consumers keep up, but their committed offsets do not move, and lag is measured from those. A \
+                     crash would repeat all that work. I commit after each poll.",
+        },
+        /// The only replica of a partition is on a broker that is down.
+        NoLeader = CauseFacts {
+            id: "no-leader",
+            title: "A partition without a leader",
+            fix: Fix::StartBrokers,
+            lesson: "last-replica",
+            answer: "A partition has no leader, so it can be neither read nor written. I bring its broker back, and \
+                     then raise the replication factor to 3.",
+        },
+        /// All consumers wait for one lock in their database.
+        SlowDependency = CauseFacts {
+            id: "slow-dependency",
+            title: "A slow dependency",
+            fix: Fix::Batch,
+            lesson: "salting",
+            answer: "The traffic is as usual, but all consumers got slower at once, so I suspect what they share: the \
+                     database. More consumers would only queue there. I batch the writes.",
+        },
+        /// The assignor `uniform` of KIP-848 has given one member all partitions of the busy topic.
+        UnevenAssignment = CauseFacts {
+            id: "uneven-assignment",
+            title: "One consumer has the whole topic",
+            fix: Fix::AssignByRange,
+            lesson: "stop-the-world",
+            answer: "The assignor `uniform` evens out the number of partitions, not each topic. So one consumer got \
+                     all of the busy topic. I set `group.remote.assignor=range`.",
+        },
+        /// The lag is left over from an outage, and shrinks.
+        CatchingUp = CauseFacts {
+            id: "catching-up",
+            title: "The group is only catching up",
+            fix: Fix::Wait,
+            lesson: "consumer-dies",
+            answer: "The lag is left over from an outage. More goes out than comes in, so I estimate when it is gone, \
+                     and wait. A change now would only cause a rebalance.",
+        },
+    }
+}
+
+impl LagCause {
+    /// Returns the cause with that [id](CauseFacts::id).
+    #[must_use]
+    pub fn from_id(id: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|cause| cause.row().id == id)
+    }
+}

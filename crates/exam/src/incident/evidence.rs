@@ -1,0 +1,177 @@
+//! What the engineer on call can inspect, as tables that fit a phone.
+
+use super::IncidentRun;
+use super::readings::{Change, LOG_S, RECENT_S, Readings};
+use super::run::LogLine;
+use partitura_engine::base::BrokerId;
+use partitura_engine::observe::{ClusterView, PartitionView};
+use partitura_engine::sim::World;
+use partitura_format::{grouped, joined, table};
+
+table! {
+    /// Something to inspect, with the label of its button.
+    pub enum Inspection {
+        /// `kafka-consumer-groups --describe`.
+        Group = "Group",
+        /// `kafka-topics --describe`.
+        Topic = "Topic",
+        /// The rates in and out.
+        Rates = "Rates",
+        /// The consumers' utilization.
+        Consumers = "Consumers",
+        /// The consumers' errors and rebalances.
+        Errors = "Errors",
+        /// A sample of keys.
+        Keys = "Keys",
+    }
+}
+
+/// The result of an [`Inspection`].
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Evidence {
+    /// Where the table is from. Commands are in backticks.
+    pub caption: String,
+    /// The titles of the columns.
+    pub head: &'static [&'static str],
+    /// The cells of each row.
+    pub rows: Vec<Vec<String>>,
+}
+
+impl IncidentRun {
+    /// Inspects a run that has reached its alert.
+    #[must_use]
+    pub fn inspect(&self, inspection: Inspection) -> Evidence {
+        match inspection {
+            Inspection::Group => group(self.world()),
+            Inspection::Topic => topic(self.world()),
+            Inspection::Rates => rates(&self.readings()),
+            Inspection::Consumers => consumers(&self.readings()),
+            Inspection::Errors => errors(&self.readings()),
+            Inspection::Keys => keys(&self.readings()),
+        }
+    }
+}
+
+fn group(world: &World) -> Evidence {
+    let rows = world.topics().flat_map(|topic| {
+        let view = topic.view();
+        let row = |partition| group_row(&topic.topic().name, &view, partition);
+        Vec::from_iter(view.partitions.iter().map(row))
+    });
+    let group = world.first().group().name();
+    Evidence {
+        caption: format!("From `kafka-consumer-groups --describe --group {group}`"),
+        head: &["Partition", "Current offset", "Log end offset", "Lag", "Consumer"],
+        rows: rows.collect(),
+    }
+}
+
+fn group_row(topic: &str, view: &ClusterView, partition: &PartitionView) -> Vec<String> {
+    let or_dash = |number: Option<u64>| number.map_or("-".to_owned(), grouped);
+    // Only the leader knows the end of the log.
+    let lag = partition.leader.map(|_| partition.lag);
+    let owner = view.consumers.iter().find(|one| {
+        let mut owned = one.owned.iter();
+        owned.any(|own| own.partition == partition.index)
+    });
+    vec![
+        format!("{topic}-{}", partition.index),
+        or_dash(partition.committed),
+        or_dash(lag.map(|lag| partition.committed.unwrap_or(0) + lag)),
+        or_dash(lag),
+        or_dash(owner.map(|one| one.node.number().into())),
+    ]
+}
+
+fn topic(world: &World) -> Evidence {
+    let focus = world.first();
+    let name = &focus.topic().name;
+    let ids = |brokers: &[BrokerId]| joined(brokers.iter().map(|id| focus.names().brokers.of(*id)), ",");
+    let row = |partition: &PartitionView| {
+        vec![
+            format!("P{}", partition.index),
+            partition.leader.map_or("none".to_owned(), |leader| ids(&[leader])),
+            ids(&partition.replicas),
+            ids(&partition.isr),
+        ]
+    };
+    Evidence {
+        caption: format!("From `kafka-topics --describe --topic {name}`"),
+        head: &["Partition", "Leader", "Replicas", "ISR"],
+        rows: focus.view().partitions.iter().map(row).collect(),
+    }
+}
+
+fn rates(readings: &Readings) -> Evidence {
+    let row = |name: String, rate_in: Change, rate_out: Change| {
+        let rates = [rate_in.before, rate_out.before, rate_in.now, rate_out.now];
+        Vec::from_iter([name].into_iter().chain(rates.map(grouped)))
+    };
+    let partitions = readings.partitions.iter();
+    let partitions = partitions.map(|one| row(format!("P{}", one.index), one.rate_in, one.rate_out));
+    let total = row("All".to_owned(), readings.rate_in, readings.rate_out);
+    Evidence {
+        caption: "Records written (in) and processed (out) per second, a minute ago and now".to_owned(),
+        head: &["Partition", "In before", "Out before", "In now", "Out now"],
+        rows: partitions.chain([total]).collect(),
+    }
+}
+
+/// Formats a processing time as the table does.
+pub(super) fn milliseconds(us: u64) -> String {
+    format!("{} ms", (us + 500) / 1_000)
+}
+
+fn consumers(readings: &Readings) -> Evidence {
+    let rows = readings.consumers.iter().map(|one| {
+        vec![
+            one.number.to_string(),
+            format!("{} %", one.busy_percent),
+            milliseconds(one.record_us.before),
+            milliseconds(one.record_us.now),
+        ]
+    });
+    Evidence {
+        caption: "How busy each consumer is, and its time per record, a minute ago and now".to_owned(),
+        head: &["Consumer", "Utilization", "Time before", "Time now"],
+        rows: rows.collect(),
+    }
+}
+
+impl LogLine {
+    pub(super) fn text(self) -> String {
+        match self {
+            Self::Failed { partition, offset } => format!("Processing failed at offset {offset} of P{partition}"),
+            Self::PollTimedOut => "Left the group: no poll within max.poll.interval.ms".to_owned(),
+            Self::CommitRefused => "A commit was refused".to_owned(),
+            Self::Rebalance => "The group rebalanced".to_owned(),
+        }
+    }
+}
+
+fn errors(readings: &Readings) -> Evidence {
+    let rows = readings.log.iter();
+    let rows = rows.map(|one| {
+        vec![
+            one.line.text(),
+            one.times.to_string(),
+            format!("{} s ago", one.seconds_ago),
+        ]
+    });
+    Evidence {
+        caption: format!("The group's errors and rebalances in the last {LOG_S} s"),
+        head: &["Event", "Times", "Last"],
+        rows: rows.collect(),
+    }
+}
+
+fn keys(readings: &Readings) -> Evidence {
+    let rows = readings.keys.iter();
+    Evidence {
+        caption: format!("The most frequent keys in the last {RECENT_S} s"),
+        head: &["Key", "Share of the records"],
+        rows: rows
+            .map(|key| vec![key.name.clone(), format!("{} %", key.percent)])
+            .collect(),
+    }
+}

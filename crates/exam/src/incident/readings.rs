@@ -1,0 +1,161 @@
+//! The figures of an incident at its alert. The tables and the reveal both use these, so that they agree.
+
+use super::run::{LogLine, Sample};
+use super::{CHART_FROM_S, FAULT_S, IncidentRun};
+use partitura_engine::base::{KeyId, ShortMap};
+use partitura_engine::observe::ConsumerView;
+use std::cmp::Reverse;
+use std::ops::Range;
+use tiny_sort::stable::sort_by_key;
+
+/// The seconds over which the present rates are averaged. A consumer turns to its partitions one after the other.
+pub(super) const RECENT_S: usize = 15;
+/// The seconds that the log goes back.
+pub(super) const LOG_S: usize = 60;
+const MAX_KEYS: usize = 5;
+
+/// A figure a minute ago, when all was well, and at the alert.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Change {
+    pub(super) before: u64,
+    pub(super) now: u64,
+}
+
+pub(super) struct PartitionReadings {
+    pub(super) index: u16,
+    pub(super) has_leader: bool,
+    /// Records per second.
+    pub(super) rate_in: Change,
+    /// Records per second.
+    pub(super) rate_out: Change,
+}
+
+pub(super) struct ConsumerReadings {
+    pub(super) number: u8,
+    /// How many partitions of the lagging topic it has.
+    pub(super) partitions: usize,
+    pub(super) busy_percent: u64,
+    pub(super) record_us: Change,
+}
+
+pub(super) struct KeyReadings {
+    pub(super) name: String,
+    /// The key's share of the recent records.
+    pub(super) percent: u64,
+}
+
+pub(super) struct LogReadings {
+    pub(super) line: LogLine,
+    pub(super) times: u64,
+    pub(super) seconds_ago: usize,
+}
+
+pub(super) struct Readings {
+    pub(super) partitions: Vec<PartitionReadings>,
+    /// The records per second that are written to the whole topic.
+    pub(super) rate_in: Change,
+    /// The records per second of the whole topic that are processed.
+    pub(super) rate_out: Change,
+    /// Whether the lag is lower than [`RECENT_S`] ago.
+    pub(super) lag_falls: bool,
+    pub(super) consumers: Vec<ConsumerReadings>,
+    /// The most frequent keys, the busiest first.
+    pub(super) keys: Vec<KeyReadings>,
+    /// Each line once, the latest first.
+    pub(super) log: Vec<LogReadings>,
+}
+
+/// The samples from a minute ago, and the recent ones. Each part begins with the sample from which its counters rise.
+struct Windows<'a> {
+    before: &'a [Sample],
+    now: &'a [Sample],
+}
+
+impl Windows<'_> {
+    /// Returns the rates at which a counter rose, per second.
+    fn rate(&self, counter: impl Fn(&Sample) -> u64) -> Change {
+        let [before, now] = [self.before, self.now].map(|samples| {
+            let seconds = samples.len() as u64 - 1;
+            (counter(&samples[samples.len() - 1]) - counter(&samples[0]) + seconds / 2) / seconds
+        });
+        Change { before, now }
+    }
+
+    fn consumer(&self, view: &ConsumerView) -> ConsumerReadings {
+        let number = view.node.number();
+        let record_us = |sample: &Sample| sample.record_us.get(&number).copied().unwrap_or(0);
+        let busy_us = |sample: &Sample| sample.by_consumer.get(&number).unwrap_or(&0) * record_us(sample);
+        let [before, now] = [self.before, self.now].map(|samples| samples.last().map_or(0, record_us));
+        let busy_us: u64 = self.now[1..].iter().map(busy_us).sum();
+        ConsumerReadings {
+            number,
+            partitions: view.owned.len(),
+            busy_percent: (busy_us / RECENT_S as u64).div_ceil(10_000).min(100),
+            record_us: Change { before, now },
+        }
+    }
+}
+
+impl Readings {
+    /// Reads a run that has reached its alert.
+    pub(super) fn new(run: &IncidentRun) -> Self {
+        const HEALTHY: Range<usize> = CHART_FROM_S as usize - 5..FAULT_S.start as usize - 2;
+        let windows = Windows {
+            before: &run.samples[HEALTHY],
+            now: &run.samples[run.samples.len() - RECENT_S - 1..],
+        };
+        let view = run.world().first().view();
+        let partitions = view.partitions.iter().map(|partition| {
+            let index = usize::from(partition.index);
+            PartitionReadings {
+                index: partition.index,
+                has_leader: partition.leader.is_some(),
+                rate_in: windows.rate(|sample| sample.written[index]),
+                rate_out: windows.rate(|sample| sample.processed[index]),
+            }
+        });
+        let lag = |index: usize| windows.now[index].lag.iter().sum::<u64>();
+        Self {
+            partitions: partitions.collect(),
+            rate_in: windows.rate(|sample| sample.written.iter().sum()),
+            rate_out: windows.rate(|sample| sample.processed.iter().sum()),
+            lag_falls: lag(RECENT_S) < lag(0),
+            consumers: view.consumers.iter().map(|one| windows.consumer(one)).collect(),
+            keys: keys(run, windows.now),
+            log: log(&run.samples),
+        }
+    }
+}
+
+fn keys(run: &IncidentRun, samples: &[Sample]) -> Vec<KeyReadings> {
+    let mut counts = ShortMap::<KeyId, u64>::default();
+    for (key, count) in samples.iter().flat_map(|sample| sample.by_key.iter()) {
+        *counts.or_default(*key) += count;
+    }
+    let total = counts.values().sum::<u64>().max(1);
+    let mut counts = Vec::from_iter(counts.iter());
+    sort_by_key(&mut counts, |(_, count)| Reverse(**count));
+
+    let readings = counts.into_iter().take(MAX_KEYS).map(|(key, count)| KeyReadings {
+        name: run.world().dictionary().key_text(*key).to_string(),
+        percent: (100 * count + total / 2) / total,
+    });
+    readings.collect()
+}
+
+fn log(samples: &[Sample]) -> Vec<LogReadings> {
+    let mut log = Vec::<LogReadings>::new();
+    for (seconds_ago, sample) in (1..=LOG_S).zip(samples.iter().rev()) {
+        for &line in &sample.log {
+            match log.iter_mut().find(|known| known.line == line) {
+                Some(known) => known.times += 1,
+                None => log.push(LogReadings {
+                    line,
+                    times: 1,
+                    seconds_ago,
+                }),
+            }
+        }
+    }
+    log
+}
