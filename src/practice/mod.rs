@@ -7,6 +7,7 @@ mod home;
 mod list;
 mod missed_guesses;
 pub mod mock;
+mod on_call;
 mod parts;
 mod points;
 mod progress;
@@ -62,6 +63,7 @@ pub fn Practice() -> Html {
 fn framed(address: &PracticeAddress, page: Html) -> Html {
     let section = match address.page() {
         PracticePage::Mock(_) => SiteSection::Mock,
+        PracticePage::OnCall(_) => SiteSection::OnCall,
         other => SiteSection::from(other.section()),
     };
     html! { <SiteFrame {section}>{ page }</SiteFrame> }
@@ -120,6 +122,7 @@ fn page(address: &PracticeAddress, progress: ProgressHandle) -> Html {
             html! { <CheatSheetPage key={address.to_string()} {bank} {line} {notice} /> }
         }
         (PracticePage::Mock(shared), _) => html! { <mock::MockPage {progress} {shared} /> },
+        (PracticePage::OnCall(seed), _) => html! { <on_call::OnCallPage key={address.to_string()} {seed} /> },
         (PracticePage::Question(id), _) if unknown.is_none() => {
             html! { <QuestionCard {progress} {id} in_round=false /> }
         }

@@ -1,6 +1,8 @@
 //! UI helpers shared by the practice pages and the cheat sheet.
 
+use crate::components::svg::px;
 use crate::context::address;
+use partitura_draw::{StaticPicture, svg_elements};
 use partitura_lesson::Span;
 use partitura_lesson::practice::{self, PracticePage, QuestionBank};
 use web_sys::HtmlSelectElement;
@@ -62,4 +64,16 @@ pub fn subject_options(bank: &QuestionBank) -> Vec<(Option<String>, String)> {
         .into_iter()
         .chain(subjects)
         .collect()
+}
+
+/// Renders a still picture at the width of the page. Its description for screen readers begins with `title`.
+pub fn picture(picture: &StaticPicture, title: &str) -> Html {
+    html! {
+        <svg
+            class="drawing-picture practice-picture" role="img" aria-label={format!("{title}. {}", picture.description)}
+            viewBox={format!("0 0 {} {}", px(picture.size.0), px(picture.size.1))}
+        >
+            { Html::from_html_unchecked(svg_elements(&picture.shapes, None).into()) }
+        </svg>
+    }
 }

@@ -4,7 +4,7 @@ use crate::browser::{save, storage};
 use crate::components::file_button::file_button;
 use crate::context::{Keep, files};
 use crate::site::problem;
-use partitura_exam::{Homework, MockInterview, pack, unpack};
+use partitura_exam::{Homework, MockInterview, OnCallMemory, pack, unpack};
 use partitura_lesson::practice::JudgedGuesses;
 use web_sys::File;
 use yew::platform::spawn_local;
@@ -12,11 +12,12 @@ use yew::prelude::*;
 
 /// The first line of the file.
 const TITLE: &str = "Progress in Partitura. Open it with Flashcards, Load progress.";
-const KEYS: [&str; 5] = [
+const KEYS: [&str; 6] = [
     crate::lesson::progress::DONE,
     super::progress::STORAGE_KEY,
     JudgedGuesses::KEY,
     Option::<MockInterview>::KEY,
+    OnCallMemory::KEY,
     Homework::KEY,
 ];
 

@@ -13,6 +13,7 @@ partitura_format::table! {
     pub enum SiteSection: [&'static str; 3] {
         Interview = ["#interview", "Study plan", "A study plan for a Kafka interview"],
         Practice = ["#practice", "Flashcards", "Flashcards for Kafka interview practice"],
+        OnCall = ["#practice;incident", "On call", "On call: find out why a Kafka consumer lags"],
         Mock = ["#practice;mock", "Mock interview", "A mock interview on Kafka"],
         CheatSheet = ["#cheat-sheet", "Cheat sheet", "Kafka cheat sheet"],
         Handbook = ["#handbook", "Handbook", "Kafka handbook"],

@@ -14,7 +14,7 @@ import { lastStep, longChallenge, randomJumps } from "./jumps.mjs";
 import { flowAtLimits, millionRows, oneRun, twelveTopics, twoRuns } from "./scenes.mjs";
 import { serve } from "./server.mjs";
 import { measureSpeed, printMedians } from "./speed.mjs";
-import { measureMarking, measureVerdict } from "./verdict.mjs";
+import { measureIncidents, measureMarking, measureVerdict } from "./verdict.mjs";
 
 const ROUNDS = 3;
 
@@ -161,6 +161,7 @@ try {
   await earlier?.stop();
   await measureAll();
   await measureVerdict(browser, site.url);
+  await measureIncidents(browser, site.url);
   await measureMarking(browser, site.url);
 } finally {
   await browser.close();

@@ -1,5 +1,5 @@
-// Measures how long *Test my design* and *Mark a class* take, on the wall clock. `bench.mjs` prints the results, and so
-// does this file:
+// Measures how long *Test my design*, an incident and *Mark a class* take, on the wall clock. `bench.mjs` prints the
+// results, and so does this file:
 //
 //   node verdict.mjs [DIST]     DIST is the folder of another build
 
@@ -56,6 +56,34 @@ export async function measureVerdict(browser, url, rounds = 3) {
   }
 }
 
+/** Opens an incident. Returns the milliseconds until it can be inspected, and the longest pause between frames. */
+async function timeIncident(seed) {
+  const start = performance.now();
+  let [last, longest] = [start, 0];
+  location.hash = `practice;incident=${seed}`;
+  while (!document.querySelector(".inspections")) {
+    await new Promise(requestAnimationFrame);
+    [longest, last] = [Math.max(longest, performance.now() - last), performance.now()];
+  }
+  return [last - start, longest];
+}
+
+/** Each incident is the first run of its page, so the browser has not optimised the engine yet. */
+export async function measureIncidents(browser, url, count = 10) {
+  const results = [];
+  for (let seed = 0; seed < count; seed++) {
+    const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+    await page.goto(`${url}#practice`);
+    await page.locator(".practice-options").waitFor();
+    results.push(await page.evaluate(timeIncident, seed));
+    await page.close();
+  }
+  const [times, pauses] = [0, 1].map((index) => results.map((one) => Math.round(one[index])).sort((a, b) => a - b));
+  console.log(
+    `An incident: median ${times[count / 2]} ms, slowest ${times.at(-1)} ms, longest frame ${pauses.at(-1)} ms`,
+  );
+}
+
 /** The link of a student. All thirty designs differ: half of them pass, and the others have one or all of four mistakes. */
 function handIn(number) {
   const has = (mistake) => number % 2 && [mistake, 4].includes((number >> 1) % 5);
@@ -102,6 +130,7 @@ export async function measureMarking(browser, url) {
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const [site, browser] = [await serve({ root: process.argv[2] }), await chromium.launch(launchOptions)];
   await measureVerdict(browser, site.url);
+  await measureIncidents(browser, site.url);
   await measureMarking(browser, site.url);
   await browser.close();
   await site.stop();

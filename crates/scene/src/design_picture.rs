@@ -1,4 +1,4 @@
-//! Draws a design as a still picture of the view *System*, for a page that has no run.
+//! Draws a still picture for a page that has no run, such as that of a design.
 
 use crate::choices::Choices;
 use crate::drawing::DrawingRequest;
@@ -18,14 +18,20 @@ pub fn design_picture(plan: Plan, size: (f64, f64)) -> Option<StaticPicture> {
     while playback.seek().is_some() {
         playback.frame(0, || true);
     }
+    still_picture(&playback, ViewId::System, size)
+}
+
+/// Draws the present moment of `playback` in `view`, for a viewport of `size` CSS pixels. `None` if the view is a table.
+#[must_use]
+pub fn still_picture(playback: &Playback, view: ViewId, size: (f64, f64)) -> Option<StaticPicture> {
     let request = DrawingRequest {
-        playback: &playback,
+        playback,
         side: Side::Left,
-        shown: &ShownRun::from_playback(&playback, Side::Left, true, &ShownRun::default()),
+        shown: &ShownRun::from_playback(playback, Side::Left, true, &ShownRun::default()),
         size,
         choices: &Choices::default(),
         wants_description: true,
     };
-    let drawing = DrawnView::of(ViewId::System)?.draw(request, Motion::default().at(0.0, true, false));
+    let drawing = DrawnView::of(view)?.draw(request, Motion::default().at(0.0, true, false));
     Some(drawing.still(playback.run()))
 }

@@ -1,8 +1,7 @@
 //! The candidate's design as a still picture.
 
 use crate::browser::is_phone;
-use crate::components::svg::px;
-use partitura_draw::svg_elements;
+use crate::practice::parts::picture;
 use partitura_exam::plan_of;
 use partitura_scene::design_picture::design_picture;
 use yew::prelude::*;
@@ -21,18 +20,8 @@ pub(super) struct DiagramProps {
 #[partitura_component::component]
 pub(super) fn Diagram(DiagramProps { challenge, design }: &DiagramProps) -> Html {
     let size = if is_phone() { PHONE } else { DESK };
-    let Some(picture) = plan_of(challenge, design)
+    let drawn = plan_of(challenge, design)
         .ok()
-        .and_then(|plan| design_picture(plan, size))
-    else {
-        return Html::default();
-    };
-    html! {
-        <svg
-            class="drawing-picture mock-diagram" role="img" aria-label={format!("Your design. {}", picture.description)}
-            viewBox={format!("0 0 {} {}", px(picture.size.0), px(picture.size.1))}
-        >
-            { Html::from_html_unchecked(svg_elements(&picture.shapes, None).into()) }
-        </svg>
-    }
+        .and_then(|plan| design_picture(plan, size));
+    drawn.map(|drawn| picture(&drawn, "Your design")).unwrap_or_default()
 }

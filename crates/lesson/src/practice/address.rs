@@ -26,6 +26,8 @@ pub enum PracticePage {
     PathRound,
     /// The mock interview stored in this browser, or, with `Some`, a report that is packed into the link.
     Mock(Option<String>),
+    /// The on-call exercise, with the seed of its incident as the link has it. `None` draws a new incident.
+    OnCall(Option<String>),
     /// The question with that id.
     Question(String),
     /// The cheat sheet, optionally at the line of the question with this id.
@@ -37,8 +39,8 @@ impl PracticePage {
     #[must_use]
     pub fn section(&self) -> PracticeSection {
         match self {
-            Self::Home | Self::Round | Self::PathRound | Self::Mock(_) | Self::Question(_) => PracticeSection::Practice,
             Self::CheatSheet(_) => PracticeSection::CheatSheet,
+            _ => PracticeSection::Practice,
         }
     }
 }
@@ -51,6 +53,8 @@ impl fmt::Display for PracticePage {
             Self::PathRound => write!(f, "#practice;path=interview"),
             Self::Mock(None) => write!(f, "#practice;mock"),
             Self::Mock(Some(report)) => write!(f, "#practice;mock={report}"),
+            Self::OnCall(None) => write!(f, "#practice;incident"),
+            Self::OnCall(Some(seed)) => write!(f, "#practice;incident={seed}"),
             Self::Question(id) => write!(f, "#practice;question={id}"),
             Self::CheatSheet(None) => write!(f, "#cheat-sheet"),
             Self::CheatSheet(Some(id)) => write!(f, "#cheat-sheet;line={id}"),
@@ -93,6 +97,9 @@ impl PracticeAddress {
             (PracticeSection::Practice, Some(id)) => PracticePage::Question(id),
             (PracticeSection::Practice, None) if part("mock").is_some() => {
                 PracticePage::Mock(part("mock").filter(|report| !report.is_empty()))
+            }
+            (PracticeSection::Practice, None) if let Some(seed) = part("incident") => {
+                PracticePage::OnCall(Some(seed).filter(|seed| !seed.is_empty()))
             }
             (PracticeSection::Practice, None) if in_round => PracticePage::Round,
             (PracticeSection::Practice, None) if part("path").is_some() => PracticePage::PathRound,
@@ -152,6 +159,8 @@ mod tests {
             ("#practice;round;show=acks", "#practice;round", Some("acks")),
             ("#practice;mock", "#practice;mock", None),
             ("#practice;mock=eJ-_", "#practice;mock=eJ-_", None),
+            ("#practice;incident", "#practice;incident", None),
+            ("#practice;incident=7", "#practice;incident=7", None),
             ("#cheat-sheet", "#cheat-sheet", None),
             ("#cheat-sheet;line=acks", "#cheat-sheet;line=acks", Some("acks")),
             ("#cheat-sheet;show=acks", "#cheat-sheet;line=acks", Some("acks")),

@@ -1,0 +1,77 @@
+//! The chart of the lag, with one curve for each partition.
+
+use crate::browser::is_phone;
+use crate::components::svg::px;
+use partitura_exam::IncidentRun;
+use partitura_format::{grouped, joined, listed};
+use tiny_sort::stable::sort_by_key;
+use yew::prelude::*;
+
+/// The chart's width on a phone and elsewhere, and its height, in CSS pixels. The page scales it to fit.
+const PHONE_WIDTH: f64 = 354.0;
+const DESK_WIDTH: f64 = 760.0;
+const HEIGHT: f64 = 180.0;
+/// The y of the highest lag and of none.
+const TOP: f64 = 24.0;
+const BOTTOM: f64 = HEIGHT - 22.0;
+/// The space at the right for the names of the partitions, and the distance between two of them.
+const NAME_WIDTH: f64 = 66.0;
+const NAME_PITCH: f64 = 14.0;
+const COLOURS: usize = 8;
+
+pub(super) fn lag_chart(run: &IncidentRun) -> Html {
+    let width = if is_phone() { PHONE_WIDTH } else { DESK_WIDTH };
+    let curves = run.lag_curves();
+    let highest = curves.iter().flatten().copied().max().unwrap_or(0).max(1);
+    let right = width - NAME_WIDTH;
+    let x = |second: u64| right * second as f64 / run.chart_seconds() as f64;
+    let y = |lag: u64| BOTTOM - (BOTTOM - TOP) * lag as f64 / highest as f64;
+    let last = |index: usize| curves[index].last().copied().unwrap_or(0);
+    let colour = |index: usize| format!("var(--key-{})", index % COLOURS);
+
+    // The names stand at the ends of their curves, and are pushed apart where those are close.
+    let mut order = Vec::from_iter(0..curves.len());
+    sort_by_key(&mut order, |index| last(*index));
+    let mut below = BOTTOM + NAME_PITCH;
+    let names = order.iter().enumerate().map(|(rank, &index)| {
+        let ceiling = NAME_PITCH * (order.len() - rank) as f64;
+        below = y(last(index)).min(below - NAME_PITCH).max(ceiling);
+        html! {
+            <>
+                <circle cx={px(right + 7.0)} cy={px(below)} r="3" fill={colour(index)} />
+                <text x={px(right + 13.0)} y={px(below + 4.0)}>{ format!("P{index} {}", last(index)) }</text>
+            </>
+        }
+    });
+    let lines = curves.iter().enumerate().map(|(index, curve)| {
+        let points = (0..)
+            .zip(curve)
+            .map(|(second, lag)| format!("{},{}", px(x(second)), px(y(*lag))));
+        html! { <polyline points={joined(points, " ")} stroke={colour(index)} /> }
+    });
+
+    let alert_x = px(x(run.alert_second()));
+    let labels_y = px(HEIGHT - 4.0);
+    html! {
+        <svg class="lag-chart" viewBox={format!("0 0 {width} {HEIGHT}")} role="img" aria-label={description(&curves)}>
+            <text y="13">{ format!("Lag of each partition, up to {}", grouped(highest)) }</text>
+            <path d={format!("M0 {BOTTOM}H{right}M{alert_x} {TOP}V{BOTTOM}")} />
+            <text y={labels_y.clone()}>{ format!("−{} s", run.alert_second()) }</text>
+            <text x={alert_x} y={labels_y} text-anchor="middle">{ "alert" }</text>
+            { for lines }
+            { for names }
+        </svg>
+    }
+}
+
+/// Describes each curve by its value halfway and at the end, which says no more than the chart.
+fn description(curves: &[Vec<u64>]) -> String {
+    let values = curves.iter().enumerate().filter_map(|(index, curve)| {
+        Some(format!(
+            "P{index} from {} to {}",
+            curve.get(curve.len() / 2)?,
+            curve.last()?
+        ))
+    });
+    format!("The lag in the second half of the chart: {}.", listed(values))
+}

@@ -1,0 +1,171 @@
+//! One incident, from its alert to the reveal.
+
+use super::chart::lag_chart;
+use super::in_slices;
+use super::inspect::Inspector;
+use super::reveal::Reveal;
+use crate::browser::{bring_into_view, prefers_reduced_motion};
+use crate::components::button::button;
+use crate::context::library::{Loaded, use_loaded};
+use crate::practice::parts::prose;
+use crate::site::{heading, problem};
+use crate::worker::{AbortOnDrop, spawn_until_dropped};
+use gloo::timers::future::TimeoutFuture;
+use partitura_exam::{Fix, Incident, IncidentRun, LagCause};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The pause after each second of a fix, in milliseconds, so that the learner can watch its curves grow.
+const FIX_PAUSE_MS: u32 = 25;
+
+/// A run that is compared by its identity, as a property must be.
+#[derive(Clone)]
+pub(super) struct SharedRun(pub(super) Rc<IncidentRun>);
+
+impl PartialEq for SharedRun {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct OnCallProps {
+    pub seed: u32,
+    /// The cause that the learner has named.
+    pub named: Option<LagCause>,
+    /// Gets the cause that the learner names, and the true one.
+    pub on_name: Callback<[LagCause; 2]>,
+    /// The button that leads on, after the reveal.
+    pub next: Html,
+}
+
+async fn play_until_alert(seed: u32) -> Result<IncidentRun, String> {
+    let mut run = IncidentRun::new(&Incident::from_seed(seed))?;
+    in_slices(|| {
+        run.play_second();
+        run.is_over()
+    })
+    .await;
+    Ok(run)
+}
+
+#[partitura_component::component]
+pub fn OnCall(props: &OnCallProps) -> Html {
+    let seed = props.seed;
+    let body = match use_loaded(true, move || play_until_alert(seed)) {
+        Loaded::Waiting => html! { <p class="practice-lead" role="status">{ "An alert is coming in …" }</p> },
+        Loaded::Failed(why, _) => problem(why),
+        Loaded::Ready(run) => html! { <Exercise run={SharedRun(run)} exercise={props.clone()} /> },
+    };
+    html! { <div class="on-call">{ heading("The lag is high. Why?") }{ body }</div> }
+}
+
+#[derive(PartialEq, Properties)]
+struct ExerciseProps {
+    /// The run at its alert.
+    run: SharedRun,
+    exercise: OnCallProps,
+}
+
+#[partitura_component::component]
+fn Exercise(ExerciseProps { run, exercise }: &ExerciseProps) -> Html {
+    let attempt = use_state(|| None::<Result<IncidentRun, String>>);
+    // The reveal stays while further fixes play.
+    let is_revealed = use_state(|| false);
+    let task = use_mut_ref(|| None::<AbortOnDrop>);
+    let chart = use_node_ref();
+    let on_fix = {
+        let (run, attempt, is_revealed, chart) = (run.clone(), attempt.setter(), is_revealed.setter(), chart.clone());
+        Callback::from(move |fix| {
+            bring_into_view(&chart);
+            let playing = play_fix(run.0.with_fix(fix), attempt.clone(), is_revealed.clone());
+            task.replace(Some(spawn_until_dropped(playing)));
+        })
+    };
+
+    let cause = run.0.cause;
+    let shown = attempt.as_ref().and_then(|run| run.as_ref().ok()).unwrap_or(&run.0);
+    let question = match exercise.named {
+        None => causes(&exercise.on_name.reform(move |named| [named, cause])),
+        Some(named) if !*is_revealed => html! {
+            <>
+                <p class="practice-lead">{ format!("You suspect: {}.", named.row().title) }</p>
+                { fixes("Choose a fix", shown.fix, &on_fix) }
+            </>
+        },
+        Some(_) => fixes("Try another fix", shown.fix, &on_fix),
+    };
+    let reveal = exercise.named.filter(|_| *is_revealed).map(|named| {
+        html! { <Reveal seed={exercise.seed} run={run.clone()} {named} next={exercise.next.clone()} /> }
+    });
+    html! {
+        <>
+            <div ref={chart}>
+                <p class="practice-problem" data-testid="alert">{ prose(&run.0.alert()) }</p>
+                { lag_chart(shown) }
+                <div aria-live="polite">{ attempt.as_ref().map(outcome) }</div>
+            </div>
+            <div>{ reveal }</div>
+            <Inspector run={run.clone()} />
+            { question }
+        </>
+    }
+}
+
+async fn play_fix(
+    run: Result<IncidentRun, String>,
+    shown: UseStateSetter<Option<Result<IncidentRun, String>>>,
+    is_revealed: UseStateSetter<bool>,
+) {
+    let Ok(mut run) = run else {
+        return shown.set(Some(run));
+    };
+    let is_animated = !prefers_reduced_motion();
+    while !run.is_over() {
+        run.play_second();
+        if is_animated || run.is_over() {
+            shown.set(Some(Ok(run.clone())));
+        }
+        TimeoutFuture::new(if is_animated { FIX_PAUSE_MS } else { 0 }).await;
+    }
+    is_revealed.set(true);
+}
+
+fn outcome(attempt: &Result<IncidentRun, String>) -> Html {
+    match attempt.as_ref().map(|run| (run.fix, run.outcome())) {
+        Err(why) => problem(why.clone()),
+        Ok((_, Some(outcome))) => html! {
+            <section class={classes!("verdict", if outcome.works { "right" } else { "wrong" })} data-testid="outcome">
+                <h2>{ outcome.heading }</h2>
+                <p>{ outcome.text }</p>
+            </section>
+        },
+        Ok((fix, None)) => html! { <p class="verdict">{ "Trying: " }{ fix.map(Fix::title) }</p> },
+    }
+}
+
+fn causes(on_name: &Callback<LagCause>) -> Html {
+    let choice = |cause: LagCause| {
+        let facts = cause.row();
+        let on_name = on_name.reform(move |_| cause);
+        button("answer", format!("cause-{}", facts.id))
+            .on(on_name)
+            .text(facts.title)
+    };
+    html! { <section key="causes"><h2>{ "Name the cause" }</h2><div class="answers">{ for LagCause::ALL.map(choice) }</div></section> }
+}
+
+fn fixes(title: &'static str, chosen: Option<Fix>, on_fix: &Callback<Fix>) -> Html {
+    let choice = |fix: Fix| {
+        let on_fix = on_fix.clone();
+        let choose = Callback::from(move |event: MouseEvent| {
+            // The second half of a double click on a cause must not count as a fix.
+            if event.detail() <= 1 {
+                on_fix.emit(fix);
+            }
+        });
+        let button = button("answer", "").current((chosen == Some(fix)).then_some("true"));
+        button.on(choose).text(fix.title())
+    };
+    html! { <section key="fixes"><h2>{ title }</h2><div class="answers">{ for Fix::ALL.map(choice) }</div></section> }
+}

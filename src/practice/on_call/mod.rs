@@ -1,0 +1,79 @@
+//! The on-call exercise: find out why a group lags, and fix it. Its rules are in `partitura_exam`.
+
+mod chart;
+mod exercise;
+mod inspect;
+mod reveal;
+
+pub(super) use exercise::OnCall;
+
+use super::progress::random;
+use crate::browser::now_ms;
+use crate::context::{Keep, Kept, Pace, address, use_run};
+use crate::site::{heading, problem};
+use gloo::timers::future::TimeoutFuture;
+use partitura_exam::{LagCause, OnCallMemory};
+use partitura_format::shortened;
+use partitura_lesson::practice::PracticePage;
+use yew::prelude::*;
+
+/// How long the simulation may keep the page from drawing, in milliseconds.
+const SLICE_MS: f64 = 30.0;
+
+impl Keep for OnCallMemory {
+    const KEY: &'static str = "partitura.on-call";
+}
+
+/// Calls `step` until it returns true, and lets the page draw in between.
+async fn in_slices(mut step: impl FnMut() -> bool) {
+    let mut began_ms = now_ms();
+    while !step() {
+        if now_ms() - began_ms > SLICE_MS {
+            TimeoutFuture::new(0).await;
+            began_ms = now_ms();
+        }
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct OnCallPageProps {
+    /// The seed of the incident, as the link has it. `None` draws a new one.
+    pub seed: Option<String>,
+}
+
+/// Renders the exercise. The parent remounts it with a new key when `seed` changes.
+#[partitura_component::component]
+pub fn OnCallPage(OnCallPageProps { seed }: &OnCallPageProps) -> Html {
+    let context = use_run(Pace::Still);
+    let named = use_state(|| None::<LagCause>);
+    let memory = context.dispatch::<Kept<OnCallMemory>>();
+    use_effect_with(seed.is_none(), move |is_new| {
+        if *is_new {
+            let seed = memory.get().0.next_seed(&mut random());
+            address::redirect(&PracticePage::OnCall(Some(seed.to_string())).to_string());
+        }
+    });
+
+    let new =
+        |text: &'static str| html! { <a class="strong" href={PracticePage::OnCall(None).to_string()}>{ text }</a> };
+    let setter = named.setter();
+    let on_name = context.callback(move |context, [named, cause]: [LagCause; 2]| {
+        context.keep(|memory: &mut OnCallMemory| memory.note(cause, named == cause));
+        setter.set(Some(named));
+    });
+    let body = match seed
+        .as_ref()
+        .map(|text| text.parse::<u32>().map_err(|_| shortened(text, 40)))
+    {
+        None => Html::default(),
+        Some(Ok(seed)) => html! { <OnCall {seed} named={*named} {on_name} next={new("Next incident")} /> },
+        Some(Err(text)) => html! {
+            <>
+                { heading("On call") }
+                { problem(format!("There is no incident “{text}”. Its link ends in a number, and may be cut off.")) }
+                <p class="practice-buttons">{ new("Start another incident") }</p>
+            </>
+        },
+    };
+    html! { <main class="practice-card">{ body }</main> }
+}

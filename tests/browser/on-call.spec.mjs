@@ -1,0 +1,59 @@
+// The on-call exercise. `crates/exam` has the tests of its incidents.
+
+import { press } from "./handouts.mjs";
+import { expect, expectAccessibleEverywhere, expectNothingSticksOut, id, phone, test, visit } from "./support.mjs";
+
+/** An incident with a poison pill. */
+const LINK = "./#practice;incident=0";
+const remembered = (page) => page.evaluate(() => JSON.parse(localStorage.getItem("partitura.on-call")));
+
+test("a learner on a phone looks, names a wrong cause, sees its fix fail, and then the right one work", async ({
+  page,
+}) => {
+  await page.setViewportSize(phone);
+  await visit(page, LINK);
+  // The same figure as in the native test.
+  await expect(id(page, "alert")).toHaveText("The group billing is 390 records behind on the topic orders.");
+  await expect(page.getByRole("img", { name: /^At the alert/ })).toHaveCount(0);
+  for (const inspection of ["Group", "Topic", "Rates", "Consumers", "Keys", "Errors"]) {
+    await page.getByRole("button", { name: inspection, exact: true }).click();
+    await expect(id(page, "evidence").getByRole("row").nth(1)).toBeVisible();
+    await expectNothingSticksOut(page);
+  }
+  await expect(id(page, "evidence")).toContainText("Processing failed at offset");
+  await page.getByText("Console").click();
+  await page.getByRole("textbox").fill("kafka-topics --bootstrap-server localhost:9092 --describe --topic orders");
+  await page.keyboard.press("Enter");
+  await expect(page.getByRole("log")).toContainText("ReplicationFactor: 3");
+  await expectAccessibleEverywhere(page);
+
+  await page.setViewportSize(phone);
+  await id(page, "cause-hot-key").dblclick();
+  await expect(id(page, "verdict")).toHaveCount(0);
+  await press(page, "Salt the busiest key");
+  await expect(id(page, "outcome")).toContainText("Salt the busiest key: that does not work.");
+  await expect(id(page, "verdict")).toContainText(/The cause: A poison pill.*Errors settles it/);
+  await expect(page.getByRole("img", { name: /^At the alert/ })).toBeVisible();
+  await press(page, "Wait");
+  await press(page, "Send failed records to a DLQ");
+  await expect(id(page, "outcome")).toContainText("DLQ: that works.");
+  await expect(id(page, "outcome")).toBeInViewport();
+  await expectAccessibleEverywhere(page);
+  expect((await remembered(page)).missed).toEqual(["poison-pill"]);
+
+  await page.getByRole("link", { name: "Next incident" }).click();
+  await expect(page).toHaveURL(/incident=[1-9]\d*$/);
+  await expect(id(page, "cause-hot-key")).toBeVisible();
+});
+
+test("a link with an unknown incident says so, and keeps the progress", async ({ page }) => {
+  await visit(page, LINK);
+  await id(page, "cause-no-leader").click();
+  for (const seed of ["12x", "99999999999"]) {
+    await visit(page, `./#practice;incident=${seed}`);
+    await expect(page.getByRole("alert")).toContainText(`There is no incident “${seed}”.`);
+  }
+  expect((await remembered(page)).missed).toEqual(["poison-pill"]);
+  await page.getByRole("link", { name: "Start another incident" }).click();
+  await expect(id(page, "alert")).toBeVisible();
+});
