@@ -46,13 +46,16 @@ test("a candidate on a phone goes from one button to a report, which prints and 
   await id(page, "hint").first().click();
   await follow("Back to the interview");
   await press(page, "My design is ready");
-  for (let number = 1; number <= 4; number++) {
+  for (let number = 1; number <= 3; number++) {
     await expect(page.locator(".practice-about")).toContainText(`Follow-up ${number}`);
     await expect(page.getByRole("img", { name: /^Your design/ })).toBeVisible();
     await page.locator(".answer").first().click();
     await expect(id(page, "verdict")).toContainText(/That is right|You said/);
     await press(page, "Next");
   }
+  await id(page, "cause-hot-key").click();
+  await press(page, "Wait");
+  await press(page, "Next");
   for (const points of [[0, 1], [2]]) {
     await press(page, "Reveal the answer");
     for (const point of points) await page.getByRole("checkbox").nth(point).check();
@@ -66,7 +69,9 @@ test("a candidate on a phone goes from one button to a report, which prints and 
     "you asked about 1 of 7",
     "The first test met 1 of 7",
     "You used 1 hint",
-    "Your own ticks, which do not count: 1 of 2",
+    "Your design met 1 of 7 requirements. It failed",
+    "The lag is growing. What is the cause?",
+    "Spoken answers, by your own ticks: 1 of 2",
   ]) {
     await expect(page.locator(".mock-report")).toContainText(text);
   }

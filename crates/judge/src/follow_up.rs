@@ -17,6 +17,8 @@ pub struct FollowUp {
     pub question: String,
     /// Background facts that the answer depends on and the question leaves out. Each is one or more sentences.
     pub facts: Vec<String>,
+    /// What the candidate knows from the task and from their own design, to look up.
+    pub reminders: Vec<String>,
     /// The possible answers, without full stops.
     pub choices: Vec<String>,
     /// The index of the right choice.

@@ -28,6 +28,7 @@ impl TradeOff {
         FollowUp {
             question: self.question,
             facts: Vec::new(),
+            reminders: Vec::new(),
             choices,
             right,
             explanation: self.explanation.to_owned(),

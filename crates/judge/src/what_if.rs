@@ -83,16 +83,18 @@ impl Design {
                 fault_scenario.title, challenge.record
             ),
             facts: self.facts(fault_scenario),
+            reminders: self.reminders(fault_scenario),
             choices: effects.iter().map(|one| self.choice(*one, fault_scenario)).collect(),
             right: effects.iter().take_while(|one| **one != effect).count(),
             explanation: match effect {
                 Effect::None => why_it_survives(fault_scenario).to_owned(),
                 Effect::Lost => format!("{} What only those disks had is lost for good.", verdict.sentence()),
-                Effect::Refused => format!(
-                    "{} Nothing is lost, because a write is only acknowledged once all in-sync replicas have it, and one \
-                     of them has survived. So this costs availability, and not durability.",
-                    verdict.sentence()
-                ),
+                Effect::Refused => {
+                    "The topic refuses new writes, and the producers get errors. What was acknowledged is \
+                                    safe, because an in-sync replica has survived. So this costs availability, and not \
+                                    durability."
+                        .to_owned()
+                }
                 _ => verdict.sentence(),
             },
             lesson: verdict.hint.map(|hint| hint.lesson().to_owned()),
@@ -128,48 +130,52 @@ impl Design {
         (0..self.challenge.databases.len()).any(|database| fault_scenario.takes_down(database))
     }
 
-    /// Returns the sentences that give the reader the facts needed to answer the question.
+    /// Returns what the answer depends on, and the candidate cannot know.
     fn facts(&self, fault_scenario: &FaultScenario) -> Vec<String> {
-        let limits = self.latency_limits(fault_scenario).into_iter();
-        let limits = listed(limits.map(|(us, name)| format!("{} for {name}", time_exact(us))));
-        let mut facts = self.facts_of_the_design(fault_scenario);
-        if !limits.is_empty() && !self.is_outage(fault_scenario) {
-            facts.push(format!("The limit on latency is {limits}."));
-        }
-        facts
-    }
-
-    fn facts_of_the_design(&self, fault_scenario: &FaultScenario) -> Vec<String> {
         if fault_scenario.has_faults() {
-            let index = self.weakest_topic();
-            let topic = &self.setup.topics[index];
-            let acks = match self.acks(index) {
-                Acks::All => "all",
-                Acks::Leader => "1",
-                Acks::None => "0",
-            };
             vec![
-                format!(
-                    "You have {}. The topic “{}” has replication factor {}, min.insync.replicas={} and acks={acks}.",
-                    counted(self.setup.brokers.into(), "broker"),
-                    topic.name,
-                    topic.replication_factor,
-                    self.min_replicas(index),
-                ),
-                "The fault strikes the leader of its busiest partition first, and then a follower. A broker that dies \
-                 loses its disk, and does not come back. A failover takes about 9 s."
-                    .to_owned(),
+                "It strikes the busiest partition's leader first, then a follower.".to_owned(),
+                "A dead broker and its disk never return. A failover takes 9 s.".to_owned(),
             ]
         } else if self.is_outage(fault_scenario) {
-            vec![format!("Your design says: “{}”", self.failures())]
+            Vec::new()
         } else {
-            let lasts = format!("It lasts {}.", time_exact(fault_scenario.lasts_us));
-            let design = format!("Your design says: “{} {} {}”", self.load(), self.work(), self.key());
-            [lasts, design]
-                .into_iter()
-                .chain(capacity_terms(&self.challenge))
-                .collect()
+            vec![format!("It lasts {}.", time_exact(fault_scenario.lasts_us))]
         }
+    }
+
+    /// Returns the parts of the design and of the task that the answer depends on.
+    fn reminders(&self, fault_scenario: &FaultScenario) -> Vec<String> {
+        if self.is_outage(fault_scenario) && !fault_scenario.has_faults() {
+            return vec![format!("Your design says: “{}”", self.failures())];
+        }
+        let mut reminders = if fault_scenario.has_faults() {
+            vec![self.durability_settings()]
+        } else {
+            let design = format!("Your design says: “{} {} {}”", self.load(), self.work(), self.key());
+            [design].into_iter().chain(capacity_terms(&self.challenge)).collect()
+        };
+        let limits = self.latency_limits(fault_scenario).into_iter();
+        let limits = listed(limits.map(|(us, name)| format!("{} for {name}", time_exact(us))));
+        reminders.extend((!limits.is_empty()).then(|| format!("The limit on latency is {limits}.")));
+        reminders
+    }
+
+    fn durability_settings(&self) -> String {
+        let index = self.weakest_topic();
+        let topic = &self.setup.topics[index];
+        let acks = match self.acks(index) {
+            Acks::All => "all",
+            Acks::Leader => "1",
+            Acks::None => "0",
+        };
+        format!(
+            "You have {}. The topic “{}” has replication factor {}, min.insync.replicas={} and acks={acks}.",
+            counted(self.setup.brokers.into(), "broker"),
+            topic.name,
+            topic.replication_factor,
+            self.min_replicas(index),
+        )
     }
 
     /// Returns the choices of the question, the mildest first: the correct effect and up to three others. The effects

@@ -79,6 +79,7 @@ fn follow_up(context: &RunContext, interview: &MockInterview, all: &[FollowUp], 
     let FollowUp {
         question,
         facts,
+        reminders,
         choices,
         right,
         explanation,
@@ -100,6 +101,7 @@ fn follow_up(context: &RunContext, interview: &MockInterview, all: &[FollowUp], 
     };
     let next = match index + 1 < all.len() {
         true => MockStage::FollowUp(index + 1),
+        false if interview.incident.is_some() => MockStage::Incident,
         false => MockStage::Questions,
     };
     let given = interview.choices.get(index).and_then(|given| choices.get(*given));
@@ -126,6 +128,12 @@ fn follow_up(context: &RunContext, interview: &MockInterview, all: &[FollowUp], 
                     <ol class="answers">{ for choices.iter().enumerate().map(choice) }</ol>
                 }
             </div>
+            if !reminders.is_empty() {
+                <details key={index}>
+                    <summary>{ "Look up your design and the task" }</summary>
+                    <ul class="practice-bullets mock-facts">for reminder in reminders { <li>{ reminder }</li> }</ul>
+                </details>
+            }
             <Diagram challenge={interview.challenge.clone()} design={interview.design.clone()} />
         </>
     }

@@ -11,13 +11,14 @@ mod requirements;
 
 pub use clock::MockClock;
 
+use super::on_call::OnCall;
 use super::progress::{ProgressHandle, random};
 use crate::components::button::button;
 use crate::context::{Keep, Kept, Pace, RunContext, use_run};
 use crate::site::{heading, problem};
 use estimate::EstimateCard;
 use follow_ups::AfterDesign;
-use partitura_exam::{Estimate, MockInterview, MockStage, unpack};
+use partitura_exam::{Estimate, LagCause, MockInterview, MockStage, unpack};
 use partitura_lesson::Scenario;
 use partitura_lesson::practice::Level;
 use questions::ClosingQuestion;
@@ -70,6 +71,7 @@ pub fn MockPage(MockPageProps { progress, shared }: &MockPageProps) -> Html {
         MockStage::Estimate => "Estimate".to_owned(),
         MockStage::Design => "Design".to_owned(),
         MockStage::FollowUp(index) => format!("Follow-up {}", index.saturating_add(1)),
+        MockStage::Incident => "Last follow-up: on call".to_owned(),
         MockStage::Questions | MockStage::Report => format!("Closing question {}", interview.points.len() + 1),
     };
     let head = html! {
@@ -88,6 +90,7 @@ pub fn MockPage(MockPageProps { progress, shared }: &MockPageProps) -> Html {
             if let Some(estimate) = Estimate::of(&interview) { <EstimateCard {estimate} given={interview.estimate} /> }
         },
         MockStage::Design => design::view(&context, &interview),
+        MockStage::Incident => incident(&context, &interview),
         MockStage::Questions => {
             html! { <ClosingQuestion key={interview.points.len()} interview={interview.clone()} {progress} /> }
         }
@@ -99,6 +102,15 @@ pub fn MockPage(MockPageProps { progress, shared }: &MockPageProps) -> Html {
             <div>{ body }</div>
         </main>
     }
+}
+
+fn incident(context: &RunContext, interview: &MockInterview) -> Html {
+    let named = interview.named_cause.as_deref().and_then(LagCause::from_id);
+    let on_name = changing(context, |one, [named, _]: [LagCause; 2]| {
+        one.named_cause = Some(named.row().id.to_owned());
+    });
+    let next = button("strong", "").on(changing(context, |one, _| one.stage = MockStage::Questions));
+    html! { <OnCall seed={interview.incident.unwrap_or_default()} {named} {on_name} next={next.text("Next")} /> }
 }
 
 fn start(context: &RunContext, progress: &ProgressHandle) -> Html {
@@ -114,7 +126,7 @@ fn start(context: &RunContext, progress: &ProgressHandle) -> Html {
             { heading("A mock interview of 30 minutes") }
             <p class="practice-lead">
                 { "It runs like a real system-design interview. You ask for the requirements, make an estimate, draw a " }
-                { "design, and answer follow-ups about it. The report says which level you showed. You can pause at any time." }
+                { "design, answer follow-ups, and handle an alert. The report says which level you showed. You can pause at any time." }
             </p>
             <h2>{ "Start it for this role" }</h2>
             <p class="practice-buttons">{ for Level::ALL.map(role) }</p>

@@ -40,8 +40,8 @@ pub(super) fn view(
             <div class="mock-columns">
                 if let Some((level, missed)) = report.next_level.as_ref().filter(|_| has_level) {
                     <section data-testid="next-level">
-                        <h2>{ format!("What is missing for {} level", level.name()) }</h2>
-                        <ul class="practice-bullets">for criterion in missed { <li>{ *criterion }</li> }</ul>
+                        <h2>{ format!("What fell short of {} level", level.name()) }</h2>
+                        <ul class="practice-bullets">for shortfall in missed { <li>{ shortfall }</li> }</ul>
                     </section>
                 }
                 <section>

@@ -1,9 +1,11 @@
 //! The second part of a mock interview: one back-of-the-envelope estimate, from the metrics of its challenge.
 
-use crate::{MockInterview, plan_of};
+use crate::{MockInterview, best_design};
+use partitura_engine::base::GroupIndex;
+use partitura_engine::setup::GroupSetup;
 use partitura_format::{four_digits_rounded, grouped, time_exact};
 use partitura_judge::Design;
-use partitura_lesson::challenge::{Challenge, ChallengeDatabase, DatabaseNeed};
+use partitura_lesson::challenge::{Challenge, Requirement, RequirementTest};
 use std::ops::RangeInclusive;
 
 /// Kafka's default retention, and the usual replication factor.
@@ -31,10 +33,10 @@ impl Estimate {
     /// seed.
     #[must_use]
     pub fn of(interview: &MockInterview) -> Option<Self> {
-        let design = Design::new(&plan_of(&interview.challenge, "").ok()?).ok()?;
+        let design = best_design(&interview.challenge).ok()?;
         Some(match interview.seed? % 3 {
-            0 => Self::consumers(&design),
-            1 => Self::disk(&design),
+            0 if let Some(estimate) = Self::consumers(&design) => estimate,
+            0 | 1 => Self::disk(&design),
             _ => Self::throughput(&design),
         })
     }
@@ -45,29 +47,42 @@ impl Estimate {
         answer.trim().parse().is_ok_and(|number| self.range.contains(&number))
     }
 
-    fn consumers(design: &Design) -> Self {
-        let peak = design.peak_rate();
-        let record = &design.challenge.record;
-        let work_us = slowest_work_us(&design.challenge);
-        let busy = (peak * work_us) as f64 / 1e6;
-        let min = busy.ceil().max(1.0);
-        let max = 2.0 * min + 1.0;
-        let peak = grouped(peak);
-        let work = time_exact(work_us);
-        Self {
-            question: "How many consumers, and so how many partitions, keep up at the peak?",
+    /// Asks for the consumers of the slowest work in the `best` design. It asks about the peak if the budget pays for that,
+    /// and else about the average. `None` if it pays for neither.
+    fn consumers(best: &Design) -> Option<Self> {
+        let (index, group) = slowest_group(best)?;
+        let work_us = group.record_us();
+        let affordable = (1..=u8::MAX)
+            .take_while(|count| is_in_budget(best, index, *count))
+            .last()?;
+        let busy = |rate: u64| (rate * work_us) as f64 / 1e6;
+        let rates = [("At the peak", best.peak_rate()), ("On average", best.usual_rate())];
+        let (when, rate) = rates.into_iter().find(|(_, rate)| busy(*rate) <= affordable.into())?;
+        let min = busy(rate).ceil().max(1.0);
+        let max = (2.0 * min + 1.0).min(affordable.into());
+
+        let record = &best.challenge.record;
+        let task = match &*group.downstream.name {
+            "" => "count one in a stream step".to_owned(),
+            sink => format!("write one to “{sink}”"),
+        };
+        let sensible = match min < max {
+            true => format!("With headroom, {min} to {max} are sensible, and fit the budget."),
+            false => format!("The budget pays for no more than {max}."),
+        };
+        let (work, busy, rate) = (time_exact(work_us), four_digits_rounded(busy(rate)), grouped(rate));
+        Some(Self {
+            question: "How many consumers, and so how many partitions, keep up with this?",
             facts: format!(
-                "At the peak, {peak} {record}s come each second. A consumer needs {work} for each. Assume that they \
-                 spread evenly."
+                "{when}, {rate} {record}s come each second. A consumer needs {work} to {task}. Assume that they spread \
+                 evenly."
             ),
             unit: "consumers",
             range: min..=max,
             arithmetic: format!(
-                "{peak} a second × {work} keep {} consumers busy. Each consumer needs its own partition. With headroom, \
-                 {min} to {max} are sensible.",
-                four_digits_rounded(busy)
+                "{rate} a second × {work} keep {busy} consumers busy. Each consumer needs its own partition. {sensible}"
             ),
-        }
+        })
     }
 
     fn disk(design: &Design) -> Self {
@@ -132,14 +147,23 @@ fn record_bytes(design: &Design) -> u64 {
     design.setup.topics[source].workload.value_bytes.into()
 }
 
-/// Returns the longest processing time per record, of a stream step or a database write. A database of final counts is
-/// left out, because it does not see each record.
-fn slowest_work_us(challenge: &Challenge) -> u64 {
-    let gets_each = |database: &&ChallengeDatabase| !matches!(database.needs, DatabaseNeed::FinalCounts(_));
-    let writes = challenge
-        .databases
-        .iter()
-        .filter(gets_each)
-        .map(|database| database.write_us);
-    writes.fold(challenge.step_us, u64::max)
+/// Returns the group that needs longest for each record of the source topic.
+fn slowest_group(design: &Design) -> Option<(GroupIndex, &GroupSetup)> {
+    let setup = &design.setup;
+    let reads_source = |(index, _): &(GroupIndex, _)| setup.topics_of(*index)[0] == Challenge::source_topic(setup);
+    let groups = setup.indexed_groups().filter(reads_source);
+    groups.max_by_key(|(_, group)| group.record_us())
+}
+
+/// Whether a design stays within its budget if the group has that many consumers, each with a partition.
+fn is_in_budget(design: &Design, group: GroupIndex, consumers: u8) -> bool {
+    let mut design = design.clone();
+    let source = Challenge::source_topic(&design.setup);
+    let partitions = &mut design.setup.topics[source].partitions;
+    *partitions = (*partitions).max(consumers.into());
+    design.setup.groups[group].consumers = consumers;
+
+    let total = design.cost().total;
+    let is_over = |one: &Requirement| matches!(one.test, RequirementTest::Cost(budget) if total > budget);
+    !design.challenge.requirements.iter().any(is_over)
 }

@@ -1,5 +1,5 @@
 //! A mock interview. It follows the course of a real one: requirements, an estimate, a design, follow-ups about that
-//! design, and two closing questions.
+//! design, an incident, and two closing questions.
 
 mod estimate;
 mod report;
@@ -57,6 +57,13 @@ pub struct MockInterview {
     pub opened_objections: Vec<String>,
     /// The index of the chosen answer, for each answered follow-up question.
     pub choices: Vec<usize>,
+    /// The seed of the incident that takes the place of the last follow-up question. `None` in an interview from an
+    /// earlier version.
+    #[serde(default)]
+    pub incident: Option<u32>,
+    /// The id of the cause that the candidate has named for the incident.
+    #[serde(default)]
+    pub named_cause: Option<String>,
     /// The ids of the closing questions.
     pub questions: Vec<String>,
     /// The points that the candidate has ticked, for each answered closing question.
@@ -81,6 +88,8 @@ pub enum MockStage {
     Design,
     /// The candidate answers the follow-up question at this index.
     FollowUp(usize),
+    /// The candidate finds the cause of an incident.
+    Incident,
     /// The candidate answers the next open closing question.
     Questions,
     /// The interview is over.
@@ -122,6 +131,8 @@ impl MockInterview {
             hints: Vec::new(),
             opened_objections: Vec::new(),
             choices: Vec::new(),
+            incident: Some(random.next_u32()),
+            named_cause: None,
             questions,
             points: Vec::new(),
             stage: MockStage::Requirements,

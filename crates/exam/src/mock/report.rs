@@ -1,7 +1,7 @@
 //! The report on a mock interview: its level, what was right and what was not, and which three lessons to take.
 
 use super::rubric::Performance;
-use crate::{Clarification, Estimate, MockInterview, MockRuns};
+use crate::{Clarification, Estimate, Incident, LagCause, MockInterview, MockRuns};
 use partitura_format::{counted, listed};
 use partitura_judge::RequirementState;
 use partitura_lesson::challenge::{Challenge, Requirement};
@@ -25,10 +25,9 @@ pub struct ReportLine {
 pub struct MockReport {
     /// The level that the candidate reached according to the [rubric](super::RUBRIC). `None` below junior.
     pub level: Option<Level>,
-    /// The next level up, with the criteria that the candidate missed for it. `None` at the top level.
-    pub next_level: Option<(Level, Vec<&'static str>)>,
-    /// The parts of the interview, each with a heading that includes its score. The last is the candidate's
-    /// self-assessment, which does not count for the level.
+    /// The next level up, with sentences on what fell short of it. `None` at the top level.
+    pub next_level: Option<(Level, Vec<String>)>,
+    /// The parts of the interview, each with a heading that includes its score.
     pub sections: Vec<(String, Vec<ReportLine>)>,
     /// The ids of three recommended lessons: first those that the most mistakes point to, then some for the role.
     pub lessons: Vec<&'static str>,
@@ -42,27 +41,30 @@ impl MockReport {
         let unasked = unasked(interview, &challenge);
         let estimate = Vec::from_iter(estimate(interview));
         let requirements = requirement_lines(&challenge, runs);
-        let follow_ups = follow_ups(interview, runs);
+        let follow_ups = [follow_ups(interview, runs), Vec::from_iter(incident(interview))].concat();
         let questions = questions(interview, bank);
         let right = |lines: &[ReportLine]| lines.iter().filter(|line| line.mistake.is_none()).count();
         let score = |lines: &[ReportLine]| format!("{} of {}", right(lines), lines.len());
         let all = challenge.requirements.len();
+        let failed = requirements.iter().filter(|line| line.mistake.is_some());
         let performance = Performance {
             task: challenge.level,
+            requirements: all,
             unasked: unasked.len(),
             is_estimate_right: right(&estimate) > 0,
             first_failures: runs.first_test.iter().filter(|is_met| !**is_met).count(),
-            last_failures: all - right(&requirements),
+            last_failures: failed.map(|line| line.title.clone()).collect(),
             objections: runs.marks.objections.len(),
             hints: interview.hint_count(),
             right_follow_ups: right(&follow_ups),
+            known_answers: right(&questions),
         };
         let design = (
             format!("Design: {} requirements met", score(&requirements)),
             [effort(interview, &challenge, runs), requirements, objections(runs)].concat(),
         );
         let ticks = (
-            format!("Your own ticks, which do not count: {}", score(&questions)),
+            format!("Spoken answers, by your own ticks: {}", score(&questions)),
             questions,
         );
         // In an interview from an earlier version, only these two parts have the current form.
@@ -231,6 +233,19 @@ fn follow_ups(interview: &MockInterview, runs: &MockRuns) -> Vec<ReportLine> {
         }
     });
     lines.collect()
+}
+
+fn incident(interview: &MockInterview) -> Option<ReportLine> {
+    let cause = Incident::from_seed(interview.incident?).cause;
+    let named = interview.named_cause.as_deref().and_then(LagCause::from_id);
+    let said = named.map_or("You gave no answer".to_owned(), |named| {
+        format!("You said “{}”", named.row().title)
+    });
+    Some(ReportLine {
+        title: "The lag is growing. What is the cause?".to_owned(),
+        mistake: (named != Some(cause)).then(|| format!("{said}. The answer is “{}”.", cause.row().title)),
+        lesson: listed_id(Some(cause.row().lesson)),
+    })
 }
 
 fn questions(interview: &MockInterview, bank: &QuestionBank) -> Vec<ReportLine> {

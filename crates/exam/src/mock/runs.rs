@@ -11,6 +11,7 @@ pub struct MockSubmission {
     design: String,
     first_design: Option<String>,
     seed: u64,
+    has_incident: bool,
 }
 
 impl MockSubmission {
@@ -22,6 +23,7 @@ impl MockSubmission {
             design: interview.design.clone(),
             first_design: interview.first_design.clone(),
             seed: interview.seed.unwrap_or(0),
+            has_incident: interview.incident.is_some(),
         }
     }
 }
@@ -61,8 +63,12 @@ impl MockRuns {
         };
         let design = Design::new(&plan_of(challenge, file)?)?;
         let is_good = !met(&marks).contains(&false) && marks.objections.is_empty();
+        let mut follow_ups = design.follow_ups(submission.seed)?;
+        if submission.has_incident {
+            follow_ups.pop();
+        }
         Ok(Self {
-            follow_ups: design.follow_ups(submission.seed)?,
+            follow_ups,
             sentences: if is_good { design } else { best_design(challenge)? }.sentences(),
             marks,
             first_test,

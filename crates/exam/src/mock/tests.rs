@@ -79,15 +79,44 @@ fn the_questions_that_a_candidate_has_time_for_can_uncover_each_demand() {
 #[test]
 fn an_estimate_accepts_a_sensible_range() {
     let [consumers, disk, throughput] = [0, 1, 2].map(|seed| Estimate::of(&interview("ad-clicks", "", seed)).unwrap());
-    // 1,500 clicks a second at the peak, and 3 ms for each.
+    // 1,500 clicks a second at the peak, and 1.8 ms for each.
     assert_eq!(
-        ["4", "5", "11", "12", "", "NaN"].map(|one| consumers.accepts(one)),
+        ["2", "3", "7", "8", "", "NaN"].map(|one| consumers.accepts(one)),
         [false, true, true, false, false, false]
     );
     // 1,000 × 200 bytes × 604,800 s are 121 GB for one replica.
     assert_eq!(["121", "360", "400"].map(|one| disk.accepts(one)), [false, true, true]);
     assert!(disk.arithmetic.contains("= 362.9 GB"), "{}", disk.arithmetic);
     assert_eq!(["300", "900"].map(|one| throughput.accepts(one)), [false, true]);
+}
+
+fn assert_is_short(question: &str) {
+    assert!(question.split_whitespace().count() <= 50, "{question}");
+}
+
+#[test]
+fn estimates_and_closing_questions_are_short() {
+    for (id, _) in CHALLENGES {
+        for estimate in [0, 1, 2].map(|seed| Estimate::of(&interview(id, "", seed)).unwrap()) {
+            assert_is_short(&format!("{} {}", estimate.question, estimate.facts));
+        }
+    }
+    bank().questions().for_each(|card| assert_is_short(&card.question));
+}
+
+#[test]
+fn an_estimate_names_its_sink_and_stays_within_the_budget() {
+    let estimate = Estimate::of(&interview("comments", "", 0)).unwrap();
+    assert!(estimate.facts.contains("“archive”"), "{}", estimate.facts);
+    let most = *estimate.range.end();
+    let design = include_str!("../../../judge/tests/designs/comments/pass-two-groups.toml")
+        .replace("partitions = 2", &format!("partitions = {most}"))
+        .replace(
+            "\"archivers\"\nconsumers = 2",
+            &format!("\"archivers\"\nconsumers = {most}"),
+        );
+    let design = partitura_judge::Design::new(&crate::plan_of("comments", &design).unwrap()).unwrap();
+    assert!(most > 2.0 && design.cost().total <= 500, "{most}");
 }
 
 #[test]
@@ -108,7 +137,7 @@ fn follow_ups_are_drawn_by_lot_and_tell_refused_from_lost() {
     };
     let safe = two_brokers(GOOD);
     assert_eq!(answer(&safe), "Writes are refused, and nothing acknowledged is lost");
-    assert!(safe.facts[0].contains("replication factor 3, min.insync.replicas=2 and acks=all"));
+    assert!(safe.reminders[0].contains("replication factor 3, min.insync.replicas=2 and acks=all"));
     let weak = two_brokers(&GOOD.replace("factor = 3", "factor = 1"));
     assert_eq!(answer(&weak), "The brokers lose some that they have acknowledged");
     assert_eq!(follow_ups("payments", GOOD, 1), follow_ups("payments", GOOD, 1));
@@ -132,12 +161,17 @@ fn the_report_ranks_candidates_by_their_first_test_and_their_hints() {
     strong.estimate = Some("3".to_owned());
     let runs = MockRuns::new(&MockSubmission::new(&strong)).unwrap();
     strong.choices = runs.follow_ups.iter().map(|one| one.right).collect();
+    strong.points = vec![MadePoints([true; 3]); 2];
     let report = MockReport::new(&strong, &runs, &bank).unwrap();
     assert_eq!(
         (report.level, report.next_level, report.lessons.len()),
         (Some(Level::Staff), None, 3)
     );
-    assert_eq!(report.sections[4].0, "Your own ticks, which do not count: 0 of 2");
+    assert_eq!(report.sections[3].0, "Follow-ups: 3 of 4 right");
+    let cause = crate::Incident::from_seed(strong.incident.unwrap()).cause;
+    strong.named_cause = Some(cause.row().id.to_owned());
+    let report = MockReport::new(&strong, &runs, &bank).unwrap();
+    assert_eq!(report.sections[3].0, "Follow-ups: 4 of 4 right");
 
     let mut helped = strong.clone();
     helped
@@ -169,15 +203,17 @@ fn the_report_ranks_candidates_by_their_first_test_and_their_hints() {
     assert_eq!(
         report.next_level.unwrap().1,
         [
-            "The first test fails at most two requirements.",
-            "You use at most two hints."
+            "Your first test met 1 of 6 requirements. This level needs all but two.",
+            "You used 4 hints. This level needs at most two."
         ]
     );
 
     let mut empty = interview("payments", "", 0);
     empty.points = vec![MadePoints([true; 3]); 2];
     let runs = MockRuns::new(&MockSubmission::new(&empty)).unwrap();
-    assert_eq!(MockReport::new(&empty, &runs, &bank).unwrap().level, None);
+    let report = MockReport::new(&empty, &runs, &bank).unwrap();
+    assert_eq!(report.level, None);
+    assert!(report.next_level.unwrap().1[0].starts_with("Your design met 1 of 6 requirements. It failed “"));
     assert_eq!(runs.sentences, best_design("payments").unwrap().sentences());
 }
 
@@ -200,6 +236,7 @@ mod sweep {
                 assert_eq!(all.len(), 4, "{id}");
                 for one in all {
                     assert_eq!(one.choices.len(), 4, "{one:?}");
+                    assert_is_short(&format!("{} {}", one.question, one.facts.join(" ")));
                     assert!(
                         one.lesson.is_none_or(|lesson| ListedLesson::find(&lesson).is_some()),
                         "{}",
