@@ -140,13 +140,17 @@ test.describe("on a phone", () => {
     await link(page, "Cheat sheet").click();
     const lines = page.locator(".cheat-subjects a");
     await expect(lines).toHaveCount(questions.length);
-    expect(await lines.evaluateAll((all) => all.map(({ hash }) => hash))).toEqual(
-      questions.map(({ id }) => `#cheat-sheet;show=${id}`),
+    expect(await lines.evaluateAll((all) => all.map(({ hash }) => hash).sort())).toEqual(
+      questions.map(({ id }) => `#cheat-sheet;show=${id}`).sort(),
     );
+    const shown = lines.filter({ visible: true });
+    await expect(shown).toHaveCount(37);
+    const sheets = (await page.pdf({ format: "A4" })).toString("latin1").match(/\/Type \/Page\b/g);
+    expect(sheets.length).toBeLessThanOrEqual(2);
     await expectNothingSticksOut(page);
     await expectAccessible(page);
 
-    const line = link(page, "A leader that is cut off");
+    const line = link(page, "a leader that is cut off");
     await line.click();
     await expect(id(page, "pair")).toBeVisible();
     await arrive(page);
@@ -159,9 +163,9 @@ test.describe("on a phone", () => {
     await expect(line).toBeFocused();
     await expect(line).toBeInViewport();
 
-    await page.getByLabel("Subject").selectOption("When brokers fail");
+    await button(page, "Open all").click();
     await page.emulateMedia({ media: "print" });
-    await expect(lines).toHaveCount(["replication", "failures"].flatMap(read).length);
+    await expect(shown).toHaveCount(questions.length);
     await expect(line).toHaveCSS("color", "rgb(0, 0, 0)");
     await expect(line.getByText("split-brain")).toBeVisible();
     await expect(button(page, "Print")).toBeHidden();

@@ -1,20 +1,16 @@
-//! The cheat sheet: one line for each question of the practice, by subject.
+//! The cheat sheet: one line for each common question. Those of the others are folded away.
 
-use super::parts::{ChoiceList, prose, subject_options};
+use super::parts::prose;
 use crate::browser::home;
+use crate::components::button::button;
 use crate::site::use_first_focus;
 use gloo::events::EventListener;
 use gloo::utils::{history, window};
-use partitura_lesson::practice::{CheatSheet, InterviewQuestion, PracticePage, QuestionBank};
+use partitura_lesson::practice::{CheatSheet, InterviewQuestion, PracticePage, QuestionBank, SheetSection};
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Element;
 use yew::prelude::*;
-use yewdux::prelude::*;
-
-/// The subject chosen on the cheat sheet, kept while the user looks at a run.
-#[derive(Clone, Default, PartialEq, Store)]
-struct ChosenSheet(CheatSheet);
 
 #[derive(PartialEq, Properties)]
 pub struct CheatSheetProps {
@@ -28,23 +24,32 @@ pub struct CheatSheetProps {
 /// Renders the cheat sheet. The parent remounts it with a new key when `line` changes.
 #[partitura_component::component]
 pub fn CheatSheetPage(CheatSheetProps { bank, line, notice }: &CheatSheetProps) -> Html {
-    let chosen = use_dispatch::<ChosenSheet>();
-    let sheet = use_state(|| {
-        let mut sheet = chosen.get().0.clone();
-        if let Some(id) = line {
-            sheet.include_line(bank, id);
-        }
-        sheet
-    });
-    use_effect_with((*sheet).clone(), move |sheet| chosen.set(ChosenSheet(sheet.clone())));
+    let is_all_open = use_state(|| false);
     let first = use_first_focus(());
     let subjects = use_links_in_print();
-    let on_choose = {
-        let sheet = sheet.setter();
-        Callback::from(move |subject| sheet.set(CheatSheet { subject }))
-    };
     let page = &home();
+    let sheet = CheatSheet::new(bank);
     let marked = |question: &InterviewQuestion| (line.as_ref() == Some(&question.id)).then_some(&first);
+    let lines = |section: &SheetSection| {
+        let lines = section
+            .questions
+            .iter()
+            .map(|question| sheet_line(question, marked(question)));
+        html! { <ul>{ for lines }</ul> }
+    };
+    let folded = |section: &SheetSection| {
+        let has_line = section.questions.iter().any(|question| marked(question).is_some());
+        html! {
+            <details key={format!("{} {}", section.title, *is_all_open)} open={*is_all_open || has_line}>
+                <summary>{ section.title }<small class="on-screen">{ section.questions.len() }</small></summary>
+                { lines(section) }
+            </details>
+        }
+    };
+    let toggle = {
+        let is_all_open = is_all_open.clone();
+        button("quiet on-screen", "").on(Callback::from(move |_| is_all_open.set(!*is_all_open)))
+    };
     html! {
         <main class="cheat-sheet">
             { notice.clone() }
@@ -52,29 +57,24 @@ pub fn CheatSheetPage(CheatSheetProps { bank, line, notice }: &CheatSheetProps) 
                 { "Kafka cheat sheet" }
             </h1>
             <p class="practice-lead">
-                { "For Kafka 4 and its Java clients. " }
+                { "For the morning of the interview: Kafka 4 and its Java clients. " }
                 <span class="on-screen">{ "Each line opens the run that shows it." }</span>
                 <span class="on-paper">
                     { "To see a line happen, add its grey name to " }
                     <code>{ format!("{page}{}", CheatSheet::link("")) }</code>
                 </span>
             </p>
-            <div class="practice-buttons on-screen">
-                <ChoiceList<Option<String>>
-                    label="Subject"
-                    options={subject_options(bank)}
-                    chosen={sheet.subject.clone()}
-                    {on_choose}
-                />
-                { crate::site::print_button() }
-            </div>
+            <div class="practice-buttons on-screen">{ crate::site::print_button() }</div>
             <div class="cheat-subjects" ref={subjects}>
-                for subject in sheet.subjects(bank) {
-                    <section key={subject.id.as_str()}>
-                        <h2>{ &subject.title }</h2>
-                        <ul>{ for subject.questions.iter().map(|question| sheet_line(question, marked(question))) }</ul>
-                    </section>
-                }
+                for section in &sheet.essentials { <section><h2>{ section.title }</h2>{ lines(section) }</section> }
+                <div class="cheat-more">
+                    <h2 class="on-screen">{ "If you have more time" }</h2>
+                    <p class="practice-foot on-screen">
+                        { "Only open subjects are printed." }
+                        { toggle.text(if *is_all_open { "Close all" } else { "Open all" }) }
+                    </p>
+                    <div>{ for sheet.more.iter().map(folded) }</div>
+                </div>
             </div>
         </main>
     }

@@ -1,25 +1,38 @@
-//! The contents of the cheat sheet: one line for each question, by subject.
+//! The contents of the cheat sheet: one line for each question. Those of the common questions come first.
 
-use super::{PracticeAddress, PracticeSection, Proof, QuestionBank, QuestionSubject};
+use super::{COMMON, InterviewQuestion, PracticeAddress, PracticeSection, Proof, QuestionBank};
 
-/// The part of the cheat sheet that is shown and printed.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct CheatSheet {
-    /// The id of the only subject to show. `None` means all subjects.
-    pub subject: Option<String>,
+/// The lines of one subject in one part of the cheat sheet.
+#[derive(Debug, Clone)]
+pub struct SheetSection<'b> {
+    /// The title of the subject.
+    pub title: &'b str,
+    /// The questions, of which there is at least one.
+    pub questions: Vec<&'b InterviewQuestion>,
 }
 
-impl CheatSheet {
-    /// The cheat sheet's subjects. Each of their questions has a line.
-    pub fn subjects<'b>(&self, bank: &'b QuestionBank) -> impl Iterator<Item = &'b QuestionSubject> {
-        bank.chosen_subjects(self.subject.as_deref())
-    }
+/// The two parts of the cheat sheet. Each question is in one of them.
+#[derive(Debug, Clone)]
+pub struct CheatSheet<'b> {
+    /// What a candidate needs on the morning of the interview.
+    pub essentials: Vec<SheetSection<'b>>,
+    /// All other lines.
+    pub more: Vec<SheetSection<'b>>,
+}
 
-    /// Clears the subject filter if it hides the question `id`.
-    pub fn include_line(&mut self, bank: &QuestionBank, id: &str) {
-        if !self.subjects(bank).any(|subject| subject.position(id).is_some()) {
-            self.subject = None;
-        }
+impl<'b> CheatSheet<'b> {
+    /// Divides the questions of `bank`.
+    #[must_use]
+    pub fn new(bank: &'b QuestionBank) -> Self {
+        let [essentials, more] = [true, false].map(|is_common| {
+            let is_in_part = |question: &&InterviewQuestion| COMMON.contains(&&*question.id) == is_common;
+            let sections = bank.subjects.iter().map(|subject| SheetSection {
+                title: &subject.title,
+                questions: subject.questions.iter().filter(is_in_part).collect(),
+            });
+            sections.filter(|section| !section.questions.is_empty()).collect()
+        });
+        Self { essentials, more }
     }
 
     /// Returns the link on the cheat sheet's line for the question `id`, which opens the run that proves the answer.
@@ -30,25 +43,5 @@ impl CheatSheet {
             section: PracticeSection::CheatSheet,
             in_round: false,
         })
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::super::sample;
-    use super::*;
-
-    #[test]
-    fn the_chosen_subject_stays_unless_a_line_of_another_one_is_asked_for() {
-        let bank = sample::bank();
-        let mut sheet = CheatSheet {
-            subject: Some("b".to_owned()),
-        };
-        let mut shown_for = |id| -> Vec<&str> {
-            sheet.include_line(&bank, id);
-            sheet.subjects(&bank).map(|subject| subject.id.as_str()).collect()
-        };
-        assert_eq!(shown_for("b2"), ["b"]);
-        assert_eq!(shown_for("a2"), ["a", "b"]);
     }
 }

@@ -19,7 +19,7 @@ mod sample;
 
 pub use address::{PracticeAddress, PracticePage, PracticeSection};
 pub use bank::{QuestionBank, QuestionSubject};
-pub use cheat_sheet::CheatSheet;
+pub use cheat_sheet::{CheatSheet, SheetSection};
 pub use common::COMMON;
 pub use guesses::{JudgedGuess, JudgedGuesses};
 pub use memory::{OpenCard, PracticeMemory, QuestionStatus};
