@@ -17,7 +17,7 @@ use crate::sim::event_loop::queue::QueuedEvent;
 use crate::sim::start::bootstrap;
 use crate::sim::{Command, Focus, Node, ProcessState, World};
 use crate::trace::Fact;
-use crate::wire::{Acks, Credentials, Schema, SeekTo};
+use crate::wire::{Credentials, Schema, SeekTo};
 use std::sync::Arc;
 
 /// Generates the method that returns one of the systems, if the run has it.
@@ -81,7 +81,6 @@ impl World {
         let client = |topic: &str, like: &ProducerConfig| SystemClient {
             config: Arc::new(ProducerConfig {
                 topic: topic.into(),
-                acks: Acks::All,
                 transactional_id: "".into(),
                 login: user.as_ref().and_then(|user| setup.login(user, Credentials::Valid)),
                 ..like.clone()
