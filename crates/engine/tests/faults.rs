@@ -355,3 +355,37 @@ fn a_busy_producer_notices_a_frozen_leader_after_the_request_timeout() {
     let longest_ms = crate::played::metric(&world, "longest_ack_ms");
     assert!((30_000..31_500).contains(&longest_ms), "{longest_ms}");
 }
+
+#[test]
+fn a_service_that_writes_to_kafka_itself_uses_the_acks_of_its_topic() {
+    let lost = |acks| {
+        let settings = [
+            ("topic", "orders"),
+            ("service.topic", "orders"),
+            ("service.rate", "20"),
+            ("rate", "0"),
+            ("partitions", "1"),
+            ("replica.assignment", "1:2:3"),
+            ("replication.factor", "3"),
+            ("acks", acks),
+        ];
+        let faults = [(10_000, "cut:b1:b2"), (10_000, "cut:b1:b3"), (15_000, "crash:b1")];
+        crate::played::metric(&crate::played::play(3, &settings, &faults, 60_000), "lost")
+    };
+    assert_eq!(lost("all"), 0);
+    assert!(lost("1") > 80);
+}
+
+#[test]
+fn followers_do_not_diverge_from_a_leader_that_has_lost_power() {
+    let settings = [
+        ("partitions", "1"),
+        ("replica.assignment", "1:2:3"),
+        ("replication.factor", "3"),
+        ("rate", "10"),
+    ];
+    let world = crate::played::play(3, &settings, &[(10_000, "power-cut:b1")], 12_000);
+    let replicas = world.first().view().replicas;
+    assert!(replicas[0].log_end < replicas[1].log_end);
+    assert!(replicas.iter().all(|replica| replica.diverges_at == replica.log_end));
+}

@@ -101,12 +101,17 @@ impl Focus<'_> {
         let views = placed.filter_map(|(id, state, broker)| {
             let replica = self.broker(broker)?.replica(id)?;
             let leader = state.leader.filter(|leader| *leader != broker);
-            let leader = leader.and_then(|leader| self.broker(leader)?.replica(id));
+            let in_sync = state.isr.contains(&broker);
+            let leader = leader.and_then(|leader| {
+                // A leader that has crashed may have lost the end of its log. The ISR will not truncate to that.
+                let its_replica = self.broker(leader)?.replica(id)?;
+                (!in_sync || its_replica.is_leader() && self.is_alive(leader.into())).then_some(its_replica)
+            });
             Some(ReplicaView {
                 partition: id.index,
                 broker,
                 is_leader: replica.is_leader() && self.is_alive(broker.into()),
-                in_sync: state.isr.contains(&broker),
+                in_sync,
                 leader_epoch: replica.leader_epoch,
                 log_start: replica.log.start(),
                 log_end: replica.log.end(),
