@@ -223,6 +223,14 @@ fn the_longest_wait_stays_when_its_record_is_given_up() {
 }
 
 #[test]
+fn a_member_that_comes_or_goes_while_its_group_forms_causes_a_rebalance() {
+    for actions in ["6=consumers:4", "6=stop:c2", "6=crash:c1 8=start:c1"] {
+        let report = play("group.protocol=consumer consumers=3 partitions=6", actions, "70s");
+        assert_eq!(report["groups"][0]["waits"]["rebalances"], 1, "{actions}");
+    }
+}
+
+#[test]
 fn only_the_rebalance_that_forms_a_group_is_left_out() {
     for protocol in ["classic", "consumer"] {
         for consumers in [1, 2, 3] {

@@ -126,6 +126,8 @@ pub struct GroupHistory {
     /// The number of consumers that had started when the group was first stable.
     first_consumers: Option<usize>,
     most_members: u32,
+    /// Whether the last rebalance has done nothing but form the group.
+    is_forming: bool,
     /// Total duration of the finished rebalances.
     pub rebalancing_us: Micros,
     /// Whether the group was deleted, and not created again.
@@ -152,6 +154,7 @@ impl GroupHistory {
             rebalanced_after_forming: 0,
             first_consumers: None,
             most_members: 0,
+            is_forming: false,
             rebalancing_us: 0,
             is_dead: false,
             open: Vec::new(),
@@ -217,7 +220,10 @@ impl GroupHistory {
                 members,
                 ..
             } => self.enter(state, generation, members, event),
-            Fact::MemberRemoved { consumer, .. } => self.end_all(consumer.number(), SpanEnd::Lost, now),
+            Fact::MemberRemoved { consumer, .. } => {
+                self.end_forming();
+                self.end_all(consumer.number(), SpanEnd::Lost, now);
+            }
             Fact::PollTimedOut => self.end_all(event.node.number(), SpanEnd::Lost, now),
             Fact::PartitionAssigned { partition, generation } => self.assigned(event.node, partition, generation, now),
             Fact::PartitionRevoked { partition } => self.end(event.node, partition, SpanEnd::Revoked, now),
@@ -228,7 +234,10 @@ impl GroupHistory {
             }),
             Fact::NothingAssigned { .. } => self.change(event.node, now, |member| member.is_spare = true),
             Fact::ProcessCrashed => self.gone(event.node, SpanEnd::Crashed, now),
-            Fact::ConsumerClosed | Fact::ProcessStopped => self.gone(event.node, SpanEnd::Closed, now),
+            Fact::ConsumerClosed | Fact::ProcessStopped => {
+                self.end_forming();
+                self.gone(event.node, SpanEnd::Closed, now);
+            }
             Fact::ProcessPaused => self.change(event.node, now, |member| member.is_paused = true),
             Fact::ProcessResumed => self.change(event.node, now, |member| member.is_paused = false),
             Fact::ApplicationStalled => self.change(event.node, now, |member| member.is_stalled = true),
@@ -258,10 +267,13 @@ impl GroupHistory {
                 Self::MAX_REBALANCES,
             );
             self.rebalanced += 1;
-            let is_forming = self
+            self.is_forming = self
                 .first_consumers
                 .is_none_or(|first| members > self.most_members && (self.most_members as usize) < first);
-            self.rebalanced_after_forming += u64::from(!is_forming);
+            self.rebalanced_after_forming += u64::from(!self.is_forming);
+        }
+        if self.first_consumers.is_some_and(|first| members as usize > first) {
+            self.end_forming();
         }
         self.most_members = self.most_members.max(members);
         if state == GroupStateName::Stable && self.first_consumers.is_none() {
@@ -277,6 +289,13 @@ impl GroupHistory {
         for index in 0..self.members.len() {
             self.members[index].is_spare &= is_over;
             self.update_activity(index, event.at);
+        }
+    }
+
+    /// Counts the rebalance that is forming the group after all, because a member has come or gone in the middle of it.
+    fn end_forming(&mut self) {
+        if self.is_rebalancing() && std::mem::take(&mut self.is_forming) {
+            self.rebalanced_after_forming += 1;
         }
     }
 
