@@ -85,6 +85,8 @@ fn actions_can_be_added_to_a_run() {
     assert!(wrong("1.5=crash:b7").contains("there is no b7, only b1 to b3"));
     assert!(wrong("crash:b3").contains("expected TIME=ACTION"));
     assert!(wrong("25h=heal").contains("later than a day"));
+    let held = refused(&["run", WORLD_CUP, "--do", "1=hold-script", "--do", "2=heal"]);
+    assert!(held.contains("--do 2=heal: an earlier hold-script"));
 }
 
 #[test]

@@ -16,6 +16,7 @@ use partitura_engine::setup::decimal::{format_seconds, parse_duration};
 use partitura_engine::setup::{
     ScopedSetting, apply_all, check_command, check_nodes, parse_action_for, problems, validate,
 };
+use partitura_engine::sim::Command;
 use partitura_lesson::Scenario;
 use partitura_run::export::event_json;
 use partitura_run::link::Link;
@@ -171,9 +172,18 @@ fn add_actions(scenario: &mut Scenario, actions: &[String]) -> Result<(), Failur
         checked.map_err(|problem| bad(problem.message))?;
         // A later action may name a broker that this one adds.
         scenario.setup.commands.push((at, command));
-        Ok(())
+        Ok(at)
     };
-    all(actions.iter().map(read))?;
+    let times = all(actions.iter().map(read))?;
+
+    let is_held = |at| {
+        let mut commands = scenario.setup.commands.iter();
+        commands.any(|(held, command)| *command == Command::HoldScript && *held < at)
+    };
+    if let Some((action, _)) = actions.iter().zip(times).find(|(_, at)| is_held(*at)) {
+        let message = format!("--do {action}: an earlier hold-script would leave it out");
+        return Err(Failure::BadInput(message));
+    }
     validate(&scenario.setup).map_err(|problem| Failure::BadInput(problem.message))
 }
 
