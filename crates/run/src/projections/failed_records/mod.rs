@@ -121,6 +121,8 @@ impl BlockedScope {
 pub struct FailedRecords {
     /// The counts of each topic, by the role of its consumers.
     counts: ShortMap<ConsumerRole, FailureCounts>,
+    /// The number of retries that have succeeded, for each partition of a retry topic.
+    succeeded: ShortMap<PartitionId, u64>,
     /// For each paused partition, the time at which its next record is due.
     pauses: ShortMap<PartitionId, Micros>,
     blocking: Vec<BlockingRecord>,
@@ -143,6 +145,11 @@ impl FailedRecords {
     /// The counts of the topic that the consumers with this role read.
     pub fn counts(&self, role: ConsumerRole) -> FailureCounts {
         self.counts.get(&role).copied().unwrap_or_default()
+    }
+
+    /// The number of records that were processed from that partition of a retry topic.
+    pub fn succeeded_in(&self, partition: PartitionId) -> u64 {
+        self.succeeded.get(&partition).copied().unwrap_or(0)
     }
 
     /// The end of the pause, if that partition is paused at that moment.
@@ -182,6 +189,9 @@ impl FailedRecords {
                 ..
             } => {
                 self.counts.or_default(reader.role).processed += 1;
+                if matches!(reader.role, ConsumerRole::Retry(_)) {
+                    *self.succeeded.or_default(partition) += 1;
+                }
                 self.moves_past(partition, offset, event, reader);
                 if reader.role == ConsumerRole::Main && !self.ended.is_empty() {
                     self.count_wait(partition, subject, event, latency_us);

@@ -49,6 +49,11 @@ impl Card {
         self.member.group == 0
     }
 
+    /// Whether the consumer has no partition.
+    pub(super) fn is_idle(&self) -> bool {
+        self.member.partitions.is_empty()
+    }
+
     /// The middle of the card's right edge.
     pub(super) fn exit(&self) -> Point {
         Point::new(self.rect.right(), self.rect.centre().y)

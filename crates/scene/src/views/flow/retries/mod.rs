@@ -44,7 +44,11 @@ pub(super) fn draw(
 ) -> Redrives {
     let side_rows = row::lay_out(sheet, flow, layout, topics);
     let redrives = Redrives::draw(sheet, flow, layout, rows, &side_rows);
-    let own = Vec::from_iter(cards.iter().filter(|card| card.is_of_shown_group()));
+    let mut own = Vec::from_iter(cards.iter().filter(|card| card.is_of_shown_group()));
+    // In a rebalance all are idle, and the line must not flicker.
+    if !own.iter().all(|card| card.is_idle()) {
+        own.retain(|card| !card.is_idle());
+    }
     let exits = match own[..] {
         [only] if cards.len() == 1 => vec![vec![Point::new(only.rect.centre().x, only.rect.bottom())]],
         _ => Vec::from_iter(

@@ -132,11 +132,14 @@ impl SideRow<'_> {
         }
 
         if self.line.is_some() {
-            let count = grouped(topic.done);
+            // A count for the whole topic would seem to contradict the strip beside it.
+            let retries = &sheet.run.projections().retries;
+            let succeeded = topic.shown.map_or(0, |side| retries.succeeded_in(side.id));
+            let count = grouped(succeeded);
             let (name, notes) = match topic.delay_us {
-                Some(_) if topic.done == 0 => ("retry", Vec::new()),
+                Some(_) if succeeded == 0 => ("retry", Vec::new()),
                 Some(_) => ("retry", vec![format!("{count} succeeded"), format!("{count} OK")]),
-                None => ("redrive", vec![format!("{count} sent back")]),
+                None => ("redrive", vec![format!("{} sent back", grouped(topic.done))]),
             };
             let look = ConsumerLook {
                 notes,

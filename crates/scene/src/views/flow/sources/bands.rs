@@ -26,7 +26,7 @@ pub(super) struct Source {
     pub(super) name: String,
     /// Whether this is one of two producers that write the same key, and are drawn instead of it.
     pub(super) is_producer: bool,
-    /// The source's bands, in the order of their rows.
+    /// The source's bands, in the order of their keys, so that the hash visibly scatters the salts.
     pub(super) bands: Vec<Band>,
 }
 
@@ -84,6 +84,16 @@ pub(super) fn sources(sheet: &Sheet, flow: &Flow, layout: &Layout) -> Vec<Source
             moved_from: hashed.and_then(|(key, now)| moved_from(sheet, flow, sheet.shown.palette.text(key), now)),
         }
     };
+    let bands = |subject: Option<KeyId>| {
+        let mut bands = Vec::from_iter(rates.iter().filter(|((of, ..), _)| *of == subject).map(band));
+        sort_by_key(&mut bands, |band| {
+            let hashed = subject.and_then(|subject| band.key.hashed(subject));
+            hashed
+                .map(|key| sheet.shown.palette.text(key))
+                .map(|text| (text.len(), text))
+        });
+        bands
+    };
     let source = |subject: Option<KeyId>| Source {
         subject,
         name: match subject {
@@ -95,7 +105,7 @@ pub(super) fn sources(sheet: &Sheet, flow: &Flow, layout: &Layout) -> Vec<Source
             None => format!("+{left_out}"),
         },
         is_producer: false,
-        bands: rates.iter().filter(|((of, ..), _)| *of == subject).map(band).collect(),
+        bands: bands(subject),
     };
 
     let has_rest = left_out > 0 || rates.keys().any(|(subject, ..)| subject.is_none());

@@ -18,6 +18,7 @@ use partitura_engine::base::murmur2::murmur2;
 use partitura_format::{listed, shortened};
 use partitura_lesson::ViewId;
 use partitura_run::projections::traffic::RouteKey;
+use std::collections::BTreeSet;
 
 /// The bar at which a key's ribbons begin, and its distance from the name.
 const BAR_WIDTH: f64 = 4.0;
@@ -212,15 +213,10 @@ fn label_ribbon(sheet: &mut Sheet, layout: &Layout, source: &Source, ribbon: &Ri
 }
 
 fn add_hotspot(sheet: &mut Sheet, source: &Source, ribbons: &[&Ribbon], bounds: Rect) {
-    let mut partitions = Vec::from_iter(
-        ribbons
-            .iter()
-            .filter_map(|ribbon| Some(format!("P{}", ribbon.partition?))),
-    );
-    partitions.dedup();
+    let partitions = BTreeSet::from_iter(ribbons.iter().filter_map(|ribbon| ribbon.partition));
     let to = match partitions.is_empty() {
         true => String::new(),
-        false => format!(": to {}", listed(partitions)),
+        false => format!(": to {}", listed(partitions.iter().map(|index| format!("P{index}")))),
     };
 
     let (id, target, name) = match source.subject {

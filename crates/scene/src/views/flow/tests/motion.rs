@@ -44,7 +44,7 @@ fn a_failed_record_is_written_to_each_next_strip_and_stays_in_all() {
 
     let redriven = picture(&open_step("retry-topics", 5, 64 * SECOND));
     assert!(strips_with_it(&redriven).contains(&"dead-letters".to_owned()));
-    assert!(picture(&open_step("retry-topics", 4, 30 * SECOND)).says("24 succeeded"));
+    assert!(picture(&open_step("retry-topics", 4, 30 * SECOND)).says("9 succeeded"));
     assert!(
         redriven.says("1 sent back") && !redriven.says("last attempt failed"),
         "{:?}",
