@@ -110,7 +110,8 @@ pub fn position(playback: &Playback, path: Option<PathId>) -> Html {
                 }
                 if is_summary { { "Summary" } } else { <span>{ format!("Step {} of {count}", number + 1) }</span> }
             </p>
-            if number == 0 { <p class="lesson-name" data-testid="lesson-name">{ name }</p> }
+            // Beside the name of a path, that of the lesson would be cut off.
+            if number == 0 && path.is_none() { <p class="lesson-name" data-testid="lesson-name">{ name }</p> }
             <div class="beats" aria-hidden="true">{ for (0..count).map(|n| html! { <i class={beat(n)}></i> }) }</div>
         </>
     }
@@ -184,7 +185,13 @@ pub fn after_attempt(step: &Step, playback: &Playback, on_intent: &Callback<Inte
     let row = attempts::row(playback, on_intent);
     match playback.is_trying_answers() {
         true => html! { <div class="told">{ attempts::verdict(playback) }{ row }</div> },
-        false => step_explanation(step, playback.run().scenario(), row),
+        false => {
+            // If all answers fail, the picture is that of the last one, which needs its reason, too.
+            let scenario = playback.run().scenario();
+            let failed = attempts::played(playback).filter(|choice| !choice.actions.is_empty());
+            let reason = failed.map(|choice| html! { <p>{ prose(&choice.why, &scenario.glossary) }</p> });
+            step_explanation(step, scenario, html! { <>{ row }{ reason }</> })
+        }
     }
 }
 

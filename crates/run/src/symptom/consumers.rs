@@ -128,7 +128,10 @@ fn no_owner(observed: &Observed) -> Option<Symptom> {
     } else {
         Severity::Warning
     };
-    let mut sentence = partitions_with(&partitions, "has no consumer", "have no consumer");
+    let mut sentence = match view.consumers.iter().any(runs) {
+        true => partitions_with(&partitions, "has no consumer", "have no consumer"),
+        false => "No consumer is running".to_owned(),
+    };
     if records > 0 {
         sentence += &format!(": {}", records_wait(records));
     }

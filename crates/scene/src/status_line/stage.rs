@@ -100,10 +100,9 @@ impl Aftermath<'_> {
         let has_joined = view.group.members == u32::from(focus.desired_consumers()) && self.has(Measure::GROUP_STABLE);
         let (tone, text) = match has_joined {
             false => (Plain, "A consumer is added, so the group rebalances"),
-            true if view.group.members as usize > view.partitions.len() => (
-                Warn,
-                "The added consumer does not help: each partition has only one reader",
-            ),
+            true if view.group.members as usize > view.partitions.len() => {
+                (Warn, "The added consumer does not help: a partition has one reader")
+            }
             true => (Good, "A consumer was added, and takes a share of the partitions"),
         };
         (tone, text.to_owned())
@@ -269,10 +268,7 @@ mod tests {
     fn each_headline_gives_the_consequence_of_the_last_action() {
         let expected = [
             (5, "P1 falls behind, because it gets the hot key anna"),
-            (
-                6,
-                "The added consumer does not help: each partition has only one reader",
-            ),
+            (6, "The added consumer does not help: a partition has one reader"),
             (
                 25,
                 "The salt spreads anna over the partitions, so all consumers keep up",

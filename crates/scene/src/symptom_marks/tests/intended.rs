@@ -83,8 +83,9 @@ fn what_a_step_intends_is_red_nowhere() {
 
 /// Whether the lesson begins with consumers that are too slow, or breaks something before its first step ends.
 fn begins_with_a_fault(lesson: &Scenario) -> bool {
-    const OVERLOADED: [&str; 4] = [
+    const OVERLOADED: [&str; 5] = [
         "compound-keys",
+        "salting",
         "slow-not-dead",
         "twelve-instead-of-six",
         "stop-the-world",
