@@ -13,8 +13,8 @@ test("a learner on a phone looks, names a wrong cause, sees its fix fail, and th
   await page.setViewportSize(phone);
   await visit(page, LINK);
   // The same figure as in the native test.
-  await expect(id(page, "alert")).toHaveText("The group billing is 390 records behind on the topic orders.");
-  await expect(page.getByRole("img", { name: /^At the alert/ })).toHaveCount(0);
+  await expect(id(page, "alert")).toHaveText("The group billing is 219 records behind on the topic orders.");
+  await expect(page.getByRole("img", { name: /^Before the fix/ })).toHaveCount(0);
   for (const inspection of ["Group", "Topic", "Rates", "Consumers", "Keys", "Errors"]) {
     await page.getByRole("button", { name: inspection, exact: true }).click();
     await expect(id(page, "evidence").getByRole("row").nth(1)).toBeVisible();
@@ -32,8 +32,8 @@ test("a learner on a phone looks, names a wrong cause, sees its fix fail, and th
   await expect(id(page, "verdict")).toHaveCount(0);
   await press(page, "Salt the busiest key");
   await expect(id(page, "outcome")).toContainText("Salt the busiest key: that does not work.");
-  await expect(id(page, "verdict")).toContainText(/The cause: A poison pill.*Errors settles it/);
-  await expect(page.getByRole("img", { name: /^At the alert/ })).toBeVisible();
+  await expect(id(page, "verdict")).toContainText(/The cause: A poison pill.*Errors shows it/);
+  await expect(page.getByRole("img", { name: /^Before the fix/ })).toBeVisible();
   await press(page, "Wait");
   await press(page, "Send failed records to a DLQ");
   await expect(id(page, "outcome")).toContainText("DLQ: that works.");

@@ -1,6 +1,7 @@
 //! Draws a still picture for a page that has no run, such as that of a design.
 
 use crate::choices::Choices;
+use crate::details::ShownDetails;
 use crate::drawing::DrawingRequest;
 use crate::shown::ShownRun;
 use crate::views::DrawnView;
@@ -18,16 +19,23 @@ pub fn design_picture(plan: Plan, size: (f64, f64)) -> Option<StaticPicture> {
     while playback.seek().is_some() {
         playback.frame(0, || true);
     }
-    still_picture(&playback, ViewId::System, size)
+    still_picture(&playback, ViewId::System, ShownDetails::Free, size)
 }
 
 /// Draws the present moment of `playback` in `view`, for a viewport of `size` CSS pixels. `None` if the view is a table.
 #[must_use]
-pub fn still_picture(playback: &Playback, view: ViewId, size: (f64, f64)) -> Option<StaticPicture> {
+pub fn still_picture(
+    playback: &Playback,
+    view: ViewId,
+    details: ShownDetails,
+    size: (f64, f64),
+) -> Option<StaticPicture> {
+    let mut shown = ShownRun::from_playback(playback, Side::Left, true, &ShownRun::default());
+    shown.details = details;
     let request = DrawingRequest {
         playback,
         side: Side::Left,
-        shown: &ShownRun::from_playback(playback, Side::Left, true, &ShownRun::default()),
+        shown: &shown,
         size,
         choices: &Choices::default(),
         wants_description: true,

@@ -2,7 +2,7 @@
 
 use crate::browser::is_phone;
 use crate::components::svg::px;
-use partitura_exam::IncidentRun;
+use partitura_exam::LagChart;
 use partitura_format::{grouped, joined, listed};
 use tiny_sort::stable::sort_by_key;
 use yew::prelude::*;
@@ -19,12 +19,12 @@ const NAME_WIDTH: f64 = 66.0;
 const NAME_PITCH: f64 = 14.0;
 const COLOURS: usize = 8;
 
-pub(super) fn lag_chart(run: &IncidentRun) -> Html {
+pub(super) fn lag_chart(chart: &LagChart) -> Html {
     let width = if is_phone() { PHONE_WIDTH } else { DESK_WIDTH };
-    let curves = run.lag_curves();
+    let curves = &chart.curves;
     let highest = curves.iter().flatten().copied().max().unwrap_or(0).max(1);
     let right = width - NAME_WIDTH;
-    let x = |second: u64| right * second as f64 / run.chart_seconds() as f64;
+    let x = |second: u64| right * second as f64 / chart.end_s as f64;
     let y = |lag: u64| BOTTOM - (BOTTOM - TOP) * lag as f64 / highest as f64;
     let last = |index: usize| curves[index].last().copied().unwrap_or(0);
     let colour = |index: usize| format!("var(--key-{})", index % COLOURS);
@@ -46,18 +46,26 @@ pub(super) fn lag_chart(run: &IncidentRun) -> Html {
     let lines = curves.iter().enumerate().map(|(index, curve)| {
         let points = (0..)
             .zip(curve)
-            .map(|(second, lag)| format!("{},{}", px(x(second)), px(y(*lag))));
+            .map(|(scrape, lag)| format!("{},{}", px(x(scrape * LagChart::SCRAPE_INTERVAL_S)), px(y(*lag))));
         html! { <polyline points={joined(points, " ")} stroke={colour(index)} /> }
     });
 
-    let alert_x = px(x(run.alert_second()));
     let labels_y = px(HEIGHT - 4.0);
+    let marker = |second: u64, name: &'static str| {
+        html! {
+            <>
+                <path d={format!("M{} {TOP}V{BOTTOM}", px(x(second)))} />
+                <text x={px(x(second))} y={labels_y.clone()} text-anchor="middle">{ name }</text>
+            </>
+        }
+    };
     html! {
-        <svg class="lag-chart" viewBox={format!("0 0 {width} {HEIGHT}")} role="img" aria-label={description(&curves)}>
+        <svg class="lag-chart" viewBox={format!("0 0 {width} {HEIGHT}")} role="img" aria-label={description(curves)}>
             <text y="13">{ format!("Lag of each partition, up to {}", grouped(highest)) }</text>
-            <path d={format!("M0 {BOTTOM}H{right}M{alert_x} {TOP}V{BOTTOM}")} />
-            <text y={labels_y.clone()}>{ format!("−{} s", run.alert_second()) }</text>
-            <text x={alert_x} y={labels_y} text-anchor="middle">{ "alert" }</text>
+            <path d={format!("M0 {BOTTOM}H{right}")} />
+            <text y={labels_y.clone()}>{ format!("−{} s", chart.alert_s) }</text>
+            { marker(chart.alert_s, "alert") }
+            { chart.fix_s.map(|second| marker(second, "fix")) }
             { for lines }
             { for names }
         </svg>

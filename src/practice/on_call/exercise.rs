@@ -39,7 +39,7 @@ pub struct OnCallProps {
     pub next: Html,
 }
 
-async fn play_until_alert(seed: u32) -> Result<IncidentRun, String> {
+async fn play_until_inspection(seed: u32) -> Result<IncidentRun, String> {
     let mut run = IncidentRun::new(&Incident::from_seed(seed))?;
     in_slices(|| {
         run.play_second();
@@ -52,17 +52,17 @@ async fn play_until_alert(seed: u32) -> Result<IncidentRun, String> {
 #[partitura_component::component]
 pub fn OnCall(props: &OnCallProps) -> Html {
     let seed = props.seed;
-    let body = match use_loaded(true, move || play_until_alert(seed)) {
+    let body = match use_loaded(true, move || play_until_inspection(seed)) {
         Loaded::Waiting => html! { <p class="practice-lead" role="status">{ "An alert is coming in …" }</p> },
         Loaded::Failed(why, _) => problem(why),
         Loaded::Ready(run) => html! { <Exercise run={SharedRun(run)} exercise={props.clone()} /> },
     };
-    html! { <div class="on-call">{ heading("The lag is high. Why?") }{ body }</div> }
+    html! { <div class="on-call">{ heading(Incident::QUESTION) }{ body }</div> }
 }
 
 #[derive(PartialEq, Properties)]
 struct ExerciseProps {
-    /// The run at its alert.
+    /// The run at its inspection.
     run: SharedRun,
     exercise: OnCallProps,
 }
@@ -102,7 +102,7 @@ fn Exercise(ExerciseProps { run, exercise }: &ExerciseProps) -> Html {
         <>
             <div ref={chart}>
                 <p class="practice-problem" data-testid="alert">{ prose(&run.0.alert()) }</p>
-                { lag_chart(shown) }
+                { lag_chart(&shown.chart()) }
                 <div aria-live="polite">{ attempt.as_ref().map(outcome) }</div>
             </div>
             <div>{ reveal }</div>

@@ -12,7 +12,7 @@ const EXAMPLE: &str = "kafka-consumer-groups --bootstrap-server localhost:9092 -
 
 #[derive(PartialEq, Properties)]
 pub(super) struct InspectorProps {
-    /// The run at its alert.
+    /// The run at its inspection.
     pub run: SharedRun,
 }
 
@@ -34,7 +34,7 @@ pub(super) fn Inspector(InspectorProps { run }: &InspectorProps) -> Html {
     };
     html! {
         <section ref={section}>
-            <h2>{ "Look at the moment of the alert" }</h2>
+            <h2>{ "A little later, you log in and look" }</h2>
             <div class="inspections">{ for Inspection::ALL.map(choice) }</div>
             <div aria-live="polite">{ open.map(|inspection| table(&run.0.inspect(inspection))) }</div>
             <Console run={run.clone()} />

@@ -6,12 +6,13 @@ use crate::browser::is_phone;
 use crate::context::library::{Loaded, use_loaded};
 use crate::practice::parts::{picture, prose};
 use partitura_draw::StaticPicture;
-use partitura_exam::{Incident, LagCause, title_of};
+use partitura_exam::{Incident, LagCause};
 use partitura_handbook::lesson_address;
 use partitura_lesson::ViewId;
 use partitura_run::Run;
 use partitura_run::playback::Playback;
 use partitura_scene::design_picture::still_picture;
+use partitura_scene::details::ShownDetails;
 use yew::prelude::*;
 
 /// The picture's width and height, in CSS pixels. The page scales it to fit.
@@ -21,7 +22,7 @@ const PHONE: (f64, f64) = (390.0, 420.0);
 #[derive(PartialEq, Properties)]
 pub(super) struct RevealProps {
     pub seed: u32,
-    /// The run at its alert.
+    /// The run at its inspection.
     pub run: SharedRun,
     /// The cause that the learner has named.
     pub named: LagCause,
@@ -29,17 +30,22 @@ pub(super) struct RevealProps {
     pub next: Html,
 }
 
-/// Plays the incident again with all that a picture needs, and draws the moment of its alert.
-async fn picture_at_alert(seed: u32) -> Result<Option<StaticPicture>, String> {
+fn picture_size() -> (f64, f64) {
+    if is_phone() { PHONE } else { DESK }
+}
+
+/// Plays the incident again with all that a picture needs, and draws the moment of its inspection.
+async fn draw_incident(seed: u32) -> Result<Option<StaticPicture>, String> {
     const STEP_US: u64 = 1_000_000;
-    let mut run = Run::open(Incident::from_seed(seed).script.plan()?)?;
+    let incident = Incident::from_seed(seed);
+    let mut run = Run::open(incident.script.plan()?)?;
     in_slices(|| {
-        run.advance_to((run.now() + STEP_US).min(Incident::ALERT_US), || true);
-        run.now() >= Incident::ALERT_US
+        run.advance_to((run.now() + STEP_US).min(Incident::INSPECTION_US), || true);
+        run.now() >= Incident::INSPECTION_US
     })
     .await;
 
-    let mut playback = Playback::at(run, None, Some(Incident::ALERT_US)).without_scouts();
+    let mut playback = Playback::at(run, None, Some(Incident::INSPECTION_US)).without_scouts();
     playback.set_stage(true);
     while playback.seek().is_some() {
         playback.frame(0, || true);
@@ -47,17 +53,20 @@ async fn picture_at_alert(seed: u32) -> Result<Option<StaticPicture>, String> {
     Ok(still_picture(
         &playback,
         ViewId::Flow,
-        if is_phone() { PHONE } else { DESK },
+        ShownDetails::Chosen([incident.cause.row().detail].into_iter().collect()),
+        picture_size(),
     ))
 }
 
 #[partitura_component::component]
 pub(super) fn Reveal(RevealProps { seed, run, named, next }: &RevealProps) -> Html {
     let seed = *seed;
-    let drawn = match use_loaded(true, move || picture_at_alert(seed)) {
-        Loaded::Ready(drawn) => drawn.as_ref().as_ref().map(|drawn| picture(drawn, "At the alert")),
+    let drawn = match use_loaded(true, move || draw_incident(seed)) {
+        Loaded::Ready(drawn) => drawn.as_ref().as_ref().map(|drawn| picture(drawn, "Before the fix")),
         Loaded::Waiting | Loaded::Failed(..) => None,
     };
+    // The picture comes late, and must not push the buttons away from under a finger.
+    let (width, height) = picture_size();
     let cause = run.0.cause;
     let facts = cause.row();
     let is_right = *named == cause;
@@ -68,17 +77,20 @@ pub(super) fn Reveal(RevealProps { seed, run, named, next }: &RevealProps) -> Ht
                 <p>
                     if !is_right { <strong>{ format!("You said “{}”. ", named.row().title) }</strong> }
                     if let Some(seen) = run.0.observe(cause) {
-                        <i>{ seen.inspection.name() }</i>{ " settles it. " }{ seen.text }{ " " }
+                        { "The table " }<i>{ seen.inspection.name() }</i>{ " shows it. " }{ seen.text }{ " " }
                     }
                     { format!("The right fix is “{}”.", facts.fix.title()) }
                 </p>
             </section>
+            <figure>
+                <figcaption>{ "Before the fix. A strip counts unprocessed records. The lag also counts uncommitted ones." }</figcaption>
+                <div style={format!("aspect-ratio: {width} / {height}")}>{ drawn }</div>
+            </figure>
             <p class="say"><b>{ "Say it in the interview" }</b>{ " " }{ prose(facts.answer) }</p>
             <p class="practice-buttons">
                 { next.clone() }
-                <a class="quiet" href={lesson_address(facts.lesson, None)}>{ "Lesson: " }{ title_of(facts.lesson) }</a>
+                <a class="quiet" href={lesson_address(facts.lesson, Some(facts.step))}>{ "Open the lesson" }</a>
             </p>
-            { drawn }
         </>
     }
 }

@@ -2,6 +2,7 @@
 
 use super::Fix;
 use partitura_format::table;
+use partitura_lesson::Detail;
 
 /// What is known about a [`LagCause`].
 #[derive(Debug, Clone, Copy)]
@@ -14,6 +15,10 @@ pub struct CauseFacts {
     pub fix: Fix,
     /// The id of the lesson that teaches it.
     pub lesson: &'static str,
+    /// The step at which that lesson comes to it, from 1.
+    pub step: usize,
+    /// What the picture must draw to show it.
+    pub detail: Detail,
     /// The answer to say in an interview. Kafka's names are in backticks.
     pub answer: &'static str,
 }
@@ -27,6 +32,8 @@ table! {
             title: "A hot key",
             fix: Fix::Salt,
             lesson: "salting",
+            step: 1,
+            detail: Detail::Keys,
             answer: "One partition gets most of the traffic, and a sample shows a hot key. More consumers cannot share \
                      one key. I salt it, if it can do without ordering.",
         },
@@ -36,6 +43,8 @@ table! {
             title: "Too few consumers",
             fix: Fix::AddConsumers,
             lesson: "one-owner",
+            step: 1,
+            detail: Detail::Load,
             answer: "The traffic has grown, and all consumers are saturated at their usual time per record. There are \
                      more partitions than consumers, so I scale the group out.",
         },
@@ -45,6 +54,8 @@ table! {
             title: "One slow consumer",
             fix: Fix::ReplaceConsumer,
             lesson: "one-owner",
+            step: 1,
+            detail: Detail::Load,
             answer: "The traffic is even, but the lag is on one consumer, which needs much longer per record. I \
                      suspect its host, and replace that instance.",
         },
@@ -54,6 +65,8 @@ table! {
             title: "A poison pill",
             fix: Fix::AddDeadLetters,
             lesson: "poison-record",
+            step: 1,
+            detail: Detail::Load,
             answer: "One partition's offset does not move, and the same record fails again and again: a poison pill. I \
                      move it to a DLQ, and redrive it after the bug is fixed.",
         },
@@ -63,8 +76,10 @@ table! {
             title: "A rebalance loop",
             fix: Fix::PollFewer,
             lesson: "slow-not-dead",
-            answer: "A full poll takes longer than `max.poll.interval.ms`. So the consumer is removed, cannot commit, \
-                     and gets the same records again. I lower `max.poll.records`.",
+            step: 1,
+            detail: Detail::Commits,
+            answer: "The records of one poll take longer than `max.poll.interval.ms`. So the consumer is removed, cannot \
+                     commit, and gets the same records again. I lower `max.poll.records`.",
         },
         /// The application processes its records, but does not commit.
         MissingCommits = CauseFacts {
@@ -72,6 +87,8 @@ table! {
             title: "Missing commits",
             fix: Fix::Commit,
             lesson: "before-or-after",
+            step: 1,
+            detail: Detail::Commits,
             answer: "The consumers keep up, but their committed offsets do not move, and lag is measured from those. A \
                      crash would repeat all that work. I commit after each poll.",
         },
@@ -81,8 +98,10 @@ table! {
             title: "A partition without a leader",
             fix: Fix::StartBrokers,
             lesson: "last-replica",
-            answer: "A partition has no leader, so it can be neither read nor written. I bring its broker back, and \
-                     then raise the replication factor to 3.",
+            step: 1,
+            detail: Detail::Load,
+            answer: "The consumers are back after an outage, but a partition has no leader, so its backlog cannot be \
+                     read. I bring its broker back, and then raise the replication factor to 3.",
         },
         /// All consumers wait for one lock in their database.
         SlowDependency = CauseFacts {
@@ -90,6 +109,8 @@ table! {
             title: "A slow dependency",
             fix: Fix::Batch,
             lesson: "salting",
+            step: 5,
+            detail: Detail::Effects,
             answer: "The traffic is as usual, but all consumers got slower at once, so I suspect what they share: the \
                      database. More consumers would only queue there. I batch the writes.",
         },
@@ -99,8 +120,10 @@ table! {
             title: "One consumer has the whole topic",
             fix: Fix::AssignByRange,
             lesson: "stop-the-world",
-            answer: "The assignor `uniform` evens out the number of partitions, not each topic. So one consumer got \
-                     all of the busy topic. I set `group.remote.assignor=range`.",
+            step: 1,
+            detail: Detail::Load,
+            answer: "KIP-848's assignor `uniform` evens out the number of partitions, not each topic. So one consumer \
+                     got all of the busy topic. I set `group.remote.assignor=range`.",
         },
         /// The lag is left over from an outage, and shrinks.
         CatchingUp = CauseFacts {
@@ -108,6 +131,8 @@ table! {
             title: "The group is only catching up",
             fix: Fix::Wait,
             lesson: "consumer-dies",
+            step: 1,
+            detail: Detail::Load,
             answer: "The lag is left over from an outage. More goes out than comes in, so I estimate when it is gone, \
                      and wait. A change now would only cause a rebalance.",
         },

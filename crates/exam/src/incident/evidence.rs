@@ -4,8 +4,9 @@ use super::IncidentRun;
 use super::readings::{Change, LOG_S, RECENT_S, Readings};
 use super::run::LogLine;
 use partitura_engine::base::BrokerId;
-use partitura_engine::observe::{ClusterView, PartitionView};
-use partitura_engine::sim::World;
+use partitura_engine::observe::PartitionView;
+use partitura_engine::sim::{Focus, World};
+use partitura_engine::trace::{GroupHistory, SpanEnd};
 use partitura_format::{grouped, joined, table};
 
 table! {
@@ -38,7 +39,7 @@ pub struct Evidence {
 }
 
 impl IncidentRun {
-    /// Inspects a run that has reached its alert.
+    /// Inspects a run that has stopped for it.
     #[must_use]
     pub fn inspect(&self, inspection: Inspection) -> Evidence {
         match inspection {
@@ -55,31 +56,31 @@ impl IncidentRun {
 fn group(world: &World) -> Evidence {
     let rows = world.topics().flat_map(|topic| {
         let view = topic.view();
-        let row = |partition| group_row(&topic.topic().name, &view, partition);
+        let row = |partition| group_row(topic, partition);
         Vec::from_iter(view.partitions.iter().map(row))
     });
     let group = world.first().group().name();
     Evidence {
         caption: format!("From `kafka-consumer-groups --describe --group {group}`"),
-        head: &["Partition", "Current offset", "Log end offset", "Lag", "Consumer"],
+        head: &["Partition", "Current offset", "Log end", "Lag", "Consumer"],
         rows: rows.collect(),
     }
 }
 
-fn group_row(topic: &str, view: &ClusterView, partition: &PartitionView) -> Vec<String> {
+fn group_row(topic: Focus, partition: &PartitionView) -> Vec<String> {
     let or_dash = |number: Option<u64>| number.map_or("-".to_owned(), grouped);
     // Only the leader knows the end of the log.
     let lag = partition.leader.map(|_| partition.lag);
-    let owner = view.consumers.iter().find(|one| {
-        let mut owned = one.owned.iter();
-        owned.any(|own| own.partition == partition.index)
-    });
+    // A member that was removed still believes that it has its partitions, but the tool asks the coordinator.
+    let spans = topic.history().into_iter().flat_map(GroupHistory::spans);
+    let mut open = spans.filter(|span| span.end == SpanEnd::Open && Some(span.partition.topic) == topic.topic_id());
+    let owner = open.find(|span| span.partition.index == partition.index);
     vec![
-        format!("{topic}-{}", partition.index),
+        format!("{}-{}", topic.topic().name, partition.index),
         or_dash(partition.committed),
         or_dash(lag.map(|lag| partition.committed.unwrap_or(0) + lag)),
         or_dash(lag),
-        or_dash(owner.map(|one| one.node.number().into())),
+        or_dash(owner.map(|one| one.consumer.into())),
     ]
 }
 
@@ -144,6 +145,8 @@ impl LogLine {
             Self::Failed { partition, offset } => format!("Processing failed at offset {offset} of P{partition}"),
             Self::PollTimedOut => "Left the group: no poll within max.poll.interval.ms".to_owned(),
             Self::CommitRefused => "A commit was refused".to_owned(),
+            Self::Stopped => "A consumer shut down".to_owned(),
+            Self::Started => "A consumer started".to_owned(),
             Self::Rebalance => "The group rebalanced".to_owned(),
         }
     }
@@ -159,7 +162,7 @@ fn errors(readings: &Readings) -> Evidence {
         ]
     });
     Evidence {
-        caption: format!("The group's errors and rebalances in the last {LOG_S} s"),
+        caption: format!("The group's errors, restarts and rebalances in the last {LOG_S} s"),
         head: &["Event", "Times", "Last"],
         rows: rows.collect(),
     }

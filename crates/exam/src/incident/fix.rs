@@ -6,31 +6,86 @@ use partitura_format::table;
 /// Enough salts to spread a key evenly over the partitions of any incident.
 const SALTS: u32 = 100;
 
+/// The texts about a [`Fix`].
+#[derive(Debug, Clone, Copy)]
+pub struct FixFacts {
+    /// The label of its button.
+    pub title: &'static str,
+    /// The trouble that it cures, to follow "This fix is for".
+    pub purpose: &'static str,
+    /// What it costs, to follow "The trade-off:".
+    pub trade_off: &'static str,
+}
+
 table! {
-    /// What the engineer on call can do: the label of its button, and what it costs.
-    pub enum Fix: [&'static str; 2] {
+    /// What the engineer on call can do.
+    pub enum Fix: FixFacts {
         /// Doubles the consumers.
-        AddConsumers = ["Add consumers", "Each consumer is another process to pay for."],
+        AddConsumers = FixFacts {
+            title: "Add consumers",
+            purpose: "a saturated group with more partitions than consumers",
+            trade_off: "each consumer is another process to pay for",
+        },
         /// Adds two partitions.
-        AddPartitions = ["Add partitions", "Most keys move, which breaks their ordering. It cannot be undone."],
+        AddPartitions = FixFacts {
+            title: "Add partitions",
+            purpose: "a group that needs more consumers than it has partitions",
+            trade_off: "most keys move, which breaks their ordering, and it cannot be undone",
+        },
         /// Salts the most frequent key.
-        Salt = ["Salt the busiest key", "That key loses its ordering."],
+        Salt = FixFacts {
+            title: "Salt the busiest key",
+            purpose: "one key with more traffic than a consumer can process",
+            trade_off: "that key loses its ordering",
+        },
         /// Restarts the slowest consumer on a healthy host.
-        ReplaceConsumer = ["Replace the slowest consumer", "The group rebalances."],
+        ReplaceConsumer = FixFacts {
+            title: "Replace the slowest consumer",
+            purpose: "one instance that is slower than the others",
+            trade_off: "the group rebalances",
+        },
         /// Gives up on a record after one retry.
-        AddDeadLetters = ["Send failed records to a DLQ", "Dead letters wait until a person looks at them."],
+        AddDeadLetters = FixFacts {
+            title: "Send failed records to a DLQ",
+            purpose: "a record that fails on every attempt",
+            trade_off: "dead letters wait until a person looks at them",
+        },
         /// Lowers `max.poll.records`.
-        PollFewer = ["Lower max.poll.records", "The consumers commit more often."],
+        PollFewer = FixFacts {
+            title: "Lower max.poll.records",
+            purpose: "consumers that take too long between two polls",
+            trade_off: "more polls and more commits",
+        },
         /// Turns `enable.auto.commit` off, so that the application commits after each poll.
-        Commit = ["Commit after each poll", "The consumers wait for each commit."],
+        Commit = FixFacts {
+            title: "Commit after each poll",
+            purpose: "consumers that keep up, but do not commit",
+            trade_off: "the consumers wait for each commit",
+        },
         /// Starts the brokers that are down.
-        StartBrokers = ["Restart brokers that are down", "The partition was unavailable until then."],
+        StartBrokers = FixFacts {
+            title: "Restart brokers that are down",
+            purpose: "a partition whose replicas are all down",
+            trade_off: "a broker needs time to load its logs",
+        },
         /// Writes several records in one call.
-        Batch = ["Batch the database writes", "If one record of a batch fails, all of them fail."],
+        Batch = FixFacts {
+            title: "Batch the database writes",
+            purpose: "consumers that mostly wait for their database",
+            trade_off: "if one record of a batch fails, all of them fail",
+        },
         /// Sets `group.remote.assignor=range`.
-        AssignByRange = ["Use the range assignor", "This assignor moves more partitions in a rebalance."],
+        AssignByRange = FixFacts {
+            title: "Use the range assignor",
+            purpose: "a group that reads several topics, and has divided them unevenly",
+            trade_off: "more partitions move in a rebalance",
+        },
         /// Changes nothing.
-        Wait = ["Wait", "Records are late until the lag is gone."],
+        Wait = FixFacts {
+            title: "Wait",
+            purpose: "a group that already commits more than comes in",
+            trade_off: "records are late until the lag is gone",
+        },
     }
 }
 
@@ -38,13 +93,7 @@ impl Fix {
     /// The label of the fix's button.
     #[must_use]
     pub fn title(self) -> &'static str {
-        self.row()[0]
-    }
-
-    /// What the fix costs, as a sentence.
-    #[must_use]
-    pub fn price(self) -> &'static str {
-        self.row()[1]
+        self.row().title
     }
 
     /// Returns the fix's actions, as a scenario writes them. They use only what can be inspected in `run`.

@@ -1,21 +1,25 @@
 //! Random incidents: a consumer group whose lag has a known cause, for the learner to find.
 
 mod cause;
+mod chart;
 mod evidence;
 mod fix;
 mod memory;
 mod observation;
+mod outcome;
 mod readings;
 mod run;
 #[cfg(test)]
 mod tests;
 
 pub use cause::{CauseFacts, LagCause};
+pub use chart::LagChart;
 pub use evidence::{Evidence, Inspection};
-pub use fix::Fix;
+pub use fix::{Fix, FixFacts};
 pub use memory::OnCallMemory;
 pub use observation::Observation;
-pub use run::{FixOutcome, IncidentRun};
+pub use outcome::FixOutcome;
+pub use run::IncidentRun;
 
 use partitura_engine::base::murmur2::partition_for_key;
 use partitura_engine::setup::Setting;
@@ -30,7 +34,9 @@ const CHART_FROM_S: u64 = 12;
 /// The seconds in which the trouble can begin.
 const FAULT_S: Range<u64> = 22..30;
 /// The second at which the alert fires.
-const ALERT_S: u64 = 72;
+const ALERT_S: u64 = 52;
+/// The second at which the engineer has got to a computer. The alert's chart does not show what has happened since.
+const INSPECTION_S: u64 = 72;
 const KEYS_PER_PARTITION: usize = 4;
 /// The factor by which the work exceeds the capacity, where that is the trouble. With more, the right fix would need
 /// minutes to show.
@@ -42,8 +48,8 @@ const SYSTEMS: [[&str; 3]; 6] = [
     ["clicks", "analytics", "ad"],
     ["payments", "ledger", "card"],
     ["trips", "pricing", "city"],
-    ["messages", "search", "room"],
-    ["readings", "alerts", "meter"],
+    ["messages", "search", "chat"],
+    ["readings", "alerts", "site"],
 ];
 
 /// A run in which a consumer group lags for a known reason. Names, sizes and rates vary.
@@ -63,8 +69,10 @@ pub struct Incident {
 }
 
 impl Incident {
-    /// The time of the alert, in microseconds of the run.
-    pub const ALERT_US: u64 = ALERT_S * 1_000_000;
+    /// The question that each incident poses.
+    pub const QUESTION: &str = "The lag is high. Why?";
+    /// The time at which the learner inspects the run, in microseconds.
+    pub const INSPECTION_US: u64 = INSPECTION_S * 1_000_000;
 
     /// Generates an incident. The same seed always gives the same one, and neighbouring seeds give unrelated ones.
     #[must_use]
@@ -172,10 +180,11 @@ impl Incident {
             }
             LagCause::RebalanceLoop => {
                 // The first poll after a deployment is large.
-                self.set_load(0.55..0.65);
-                self.script.set(Setting::MAX_POLL_RECORDS, 500);
+                let record_ms = self.set_load(0.6..0.7) * self.budget_ms();
+                self.script
+                    .set(Setting::MAX_POLL_RECORDS, (8_000.0 / record_ms).round());
                 self.script.set(Setting::MAX_POLL_INTERVAL_MS, 5_000);
-                self.stop_consumers(14_000..18_000);
+                self.stop_consumers_until(ALERT_S - 4);
             }
             LagCause::MissingCommits => {
                 self.act("redeploy-consumers:enable.auto.commit=true,auto.commit.interval.ms=3600000".to_owned());
@@ -184,27 +193,24 @@ impl Incident {
                 self.script.set(Setting::REPLICATION_FACTOR, 1);
                 self.script.set(Setting::MIN_INSYNC_REPLICAS, 1);
                 // No record reaches a partition without a leader, so its lag must be from before.
-                let end_ms = self.stop_consumers(14_000..18_000);
+                self.stop_consumers_until(ALERT_S);
                 let broker = self.random.random_range(1..=3);
-                self.script.act(end_ms - 1_000, format!("stop:b{broker}"));
+                self.script.act(ALERT_S * 1_000 - 1_000, format!("stop:b{broker}"));
             }
             LagCause::SlowDependency => self.act(format!("sink.lock.ms:{:.1}", 1_200.0 * overload / self.rate)),
             LagCause::UnevenAssignment => self.add_quiet_topic(overload),
             LagCause::CatchingUp => {
                 self.set_load(0.6..0.7);
-                self.stop_consumers(20_000..24_000);
+                self.stop_consumers_until(ALERT_S);
             }
         }
     }
 
-    /// Stops all consumers for a time in that range, in milliseconds. Returns the time at which they start again.
-    fn stop_consumers(&mut self, pause_ms: Range<u64>) -> u64 {
-        let end_ms = self.fault_ms + self.random.random_range(pause_ms);
+    fn stop_consumers_until(&mut self, second: u64) {
         for number in 1..=self.consumers {
             self.act(format!("stop:c{number}"));
-            self.script.act(end_ms, format!("start:c{number}"));
+            self.script.act(second * 1_000, format!("start:c{number}"));
         }
-        end_ms
     }
 
     /// The group reads a second topic, and is redeployed with the default assignor of KIP-848.

@@ -5,6 +5,7 @@ use super::evidence::milliseconds;
 use super::readings::{ConsumerReadings, Readings};
 use super::run::LogLine;
 use super::{IncidentRun, Inspection, LagCause};
+use partitura_format::listed;
 
 const HOT_PERCENT: u64 = 40;
 const SATURATED_PERCENT: u64 = 90;
@@ -19,7 +20,7 @@ pub struct Observation {
 }
 
 impl IncidentRun {
-    /// Returns the observation that points to `cause`, if a run at its alert shows it.
+    /// Returns the observation that points to `cause`, if the inspection shows it.
     #[must_use]
     pub fn observe(&self, cause: LagCause) -> Option<Observation> {
         let readings = self.readings();
@@ -105,15 +106,16 @@ impl Readings {
     }
 
     fn no_leader(&self) -> Option<String> {
-        let partition = self.partitions.iter().find(|one| !one.has_leader)?;
-        Some(format!("The leader of P{} is “none”.", partition.index))
+        let offline = self.partitions.iter().filter(|one| !one.has_leader);
+        let names = listed(offline.map(|one| format!("P{}", one.index)));
+        (!names.is_empty()).then(|| format!("The leader of {names} is “none”."))
     }
 
     fn uneven_assignment(&self) -> Option<String> {
         let mut consumers = self.consumers.iter();
         let owner = consumers.find(|one| one.partitions == self.partitions.len() && self.rebalance_loop().is_none())?;
         Some(format!(
-            "Consumer {} has all partitions of the topic that lags.",
+            "Consumer {} has all partitions of the busy topic, and the other has the quiet one.",
             owner.number
         ))
     }
@@ -121,6 +123,6 @@ impl Readings {
     fn catching_up(&self) -> Option<String> {
         let (rate_in, out) = (self.rate_in.now, self.rate_out.now);
         (self.lag_falls && out > rate_in && self.no_leader().is_none() && self.rebalance_loop().is_none())
-            .then(|| format!("{out} records a second are processed, and only {rate_in} come in."))
+            .then(|| format!("{out} records a second are processed, only {rate_in} come in, and nothing fails."))
     }
 }

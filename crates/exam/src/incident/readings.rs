@@ -1,4 +1,4 @@
-//! The figures of an incident at its alert. The tables and the reveal both use these, so that they agree.
+//! The figures of an incident at its inspection. The tables and the reveal both use these, so that they agree.
 
 use super::run::{LogLine, Sample};
 use super::{CHART_FROM_S, FAULT_S, IncidentRun};
@@ -14,7 +14,7 @@ pub(super) const RECENT_S: usize = 15;
 pub(super) const LOG_S: usize = 60;
 const MAX_KEYS: usize = 5;
 
-/// A figure a minute ago, when all was well, and at the alert.
+/// A figure a minute ago, when all was well, and at the inspection.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Change {
     pub(super) before: u64,
@@ -97,7 +97,7 @@ impl Windows<'_> {
 }
 
 impl Readings {
-    /// Reads a run that has reached its alert.
+    /// Reads a run that has stopped for the inspection.
     pub(super) fn new(run: &IncidentRun) -> Self {
         const HEALTHY: Range<usize> = CHART_FROM_S as usize - 5..FAULT_S.start as usize - 2;
         let windows = Windows {

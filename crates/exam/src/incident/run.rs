@@ -1,7 +1,7 @@
-//! Plays an incident up to its alert, and then a fix, with the metrics that a monitoring system would have.
+//! Plays an incident up to its inspection, and then a fix, with the metrics that a monitoring system would have.
 
 use super::readings::Readings;
-use super::{ALERT_S, CHART_FROM_S, Fix, Incident, LagCause};
+use super::{ALERT_S, Fix, INSPECTION_S, Incident, LagCause};
 use partitura_console::Terminal;
 use partitura_engine::base::{KeyId, NodeId, ShortMap};
 use partitura_engine::observe::Measure;
@@ -13,12 +13,7 @@ use partitura_format::grouped;
 
 const SECOND_US: u64 = 1_000_000;
 /// How long a fix plays before it is judged.
-const FIX_S: u64 = 80;
-/// A fix is judged by the lowest lag in the last seconds, and in as many seconds a while before. Commits and rebalances
-/// make single readings noisy.
-const JUDGED_S: usize = 10;
-/// The lag of a partition that keeps up, at most.
-const HEALTHY_LAG: u64 = 25;
+pub(super) const FIX_S: u64 = 80;
 /// How long a typed command may run.
 const COMMAND_S: u64 = 20;
 
@@ -48,6 +43,8 @@ pub(super) enum LogLine {
     PollTimedOut,
     CommitRefused,
     Rebalance,
+    Stopped,
+    Started,
 }
 
 impl LogLine {
@@ -57,6 +54,8 @@ impl LogLine {
                 partition: partition.index,
                 offset,
             },
+            Fact::ConsumerClosed => Self::Stopped,
+            Fact::ConsumerStarted => Self::Started,
             Fact::PollTimedOut => Self::PollTimedOut,
             Fact::CoordinatorRefused {
                 api: Api::OffsetCommit, ..
@@ -70,18 +69,7 @@ impl LogLine {
     }
 }
 
-/// What a fix has done to the lag.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct FixOutcome {
-    /// Whether the lag of each partition is gone, or falls.
-    pub works: bool,
-    /// The verdict, as a heading.
-    pub heading: String,
-    /// The lag before and after, and the price of a fix that works.
-    pub text: String,
-}
-
-/// The run of an [`Incident`]. It stops at the alert, and again when a fix has played.
+/// The run of an [`Incident`]. It stops for the inspection, and again when a fix has played.
 #[derive(Debug, Clone)]
 pub struct IncidentRun {
     /// Why the group lags.
@@ -115,22 +103,10 @@ impl IncidentRun {
         Readings::new(self)
     }
 
-    /// The seconds that the chart spans: up to the alert, or to the end of the fix.
-    #[must_use]
-    pub fn chart_seconds(&self) -> u64 {
-        ALERT_S - CHART_FROM_S + self.fix.map_or(0, |_| FIX_S)
-    }
-
-    /// The second of the chart at which the alert fires.
-    #[must_use]
-    pub fn alert_second(&self) -> u64 {
-        ALERT_S - CHART_FROM_S
-    }
-
     /// Whether the run has come to its stop.
     #[must_use]
     pub fn is_over(&self) -> bool {
-        self.samples.len() as u64 >= CHART_FROM_S + self.chart_seconds()
+        self.samples.len() as u64 >= INSPECTION_S + self.fix.map_or(0, |_| FIX_S)
     }
 
     /// Plays one second, unless the run has come to its stop.
@@ -173,15 +149,7 @@ impl IncidentRun {
         sample
     }
 
-    /// Returns the lag of each partition, for each second of the chart that has been played.
-    #[must_use]
-    pub fn lag_curves(&self) -> Vec<Vec<u64>> {
-        let shown = self.samples.get(CHART_FROM_S as usize - 1..).unwrap_or_default();
-        let curve = |index| Vec::from_iter(shown.iter().map(|one| one.lag.get(index).copied().unwrap_or(0)));
-        (0..self.world.first().partition_count().into()).map(curve).collect()
-    }
-
-    fn total_lag(&self, second: u64) -> u64 {
+    pub(super) fn total_lag(&self, second: u64) -> u64 {
         let sample = self.samples.get(second as usize - 1);
         sample.map_or(0, |sample| sample.lag.iter().sum())
     }
@@ -214,7 +182,7 @@ impl IncidentRun {
         terminal.take_output().into_iter().map(|(_, text)| text).collect()
     }
 
-    /// Returns a copy of this run, which must be at its alert, in which `fix` has been applied.
+    /// Returns a copy of this run, which must have stopped for the inspection, in which `fix` has been applied.
     ///
     /// # Errors
     /// If the simulator refuses an action of the fix.
@@ -225,34 +193,5 @@ impl IncidentRun {
         }
         run.fix = Some(fix);
         Ok(run)
-    }
-
-    /// Judges the fix by the lag alone. `None` until it has been played.
-    #[must_use]
-    pub fn outcome(&self) -> Option<FixOutcome> {
-        let fix = self.fix.filter(|_| self.is_over())?;
-        let recovers = |curve: &Vec<u64>| {
-            let mut lowest = curve.rchunks(JUDGED_S).filter_map(|seconds| seconds.iter().min());
-            let (last, earlier) = (lowest.next().unwrap_or(&0), lowest.nth(1).unwrap_or(&0));
-            *last <= HEALTHY_LAG || last * 10 <= earlier * 9
-        };
-        let works = self.lag_curves().iter().all(recovers);
-
-        let [before, after] = [ALERT_S, ALERT_S + FIX_S].map(|second| grouped(self.total_lag(second)));
-        let (verdict, comment) = match (works, self.cause.row().fix) {
-            (false, _) => ("that does not work", "It is not going away.".to_owned()),
-            (true, best) if best == fix => ("that works", fix.price().to_owned()),
-            (true, Fix::Wait) => ("that was not needed", format!("It was falling anyway. {}", fix.price())),
-            (true, Fix::ReplaceConsumer) if fix != Fix::AddConsumers => {
-                let luck = "The redeployment has replaced the slow consumer, too.";
-                ("that works, but by luck", format!("{luck} {}", fix.price()))
-            }
-            (true, _) => ("that helps, but the cause stays", fix.price().to_owned()),
-        };
-        Some(FixOutcome {
-            works,
-            heading: format!("{}: {verdict}.", fix.title()),
-            text: format!("In {FIX_S} s, the lag went from {before} to {after}. {comment}"),
-        })
     }
 }

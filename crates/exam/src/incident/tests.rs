@@ -7,7 +7,7 @@ fn played(mut run: IncidentRun) -> IncidentRun {
     run
 }
 
-fn at_alert(seed: u32) -> IncidentRun {
+fn at_inspection(seed: u32) -> IncidentRun {
     played(IncidentRun::new(&Incident::from_seed(seed)).unwrap())
 }
 
@@ -21,6 +21,8 @@ fn may_help(cause: LagCause, fix: Fix) -> bool {
         LagCause::CatchingUp => true,
         // A redeployment replaces the slow consumer, too.
         LagCause::SlowMember if [Fix::AddDeadLetters, Fix::PollFewer, Fix::Commit, Fix::Batch].contains(&fix) => true,
+        // Keys move away from the overloaded consumer.
+        LagCause::SlowMember | LagCause::UnevenAssignment if fix == Fix::AddPartitions => true,
         // Each consumer has fewer partitions, or the slow one is left without any.
         LagCause::SlowMember | LagCause::RebalanceLoop | LagCause::UnevenAssignment => fix == Fix::AddConsumers,
         _ => false,
@@ -29,9 +31,20 @@ fn may_help(cause: LagCause, fix: Fix) -> bool {
 
 /// Returns all that is wrong with an incident.
 fn faults(seed: u32) -> Vec<String> {
-    let run = at_alert(seed);
+    let run = at_inspection(seed);
     let cause = run.cause;
     let mut faults = Vec::new();
+    let curves = run.chart().curves;
+    let lag = |scrapes_ago: usize| {
+        curves
+            .iter()
+            .map(|curve| curve[curve.len() - 1 - scrapes_ago])
+            .sum::<u64>()
+    };
+    if lag(0) <= lag(2) {
+        faults.push("the alert's chart does not rise".to_owned());
+    }
+
     let shown = Vec::from_iter(LagCause::ALL.into_iter().filter(|one| run.observe(*one).is_some()));
     if shown != [cause] {
         faults.push(format!("the evidence points to {shown:?}"));
@@ -60,18 +73,18 @@ fn faults(seed: u32) -> Vec<String> {
 
 #[test]
 fn a_link_keeps_its_incident() {
-    let run = at_alert(0);
+    let run = at_inspection(0);
     assert_eq!(run.cause, LagCause::PoisonPill);
     assert_eq!(
         run.alert(),
-        "The group `billing` is 390 records behind on the topic `orders`."
+        "The group `billing` is 219 records behind on the topic `orders`."
     );
 }
 
 #[test]
 fn the_tables_agree_with_kafkas_tools() {
-    for cause in [LagCause::NoLeader, LagCause::UnevenAssignment] {
-        let run = at_alert(first_seed(cause));
+    for cause in [LagCause::NoLeader, LagCause::UnevenAssignment, LagCause::RebalanceLoop] {
+        let run = at_inspection(first_seed(cause));
         let group = run.inspect(Inspection::Group);
         let command = group.caption.split('`').nth(1).unwrap();
         let printed = run.console(&format!("{command} --bootstrap-server localhost:9092"));
@@ -79,6 +92,7 @@ fn the_tables_agree_with_kafkas_tools() {
         for row in &group.rows {
             let is_it = |line: &&Vec<&str>| line.len() > 5 && format!("{}-{}", line[1], line[2]) == row[0];
             let line = lines.iter().find(is_it).unwrap_or_else(|| panic!("{row:?}: {printed}"));
+            assert_eq!(row[4] == "-", line[6] == "-", "{row:?}: {line:?}");
             // The tool takes a moment, in which the offsets move on.
             for (shown, printed) in row[1..4].iter().zip(&line[3..6]) {
                 let [shown, printed] = [&**shown, printed].map(|cell| cell.parse::<u64>().ok());

@@ -1,0 +1,39 @@
+//! The chart of the lag, as a monitoring system would have it.
+
+use super::run::FIX_S;
+use super::{ALERT_S, CHART_FROM_S, INSPECTION_S, IncidentRun};
+
+/// The lag of each partition over time. Times are in seconds from the chart's start.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct LagChart {
+    /// For each partition, its lag at each scrape so far. Without a leader, it keeps its last known lag.
+    pub curves: Vec<Vec<u64>>,
+    /// The time of the alert.
+    pub alert_s: u64,
+    /// The time of the fix, once one is chosen.
+    pub fix_s: Option<u64>,
+    /// The end of the time axis.
+    pub end_s: u64,
+}
+
+impl LagChart {
+    /// The time between two readings, in seconds.
+    pub const SCRAPE_INTERVAL_S: u64 = 10;
+}
+
+impl IncidentRun {
+    /// Returns the chart that came with the alert. With a fix, it continues as far as that has been played.
+    #[must_use]
+    pub fn chart(&self) -> LagChart {
+        let last_s = self.fix.map_or(ALERT_S, |_| INSPECTION_S + FIX_S);
+        let seconds = (CHART_FROM_S..=last_s).step_by(LagChart::SCRAPE_INTERVAL_S as usize);
+        let scrapes = seconds.filter_map(|second| self.samples.get(second as usize - 1));
+        let curve = |index| Vec::from_iter(scrapes.clone().map(|one| one.lag.get(index).copied().unwrap_or(0)));
+        LagChart {
+            curves: (0..self.world().first().partition_count().into()).map(curve).collect(),
+            alert_s: ALERT_S - CHART_FROM_S,
+            fix_s: self.fix.map(|_| INSPECTION_S - CHART_FROM_S),
+            end_s: last_s - CHART_FROM_S,
+        }
+    }
+}
