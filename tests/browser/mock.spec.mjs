@@ -70,7 +70,7 @@ test("a candidate on a phone goes from one button to a report, which prints and 
     "The first test met 1 of 7",
     "You used 1 hint",
     "Your design met 1 of 7 requirements. It failed",
-    "The lag is growing. What is the cause?",
+    "The lag is high. Why?",
     "Spoken answers, by your own ticks: 1 of 2",
   ]) {
     await expect(page.locator(".mock-report")).toContainText(text);

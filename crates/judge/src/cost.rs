@@ -12,6 +12,8 @@ pub struct Cost {
     pub brokers: u64,
     /// The number of consumers: the processes of all applications and retry topics, and the Kafka Connect worker.
     pub consumers: u64,
+    /// How many of those are Connect's worker or read a retry topic.
+    pub side_consumers: u64,
     /// The number of worker threads, without the first of each consumer.
     pub extra_workers: u64,
     /// The number of replicas of all partitions, including those of retry topics and dead-letter topics.
@@ -29,6 +31,9 @@ impl Cost {
     pub fn parts(&self) -> String {
         let brokers = counted(self.brokers, "broker");
         let mut consumers = counted(self.consumers, "consumer");
+        if self.side_consumers > 0 {
+            consumers += &format!(" ({} for Connect or retries)", self.side_consumers);
+        }
         if self.extra_workers > 0 {
             consumers += &format!(", {}", counted(self.extra_workers, "extra worker thread"));
         }
@@ -82,6 +87,7 @@ impl Design {
         Cost {
             brokers,
             consumers,
+            side_consumers: consumers - setup.groups.iter().map(|group| u64::from(group.consumers)).sum::<u64>(),
             extra_workers,
             replicas,
             side_replicas,

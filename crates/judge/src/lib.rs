@@ -37,7 +37,7 @@ pub use examination::Examination;
 pub use examiner::{Examiner, Finding, FlawReport, TestOutcome, TestRun};
 pub use follow_up::FollowUp;
 pub use hint::{Cause, HINTS, Hint};
-pub use objection::Objection;
+pub use objection::{MAX_UTILIZATION_PERCENT, Objection};
 pub use replay::Replay;
 pub use terms::{given_terms, requirement_terms};
 pub use verdict::{RequirementState, RequirementVerdict, flaw_metric};

@@ -215,7 +215,7 @@ fn metric(challenge: &Challenge, report: &FlawReport) -> String {
     let records = counted(report.amount, &challenge.record);
     match report.flaw {
         ViolationKind::Lost if report.still_waits => {
-            format!("{records} still missing after {}", time_exact(ARRIVAL_TIMEOUT_US))
+            format!("{records} still waiting after {}", time_exact(ARRIVAL_TIMEOUT_US))
         }
         ViolationKind::Lost => format!("{records} {}", how_missing(report.amount, report.outcomes)),
         ViolationKind::Invented => format!("{records} without a row"),

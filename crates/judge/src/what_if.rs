@@ -90,9 +90,8 @@ impl Design {
                 Effect::None => why_it_survives(fault_scenario).to_owned(),
                 Effect::Lost => format!("{} What only those disks had is lost for good.", verdict.sentence()),
                 Effect::Refused => {
-                    "The topic refuses new writes, and the producers get errors. What was acknowledged is \
-                                    safe, because an in-sync replica has survived. So this costs availability, and not \
-                                    durability."
+                    "The topic refuses new writes, and the producers get errors. What was acknowledged is safe, \
+                     because an in-sync replica has survived. So this costs availability, and not durability."
                         .to_owned()
                 }
                 _ => verdict.sentence(),
@@ -132,15 +131,16 @@ impl Design {
 
     /// Returns what the answer depends on, and the candidate cannot know.
     fn facts(&self, fault_scenario: &FaultScenario) -> Vec<String> {
+        let duration = time_exact(fault_scenario.lasts_us);
         if fault_scenario.has_faults() {
             vec![
                 "It strikes the busiest partition's leader first, then a follower.".to_owned(),
                 "A dead broker and its disk never return. A failover takes 9 s.".to_owned(),
             ]
-        } else if self.is_outage(fault_scenario) {
+        } else if self.is_outage(fault_scenario) || fault_scenario.title.contains(&duration) {
             Vec::new()
         } else {
-            vec![format!("It lasts {}.", time_exact(fault_scenario.lasts_us))]
+            vec![format!("It lasts {duration}.")]
         }
     }
 
@@ -220,7 +220,7 @@ impl Design {
         match effect {
             Effect::None if self.is_outage(fault_scenario) => "They wait in the topic, and then all arrive",
             Effect::None => "All arrive in time",
-            Effect::Flaw(ViolationKind::Late) => "All arrive, but some too late",
+            Effect::Flaw(ViolationKind::Late) => "None is lost, but some are too late",
             Effect::Flaw(ViolationKind::Discarded) => "A poison pill is thrown away",
             Effect::Flaw(ViolationKind::OutOfOrder) => "Some arrive out of order",
             Effect::Flaw(ViolationKind::Twice) => "Some take effect twice",

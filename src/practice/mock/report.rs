@@ -40,7 +40,7 @@ pub(super) fn view(
             <div class="mock-columns">
                 if let Some((level, missed)) = report.next_level.as_ref().filter(|_| has_level) {
                     <section data-testid="next-level">
-                        <h2>{ format!("What fell short of {} level", level.name()) }</h2>
+                        <h2>{ format!("Why this is not {} level yet", level.name()) }</h2>
                         <ul class="practice-bullets">for shortfall in missed { <li>{ shortfall }</li> }</ul>
                     </section>
                 }

@@ -4,7 +4,7 @@ use crate::{MockInterview, best_design};
 use partitura_engine::base::GroupIndex;
 use partitura_engine::setup::GroupSetup;
 use partitura_format::{four_digits_rounded, grouped, time_exact};
-use partitura_judge::Design;
+use partitura_judge::{Design, MAX_UTILIZATION_PERCENT};
 use partitura_lesson::challenge::{Challenge, Requirement, RequirementTest};
 use std::ops::RangeInclusive;
 
@@ -57,8 +57,11 @@ impl Estimate {
             .last()?;
         let busy = |rate: u64| (rate * work_us) as f64 / 1e6;
         let rates = [("At the peak", best.peak_rate()), ("On average", best.usual_rate())];
-        let (when, rate) = rates.into_iter().find(|(_, rate)| busy(*rate) <= affordable.into())?;
-        let min = busy(rate).ceil().max(1.0);
+        // With fewer, the interviewer would object to the design.
+        let with_headroom = busy(best.usual_rate()) * 100.0 / MAX_UTILIZATION_PERCENT as f64;
+        let needed = |rate: u64| busy(rate).max(with_headroom).ceil().max(1.0);
+        let (when, rate) = rates.into_iter().find(|(_, rate)| needed(*rate) <= affordable.into())?;
+        let min = needed(rate);
         let max = (2.0 * min + 1.0).min(affordable.into());
 
         let record = &best.challenge.record;
@@ -72,7 +75,7 @@ impl Estimate {
         };
         let (work, busy, rate) = (time_exact(work_us), four_digits_rounded(busy(rate)), grouped(rate));
         Some(Self {
-            question: "How many consumers, and so how many partitions, keep up with this?",
+            question: "How many consumers, and so how many partitions, keep up with headroom?",
             facts: format!(
                 "{when}, {rate} {record}s come each second. A consumer needs {work} to {task}. Assume that they spread \
                  evenly."
@@ -90,11 +93,10 @@ impl Estimate {
         let bytes = record_bytes(design);
         let gigabytes = (rate * bytes * RETENTION_DAYS * SECONDS_PER_DAY * REPLICATION_FACTOR) as f64 / 1e9;
         let rate = grouped(rate);
-        let record = &design.challenge.record;
         Self::within_a_factor_of_two(
             "How much disk does the topic need, on all brokers together?",
             format!(
-                "On average, {rate} {record}s of {bytes} bytes come each second. The retention is {RETENTION_DAYS} \
+                "On average, {rate} records of {bytes} bytes come each second. The retention is {RETENTION_DAYS} \
                  days, and the replication factor is {REPLICATION_FACTOR}. Assume no compression."
             ),
             &format!(
@@ -110,11 +112,10 @@ impl Estimate {
         let bytes = record_bytes(design);
         let kilobytes = (peak * bytes * REPLICATION_FACTOR) as f64 / 1e3;
         let peak = grouped(peak);
-        let record = &design.challenge.record;
         Self::within_a_factor_of_two(
             "What is the peak write throughput, on all brokers together?",
             format!(
-                "At the peak, {peak} {record}s of {bytes} bytes come each second. The replication factor is \
+                "At the peak, {peak} records of {bytes} bytes come each second. The replication factor is \
                  {REPLICATION_FACTOR}. Assume no compression."
             ),
             &format!("{peak} a second × {bytes} bytes × {REPLICATION_FACTOR} replicas"),

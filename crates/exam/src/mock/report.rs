@@ -2,7 +2,7 @@
 
 use super::rubric::Performance;
 use crate::{Clarification, Estimate, Incident, LagCause, MockInterview, MockRuns};
-use partitura_format::{counted, listed};
+use partitura_format::{counted, joined, listed};
 use partitura_judge::RequirementState;
 use partitura_lesson::challenge::{Challenge, Requirement};
 use partitura_lesson::practice::{COMMON, Level, QuestionBank};
@@ -130,10 +130,11 @@ fn unasked(interview: &MockInterview, challenge: &Challenge) -> Vec<ReportLine> 
         if interview.clarifications.iter().any(uncovers) {
             return None;
         }
-        let question = Clarification::ALL.into_iter().rfind(uncovers)?.question(challenge);
+        let questions = Clarification::ALL.into_iter().filter(uncovers);
+        let questions = questions.map(|question| format!("“{}”", question.question(challenge)));
         Some(ReportLine {
             title: requirement.title.clone(),
-            mistake: Some(format!("You never asked: “{question}”")),
+            mistake: Some(format!("You never asked: {}", joined(questions, " or "))),
             lesson: None,
         })
     };
@@ -242,7 +243,7 @@ fn incident(interview: &MockInterview) -> Option<ReportLine> {
         format!("You said “{}”", named.row().title)
     });
     Some(ReportLine {
-        title: "The lag is growing. What is the cause?".to_owned(),
+        title: Incident::QUESTION.to_owned(),
         mistake: (named != Some(cause)).then(|| format!("{said}. The answer is “{}”.", cause.row().title)),
         lesson: listed_id(Some(cause.row().lesson)),
     })

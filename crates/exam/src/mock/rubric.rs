@@ -33,7 +33,7 @@ pub struct Criterion {
     is_met: fn(&Performance) -> bool,
     /// Says what the candidate did in this respect.
     describe: fn(&Performance) -> String,
-    /// What the level needs, to follow "This level needs".
+    /// What the level needs, to follow "The senior level needs".
     needed: &'static str,
 }
 
@@ -148,7 +148,14 @@ impl Performance {
     pub(super) fn next_level(&self) -> Option<(Level, Vec<String>)> {
         RUBRIC.iter().find_map(|(level, criteria)| {
             let missed = criteria.iter().filter(|criterion| !(criterion.is_met)(self));
-            let shortfall = |one: &Criterion| format!("{} This level needs {}.", (one.describe)(self), one.needed);
+            let shortfall = |one: &Criterion| {
+                format!(
+                    "{} The {} level needs {}.",
+                    (one.describe)(self),
+                    level.name(),
+                    one.needed
+                )
+            };
             let missed = Vec::from_iter(missed.map(shortfall));
             (!missed.is_empty()).then_some((*level, missed))
         })

@@ -120,6 +120,13 @@ fn an_estimate_names_its_sink_and_stays_within_the_budget() {
 }
 
 #[test]
+fn an_estimate_leaves_the_headroom_that_the_interviewer_asks_for() {
+    // The videos keep 3.7 consumers busy all day.
+    let estimate = Estimate::of(&interview("transcoding", "", 0)).unwrap();
+    assert_eq!(["4", "5"].map(|count| estimate.accepts(count)), [false, true]);
+}
+
+#[test]
 fn a_salt_and_retry_topics_provoke_their_questions() {
     let salted = best_design("ad-clicks").unwrap().follow_ups(1).unwrap();
     assert_eq!(salted[0].question, "You salt the key. What did you give up?");
@@ -203,8 +210,8 @@ fn the_report_ranks_candidates_by_their_first_test_and_their_hints() {
     assert_eq!(
         report.next_level.unwrap().1,
         [
-            "Your first test met 1 of 6 requirements. This level needs all but two.",
-            "You used 4 hints. This level needs at most two."
+            "Your first test met 1 of 6 requirements. The senior level needs all but two.",
+            "You used 4 hints. The senior level needs at most two."
         ]
     );
 

@@ -19,6 +19,9 @@ use proof::Proof;
 use risk::Risk;
 use serde::{Deserialize, Serialize};
 
+/// Above this utilization on a normal day, a group has too little headroom.
+pub const MAX_UTILIZATION_PERCENT: u64 = 80;
+
 /// A list in a sentence names this many items, and counts the others.
 const MAX_LISTED: usize = 8;
 

@@ -1,13 +1,12 @@
 //! The rules about the size of a consumer group.
 
+use crate::objection::MAX_UTILIZATION_PERCENT;
 use crate::objection::change::Change;
 use crate::objection::rule::{Check, Criterion, Harm, Rule};
 use crate::objection::settings::Settings;
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::Setting;
 
-/// Above this utilization on a normal day, a group has too little headroom.
-const MAX_UTILIZATION_PERCENT: u64 = 80;
 /// The consumer utilization that a remedy aims for.
 const REMEDIED_UTILIZATION_PERCENT: u64 = 50;
 /// The processing time per record in the runs of these rules. At 10 ms, the records per second equal the utilization in
