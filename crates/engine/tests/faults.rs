@@ -389,3 +389,24 @@ fn followers_do_not_diverge_from_a_leader_that_has_lost_power() {
     assert!(replicas[0].log_end < replicas[1].log_end);
     assert!(replicas.iter().all(|replica| replica.diverges_at == replica.log_end));
 }
+
+#[test]
+fn the_backlog_does_not_jump_while_a_new_owner_looks_up_its_offset() {
+    let settings = [
+        ("partitions", "1"),
+        ("consumers", "1"),
+        ("rate", "10"),
+        ("network.latency.ms", "5"),
+    ];
+    let mut world = crate::played::play(3, &settings, &[(30_000, "consumers:2")], 30_000);
+    for ms in 30_000..34_000 {
+        world.run_until(ms * 1_000);
+        let view = world.first().view();
+        let mut owned = view.consumers.iter().flat_map(|consumer| &consumer.owned);
+        assert!(
+            view.partitions[0].unprocessed < 50 && owned.all(|own| own.processed > 200),
+            "at {ms} ms"
+        );
+    }
+    assert_eq!(world.first().view().group.generation, 2);
+}

@@ -57,7 +57,10 @@ pub(crate) fn utilization(run: &Run, group: Focus, number: u8) -> Option<f64> {
         sent_us.is_some_and(|sent_us| sent_us + LONG_BACKLOG_US < world.now())
     };
     let owned = || app.consumer().owned();
-    if workers <= 1 && app.consumer().is_busy() && owned().any(|own| is_behind(own.partition, own.processed)) {
+    if workers <= 1
+        && app.consumer().is_busy()
+        && owned().any(|own| own.has_position && is_behind(own.partition, own.processed))
+    {
         return Some(1.0);
     }
 

@@ -306,7 +306,7 @@ pub struct ConsumerView {
 pub struct OwnedView {
     /// Index of the partition.
     pub partition: u16,
-    /// The next offset to process.
+    /// The next offset to process. Until the consumer has looked it up, this is the group's committed offset.
     pub processed: Offset,
     /// The committed offset: the next one to read after a restart.
     pub committed: Option<Offset>,

@@ -113,7 +113,7 @@ impl Focus<'_> {
             lag += high_watermark.saturating_sub(committed.unwrap_or(0));
             OwnedView {
                 partition: owned.partition.index,
-                processed: owned.processed,
+                processed: committed.filter(|_| !owned.has_position).unwrap_or(owned.processed),
                 committed: owned.committed,
                 buffered: owned.buffered,
             }

@@ -80,7 +80,7 @@ impl Focus<'_> {
             .consumers_of(self.group().name())
             .filter(|(number, _)| self.is_alive(NodeId::Consumer(*number)));
         let owned = living.filter_map(|(_, consumer)| consumer.owned().find(|owned| owned.partition == id));
-        let with_position = owned.filter(|owned| owned.processed > 0 || owned.committed.is_none());
+        let with_position = owned.filter(|owned| owned.has_position);
         with_position.map(|owned| owned.processed).max()
     }
 
