@@ -52,8 +52,9 @@ impl RedrawSchedule {
     pub fn next(&mut self, motion: Motion, comparing: bool, wall_ms: f64) -> Option<DuePart> {
         use Motion::{Playing, Resting, Seeking};
         match (std::mem::replace(&mut self.motion, motion), motion) {
-            (Resting, Resting) => None,
-            (Resting | Playing, Playing) => self.next_part(comparing, wall_ms),
+            // No time passes in the first frame. A picture of it would only delay the first one that shows a change.
+            (Resting, Resting | Playing) => None,
+            (Playing, Playing) => self.next_part(comparing, wall_ms),
             (Seeking, Seeking) if wall_ms - self.controls_ms < SEEKING_EVERY_MS => {
                 let is_due = wall_ms - self.progress_ms >= EVERY_MS;
                 is_due.then(|| self.progress_ms = wall_ms).map(|()| DuePart::Progress)
@@ -124,7 +125,7 @@ mod tests {
     /// The parts that are drawn in these frames of a moving run.
     fn drawn(comparing: bool, frames: u32, frame_ms: f64) -> Vec<DuePart> {
         let mut turns = RedrawSchedule::default();
-        let walls = (0..frames).map(|frame| 1_000.0 + f64::from(frame) * frame_ms);
+        let walls = (0..=frames).map(|frame| 1_000.0 + f64::from(frame) * frame_ms);
         walls
             .filter_map(|wall_ms| turns.next(Motion::Playing, comparing, wall_ms))
             .collect()
@@ -146,6 +147,13 @@ mod tests {
             }
             assert!((4..=5).contains(&count(&all, DuePart::Controls)), "{all:?}");
         }
+    }
+
+    #[test]
+    fn the_first_frame_in_which_time_passes_draws_the_picture() {
+        let mut turns = RedrawSchedule::default();
+        let due = [1_000.0, 1_016.0].map(|wall_ms| turns.next(Motion::Playing, false, wall_ms));
+        assert_eq!(due, [None, Some(DuePart::Picture(Side::Left))]);
     }
 
     #[test]
