@@ -24,6 +24,11 @@ impl ShownDetails {
         self.chosen().is_none_or(|details| details.has(detail))
     }
 
+    /// Whether `detail` was asked for, and is not merely allowed.
+    pub fn is_chosen(self, detail: Detail) -> bool {
+        self.chosen().is_some_and(|details| details.has(detail))
+    }
+
     /// Whether no lesson step restricts the details.
     pub fn is_free(self) -> bool {
         self == Self::Free
@@ -31,7 +36,7 @@ impl ShownDetails {
 
     /// Whether the lesson step asks for a close-up, which shows only what the step is about.
     pub fn is_close_up(self) -> bool {
-        self.chosen().is_some_and(|details| details.has(Detail::CloseUp))
+        self.is_chosen(Detail::CloseUp)
     }
 
     /// The details that the lesson step has chosen; `None` if no step restricts them.

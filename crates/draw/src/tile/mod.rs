@@ -51,7 +51,7 @@ pub enum RecordLook {
     Lost,
     /// The record has no value, and deletes its key.
     Tombstone,
-    /// The tile shows a key that the user has typed, not a record.
+    /// The tile is the slot that a typed key would take, not a record.
     Typed,
 }
 

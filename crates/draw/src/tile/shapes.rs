@@ -126,7 +126,7 @@ impl Tile {
             shapes.push(Ink::Paper.fill().rect(rect.inset(-1.0), corner + 1.0));
         }
         let (paint, letters) = match self.look {
-            RecordLook::Typed => (Ink::Focus.fill(), Ink::Paper),
+            RecordLook::Typed => (Ink::Paper.fill().edged(Ink::Focus, 2.0), Ink::Focus),
             RecordLook::Again if self.title.is_none() => (Ink::Paper.fill().edged(Ink::Warn, 1.5), Ink::Warn),
             RecordLook::Skipped => (Ink::Paper.fill().edged(Ink::Bad, 1.5), Ink::Soft),
             RecordLook::Failed if rect.h < 13.0 => (Ink::Warn.fill().edged(Ink::Paper, 1.0), Ink::Paper),

@@ -96,7 +96,7 @@ impl<'w> Graph<'w> {
     pub(super) fn new(sheet: &Sheet<'w>) -> Self {
         let mut graph = Self::default();
         let shown = sheet.world;
-        let is_chosen = |detail| sheet.shown.details.chosen().is_some_and(|details| details.has(detail));
+        let is_chosen = |detail| sheet.shown.details.is_chosen(detail);
         if is_chosen(Detail::OneGroup) {
             let topic = graph.add_topic(shown, Region::East);
             let group = graph.add_group(shown, Region::East);

@@ -44,7 +44,7 @@ impl Output {
         }
 
         let (details, is_lesson) = (sheet.shown.details, sheet.playback.is_lesson());
-        let is_asked = |detail| is_lesson && details.has(detail);
+        let is_asked = |detail| details.is_chosen(detail);
         let is_down = sheet.world.is_sink_down();
         let has_names = details.has(Detail::Order) && names::named(sheet, flow).len() > 1;
         if is_asked(Detail::Effects) {

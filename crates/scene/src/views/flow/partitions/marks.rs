@@ -11,7 +11,7 @@ use partitura_draw::symbols::commit_mark;
 use partitura_draw::{Ink, Label, PathData, Rect, Shape};
 use partitura_engine::base::Offset;
 use partitura_format::{grouped, two_digits_rounded};
-use partitura_lesson::IntendedSymptom;
+use partitura_lesson::{Detail, IntendedSymptom};
 use partitura_run::symptom::{Symptom, SymptomKind};
 use std::cmp::Ordering;
 
@@ -98,7 +98,7 @@ fn commits(sheet: &mut Sheet, row: &Row, cursor: Offset, is_first: bool) -> Vec<
         return Vec::new();
     };
     let is_at_risk = row.partition.position.is_none() && committed != cursor;
-    let is_discussed = sheet.playback.is_lesson() || is_at_risk;
+    let is_discussed = sheet.shown.details.is_chosen(Detail::Commits) || is_at_risk;
     if !is_discussed && (!row.strip.shows_each_record() || !row.strip.shows(committed)) {
         return Vec::new();
     }

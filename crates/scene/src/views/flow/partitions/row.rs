@@ -74,8 +74,9 @@ impl<'f> Row<'f> {
             .into_iter()
             .filter(|record| record.partition == index);
         let mut pinned: Vec<Offset> = cursors.iter().flatten().copied().collect();
-        // Outside a lesson, the uncommitted records only matter once their consumer is gone.
-        pinned.extend(committed.filter(|_| sheet.playback.is_lesson() || partition.position.is_none()));
+        // Unless they are asked for, the uncommitted records only matter once their consumer is gone.
+        let is_discussed = sheet.shown.details.is_chosen(Detail::Commits);
+        pinned.extend(committed.filter(|_| is_discussed || partition.position.is_none()));
         pinned.extend(
             flow.traffic
                 .work

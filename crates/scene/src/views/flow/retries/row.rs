@@ -169,8 +169,12 @@ impl SideRow<'_> {
         let (ink, text) = match topic.delay_us {
             Some(delay_us) => (Ink::Soft, time_exact(delay_us)),
             None if topic.waiting == 0 => (Ink::Soft, "DLQ".to_owned()),
-            None if shown.is_some_and(|side| side.waiting < topic.waiting) => {
-                return (Ink::Bad, vec![format!("{} dead in all", grouped(topic.waiting))]);
+            None if let Some(side) = shown.filter(|side| side.waiting < topic.waiting) => {
+                let [own, all] = [side.waiting, topic.waiting].map(grouped);
+                return (
+                    Ink::Bad,
+                    vec![format!("P{}: {own} of {all}", side.id.index), format!("{all} in all")],
+                );
             }
             None => (Ink::Bad, counted(topic.waiting, "dead letter")),
         };

@@ -66,7 +66,7 @@ impl SideTopic<'_> {
 pub(in crate::views::flow) fn side_topics<'r>(sheet: &Sheet<'r>, flow: &Flow) -> Vec<SideTopic<'r>> {
     let world = sheet.world;
     let roles = world.group().side_roles();
-    let is_chosen = |detail| sheet.shown.details.chosen().is_some_and(|all| all.has(detail));
+    let is_chosen = |detail| sheet.shown.details.is_chosen(detail);
     // Empty retry topics would give away the answer to the question of what to do.
     let is_secret = sheet.playback.is_asking() && sheet.playback.action_question().is_some();
     if roles.is_empty() || is_chosen(Detail::OneTopic) || is_secret || flow.share_group.is_some() {

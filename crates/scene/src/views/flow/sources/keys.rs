@@ -15,7 +15,7 @@ use partitura_draw::{
 };
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::murmur2::murmur2;
-use partitura_format::{listed, shortened};
+use partitura_format::listed;
 use partitura_lesson::ViewId;
 use partitura_run::projections::traffic::RouteKey;
 use std::collections::BTreeSet;
@@ -26,7 +26,6 @@ const BAR_GAP: f64 = 3.0;
 const MIN_BAR_HEIGHT: f64 = 10.0;
 /// The distance between two salted ribbons that have no label.
 const SALT_GAP: f64 = 3.0;
-const MAX_TYPED_LETTERS: usize = 12;
 /// Tells the tile of a typed key from those of records.
 const TYPED_INSTANCE: u16 = u16::MAX;
 
@@ -304,16 +303,13 @@ pub(super) fn draw_typed(sheet: &mut Sheet, flow: &Flow, layout: &Layout, rows: 
         shapes.push(Ink::Focus.stroke(2.5).path(path_along(&courses)));
         shapes.push(Ink::Focus.fill().circle(courses[0].at(0.0), 4.5));
 
-        // The key is not a record, so its tile stays in the free slot.
+        // The key is not a record, so its tile is empty, and stays in the free slot.
         let id = TileId {
             subject: murmur2(key.as_bytes()).cast_unsigned(),
             sequence: index.into(),
             instance: TYPED_INSTANCE,
         };
-        let mut tile = Tile::new(id, KeyMark::blank(), slot).with_look(RecordLook::Typed);
-        tile.min_font = sheet.min_font;
-        let initial = String::from_iter(key.chars().take(1)).to_uppercase();
-        let tile = tile.with_text(&initial).with_text(&shortened(key, MAX_TYPED_LETTERS));
+        let tile = Tile::new(id, KeyMark::blank(), slot).with_look(RecordLook::Typed);
         sheet.record(tile.along(courses.iter().flat_map(|course| course.points())));
         sheet.say(format!("The key {key} goes to P{index}."));
     }
