@@ -45,14 +45,14 @@ pub fn row(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
     let metric = playback.step().and_then(|step| step.metric.as_ref());
     let name = metric.map_or("", |metric| &metric.name);
     let attempt = |(index, choice): (usize, &Choice)| {
-        // Beside the number, a word would read as its unit.
+        // Beside the number, a word would read as its unit, and a cross as a multiplication sign.
         let result = |value: &str, icon: Icon, verdict: &'static str| {
             html! { <b>{ icon_svg(icon) }{ value }<span class="visually-hidden">{ verdict }</span></b> }
         };
         let (class, result) = match guess.result_of(index) {
             None => ("attempt", html! { <b>{ "Try it" }</b> }),
             Some(value) if choice.actions.is_empty() => ("attempt right", result(value, Icon::Check, ", works")),
-            Some(value) => ("attempt wrong", result(value, Icon::Close, ", fails")),
+            Some(value) => ("attempt wrong", result(value, Icon::Alert, ", fails")),
         };
         button(class, format!("attempt-{}", index + 1))
             .title(name.to_owned())

@@ -188,13 +188,13 @@ test.describe("without scripts", () => {
     await page.goto("./");
     await expect(page.locator(".loading-noscript")).toBeVisible(); // `getByText` does not look into <noscript>.
     await page.getByRole("link", { name: /^Salting/ }).click();
-    await expect(page.getByRole("img")).toHaveCount(5);
-    const step = page.locator("[data-step='3']");
+    await expect(page.getByRole("img")).toHaveCount(6);
+    await expect(page.getByRole("img").first()).toBeInViewport();
+    const step = page.locator("[data-step='2']");
     await expect(step.getByRole("heading")).toHaveText([/What do you change/]);
-    await expect(step.getByRole("heading")).toBeInViewport();
-    await tick(step, "More consumers");
-    await expect(step.getByRole("heading")).toHaveText([/Which change/, /Three keys/, /The answer: Several keys/]);
-    await expect(seen(step, ".caption")).toContainText("Clicks that wait in P1");
+    await tick(step, "Add consumers");
+    await expect(step.getByRole("heading")).toHaveText([/What do you change/, "Add consumers: that does not work."]);
+    await expect(seen(step, ".caption")).toContainText("Orders that wait");
     await page.goto("./lessons/queue-or-stream/");
     await expect(page.getByRole("img", { name: /SQS hides a job/ }).first()).toBeVisible();
   });

@@ -35,7 +35,7 @@ test("one key of a remote control leads through a lesson, and the answer waits f
   await expect(id(page, "play-clip")).toHaveText("Kill broker 3");
   await press(page, "PageDown");
   await press(page, "PageDown");
-  await expect(id(page, "slide-point")).toContainText("Any in-sync replica can take over");
+  await expect(id(page, "slide-point")).toContainText("any in-sync replica can take over");
   await press(page, "PageDown");
   await expect(id(page, "question")).toContainText("When can the shop write to P0 again?");
   await expect(id(page, "slide")).not.toContainText("Nine seconds");
