@@ -1,10 +1,20 @@
 // The on-call exercise. `crates/exam` has the tests of its incidents.
 
 import { press } from "./handouts.mjs";
-import { expect, expectAccessibleEverywhere, expectNothingSticksOut, id, phone, test, visit } from "./support.mjs";
+import {
+  expect,
+  expectAccessibleEverywhere,
+  expectNothingSticksOut,
+  id,
+  phone,
+  playUntil,
+  test,
+  visit,
+} from "./support.mjs";
 
 /** An incident with a poison pill. */
 const LINK = "./#practice;incident=0";
+const endsWith = (page, text) => playUntil(page, (expect) => expect(id(page, "outcome")).toContainText(text));
 const remembered = (page) => page.evaluate(() => JSON.parse(localStorage.getItem("partitura.on-call")));
 
 test("a learner on a phone looks, names a wrong cause, sees its fix fail, and then the right one work", async ({
@@ -21,7 +31,7 @@ test("a learner on a phone looks, names a wrong cause, sees its fix fail, and th
     await expectNothingSticksOut(page);
   }
   await expect(id(page, "evidence")).toContainText("Processing failed at offset");
-  await page.getByText("Console").click();
+  await page.getByText("Console", { exact: true }).click();
   await page.getByRole("textbox").fill("kafka-topics --bootstrap-server localhost:9092 --describe --topic orders");
   await page.keyboard.press("Enter");
   await expect(page.getByRole("log")).toContainText("ReplicationFactor: 3");
@@ -31,12 +41,12 @@ test("a learner on a phone looks, names a wrong cause, sees its fix fail, and th
   await id(page, "cause-hot-key").dblclick();
   await expect(id(page, "verdict")).toHaveCount(0);
   await press(page, "Salt the busiest key");
-  await expect(id(page, "outcome")).toContainText("Salt the busiest key: that does not work.");
+  await endsWith(page, "Salt the busiest key: that does not work.");
   await expect(id(page, "verdict")).toContainText(/The cause: A poison pill.*Errors shows it/);
   await expect(page.getByRole("img", { name: /^Before the fix/ })).toBeVisible();
   await press(page, "Wait");
   await press(page, "Send failed records to a DLQ");
-  await expect(id(page, "outcome")).toContainText("DLQ: that works.");
+  await endsWith(page, "DLQ: that works.");
   await expect(id(page, "outcome")).toBeInViewport();
   await expectAccessibleEverywhere(page);
   expect((await remembered(page)).missed).toEqual(["poison-pill"]);

@@ -83,7 +83,7 @@ pub(super) fn Reveal(RevealProps { seed, run, named, next }: &RevealProps) -> Ht
                 </p>
             </section>
             <figure>
-                <figcaption>{ "Before the fix. A strip counts unprocessed records. The lag also counts uncommitted ones." }</figcaption>
+                <figcaption>{ "The moment before the fix. A strip counts unprocessed records. The lag also counts uncommitted ones." }</figcaption>
                 <div style={format!("aspect-ratio: {width} / {height}")}>{ drawn }</div>
             </figure>
             <p class="say"><b>{ "Say it in the interview" }</b>{ " " }{ prose(facts.answer) }</p>

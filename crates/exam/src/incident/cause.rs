@@ -89,8 +89,8 @@ table! {
             lesson: "before-or-after",
             step: 1,
             detail: Detail::Commits,
-            answer: "The consumers keep up, but their committed offsets do not move, and lag is measured from those. A \
-                     crash would repeat all that work. I commit after each poll.",
+            answer: "The consumers keep up, but their committed offsets do not move, and lag is measured from those. \
+                     Here auto-commit runs only hourly, and at a rebalance. I commit after processing.",
         },
         /// The only replica of a partition is on a broker that is down.
         NoLeader = CauseFacts {
@@ -134,7 +134,7 @@ table! {
             step: 1,
             detail: Detail::Load,
             answer: "The lag is left over from an outage. More goes out than comes in, so I estimate when it is gone, \
-                     and wait. A change now would only cause a rebalance.",
+                     and wait. I add consumers only if that is too late.",
         },
     }
 }

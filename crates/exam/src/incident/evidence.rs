@@ -112,7 +112,9 @@ fn rates(readings: &Readings) -> Evidence {
     let partitions = partitions.map(|one| row(format!("P{}", one.index), one.rate_in, one.rate_out));
     let total = row("All".to_owned(), readings.rate_in, readings.rate_out);
     Evidence {
-        caption: "Records written (in) and processed (out) per second, a minute ago and now".to_owned(),
+        caption: format!(
+            "Records written (in) and processed (out) per second, a minute ago and over the last {RECENT_S} s"
+        ),
         head: &["Partition", "In before", "Out before", "In now", "Out now"],
         rows: partitions.chain([total]).collect(),
     }
@@ -133,7 +135,7 @@ fn consumers(readings: &Readings) -> Evidence {
         ]
     });
     Evidence {
-        caption: "How busy each consumer is, and its time per record, a minute ago and now".to_owned(),
+        caption: format!("Utilization over the last {RECENT_S} s, and the time per record, a minute ago and now"),
         head: &["Consumer", "Utilization", "Time before", "Time now"],
         rows: rows.collect(),
     }

@@ -23,7 +23,7 @@ table! {
         /// Doubles the consumers.
         AddConsumers = FixFacts {
             title: "Add consumers",
-            purpose: "a saturated group with more partitions than consumers",
+            purpose: "healthy consumers whose traffic has grown on all partitions",
             trade_off: "each consumer is another process to pay for",
         },
         /// Adds two partitions.
@@ -58,7 +58,7 @@ table! {
         },
         /// Turns `enable.auto.commit` off, so that the application commits after each poll.
         Commit = FixFacts {
-            title: "Commit after each poll",
+            title: "Commit after processing",
             purpose: "consumers that keep up, but do not commit",
             trade_off: "the consumers wait for each commit",
         },

@@ -39,7 +39,10 @@ impl IncidentRun {
         let (verdict, comment) = match (works, self.cause.row().fix) {
             (false, _) => ("that does not work", format!("This fix is for {}.", facts.purpose)),
             (true, best) if best == fix => ("that works", String::new()),
-            (true, Fix::Wait) => ("that was not needed", "The lag was falling anyway. ".to_owned()),
+            (true, Fix::Wait) => (
+                "that was not needed",
+                "The lag had been falling since the alert. ".to_owned(),
+            ),
             (true, Fix::ReplaceConsumer) if !matches!(fix, Fix::AddConsumers | Fix::AddPartitions) => {
                 let luck = "The redeployment has replaced the slow consumer, too. ";
                 ("that works, but by luck", luck.to_owned())
