@@ -2,7 +2,18 @@
 
 import { add } from "./board.mjs";
 import { press } from "./handouts.mjs";
-import { arrive, expect, expectAccessible, expectNothingSticksOut, id, pass, phone, test, visit } from "./support.mjs";
+import {
+  arrive,
+  expect,
+  expectAccessible,
+  expectNothingSticksOut,
+  id,
+  pass,
+  phone,
+  playUntil,
+  test,
+  visit,
+} from "./support.mjs";
 
 test("a candidate on a phone goes from one button to a report, which prints and opens elsewhere", async ({ page }) => {
   const [title, timer] = [page.getByRole("heading", { level: 1 }), page.getByRole("timer")];
@@ -55,6 +66,7 @@ test("a candidate on a phone goes from one button to a report, which prints and 
   }
   await id(page, "cause-hot-key").click();
   await press(page, "Wait");
+  await playUntil(page, (expect) => expect(id(page, "verdict")).toBeVisible());
   await press(page, "Next");
   for (const points of [[0, 1], [2]]) {
     await press(page, "Reveal the answer");

@@ -161,15 +161,15 @@ impl Design {
         })?;
         Some(TradeOff {
             question: format!(
-                "The group “{}” retries in place until a write succeeds. “{}” is down for an hour. Who notices?",
+                "The group “{}” retries in place until a write succeeds. “{}” is down for an hour. How do you find out?",
                 group.name(),
                 group.downstream.name
             ),
-            right: "Whoever has an alert on the group's consumer lag".to_owned(),
+            right: "From an alert on the group's consumer lag".to_owned(),
             wrong: [
-                "The producers, because their writes are refused",
-                "The broker, which moves the records to a DLQ",
-                "The controller, which elects new partition leaders",
+                "From the producers, because their writes are refused",
+                "From the broker, which moves the records to a DLQ",
+                "From the controller, which elects new partition leaders",
             ],
             explanation: "Kafka decouples producers from consumers, and a broker does not know that a record has \
                           failed. Only the consumer lag grows, so it needs an alert.",

@@ -219,6 +219,7 @@ impl Design {
     fn choice(&self, effect: Effect, fault_scenario: &FaultScenario) -> String {
         match effect {
             Effect::None if self.is_outage(fault_scenario) => "They wait in the topic, and then all arrive",
+            Effect::None if fault_scenario.has_faults() => "They wait for the failover, and then all arrive",
             Effect::None => "All arrive in time",
             Effect::Flaw(ViolationKind::Late) => "None is lost, but some are too late",
             Effect::Flaw(ViolationKind::Discarded) => "A poison pill is thrown away",
@@ -236,7 +237,10 @@ impl Design {
 
 fn why_it_survives(fault_scenario: &FaultScenario) -> &'static str {
     match fault_scenario.has_faults() {
-        true => "Another replica becomes the leader, and the producers retry what was not acknowledged.",
+        true => {
+            "An in-sync replica survives, and becomes the leader. Enough are left for min.insync.replicas, so the \
+             producers' retries succeed."
+        }
         false => "The topic buffers what the consumers cannot take, as consumer lag. They catch up afterwards.",
     }
 }

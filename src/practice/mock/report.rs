@@ -27,7 +27,8 @@ pub(super) fn view(
         None => "Not yet junior level".to_owned(),
     };
     let lead = format!(
-        "“{}”, a task for a {} role, in {}.",
+        "“{}”, a task for a {} role, in {}. Your final design was tested again for this report, with fewer runs. \
+         So a failure can have other figures or another cause than on the board.",
         title_of(&interview.challenge),
         interview.level.name(),
         counted(interview.used_ms.div_ceil(60_000), "minute"),

@@ -70,12 +70,12 @@ impl Estimate {
             sink => format!("write one to “{sink}”"),
         };
         let sensible = match min < max {
-            true => format!("With headroom, {min} to {max} are sensible, and fit the budget."),
+            true => format!("{min} to {max} leave headroom on a normal day, and fit the budget."),
             false => format!("The budget pays for no more than {max}."),
         };
         let (work, busy, rate) = (time_exact(work_us), four_digits_rounded(busy(rate)), grouped(rate));
         Some(Self {
-            question: "How many consumers, and so how many partitions, keep up with headroom?",
+            question: "How many consumers, and so how many partitions, would you plan for this?",
             facts: format!(
                 "{when}, {rate} {record}s come each second. A consumer needs {work} to {task}. Assume that they spread \
                  evenly."

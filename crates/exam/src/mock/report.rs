@@ -6,7 +6,7 @@ use partitura_format::{counted, joined, listed};
 use partitura_judge::RequirementState;
 use partitura_lesson::challenge::{Challenge, Requirement};
 use partitura_lesson::practice::{COMMON, Level, QuestionBank};
-use partitura_lesson::{ListedLesson, Scenario};
+use partitura_lesson::{BEFORE_AN_INTERVIEW, ListedLesson, Scenario};
 use std::cmp::Reverse;
 use tiny_sort::stable::sort_by_key;
 
@@ -105,7 +105,9 @@ fn lessons(
         .filter(|id| interview.questions.iter().all(|asked| asked != id))
         .filter_map(|id| bank.find(id))
         .filter(|one| one.level == interview.level)
-        .filter_map(|one| listed_id(one.lesson()));
+        .filter_map(|one| listed_id(one.lesson()))
+        // Only a mistake sends a candidate back to the very first lesson.
+        .filter(|id| *id != BEFORE_AN_INTERVIEW[0]);
     let mut lessons = Vec::new();
     for id in needed.iter().copied().chain(for_the_role) {
         if !lessons.contains(&id) {
@@ -215,7 +217,7 @@ fn requirement_lines(challenge: &Challenge, runs: &MockRuns) -> Vec<ReportLine> 
 fn objections(runs: &MockRuns) -> Vec<ReportLine> {
     let line = ReportLine {
         title: "An interviewer would object".to_owned(),
-        mistake: Some(listed(&runs.marks.objections) + "."),
+        mistake: Some(joined(&runs.marks.objections, ". ") + "."),
         lesson: None,
     };
     Vec::from_iter((!runs.marks.objections.is_empty()).then_some(line))

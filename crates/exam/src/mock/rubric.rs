@@ -55,7 +55,7 @@ const fn criterion(
 #[rustfmt::skip]
 pub const RUBRIC: [(Level, &[Criterion]); 3] = [
     (Level::Junior, &[
-        criterion(["The final design fails at most two requirements.", "all but two"],
+        criterion(["The final design fails at most two requirements.", "a design that fails at most two"],
             |one| one.last_failures.len() <= 2, Performance::design),
         criterion(["At least one follow-up is right.", "one"],
             |one| one.right_follow_ups >= 1, Performance::follow_ups),
@@ -69,7 +69,7 @@ pub const RUBRIC: [(Level, &[Criterion]); 3] = [
             |one| one.unasked <= 2, Performance::questions),
         criterion(["The first test fails at most two requirements.", "all but two"],
             |one| one.first_failures <= 2, Performance::first_test),
-        criterion(["The final design meets all requirements.", "all of them"],
+        criterion(["The final design meets all requirements.", "a design that fails none"],
             |one| one.last_failures.is_empty(), Performance::design),
         criterion(["An interviewer has no objection to it.", "none"],
             |one| one.objections == 0, Performance::objections),
