@@ -160,8 +160,18 @@ impl Sprites {
 
 /// Whether the tile that `tile` must follow is among `sprites`, and still on its way.
 fn is_held_back(tile: &Tile, sprites: &BTreeMap<TileId, Sprite>) -> bool {
-    let first = tile.travel.as_ref().and_then(|travel| sprites.get(&travel.after?));
-    first.is_some_and(|first| !first.way.is_empty())
+    let Some(first) = tile.travel.as_ref().and_then(|travel| travel.after) else {
+        return false;
+    };
+    // After a redrive, it is the record's second tile that is on its way to the log.
+    let second = TileId {
+        instance: first.instance | TileId::REPEATED,
+        ..first
+    };
+    [first, second]
+        .iter()
+        .filter_map(|id| sprites.get(id))
+        .any(|sprite| !sprite.way.is_empty())
 }
 
 impl Sprite {

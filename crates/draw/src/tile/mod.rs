@@ -24,6 +24,11 @@ pub struct TileId {
     pub instance: u16,
 }
 
+impl TileId {
+    /// Added to the instance of a tile whose record is in its log more than once.
+    pub const REPEATED: u16 = 1 << u8::BITS;
+}
+
 /// The state of a record, as its tile shows it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RecordLook {

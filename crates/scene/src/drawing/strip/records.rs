@@ -2,7 +2,9 @@
 
 use crate::drawing::Sheet;
 use partitura_draw::symbols::{cross_symbol, empty_slots, more_records, open_lane, tick_symbol};
-use partitura_draw::{Ink, PathData, READ_OPACITY, RecordLook, Rect, Section, Shape, Strip, Tile, Travel, draw_tiles};
+use partitura_draw::{
+    Ink, PathData, READ_OPACITY, RecordLook, Rect, Section, Shape, Strip, Tile, TileId, Travel, draw_tiles,
+};
 use partitura_engine::base::{KeyId, Micros, Offset, ShortMap};
 use partitura_engine::log::Log;
 use partitura_run::projections::traffic::RecordId;
@@ -10,9 +12,6 @@ use std::mem::take;
 
 /// The number of cells by which a strip can scroll between two drawings, and still glide.
 const MAX_GLIDE: f64 = 1.5;
-
-/// Added to the instance of a tile whose record is in its log more than once.
-const REPEATED: u16 = 1 << u8::BITS;
 
 /// A record at its offset in a log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -31,7 +30,7 @@ impl StoredRecord {
     /// topic's own log for a second time, where it must not take over the tile of the first.
     pub(crate) fn instance(&self, of_log: u16) -> u16 {
         if self.is_forwarded && of_log == 0 {
-            REPEATED
+            TileId::REPEATED
         } else {
             of_log
         }
@@ -120,7 +119,8 @@ impl Sheet<'_> {
             let id = format!("{id}-cells-{number}");
             let shapes = self.cells(picture, section, slot);
             // A glide repaints the picture in each frame. That is only worth it if the eye can follow each record.
-            let max_glide = if strip.shows_each_record() {
+            // Stripes do not glide, so cells that did would tear away from them.
+            let max_glide = if strip.shows_each_record() && strip.sections.iter().all(|one| !one.is_compressed) {
                 MAX_GLIDE * strip.pitch
             } else {
                 0.0
@@ -158,7 +158,7 @@ impl Sheet<'_> {
             if tile.travel.is_some() {
                 // A duplicate has the id of its original.
                 while self.drawing.tiles.iter().any(|other| other.id == tile.id) {
-                    tile.id.instance = tile.id.instance.wrapping_add(REPEATED);
+                    tile.id.instance = tile.id.instance.wrapping_add(TileId::REPEATED);
                 }
                 self.record(tile);
             } else {

@@ -41,8 +41,9 @@ impl<'a> Ways<'a> {
 
     /// Returns the route of a stored record that may still be on its way.
     pub(super) fn of_stored(&self, record: &StoredRecord) -> Option<Travel> {
-        let is_followed = self.follows_each_record && self.clock.is_recent(record.sent_us);
-        if !is_followed && !self.named.contains(&record.id) {
+        // In a faster log, later records would overtake the tile, which would then slide back over them.
+        let is_followed = self.clock.is_recent(record.sent_us) || self.named.contains(&record.id);
+        if !self.follows_each_record || !is_followed {
             return None;
         }
         match record.is_forwarded {

@@ -54,7 +54,7 @@ fn a_failed_record_is_written_to_each_next_strip_and_stays_in_all() {
 
 #[test]
 fn a_redriven_record_is_a_new_tile_that_comes_from_the_dlq() {
-    let playback = open_step("retry-topics", 5, 64 * SECOND);
+    let playback = open_step("retry-topics", 5, 62_300_000);
     let id = (playback.run().world().dictionary().find_key("kite").unwrap(), 7);
     let picture = picture(&playback);
     let (partition, dlq) = (picture.log("lane-1").rect, picture.log("dead-letters").rect);
