@@ -31,7 +31,7 @@ function faultsOfText(isPhone) {
   return faults;
 }
 
-const lessons = lessonsWith(/^\[step\.ask\](?![^]*^goal = )/m);
+const lessons = lessonsWith(/^\[step\.ask\](?!.*^goal = )/ms);
 
 for (const [lesson, steps] of lessons) {
   test(`${lesson} has its answers in sight`, tagsOf(lesson), async ({ page }) => {
