@@ -58,7 +58,8 @@ impl Chooser<'_> {
                 format!("salt:16:{key}"),
             )
         }));
-        keys.push((format!("the {subject} and the user"), "compound:user:1000".to_owned()));
+        let part = if subject == "user" { "device" } else { "user" };
+        keys.push((format!("the {subject} and the {part}"), format!("compound:{part}:1000")));
         keys.push(("none".to_owned(), "none".to_owned()));
         self.list("Key", Setting::KEY, &keys)
     }

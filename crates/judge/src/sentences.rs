@@ -69,7 +69,7 @@ impl Design {
         let source = self.source();
         let usual = self.usual_rate();
         let peak = match self.peak_rate() {
-            peak if peak > usual => format!(", with a peak of {}", grouped(peak)),
+            peak if peak > usual => format!(", with a short peak of {}, which the topic can buffer", grouped(peak)),
             _ => String::new(),
         };
         let partitions = match self.setup.topics[source].partitions {
@@ -159,8 +159,8 @@ impl Design {
             KeyRule::None if topic.workload.key == KeyRule::None => spread("I use no partition key"),
             KeyRule::None => spread("The partitioner ignores the key"),
             KeyRule::Subject => format!(
-                "The partition key is the {subject}, which guarantees ordering per {subject}. The trade-off is skew: \
-                 one busy {subject} makes a hot partition."
+                "The partition key is the {subject}, so the topic keeps the ordering per {subject}. The trade-off is \
+                 skew: one busy {subject} makes a hot partition."
             ),
             KeyRule::Salt { shards, only } => {
                 let salted = match only.is_empty() {

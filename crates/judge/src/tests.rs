@@ -182,8 +182,8 @@ fn the_sentences_follow_the_design() {
             "I plan for a throughput of 40 notifications a second. The topic has 2 partitions, for parallelism. A \
              write to the provider sink takes 35 ms, so one thread handles about 28 a second. I give its consumer \
              group 2 consumers.",
-            "The partition key is the user, which guarantees ordering per user. The trade-off is skew: one busy user \
-             makes a hot partition.",
+            "The partition key is the user, so the topic keeps the ordering per user. The trade-off is skew: one busy \
+             user makes a hot partition.",
             "For durability I use replication factor 3, min.insync.replicas=2 and acks=all, so an acknowledged \
              notification survives a leader failover. The trade-off is availability: with fewer than 2 in-sync \
              replicas, writes are refused.",
@@ -200,7 +200,7 @@ fn the_sentences_follow_the_design() {
     assert!(delivery.contains("provider sink is at-most-once"), "{delivery}");
     let [load, ..] = say("ad-clicks;partitions=9;group.id=billers;consumers=9;sink.name=billing");
     assert!(
-        load.contains("1\u{202f}000 clicks a second, with a peak of 1\u{202f}500"),
+        load.contains("1\u{202f}000 clicks a second, with a short peak of 1\u{202f}500"),
         "{load}"
     );
 }

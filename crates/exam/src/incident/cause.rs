@@ -134,7 +134,7 @@ table! {
             step: 1,
             detail: Detail::Load,
             answer: "The lag is left over from an outage. More goes out than comes in, so I estimate when it is gone, \
-                     and wait. I add consumers only if that is too late.",
+                     and wait.",
         },
     }
 }

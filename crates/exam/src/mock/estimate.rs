@@ -75,7 +75,7 @@ impl Estimate {
         };
         let (work, busy, rate) = (time_exact(work_us), four_digits_rounded(busy(rate)), grouped(rate));
         Some(Self {
-            question: "How many consumers, and so how many partitions, would you plan for this?",
+            question: "How many consumers, and so how many partitions, keep this free of lag?",
             facts: format!(
                 "{when}, {rate} {record}s come each second. A consumer needs {work} to {task}. Assume that they spread \
                  evenly."

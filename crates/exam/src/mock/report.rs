@@ -179,7 +179,7 @@ fn effort(interview: &MockInterview, challenge: &Challenge, runs: &MockRuns) -> 
         ),
         mistake: titles(&|index| runs.first_test.get(index) == Some(&false))
             .map(|titles| format!("It failed {titles}.")),
-        lesson: None,
+        lesson: listed_id(runs.first_lesson.as_deref()),
     };
     let objections = interview
         .opened_objections

@@ -35,6 +35,8 @@ pub struct MockRuns {
     pub marks: DesignMarks,
     /// Whether the first test met each requirement. Without a test, the final design counts as the first.
     pub first_test: Vec<bool>,
+    /// The id of the lesson on the first mistake that the first test found.
+    pub first_lesson: Option<String>,
     /// The interviewer's questions about the final design.
     pub follow_ups: Vec<FollowUp>,
     /// Five sentences that present the final design, or the best known one if [`MockRuns::is_good`] is false.
@@ -57,10 +59,11 @@ impl MockRuns {
         let met =
             |marks: &DesignMarks| Vec::from_iter(marks.verdicts.iter().map(|one| one.state == RequirementState::Met));
         let marks = DesignMarks::new(challenge, file)?;
-        let first_test = match &submission.first_design {
-            Some(first) if first != file => met(&DesignMarks::new(challenge, first)?),
-            _ => met(&marks),
+        let first = match &submission.first_design {
+            Some(first) if first != file => DesignMarks::new(challenge, first)?,
+            _ => marks.clone(),
         };
+        let first_hint = first.verdicts.iter().find_map(|verdict| verdict.hint);
         let design = Design::new(&plan_of(challenge, file)?)?;
         let is_good = !met(&marks).contains(&false) && marks.objections.is_empty();
         let mut follow_ups = design.follow_ups(submission.seed)?;
@@ -71,7 +74,8 @@ impl MockRuns {
             follow_ups,
             sentences: if is_good { design } else { best_design(challenge)? }.sentences(),
             marks,
-            first_test,
+            first_test: met(&first),
+            first_lesson: first_hint.map(|hint| hint.lesson().to_owned()),
             is_good,
         })
     }

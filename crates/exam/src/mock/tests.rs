@@ -210,7 +210,7 @@ fn the_report_ranks_candidates_by_their_first_test_and_their_hints() {
     assert_eq!(
         report.next_level.unwrap().1,
         [
-            "Your first test met 1 of 6 requirements. The senior level needs all but two.",
+            "Your first test met 1 of 6 requirements. The senior level needs one that fails at most two.",
             "You used 4 hints. The senior level needs at most two."
         ]
     );
