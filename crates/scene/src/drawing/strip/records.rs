@@ -154,7 +154,12 @@ impl Sheet<'_> {
             self.drawing.logs.last_mut().unwrap().cells.push((record, rect));
 
             let mut tile = self.stored_tile(picture, &record, rect);
-            tile.travel = (picture.travel)(&record).or_else(|| tile.is_named().then(Travel::default));
+            // Of a record's tiles in several logs, the youngest gets the name.
+            let in_place = || Travel {
+                age_ms: self.age_ms(record.sent_us),
+                ..Travel::default()
+            };
+            tile.travel = (picture.travel)(&record).or_else(|| tile.is_named().then(in_place));
             if tile.travel.is_some() {
                 // A duplicate has the id of its original.
                 while self.drawing.tiles.iter().any(|other| other.id == tile.id) {

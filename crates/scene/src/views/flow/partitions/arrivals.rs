@@ -24,7 +24,6 @@ pub(super) struct Ways<'a> {
     redrives: &'a Redrives,
     clock: WallClock,
     follows_each_record: bool,
-    named: Vec<RecordId>,
 }
 
 impl<'a> Ways<'a> {
@@ -35,15 +34,13 @@ impl<'a> Ways<'a> {
             redrives,
             clock: sheet.clock(),
             follows_each_record: sheet.follows_each_record,
-            named: sheet.named.iter().map(|(id, _)| *id).collect(),
         }
     }
 
     /// Returns the route of a stored record that may still be on its way.
     pub(super) fn of_stored(&self, record: &StoredRecord) -> Option<Travel> {
         // In a faster log, later records would overtake the tile, which would then slide back over them.
-        let is_followed = self.clock.is_recent(record.sent_us) || self.named.contains(&record.id);
-        if !self.follows_each_record || !is_followed {
+        if !self.follows_each_record || !self.clock.is_recent(record.sent_us) {
             return None;
         }
         match record.is_forwarded {
@@ -74,7 +71,10 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, row: &Row, ways: &Ways) {
     for record in stored {
         let mut tile = sheet.keyed_tile(record.id, record.instance(Row::INSTANCE), slot, flow.names_keys);
         tile.travel = ways.of_stored(&record);
-        sheet.record_once(tile);
+        // A redrive gets its line with the first acknowledgement. Until then, the tile would start at its destination.
+        if tile.travel.as_ref().is_none_or(|travel| !travel.route.is_empty()) {
+            sheet.record_once(tile);
+        }
     }
 
     draw_unstored(sheet, flow, row, ways);

@@ -54,17 +54,26 @@ fn a_failed_record_is_written_to_each_next_strip_and_stays_in_all() {
 
 #[test]
 fn a_redriven_record_is_a_new_tile_that_comes_from_the_dlq() {
-    let playback = open_step("retry-topics", 5, 62_300_000);
+    let mut playback = open_step("retry-topics", 5, 61_900_000);
+    let id = (playback.run().world().dictionary().find_key("kite").unwrap(), 7);
+    let mut comes_from_the_dlq = Vec::new();
+    watch(&mut playback, 62_200_000, 50_000, |picture| {
+        let (partition, dlq) = (picture.log("lane-1").rect, picture.log("dead-letters").rect);
+        let stored = picture.tiles.iter().filter(|tile| partition.contains(&tile.rect));
+        let redriven = stored.filter(|tile| record_of(tile) == Some(id) && tile.id != tile_id(id, 0));
+        comes_from_the_dlq.extend(redriven.map(|tile| tile.travel.as_ref().unwrap().route[0].y >= dlq.y));
+    });
+    assert_eq!(comes_from_the_dlq, [true; 4]);
+}
+
+#[test]
+fn a_stored_record_does_not_set_off_again_when_the_clip_slows_down() {
+    let playback = open_step("retry-topics", 5, 61_850_000);
     let id = (playback.run().world().dictionary().find_key("kite").unwrap(), 7);
     let picture = picture(&playback);
-    let (partition, dlq) = (picture.log("lane-1").rect, picture.log("dead-letters").rect);
-    let mut tiles = picture
-        .tiles
-        .iter()
-        .filter(|tile| record_of(tile) == Some(id) && partition.contains(&tile.rect));
-    let redriven = tiles.next_back().unwrap();
-    assert_ne!(redriven.id, tile_id(id, 0));
-    assert!(redriven.travel.as_ref().unwrap().route[0].y >= dlq.y);
+    let stored = picture.tiles.iter().find(|tile| tile.id == tile_id(id, 0)).unwrap();
+    let travel = stored.travel.as_ref().unwrap();
+    assert!(travel.route.is_empty() && travel.age_ms > 0.0);
 }
 
 #[test]
