@@ -152,10 +152,9 @@ test("records fly on the canvas; with reduced motion nothing does, and the backl
   expect(await value(lane)).toBeGreaterThan(before);
 });
 
-test("the timeline's chart keeps up while every frame is slow", async ({ page }) => {
+test("the timeline's chart keeps up while every frame is slow", async ({ page, slowDown }) => {
   await openFlow(page, `${HOT};at=2`);
-  const devtools = await page.context().newCDPSession(page);
-  await devtools.send("Emulation.setCPUThrottlingRate", { rate: 12 });
+  await slowDown(12);
   await playInRealTime(page);
   const chart = () => page.locator(".timeline-curves").evaluate((canvas) => canvas.toDataURL());
   for (let changes = 0; changes < 3; changes++) {

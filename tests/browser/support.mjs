@@ -39,6 +39,15 @@ export const test = base.extend({
   /** Whether a lesson opens with its views, its timeline and its rarer buttons, as after a press on Tools. */
   hasLessonTools: [true, { option: true }],
 
+  /** Slows the processor by a factor. The next tests use the same tab, so it is restored even if this one fails. */
+  slowDown: async ({ context, page }, use) => {
+    const devtools = await context.newCDPSession(page);
+    const setRate = (rate) => devtools.send("Emulation.setCPUThrottlingRate", { rate });
+    await use(setRate);
+    await setRate(1);
+    await devtools.detach();
+  },
+
   context: async ({ context, site, complaints, hasLessonTools, trace }, use, testInfo) => {
     if (hasLessonTools) await context.addInitScript(switchOn, "lesson-tools");
     // A service worker would hide requests from the tests, and stay for the next one. offline.spec.mjs has one.
