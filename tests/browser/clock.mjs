@@ -30,12 +30,35 @@ export function installClock() {
       port2.postMessage(null);
     });
 
+  // The browser reports a new size in its next real frame, which can come after any number of this clock's frames.
+  const sizeListeners = new Set();
+  globalThis.ResizeObserver = class extends ResizeObserver {
+    constructor(listener) {
+      super(listener);
+      this.listener = listener;
+    }
+    observe(...what) {
+      super.observe(...what);
+      sizeListeners.add(this.listener);
+    }
+    disconnect() {
+      super.disconnect();
+      sizeListeners.delete(this.listener);
+    }
+  };
+
+  /** Ends a frame as the browser does: the page learns its sizes. Its listeners measure, and so need no entries. */
+  const reportSizes = () => {
+    for (const listener of sizeListeners) listener([]);
+    return nextTask();
+  };
+
   /** Moves the clock in one leap, and runs the timers that are due, the earliest first. A frame comes only once. */
   globalThis.passTime = async (ms) => {
     now += ms;
     for (;;) {
       const [id, timer] = [...timers].sort(([, one], [, other]) => one.at - other.at)[0] ?? [];
-      if (!(timer?.at <= now)) return;
+      if (!(timer?.at <= now)) return reportSizes();
       if (timer.every === undefined) timers.delete(id);
       else timer.at = now + Math.max(timer.every, 1);
       timer.run();

@@ -8,16 +8,6 @@ export async function unseenMarks() {
   const [FRAME_MS, MAX_FRAMES, SLACK_PX] = [100, 1200, 2];
   const all = (selector) => [...document.querySelectorAll(selector)];
 
-  /** Waits until the browser has laid the page out. A picture learns its size only then. */
-  const laidOut = () =>
-    new Promise((done) => {
-      const observer = new ResizeObserver(() => {
-        observer.disconnect();
-        realSetTimeout(done);
-      });
-      observer.observe(document.body);
-    });
-
   /** Whether the window and all that clips the element show it whole. A thing that is larger must fill them. */
   function isInView(element) {
     const seen = { left: 0, top: 0, right: innerWidth, bottom: innerHeight };
@@ -61,7 +51,6 @@ export async function unseenMarks() {
   const problems = marks().map(() => "is never marked");
   for (let frame = 0, still = 0; problems.some(Boolean) && still < 4 && frame < MAX_FRAMES; frame++) {
     const isDue = (mark, index) => mark.name !== undefined && problems[index];
-    if (marks().some(isDue)) await laidOut();
     marks().forEach((mark, index) => {
       if (isDue(mark, index)) problems[index] = problemOf(mark);
     });
