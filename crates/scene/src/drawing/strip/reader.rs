@@ -15,6 +15,8 @@ const COPY_MS: f64 = 1_000.0;
 const MAX_COPY_SIDE: f64 = 30.0;
 /// Added to the instance of a log's tiles, for their copies.
 const COPIES: u16 = 1 << 15;
+/// Added for each further reader. It leaves the bit for a record's second tile free.
+const COPIES_OF_READER: u16 = TileId::REPEATED << 1;
 
 /// A cursor on a strip, and the line from it to a consumer.
 #[derive(Debug, Clone, PartialEq)]
@@ -85,7 +87,7 @@ impl ReaderLine {
 impl Sheet<'_> {
     /// Returns the id of the copy that the group `reader` gets of a record, from the log whose tiles have `instance`.
     pub(crate) fn copy_id(record: RecordId, instance: u16, reader: u16) -> TileId {
-        tile_id(record, COPIES | reader << u8::BITS | instance)
+        tile_id(record, COPIES | (reader * COPIES_OF_READER) | instance)
     }
 
     /// Sends a copy of each record that was just read along `line`, which is `width` pixels wide: as a tile if the eye
