@@ -18,6 +18,8 @@ const MAX_GLIDE: f64 = 1.5;
 pub(crate) struct StoredRecord {
     pub(crate) id: RecordId,
     pub(crate) offset: Offset,
+    /// The offset of the record's cell in its strip. It differs only in a log that is aligned with another one.
+    pub(crate) strip_offset: Offset,
     pub(crate) key: Option<KeyId>,
     /// When the record was sent to this log.
     pub(crate) sent_us: Micros,
@@ -43,6 +45,7 @@ impl StoredRecord {
         Some(Self {
             id: record.id(),
             offset,
+            strip_offset: offset,
             key: record.key,
             sent_us: entry.batch.sent_us(index),
             is_forwarded: !entry.batch.headers().is_empty(),
@@ -59,6 +62,10 @@ pub(crate) struct LogPicture<'a> {
     pub(crate) log: &'a Log,
     /// The positions of the offsets. The replicas of a partition share them, so the log may end earlier.
     pub(crate) strip: &'a Strip,
+    /// The offset of the strip at which the log ends.
+    pub(crate) end: Offset,
+    /// Translates an offset of the strip into one of the log. `None` if the log has nothing there.
+    pub(crate) own_offset: &'a dyn Fn(Offset) -> Option<Offset>,
     /// The colour of a symptom, which tints the strip.
     pub(crate) symptom: Option<Ink>,
     /// Whether the tiles name their keys.
@@ -79,6 +86,8 @@ impl<'a> LogPicture<'a> {
             instance: 0,
             log,
             strip,
+            end: log.end(),
+            own_offset: &Some,
             symptom: None,
             shows_keys: true,
             shows_names: true,
@@ -89,7 +98,12 @@ impl<'a> LogPicture<'a> {
 
     /// The free slot for the log's next record.
     pub(crate) fn next_slot(&self) -> Rect {
-        self.strip.slot(self.strip.border(self.log.end()))
+        self.strip.slot(self.strip.border(self.end))
+    }
+
+    fn record_at(&self, strip_offset: Offset) -> Option<StoredRecord> {
+        let record = StoredRecord::at(self.log, (self.own_offset)(strip_offset)?)?;
+        Some(StoredRecord { strip_offset, ..record })
     }
 }
 
@@ -146,8 +160,10 @@ impl Sheet<'_> {
         let mut shapes = Vec::new();
         let mut tiles = Vec::new();
         for (offset, rect) in picture.strip.cells(section).filter(|(_, rect)| rect.x < next.x - 0.5) {
-            let Some(record) = StoredRecord::at(picture.log, offset) else {
-                shapes.extend(no_record(picture.log, offset, rect));
+            let Some(record) = picture.record_at(offset) else {
+                if let Some(offset) = (picture.own_offset)(offset) {
+                    shapes.extend(no_record(picture.log, offset, rect));
+                }
                 continue;
             };
             #[cfg(test)]
@@ -225,7 +241,7 @@ impl Sheet<'_> {
     fn stripes(&self, picture: &LogPicture, section: &Section) -> Vec<Shape> {
         let mut paths: ShortMap<(Ink, bool), PathData> = ShortMap::new();
         for (offset, rect) in picture.strip.stripes(section) {
-            let Some(record) = StoredRecord::at(picture.log, offset) else {
+            let Some(record) = picture.record_at(offset) else {
                 continue;
             };
             let key = Ink::without_letters(self.shown.palette.colour(record.id.0));

@@ -28,9 +28,10 @@ impl DrawnLog {
         let LogPicture { log, strip, .. } = *picture;
         let runs = strip.sections.iter().filter(|section| !section.is_compressed);
         let stored = runs.map(|section| strip.offsets(section)).flat_map(|offsets| {
-            let entries = log.entries_from(offsets.start);
-            entries
-                .take_while(move |entry| entry.base_offset <= offsets.end + 1_000)
+            let start = offsets.clone().find_map(picture.own_offset).unwrap_or(0);
+            let end = start + offsets.end - offsets.start;
+            log.entries_from(start)
+                .take_while(move |entry| entry.base_offset <= end + 1_000)
                 .flat_map(LogEntry::records)
         });
         let stored = stored.filter(|(offset, _)| *offset >= log.start());

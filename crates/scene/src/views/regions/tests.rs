@@ -185,3 +185,20 @@ fn the_headline_of_the_way_back_names_no_part_that_the_picture_lacks() {
     }
     assert_eq!(wrong, []);
 }
+
+#[test]
+fn a_mirrored_record_is_below_its_original_even_if_its_offset_differs() {
+    let transactions = "transactional.id=shop;transaction.interval.ms=150";
+    let duplicates = "mirror.direction=one-way;@6=crash:mirror;@7=start:mirror";
+    for (settings, at_s) in [(transactions, 8), (transactions, 16), (duplicates, 13)] {
+        let picture = wide(&open(&format!("region-fails;{settings}"), at_s * 1_000_000));
+        let [source, remote] = ["log-east-orders", "log-west-east.orders"].map(|id| &picture.log(id).cells);
+        assert!(remote.len() > 5, "{settings}");
+        for (copy, cell) in remote {
+            let above = source.iter().find(|(_, other)| other.x == cell.x);
+            assert_eq!(above.map(|(original, _)| original.id), Some(copy.id), "{settings}");
+            assert_ne!(above.unwrap().0.offset, copy.offset, "{settings}");
+        }
+        assert_eq!(picture.faults(), [""; 0]);
+    }
+}

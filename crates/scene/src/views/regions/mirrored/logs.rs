@@ -41,9 +41,7 @@ fn draw_log(sheet: &mut Sheet, layout: &Layout, column: &Column, log: &RegionLog
     };
     let repeats = pair.repeats();
     let look = |record: &StoredRecord| {
-        let has = |offsets: &Range<Offset>| {
-            (log.own_offset(offsets.start)..log.own_offset(offsets.end)).contains(&record.offset)
-        };
+        let has = |offsets: &Range<Offset>| offsets.contains(&record.strip_offset);
         match is_remote {
             true if column.shows_offsets && repeats.iter().any(has) => RecordLook::Again,
             false if log.is_down && has(&pair.tail()) => RecordLook::Plain,
@@ -53,7 +51,7 @@ fn draw_log(sheet: &mut Sheet, layout: &Layout, column: &Column, log: &RegionLog
     let producer = layout.client(origin, Client::Producer);
     let (clock, is_slow) = (sheet.clock(), !sheet.is_too_fast(pair.source.topic.rate()));
     let travel = |record: &StoredRecord| {
-        let x = strip.cell(record.offset).centre().x;
+        let x = strip.cell(record.strip_offset).centre().x;
         let route = match is_remote {
             true => vec![Point::new(x, column.source_lane.centre().y)],
             false => vec![
@@ -74,6 +72,14 @@ fn draw_log(sheet: &mut Sheet, layout: &Layout, column: &Column, log: &RegionLog
         instance: instance(origin, is_remote),
         // Both regions number the records of a subject from 1, so only one of east can be the one that a lesson names.
         shows_names: origin == Region::East,
+        end: log.stored.end,
+        own_offset: &|offset| {
+            if is_remote {
+                pair.remote_offset(offset)
+            } else {
+                Some(offset)
+            }
+        },
         look: &look,
         travel: &travel,
         ..LogPicture::new(&format!("log-{region}-{topic}"), log.log, strip)

@@ -1,7 +1,7 @@
 //! A source log and its remote log at one moment. All offsets are expressed as source offsets, so a record has the same
 //! position in both logs.
 
-use super::offsets::{matching_ranges, position_in_source};
+use super::offsets::{matching_ranges, offset_in, position_in_source};
 use partitura_engine::base::{Micros, NodeId, Offset, PartitionId, System};
 use partitura_engine::command::Region;
 use partitura_engine::log::Log;
@@ -75,6 +75,17 @@ impl<'w> LogPair<'w> {
             fetched: last_fetch(source.world(), source.topic_id()?.partition_at(partition)),
             mirror_runs,
         })
+    }
+
+    /// Returns the remote offset of the record at a source offset, or `None` if it is not mirrored.
+    pub(super) fn remote_offset(&self, offset: Offset) -> Option<Offset> {
+        let remote = &self.remote;
+        if !remote.stored.contains(&offset) {
+            return None;
+        }
+        // Only markers, aborted records and duplicates change a record's distance from the end.
+        let expected = remote.log.end().saturating_sub(remote.stored.end - offset);
+        offset_in(remote.log, expected, self.source.log, offset)
     }
 
     /// The source offsets that are not replicated to the remote log yet.

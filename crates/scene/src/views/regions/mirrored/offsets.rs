@@ -11,24 +11,27 @@ const PROBES: u64 = 64;
 /// count.
 const MAX_BATCHES: usize = 2_048;
 
-/// Finds the source offset of the record at `offset` in the remote log, or `None` if it is not found. The search relies
-/// on MirrorMaker keeping the record's timestamp.
-fn offset_in_source(source: &Log, remote: &Log, offset: Offset) -> Option<Offset> {
-    let entry = remote.entries_from(offset).next()?;
+/// Finds the offset in `log` of the record that `other` has at `offset`. The search begins at `expected`, and relies on
+/// MirrorMaker keeping the record's timestamp.
+pub(super) fn offset_in(log: &Log, expected: Offset, other: &Log, offset: Offset) -> Option<Offset> {
+    let entry = other.entries_from(offset).next()?;
     let (index, wanted) = entry.record_at(offset)?;
     let timestamp = entry.batch.create_time_at(index);
-    let entries = source.entries_from(source.start());
-    let late_enough = entries.filter(|entry| entry.batch.max_timestamp() >= timestamp);
-    let mut records = late_enough.take(MAX_BATCHES).flat_map(LogEntry::records);
-    let found = records.find(|(_, record)| (record.subject, record.sequence) == (wanted.subject, wanted.sequence));
-    found.map(|(offset, _)| offset)
+    let search = |from: Offset| {
+        let entries = log.entries_from(from);
+        let late_enough = entries.filter(|entry| entry.batch.max_timestamp() >= timestamp);
+        let mut records = late_enough.take(MAX_BATCHES).flat_map(LogEntry::records);
+        records.find_map(|(offset, record)| (record.id() == wanted.id()).then_some(offset))
+    };
+    search(expected.max(log.start())).or_else(|| search(log.start()))
 }
 
 /// Maps a position in the remote log to one in the source: before the same record, or after the last replicated one.
 /// Returns the source's log start offset if the source no longer has the record.
 pub(super) fn position_in_source(source: &Log, remote: &Log, offset: Offset) -> Offset {
-    let after_previous = || Some(offset_in_source(source, remote, offset.checked_sub(1)?)? + 1);
-    let position = offset_in_source(source, remote, offset).or_else(after_previous);
+    let in_source = |offset: Offset| offset_in(source, offset, remote, offset);
+    let after_previous = || Some(in_source(offset.checked_sub(1)?)? + 1);
+    let position = in_source(offset).or_else(after_previous);
     position
         .unwrap_or(0)
         .clamp(source.start(), source.end().max(source.start()))

@@ -1,6 +1,6 @@
-//! The strips of a source log and of its remote log. A record has the same x in both.
+//! The strips of a source log and of its remote log. Both count in source offsets, so a record has the same x in both.
 
-use super::model::{LogPair, RegionLog};
+use super::model::LogPair;
 use crate::drawing::Sheet;
 use partitura_draw::{Rect, Strip, StripContent};
 use partitura_engine::base::Offset;
@@ -43,18 +43,9 @@ impl Strips {
             half_backlog: if shows_all { 0.0 } else { sheet.half_backlog() },
         };
 
-        // The markers of transactions are not mirrored, so the offsets of the remote log can be lower.
-        let own = |offset: Offset| pair.remote.own_offset(offset);
-        let of_remote = StripContent {
-            offsets: own(content.offsets.start)..own(content.offsets.end),
-            cursor: content.cursor.map(own),
-            named: content.named.iter().copied().map(own).collect(),
-            pinned: content.pinned.iter().copied().map(own).collect(),
-            ..content
-        };
         let cell_width = (source.w / CELLS).min(MAX_CELL_ASPECT * source.h).max(MIN_CELL_WIDTH);
         Self {
-            remote: Strip::new(remote, cell_width, &of_remote),
+            remote: Strip::new(remote, cell_width, &content),
             source: Strip::new(source, cell_width, &content),
         }
     }
@@ -68,12 +59,5 @@ impl Strips {
     pub(super) fn stretch(&self, lane: Rect, offsets: &Range<Offset>) -> Rect {
         let x = self.x(offsets.start);
         Rect::new(x, lane.y, (self.x(offsets.end) - x).max(0.0), lane.h)
-    }
-}
-
-impl RegionLog<'_> {
-    /// Returns the offset in this log that is as far from its end as the source offset `offset`.
-    pub(super) fn own_offset(&self, offset: Offset) -> Offset {
-        (offset + self.log.end()).saturating_sub(self.stored.end)
     }
 }
