@@ -64,7 +64,9 @@ pub(crate) fn utilization(run: &Run, group: Focus, number: u8) -> Option<f64> {
         return Some(1.0);
     }
 
-    let per_s: f64 = owned().map(|own| rate_out(run, group, own.partition)).sum();
+    // Until its first fetch is answered, a new owner is idle, and the partition's rate is that of the former owner.
+    let fetched = owned().filter(|own| own.high_watermark > 0);
+    let per_s: f64 = fetched.map(|own| rate_out(run, group, own.partition)).sum();
     Some((per_s * each_us as f64 / 1e6 / f64::from(workers)).min(1.0))
 }
 
@@ -78,5 +80,22 @@ fn rate_out(run: &Run, group: Focus, partition: PartitionId) -> f64 {
             .reads()
             .out_rate(partition.index, world.now()),
         None => record_flow(run, Party::Group(group.group), partition).map_or(0.0, |flow| flow.per_s(run.now())),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::playing::open;
+
+    #[test]
+    fn a_new_owner_is_idle_until_it_has_records() {
+        let shares = [47_000_000, 47_500_000].map(|at_us| {
+            let playback = open("consumer-dies", at_us);
+            let run = playback.run();
+            assert_eq!(run.focus().view().consumers[1].owned.len(), 1);
+            utilization(run, run.focus(), 2)
+        });
+        assert_eq!(shares, [Some(0.0), Some(1.0)]);
     }
 }
