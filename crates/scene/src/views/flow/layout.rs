@@ -148,12 +148,14 @@ impl Layout {
             hash_height,
         );
         let mut y = top + head_height;
+        // A new row slides in from below the one above it, which has not made room yet.
+        let mut drawn_bottom = head.bottom();
         for (index, pitch) in pitches.into_iter().enumerate() {
             let partition = chosen.get(index).map(|row| row.partition);
             let part = (partition, index.checked_sub(main_rows));
             let bounds = Rect {
-                y: sheet.ease(part, "y", y),
-                h: sheet.motion.ease_from(part, "pitch", sheet.font, pitch),
+                y: sheet.motion.ease_from(part, "y", drawn_bottom, y),
+                h: sheet.ease(part, "pitch", pitch),
                 ..layout.strips
             };
             match partition {
@@ -165,6 +167,7 @@ impl Layout {
                 None => layout.side_rows.push(RowBounds::new(bounds)),
             }
             y += pitch;
+            drawn_bottom = bounds.bottom();
         }
         layout
     }

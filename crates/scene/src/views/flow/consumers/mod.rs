@@ -125,12 +125,13 @@ pub(super) fn lay_out(sheet: &mut Sheet, flow: &Flow, layout: &Layout) -> Vec<Ca
 
         let part = ("card", member.look.node);
         let late = sheet.motion.ease_from(part, "late", SLIDE_IN_DISTANCE, 0.0);
-        let rect = Rect::new(
-            column.x + late,
-            sheet.ease(part, "y", top),
-            column.w,
-            sheet.ease(part, "h", height),
-        );
+        // The column eases, too. In pixels, a card would trail behind it, and cover the rows below.
+        let mut ease = |name, length: f64| {
+            let permille = 1_000.0 * length / column.h;
+            length + (sheet.ease(part, name, permille) - permille) * column.h / 1_000.0
+        };
+        let y = column.y + ease("y", top - column.y);
+        let rect = Rect::new(column.x + late, y, column.w, ease("h", height));
         Card { member, rect }
     };
     members.into_iter().enumerate().map(card).collect()

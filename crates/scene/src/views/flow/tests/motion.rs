@@ -151,6 +151,28 @@ fn a_ribbon_ends_at_a_partition_of_its_key_while_the_keys_change() {
     });
 }
 
+#[test]
+fn new_rows_do_not_cover_those_that_make_room_for_them() {
+    for action in ["add-partitions:6", "redeploy-consumers:failure.policy=retry-topics"] {
+        let mut playback = open(
+            &format!("empty-cluster;rate=20;failure.percent=20;@6={action}"),
+            5 * SECOND,
+        );
+        let mut counts = Vec::new();
+        watch(&mut playback, 12 * SECOND, SECOND / 10, |picture| {
+            let strips = Vec::from_iter(picture.logs.iter().map(|log| log.rect));
+            for (index, strip) in strips.iter().enumerate() {
+                assert!(!strips[..index].iter().any(|other| other.overlaps(strip)), "{action}");
+            }
+            let last_card = picture.hotspot("consumer-3").rect;
+            let mut side_rows = picture.logs.iter().filter(|log| !log.id.starts_with("lane-"));
+            assert!(side_rows.all(|log| log.rect.y > last_card.bottom()), "{action}");
+            counts.push(strips.len());
+        });
+        assert!(counts.first() < counts.last(), "{action}");
+    }
+}
+
 mod sweep {
     use super::*;
     use crate::lesson::still::StepPictures;
