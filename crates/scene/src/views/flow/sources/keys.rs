@@ -151,7 +151,11 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout, sources: &[S
             if is_quiet { Ink::Soft } else { Ink::Text },
             &source.name,
         );
-        let name = name.strong_if(!is_quiet).end().fit_among(bar.x - BAR_GAP, &names);
+        let mut name = name.strong_if(!is_quiet).end();
+        if name.bounds().x < 0.0 {
+            // A shortened name needs a margin, because its ellipsis is wider than the average letter.
+            name = name.fit_among(bar.x - BAR_GAP - column.x, &names);
+        }
         if source.is_producer {
             // The name is the step's label.
             sheet.keep_clear(name.bounds());
