@@ -100,6 +100,16 @@ impl Incident {
         incident.script.seed = seed.into();
         incident.set_up(group, key);
         incident.add_fault();
+        // Other causes have it too, so that a second topic does not give the answer away. A poison pill needs a DLQ,
+        // which is simulated only for a group with one topic.
+        let has_quiet_topic = match cause {
+            LagCause::UnevenAssignment => true,
+            LagCause::PoisonPill => false,
+            _ => incident.random.random_ratio(1, 3),
+        };
+        if has_quiet_topic {
+            incident.add_quiet_topic();
+        }
         incident
     }
 
@@ -198,7 +208,7 @@ impl Incident {
                 self.script.act(ALERT_S * 1_000 - 1_000, format!("stop:b{broker}"));
             }
             LagCause::SlowDependency => self.act(format!("sink.lock.ms:{:.1}", 1_200.0 * overload / self.rate)),
-            LagCause::UnevenAssignment => self.add_quiet_topic(overload),
+            LagCause::UnevenAssignment => self.switch_assignor(overload),
             LagCause::CatchingUp => {
                 self.set_load(0.6..0.7);
                 self.stop_consumers_until(ALERT_S);
@@ -213,13 +223,18 @@ impl Incident {
         }
     }
 
-    /// The group reads a second topic, and is redeployed with the default assignor of KIP-848.
-    fn add_quiet_topic(&mut self, overload: f64) {
-        self.set_load(overload / 2.0..overload / 2.0 + 0.01);
+    /// The group also reads a topic with hardly any records.
+    fn add_quiet_topic(&mut self) {
         let script = &mut self.script;
         script.set(Setting::MORE_TOPICS, "audit");
         script.set_named("audit/rate", 1);
         script.set(Setting::GROUP_TOPICS, format!("{},audit", self.topic));
+    }
+
+    /// The group is redeployed with the default assignor of KIP-848, which can give one consumer a whole topic.
+    fn switch_assignor(&mut self, overload: f64) {
+        self.set_load(overload / 2.0..overload / 2.0 + 0.01);
+        let script = &mut self.script;
         script.set(Setting::GROUP_PROTOCOL, "consumer");
         // With the default, the group's start would still show in the chart.
         script.set(Setting::GROUP_CONSUMER_HEARTBEAT_INTERVAL_MS, 1_000);

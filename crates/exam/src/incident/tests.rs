@@ -121,6 +121,14 @@ fn a_missed_cause_comes_back_until_it_is_recognised() {
 }
 
 #[test]
+fn a_second_topic_does_not_give_the_cause_away() {
+    let runs = (0..100).map(|seed| IncidentRun::new(&Incident::from_seed(seed)).unwrap());
+    let with_two = runs.filter(|run| run.world().topics().count() == 2);
+    let (uneven, others): (Vec<_>, Vec<_>) = with_two.partition(|run| run.cause == LagCause::UnevenAssignment);
+    assert!(others.len() > uneven.len());
+}
+
+#[test]
 fn each_cause_has_its_lesson() {
     for cause in LagCause::ALL {
         assert!(partitura_lesson::question_of(cause.row().lesson).is_some(), "{cause:?}");
