@@ -231,6 +231,25 @@ fn a_member_that_comes_or_goes_while_its_group_forms_causes_a_rebalance() {
 }
 
 #[test]
+fn a_static_member_that_returns_in_time_causes_no_rebalance() {
+    let cases = [
+        ("10=stop:c2 15=start:c2", 0),
+        ("10=stop:c2", 1),
+        ("10=stop:c2 12=consumers:4 25=start:c2", 1),
+    ];
+    for protocol in ["classic", "consumer"] {
+        let settings = format!("group.protocol={protocol} group.instance.id=w consumers=3 partitions=6");
+        for (actions, rebalances) in cases {
+            let report = play(&settings, actions, "70s");
+            assert_eq!(
+                report["groups"][0]["waits"]["rebalances"], rebalances,
+                "{protocol}: {actions}"
+            );
+        }
+    }
+}
+
+#[test]
 fn only_the_rebalance_that_forms_a_group_is_left_out() {
     for protocol in ["classic", "consumer"] {
         for consumers in [1, 2, 3] {

@@ -43,7 +43,7 @@ impl Groups {
     #[inline(always)]
     pub(super) fn add(&mut self, event: &Event) {
         match event.fact {
-            Fact::GroupState { group, .. } => {
+            Fact::GroupState { group, .. } | Fact::GroupEpochBumped { group, .. } => {
                 if let Some(history) = self.all.iter_mut().find(|history| Some(history.id) == group) {
                     history.add(event);
                 }

@@ -128,6 +128,9 @@ pub struct GroupHistory {
     most_members: u32,
     /// Whether the last rebalance has done nothing but form the group.
     is_forming: bool,
+    /// The number of members of a KIP-848 group that is `Reconciling` without a new epoch. It only waits for a static
+    /// member, which is no rebalance.
+    waiting_members: Option<u32>,
     /// Total duration of the finished rebalances.
     pub rebalancing_us: Micros,
     /// Whether the group was deleted, and not created again.
@@ -155,6 +158,7 @@ impl GroupHistory {
             first_consumers: None,
             most_members: 0,
             is_forming: false,
+            waiting_members: None,
             rebalancing_us: 0,
             is_dead: false,
             open: Vec::new(),
@@ -215,11 +219,21 @@ impl GroupHistory {
         let now = event.at;
         match event.fact {
             Fact::GroupState {
+                state: GroupStateName::Reconciling,
+                generation,
+                members,
+                ..
+            } if generation == self.last_generation() && !self.is_rebalancing() => self.waiting_members = Some(members),
+            Fact::GroupState {
                 state,
                 generation,
                 members,
                 ..
-            } => self.enter(state, generation, members, event),
+            } => self.enter(state, generation, members, event.cause, now),
+            // A group that is `Reconciling` already may report no new state.
+            Fact::GroupEpochBumped { epoch, .. } if let Some(members) = self.waiting_members => {
+                self.enter(GroupStateName::Reconciling, epoch, members, event.id, now);
+            }
             Fact::MemberRemoved { consumer, .. } => {
                 self.end_forming();
                 self.end_all(consumer.number(), SpanEnd::Lost, now);
@@ -246,12 +260,12 @@ impl GroupHistory {
         }
     }
 
-    fn enter(&mut self, state: GroupStateName, generation: u32, members: u32, event: &Event) {
+    fn enter(&mut self, state: GroupStateName, generation: u32, members: u32, reason: EventId, now: Micros) {
         let is_over = matches!(
             state,
             GroupStateName::Stable | GroupStateName::Empty | GroupStateName::Dead
         );
-        let reason = event.cause;
+        self.waiting_members = None;
         self.is_dead = state == GroupStateName::Dead;
         if !is_over && !self.is_rebalancing() {
             keep(
@@ -259,7 +273,7 @@ impl GroupHistory {
                 Rebalance {
                     reason,
                     generation,
-                    from_us: event.at,
+                    from_us: now,
                     until_us: None,
                     members,
                     moved: 0,
@@ -282,13 +296,13 @@ impl GroupHistory {
         if let Some(last) = self.rebalances.back_mut().filter(|last| last.until_us.is_none()) {
             (last.generation, last.members) = (generation, members);
             if is_over {
-                last.until_us = Some(event.at);
-                self.rebalancing_us += event.at.saturating_sub(last.from_us);
+                last.until_us = Some(now);
+                self.rebalancing_us += now.saturating_sub(last.from_us);
             }
         }
         for index in 0..self.members.len() {
             self.members[index].is_spare &= is_over;
-            self.update_activity(index, event.at);
+            self.update_activity(index, now);
         }
     }
 
