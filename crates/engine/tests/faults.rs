@@ -410,3 +410,22 @@ fn the_backlog_does_not_jump_while_a_new_owner_looks_up_its_offset() {
     }
     assert_eq!(world.first().view().group.generation, 2);
 }
+
+/// The leader answers `REQUEST_TIMED_OUT`, which is no reason to leave it. The producer notices its own timeout only if
+/// records queue up behind a full batch, and so wake its sender. With five records a second and a leader that could not
+/// commit, Kafka 4.4.0's producer closed the connection after 60.2 s for values of 30 bytes, and after 30.6 s for 100.
+#[test]
+fn a_producer_leaves_a_deposed_leader_sooner_if_its_batches_fill() {
+    for (bytes, expected_ms) in [("30", 60_000..61_000), ("100", 30_000..31_000)] {
+        let settings = [
+            ("process.roles", "controller"),
+            ("replication.factor", "3"),
+            ("min.insync.replicas", "2"),
+            ("rate", "5"),
+            ("value.bytes", bytes),
+        ];
+        let world = crate::played::play(3, &settings, &[(10_000, "cut:b1:ctrl")], 80_000);
+        let longest_ms = crate::played::metric(&world, "longest_ack_ms");
+        assert!(expected_ms.contains(&longest_ms), "{bytes} bytes: {longest_ms}");
+    }
+}
