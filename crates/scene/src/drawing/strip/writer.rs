@@ -140,7 +140,8 @@ impl Sheet<'_> {
 
         let count = grouped(stuck);
         let verb = if stuck == 1 { "waits" } else { "wait" };
-        let texts = [format!("{count} {verb} in the producer"), format!("{count} {verb}")];
+        // "12 wait" is the label of a backlog, which can be in the strip below.
+        let texts = [format!("{count} {verb} in the producer"), format!("{count} unwritten")];
         let label = |x: f64, text: &str| self.text(x, barrier.y, ink, text).strong();
         let behind = texts.iter().map(|text| label(front - length - 6.0, text).end());
         let mut variants = Vec::from_iter(behind.filter(|label| label.bounds().x >= tier.x));
