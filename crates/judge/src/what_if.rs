@@ -68,7 +68,7 @@ impl Design {
             return Ok(None);
         }
         let report = finding.failure.as_ref();
-        let verdict = on_runs(challenge, &[(&outcome, finding)], 1);
+        let verdict = on_runs(challenge, &[(&outcome, &without_allowance(finding))], 1);
         let is_load = !fault_scenario.has_faults() && !self.is_outage(fault_scenario);
         let effect = match report {
             // The run ends before the consumers have worked off their lag.
@@ -233,6 +233,20 @@ impl Design {
         }
         .to_owned()
     }
+}
+
+/// Drops the number of records that a finding tolerates. It is that of the laxest requirement, which is about another
+/// fault, so an explanation must not quote it. The limit on latency is among the question's reminders, and stays.
+fn without_allowance(finding: &Finding) -> Finding {
+    let mut finding = finding.clone();
+    if let Some(report) = finding
+        .failure
+        .as_mut()
+        .filter(|report| report.flaw != ViolationKind::Late)
+    {
+        report.limit = 0;
+    }
+    finding
 }
 
 fn why_it_survives(fault_scenario: &FaultScenario) -> &'static str {
