@@ -42,7 +42,7 @@ test("a learner on a phone looks, names a wrong cause, sees its fix fail, and th
   await expect(id(page, "verdict")).toHaveCount(0);
   await press(page, "Salt the busiest key");
   await endsWith(page, "Salt the busiest key: that does not work.");
-  await expect(id(page, "verdict")).toContainText(/The cause: A poison pill.*Errors shows it/);
+  await expect(id(page, "verdict")).toContainText(/The cause: A poison pill.*Errors shows the cause/);
   await expect(page.getByRole("img", { name: /^Before the fix/ })).toBeVisible();
   await press(page, "Wait");
   await press(page, "Send failed records to a DLQ");

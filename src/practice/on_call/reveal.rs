@@ -77,13 +77,13 @@ pub(super) fn Reveal(RevealProps { seed, run, named, next }: &RevealProps) -> Ht
                 <p>
                     if !is_right { <strong>{ format!("You said “{}”. ", named.row().title) }</strong> }
                     if let Some(seen) = run.0.observe(cause) {
-                        { "The table " }<i>{ seen.inspection.name() }</i>{ " shows it. " }{ seen.text }{ " " }
+                        { "The table " }<i>{ seen.inspection.name() }</i>{ " shows the cause. " }{ seen.text }{ " " }
                     }
                     { format!("The right fix is “{}”.", facts.fix.title()) }
                 </p>
             </section>
             <figure>
-                <figcaption>{ "The moment before the fix. A strip counts unprocessed records. The lag also counts uncommitted ones." }</figcaption>
+                <figcaption>{ "The moment before the fix, with the rates of that moment. A strip counts unprocessed records. The lag also counts uncommitted ones." }</figcaption>
                 <div style={format!("aspect-ratio: {width} / {height}")}>{ drawn }</div>
             </figure>
             <p class="say"><b>{ "Say it in the interview" }</b>{ " " }{ prose(facts.answer) }</p>

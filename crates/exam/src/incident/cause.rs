@@ -112,7 +112,7 @@ table! {
             step: 5,
             detail: Detail::Effects,
             answer: "The traffic is as usual, but all consumers got slower at once, so I suspect what they share: the \
-                     database. More consumers would only queue there. I batch the writes.",
+                     database. More consumers cannot speed that up. I batch the writes.",
         },
         /// The assignor `uniform` of KIP-848 has given one member all partitions of the busy topic.
         UnevenAssignment = CauseFacts {

@@ -113,7 +113,7 @@ fn rates(readings: &Readings) -> Evidence {
     let total = row("All".to_owned(), readings.rate_in, readings.rate_out);
     Evidence {
         caption: format!(
-            "Records written (in) and processed (out) per second, a minute ago and over the last {RECENT_S} s"
+            "Records written (in) and processed (out) per second, a minute ago and over the last {RECENT_S} s, rounded"
         ),
         head: &["Partition", "In before", "Out before", "In now", "Out now"],
         rows: partitions.chain([total]).collect(),

@@ -9,10 +9,13 @@ use partitura_format::grouped;
 const JUDGED_S: usize = 10;
 /// The lag of a partition that keeps up, at most.
 const HEALTHY_LAG: u64 = 25;
+const NO_SPARE_PARTITION: &str = "Each partition already had its own consumer, so more consumers add no capacity.";
 
 /// What a fix has done to the lag.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FixOutcome {
+    /// The fix that was played.
+    pub fix: Fix,
     /// Whether the lag is gone, or falls.
     pub works: bool,
     /// The verdict, as a heading.
@@ -36,13 +39,19 @@ impl IncidentRun {
         };
 
         let facts = fix.row();
+        let adds_no_capacity = fix == Fix::AddConsumers && self.had_a_consumer_per_partition();
         let (verdict, comment) = match (works, self.cause.row().fix) {
+            (false, _) if adds_no_capacity => ("that does not work", NO_SPARE_PARTITION.to_owned()),
             (false, _) => ("that does not work", format!("This fix is for {}.", facts.purpose)),
             (true, best) if best == fix => ("that works", String::new()),
             (true, Fix::Wait) => (
                 "that was not needed",
                 "The lag had been falling since the alert. ".to_owned(),
             ),
+            (true, Fix::ReplaceConsumer) if adds_no_capacity => {
+                let luck = "The rebalance happened to leave the slow one idle. ";
+                ("that works, but by luck", format!("{NO_SPARE_PARTITION} {luck}"))
+            }
             (true, Fix::ReplaceConsumer) if !matches!(fix, Fix::AddConsumers | Fix::AddPartitions) => {
                 let luck = "The redeployment has replaced the slow consumer, too. ";
                 ("that works, but by luck", luck.to_owned())
@@ -51,10 +60,17 @@ impl IncidentRun {
         };
         let trade_off = works.then(|| format!("The trade-off: {}.", facts.trade_off));
         Some(FixOutcome {
+            fix,
             works,
             heading: format!("{}: {verdict}.", facts.title),
             text: format!("After {FIX_S} s, {trend}. {comment}{}", trade_off.unwrap_or_default()),
         })
+    }
+
+    /// Whether the group had at least as many consumers as its busy topic had partitions, before the fix.
+    pub(super) fn had_a_consumer_per_partition(&self) -> bool {
+        let sample = &self.samples[INSPECTION_S as usize - 1];
+        sample.record_us.len() >= sample.lag.len()
     }
 
     fn has_caught_up(&self) -> bool {

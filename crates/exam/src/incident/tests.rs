@@ -64,7 +64,9 @@ fn faults(seed: u32) -> Vec<String> {
     for fix in Fix::ALL {
         let outcome = played(run.with_fix(fix).unwrap()).outcome().unwrap();
         let is_intended = fix == cause.row().fix;
-        if outcome.works != is_intended && (is_intended || !may_help(cause, fix)) {
+        let praises_idle_consumers =
+            fix == Fix::AddConsumers && run.had_a_consumer_per_partition() && outcome.heading.contains("that helps");
+        if praises_idle_consumers || outcome.works != is_intended && (is_intended || !may_help(cause, fix)) {
             faults.push(format!("{} {}", outcome.heading, outcome.text));
         }
     }
@@ -79,6 +81,18 @@ fn a_link_keeps_its_incident() {
         run.alert(),
         "The group `billing` is 219 records behind on the topic `orders`."
     );
+}
+
+#[test]
+fn more_consumers_than_partitions_work_only_by_luck() {
+    let run = played(at_inspection(7_093).with_fix(Fix::AddConsumers).unwrap());
+    let outcome = run.outcome().unwrap();
+    assert_eq!(outcome.heading, "Add consumers: that works, but by luck.");
+    assert!(outcome.text.contains("leave the slow one idle"), "{}", outcome.text);
+
+    let consumers = run.readings().consumers;
+    let slowest = consumers.iter().max_by_key(|one| one.record_us.now).unwrap();
+    assert_eq!(slowest.partitions, 0);
 }
 
 #[test]
