@@ -31,7 +31,7 @@ pub use incident::{
 pub use marking::{FORGERY, Marking};
 pub use mock::{
     Clarification, Criterion, Estimate, MockInterview, MockReport, MockRuns, MockStage, MockSubmission, RUBRIC,
-    ReportLine,
+    ReportLine, TriedFix,
 };
 pub use packing::{pack, unpack};
 pub use sheet::{ColumnKind, Mark, MarkColumn, MarkRow, MarkSheet};

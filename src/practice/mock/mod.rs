@@ -109,8 +109,10 @@ fn incident(context: &RunContext, interview: &MockInterview) -> Html {
     let on_name = changing(context, |one, [named, _]: [LagCause; 2]| {
         one.named_cause = Some(named.row().id.to_owned());
     });
+    let on_outcome = changing(context, |one, outcome| one.note_fix(&outcome));
     let next = button("strong", "").on(changing(context, |one, _| one.stage = MockStage::Questions));
-    html! { <OnCall seed={interview.incident.unwrap_or_default()} {named} {on_name} next={next.text("Next")} /> }
+    let seed = interview.incident.unwrap_or_default();
+    html! { <OnCall {seed} {named} {on_name} {on_outcome} next={next.text("Next")} /> }
 }
 
 fn start(context: &RunContext, progress: &ProgressHandle) -> Html {

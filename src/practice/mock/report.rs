@@ -28,7 +28,7 @@ pub(super) fn view(
     };
     let lead = format!(
         "“{}”, a task for a {} role, in {}. Your final design was tested again for this report, with fewer runs. \
-         So a failure can have other figures or another cause than on the board.",
+         So the results can differ from those on the board.",
         title_of(&interview.challenge),
         interview.level.name(),
         counted(interview.used_ms.div_ceil(60_000), "minute"),

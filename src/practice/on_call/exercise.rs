@@ -11,7 +11,7 @@ use crate::practice::parts::prose;
 use crate::site::{heading, problem};
 use crate::worker::{AbortOnDrop, spawn_until_dropped};
 use gloo::timers::future::TimeoutFuture;
-use partitura_exam::{Fix, Incident, IncidentRun, LagCause};
+use partitura_exam::{Fix, FixOutcome, Incident, IncidentRun, LagCause};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -35,6 +35,9 @@ pub struct OnCallProps {
     pub named: Option<LagCause>,
     /// Gets the cause that the learner names, and the true one.
     pub on_name: Callback<[LagCause; 2]>,
+    /// Gets the outcome of each fix that has played to its end.
+    #[prop_or_default]
+    pub on_outcome: Callback<FixOutcome>,
     /// The button that leads on, after the reveal.
     pub next: Html,
 }
@@ -76,9 +79,13 @@ fn Exercise(ExerciseProps { run, exercise }: &ExerciseProps) -> Html {
     let chart = use_node_ref();
     let on_fix = {
         let (run, attempt, is_revealed, chart) = (run.clone(), attempt.setter(), is_revealed.setter(), chart.clone());
+        let on_outcome = exercise.on_outcome.reform(move |outcome| {
+            is_revealed.set(true);
+            outcome
+        });
         Callback::from(move |fix| {
             bring_into_view(&chart);
-            let playing = play_fix(run.0.with_fix(fix), attempt.clone(), is_revealed.clone());
+            let playing = play_fix(run.0.with_fix(fix), attempt.clone(), on_outcome.clone());
             task.replace(Some(spawn_until_dropped(playing)));
         })
     };
@@ -115,7 +122,7 @@ fn Exercise(ExerciseProps { run, exercise }: &ExerciseProps) -> Html {
 async fn play_fix(
     run: Result<IncidentRun, String>,
     shown: UseStateSetter<Option<Result<IncidentRun, String>>>,
-    is_revealed: UseStateSetter<bool>,
+    on_outcome: Callback<FixOutcome>,
 ) {
     let Ok(mut run) = run else {
         return shown.set(Some(run));
@@ -128,7 +135,9 @@ async fn play_fix(
         }
         TimeoutFuture::new(if is_animated { FIX_PAUSE_MS } else { 0 }).await;
     }
-    is_revealed.set(true);
+    if let Some(outcome) = run.outcome() {
+        on_outcome.emit(outcome);
+    }
 }
 
 fn outcome(attempt: &Result<IncidentRun, String>) -> Html {

@@ -71,7 +71,14 @@ impl Estimate {
         };
         let sensible = match min < max {
             true => format!("{min} to {max} leave headroom on a normal day, and fit the budget."),
-            false => format!("The budget pays for no more than {max}."),
+            false => format!("So it takes {min}, and the budget pays for no more."),
+        };
+        let fewer = match f64::from(group.consumers) < min {
+            true => format!(
+                " A design can do with {}, because the task allows some lag.",
+                group.consumers
+            ),
+            false => String::new(),
         };
         let (work, busy, rate) = (time_exact(work_us), four_digits_rounded(busy(rate)), grouped(rate));
         Some(Self {
@@ -83,7 +90,8 @@ impl Estimate {
             unit: "consumers",
             range: min..=max,
             arithmetic: format!(
-                "{rate} a second × {work} keep {busy} consumers busy. Each consumer needs its own partition. {sensible}"
+                "{rate} a second × {work} keep {busy} consumers busy. Each consumer needs its own partition. \
+                 {sensible}{fewer}"
             ),
         })
     }

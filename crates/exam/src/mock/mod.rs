@@ -15,6 +15,7 @@ pub use requirements::Clarification;
 pub use rubric::{Criterion, RUBRIC};
 pub use runs::{MockRuns, MockSubmission};
 
+use crate::FixOutcome;
 use partitura_lesson::Scenario;
 use partitura_lesson::challenge::CHALLENGES;
 use partitura_lesson::practice::{COMMON, Level, MadePoints, QuestionBank};
@@ -64,6 +65,9 @@ pub struct MockInterview {
     /// The id of the cause that the candidate has named for the incident.
     #[serde(default)]
     pub named_cause: Option<String>,
+    /// The first fix that the candidate has played for the incident.
+    #[serde(default)]
+    pub first_fix: Option<TriedFix>,
     /// The ids of the closing questions.
     pub questions: Vec<String>,
     /// The points that the candidate has ticked, for each answered closing question.
@@ -74,6 +78,15 @@ pub struct MockInterview {
     pub used_ms: u64,
     /// Whether the interview's clock is paused.
     pub is_paused: bool,
+}
+
+/// A fix for the incident of a [`MockInterview`], with its result.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TriedFix {
+    /// The label of the fix's button.
+    pub title: String,
+    /// Whether the fix has brought the lag down.
+    pub works: bool,
 }
 
 /// A stage of the mock interview. The variants are in chronological order.
@@ -133,6 +146,7 @@ impl MockInterview {
             choices: Vec::new(),
             incident: Some(random.next_u32()),
             named_cause: None,
+            first_fix: None,
             questions,
             points: Vec::new(),
             stage: MockStage::Requirements,
@@ -173,6 +187,14 @@ impl MockInterview {
         if self.opened_objections.iter().all(|opened| opened != title) {
             self.opened_objections.push(title.to_owned());
         }
+    }
+
+    /// Records the outcome of a fix for the incident. Only the first counts, because the right one is shown after it.
+    pub fn note_fix(&mut self, outcome: &FixOutcome) {
+        self.first_fix.get_or_insert_with(|| TriedFix {
+            title: outcome.fix.title().to_owned(),
+            works: outcome.works,
+        });
     }
 
     fn hint_count(&self) -> usize {

@@ -244,9 +244,18 @@ fn incident(interview: &MockInterview) -> Option<ReportLine> {
     let said = named.map_or("You gave no answer".to_owned(), |named| {
         format!("You said “{}”", named.row().title)
     });
+    let mistake = match &interview.first_fix {
+        _ if named != Some(cause) => Some(format!("{said}. The answer is “{}”.", cause.row().title)),
+        Some(tried) if !tried.works => Some(format!(
+            "You found the cause, but “{}” did not work. The right fix is “{}”.",
+            tried.title,
+            cause.row().fix.title()
+        )),
+        _ => None,
+    };
     Some(ReportLine {
         title: Incident::QUESTION.to_owned(),
-        mistake: (named != Some(cause)).then(|| format!("{said}. The answer is “{}”.", cause.row().title)),
+        mistake,
         lesson: listed_id(Some(cause.row().lesson)),
     })
 }

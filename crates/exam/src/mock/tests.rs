@@ -108,6 +108,8 @@ fn estimates_and_closing_questions_are_short() {
 fn an_estimate_names_its_sink_and_stays_within_the_budget() {
     let estimate = Estimate::of(&interview("comments", "", 0)).unwrap();
     assert!(estimate.facts.contains("“archive”"), "{}", estimate.facts);
+    // The best design has only two consumers for the archive.
+    assert!(estimate.arithmetic.contains("can do with 2"), "{}", estimate.arithmetic);
     let most = *estimate.range.end();
     let design = include_str!("../../../judge/tests/designs/comments/pass-two-groups.toml")
         .replace("partitions = 2", &format!("partitions = {most}"))
@@ -179,6 +181,25 @@ fn the_report_ranks_candidates_by_their_first_test_and_their_hints() {
     strong.named_cause = Some(cause.row().id.to_owned());
     let report = MockReport::new(&strong, &runs, &bank).unwrap();
     assert_eq!(report.sections[3].0, "Follow-ups: 4 of 4 right");
+
+    let mut unfixed = strong.clone();
+    for (fix, works) in [(crate::Fix::AddPartitions, false), (cause.row().fix, true)] {
+        unfixed.note_fix(&FixOutcome {
+            fix,
+            works,
+            heading: String::new(),
+            text: String::new(),
+        });
+    }
+    let (heading, lines) = &MockReport::new(&unfixed, &runs, &bank).unwrap().sections[3];
+    assert_eq!(heading, "Follow-ups: 3 of 4 right");
+    assert!(
+        lines[3]
+            .mistake
+            .as_ref()
+            .unwrap()
+            .contains("“Add partitions” did not work")
+    );
 
     let mut helped = strong.clone();
     helped
@@ -253,4 +274,13 @@ mod sweep {
             }
         }
     }
+}
+
+#[test]
+fn a_follow_up_does_not_quote_the_allowance_of_another_fault() {
+    // Only the requirement about flaky calls lets four notifications go missing.
+    let mut all = (0..).flat_map(|seed| follow_ups("notifications", RETRY_TOPICS, seed));
+    let outage = all.find(|one| one.question.contains("down for 90 s")).unwrap();
+    assert_eq!(answer(&outage), "Good ones end in the DLQ");
+    assert!(!outage.explanation.contains("allowed"), "{}", outage.explanation);
 }
