@@ -84,18 +84,14 @@ impl Strip {
 
         // The last slot stays free for the next record.
         let capacity = slots as u64 - 1;
-        // A log that fills the strip must still fill it with a stride.
-        let max_stride = (content.offsets.end.saturating_sub(content.offsets.start) / (capacity + 2)).max(1);
-        // A long backlog must not shrink to a few cells.
-        let backlog = content
-            .cursor
-            .map_or(0, |cursor| content.offsets.end.saturating_sub(cursor));
-        let is_long = backlog as f64 >= LONG_BACKLOG_SHARE * content.half_backlog && backlog > capacity;
-        let max_stride = if is_long {
-            max_stride.min(backlog / capacity)
-        } else {
-            max_stride
-        };
+        // A log that fills the strip must still fill it with a stride, and so must a long backlog. Each end of such a
+        // stretch can lose a part of a stride.
+        let records_from = |offset: u64| content.offsets.end.saturating_sub(offset);
+        let is_long =
+            |backlog: &u64| *backlog as f64 >= LONG_BACKLOG_SHARE * content.half_backlog && *backlog > capacity;
+        let long_backlog = content.cursor.map(records_from).filter(is_long);
+        let stretch = records_from(content.offsets.start).min(long_backlog.unwrap_or(u64::MAX));
+        let max_stride = (stretch / (capacity + 2)).max(1);
         strip.stride = content.stride.clamp(1, 1 << max_stride.ilog2());
         let all = strip.all_cells();
         if all.end - all.start <= capacity {
@@ -395,6 +391,24 @@ mod tests {
             let strip = Strip::new(RECT, 80.0, &content);
             let is_seen = |one: &Section| one.is_compressed && one.right - one.left > 0.9 * strip.pitch;
             assert!(strip.sections.iter().any(is_seen), "{cursor}");
+        }
+    }
+
+    #[test]
+    fn a_long_backlog_stays_compressed_wherever_its_ends_lie_in_a_stride() {
+        for (cursor, backlog) in (6_000..6_512)
+            .step_by(7)
+            .flat_map(|cursor| [(cursor, 2_570), (cursor, 2_900)])
+        {
+            let content = StripContent {
+                offsets: 0..cursor + backlog,
+                cursor: Some(cursor),
+                stride: 512,
+                half_backlog: 700.0,
+                ..StripContent::default()
+            };
+            let strip = Strip::new(RECT, 70.0, &content);
+            assert!(strip.sections.iter().any(|one| one.is_compressed), "{cursor}+{backlog}");
         }
     }
 
