@@ -13,7 +13,7 @@ use partitura_engine::sim::{Command, World};
 use std::ops::Range;
 
 /// How long after the start of its clip an answer acts, unless the script has an action there.
-const DELAY_US: Micros = 1_000;
+pub const ANSWER_DELAY_US: Micros = 1_000;
 
 /// What all answers of such a question share.
 pub(crate) struct ActionQuestion<'a> {
@@ -61,7 +61,7 @@ impl ActionQuestion<'_> {
         let script = self.known.setup().commands.iter();
         let of_clip = script.filter(|(at_us, _)| held_us < *at_us && *at_us <= self.clip.end);
         let replaced_us = of_clip.clone().map(|(at_us, _)| *at_us).min().filter(|_| has_scripted);
-        let at_us = replaced_us.unwrap_or(self.clip.start + DELAY_US);
+        let at_us = replaced_us.unwrap_or(self.clip.start + ANSWER_DELAY_US);
 
         let mut actions = vec![(held_us, Command::HoldScript)];
         actions.extend(commands.into_iter().map(|command| (at_us, command)));

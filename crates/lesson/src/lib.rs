@@ -33,6 +33,7 @@ mod verify;
 mod view;
 mod view_id;
 
+pub use action_answer::ANSWER_DELAY_US;
 pub use ask::{Answers, Ask, Choice, Number, Solution};
 pub use basis::{Basis, Evidence};
 pub use built_in::{BEFORE_AN_INTERVIEW, BUILT_IN, DEFAULT, EMPTY, STORY, question_of};

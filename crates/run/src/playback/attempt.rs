@@ -6,7 +6,7 @@
 use super::Playback;
 use crate::guess::{GivenAnswer, Guess};
 use crate::{Action, Plan};
-use partitura_lesson::{Ask, Choice};
+use partitura_lesson::{ANSWER_DELAY_US, Ask, Choice};
 
 impl Playback {
     /// The open step's question, if its answers are actions.
@@ -87,6 +87,10 @@ impl Playback {
         }
         self.go_to_step(step);
         self.arrive_soon();
+        // The page is drawn after each press. Without this, that picture would be wasted on the moment before the action.
+        if self.is_playing() && self.seek.is_none() {
+            self.advance_to(self.now() + ANSWER_DELAY_US, || true);
+        }
         Some(())
     }
 
@@ -157,6 +161,13 @@ mod tests {
         answer(&mut playback, GivenAnswer::Choice(1));
         playback.execute(Intent::NextStep);
         assert_eq!((playback.step_number(), playback.run().plan().changes()), (2, 0));
+    }
+
+    #[test]
+    fn an_answer_acts_before_the_next_frame() {
+        let mut playback = open("v1;scenario=salting;step=2");
+        playback.execute(Intent::Answer(GivenAnswer::Choice(0)));
+        assert_eq!(playback.run().focus().view().consumers.len(), 5);
     }
 
     #[test]
