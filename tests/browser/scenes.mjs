@@ -27,9 +27,9 @@ export const lateStep = "#v1;scenario=salting;step=6";
 /** A question whose first answer adds two consumers. */
 export const question = "#v1;scenario=salting;step=2";
 
-/** A hot key at 1,000 records a second, in the lab. */
+/** A hot key at 1,000 records a second and half speed, in the lab. Its keys are fixed, so that results stay comparable. */
 export const hotKey =
-  "#v1;scenario=salting;partitions=6;consumers=6;rate=1000;processing.ms=2;max.poll.records=500;at=12";
+  "#v1;scenario=hot-partition;own.keys=tacos,books,games,pizza;keys=hot:60;partitions=6;consumers=6;rate=1000;processing.ms=2;max.poll.records=500;at=12";
 
 /** A leader that has just died, in the lab. */
 export const failover = "#v1;scenario=broker-dies;rate=240;at=7";
