@@ -26,7 +26,7 @@ pub fn mark_areas(areas: &[MarkBounds]) -> Html {
         let style = format!("left:{x:.0}px;top:{y:.0}px;width:{w:.0}px;height:{h:.0}px");
         html! { <MarkArea key={format!("{name} {earlier}")} name={name.clone()} {style} /> }
     };
-    html! { <div data-screen-only="">{ for areas.iter().enumerate().map(area) }</div> }
+    html! { <div class="mark-areas" data-screen-only="">{ for areas.iter().enumerate().map(area) }</div> }
 }
 
 #[derive(PartialEq, Properties)]
