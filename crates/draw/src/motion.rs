@@ -82,6 +82,15 @@ impl Motion {
         self.travels_since_us
     }
 
+    /// Returns the virtual time of the last layout in which a condition of `part` did not hold, or 0 if it always has.
+    pub fn holds_since(&mut self, part: impl Hash, holds: bool, now_us: u64) -> u64 {
+        let since_us = self.kept(id(part), "holds since", 0.0);
+        if !holds || *since_us > now_us as f64 {
+            *since_us = now_us as f64;
+        }
+        *since_us as u64
+    }
+
     /// Ends a layout, and drops the state of the parts that it did not use.
     pub fn end(&mut self) {
         self.eased.retain(|_, eased| std::mem::take(&mut eased.is_used));

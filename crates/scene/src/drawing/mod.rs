@@ -103,7 +103,7 @@ pub struct Drawing {
     /// The tiles of the records that keep their identity from one drawing to the next.
     pub(crate) tiles: Vec<Tile>,
     /// The ids of the tiles that are part of their strips, and do not travel.
-    at_rest: Vec<TileId>,
+    pub(crate) at_rest: Vec<TileId>,
     /// The bounds of labels that lie on the path of dots. The dots are hidden while they pass.
     pub(crate) before_dots: Vec<Rect>,
     pub(crate) movement: Option<Rc<dyn Movement>>,

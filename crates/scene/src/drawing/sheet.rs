@@ -179,7 +179,7 @@ impl<'r> Sheet<'r> {
     pub(crate) fn focus_on_logs(&mut self) {
         self.use_large_text();
         // The configured rate is steady, unlike the measured one. It is too low only if other parts of the run write to
-        // the topic, or if it has just fallen.
+        // the topic, or if it has just fallen. A few records in a row raise the measured one, so only half of it counts.
         let measured: u32 = self
             .shown
             .view
@@ -188,7 +188,7 @@ impl<'r> Sheet<'r> {
             .map(|partition| partition.in_per_s)
             .sum();
         let rate = self.world.rate();
-        self.follows_each_record = !self.is_too_fast(if measured / 2 > rate { measured } else { rate });
+        self.follows_each_record = !self.is_too_fast(rate.max(measured / 2));
         let speed = if self.follows_each_record { self.speed } else { 0.0 };
         self.travels_since_us = self.motion.travels_since(speed, self.now);
     }

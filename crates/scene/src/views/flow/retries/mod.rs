@@ -153,9 +153,11 @@ fn draw_log(
     // A failed record is read once more on its way here: from its cursor, through its consumer, and down.
     let (clock, named) = (sheet.clock(), sheet.named.clone());
     let is_followed = sheet.follows_each_record || !sheet.is_too_fast(row.per_s.ceil() as u32);
+    // When the rate falls, the records that were drawn at rest must not set off.
+    let followed_since_us = sheet.motion.holds_since(&id, is_followed, sheet.now);
     let travel = |record: &StoredRecord| {
         let is_named = named.iter().any(|(id, _)| *id == record.id);
-        let is_on_its_way = is_followed && clock.is_recent(record.sent_us);
+        let is_on_its_way = record.sent_us > followed_since_us && clock.is_recent(record.sent_us);
         if !is_named && !is_on_its_way {
             return None;
         }

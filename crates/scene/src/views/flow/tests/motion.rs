@@ -3,8 +3,10 @@
 use super::*;
 use crate::drawing::MovingShapes;
 use crate::drawing::tests::drawing_in_motion;
+use crate::lesson::still::StepPictures;
 use crate::palette::{record_of, tile_id};
-use partitura_draw::{Motion, around};
+use partitura_draw::{Motion, Tile, around};
+use partitura_lesson::Scenario;
 
 /// Plays on in steps of `frame_us`, and calls `look` with each picture, ten times a second.
 fn watch(playback: &mut Playback, until_us: Micros, frame_us: Micros, mut look: impl FnMut(&Drawing)) {
@@ -74,6 +76,40 @@ fn a_stored_record_does_not_set_off_again_when_the_clip_slows_down() {
     let stored = picture.tiles.iter().find(|tile| tile.id == tile_id(id, 0)).unwrap();
     let travel = stored.travel.as_ref().unwrap();
     assert!(travel.route.is_empty() && travel.age_ms > 0.0);
+}
+
+/// Plays the clip of a step, and calls `look` with each picture, ten times a second.
+fn watch_clip(lesson: &str, step: usize, mut look: impl FnMut(&Drawing)) {
+    let mut pictures = StepPictures::new(Scenario::built_in(lesson).unwrap()).unwrap();
+    let (mut motion, mut wall_ms) = (Motion::default(), 0.0);
+    pictures.watch(step - 1, |pictures| {
+        wall_ms += 100.0;
+        look(&pictures.drawing(WIDE, motion.at(wall_ms, false, true)).unwrap());
+    });
+}
+
+#[test]
+fn a_stored_retry_does_not_set_off_when_the_failures_become_rare() {
+    let (mut stored, mut travelled) = (Vec::new(), 0);
+    watch_clip("retry-topics", 3, |picture| {
+        let has_route = |tile: &&Tile| tile.travel.as_ref().is_some_and(|travel| !travel.route.is_empty());
+        let travellers = Vec::from_iter(picture.tiles.iter().filter(has_route).map(|tile| tile.id));
+        assert!(!travellers.iter().any(|id| stored.contains(id)), "{travellers:?}");
+        travelled += travellers.len();
+        stored.extend(picture.at_rest.iter().copied());
+    });
+    assert!(travelled > 0);
+}
+
+#[test]
+fn a_few_records_in_a_row_still_travel_as_tiles() {
+    let mut has_tiles = Vec::new();
+    watch_clip("kafka-in-one-picture", 5, |picture| {
+        has_tiles.push(picture.tiles.iter().any(|tile| tile.travel.is_some()));
+    });
+    has_tiles.dedup();
+    let pauses = has_tiles.windows(3).filter(|frames| *frames == [true, false, true]);
+    assert!(has_tiles.contains(&true) && pauses.count() == 0, "{has_tiles:?}");
 }
 
 #[test]
@@ -175,9 +211,8 @@ fn new_rows_do_not_cover_those_that_make_room_for_them() {
 
 mod sweep {
     use super::*;
-    use crate::lesson::still::StepPictures;
     use crate::palette::record_of;
-    use partitura_lesson::{BUILT_IN, Scenario};
+    use partitura_lesson::BUILT_IN;
 
     /// Drawing is slow in a test build, so only every third frame is drawn.
     const STRIDE: u32 = 3;
