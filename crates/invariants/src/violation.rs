@@ -36,8 +36,8 @@ pub struct Violation {
     pub invariant: &'static str,
     /// The seed of the run.
     pub seed: u64,
-    /// The virtual time.
-    pub at: Micros,
+    /// The virtual time. `None` after a panic that has taken the world with it.
+    pub at: Option<Micros>,
     /// A human-readable description of the violation.
     pub message: String,
     /// The causal chain: the event that shows the violation, then its cause, and so on.
@@ -55,7 +55,7 @@ impl Violation {
         Self {
             invariant,
             seed: world.setup().seed,
-            at: world.now(),
+            at: Some(world.now()),
             message: broken.message,
             lines: chain.iter().map(|event| readable(event, &names)).collect(),
             chain,
@@ -76,12 +76,13 @@ impl fmt::Display for Violation {
             lines,
             ..
         } = self;
-        let seconds = at / 1_000_000;
-        let micros = at % 1_000_000;
-        write!(
-            f,
-            "{invariant} is broken, seed {seed}, at {seconds}.{micros:06}: {message}"
-        )?;
+        write!(f, "{invariant} is broken, seed {seed}")?;
+        if let Some(at) = at {
+            let seconds = at / 1_000_000;
+            let micros = at % 1_000_000;
+            write!(f, ", at {seconds}.{micros:06}")?;
+        }
+        write!(f, ": {message}")?;
         // Long chains are mostly polling. The first and last lines say most.
         let cut = lines.len() > MAX_CHAIN_LINES;
         for (index, line) in lines.iter().enumerate() {

@@ -2,7 +2,7 @@
 
 use partitura_engine::sim::World;
 use partitura_invariants::storm::StormOutcome;
-use partitura_invariants::{Coverage, Storm, Violation};
+use partitura_invariants::{Storm, Violation};
 use serde_json::Value;
 
 /// Names the first field in which `found` differs from `expected`, such as `/0/groups/1/processed is 5, not 7`. Fields
@@ -29,20 +29,17 @@ pub(super) fn outcome(storm: &Storm, world: &World, invariant: &'static str, pro
     let violation = |message| Violation {
         invariant,
         seed,
-        at: world.now(),
+        at: Some(world.now()),
         message,
         chain: Vec::new(),
         lines: Vec::new(),
     };
     StormOutcome {
-        seed,
-        theme: storm.theme,
-        faults: storm.faults.len(),
         events: world.trace().count(),
         records: world.trace().counters().sent,
         ended_us: world.now(),
         violation: problem.map(violation).map(Box::new),
-        coverage: Coverage::new(),
+        ..StormOutcome::new(storm)
     }
 }
 

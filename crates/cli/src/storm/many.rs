@@ -4,7 +4,8 @@ use super::Args;
 use super::coverage::CoverageSum;
 use crate::end::Failure;
 use crate::table;
-use partitura_invariants::storm::StormOutcome;
+use partitura_invariants::Violation;
+use partitura_invariants::storm::{StormOutcome, Theme};
 use std::collections::BTreeMap;
 use std::io::{self, IsTerminal, Write};
 use std::sync::Mutex;
@@ -26,20 +27,28 @@ struct Sum {
     faults: u64,
     by_theme: BTreeMap<&'static str, u64>,
     coverage: CoverageSum,
-    failures: Vec<StormOutcome>,
+    /// A storm that could not be generated has no theme.
+    failures: Vec<(Violation, Option<Theme>)>,
 }
 
 impl Sum {
     fn add(&mut self, outcome: StormOutcome) {
-        self.storms += 1;
         self.events += outcome.events;
         self.records += outcome.records;
         self.faults += outcome.faults as u64;
         *self.by_theme.entry(outcome.theme.name()).or_default() += 1;
         self.coverage.add(&outcome.coverage);
-        if outcome.violation.is_some() {
-            self.failures.push(outcome);
+        if let Some(violation) = outcome.violation {
+            self.add_failure(*violation, Some(outcome.theme));
         }
+    }
+
+    /// Adds a failure, and prints it if it is one of the first.
+    fn add_failure(&mut self, violation: Violation, theme: Option<Theme>) {
+        if self.failures.len() < MAX_PRINTED_FAILURES {
+            eprintln!("{violation}\n");
+        }
+        self.failures.push((violation, theme));
     }
 }
 
@@ -58,15 +67,18 @@ pub(super) fn play_many(args: &Args) -> Result<(), Failure> {
             if seed >= seeds.end {
                 break;
             }
-            let outcome = args.check()(&args.storm(seed));
-            print_failure(&outcome, &sum);
-            lock(&sum).add(outcome);
+            let played = args.storm(seed).map(|storm| args.play(&storm));
+            let mut sum = lock(&sum);
+            sum.storms += 1;
+            match played {
+                Ok(outcome) => sum.add(outcome),
+                Err(panic) => sum.add_failure(*panic, None),
+            }
         }
     };
     thread::scope(|scope| {
         let players: Vec<_> = (0..threads).map(|_| scope.spawn(play)).collect();
         let mut told = began;
-        // A worker thread also finishes if it panics while it generates a storm.
         while !players.iter().all(thread::ScopedJoinHandle::is_finished) {
             thread::sleep(Duration::from_millis(50));
             if told.elapsed() >= PROGRESS_INTERVAL {
@@ -76,7 +88,7 @@ pub(super) fn play_many(args: &Args) -> Result<(), Failure> {
         }
     });
     let mut sum = sum.into_inner().unwrap_or_else(std::sync::PoisonError::into_inner);
-    sum.failures.sort_by_key(|outcome| outcome.seed);
+    sum.failures.sort_by_key(|(violation, _)| violation.seed);
     io::stdout()
         .write_all(summary(&sum, began.elapsed()).as_bytes())
         .map_err(Failure::stdout)?;
@@ -89,13 +101,6 @@ pub(super) fn play_many(args: &Args) -> Result<(), Failure> {
 
 fn lock(sum: &Mutex<Sum>) -> std::sync::MutexGuard<'_, Sum> {
     sum.lock().unwrap_or_else(std::sync::PoisonError::into_inner)
-}
-
-fn print_failure(outcome: &StormOutcome, sum: &Mutex<Sum>) {
-    let Some(violation) = &outcome.violation else { return };
-    if lock(sum).failures.len() < MAX_PRINTED_FAILURES {
-        eprintln!("{violation}\n");
-    }
 }
 
 fn print_progress(sum: &Sum, count: u64) {
@@ -124,13 +129,12 @@ fn summary(sum: &Sum, took: Duration) -> String {
     text.push('\n');
     text.push_str(&sum.coverage.render());
     if !sum.failures.is_empty() {
-        let rows = sum.failures.iter().filter_map(|outcome| {
-            let violation = outcome.violation.as_ref()?;
+        let rows = sum.failures.iter().map(|(violation, theme)| {
             let message = violation.message.lines().next().unwrap_or_default().to_owned();
-            Some(vec![
-                format!("{}  {}  {message}", outcome.seed, violation.invariant),
-                outcome.theme.name().to_owned(),
-            ])
+            vec![
+                format!("{}  {}  {message}", violation.seed, violation.invariant),
+                theme.map_or("", |theme| theme.name()).to_owned(),
+            ]
         });
         text.push('\n');
         text.push_str(&table::render(&["seed", "theme"], &rows.collect::<Vec<_>>()));

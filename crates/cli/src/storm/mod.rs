@@ -11,8 +11,8 @@ mod screen;
 
 use crate::end::Failure;
 use partitura_engine::node::Bug;
-use partitura_invariants::Storm;
-use partitura_invariants::storm::{StormOutcome, play};
+use partitura_invariants::storm::{StormOutcome, catch_panic, play};
+use partitura_invariants::{Storm, Violation};
 use std::ops::Range;
 use std::path::PathBuf;
 
@@ -57,21 +57,23 @@ pub(crate) struct Args {
 }
 
 impl Args {
-    fn storm(&self, seed: u64) -> Storm {
-        let mut storm = if self.screen {
-            Storm::with_failures(seed)
+    /// Generates the storm with that seed. A panic is a violation of `no-panic`.
+    fn storm(&self, seed: u64) -> Result<Storm, Box<Violation>> {
+        let generate = if self.screen {
+            Storm::with_failures
         } else if self.both_ways {
-            Storm::of_any_length(seed)
+            Storm::of_any_length
         } else {
-            Storm::from_seed(seed)
+            Storm::from_seed
         };
+        let mut storm = catch_panic(seed, || generate(seed))?;
         storm.calm_setup.bug = self.bug;
-        storm
+        Ok(storm)
     }
 
-    /// Returns the function that plays and checks a storm.
-    fn check(&self) -> fn(&Storm) -> StormOutcome {
-        if self.screen {
+    /// Plays and checks a storm. A panic is a violation of `no-panic`.
+    fn play(&self, storm: &Storm) -> StormOutcome {
+        let check = if self.screen {
             screen::play
         } else if self.both_ways {
             both_ways::play
@@ -79,15 +81,15 @@ impl Args {
             idle_redeployment::play
         } else {
             play
-        }
+        };
+        catch_panic(storm.calm_setup.seed, || check(storm)).unwrap_or_else(|panic| StormOutcome {
+            violation: Some(panic),
+            ..StormOutcome::new(storm)
+        })
     }
 }
 
 pub(crate) fn storm(args: &Args) -> Result<(), Failure> {
-    if !(args.screen || args.both_ways || args.redeploy) {
-        // A panic is reported as a broken invariant, so the usual message is not needed.
-        std::panic::set_hook(Box::new(|_| {}));
-    }
     match args.seed {
         Some(seed) => one::play_one(seed, args),
         None => many::play_many(args),
@@ -105,6 +107,28 @@ fn seeds(text: &str) -> Result<Range<u64>, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use clap::Parser;
+
+    #[derive(Parser)]
+    struct Cli {
+        #[command(flatten)]
+        args: Args,
+    }
+
+    #[test]
+    fn each_mode_reports_a_panic_as_a_failure_of_its_seed() {
+        for command in ["storm", "storm --screen", "storm --both-ways", "storm --redeploy"] {
+            let args = Cli::parse_from(command.split(' ')).args;
+            let mut storm = args.storm(7).unwrap();
+            // Adding the recovery phase to this time overflows.
+            storm.calm_us = u64::MAX;
+
+            let violation = args.play(&storm).violation.unwrap();
+            assert_eq!((violation.invariant, violation.seed), ("no-panic", 7), "{command}");
+            assert!(violation.message.contains("overflow"), "{violation}");
+            assert!(violation.message.contains(".rs:"), "{violation}");
+        }
+    }
 
     #[test]
     fn seeds_are_a_range() {

@@ -16,8 +16,14 @@ use std::path::Path;
 const TRIES: u32 = 600;
 
 pub(super) fn play_one(seed: u64, args: &Args) -> Result<(), Failure> {
-    let storm = args.storm(seed);
-    let play = args.check();
+    let storm = match args.storm(seed) {
+        Ok(storm) => storm,
+        Err(panic) => {
+            writeln!(io::stdout(), "{panic}").map_err(Failure::stdout)?;
+            return Err(Failure::CheckFailed);
+        }
+    };
+    let play = |storm: &Storm| args.play(storm);
     let out = args.out.as_deref();
     let mut best = None;
     if args.shrink {
@@ -32,16 +38,19 @@ pub(super) fn play_one(seed: u64, args: &Args) -> Result<(), Failure> {
     let storm = best.clone().unwrap_or(storm);
     let outcome = play(&storm);
     let mut text = describe(&storm, args.bug);
-    let mut coverage = CoverageSum::default();
-    coverage.add(&outcome.coverage);
-    let _ = write!(text, "\n{}", coverage.render());
-    let _ = writeln!(
-        text,
-        "\n{} events, {} records, until {} s",
-        outcome.events,
-        outcome.records,
-        format_seconds(outcome.ended_us)
-    );
+    // A panic can take the counts with it.
+    if outcome.events > 0 {
+        let mut coverage = CoverageSum::default();
+        coverage.add(&outcome.coverage);
+        let _ = write!(text, "\n{}", coverage.render());
+        let _ = writeln!(
+            text,
+            "\n{} events, {} records, until {} s",
+            outcome.events,
+            outcome.records,
+            format_seconds(outcome.ended_us)
+        );
+    }
     match &outcome.violation {
         None => text.push_str("OK\n"),
         Some(violation) => {

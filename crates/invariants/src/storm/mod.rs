@@ -15,6 +15,7 @@ mod logs;
 mod machines;
 mod mistakes;
 mod pacing;
+mod panics;
 mod permissions;
 mod pipelines;
 mod play;
@@ -39,6 +40,7 @@ mod unowned_partitions;
 mod upgrades;
 
 pub use draw::Theme;
+pub use panics::catch_panic;
 pub use play::{StormOutcome, play};
 pub use redeployments::redeploy_all;
 pub use shrink::shrink;

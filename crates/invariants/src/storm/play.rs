@@ -1,10 +1,9 @@
 //! Plays a storm and checks all invariants.
 
-use super::{Storm, Theme, applications, clients, converge, logs, unowned_partitions};
+use super::{Storm, Theme, applications, catch_panic, clients, converge, logs, unowned_partitions};
 use crate::{Checker, Coverage, InvariantError, Violation};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::World;
-use std::panic::{AssertUnwindSafe, catch_unwind};
 
 /// The maximum number of simulation inputs in a storm. A run that exceeds it is reported as endless.
 const MAX_INPUTS: u64 = 6_000_000;
@@ -43,32 +42,36 @@ pub struct StormOutcome {
     pub coverage: Coverage,
 }
 
+impl StormOutcome {
+    /// Returns an outcome in which nothing is counted yet.
+    pub fn new(storm: &Storm) -> Self {
+        Self {
+            seed: storm.calm_setup.seed,
+            theme: storm.theme,
+            faults: storm.faults.len(),
+            events: 0,
+            records: 0,
+            ended_us: 0,
+            violation: None,
+            coverage: Coverage::new(),
+        }
+    }
+}
+
 /// Plays the storm until the cluster has recovered or an invariant is broken. A panic counts
 /// as the invariant `no-panic`.
 pub fn play(storm: &Storm) -> StormOutcome {
     let mut setup = storm.setup();
     setup.limits.trace_events = KEPT_EVENTS;
-    let mut outcome = StormOutcome {
-        seed: setup.seed,
-        theme: storm.theme,
-        faults: storm.faults.len(),
-        events: 0,
-        records: 0,
-        ended_us: 0,
-        violation: None,
-        coverage: Coverage::new(),
-    };
+    let mut outcome = StormOutcome::new(storm);
     let mut world = World::new(&setup);
     let mut checker = Checker::new(&world);
-    let played = catch_unwind(AssertUnwindSafe(|| play_out(storm, &mut world, &mut checker)));
-    outcome.violation = match played {
-        Ok(Ok(())) => None,
-        Ok(Err(violation)) => Some(violation),
+    outcome.violation = match catch_panic(setup.seed, || play_out(storm, &mut world, &mut checker)) {
+        Ok(played) => played.err(),
+        // The world has outlived the panic, so it can add the time and the causal chain.
         Err(panic) => {
-            let said = panic.downcast_ref::<String>().cloned();
-            let said = said.or_else(|| panic.downcast_ref::<&str>().map(|text| (*text).to_owned()));
-            let broken = InvariantError::new(said.unwrap_or_else(|| "something panicked".to_owned()));
-            Some(Box::new(Violation::from_broken("no-panic", broken, &world)))
+            let broken = InvariantError::new(panic.message);
+            Some(Box::new(Violation::from_broken(panic.invariant, broken, &world)))
         }
     };
     outcome.coverage = checker.coverage();

@@ -15,7 +15,7 @@ use partitura_engine::sim::Command;
 /// `storm` breaks none. `play` plays and checks a storm. Calls `on_smaller` with each smaller storm.
 pub fn shrink(
     storm: &Storm,
-    play: fn(&Storm) -> StormOutcome,
+    play: impl Fn(&Storm) -> StormOutcome,
     tries: u32,
     mut on_smaller: impl FnMut(&Storm),
 ) -> Option<Storm> {
@@ -23,7 +23,7 @@ pub fn shrink(
     let mut search = Search {
         invariant: violation.invariant,
         best: storm.clone(),
-        play,
+        play: &play,
         tries,
         on_smaller: &mut on_smaller,
     };
@@ -41,7 +41,7 @@ pub fn shrink(
 struct Search<'a> {
     invariant: &'static str,
     best: Storm,
-    play: fn(&Storm) -> StormOutcome,
+    play: &'a dyn Fn(&Storm) -> StormOutcome,
     tries: u32,
     on_smaller: &'a mut dyn FnMut(&Storm),
 }
@@ -63,7 +63,8 @@ impl Search<'_> {
     }
 
     /// Removes the faults after the failure, unless the failure is a missing recovery.
-    fn end_at(&mut self, at: Micros) {
+    fn end_at(&mut self, at: Option<Micros>) {
+        let Some(at) = at else { return };
         self.best.faults.retain(|(when, _)| *when <= at);
         if at < self.best.calm_us {
             self.best.until_us = self.best.until_us.min(at + 1_000_000);
