@@ -18,6 +18,9 @@ pub(in crate::server::coordinator) struct ConsumerGroup {
     pub(super) epoch: i32,
     /// The group epoch of the last target assignment.
     pub(in crate::server::coordinator) assignment_epoch: i32,
+    /// Whether the group was loaded with a member whose epoch is ahead of the target assignment's. The two have
+    /// separate records, and an unclean election of a compacted `__consumer_offsets` can lose one and keep the other.
+    pub(super) has_lost_assignment_epoch: bool,
     /// Time of the last target assignment.
     pub(super) assigned_at_us: Option<Micros>,
     /// The end of a streams group's initial rebalance delay, before which no target assignment is computed. Like
@@ -45,6 +48,7 @@ impl ConsumerGroup {
             id,
             epoch: 0,
             assignment_epoch: 0,
+            has_lost_assignment_epoch: false,
             assigned_at_us: None,
             delayed_until_us: 0,
             default_assignor: ServerAssignor::Uniform,

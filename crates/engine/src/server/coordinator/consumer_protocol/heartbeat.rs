@@ -215,6 +215,11 @@ impl ConsumerGroup {
             has_new_subscription,
             owned: request.owned.as_deref(),
         };
+        // Kafka moves a member to the target's epoch even if that is lower (`CurrentAssignmentBuilder.build`).
+        debug_assert!(
+            goal.epoch >= member.epoch || self.has_lost_assignment_epoch,
+            "a member epoch falls only if the log has lost the assignment epoch"
+        );
         let others = &self.members;
         let waits = !turn.ctx.has_bug(Bug::RevocationNotAwaited);
         member.reconcile(goal, |partition| {

@@ -37,7 +37,6 @@ impl ConsumerGroupMember {
     /// Computes the member's next assignment (`computeNextAssignment`). The member first revokes the partitions outside
     /// its target. Then it enters the target's epoch, and gets those target partitions that no other member holds.
     fn step(&mut self, goal: Goal, is_taken: impl Fn(PartitionId) -> bool) {
-        debug_assert!(goal.epoch >= self.epoch, "a member epoch never falls");
         let wanted =
             |partition: &PartitionId| self.subscription.contains(&partition.topic) && goal.target.contains(partition);
         let (kept, lost): (Vec<Assigned>, Vec<Assigned>) = self

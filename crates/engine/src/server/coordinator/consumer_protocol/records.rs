@@ -160,6 +160,10 @@ impl ConsumerGroup {
     /// full revocation timeout.
     pub(in crate::server::coordinator) fn start(&mut self, group: u32, turn: &mut ShardContext) {
         self.needs_metadata_refresh = true;
+        // Members without a target are in epoch 1.
+        let target_epoch = self.assignment_epoch.max(1);
+        self.has_lost_assignment_epoch = self.members.values().any(|member| member.epoch > target_epoch);
+
         let timeout_us = turn.config.consumer_session_timeout_us;
         for member in self.members.values_mut() {
             // Alarms of the previous coordinator may have rung already.
