@@ -61,6 +61,19 @@ impl Rule {
         }
     }
 
+    /// Returns the offset of the first unfinished record of the last poll, if the position was set after that poll.
+    fn first_in_hand(&self, node: NodeId, partition: PartitionId) -> Option<Offset> {
+        let mut first = *self.in_hand.get(&(node, partition))?;
+        while let Some(to) = self
+            .gaps_in_hand
+            .get(&(node, partition, first))
+            .filter(|to| **to > first)
+        {
+            first = *to;
+        }
+        Some(first)
+    }
+
     fn forget(&mut self, node: NodeId) {
         self.next.retain(|(of, _), _| *of != node);
         self.in_hand.retain(|(of, _), _| *of != node);
@@ -76,11 +89,19 @@ impl Rule {
                 self.gaps_in_hand.retain(|gap, _| !own.contains(gap));
                 self.gaps_in_hand.extend(self.gaps.extract_if(own, |_, _| true));
             }
-            // A truncation may have moved the position after the record was polled.
+            // A truncation may have moved the position after the record was polled. The application's `seek()` to that
+            // record replaces the position, even a lower one (`SubscriptionState.seekUnvalidated`).
             Fact::SoughtBack { partition, offset } => {
-                self.next
-                    .entry((node, partition))
-                    .and_modify(|next| *next = offset.min(*next));
+                let was_polled = self.first_in_hand(node, partition).is_some_and(|first| offset <= first);
+                if let Some(next) = self.next.get_mut(&(node, partition)) {
+                    *next = if was_polled { offset } else { offset.min(*next) };
+                }
+            }
+            // Before a pause, the application seeks to its first unfinished record.
+            Fact::PartitionPaused { partition, .. } => {
+                if let Some(first) = self.first_in_hand(node, partition) {
+                    self.next.insert((node, partition), first);
+                }
             }
             Fact::OffsetsSkipped { partition, from, to } => _ = self.gaps.insert((node, partition, from), to),
             Fact::Polled { .. } => self.in_hand.retain(|(of, _), _| *of != node),
@@ -233,6 +254,7 @@ mod tests {
     use partitura_engine::apps::application::Destination;
     use partitura_engine::base::ErrorCode;
     use partitura_engine::log::FailureWhy;
+    use partitura_engine::trace::PauseWhy;
 
     /// Skips the reader's next record, or one that is `ahead` of it.
     fn skipped(patient: &mut Patient, ahead: Offset) {
@@ -263,6 +285,41 @@ mod tests {
         skipped(&mut patient, 0);
         skipped(&mut patient, 0);
         assert_eq!(patient.diagnosis(), Some("one-end-for-each-record"));
+    }
+
+    #[test]
+    fn a_seek_to_a_polled_record_replaces_the_position_of_a_truncation() {
+        let mut patient = Patient::healthy();
+        let node = NodeId::Consumer(1);
+        let partition = patient.partition();
+        let subject = patient.record().subject;
+        let truncated = |to| Fact::LogTruncationDetected { partition, to };
+        let polled = Fact::Polled { records: 5 };
+        // The consumer has polled from offset 5 when the log is truncated.
+        let may_continue_at = |to, seek, offset| {
+            let skipped = Fact::RecordSkipped {
+                partition,
+                offset,
+                subject,
+                sequence: 1,
+            };
+            let mut rule = Rule::default();
+            let facts = [truncated(5), polled, truncated(to), seek, polled, skipped];
+            facts.into_iter().all(|fact| rule.note(node, fact).is_ok())
+        };
+
+        let paused = Fact::PartitionPaused {
+            partition,
+            until_us: 0,
+            why: PauseWhy::Stopped,
+        };
+        for seek in [paused, Fact::SoughtBack { partition, offset: 5 }] {
+            for to in [2, 8] {
+                assert!(may_continue_at(to, seek, 5));
+                assert!(!may_continue_at(to, seek, 6));
+            }
+        }
+        assert!(!may_continue_at(2, Fact::SoughtBack { partition, offset: 6 }, 6));
     }
 
     #[test]
