@@ -49,6 +49,8 @@ pub(super) struct EventCounts {
     pub(super) forwarded: BTreeSet<RecordId>,
     pub(super) redriven: u64,
     pub(super) failing: Vec<FailingRecord>,
+    /// The partitions that each consumer has given up or lost, and has not got back.
+    revoked: BTreeSet<(NodeId, PartitionId)>,
     /// The offset of each partition's last reset. Without a commit, the group never goes back before it.
     pub(super) resets: BTreeMap<PartitionId, Offset>,
 }
@@ -80,6 +82,7 @@ impl EventCounts {
                 && let Some(app) = focus.consumer_app(number)
             {
                 self.count(event, app.role(), focus);
+                self.track_ownership(event);
                 self.track_failures(event, app.has_workers());
             }
         }
@@ -157,6 +160,16 @@ impl EventCounts {
         }
     }
 
+    fn track_ownership(&mut self, event: &Event) {
+        match event.fact {
+            Fact::PartitionRevoked { partition } | Fact::PartitionLost { partition } => {
+                self.revoked.insert((event.node, partition));
+            }
+            Fact::PartitionAssigned { partition, .. } => _ = self.revoked.remove(&(event.node, partition)),
+            _ => {}
+        }
+    }
+
     fn track_failures(&mut self, event: &Event, has_workers: bool) {
         let node = event.node;
         let is_at =
@@ -179,6 +192,15 @@ impl EventCounts {
             | Fact::RecordSkipped { partition, offset, .. }
             | Fact::RecordSentOn { partition, offset, .. } => {
                 self.failing.retain(|record| !is_at(record, partition, offset));
+            }
+            // An application with workers seeks back only when it stops, to leave its records to the next owner.
+            Fact::SoughtBack { .. } if has_workers => self.failing.retain(|record| record.node != node),
+            // The application drops the record to read it again, but a rebalance has taken the partition meanwhile.
+            Fact::SoughtBack { partition, .. } | Fact::PartitionPaused { partition, .. }
+                if self.revoked.contains(&(node, partition)) =>
+            {
+                self.failing
+                    .retain(|record| record.node != node || record.partition != partition);
             }
             Fact::PositionSet { partition, .. }
             | Fact::LogTruncationDetected { partition, .. }

@@ -21,6 +21,16 @@ fn the_screen_matches_the_logs_in_storms() {
 }
 
 #[test]
+fn a_failed_record_that_its_consumer_has_dropped_blocks_nothing() {
+    for case in [
+        include_str!("../../../tests/cases/workers-give-back-a-failing-record.toml"),
+        include_str!("../../../tests/cases/failure-in-a-revoked-partition.toml"),
+    ] {
+        assert_eq!(check(Scenario::parse(case).unwrap()).mismatches, [""; 0]);
+    }
+}
+
+#[test]
 fn seeds_that_once_failed_pass() {
     let seeds = [
         24_000_323, // A reset skips a redriven record in a retry topic.
