@@ -7,7 +7,7 @@ use crate::Run;
 use crate::projections::failed_records::{BlockedScope, BlockingRecord};
 use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::apps::consumer_app::ConsumerApp;
-use partitura_engine::base::PartitionId;
+use partitura_engine::base::{Offset, PartitionId};
 use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::Focus;
 use tiny_sort::stable::sort_by_key;
@@ -54,20 +54,38 @@ impl Run {
         }
         blockages
     }
+
+    /// Returns the record at that offset if it has failed, and the consumer in which it failed still has it.
+    pub fn record_that_blocks(&self, partition: PartitionId, offset: Offset) -> Option<&BlockingRecord> {
+        let mut failed = self.projections().retries.blocking().iter();
+        failed.rfind(|record| record.partition == partition && record.offset == offset && is_held(record, self.focus()))
+    }
+}
+
+/// Whether the consumer in which the record has failed still has it.
+fn is_held(record: &BlockingRecord, focus: Focus) -> bool {
+    let Some(app) = focus.consumer_app(record.node.number()) else {
+        return false;
+    };
+    if app.has_workers() {
+        return app.waiting_behind_worker(record.partition, record.offset).is_some();
+    }
+    let mut owned = app.consumer().owned();
+    owned.any(|owned| owned.partition == record.partition && owned.processed <= record.offset)
 }
 
 impl Blockage {
     /// Returns `None` if the record's consumer no longer has it.
     fn new(record: &BlockingRecord, focus: Focus, view: &ClusterView) -> Option<Self> {
+        if !is_held(record, focus) {
+            return None;
+        }
         let partition = record.partition;
         let app = focus.consumer_app(record.node.number())?;
         let (scope, behind) = if app.has_workers() {
             let scope = BlockedScope::behind_worker(record, app.config().application.worker_order);
             (scope, app.waiting_behind_worker(partition, record.offset)?)
         } else {
-            app.consumer()
-                .owned()
-                .find(|owned| owned.partition == partition && owned.processed <= record.offset)?;
             // The backlog includes the failing record itself.
             (
                 BlockedScope::Partition(partition),

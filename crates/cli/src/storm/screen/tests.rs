@@ -31,6 +31,22 @@ fn a_failed_record_that_its_consumer_has_dropped_blocks_nothing() {
 }
 
 #[test]
+fn the_views_draw_a_blocking_record_only_while_its_consumer_has_it() {
+    let case = include_str!("../../../tests/cases/failure-in-a-revoked-partition.toml");
+    let mut playback = super::open(Scenario::parse(case).unwrap());
+    for (at_us, blocks) in [(4_300_000, true), (5_000_000, false)] {
+        playback.execute(Intent::GoTo(at_us));
+        finish_seek(&mut playback);
+        let run = playback.run();
+        let failed = run.projections().retries.blocking()[0];
+        assert_eq!(
+            run.record_that_blocks(failed.partition, failed.offset).is_some(),
+            blocks
+        );
+    }
+}
+
+#[test]
 fn seeds_that_once_failed_pass() {
     let seeds = [
         24_000_323, // A reset skips a redriven record in a retry topic.

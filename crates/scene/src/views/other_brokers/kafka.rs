@@ -134,14 +134,13 @@ impl<'r> Lane<'r> {
         };
         let strip_bounds = Rect::new(rect.x + indent, y - 0.6 * unit, rect.w - indent - 0.3 * unit, unit);
         let id_at = |offset| Some(job_at(log, offset)?.id);
-        let mut stands = run.projections().retries.blocking().iter();
         Some(Self {
             index,
             rect,
             log,
             strip: LogStrip::new(sheet, row, strip_bounds, log.start()..log.end(), position, &id_at),
             position,
-            blocking: stands.rfind(|one| (one.partition, one.offset) == (id, position)),
+            blocking: run.record_that_blocks(id, position),
             entry: Course::Horizontal(row.source, Point::new(rect.x, y)),
         })
     }

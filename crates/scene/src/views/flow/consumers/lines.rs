@@ -151,8 +151,7 @@ fn live(sheet: &mut Sheet, flow: &Flow, row: &Row, group: usize, line: &ReaderLi
 /// Draws the copy of a record that blocks its partition, in front of the consumer that fails at it. A ring shows the
 /// time to the next attempt.
 fn draw_blocking(sheet: &mut Sheet, flow: &Flow, row: &Row, line: &ReaderLine) -> Option<()> {
-    let mut all = sheet.run.projections().retries.blocking().iter();
-    let blocking = all.rfind(|one| one.partition == row.id && Some(one.offset) == row.cursors[0])?;
+    let blocking = sheet.run.record_that_blocks(row.id, row.cursors[0]?)?;
     let record = StoredRecord::at(row.log?, blocking.offset)?;
 
     let side = (0.5 * row.strip.rect.h).clamp(14.0, 30.0);
