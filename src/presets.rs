@@ -36,7 +36,7 @@ fn Buttons() -> Html {
     html! {
         <div class="presets" role="group" aria-label="Things to try" data-screen-only="">
             <ul>{ for buttons }</ul>
-            if !page.playback.is_stage() && !page.layout.is_presenting {
+            if !page.playback.mode().is_stage() && !page.layout.is_presenting {
                 { compare.html(html! { <span>{ "Compare acks " }<small>{ "(new run)" }</small></span> }) }
             }
         </div>

@@ -17,18 +17,17 @@ use yew::prelude::*;
 pub(super) fn Header() -> Html {
     let context = use_run(Pace::Controls);
     let page = context.read();
-    let is_lab = page.layout.is_lab;
-    let is_stage = page.playback.is_stage();
+    let is_lesson = page.playback.is_lesson();
+    let is_stage = page.playback.mode().is_stage();
     let scenario = page.playback.run().scenario();
-    let name = scenario
-        .question
-        .as_ref()
-        .filter(|_| !is_lab)
-        .unwrap_or(&scenario.title);
-    let (title, label) = if is_lab {
-        ("Other questions, and files", format!("{name}. Choose another question"))
-    } else {
+    let name = match &scenario.question {
+        Some(question) if is_lesson => question,
+        _ => &scenario.title,
+    };
+    let (title, label) = if is_lesson {
         ("Other questions", format!("Question: {name}. Choose another one"))
+    } else {
+        ("Other questions, and files", format!("{name}. Choose another question"))
     };
     let lessons = button("ghost lessons", "lessons")
         .title(title)
@@ -37,17 +36,17 @@ pub(super) fn Header() -> Html {
         .on(open_menu(&context, MenuKind::Lessons))
         .html(html! { <><i>{ icon_svg(Icon::Menu) }</i><span><b>{ name }</b>{ icon_svg(Icon::Chevron) }</span></> });
     html! {
-        <header class={if is_lab && !is_stage { "top" } else { "top lesson-top" }}>
+        <header class={if is_lesson || is_stage { "top lesson-top" } else { "top" }}>
             <h1 class="brand">
                 <a href="#" title="All questions" data-testid="home">{ with_icon(Icon::Logo, "Partitura") }</a>
             </h1>
             { lessons }
-            if !is_stage && (is_lab || page.layout.has_lesson_tools) { { views(&context, &page) } }
+            if !is_stage && (!is_lesson || page.layout.has_lesson_tools) { { views(&context, &page) } }
             if is_stage {
                 { stage_controls(&context, &page) }
             } else if page.is_interview() {
                 { transport::play(page.playback.is_playing(), &context.on_intent()) }
-            } else if is_lab {
+            } else if !is_lesson {
                 { controls(&context, &page) }
             }
             <div class="actions">
@@ -118,12 +117,12 @@ fn controls(context: &RunContext, page: &PageState) -> Html {
 }
 
 fn actions(context: &RunContext, page: &PageState) -> Html {
-    let is_lab = page.layout.is_lab;
-    let square = if is_lab { "quiet square" } else { "ghost square" };
-    let (class, title) = if is_lab {
-        ("quiet share", "A link to exactly this run, a task, a QR code")
-    } else {
+    let is_lesson = page.playback.is_lesson();
+    let square = if is_lesson { "ghost square" } else { "quiet square" };
+    let (class, title) = if is_lesson {
         ("ghost share", "A link to this step, a task, a QR code")
+    } else {
+        ("quiet share", "A link to exactly this run, a task, a QR code")
     };
     let share = button(class, "share")
         .label("Share")
@@ -134,7 +133,7 @@ fn actions(context: &RunContext, page: &PageState) -> Html {
     let legend = html! {
         <button
             type="button"
-            class={if is_lab { square } else { "ghost legend-button" }}
+            class={if is_lesson { "ghost legend-button" } else { square }}
             data-testid="help"
             aria-haspopup="dialog"
             aria-label="Legend"
@@ -142,7 +141,7 @@ fn actions(context: &RunContext, page: &PageState) -> Html {
             onclick={context.callback(|context, _| legend::open(context))}
         >
             { icon_svg(Icon::Help) }
-            if !is_lab { <span>{ "Legend" }</span> }
+            if is_lesson { <span>{ "Legend" }</span> }
         </button>
     };
     let more = button(format!("{square} more-button"), "more")
@@ -154,7 +153,7 @@ fn actions(context: &RunContext, page: &PageState) -> Html {
     if address::is_live() || page.is_interview() {
         // The other buttons need a run that can be replayed, and an interview candidate needs none of them.
         html! { <>{ theme }{ legend }</> }
-    } else if is_lab {
+    } else if !is_lesson {
         let close = workbench(context, "quiet square").pressed(true).label("Workbench");
         html! {
             <>
@@ -195,20 +194,20 @@ fn compare(context: &RunContext, is_comparing: bool) -> Html {
 }
 
 fn try_it(context: &RunContext) -> Html {
-    let open_lab = context.on_change(|page, _| {
+    let leave_lesson = context.on_change(|page, _| {
         page.try_it_yourself();
         page.layout.tab = PanelTab::Settings;
         gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
     });
     button("quiet try", "lab")
         .title("Break this run, and repair it")
-        .on(open_lab)
+        .on(leave_lesson)
         .text("Try it yourself")
 }
 
 /// Opens the *Share* dialog. In the editor, first validates the draft and then shares it.
 fn hand_out(context: &RunContext) {
-    if context.read().layout.is_editing {
+    if context.read().playback.mode().is_editor() {
         editor::hand_out(context);
     } else {
         share::open(context, false);

@@ -33,11 +33,15 @@ pub(super) fn Page() -> Html {
     let shown = context.shown(Side::Left);
     let layout = &page.layout;
     let is_interview = page.is_interview();
-    let is_stage = page.playback.is_stage();
-    // A step can point at the timeline.
-    let has_timeline = layout.is_lab && !is_stage && !is_interview
-        || !layout.is_lab && (layout.has_lesson_tools || shown.pointed.timeline);
-    let has_panel = !is_interview && !is_stage && panel::is_needed(layout, &shown.pointed);
+    let is_stage = page.playback.mode().is_stage();
+    let is_lesson = page.playback.is_lesson();
+    let has_timeline = if is_lesson {
+        // A step can point at the timeline.
+        layout.has_lesson_tools || shown.pointed.timeline
+    } else {
+        !is_stage && !is_interview
+    };
+    let has_panel = !is_interview && !is_stage && panel::is_needed(&page.playback, &shown.pointed);
     let ondrop = context.callback(|context, event: DragEvent| {
         event.prevent_default();
         files::read(context, files::dropped(&event));
@@ -55,7 +59,7 @@ pub(super) fn Page() -> Html {
     html! {
         <div
             class="page"
-            data-mode={if layout.is_lab { "lab" } else { "lesson" }}
+            data-mode={if is_lesson { "lesson" } else { "lab" }}
             data-stage={is_stage.then_some("")}
             data-timeline={has_timeline.then_some("")}
             data-draw={shown.details.chosen().map(|details| details.to_string())}

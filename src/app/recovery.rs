@@ -3,6 +3,7 @@
 use crate::browser::set_recovery;
 use crate::context::{Pace, PageState, use_run};
 use partitura_run::link::Link;
+use partitura_run::playback::Mode;
 use yew::prelude::*;
 
 /// Updates the link at which a reload continues after a panic. Runs after each intent.
@@ -30,7 +31,7 @@ pub(super) fn use_recovery() {
 fn link(page: &PageState) -> Option<Link> {
     let playback = &page.playback;
     let layout = &page.layout;
-    if layout.is_at_start || layout.is_editing || playback.run().is_live() {
+    if layout.is_at_start || matches!(playback.mode(), Mode::Editor(_) | Mode::Live(_)) {
         return None;
     }
     if playback.is_lesson() && !playback.has_left_lesson() {

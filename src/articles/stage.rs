@@ -2,7 +2,7 @@
 
 use crate::components::svg::px;
 use crate::components::topics;
-use crate::context::{PageLayout, PageState};
+use crate::context::PageState;
 use crate::lesson::caption;
 use crate::panel;
 use partitura_draw::{StaticPicture, svg_elements};
@@ -28,7 +28,7 @@ pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
     let run = playback.run();
     let view = playback.step_view();
     let shown = ShownRun::from_playback(playback, Side::Left, true, &ShownRun::default());
-    let has_panel = panel::is_needed(&PageLayout::default(), &shown.pointed);
+    let has_panel = panel::is_needed(playback, &shown.pointed);
     let has_topics = run.world().setup().topics.len() > 1 && PageState::view_has_topic_bar(view, playback);
     let taken = |is_there: bool, length: f64| if is_there { length } else { 0.0 };
     let desk = (

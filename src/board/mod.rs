@@ -15,6 +15,7 @@ use partitura_board::{Board, ConnectionCandidate, Direction, Edit, PartId};
 use partitura_lesson::ViewId;
 use partitura_run::Run;
 use partitura_run::intent::Intent;
+use partitura_run::playback::Mode;
 use std::rc::Rc;
 use yew::Callback;
 use yewdux::Store;
@@ -42,8 +43,8 @@ struct OpenCard {
 /// Whether the map is an editable design board now. A lesson, a slide and a comparison only show their runs.
 pub fn is_open(page: &PageState) -> bool {
     let layout = &page.layout;
-    let is_free = layout.is_lab && !layout.is_presenting && !layout.is_editing;
-    is_free && layout.view == ViewId::System && !page.playback.is_comparing() && !page.playback.run().is_live()
+    let is_free = matches!(page.playback.mode(), Mode::Stage | Mode::Workbench) && !layout.is_presenting;
+    is_free && layout.view == ViewId::System && !page.playback.is_comparing()
 }
 
 /// Handles a click on a part: connects it if the user is picking a part to connect, and otherwise opens its card.

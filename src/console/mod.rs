@@ -28,8 +28,7 @@ struct ConsoleSwitch {
 /// Opens the console, and plays the run at real-time speed, as a cluster behind a terminal would run.
 pub fn open(context: &RunContext) {
     context.change(|page| {
-        page.open_lab();
-        page.playback.set_stage(false);
+        page.playback.enter_workbench();
         (page.layout.is_text_folded, page.layout.is_panel_folded) = (true, true);
         page.execute(Intent::Speed(Speed::Permille(1_000)));
         page.play();

@@ -184,7 +184,7 @@ impl ConsoleState {
                 page.execute(Intent::Show(selection));
             }
             if effects.has_acted {
-                page.open_lab();
+                page.leave_lesson();
                 page.is_touched = true;
             }
             (effects.has_printed, has_changed.then_some(DuePart::All))

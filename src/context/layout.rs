@@ -21,8 +21,6 @@ pub struct PageLayout {
     pub is_at_start: bool,
     /// The page that is shown instead of the start page.
     pub(super) site_page: Option<SitePage>,
-    /// Whether the page is in lab mode, where everything can be changed, instead of showing just a lesson.
-    pub is_lab: bool,
     /// Whether a lesson shows its views, its timeline and its rarer buttons.
     pub has_lesson_tools: bool,
     /// Whether runs are shown as slides.
@@ -31,16 +29,12 @@ pub struct PageLayout {
     pub(super) is_class: bool,
     /// Whether the page is embedded in another page. It is then always shown as a slide, and persists nothing.
     pub is_embedded: bool,
-    /// Whether the editor is beside the run.
-    pub is_editing: bool,
     /// The page from which the run was opened, and to which it links back.
     pub path: Option<PathId>,
 
     pub view: ViewId,
     /// Whether a step of the lesson has opened the view.
     pub(super) is_view_led: bool,
-    /// The lesson's own view, remembered while the reader looks at another view.
-    pub(super) lesson_view: Option<ViewId>,
     /// The record key whose route to a partition *Flow* and *Keys* show. If `None`, *Keys* shows the hottest key.
     pub key: Option<(String, KeyEncoding)>,
     /// Whether `key` came from the open step's input. If so, it is cleared when the step ends.

@@ -66,7 +66,7 @@ pub fn view(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
     let ahead = playback.ahead().map(|ahead| {
         let seconds = (ahead.at_us.saturating_sub(now) + 500_000) / 1_000_000;
         // The stage does not give away what a class is waiting for.
-        (!playback.is_stage()).then(|| format!("In {}: {}.", time_exact(seconds * 1_000_000), ahead.text))
+        (!playback.mode().is_stage()).then(|| format!("In {}: {}.", time_exact(seconds * 1_000_000), ahead.text))
     });
     let is_watched = playback.is_lesson() && !playback.is_asking();
     let has_ended = |step: &partitura_lesson::Step| step.run_us.is_some() && playback.is_clip_over();
@@ -92,7 +92,7 @@ pub fn view(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
                 </p>
             }
             // The timeline has this button, too. A lesson shows only one of them.
-            if is_watched && !is_over || !playback.is_lesson() && !playback.is_stage() {
+            if is_watched && !is_over || !playback.is_lesson() && !playback.mode().is_stage() {
                 { button("quiet square phone-play", "caption-play").screen_only().label(label).on(play).icon(icon) }
             } else if is_watched {
                 { button("quiet watch-again", "watch-again").screen_only().on(play)

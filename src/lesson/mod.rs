@@ -51,14 +51,14 @@ pub fn TextPanel() -> Html {
     }
     html! {
         <aside class="panel left" aria-label="The lesson">
-            if page.layout.is_editing { <Editor /> } else { <Task /> }
+            if page.playback.mode().is_editor() { <Editor /> } else { <Task /> }
             <LessonText />
-            if !page.layout.is_editing { <announcement::Announcement /> }
+            if !page.playback.mode().is_editor() { <announcement::Announcement /> }
         </aside>
     }
 }
 
-/// Scrolls the lesson text to the top, and the window too, because in lab mode on a phone the whole page scrolls.
+/// Scrolls the lesson text to the top, and the window too, because in the workbench on a phone the whole page scrolls.
 fn scroll_to_top() {
     if let Ok(Some(body)) = gloo::utils::document().query_selector(".lesson-body") {
         body.set_scroll_top(0);

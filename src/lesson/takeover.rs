@@ -26,8 +26,8 @@ pub fn Takeover() -> Html {
         if !article.has_attribute("data-taken") {
             keep_reading_position(&article);
         }
-        let layout = &context.read().layout;
-        if is_seeking && !layout.is_lab && !layout.is_presenting {
+        let page = context.read();
+        if is_seeking && page.playback.is_lesson() && !page.layout.is_presenting {
             let _ = article.set_attribute("data-taken", "");
         } else {
             article.remove();

@@ -40,7 +40,7 @@ pub fn LessonText() -> Html {
         is_file: page.origin.is_some(),
         path: page.layout.path,
         on_intent: context.on_intent(),
-        can_fold: page.layout.is_lab || page.layout.has_lesson_tools,
+        can_fold: !page.playback.is_lesson() || page.layout.has_lesson_tools,
         on_fold: context.on_change(|page, _| page.layout.is_text_folded = true),
         on_open: context.callback(RunContext::open_lesson),
     })

@@ -11,8 +11,9 @@ pub use settings::search_settings;
 
 use crate::components::button::{button, choice};
 use crate::components::icon::{Icon, icon_svg};
-use crate::context::{Pace, PageLayout, PageState, PanelTab, RunContext, use_run};
+use crate::context::{Pace, PageState, PanelTab, RunContext, use_run};
 use partitura_run::intent::Intent;
+use partitura_run::playback::Playback;
 use partitura_run::{Run, Side, TargetSides};
 use partitura_scene::marks::Highlights;
 use partitura_scene::real_clients::has_only_real_producers;
@@ -20,8 +21,8 @@ use tabs::Tabs;
 use yew::prelude::*;
 
 /// Whether the panel is shown. In a lesson, it is shown only if the step points at something in it.
-pub fn is_needed(layout: &PageLayout, pointed: &Highlights) -> bool {
-    layout.is_lab || pointed.page || pointed.ledger || !pointed.settings.is_empty()
+pub fn is_needed(playback: &Playback, pointed: &Highlights) -> bool {
+    !playback.is_lesson() || pointed.page || pointed.ledger || !pointed.settings.is_empty()
 }
 
 #[partitura_component::component]

@@ -39,7 +39,7 @@ pub fn Timeline() -> Html {
             shown={TimelineScene::from_playback(playback, followed)}
             steps={steps.collect::<Rc<[_]>>()}
             step={playback.step_number()}
-            plain={!page.layout.is_lab}
+            plain={page.playback.is_lesson()}
             playing={playback.is_playing()}
             {playhead}
             on_intent={context.on_intent()}

@@ -17,7 +17,6 @@ pub(crate) fn open(link: &str, at_us: Micros) -> Playback {
     let (link, problems) = Link::parse(&format!("v1;scenario={link}"));
     assert_eq!(problems, []);
     let mut playback = Playback::at(Run::open(link.plan(link.lesson())).unwrap(), None, Some(0));
-    playback.set_lesson(false);
     go_to(&mut playback, at_us);
     playback
 }
@@ -30,7 +29,7 @@ pub(crate) fn open_step(id: &str, step: usize, at_us: Micros) -> Playback {
         Some(step - 1),
         Some(at_us),
     );
-    playback.set_lesson(true);
+    playback.enter_lesson();
     arrive(&mut playback);
     playback
 }

@@ -66,7 +66,7 @@ impl ShownRun {
         show_group(&mut view, selection.group.as_deref().unwrap_or_default());
         let step = playback
             .step()
-            .filter(|_| may_point && !playback.has_left_lesson() && !playback.is_stage());
+            .filter(|_| may_point && !playback.has_left_lesson() && !playback.mode().is_stage());
         // A step's highlights apply only to the step's own topic.
         let step = step.filter(|step| world.focus(&step.selection).topic().name == world.topic().name);
         let drafted = playback.drafted_step();

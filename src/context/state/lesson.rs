@@ -1,5 +1,5 @@
-//! How a lesson drives the page: each step opens the view and the tab that it points at. In lab mode, the user chooses
-//! them.
+//! How a lesson drives the page: each step opens the view and the tab that it points at. In the workbench, the user
+//! chooses them.
 
 use super::PageState;
 use crate::context::{Pane, PanelTab};
@@ -15,16 +15,16 @@ use partitura_scene::target::Target;
 use std::rc::Rc;
 
 impl PageState {
-    /// Switches to lab mode, where everything can be changed. Does nothing on the start page.
-    pub fn open_lab(&mut self) {
-        if !self.layout.is_lab && !self.layout.is_at_start {
-            self.set_lab(true);
+    /// Leaves a lesson for the workbench, where everything can be changed. Does nothing on the start page.
+    pub fn leave_lesson(&mut self) {
+        if self.playback.is_lesson() && !self.layout.is_at_start {
+            self.playback.enter_workbench();
         }
     }
 
     /// Undoes all changes, and continues the lesson at the open step.
     pub fn back_to_lesson(&mut self) {
-        self.set_lab(false);
+        self.playback.enter_lesson();
         self.execute(Intent::BackToLesson);
         // The stage has played in real time.
         if let Some(speed) = self.playback.step().and_then(|step| step.speed) {
@@ -34,21 +34,19 @@ impl PageState {
         self.follow_to_view();
     }
 
-    fn set_lab(&mut self, is_lab: bool) {
-        (self.layout.is_lab, self.layout.lesson_view) = (is_lab, None);
-        self.playback.set_lesson(!is_lab);
-        self.playback.set_stage(false);
-    }
-
     /// Chooses lesson mode if the lesson runs as written. Runs without steps, changed runs and links to a point in time
-    /// open in lab mode.
+    /// open in the workbench.
     pub(super) fn choose_mode(&mut self, is_moment: bool, names_view: bool) {
         if self.proof.is_unchanged() {
             self.show_proof(is_moment, names_view);
         }
         let is_unchanged = !self.playback.is_comparing() && !self.playback.has_left_lesson();
         let is_lesson = !is_moment && self.playback.step().is_some() && is_unchanged;
-        self.set_lab(!(is_lesson && self.layout.is_view_led));
+        if is_lesson && self.layout.is_view_led {
+            self.playback.enter_lesson();
+        } else {
+            self.playback.enter_workbench();
+        }
     }
 
     /// Lays out the page for a run that proves a practice answer. A link to a step plays it without asking for a guess.

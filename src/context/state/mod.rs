@@ -15,7 +15,7 @@ use partitura_run::guess::GivenAnswer;
 use partitura_run::handout::OpenRun;
 use partitura_run::intent::Intent;
 use partitura_run::link::{Link, LinkedPage, Origin, Task};
-use partitura_run::playback::{IntentOutcome, Playback};
+use partitura_run::playback::{IntentOutcome, Mode, Playback};
 use partitura_run::{RecordName, Run, Side};
 use partitura_scene::shown::ShownRun;
 use std::rc::Rc;
@@ -93,7 +93,7 @@ impl PageState {
 
         // A change of the run leaves the lesson.
         if is_change {
-            self.open_lab();
+            self.leave_lesson();
         }
         match self.playback.execute(intent) {
             IntentOutcome::Said(text) => self.say(text),
@@ -107,7 +107,7 @@ impl PageState {
             self.counts.versions += 1;
             // Undo and redo can lead to a changed run, too.
             if self.playback.has_left_lesson() || self.playback.is_comparing() {
-                self.open_lab();
+                self.leave_lesson();
             }
         }
         if topic(&self.playback) != topic_before {
@@ -118,7 +118,6 @@ impl PageState {
             (self.layout.side, self.layout.pane) = Default::default();
         }
         if step(&self.playback) != step_before {
-            self.return_to_lesson_view();
             self.follow_step();
             self.follow_to_view();
         }
@@ -142,8 +141,7 @@ impl PageState {
 
     /// Opens the panel at `tab`. This switches to the workbench, because only that has the full panel.
     pub fn open_tab(&mut self, tab: PanelTab) {
-        self.open_lab();
-        self.playback.set_stage(false);
+        self.playback.enter_workbench();
         (self.layout.tab, self.layout.is_panel_folded) = (tab, false);
     }
 
@@ -193,12 +191,15 @@ impl PageState {
 
     /// Whether there is anything to read beside the run.
     pub fn has_text(&self) -> bool {
-        self.playback.step().is_some() || self.task().is_some() || self.layout.is_editing || self.is_challenge()
+        self.playback.step().is_some()
+            || self.task().is_some()
+            || self.playback.mode().is_editor()
+            || self.is_challenge()
     }
 
     /// Whether the run is a design for a challenge, and not the draft of one in the editor.
     pub fn is_challenge(&self) -> bool {
-        self.playback.run().scenario().challenge.is_some() && !self.layout.is_editing
+        self.playback.run().scenario().challenge.is_some() && !self.playback.mode().is_editor()
     }
 
     /// Whether the run is the design of a mock interview. Its page has only the tools that a candidate needs.
@@ -208,8 +209,8 @@ impl PageState {
 
     /// Whether the run is the free-mode sandbox, and not a file, a task or a draft.
     pub fn is_free_mode(&self) -> bool {
-        let run = self.playback.run();
-        run.scenario().id == EMPTY && self.origin.is_none() && !run.is_live() && !self.layout.is_editing
+        let is_empty_cluster = self.playback.run().scenario().id == EMPTY && self.origin.is_none();
+        is_empty_cluster && matches!(self.playback.mode(), Mode::Stage | Mode::Workbench)
     }
 
     /// Returns the run at the current moment, for sharing or editing.

@@ -103,13 +103,12 @@ impl PageState {
             self.layout.is_at_start = false;
             // A slide has no space for the editor.
             self.set_presenting(false);
-            self.playback.set_stage(false);
             // An author builds the cluster in the settings, which the run of the start page has collapsed.
-            self.layout.is_panel_folded &= self.layout.is_editing || is_narrower(TWO_PANELS_PX);
+            self.layout.is_panel_folded &= self.playback.mode().is_editor() || is_narrower(TWO_PANELS_PX);
+            self.playback.enter_editor();
         } else {
-            self.playback.set_drafted_step(None);
+            self.playback.leave_editor();
         }
-        self.layout.is_editing = is_editing;
         self.layout.is_text_folded = !self.has_text();
     }
 

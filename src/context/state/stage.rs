@@ -3,6 +3,7 @@
 
 use super::PageState;
 use crate::browser::{is_switched_on, store_switch};
+use partitura_run::playback::Mode;
 
 /// The storage key of the switch that says whether the user prefers the workbench.
 const WORKBENCH: &str = "partitura.workbench";
@@ -12,30 +13,34 @@ pub(super) const LESSON_TOOLS: &str = "partitura.lesson-tools";
 impl PageState {
     /// Whether the run can be shown on the stage.
     pub fn has_stage(&self) -> bool {
-        let is_lesson = self.playback.step().is_some() && !self.layout.is_editing && !self.playback.run().is_live();
-        (self.is_free_mode() || is_lesson) && !self.playback.is_comparing()
+        let has_buttons = match self.playback.mode() {
+            Mode::Lesson | Mode::Stage => true,
+            Mode::Workbench => self.is_free_mode() || self.playback.step().is_some(),
+            Mode::Editor(_) | Mode::Live(_) => false,
+        };
+        has_buttons && !self.playback.is_comparing()
     }
 
     /// Whether the page has the buttons that cause and cure troubles.
     pub fn has_presets(&self) -> bool {
-        !self.layout.is_at_start && (self.is_free_mode() || self.playback.is_stage())
+        !self.layout.is_at_start && (self.is_free_mode() || self.playback.mode().is_stage())
     }
 
     /// Leaves the lesson for the stage, or for the workbench if the user has chosen that.
     pub fn try_it_yourself(&mut self) {
-        self.open_lab();
         self.set_stage(!is_switched_on(WORKBENCH));
     }
 
     /// Opens a link to the free mode on the stage, unless it names a view that the stage would not show.
     pub(super) fn choose_stage(&mut self) {
-        let fits = self.is_free_mode() && self.layout.view == self.playback.stage_view();
-        self.set_stage(fits && !is_switched_on(WORKBENCH));
+        if self.is_free_mode() && self.layout.view == self.playback.stage_view() {
+            self.set_stage(!is_switched_on(WORKBENCH));
+        }
     }
 
     /// Switches between the stage and the workbench. The browser remembers the choice.
     pub fn toggle_workbench(&mut self) {
-        let opens = self.playback.is_stage();
+        let opens = self.playback.mode().is_stage();
         store_switch(WORKBENCH, opens);
         self.set_stage(!opens);
     }
@@ -47,13 +52,17 @@ impl PageState {
     }
 
     fn set_stage(&mut self, is_stage: bool) {
-        self.playback.set_stage(is_stage && self.has_stage());
+        if is_stage && self.has_stage() {
+            self.playback.enter_stage();
+        } else {
+            self.playback.enter_workbench();
+        }
         self.follow_last_action();
     }
 
     /// Opens the view that shows the last action, if the run is on the stage.
     pub(super) fn follow_last_action(&mut self) {
-        if self.playback.is_stage() {
+        if self.playback.mode().is_stage() {
             self.layout.view = self.playback.stage_view();
         }
     }

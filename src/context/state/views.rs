@@ -31,13 +31,11 @@ impl PageState {
             Destination::PartitionLog(index) => self.open_replica(index, self.first_broker(index)),
             Destination::ReplicaLog(index, broker) => self.open_replica(index, Some(broker)),
         }
-        let layout = &mut self.layout;
-        if layout.is_lab {
-            layout.is_view_led = false;
-        } else {
-            layout.lesson_view = Some(layout.lesson_view.unwrap_or(layout.view)).filter(|own| *own != view);
+        if !self.playback.is_lesson() {
+            self.layout.is_view_led = false;
         }
-        (layout.view, self.is_touched) = (view, true);
+        self.layout.view = view;
+        self.is_touched = true;
     }
 
     /// Whether the topic bar is shown. The system map of a challenge has none, because it shows the topics itself and
@@ -51,7 +49,7 @@ impl PageState {
     /// topic, which its heading names. A close-up in *Brokers* is about one partition.
     pub fn view_has_topic_bar(view: ViewId, playback: &Playback) -> bool {
         match view.main_view() {
-            _ if playback.is_stage() && playback.run().world().setup().topics.len() < 2 => false,
+            _ if playback.mode().is_stage() && playback.run().world().setup().topics.len() < 2 => false,
             ViewId::System | ViewId::Flow => !playback.is_lesson(),
             ViewId::Brokers => !playback.details().is_some_and(|step| step.has(Detail::CloseUp)),
             _ => true,
@@ -60,26 +58,21 @@ impl PageState {
 
     /// Whether the picture shows the toolbar of its view. Only the workbench has the space for it.
     pub fn has_picture_tools(&self) -> bool {
-        let is_workbench = self.layout.is_lab && !self.playback.is_stage();
+        let is_workbench = !self.playback.is_lesson() && !self.playback.mode().is_stage();
         is_workbench && !self.layout.is_presenting && !self.playback.is_comparing()
     }
 
     /// Returns the view that the bar above the open view leads back to: that of the stage or of the lesson, or else the
     /// main view of a detail view.
     pub fn back_view(&self) -> Option<ViewId> {
-        let layout = &self.layout;
-        if self.playback.is_stage() {
-            return Some(self.playback.stage_view()).filter(|own| *own != layout.view);
-        }
-        let main_view = Some(layout.view.main_view()).filter(|main_view| *main_view != layout.view);
-        layout.lesson_view.or(main_view.filter(|_| !self.playback.is_lesson()))
-    }
-
-    /// Returns to the lesson's view, if the reader has opened another one.
-    pub(super) fn return_to_lesson_view(&mut self) {
-        if let Some(view) = self.layout.lesson_view.take() {
-            self.layout.view = view;
-        }
+        let own = if self.playback.mode().is_stage() {
+            self.playback.stage_view()
+        } else if self.playback.is_lesson() {
+            self.playback.step_view()
+        } else {
+            self.layout.view.main_view()
+        };
+        Some(own).filter(|own| *own != self.layout.view)
     }
 
     fn open_replica(&mut self, index: u16, broker: Option<BrokerId>) {

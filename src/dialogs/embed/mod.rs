@@ -32,7 +32,7 @@ pub fn copy(context: &RunContext) {
 fn code(page: &PageState) -> Result<String, String> {
     let mut link = page.link();
     // Without a time in the link, a step opens at its question.
-    link.at_us = link.at_us.filter(|_| page.layout.is_lab);
+    link.at_us = link.at_us.filter(|_| !page.playback.is_lesson());
     let fragment = link.to_fragment().map_err(|problem| problem.to_string())?;
     iframe(&fragment, &page.playback.run().scenario().title).map_err(|_| "the browser makes no iframe".to_owned())
 }

@@ -82,7 +82,7 @@ impl EditorHandle {
             }
             self.say(Message::Note("Checking the lesson …".to_owned()));
             let played = worker::check_lesson(file.clone()).await;
-            if self.state().checks != number || !self.context.read().layout.is_editing {
+            if self.state().checks != number || !self.context.read().playback.mode().is_editor() {
                 return None;
             }
             // The author may have typed meanwhile.

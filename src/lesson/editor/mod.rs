@@ -52,7 +52,7 @@ pub fn use_editor() {
     });
     let editor = EditorHandle::new(&context);
     let page = context.read();
-    use_effect_with(page.layout.is_editing, |is_editing| {
+    use_effect_with(page.playback.mode().is_editor(), |is_editing| {
         storage::remember_editing(*is_editing);
     });
     use_effect_with(page.counts.intents, move |_| editor.follow_run());

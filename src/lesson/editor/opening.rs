@@ -35,7 +35,7 @@ pub fn open_copy(context: &RunContext) {
 
 impl EditorHandle {
     async fn copy(&self) -> Result<(Draft, Option<String>), String> {
-        let is_editing = self.context.read().layout.is_editing;
+        let is_editing = self.context.read().playback.mode().is_editor();
         if let Some(mut draft) = self.with_draft(Draft::clone).filter(|_| is_editing) {
             let run = self.context.read().open_run();
             let warning = if run.is_changed() {
@@ -50,7 +50,7 @@ impl EditorHandle {
     }
 
     fn did_not_open(&self, problem: String) {
-        if self.context.read().layout.is_editing {
+        if self.context.read().playback.mode().is_editor() {
             self.say(Message::Warning(problem));
         } else {
             let problems = Problems::beside_the_run("This did not open.", vec![problem]);
@@ -64,7 +64,7 @@ impl EditorHandle {
             state.pictured = None;
             state.edit(|_| {});
         });
-        if !self.context.read().layout.is_editing {
+        if !self.context.read().playback.mode().is_editor() {
             // The browser's Back button leads to what was open before.
             address::push_current();
         }

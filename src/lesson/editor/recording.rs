@@ -78,7 +78,7 @@ impl EditorHandle {
     pub(super) fn follow_run(&self) {
         let page = self.context.read();
         let state = self.state();
-        let Some(followed) = state.followed.as_ref().filter(|_| page.layout.is_editing) else {
+        let Some(followed) = state.followed.as_ref().filter(|_| page.playback.mode().is_editor()) else {
             return;
         };
         let plan = page.playback.run().plan();

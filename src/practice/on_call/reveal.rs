@@ -46,7 +46,7 @@ async fn draw_incident(seed: u32) -> Result<Option<StaticPicture>, String> {
     .await;
 
     let mut playback = Playback::at(run, None, Some(Incident::INSPECTION_US)).without_scouts();
-    playback.set_stage(true);
+    playback.enter_stage();
     while playback.seek().is_some() {
         playback.frame(0, || true);
     }

@@ -134,8 +134,8 @@ impl Link {
         let lesson = self.lesson();
         let is_own = (self.origin.as_ref()).is_some_and(|origin| origin.file.is_some() || origin.is_changed());
         let is_moment = self.at_us.is_some() && self.step.is_none();
-        let is_in_lab = is_moment || self.versus.is_some() || self.view_id.is_some() && self.view_key.is_empty();
-        !is_own && !is_in_lab && !lesson.steps.is_empty() && self.plan(lesson).changes() == 0
+        let is_in_workbench = is_moment || self.versus.is_some() || self.view_id.is_some() && self.view_key.is_empty();
+        !is_own && !is_in_workbench && !lesson.steps.is_empty() && self.plan(lesson).changes() == 0
     }
 
     /// The link's text, without the `#`: `v1;scenario=world-cup;seed=42;partitions=8;@12.350=rate:500`.

@@ -44,7 +44,7 @@ impl Playback {
 
     /// Whether the lesson goes on with [`Playback::next_attempt`], because the reader's answers have failed so far.
     pub fn owes_attempt(&self) -> bool {
-        self.is_lesson
+        self.is_lesson()
             && !self.is_asking()
             && !self.is_at_summary
             && !self.has_left_lesson()
@@ -117,7 +117,7 @@ mod tests {
         let (link, problems) = Link::parse(link);
         assert_eq!(problems, []);
         let mut playback = Playback::at(Run::open(link.plan(link.lesson())).unwrap(), link.step, link.at_us);
-        playback.set_lesson(true);
+        playback.enter_lesson();
         watch(&mut playback);
         playback
     }

@@ -10,7 +10,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::observe::Measure;
 use partitura_engine::sim::Command;
 use partitura_format::counted;
-use partitura_lesson::{Ask, Details, IntendedSymptoms, Metric, Pointer, Speed, Step, ViewId};
+use partitura_lesson::{Ask, IntendedSymptoms, Metric, Speed, Step, ViewId};
 use std::ops::Range;
 
 /// A wait that the playback skips, and announces as `8 seconds later`.
@@ -43,48 +43,7 @@ impl SkippedWait {
     }
 }
 
-/// The picture of a step that an author is still writing.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct DraftedStep {
-    /// The details that the step's picture shows.
-    pub details: Details,
-    /// The things that the step highlights in the picture.
-    pub highlight: Vec<Pointer>,
-    /// Whether the author is picking another thing to highlight.
-    pub is_marking: bool,
-}
-
 impl Playback {
-    /// Whether the playback is in lesson mode, where each step plays its clip and stops.
-    pub fn is_lesson(&self) -> bool {
-        self.is_lesson
-    }
-
-    /// Chooses between the lesson, where each step plays its clip and stops, and free play.
-    pub fn set_lesson(&mut self, is_lesson: bool) {
-        self.is_lesson = is_lesson;
-    }
-
-    /// The details that are chosen for the picture: by the stage, the open step of a lesson, or the one in the editor.
-    pub fn details(&self) -> Option<Details> {
-        if self.is_stage() {
-            return Some(self.stage_details());
-        }
-        let step = self.step().filter(|_| self.is_lesson);
-        step.map(|step| step.details)
-            .or(self.drafted.as_ref().map(|step| step.details))
-    }
-
-    /// Shows a run without steps as the step that is being written in the editor would. `None` ends this preview.
-    pub fn set_drafted_step(&mut self, step: Option<DraftedStep>) {
-        self.drafted = step;
-    }
-
-    /// The step that is still being written, if the editor has one.
-    pub fn drafted_step(&self) -> Option<&DraftedStep> {
-        self.drafted.as_ref()
-    }
-
     /// Returns the symptoms that are intended now, and so are not shown as faults: those of the open step, or only
     /// those of the whole lesson once the user has changed the run.
     pub fn intended(&self) -> IntendedSymptoms {
@@ -152,7 +111,7 @@ impl Playback {
 
     /// Whether the open step waits for an answer.
     pub fn is_asking(&self) -> bool {
-        self.step().is_some_and(|step| step.ask.is_some()) && self.guess().is_none() && !self.is_stage()
+        self.step().is_some_and(|step| step.ask.is_some()) && self.guess().is_none() && !self.mode.is_stage()
     }
 
     /// The label of the button that the open step waits for, such as `Kill broker 3`. `None` once its clip has begun.
@@ -160,7 +119,7 @@ impl Playback {
         let step = self.step()?;
         let is_at_start = !self.is_playing() && self.moment() == step.at_us;
         let is_as_written = !self.has_left_lesson() && self.control_use().is_none();
-        if is_at_start && is_as_written && !self.is_at_summary && !self.is_stage() {
+        if is_at_start && is_as_written && !self.is_at_summary && !self.mode.is_stage() {
             step.button_label()
         } else {
             None
@@ -194,7 +153,7 @@ impl Playback {
 
     /// Whether the open step plays as its lesson has written it: the person has changed nothing, and used no control.
     pub fn plays_as_written(&self) -> bool {
-        self.is_lesson && !self.has_left_lesson() && !self.has_own_changes()
+        self.is_lesson() && !self.has_left_lesson() && !self.has_own_changes()
     }
 
     /// Returns the virtual time that one second on the screen covers, in which a lesson shows only one change. Returns
@@ -237,7 +196,7 @@ impl Playback {
     }
 
     fn metric_value(&self) -> Option<(&Metric, u64)> {
-        let is_told = self.is_lesson && !self.is_asking() && !self.has_left_lesson();
+        let is_told = self.is_lesson() && !self.is_asking() && !self.has_left_lesson();
         let step = self.step().filter(|_| is_told)?;
         let of_control = step.control.as_ref().and_then(|control| control.metric.as_ref());
         let (metric, counted) = match of_control.zip(self.control.used.as_ref()) {
@@ -331,7 +290,7 @@ impl Playback {
     /// In a lesson, announces that the time up to `to` is skipped.
     pub(super) fn announce_skip(&mut self, to: Micros) {
         let now = self.now();
-        self.later = SkippedWait::new(to.saturating_sub(now)).filter(|_| self.is_lesson && now > 0);
+        self.later = SkippedWait::new(to.saturating_sub(now)).filter(|_| self.is_lesson() && now > 0);
     }
 
     /// Returns whether a skipped wait is still being announced at `wall_us`, and ends the announcement once it has
@@ -460,7 +419,7 @@ impl Playback {
         };
         let now = self.now();
         let from = at_us.saturating_sub(AROUND_US).max(now);
-        if self.is_stage() {
+        if self.mode.is_stage() {
             self.pause_at = None;
         } else if self.step().is_some() || !self.is_playing() {
             self.player.set_speed(Speed::Permille(100));

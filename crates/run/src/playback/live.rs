@@ -1,6 +1,6 @@
 //! The playback of a run with real clients: it follows the present, and sends actions to the server.
 
-use super::{IntentOutcome, Playback};
+use super::{IntentOutcome, Mode, Playback};
 use crate::Run;
 use crate::intent::Intent;
 use partitura_engine::base::{EventId, Micros};
@@ -14,9 +14,9 @@ const MAX_BEHIND_US: Micros = 300_000;
 /// Switching the topic replays the run from its start, which is quick up to this many events.
 const QUICK_EVENTS: EventId = 200_000;
 
-/// The extra state of a playback whose run follows a server.
+/// The state of [`Mode::Live`].
 #[derive(Default)]
-pub(super) struct Following {
+pub struct Following {
     /// Whether the picture keeps up with the server.
     is_at_present: bool,
     /// The actions that the server has not got yet, as text.
@@ -36,24 +36,33 @@ impl Playback {
 
     /// Whether the picture keeps up with a server. A pause or a jump ends that, and the clients carry on.
     pub fn is_at_present(&self) -> bool {
-        self.following.is_at_present
+        matches!(&self.mode, Mode::Live(following) if following.is_at_present)
     }
 
     /// Takes the actions to send to the server, as text. They come back through the journal once the server has applied
     /// them.
     pub fn take_outgoing(&mut self) -> Vec<String> {
-        std::mem::take(&mut self.following.outgoing)
+        match &mut self.mode {
+            Mode::Live(following) => std::mem::take(&mut following.outgoing),
+            _ => Vec::new(),
+        }
+    }
+
+    fn change_following(&mut self, change: impl FnOnce(&mut Following)) {
+        if let Mode::Live(following) = &mut self.mode {
+            change(following);
+        }
     }
 
     fn go_to_present(&mut self) {
-        self.following.is_at_present = true;
+        self.change_following(|following| following.is_at_present = true);
         self.player.set_speed(Speed::Permille(1_000));
         self.go_to(self.run().horizon_us(), true);
     }
 
     /// The earliest time that a frame must reach to keep up with the server; 0 if the picture is not following it.
     pub(super) fn present_us(&self) -> Micros {
-        match self.following.is_at_present {
+        match self.is_at_present() {
             true => self.run().horizon_us().saturating_sub(MAX_BEHIND_US),
             false => 0,
         }
@@ -62,7 +71,7 @@ impl Playback {
     /// Shows the application's topic with the most records, once the picture has caught up.
     pub(super) fn follow_busiest_topic(&mut self) {
         let run = self.run();
-        let following = &self.following;
+        let Mode::Live(following) = &self.mode else { return };
         let events = run.world().trace().count();
         if !following.is_at_present || run.now() < self.present_us() || events < following.turns_from {
             return;
@@ -75,7 +84,8 @@ impl Playback {
         let busiest = run.world().topics().max_by_key(|topic| records(*topic));
         if let Some(topic) = busiest.filter(|topic| records(*topic) > to_beat) {
             let topic = Some(topic.topic().name.clone());
-            self.following.turns_from = if events > QUICK_EVENTS { events + events / 4 } else { 0 };
+            let turns_from = if events > QUICK_EVENTS { events + events / 4 } else { 0 };
+            self.change_following(|following| following.turns_from = turns_from);
             self.show(&Selection { topic, group: None });
             self.arrive_soon();
         }
@@ -87,7 +97,7 @@ impl Playback {
             Intent::GoToPresent => self.go_to_present(),
             Intent::Act(command) => return self.send(command),
             Intent::Show(_) => {
-                self.following.turns_from = EventId::MAX;
+                self.change_following(|following| following.turns_from = EventId::MAX);
                 return self.carry_out(intent);
             }
             Intent::FollowRecord | Intent::Settle => return self.carry_out(intent),
@@ -102,7 +112,7 @@ impl Playback {
             | Intent::Skip { .. }
             | Intent::Previous(_)
             | Intent::StopSeeking => {
-                self.following.is_at_present = false;
+                self.change_following(|following| following.is_at_present = false);
                 return self.carry_out(intent);
             }
             Intent::Next(_) | Intent::RunUntil(_) => {
@@ -120,8 +130,8 @@ impl Playback {
         let Some(text) = write_action(&self.run().addressed(command)) else {
             return IntentOutcome::Refused("The server cannot take this action.".to_owned());
         };
-        self.following.outgoing.push(text);
-        if !self.following.is_at_present {
+        self.change_following(|following| following.outgoing.push(text));
+        if !self.is_at_present() {
             self.go_to_present();
         }
         IntentOutcome::Done

@@ -9,6 +9,7 @@ mod branch;
 mod control;
 mod lesson;
 mod live;
+mod mode;
 mod preset;
 mod search;
 mod sides;
@@ -19,7 +20,9 @@ mod undo;
 mod verdict;
 
 pub use branch::BranchLane;
-pub use lesson::{DraftedStep, SkippedWait};
+pub use lesson::SkippedWait;
+pub use live::Following;
+pub use mode::{DraftedStep, Editing, Mode};
 
 use crate::guess::Guess;
 use crate::headline::Headline;
@@ -46,12 +49,7 @@ pub struct Playback {
     /// The moment at which the open step pauses the run.
     pause_at: Option<Micros>,
     seek: Option<Seek>,
-    /// Whether the playback is in lesson mode, where each step plays its clip and stops.
-    is_lesson: bool,
-    /// Whether the run is on the stage whenever it is neither in lesson mode nor compared.
-    is_stage: bool,
-    /// The details of the step that an author is writing.
-    drafted: Option<DraftedStep>,
+    mode: Mode,
     /// The value of the open step's metric at the start of its clip.
     counted: Option<u64>,
     guesses: Vec<Guess>,
@@ -86,7 +84,6 @@ pub struct Playback {
     /// The wall-clock time of the first frame after the last intent.
     touched_us: Option<u64>,
     auto_pause: Option<auto_pause::AutoPause>,
-    following: live::Following,
 }
 
 /// A seek in progress: the run advances to a target time as fast as it can, over several frames.
@@ -149,6 +146,11 @@ impl Playback {
     }
 
     fn empty(run: Run) -> Self {
+        let mode = if run.is_live() {
+            Mode::Live(Following::default())
+        } else {
+            Mode::Workbench
+        };
         Self {
             runs: Sides::alone(run),
             on: TargetSides::Both,
@@ -156,9 +158,7 @@ impl Playback {
             step: 0,
             pause_at: None,
             seek: None,
-            is_lesson: false,
-            is_stage: false,
-            drafted: None,
+            mode,
             counted: None,
             guesses: Vec::new(),
             control: control::ControlState::default(),
@@ -178,7 +178,6 @@ impl Playback {
             scouts: true,
             touched_us: None,
             auto_pause: None,
-            following: live::Following::default(),
         }
     }
 
@@ -296,15 +295,20 @@ impl Playback {
         if !matches!(intent, Intent::Control(_) | Intent::Speed(_)) {
             self.control.cancel();
         }
-        if self.run().is_live() {
+        if let Mode::Live(_) = self.mode {
             return self.carry_out_live(intent);
         }
-        self.carry_out_and_keep(intent)
+        let outcome = self.carry_out_and_keep(intent);
+        // Undo and redo can start a comparison, too.
+        if self.is_comparing() && self.mode.is_stage() {
+            self.enter_workbench();
+        }
+        outcome
     }
 
     fn carry_out(&mut self, intent: Intent) -> IntentOutcome {
         match intent {
-            Intent::TogglePlay if self.is_lesson => return self.toggle_clip(),
+            Intent::TogglePlay if self.is_lesson() => return self.toggle_clip(),
             Intent::TogglePlay => {
                 let play = !self.is_playing();
                 self.set_playing(play);

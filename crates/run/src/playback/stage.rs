@@ -2,23 +2,9 @@
 
 use super::Playback;
 use crate::preset::{Preset, Trouble};
-use partitura_lesson::{Detail, Details, Speed, Step, ViewId};
+use partitura_lesson::{Detail, Details, Step, ViewId};
 
 impl Playback {
-    /// Whether the run is shown on the stage.
-    pub fn is_stage(&self) -> bool {
-        self.is_stage && !self.is_lesson && !self.is_comparing()
-    }
-
-    /// Enters or leaves the stage. It has no control for the speed, so it plays in real time.
-    pub fn set_stage(&mut self, is_stage: bool) {
-        self.is_stage = is_stage;
-        if is_stage {
-            self.player.set_speed(Speed::Permille(1_000));
-            self.pause_at = None;
-        }
-    }
-
     /// The view that shows the effect of the last action. Before any, that of the open step, or else *Flow*.
     pub fn stage_view(&self) -> ViewId {
         match (self.last_preset(), self.step()) {

@@ -388,7 +388,7 @@ fn a_branch_starts_on_either_side_and_after_another_topic_was_shown() {
 #[test]
 fn in_a_lesson_the_text_follows_the_timeline_and_an_answer_can_be_taken_back() {
     let mut playback = open("v1;scenario=broker-dies");
-    playback.set_lesson(true);
+    playback.enter_lesson();
     does(&mut playback, Intent::Scrub(0.4));
     assert!(playback.is_asking(), "the question stops the way");
     assert_eq!((playback.step_number(), playback.moment()), (1, 6_500_000));
@@ -411,7 +411,7 @@ fn in_a_lesson_the_text_follows_the_timeline_and_an_answer_can_be_taken_back() {
 #[test]
 fn a_guess_gets_its_verdict_when_the_clip_is_skipped() {
     let mut playback = open("v1;scenario=poison-record");
-    playback.set_lesson(true);
+    playback.enter_lesson();
     let steps = &playback.run().scenario().clone().steps;
     let has_a_gap = |two: &[Step]| two[0].ask.is_some() && two[0].until_us() < two[1].at_us;
     let step = steps.windows(2).position(has_a_gap).unwrap();
@@ -428,7 +428,7 @@ fn a_guess_gets_its_verdict_when_the_clip_is_skipped() {
 fn a_fast_wait_is_played_in_many_frames_and_the_clip_is_slow_again_after_it() {
     const FRAME_US: u64 = 20_000;
     let mut playback = open("v1;scenario=broker-dies");
-    playback.set_lesson(true);
+    playback.enter_lesson();
     let steps = &playback.run().scenario().clone().steps;
     let step = steps.iter().position(|step| !step.fast.is_empty()).unwrap();
     does(&mut playback, Intent::GoToStep(step));

@@ -75,7 +75,7 @@ impl Playback {
     /// Pauses at a time that the user has chosen. In a lesson, opens the step at that time, but stops at the first
     /// unanswered question.
     pub(super) fn scrub(&mut self, mut to: Micros) {
-        if self.step().is_some_and(|step| to < step.at_us) && self.is_lesson {
+        if self.step().is_some_and(|step| to < step.at_us) && self.is_lesson() {
             self.leave_control();
         }
         if self.plays_as_written() {
@@ -164,7 +164,7 @@ impl Playback {
             .seen
             .as_ref()
             .filter(is_shown)
-            .filter(|_| !(self.is_lesson && self.is_asking()))
+            .filter(|_| !(self.is_lesson() && self.is_asking()))
         {
             Some(seen) => seen.histories.get(side),
             None => Some(&self.runs.get(side)?.projections().history),

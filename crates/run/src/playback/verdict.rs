@@ -8,7 +8,7 @@ impl Playback {
     /// Whether the user has answered the open step's question, and its clip has yet to show the solution.
     pub fn awaits_verdict(&self) -> bool {
         let is_open = |guess: &Guess| guess.is_watched && guess.solution.is_none();
-        self.is_lesson && self.guess().is_some_and(is_open)
+        self.is_lesson() && self.guess().is_some_and(is_open)
     }
 
     /// How much of the open step's clip has been watched, in thousandths of its viewing time.

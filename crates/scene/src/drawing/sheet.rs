@@ -143,7 +143,7 @@ impl<'r> Sheet<'r> {
             },
             motion,
         };
-        if playback.is_lesson() || playback.is_stage() {
+        if playback.is_lesson() || playback.mode().is_stage() {
             sheet.use_large_text();
         }
         sheet

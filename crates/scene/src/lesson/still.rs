@@ -31,7 +31,7 @@ impl StepPictures {
     /// If the lesson cannot be played.
     pub fn new(lesson: Scenario) -> Result<Self, String> {
         let mut playback = Playback::at(Run::open(Plan::new(Rc::new(lesson)))?, None, None).without_scouts();
-        playback.set_lesson(true);
+        playback.enter_lesson();
         Ok(Self { playback })
     }
 

@@ -64,7 +64,7 @@ impl StatusLine {
             return Some(line);
         }
         let run = playback.runs().or_left(side);
-        if playback.is_stage()
+        if playback.mode().is_stage()
             && let Some(line) = Self::from_last_action(run, symptoms)
         {
             return Some(line);
@@ -81,7 +81,7 @@ impl StatusLine {
         let news = news.map(|news| news.with_intended(playback.intended_at(news.at_us)));
         let news = news.as_ref();
         let Some(symptom) = symptoms.worst() else {
-            let loose = (!playback.is_lesson() && !playback.is_stage())
+            let loose = (!playback.is_lesson() && !playback.mode().is_stage())
                 .then(|| Board::from_run(run).next_step())
                 .flatten();
             // A challenge prescribes the rate and the keys, so they are not worth reporting.

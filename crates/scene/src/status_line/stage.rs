@@ -249,7 +249,7 @@ mod tests {
 
     fn stage() -> Playback {
         let mut playback = open("empty-cluster;rate=20;processing.ms=8", 5_000_000);
-        playback.set_stage(true);
+        playback.enter_stage();
         playback
     }
 

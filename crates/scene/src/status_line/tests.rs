@@ -12,7 +12,9 @@ fn open(link: &str, step: Option<usize>, at_us: Option<Micros>) -> Playback {
     let (link, problems) = Link::parse(link);
     assert_eq!(problems, []);
     let mut playback = Playback::at(Run::open(link.plan(link.lesson())).unwrap(), step, at_us);
-    playback.set_lesson(step.is_some());
+    if step.is_some() {
+        playback.enter_lesson();
+    }
     arrive(&mut playback);
     playback
 }

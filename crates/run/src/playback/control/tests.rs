@@ -35,7 +35,7 @@ impl Page {
 
     fn from_playback(playback: Playback) -> Self {
         let mut playback = playback.without_scouts();
-        playback.set_lesson(true);
+        playback.enter_lesson();
         let mut page = Self { playback, wall_us: 0 };
         page.arrive();
         page

@@ -29,7 +29,7 @@ impl Playback {
                 self.pause_at = None;
                 self.set_playing(true);
                 // The headline of the stage says what has happened.
-                match self.is_stage() {
+                match self.mode.is_stage() {
                     true => IntentOutcome::Done,
                     false => IntentOutcome::Said(actions.notice),
                 }

@@ -61,7 +61,7 @@ fn red_at_the_end(intended: &str, more: &str) -> Vec<String> {
     );
     let run = Run::open(Plan::new(Rc::new(Scenario::parse(&file).unwrap()))).unwrap();
     let mut playback = Playback::at(run, Some(0), Some(1_000_001));
-    playback.set_lesson(true);
+    playback.enter_lesson();
     go_to(&mut playback, 12_000_000);
     red(&playback)
 }

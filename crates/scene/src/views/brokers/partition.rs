@@ -73,7 +73,7 @@ impl<'v> RowCandidates<'v> {
         )
         .targets;
         // The stage crashes the leader of the first partition.
-        pinned.extend(playback.is_stage().then_some(Target::Partition(0)));
+        pinned.extend(playback.mode().is_stage().then_some(Target::Partition(0)));
         let mut partitions: Vec<&PartitionView> = shown.view.partitions.iter().collect();
         let is_marked = |partition: &&PartitionView| pinned.contains(&Target::Partition(partition.index));
         let opened = sheet.request.choices.replicas.filter(|_| !playback.is_lesson());

@@ -81,7 +81,7 @@ fn after_a_crash_the_ring_runs_down_the_buffer_fills_and_the_crown_moves() {
     assert_eq!(hearts(&playback), 3);
     playback = open_step("broker-dies", 2, 0);
     let crash_us = playback.step().unwrap().at_us;
-    playback.set_lesson(false);
+    playback.enter_workbench();
     go_to(&mut playback, crash_us + 5 * SECOND);
     let waiting = picture(&playback);
     assert_eq!((crowned(&waiting), hearts(&playback)), (3, 2));

@@ -38,7 +38,7 @@ fn a_change_reaches_the_active_controller_then_the_others_and_then_the_brokers()
 fn records_flow_without_a_majority_until_a_broker_dies() {
     let [flowing, stuck] = [(4, 58), (5, 100)].map(|(step, seconds)| {
         let mut playback = open_step("controllers", step, seconds * SECOND);
-        playback.set_lesson(false);
+        playback.enter_workbench();
         let drawing = drawing(&playback, ViewId::Controllers, WIDE);
         assert!(drawing.hotspot("part-quorum").description.contains("no majority"));
         ["producers", "consumers"].map(|id| drawing.hotspot(id).value.unwrap())
