@@ -62,7 +62,7 @@ pub(super) fn Page() -> Html {
             data-mode={if is_lesson { "lesson" } else { "lab" }}
             data-stage={is_stage.then_some("")}
             data-timeline={has_timeline.then_some("")}
-            data-draw={shown.details.chosen().map(|details| details.to_string())}
+            data-draw={page.playback.details().map(|details| details.to_string())}
             data-challenge={is_challenge.then_some("")}
             data-interview={is_interview.then_some("")}
             data-view={layout.view.name()}

@@ -15,6 +15,7 @@ use crate::presets::Presets;
 use crate::views::Picture;
 use partitura_lesson::Detail;
 use partitura_run::{Run, Side};
+use partitura_scene::details::ShownDetails;
 use partitura_scene::slides::beat::Beat;
 use partitura_scene::slides::number;
 use yew::prelude::*;
@@ -35,7 +36,7 @@ pub fn Slide() -> Html {
     };
     // A run opened from a challenge's verdict shows its own metric.
     let is_watched = page.is_challenge() && !playback.run().plan().actions.is_empty();
-    let lag_matters = shown.details.has(Detail::Lag) && !is_watched;
+    let lag_matters = ShownDetails::from_playback(playback).has(Detail::Lag) && !is_watched;
     let one_run = |(side, run): (Side, &Run)| {
         let head = match &contrast {
             Some(contrast) => html! {

@@ -4,6 +4,7 @@ use crate::choices::Choices;
 use crate::details::ShownDetails;
 use crate::drawing::DrawingRequest;
 use crate::shown::ShownRun;
+use crate::style::Style;
 use crate::views::DrawnView;
 use partitura_draw::{Motion, StaticPicture};
 use partitura_lesson::ViewId;
@@ -30,11 +31,13 @@ pub fn still_picture(
     details: ShownDetails,
     size: (f64, f64),
 ) -> Option<StaticPicture> {
-    let mut shown = ShownRun::from_playback(playback, Side::Left, true, &ShownRun::default());
-    shown.details = details;
+    let shown = ShownRun::from_playback(playback, Side::Left, true, &ShownRun::default());
     let request = DrawingRequest {
-        playback,
-        side: Side::Left,
+        run: playback.run(),
+        style: Style {
+            details,
+            ..Style::from_playback(playback)
+        },
         shown: &shown,
         size,
         choices: &Choices::default(),

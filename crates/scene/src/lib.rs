@@ -28,6 +28,7 @@ mod sessions;
 pub mod shown;
 pub mod slides;
 pub mod status_line;
+pub mod style;
 pub mod symptom_marks;
 pub mod target;
 pub mod timeline;

@@ -1,6 +1,5 @@
 //! A snapshot of one run at one moment, which all views and panels draw from.
 
-use crate::details::ShownDetails;
 use crate::failover::hold_back_new_leaders;
 use crate::marks::{Highlights, after_a_change, before_the_answer, resolve_highlights};
 use crate::palette::Palette;
@@ -31,8 +30,6 @@ pub struct ShownRun {
     pub drains: Rc<[Drain]>,
     /// The elements that the current lesson step highlights.
     pub pointed: Rc<Highlights>,
-    /// The details that the open step draws.
-    pub details: ShownDetails,
     /// The symptoms that the lesson currently treats as intended. No view draws them in red.
     pub intended: IntendedSymptoms,
     /// Whether a lesson question is waiting for an answer.
@@ -95,7 +92,6 @@ impl ShownRun {
             is_marking: drafted.is_some_and(|step| step.is_marking),
             ..resolve_highlights(targets, &view, &world.topic().producer, (world.dictionary(), &palette))
         };
-        let details = ShownDetails::from_playback(playback);
         let mut other_symptoms = before.other_symptoms.borrow().clone();
         let is_same_run = playback.is_playing() && made_for.0 == before.made_for.0;
         other_symptoms.retain(|_, (at_us, _)| is_same_run && (*at_us..*at_us + OTHER_SYMPTOMS_US).contains(&run.now()));
@@ -108,7 +104,6 @@ impl ShownRun {
             drains: world.drain().into(),
             pointed: kept_or_new(&before.pointed, pointed),
             view: Rc::new(view),
-            details,
             intended,
         }
     }

@@ -10,6 +10,7 @@ use partitura_scene::choices::Choices;
 use partitura_scene::drawing::DrawingRequest;
 use partitura_scene::lesson::live;
 use partitura_scene::shown::ShownRun;
+use partitura_scene::style::Style;
 use partitura_scene::views::DrawnView;
 use std::fmt::Write as _;
 use std::fs;
@@ -75,8 +76,8 @@ fn live() -> String {
     playback.frame(0, || true);
     let shown = ShownRun::from_playback(&playback, Side::Left, true, &ShownRun::default());
     let request = DrawingRequest {
-        playback: &playback,
-        side: Side::Left,
+        run: playback.run(),
+        style: Style::from_playback(&playback),
         shown: &shown,
         size: live::size((660.0, 396.0)),
         choices: &Choices {

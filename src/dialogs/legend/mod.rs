@@ -8,7 +8,7 @@ use crate::components::dialog::Dialog;
 use crate::components::shapes::Shapes;
 use crate::components::svg::px;
 use crate::context::{Pace, RunContext, use_run};
-use partitura_run::Side;
+use partitura_scene::details::ShownDetails;
 use partitura_scene::drawing::SAMPLE;
 use partitura_scene::views::legend;
 use std::rc::Rc;
@@ -56,17 +56,20 @@ pub fn Legend() -> Html {
         return Html::default();
     }
     let row = |term: Html, meaning: &str| html! { <div class="help-row"><dt>{ term }</dt><dd>{ meaning }</dd></div> };
-    let marks = legend(context.read().layout.view, context.shown(Side::Left).details)
-        .into_iter()
-        .map(|(shapes, meaning)| {
-            let [width, height] = [SAMPLE.w, SAMPLE.h].map(px);
-            let sample = html! {
-                <svg class="drawing-picture" {width} {height} aria-hidden="true">
-                    <Shapes name="sample" shapes={Rc::from(shapes)} />
-                </svg>
-            };
-            row(sample, &meaning)
-        });
+    let marks = legend(
+        context.read().layout.view,
+        ShownDetails::from_playback(&context.read().playback),
+    )
+    .into_iter()
+    .map(|(shapes, meaning)| {
+        let [width, height] = [SAMPLE.w, SAMPLE.h].map(px);
+        let sample = html! {
+            <svg class="drawing-picture" {width} {height} aria-hidden="true">
+                <Shapes name="sample" shapes={Rc::from(shapes)} />
+            </svg>
+        };
+        row(sample, &meaning)
+    });
     let keys = KEYS
         .iter()
         .map(|(keys, meaning)| row(keys.iter().map(|key| html! { <kbd>{ *key }</kbd> }).collect(), meaning));

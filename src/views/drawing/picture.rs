@@ -15,6 +15,7 @@ use partitura_lesson::ViewId;
 use partitura_run::Side;
 use partitura_run::redraw::DuePart;
 use partitura_scene::drawing::{Drawing, DrawingRequest};
+use partitura_scene::style::Style;
 use partitura_scene::views::DrawnView;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -73,8 +74,8 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
         let mut described = described.borrow_mut();
         let is_playing = playback.is_playing();
         let request = DrawingRequest {
-            playback,
-            side,
+            run: page.run(side),
+            style: Style::from_playback(playback),
             shown: &shown,
             size: props.size,
             choices: &choices,

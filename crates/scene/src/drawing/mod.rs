@@ -29,20 +29,20 @@ pub(crate) use strip::{LogPicture, ProducerCard, ReaderLine, RowBounds, StoredRe
 use crate::choices::Choices;
 use crate::marks::MarkBounds;
 use crate::shown::ShownRun;
+use crate::style::Style;
 use edge::Stream;
 use partitura_board::PartId;
 use partitura_draw::{ArrowKey, Dot, Layer, Rect, Shape, Sprites, StaticPicture, Tile, TileId, around, draw_tiles};
-use partitura_run::playback::Playback;
-use partitura_run::{Run, Side};
+use partitura_run::Run;
 use std::rc::Rc;
 
 /// The inputs for drawing one view.
 #[derive(Clone, Copy)]
 pub struct DrawingRequest<'a> {
-    /// The runs, their speed and the open step.
-    pub playback: &'a Playback,
     /// The run to draw.
-    pub side: Side,
+    pub run: &'a Run,
+    /// How to draw it.
+    pub style: Style<'a>,
     /// The current moment of the run to draw.
     pub shown: &'a ShownRun,
     /// The space available for the picture, in CSS pixels.

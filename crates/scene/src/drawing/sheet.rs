@@ -4,6 +4,7 @@ use super::{Drawing, DrawingRequest};
 use crate::drawing::{CaptionStyle, Click, Hotspot, StoredRecord, WallClock};
 use crate::palette::tile_id;
 use crate::shown::ShownRun;
+use crate::style::Style;
 use crate::symptom_marks::SymptomMark;
 use crate::target::Target;
 use partitura_board::PartId;
@@ -11,7 +12,6 @@ use partitura_draw::symbols::Badge;
 use partitura_draw::{Ink, Label, Layer, Motion, Point, Rect, Shape, Tile, text_at};
 use partitura_engine::base::{KeyId, Micros};
 use partitura_engine::sim::Focus;
-use partitura_run::playback::Playback;
 use partitura_run::projections::traffic::RecordId;
 use partitura_run::{RecordName, Run};
 use std::hash::Hash;
@@ -23,7 +23,7 @@ const FREQUENT_KEYS: usize = 8;
 /// The builder of a drawing. All coordinates are in CSS pixels.
 pub(crate) struct Sheet<'r> {
     pub(crate) request: DrawingRequest<'r>,
-    pub(crate) playback: &'r Playback,
+    pub(crate) style: Style<'r>,
     pub(crate) run: &'r Run,
     /// The topic and the group that are shown.
     pub(crate) world: Focus<'r>,
@@ -72,14 +72,17 @@ pub(crate) struct Sheet<'r> {
 impl<'r> Sheet<'r> {
     pub(crate) fn new(request: DrawingRequest<'r>, motion: &'r mut Motion) -> Self {
         let DrawingRequest {
-            playback, shown, size, ..
+            run,
+            style,
+            shown,
+            size,
+            ..
         } = request;
-        let run = playback.runs().or_left(request.side);
-        let speed = playback.speed_now().virtual_per_wall();
+        let speed = style.speed;
         let texts = run.focus().world().dictionary();
         motion.begin(size, run.now(), speed);
         let id = |name: &RecordName| Some((texts.find_key(&name.subject)?, name.sequence));
-        let followed = request.choices.record.as_ref().filter(|_| !playback.is_asking());
+        let followed = request.choices.record.as_ref().filter(|_| !style.hides_results);
         let followed = followed.map(|name| (name, Some(name.label())));
         let pointed = shown.pointed.records.iter().map(|(name, label)| (name, label.clone()));
         let mut named: Vec<(RecordId, Option<String>)> = Vec::new();
@@ -103,14 +106,15 @@ impl<'r> Sheet<'r> {
             let subject = shown.palette.text(key).to_owned();
             ((key, sequence), Some(RecordName { subject, sequence }.label()))
         }));
-        let step = playback.step().filter(|_| playback.is_lesson());
-        let of_step = step.into_iter().flat_map(|step| &step.highlight);
-        let of_step = of_step.filter_map(|pointer| texts.find_key(pointer.target.key()?));
+        let of_step = style
+            .highlights
+            .iter()
+            .filter_map(|pointer| texts.find_key(pointer.target.key()?));
         let frequent = run.focus().known_keys().iter().take(FREQUENT_KEYS);
         let frequent = frequent.map(|key| shown.palette.text(*key));
         let mut sheet = Self {
             request,
-            playback,
+            style,
             run,
             world: run.focus(),
             shown,
@@ -143,7 +147,7 @@ impl<'r> Sheet<'r> {
             },
             motion,
         };
-        if playback.is_lesson() || playback.mode().is_stage() {
+        if style.has_large_text {
             sheet.use_large_text();
         }
         sheet

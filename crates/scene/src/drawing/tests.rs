@@ -3,9 +3,12 @@
 use super::*;
 use crate::lesson::still::{PHONE_SIZE, PROJECTOR_SIZE};
 use crate::playing::{SIZES, go_to, moments_of, open_step};
+use crate::style::Style;
 use crate::views::DrawnView;
 use partitura_draw::{Ink, Motion, Rect, Shape};
 use partitura_lesson::{BUILT_IN, Scenario, Step, ViewId};
+use partitura_run::Side;
+use partitura_run::playback::Playback;
 use std::collections::BTreeSet;
 
 /// The picture of that view, for a room of that size.
@@ -28,8 +31,8 @@ pub(crate) fn drawing_in_motion(
 ) -> Drawing {
     let shown = ShownRun::from_playback(playback, Side::Left, playback.is_lesson(), &ShownRun::default());
     let request = DrawingRequest {
-        playback,
-        side: Side::Left,
+        run: playback.run(),
+        style: Style::from_playback(playback),
         shown: &shown,
         size,
         choices,

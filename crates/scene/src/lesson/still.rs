@@ -3,6 +3,7 @@
 use crate::choices::Choices;
 use crate::drawing::{Drawing, DrawingRequest};
 use crate::shown::ShownRun;
+use crate::style::Style;
 use crate::views::DrawnView;
 use partitura_draw::{Motion, StaticPicture};
 use partitura_lesson::{ControlKind, Scenario, ViewId};
@@ -98,8 +99,8 @@ impl StepPictures {
             ..Choices::default()
         };
         let request = DrawingRequest {
-            playback,
-            side: Side::Left,
+            run: playback.run(),
+            style: Style::from_playback(playback),
             shown: &ShownRun::from_playback(playback, Side::Left, true, &ShownRun::default()),
             size,
             choices: &choices,

@@ -20,6 +20,7 @@ use partitura_scene::lesson::still::USUAL_SIZE;
 use partitura_scene::panel::result::{LINES, metrics};
 use partitura_scene::shown::ShownRun;
 use partitura_scene::status_line::StatusLine;
+use partitura_scene::style::Style;
 use partitura_scene::views::DrawnView;
 use partitura_scene::views::retries::RetriesScene;
 use partitura_scene::views::retries::flow::ColumnKind;
@@ -284,8 +285,8 @@ impl Comparison {
             return;
         };
         let request = DrawingRequest {
-            playback: moment.playback,
-            side: Side::Left,
+            run: moment.playback.run(),
+            style: Style::from_playback(moment.playback),
             shown: &moment.shown,
             size: USUAL_SIZE,
             choices: &Choices::default(),

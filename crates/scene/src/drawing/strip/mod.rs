@@ -46,7 +46,7 @@ impl Sheet<'_> {
     pub(crate) fn stride(&mut self, part: impl Hash, per_s: f64) -> u64 {
         // A new stride changes all cells, so it must not follow each fluctuation.
         let per_s = self.settle(("stride", part), per_s, 0.4 * per_s) * self.speed;
-        match self.playback.is_playing() && per_s > FOLLOWED_PER_S {
+        match self.style.is_playing && per_s > FOLLOWED_PER_S {
             true => ((per_s / SCROLLED_PER_S).ceil().min(1e9) as u64).next_power_of_two(),
             false => 1,
         }
@@ -115,7 +115,7 @@ impl Sheet<'_> {
         const LOW_RATE_SECONDS: f64 = 5.0;
         const LOW_RATE_RECORDS: Range<f64> = 15.0..200.0;
         // A lesson's lag builds up within a short clip, so it must show sooner.
-        let seconds = if self.playback.is_lesson() {
+        let seconds = if self.style.is_simplified {
             0.5
         } else {
             LOW_RATE_SECONDS

@@ -104,7 +104,7 @@ impl Sheet<'_> {
     /// left out while their tiles travel, which takes `crossings` ways across the picture.
     pub(crate) fn arrived_end(&self, log: &Log, crossings: u8) -> Offset {
         const MAX_ON_THE_WAY: u64 = 6;
-        if !self.follows_each_record || !self.playback.is_playing() {
+        if !self.follows_each_record || !self.style.is_playing {
             return log.end();
         }
         let is_on_the_way = |offset: &Offset| {

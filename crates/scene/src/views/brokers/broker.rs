@@ -50,7 +50,7 @@ impl BrokerLook {
             _ => status.notice(),
         };
         let is_fenced = !broker.unfenced
-            && (sheet.shown.details.has(Detail::Sync) || sheet.shown.details.has(Detail::Heartbeats))
+            && (sheet.style.details.has(Detail::Sync) || sheet.style.details.has(Detail::Heartbeats))
             && !matches!(
                 status,
                 ProcessStatus::Starting | ProcessStatus::Fenced | ProcessStatus::Removed
@@ -95,9 +95,9 @@ impl BrokerLook {
 
         // The countdown could reveal the answer to an open question.
         let session = Session::of(broker, &sheet.shown.view, sheet.world);
-        let is_asking = sheet.playback.is_lesson() && sheet.playback.is_asking();
+        let is_asking = sheet.style.is_simplified && sheet.style.hides_results;
         let counts =
-            session.state == SessionState::Expiring && sheet.shown.details.has(Detail::Countdown) && !is_asking;
+            session.state == SessionState::Expiring && sheet.style.details.has(Detail::Countdown) && !is_asking;
         let mut shapes = match counts {
             true => symbols::ring(centre, 0.87 * radius, session.left, Ink::Bad).to_vec(),
             false => symbols::session(centre, radius, session.left, session.state, None),
@@ -153,7 +153,7 @@ pub(super) fn role_badges(sheet: &Sheet, broker: &BrokerView, right: Point, widt
     for badge in variants
         .into_iter()
         .find(fits)
-        .filter(|_| sheet.shown.details.has(Detail::Offices))
+        .filter(|_| sheet.style.details.has(Detail::Offices))
         .unwrap_or_default()
     {
         x -= badge.width() + BADGE_GAP;

@@ -35,10 +35,10 @@ pub(super) fn draw(sheet: &mut Sheet, consumer: &ConsumerView, rect: Rect) {
             has_partitions,
         )
     };
-    if sheet.shown.details.is_close_up() {
+    if sheet.style.details.is_close_up() {
         look = look.named_after(&consumer.group);
         look.busy = None;
-    } else if sheet.shown.details.has(Detail::Lag) && look.status == ProcessStatus::Running && has_partitions {
+    } else if sheet.style.details.has(Detail::Lag) && look.status == ProcessStatus::Running && has_partitions {
         look.notes = lag(sheet, consumer);
     }
 

@@ -84,10 +84,10 @@ pub(super) fn draw_card(sheet: &mut Sheet, rect: Rect) {
         ),
         Some(active) => {
             let subtitle = match (active.with_broker, view.controllers.len()) {
-                (Some(broker), _) if !sheet.playback.is_lesson() => {
+                (Some(broker), _) if !sheet.style.is_simplified => {
                     format!("runs on broker {}", view.broker_ids.of(broker))
                 }
-                (None, all @ 2..) if !sheet.playback.is_lesson() => format!("number {} of {all}", active.number),
+                (None, all @ 2..) if !sheet.style.is_simplified => format!("number {} of {all}", active.number),
                 _ => "picks the leaders".to_owned(),
             };
             ("active-controller", ["Controller"; 2], Ink::Text, subtitle)

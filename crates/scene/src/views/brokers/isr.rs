@@ -30,7 +30,7 @@ pub(super) fn draw(
         .first()
         .copied()
         .zip(runs.last().copied())
-        .filter(|_| sheet.shown.details.has(Detail::Sync))?;
+        .filter(|_| sheet.style.details.has(Detail::Sync))?;
 
     // The outline moves when the ISR shrinks or expands.
     let part = ("isr", partition.index);

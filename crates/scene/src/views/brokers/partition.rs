@@ -59,28 +59,22 @@ impl<'v> RowCandidates<'v> {
     /// some.
     pub(super) fn wanted(sheet: &Sheet<'v>) -> Self {
         let shown = sheet.shown;
-        let playback = sheet.playback;
         // The rows of a step are the same before and after its question.
-        let pointers = match playback.step() {
-            Some(step) if playback.is_lesson() => &step.highlight[..],
-            _ => &[],
-        };
         let mut pinned = resolve_highlights(
-            pointers,
+            sheet.style.highlights,
             &shown.view,
             &sheet.world.topic().producer,
             (sheet.world.dictionary(), &shown.palette),
         )
         .targets;
-        // The stage crashes the leader of the first partition.
-        pinned.extend(playback.mode().is_stage().then_some(Target::Partition(0)));
+        pinned.extend(sheet.style.pinned_partition.map(Target::Partition));
         let mut partitions: Vec<&PartitionView> = shown.view.partitions.iter().collect();
         let is_marked = |partition: &&PartitionView| pinned.contains(&Target::Partition(partition.index));
-        let opened = sheet.request.choices.replicas.filter(|_| !playback.is_lesson());
+        let opened = sheet.request.choices.replicas.filter(|_| !sheet.style.is_simplified);
         let opened = opened.and_then(|index| shown.view.partitions.get(usize::from(index)));
         if let Some(partition) = opened {
             partitions = vec![partition];
-        } else if shown.details.is_close_up() && partitions.iter().any(is_marked) {
+        } else if sheet.style.details.is_close_up() && partitions.iter().any(is_marked) {
             partitions.retain(is_marked);
         }
         pinned.extend(sheet.request.choices.selected);
@@ -110,12 +104,12 @@ impl<'v> RowCandidates<'v> {
 
         // The ledger reads the logs, which is slow with many partitions.
         let has_losses = sheet.shown.symptoms.of_kind(SymptomKind::RecordsLost).is_some();
-        let needs_counts = has_losses || sheet.playback.is_lesson();
+        let needs_counts = has_losses || sheet.style.is_simplified;
         let ledgers = LazyCell::new(|| sheet.world.ledger_by_partition());
         let ledger_of = |index: u16| ledgers.get(usize::from(index)).copied().unwrap_or_default();
 
         // The counts could reveal the answer to an open question.
-        let may_tell = !(sheet.playback.is_lesson() && sheet.playback.is_asking());
+        let may_tell = !(sheet.style.is_simplified && sheet.style.hides_results);
         let row = |(row_index, partition): (usize, &'v PartitionView)| {
             let ledger = needs_counts.then(|| ledger_of(partition.index));
             let ledger = ledger.unwrap_or_default();

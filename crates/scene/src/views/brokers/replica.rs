@@ -192,7 +192,7 @@ impl<'v> Replica<'v> {
             ..strip.rect
         };
         sheet.target(Target::HighWatermark(self.view.partition), bounds);
-        (sheet.shown.details.has(Detail::Watermark) && self.role == Role::Leader).then_some(x)
+        (sheet.style.details.has(Detail::Watermark) && self.role == Role::Leader).then_some(x)
     }
 
     /// Makes the replica in `bounds` clickable, and lets a step point at it.

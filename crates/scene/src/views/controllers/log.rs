@@ -111,8 +111,7 @@ impl<'r> MetadataLog<'r> {
 
 /// Whether the entry was written during the current lesson step or, outside a lesson, within `FRESH_US`.
 fn is_fresh(sheet: &Sheet, entry: &MetadataEntry) -> bool {
-    let step = sheet.playback.step().filter(|_| sheet.playback.is_lesson());
-    let since_us = step.map_or(sheet.now.saturating_sub(FRESH_US), |step| step.at_us);
+    let since_us = sheet.style.clip_start_us.unwrap_or(sheet.now.saturating_sub(FRESH_US));
     let cause = sheet.world.world().trace().since(entry.cause.saturating_sub(1)).next();
     cause.is_some_and(|event| event.id == entry.cause && event.at >= since_us)
 }

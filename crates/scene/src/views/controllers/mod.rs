@@ -21,7 +21,7 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     let Some(partition) = partition(sheet, &view) else {
         return sheet.nothing_to_show("The topic does not exist.");
     };
-    let details = sheet.shown.details.chosen();
+    let details = sheet.style.details.chosen();
     let has_past = details.is_some_and(|details| details.has(Detail::ZooKeeper));
     let layout = ControllersLayout::new(sheet, &view, partition, has_past);
     let mut log = MetadataLog::new(sheet, layout.slots);

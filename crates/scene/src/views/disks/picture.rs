@@ -23,7 +23,7 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
     if sheet.shown.view.brokers.is_empty() {
         return sheet.nothing_to_show("No broker is running yet.");
     }
-    let scene = DisksScene::from_world(sheet.world, sheet.shown, sheet.size);
+    let scene = DisksScene::from_world(sheet.world, sheet.shown, sheet.style.details, sheet.size);
     sheet.grow_to(scene.size.1);
     sheet.say(scene.description());
     for rack in &scene.racks {
@@ -125,7 +125,7 @@ fn draw_receipts(sheet: &mut Sheet, receipts: &Receipts) {
     )
     .strong()
     .end();
-    let shows_losses = !sheet.playback.has_only_earlier_losses();
+    let shows_losses = !sheet.style.hides_losses;
     shapes.extend((shows_losses && receipts.lost > 0).then(|| Ink::Bad.text(lost)));
     let blocks = receipts
         .blocks

@@ -3,6 +3,7 @@
 use super::blocks::{BlockState, LARGEST, RecordBlock, records_per_block};
 use super::machine::{Machine, MachineLayout, MachineScale, ReplicaRole, log_boundaries, replica_of};
 use crate::alerts::{Lamp, lamps_width};
+use crate::details::ShownDetails;
 use crate::shown::ShownRun;
 use partitura_draw::symbols::Stack;
 use partitura_draw::{Point, Rect};
@@ -64,12 +65,17 @@ pub(super) struct Receipts {
 
 impl DisksScene {
     /// Lays out the picture of the shown topic for a viewport of the given width and height.
-    pub(super) fn from_world(world: Focus, shown: &ShownRun, (width, height): (f64, f64)) -> Self {
+    pub(super) fn from_world(
+        world: Focus,
+        shown: &ShownRun,
+        details: ShownDetails,
+        (width, height): (f64, f64),
+    ) -> Self {
         let view = &shown.view;
         let partitions = &view.partitions[..view.partitions.len().min(MAX_PARTITIONS)];
-        let has_memory = shown.details.has(Detail::PageCache);
+        let has_memory = details.has(Detail::PageCache);
         let margin = (width * 0.02).clamp(6.0, 18.0);
-        let has_receipts = shown.details.has(Detail::Acks) && height > 260.0;
+        let has_receipts = details.has(Detail::Acks) && height > 260.0;
         let lamps = Lamp::all(world, view);
         let side = if lamps.is_empty() { 0.0 } else { lamps_width(width) };
         let receipts = Rect::new(
@@ -87,7 +93,7 @@ impl DisksScene {
             .iter()
             .map(|frame| MachineLayout::new(*frame, has_memory).with_disk_of(world))
             .collect();
-        let lanes = (partitions.len() + usize::from(shown.details.is_free() || !has_memory)).max(1);
+        let lanes = (partitions.len() + usize::from(details.is_free() || !has_memory)).max(1);
         let scale = scale(world, &brokers, partitions, &layouts[0], lanes);
         let machines = brokers.iter().zip(layouts);
         let machines =

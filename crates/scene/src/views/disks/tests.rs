@@ -4,6 +4,7 @@ use super::blocks::BlockState;
 use super::level::DiskContent;
 use super::machine::{Machine, ReplicaRole};
 use super::scene::DisksScene;
+use crate::details::ShownDetails;
 use crate::drawing::tests::drawing;
 use crate::playing::{SIZES, WIDE, go_to, open};
 use crate::process::ProcessStatus;
@@ -28,7 +29,14 @@ fn scenes(parts: &str, seconds: u64) -> [DisksScene; 2] {
         playback.frame(frames.next().unwrap() * 1_000_000, || true);
     }
     let shown = ShownRun::from_playback(&playback, Side::Left, true, &ShownRun::default());
-    [(1000.0, 600.0), (390.0, 300.0)].map(|size| DisksScene::from_world(playback.run().focus(), &shown, size))
+    [(1000.0, 600.0), (390.0, 300.0)].map(|size| {
+        DisksScene::from_world(
+            playback.run().focus(),
+            &shown,
+            ShownDetails::from_playback(&playback),
+            size,
+        )
+    })
 }
 
 fn blocks(machine: &Machine, state: BlockState) -> u64 {
@@ -127,7 +135,12 @@ fn the_level_of_a_disk_passes_the_limit_and_deleted_files_keep_their_space() {
                 picture
             });
         let shown = ShownRun::from_playback(&playback, Side::Left, false, &ShownRun::default());
-        let scene = DisksScene::from_world(playback.run().focus(), &shown, WIDE);
+        let scene = DisksScene::from_world(
+            playback.run().focus(),
+            &shown,
+            ShownDetails::from_playback(&playback),
+            WIDE,
+        );
         let level = scene.machines[0].level.clone().unwrap();
         let is_lit = picture.hotspots.iter().any(|hotspot| hotspot.id.starts_with("why-"));
         let has_deleted = level

@@ -58,8 +58,8 @@ pub(super) fn line_height(sheet: &Sheet) -> f64 {
 /// Returns the chains to draw: one, or two to compare two salted records or two partitioners.
 pub(super) fn chains(sheet: &Sheet, flow: &Flow) -> Vec<HashChain> {
     let choices = sheet.request.choices;
-    let is_wanted = flow.has_keys && sheet.shown.details.has(Detail::Hash);
-    if !is_wanted || sheet.playback.is_comparing() || choices.is_preview {
+    let is_wanted = flow.has_keys && sheet.style.details.has(Detail::Hash);
+    if !is_wanted || sheet.style.is_side_by_side || choices.is_preview {
         return Vec::new();
     }
 
@@ -107,7 +107,7 @@ pub(super) fn chains(sheet: &Sheet, flow: &Flow) -> Vec<HashChain> {
     }
 
     // The partition may be the answer to the open question.
-    for chain in chains.iter_mut().filter(|_| sheet.playback.is_asking()) {
+    for chain in chains.iter_mut().filter(|_| sheet.style.hides_results) {
         (chain.steps, chain.partition) = (Vec::new(), "?".to_owned());
     }
     chains.dedup();

@@ -61,7 +61,7 @@ impl Head {
             let description = format!("{}: {about}", format!("{} {}", self.kind, self.name).trim());
             let bounds = Rect::new(self.left, y - 0.7 * sheet.font, right - self.left, 1.4 * sheet.font);
             sheet.hotspot(format!("head-{}", self.id), bounds, description, Click::to(view.into()));
-            if !sheet.playback.is_lesson() && right + sheet.font <= self.right {
+            if !sheet.style.is_simplified && right + sheet.font <= self.right {
                 let chevron = sheet.text(right + 2.0, y, Ink::Faint, "›");
                 sheet.drawing.hints.push(Shape::Text(chevron));
             }

@@ -69,10 +69,10 @@ impl<'r> Flow<'r> {
         let share_group = chosen_share_group(sheet);
         // A close-up of the brokers says nothing about how to draw this view.
         let is_own_step = sheet
-            .playback
-            .step()
+            .style
+            .step
             .is_some_and(|step| step.view == Some(ViewId::Flow.name()));
-        let is_close_up = is_own_step && shown.details.is_close_up();
+        let is_close_up = is_own_step && sheet.style.details.is_close_up();
 
         let mut groups = vec![Group {
             focus: world,
@@ -82,7 +82,7 @@ impl<'r> Flow<'r> {
                 .map_or(Party::Group(world.group), |(party, _)| *party),
         }];
         let has_space = view.partitions.len() <= MAX_PARTITIONS_FOR_GROUPS && world.groups().count() <= MAX_GROUPS;
-        if has_space && share_group.is_none() && (is_close_up || shown.details.is_free()) {
+        if has_space && share_group.is_none() && (is_close_up || sheet.style.details.is_free()) {
             let others = world.groups().filter(|other| other.group != world.group);
             let running = others.filter(|other| other.own_apps().next().is_some() || other.is_real_group());
             groups.extend(running.map(|focus| Group {
@@ -93,8 +93,8 @@ impl<'r> Flow<'r> {
         }
 
         // The members of a share group need the space of the keys for their many lines.
-        let wants_keys = shown.details.has(Detail::Keys) || shown.details.has(Detail::Hash);
-        let follows_records = shown.details.has(Detail::Order) || shown.details.has(Detail::Effects);
+        let wants_keys = sheet.style.details.has(Detail::Keys) || sheet.style.details.has(Detail::Hash);
+        let follows_records = sheet.style.details.has(Detail::Order) || sheet.style.details.has(Detail::Effects);
         Self {
             topic,
             view,
@@ -122,7 +122,7 @@ fn chosen_share_group(sheet: &Sheet) -> Option<(Party, ShareGroupView)> {
         .choices
         .share_group
         .as_ref()
-        .filter(|_| !sheet.playback.is_lesson());
+        .filter(|_| !sheet.style.is_simplified);
     let is_needed = sheet.shown.pointed.share_groups || sheet.world.has_only_share_groups();
     let index = all.iter().position(|group| Some(&group.id) == chosen);
     let index = index.or((is_needed && !all.is_empty()).then_some(0))?;

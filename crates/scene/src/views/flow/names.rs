@@ -3,8 +3,8 @@
 
 use super::Flow;
 use crate::drawing::Sheet;
+use crate::style::OwnRecord;
 use partitura_engine::base::{KeyId, Micros};
-use partitura_lesson::Step;
 use partitura_run::RecordName;
 use partitura_run::projections::traffic::{NamedRecord, RecordId};
 
@@ -29,11 +29,6 @@ pub(super) fn named<'r>(sheet: &Sheet, flow: &Flow<'r>) -> Vec<&'r NamedRecord> 
     all.filter(|record| sheet.is_named(record.id)).collect()
 }
 
-/// Returns the current step, unless the user has left the lesson.
-fn lesson_step<'r>(sheet: &Sheet<'r>) -> Option<&'r Step> {
-    sheet.playback.step().filter(|_| sheet.playback.is_lesson())
-}
-
 /// Returns the key that the user has chosen, or else the keys that the lesson step is about.
 fn highlighted_keys(sheet: &Sheet, flow: &Flow) -> Vec<KeyId> {
     let dictionary = sheet.world.dictionary();
@@ -44,11 +39,11 @@ fn highlighted_keys(sheet: &Sheet, flow: &Flow) -> Vec<KeyId> {
     {
         return vec![key];
     }
-    let Some(step) = lesson_step(sheet) else {
+    if sheet.style.clip_start_us.is_none() {
         return Vec::new();
-    };
+    }
 
-    let pointers = step.highlight.iter();
+    let pointers = sheet.style.highlights.iter();
     let pointed_at = pointers.filter_map(|pointer| dictionary.find_key(pointer.target.key()?));
     let keys: Vec<KeyId> = pointed_at
         .chain(sheet.named.iter().map(|((subject, _), _)| *subject))
@@ -61,24 +56,25 @@ fn highlighted_keys(sheet: &Sheet, flow: &Flow) -> Vec<KeyId> {
 }
 
 fn record_names(sheet: &Sheet, flow: &Flow) -> Names {
-    let playback = sheet.playback;
-    if playback.has_sent_own_key() {
-        let sent = playback.own_record();
-        return Vec::from_iter(sent.and_then(|record| Some((record.id, Some(value(flow, record.id)?)))));
+    match sheet.style.own_record {
+        OwnRecord::NotSent => {}
+        OwnRecord::InFlight => return Names::new(),
+        OwnRecord::Stored(record) => {
+            return Vec::from_iter(value(flow, record.id).map(|value| (record.id, Some(value))));
+        }
     }
 
-    let step = lesson_step(sheet);
-    let pointers = step.iter().flat_map(|step| &step.highlight);
+    let pointers = sheet.style.highlights.iter();
     let of_step: Vec<(RecordName, Option<String>)> = pointers
         .filter_map(|pointer| Some((RecordName::from_target(&pointer.target)?, pointer.label.clone())))
         .collect();
-    let control_used_us = playback.control_use().map(|used| used.at_us);
+    let control_used_us = sheet.style.control_used_us;
     let mut names = pointed_names(sheet, flow, &of_step, control_used_us);
 
     // Other records would distract from those that the step names, until the user takes over. In a close-up, each tile
     // has its name on it.
     if of_step.is_empty() && !flow.is_close_up || control_used_us.is_some() {
-        let since_us = control_used_us.or(step.map(|step| step.at_us));
+        let since_us = control_used_us.or(sheet.style.clip_start_us);
         let since_us = since_us.unwrap_or(sheet.now.saturating_sub(RECENT_US));
         let recent = flow.traffic.named.all().iter().rev();
         let recent = recent
@@ -120,7 +116,7 @@ fn pointed_names(
         .choices
         .record
         .as_ref()
-        .filter(|_| !sheet.playback.is_asking());
+        .filter(|_| !sheet.style.hides_results);
     let all = labelled
         .map(|(name, label)| (name, label.clone()))
         .chain(selected.map(|name| (name, None)));

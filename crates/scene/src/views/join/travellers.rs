@@ -95,7 +95,7 @@ pub(super) fn trails(sheet: &Sheet, scene: &Scene) -> Vec<Shape> {
     let featured_keys = sheet.shown.palette.highlighted_keys();
     let is_highlighted = |journey: &&Journey| {
         let key = journey.id.0;
-        !sheet.is_quiet(key) && sheet.playback.is_lesson() && featured_keys.contains(&key) || is_named(sheet, journey)
+        !sheet.is_quiet(key) && sheet.style.is_simplified && featured_keys.contains(&key) || is_named(sheet, journey)
     };
     for journey in scene.journeys.all.iter().filter(is_highlighted) {
         for (from, to, progress) in scene.journeys.legs(journey) {

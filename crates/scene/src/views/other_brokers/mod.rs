@@ -79,12 +79,8 @@ pub(crate) fn draw(sheet: &mut Sheet) {
 
 /// Returns the other brokers that the open step highlights at any time, or all of them if it highlights none.
 fn chosen_sides<'r>(sheet: &Sheet<'r>) -> Vec<ComparedBroker<'r>> {
-    let step = sheet.playback.step().filter(|_| sheet.playback.is_lesson());
     let is_marked = |side: &ComparedBroker| {
-        let mut targets = step
-            .iter()
-            .flat_map(|step| &step.highlight)
-            .map(|pointer| &pointer.target);
+        let mut targets = sheet.style.highlights.iter().map(|pointer| &pointer.target);
         targets.any(|target| {
             matches!(target, Target::Part(name) if name.trim_start_matches("consumers of ") == side.product.name())
         })

@@ -127,7 +127,7 @@ impl Broker {
     /// Draws the shortcut of priority jobs. Returns `None` unless such a job is highlighted, about to be processed, or
     /// just processed.
     fn shortcut_shapes(&self, sheet: &Sheet, row: &ProductRow, side: &ComparedBroker) -> Option<[Shape; 2]> {
-        let key = self.urgent.filter(|_| !sheet.playback.is_asking())?;
+        let key = self.urgent.filter(|_| !sheet.style.hides_results)?;
         let is_followed = sheet.named.iter().any(|(id, _)| id.0 == key);
         let is_recent = side.history.processed.iter().take(8).any(|message| message.id.0 == key);
         let is_held = |index| side.model.prefetched(index).take(8).any(|item| item.subject == key);

@@ -4,6 +4,7 @@ use crate::drawing::{Drawing, DrawingRequest};
 use crate::palette::record_of;
 use crate::playing::{SIZES, WIDE, go_to, open};
 use crate::shown::ShownRun;
+use crate::style::Style;
 use crate::views::DrawnView;
 use partitura_draw::{Motion, Sprites};
 use partitura_lesson::ViewId;
@@ -63,8 +64,8 @@ fn a_new_row_travels_but_the_rows_of_a_distant_moment_are_in_place() {
     for (at_us, travels) in [(4_500_000, false), (5_700_000, true), (21_600_000, false)] {
         go_to(&mut playback, at_us);
         let request = DrawingRequest {
-            playback: &playback,
-            side: Side::Left,
+            run: playback.run(),
+            style: Style::from_playback(&playback),
             shown: &ShownRun::from_playback(&playback, Side::Left, false, &shown),
             size: WIDE,
             choices: &Choices::default(),

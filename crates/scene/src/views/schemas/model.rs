@@ -117,8 +117,7 @@ impl<'r> SchemasModel<'r> {
 impl WriterState {
     fn new(sheet: &Sheet, (schema, id): (Schema, Option<u8>)) -> Self {
         let requests = &sheet.run.projections().requests;
-        let step = sheet.playback.step().filter(|_| sheet.playback.is_lesson());
-        let since: Micros = step.map_or(0, |step| step.at_us);
+        let since: Micros = sheet.style.clip_start_us.unwrap_or(0);
         let unsent = requests
             .last()
             .rev()

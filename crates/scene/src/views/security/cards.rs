@@ -158,7 +158,7 @@ fn application_card(
             let mut route = road.route();
             route.reverse();
             let (once, again) = topics.iter().fold((0, 0), |sum, own| (sum.0 + own.1, sum.1 + own.2));
-            let again = if sheet.shown.details.has(Detail::Effects) {
+            let again = if sheet.style.details.has(Detail::Effects) {
                 again
             } else {
                 0

@@ -84,7 +84,7 @@ impl<'a> SecurityLayout<'a> {
         let bottom = height.max(needed) - 4.0;
 
         let is_shut_out = |application: &Application| !application.passes(Gate::Password);
-        let authenticates = sheet.shown.details.has(Detail::Authentication) || applications.iter().any(is_shut_out);
+        let authenticates = sheet.style.details.has(Detail::Authentication) || applications.iter().any(is_shut_out);
         let [side, fork, acl, right] = match authenticates {
             true => [0.25, 0.445, 0.7, 0.77],
             false => [0.29, 0.31, 0.6, 0.705],

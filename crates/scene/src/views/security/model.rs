@@ -53,8 +53,7 @@ impl<'w> Application<'w> {
         let mut add = |name: String, work, nodes: Vec<NodeId>, acls: &[Acl]| {
             all.extend(Self::new(sheet, name, work, nodes, acls, &needed));
         };
-        let step = sheet.playback.step().filter(|_| sheet.playback.is_lesson());
-        let pointers = step.iter().flat_map(|step| &step.highlight);
+        let pointers = sheet.style.highlights.iter();
         let is_marked = |name: &str, nodes: &[NodeId]| {
             pointers.clone().any(|pointer| match &pointer.target {
                 Target::Part(own) => own == name,

@@ -157,7 +157,7 @@ impl<'c, 'w> Card<'c, 'w> {
     /// Whether counts of lost or duplicate records may be shown. They are hidden during a question, because one could
     /// be its answer.
     pub(super) fn may_reveal_outcome(&self) -> bool {
-        !self.sheet.playback.is_asking()
+        !self.sheet.style.hides_results
     }
 
     /// Draws the card's box behind its existing shapes, and then its heading.
@@ -267,7 +267,7 @@ impl<'c, 'w> Card<'c, 'w> {
     /// does not change ten times a second.
     pub(super) fn total(&self, number: u64) -> u64 {
         let unit = 10_u64.pow(number.checked_ilog10().unwrap_or(0).saturating_sub(1));
-        if self.sheet.playback.is_playing() {
+        if self.sheet.style.is_playing {
             number / unit * unit
         } else {
             number

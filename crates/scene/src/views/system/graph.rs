@@ -96,7 +96,7 @@ impl<'w> Graph<'w> {
     pub(super) fn new(sheet: &Sheet<'w>) -> Self {
         let mut graph = Self::default();
         let shown = sheet.world;
-        let is_chosen = |detail| sheet.shown.details.is_chosen(detail);
+        let is_chosen = |detail| sheet.style.details.is_chosen(detail);
         if is_chosen(Detail::OneGroup) {
             let topic = graph.add_topic(shown, Region::East);
             let group = graph.add_group(shown, Region::East);
@@ -110,7 +110,7 @@ impl<'w> Graph<'w> {
             graph.add_mirrors(east);
         }
         graph.add_other_brokers(east);
-        if !sheet.playback.is_lesson() && !sheet.run.is_live() {
+        if !sheet.style.is_simplified && !sheet.run.is_live() {
             graph.add_board(&Board::from_run(sheet.run), east);
         }
         graph

@@ -54,7 +54,7 @@ pub(super) fn draw(card: &mut Card) {
     }
     let shows_size = card
         .sheet
-        .shown
+        .style
         .details
         .chosen()
         .is_some_and(|details| details.has(Detail::Bytes));
@@ -83,7 +83,7 @@ pub(super) fn draw(card: &mut Card) {
     let count = counted(producers as u64, "producer");
     let name = real.as_deref().unwrap_or(&setup.producer.client_id);
     // A lesson shows the number of producers, and the design board shows their name.
-    let is_named = !name.is_empty() && !card.sheet.playback.is_lesson();
+    let is_named = !name.is_empty() && !card.sheet.style.is_simplified;
     facts.extend(is_named.then(|| count.clone()));
     let is_wide = text_at(0.0, 0.0, card.sheet.min_font, "Producers").strong().width() <= card.body.w;
     card.frame(Heading {

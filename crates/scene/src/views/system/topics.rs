@@ -181,7 +181,7 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
         (Some(challenge), KeyRule::Compound { part, .. }) => format!("key: {} + {part}", challenge.subject),
     };
     let mut facts = vec![counted(count.into(), "partition"), counted(card.total(kept), "record")];
-    let is_behind = !readers.is_empty() && (waiting > TRANSIENT_BACKLOG || !card.sheet.playback.is_playing());
+    let is_behind = !readers.is_empty() && (waiting > TRANSIENT_BACKLOG || !card.sheet.style.is_playing);
     facts.extend(is_behind.then(|| format!("{} not read yet", grouped(card.total(waiting)))));
     card.frame(Heading {
         mark: own_mark(&symptoms),

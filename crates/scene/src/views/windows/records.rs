@@ -203,7 +203,7 @@ impl WindowRecords<'_> {
 /// Whether the user follows the record, or the step highlights it. A highlight still counts after the user has used the
 /// step's control.
 fn is_highlighted(sheet: &Sheet, record: &Arrival) -> bool {
-    let step = sheet.playback.step().filter(|_| sheet.playback.control_use().is_some());
+    let step = sheet.style.step.filter(|_| sheet.style.control_used_us.is_some());
     let pointers = step.into_iter().flat_map(|step| &step.highlight);
     let mut names = pointers.filter_map(|pointer| RecordName::from_target(&pointer.target));
     sheet.named.iter().any(|(id, _)| *id == record.id) || names.any(|name| name == name_of(sheet, record))

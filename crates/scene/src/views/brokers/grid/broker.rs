@@ -59,7 +59,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
 
     // The second line has room for one fact. A fault comes first.
     let line = text_at(left, status_y, (size - STATUS_FONT_STEP).max(sheet.min_font), "").ink(Ink::Soft);
-    let load = broker.heat_permille.filter(|_| sheet.shown.details.has(Detail::Load));
+    let load = broker.heat_permille.filter(|_| sheet.style.details.has(Detail::Load));
     if !look.faults.is_empty() {
         let line = line.ink(look.ink.unwrap_or(Ink::Soft)).strong();
         shapes.extend(line.fitting(&look.faults, space).map(Shape::Text));

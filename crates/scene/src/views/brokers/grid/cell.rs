@@ -71,7 +71,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
 
             let edge = match replica.role {
                 // The ISR has an outline already, and the crown marks its leader.
-                Role::Leader if !sheet.shown.details.has(Detail::Sync) => Some(Ink::Crown.stroke(2.0)),
+                Role::Leader if !sheet.style.details.has(Detail::Sync) => Some(Ink::Crown.stroke(2.0)),
                 Role::Absent | Role::Deposed => Some(Ink::Bad.stroke(1.5).dashed()),
                 Role::Eligible | Role::OutOfSync => Some(Ink::Warn.stroke(1.5).dashed()),
                 Role::Leader | Role::InSync | Role::Fenced | Role::Offline => None,
@@ -119,7 +119,7 @@ fn labels(sheet: &Sheet, row: &PartitionRow, replica: &Replica, layout: &CellLay
 
 /// Returns the load or the epoch of a leader, if the step draws it.
 fn leader_note(sheet: &Sheet, row: &PartitionRow, replica: &Replica) -> Option<(Ink, [String; 2])> {
-    let shows = |detail| replica.role == Role::Leader && sheet.shown.details.has(detail);
+    let shows = |detail| replica.role == Role::Leader && sheet.style.details.has(detail);
     if let Some(load) = row.partition.heat_permille.filter(|_| shows(Detail::Load)) {
         let percent = percent_rounded(load.into());
         return Some((descriptions::load_ink(load), [format!("load {percent}"), percent]));

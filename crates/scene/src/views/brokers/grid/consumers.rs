@@ -114,7 +114,7 @@ fn draw_head(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot]) {
     let state = |text: &str| line(STATE_LINE, DETAIL_FONT, text);
     if readers.is_empty() {
         shapes.push(Ink::Soft.text(state("no consumer").or(state("empty"), head.w)));
-    } else if sheet.shown.details.has(Detail::Group)
+    } else if sheet.style.details.has(Detail::Group)
         && let Some(generation) = descriptions::generation(group)
     {
         let whole = state(&format!("{generation} · {}", group.state));

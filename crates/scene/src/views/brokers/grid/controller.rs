@@ -25,7 +25,7 @@ const BADGES_WIDTH_SHARE: f64 = 0.3;
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<Heartbeat> {
     let grid = &cluster.grid;
     let line_y = grid.above.y + LINE_TOP.max(0.9 * sheet.badge_font());
-    if sheet.shown.details.has(Detail::Offices) {
+    if sheet.style.details.has(Detail::Offices) {
         controller::draw_dedicated(
             sheet,
             Point::new(grid.above.right(), line_y),

@@ -54,7 +54,7 @@ pub(super) struct Parts {
 
 impl Parts {
     pub(super) fn new(sheet: &Sheet, rolling: bool, lamps: bool) -> Self {
-        let details = sheet.shown.details;
+        let details = sheet.style.details;
         let is_close_up = details.is_close_up();
         // Outside a lesson, the rows get space before the optional parts.
         let rows = sheet.shown.view.partitions.len().min(MAX_ROWS) as f64;

@@ -67,7 +67,7 @@ pub(super) fn draw<'v>(
     alerts: &[Lamp],
 ) {
     // An expert's overview of a large cluster needs smaller text.
-    if sheet.playback.is_lesson() {
+    if sheet.style.is_simplified {
         sheet.focus_on_logs();
     }
 
@@ -116,6 +116,6 @@ pub(super) fn draw<'v>(
     crown::draw(sheet, &cluster);
 
     // A close-up shows only what its step is about.
-    let mark = SymptomMark::from_surroundings(&cluster.symptoms).filter(|_| !shown.details.is_close_up());
+    let mark = SymptomMark::from_surroundings(&cluster.symptoms).filter(|_| !sheet.style.details.is_close_up());
     sheet.symptom_badge(mark, Point::new(BADGE_LEFT, cluster.grid.above.y + BADGE_TOP));
 }

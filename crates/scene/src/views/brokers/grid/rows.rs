@@ -64,7 +64,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, others: &[&PartitionVie
         let size = (NAME_FONT * (width + 1.0) / label.width())
             .clamp(MIN_NAME_FONT, NAME_FONT)
             .min(MAX_FONT_SHARE * width)
-            .max(if sheet.playback.is_lesson() { sheet.font } else { 0.0 })
+            .max(if sheet.style.is_simplified { sheet.font } else { 0.0 })
             .floor();
         let ink = symptom.map_or(Ink::Text, |symptom| severity_ink(symptom.severity));
         shapes.push(ink.text(text_at(left, name.centre().y, size, label.text).strong()));
@@ -81,7 +81,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, others: &[&PartitionVie
         let id = format!("row-P{index}");
         let click = Click::on(Target::Partition(index));
         sheet.hotspot(id, name, descriptions::of_row(sheet, row), click);
-        if !sheet.playback.is_lesson() {
+        if !sheet.style.is_simplified {
             add_opener(sheet, index, name);
         }
     }
@@ -179,7 +179,7 @@ pub(super) fn draw_badges(sheet: &mut Sheet, cluster: &Cluster) {
             .symptoms
             .of_partition(row.partition.index)
             .filter(|one| has_badge(sheet, one));
-        let hot = (sheet.shown.details.has(Detail::Load)
+        let hot = (sheet.style.details.has(Detail::Load)
             && Heat::from_partition(row.partition, cluster.view.partitions.len()).is_hot())
         .then(|| Badge::new("hot", Ink::Warn));
         let badge = lost
@@ -199,5 +199,5 @@ pub(super) fn draw_badges(sheet: &mut Sheet, cluster: &Cluster) {
 
 /// Whether a symptom gets a badge. A step that does not draw the ISR does not warn of under-replication.
 fn has_badge(sheet: &Sheet, symptom: &Symptom) -> bool {
-    symptom.kind != SymptomKind::UnderReplicated || sheet.shown.details.has(Detail::Sync)
+    symptom.kind != SymptomKind::UnderReplicated || sheet.style.details.has(Detail::Sync)
 }

@@ -71,7 +71,7 @@ fn labels(sheet: &Sheet, stack: &Stack, shelf: &Shelf, look: &BrokerLook) -> Vec
     let role = stack.replica(shelf.broker.id).map(|(replica, _)| {
         let (text, ink) = replica.role_text(&stack.row);
         let mut variants = vec![text.to_owned(), text.replace("out of sync", "behind")];
-        if replica.role == Role::Leader && sheet.shown.details.has(Detail::Epoch) {
+        if replica.role == Role::Leader && sheet.style.details.has(Detail::Epoch) {
             variants.insert(0, format!("leader, epoch {}", replica.view.leader_epoch));
         } else if replica.role == Role::Leader && change.is_some_and(|change| !partition.isr.contains(&change.from)) {
             variants.insert(0, "new leader".to_owned());

@@ -43,7 +43,7 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, is_opened: bool) {
     let y = layout.head.centre().y;
     let x = draw_name(sheet, stack, layout.head.x + GAP, is_opened) + GAP;
     let rest = Rect::new(x, layout.head.y, layout.head.right() - GAP - x, layout.head.h);
-    let mark = SymptomMark::from_surroundings(&symptoms).filter(|_| !sheet.shown.details.is_close_up());
+    let mark = SymptomMark::from_surroundings(&symptoms).filter(|_| !sheet.style.details.is_close_up());
     if row.lost > 0 {
         draw_lost(sheet, stack, rest);
     } else if let Some(mark) = mark {
@@ -52,7 +52,7 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, is_opened: bool) {
         sheet.hotspot(mark.id(), badge.frame(Point::new(x, y)), mark.sentence, Click::NOTHING);
     } else if layout.controller.is_none() && sheet.shown.view.active_controller.is_none() {
         controller::draw_lost_quorum(sheet, Point::new(x, y), rest.w);
-    } else if sheet.shown.details.has(Detail::Offices)
+    } else if sheet.style.details.has(Detail::Offices)
         && rest.w >= 3.0 * sheet.font * sheet.shown.view.controllers.len() as f64
     {
         controller::draw_dedicated(sheet, Point::new(rest.right(), y), rest.w);
@@ -128,7 +128,7 @@ fn draw_lost(sheet: &mut Sheet, stack: &Stack, bounds: Rect) {
 
     let count = row.lost.min(MAX_LOST);
     let width = (bounds.right() - frame.right() - GAP).min(count as f64 * 2.0 * sheet.font);
-    if width >= sheet.font && sheet.shown.details.has(Detail::Lost) {
+    if width >= sheet.font && sheet.style.details.has(Detail::Lost) {
         let space = Rect::new(frame.right() + GAP, bounds.y, width, bounds.h);
         let squares = Squares::fitting(space, count, 2.0 * sheet.font).centred(count);
         let tile = |index| Tile::new(TileId::default(), KeyMark::blank(), squares.slot(index));

@@ -94,7 +94,7 @@ impl<'v> Layout<'v> {
         } else {
             Spacing::WIDE
         };
-        let (view, details) = (&*sheet.shown.view, sheet.shown.details);
+        let (view, details) = (&*sheet.shown.view, sheet.style.details);
         let has_shelf =
             |broker: &&BrokerView| view.brokers.len() <= MAX_BROKERS || row.partition.replicas.contains(&broker.id);
         let brokers = Vec::from_iter(view.brokers.iter().filter(has_shelf));

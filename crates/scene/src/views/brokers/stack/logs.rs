@@ -36,7 +36,7 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack) {
             let committed = row
                 .partition
                 .committed
-                .filter(|_| sheet.shown.details.has(Detail::Commits));
+                .filter(|_| sheet.style.details.has(Detail::Commits));
             let committed = committed.filter(|offset| stack.cursor.is_some() && strip.shows(*offset));
             shapes.extend(
                 committed
@@ -61,7 +61,7 @@ fn acknowledgements(sheet: &Sheet, stack: &Stack, replica: &Replica, strip: &Str
     let view = replica.view;
     let has_led = replica.role.has_crown() || replica.role == Role::Deposed || view.diverges_at < view.log_end;
     let is_asked = sheet
-        .shown
+        .style
         .details
         .chosen()
         .is_some_and(|details| details.has(Detail::Acks));
@@ -133,7 +133,7 @@ fn draw_duplicate(sheet: &mut Sheet, stack: &Stack, strip: &Strip, slot: Rect) -
         .tiles
         .iter()
         .any(|tile| tile.is_named() && record_of(tile) == Some(id));
-    if sheet.playback.is_lesson() && !is_named {
+    if sheet.style.is_simplified && !is_named {
         return None;
     }
 

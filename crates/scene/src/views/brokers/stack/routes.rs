@@ -159,7 +159,7 @@ fn draw_stuck(sheet: &mut Sheet, stack: &Stack, leader: Option<BrokerId>) -> Opt
         shelf.frame.right() - left,
         h,
     );
-    let stuck = if sheet.shown.details.has(Detail::Buffer) {
+    let stuck = if sheet.style.details.has(Detail::Buffer) {
         row.waiting
     } else {
         0

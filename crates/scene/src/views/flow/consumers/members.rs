@@ -66,7 +66,7 @@ pub(super) fn members(sheet: &Sheet, flow: &Flow) -> Vec<Member> {
 
     // A utilization gets a number where it is the point: outside a lesson, or beside a consumer that cannot keep up.
     let is_saturated = |member: &Member| member.look.busy >= Some(NEARLY_SATURATED);
-    let shows_busy = sheet.shown.details.has(Detail::Load) || members.iter().any(is_saturated);
+    let shows_busy = sheet.style.details.has(Detail::Load) || members.iter().any(is_saturated);
     members
         .iter_mut()
         .for_each(|member| member.look.shows_busy = shows_busy);

@@ -25,7 +25,7 @@ impl Database {
     pub(super) fn new(sheet: &Sheet) -> Self {
         let mut effects = sheet.world.effects();
         // The duplicates would give away the answer.
-        if sheet.playback.is_asking() {
+        if sheet.style.hides_results {
             (effects.repeated, effects.ignored) = (0, 0);
         }
         Self {

@@ -43,7 +43,7 @@ impl Output {
             return None;
         }
 
-        let (details, is_lesson) = (sheet.shown.details, sheet.playback.is_lesson());
+        let details = sheet.style.details;
         let is_asked = |detail| details.is_chosen(detail);
         let is_down = sheet.world.is_sink_down();
         let has_names = details.has(Detail::Order) && names::named(sheet, flow).len() > 1;
@@ -60,7 +60,7 @@ impl Output {
         let routes = flow.traffic.routes.all(sheet.now);
         let mut split = routes.filter(|route| matches!(route.key, RouteKey::Part(_) | RouteKey::Many));
         let split = split.find_map(|route| route.subject);
-        let subject = match is_lesson {
+        let subject = match sheet.style.is_simplified {
             true => sheet
                 .highlighted_keys
                 .first()

@@ -64,7 +64,7 @@ impl Sum {
                 .filter_map(|consumer| count(consumer.node))
                 .collect(),
             total,
-            sent: (!sheet.playback.is_asking()).then(|| world.writes().about(subject).sent),
+            sent: (!sheet.style.hides_results).then(|| world.writes().about(subject).sent),
         }
     }
 
@@ -124,7 +124,7 @@ impl Sum {
                 .middle();
             let above = count.clone().at(count.at.x, card.y - 0.3 * sheet.font);
             return sheet.caption(CaptionStyle::Filled, [above, count]);
-        } else if partial.unsalted == 0 || !sheet.playback.is_lesson() {
+        } else if partial.unsalted == 0 || !sheet.style.is_simplified {
             return;
         }
         let count = grouped(partial.unsalted);

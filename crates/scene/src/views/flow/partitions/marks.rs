@@ -98,7 +98,7 @@ fn commits(sheet: &mut Sheet, row: &Row, cursor: Offset, is_first: bool) -> Vec<
         return Vec::new();
     };
     let is_at_risk = row.partition.position.is_none() && committed != cursor;
-    let is_discussed = sheet.shown.details.is_chosen(Detail::Commits) || is_at_risk;
+    let is_discussed = sheet.style.details.is_chosen(Detail::Commits) || is_at_risk;
     if !is_discussed && (!row.strip.shows_each_record() || !row.strip.shows(committed)) {
         return Vec::new();
     }

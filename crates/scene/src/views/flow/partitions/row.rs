@@ -55,7 +55,7 @@ impl<'f> Row<'f> {
 
         let mut shares = flow.share_group.iter().flat_map(|group| &group.partitions);
         let shared = shares.find(|state| state.partition == index);
-        let has_commits = sheet.shown.details.has(Detail::Commits) && flow.share_group.is_none();
+        let has_commits = sheet.style.details.has(Detail::Commits) && flow.share_group.is_none();
         let mut cursors = match shared {
             Some(state) => vec![Some(state.start)],
             None => cursors(sheet, flow, index, has_commits),
@@ -75,7 +75,7 @@ impl<'f> Row<'f> {
             .filter(|record| record.partition == index);
         let mut pinned: Vec<Offset> = cursors.iter().flatten().copied().collect();
         // Unless they are asked for, the uncommitted records only matter once their consumer is gone.
-        let is_discussed = sheet.shown.details.is_chosen(Detail::Commits);
+        let is_discussed = sheet.style.details.is_chosen(Detail::Commits);
         pinned.extend(committed.filter(|_| is_discussed || partition.position.is_none()));
         pinned.extend(
             flow.traffic

@@ -66,9 +66,9 @@ impl SideTopic<'_> {
 pub(in crate::views::flow) fn side_topics<'r>(sheet: &Sheet<'r>, flow: &Flow) -> Vec<SideTopic<'r>> {
     let world = sheet.world;
     let roles = world.group().side_roles();
-    let is_chosen = |detail| sheet.shown.details.is_chosen(detail);
+    let is_chosen = |detail| sheet.style.details.is_chosen(detail);
     // Empty retry topics would give away the answer to the question of what to do.
-    let is_secret = sheet.playback.is_asking() && sheet.playback.action_question().is_some();
+    let is_secret = sheet.style.hides_remedies;
     if roles.is_empty() || is_chosen(Detail::OneTopic) || is_secret || flow.share_group.is_some() {
         return Vec::new();
     }
@@ -106,7 +106,7 @@ fn choose_partition<'r>(sheet: &Sheet, flow: &Flow, logs: &[SideLog<'r>]) -> Opt
     let usual = flow.traffic.named.all().first().map(|record| record.partition);
     logs.iter().copied().max_by_key(|side| {
         let has_named = !sheet.named_offsets(side.log).is_empty();
-        let is_usual = sheet.playback.is_lesson() && Some(side.id.index) == usual && side.log.records() > 0;
+        let is_usual = sheet.style.is_simplified && Some(side.id.index) == usual && side.log.records() > 0;
         (
             has_named,
             is_usual,

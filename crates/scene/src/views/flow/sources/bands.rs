@@ -125,7 +125,7 @@ pub(super) fn producer_labels(sheet: &Sheet, flow: &Flow) -> Vec<String> {
         return Vec::new();
     }
     let label = |number: u8| {
-        let mut pointers = sheet.playback.step().into_iter().flat_map(|step| &step.highlight);
+        let mut pointers = sheet.style.step.into_iter().flat_map(|step| &step.highlight);
         let pointer = pointers.find(|pointer| pointer.target == Target::Producer(number));
         pointer
             .and_then(|pointer| pointer.label.clone())

@@ -35,7 +35,7 @@ pub(in crate::views::flow) fn partition_by(class: &PartitionerClass, key: &str, 
 /// run.
 pub(in crate::views::flow) fn first_partitions(sheet: &Sheet) -> u16 {
     match sheet.run.scenario().setup.topics.get(sheet.world.topic.0) {
-        Some(topic) if sheet.playback.is_lesson() => topic.partitions,
+        Some(topic) if sheet.style.is_simplified => topic.partitions,
         _ => sheet.world.topic().partitions,
     }
 }

@@ -123,11 +123,7 @@ fn card(sheet: &Sheet, writer: &LogWriter, label: &str, rect: Rect) -> Vec<Shape
         }
     }
     // The transactional ids of real clients are long.
-    let min_font = if sheet.playback.is_lesson() {
-        sheet.min_font
-    } else {
-        9.0
-    };
+    let min_font = if sheet.style.is_simplified { sheet.min_font } else { 9.0 };
     let name = line(1.0, label);
     let name = name
         .clone()
@@ -140,7 +136,7 @@ fn card(sheet: &Sheet, writer: &LogWriter, label: &str, rect: Rect) -> Vec<Shape
         (Some(notice), _) => line(0.0, &notice).ink(if writer.is_gone { Ink::Bad } else { Ink::Warn }),
         (None, Some(own)) if own.waiting > 0 => line(0.0, &format!("holds {}", grouped(own.waiting))).ink(Ink::Warn),
         // The time left could give away the answer to the lesson's open question.
-        _ => match left.filter(|_| !sheet.playback.is_asking()) {
+        _ => match left.filter(|_| !sheet.style.hides_results) {
             Some((left_us, _)) => line(0.0, &format!("{word}, {} left", time_up(left_us)))
                 .or(line(0.0, word), rect.w)
                 .ink(ink),

@@ -26,7 +26,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     }
     shapes.extend(policy);
     let is_close_up = sheet
-        .shown
+        .style
         .details
         .chosen()
         .is_some_and(|details| details.has(Detail::CloseUp));
@@ -46,7 +46,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         ));
         left += 1.5 * font;
     }
-    if sheet.shown.details.is_free() {
+    if sheet.style.details.is_free() {
         let files = Badge {
             is_filled: sheet.request.choices.replica == Some(replica.id),
             ..Badge::new("Files", Ink::Soft)

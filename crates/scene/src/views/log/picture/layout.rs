@@ -105,7 +105,7 @@ struct Scale {
 }
 
 pub(super) fn lay_out<'s>(sheet: &mut Sheet, scene: &'s LogScene, bounds: Rect) -> Vec<PlacedLog<'s>> {
-    let is_free = sheet.shown.details.is_free();
+    let is_free = sheet.style.details.is_free();
     let height = |scale| stack(scene, bounds, scale, is_free).1 - bounds.y;
     let scale_for = |font: f64| Scale {
         line: (1.3 * font).round(),

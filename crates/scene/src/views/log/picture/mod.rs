@@ -30,13 +30,13 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
         &shown.symptoms,
         sheet.request.choices.replica,
     )
-    .with_details(shown.details)
+    .with_details(sheet.style.details)
     .with_intended(shown.intended)
     .with_symptoms(sheet.world, &|other| shown.marked_symptoms_of(run, other));
-    if sheet.playback.is_asking() {
+    if sheet.style.hides_results {
         scene = scene.without_answers();
     }
-    if sheet.playback.has_only_earlier_losses() {
+    if sheet.style.hides_losses {
         scene = scene.without_losses();
     }
     if scene.topics.iter().all(|topic| topic.replicas.is_empty()) {

@@ -38,7 +38,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             shapes.extend(got(sheet, log, reader, way));
         }
         let consumer = ConsumerSymbol {
-            number: reader.owner.filter(|_| radius >= 12.0 && !sheet.playback.is_lesson()),
+            number: reader.owner.filter(|_| radius >= 12.0 && !sheet.style.is_simplified),
             ..ConsumerSymbol::new(reader.mood)
         };
         shapes.extend(consumer.shapes(symbol.centre(), radius));

@@ -27,7 +27,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     shapes.extend(committed.map(|border| symbols::watermark(log.border(border), (row.y, row.bottom()), true)));
     let named = stable.map(|border| (border, "last stable offset", Ink::Warn));
     // A lesson that has not explained the high watermark shows only its line.
-    let committed = committed.filter(|_| sheet.shown.details.has(Detail::Watermark));
+    let committed = committed.filter(|_| sheet.style.details.has(Detail::Watermark));
     if let Some((border, name, ink)) = named
         .or(committed.map(|border| (border, "high watermark", Ink::Ok)))
         .filter(|_| log.foot.h > 0.0)

@@ -39,18 +39,18 @@ impl<'w> Column<'w> {
         let origin = pair.source.region;
         let source_lane = layout.lane(origin, origin);
         let remote_lane = layout.lane(origin.other(), origin);
-        let is_about_offsets = sheet.shown.details.has(Detail::Offsets);
+        let is_about_offsets = sheet.style.details.has(Detail::Offsets);
         Self {
             strips: Strips::new(
                 sheet,
                 &pair,
                 [source_lane, remote_lane],
-                is_about_offsets && !sheet.shown.details.is_free(),
+                is_about_offsets && !sheet.style.details.is_free(),
             ),
             pair,
             source_lane,
             remote_lane,
-            shows_offsets: is_about_offsets && !sheet.playback.is_asking(),
+            shows_offsets: is_about_offsets && !sheet.style.hides_results,
         }
     }
 
