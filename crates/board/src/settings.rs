@@ -283,8 +283,8 @@ fn carried(actions: &[Action], slots: [&[Slot]; 2], [old, new]: [&Setup; 2], cha
             owner.is_some_and(|owner| owner.home == Some(home))
         })?;
         (!is_chosen || !slot.has(changes.chosen_for.as_ref())).then(|| Action {
-            at_us: action.at_us,
             command: new.addressed(command.clone(), index),
+            ..*action
         })
     };
     let moved = actions.iter().filter_map(moved);

@@ -177,7 +177,7 @@ impl RunningTest {
         self.world.command(&command);
         self.deliveries.absorb(&self.world);
         let at_us = self.world.now();
-        self.actions.push(Action { at_us, command });
+        self.actions.push(Action::new(at_us, command));
     }
 
     /// Simulates up to `until_us`, restarting the consumers that crash on the way.

@@ -52,7 +52,7 @@ impl Replay {
         plan.seed = self.seed;
         for (at_us, text) in &self.actions {
             let command = read_action(text, &ids)?;
-            plan.insert(plan.actions.len(), Action { at_us: *at_us, command })?;
+            plan.insert(plan.actions.len(), Action::new(*at_us, command))?;
         }
         Ok(plan)
     }

@@ -12,6 +12,7 @@
 //!
 //! **Invariant:** nothing here depends on a browser or reads the wall clock. The same plan gives the same run.
 
+mod action;
 pub mod chart;
 pub mod console;
 mod design;
@@ -53,7 +54,8 @@ pub mod trial;
 pub mod units;
 pub mod why;
 
-pub use plan::{Action, Plan};
+pub use action::{Action, ActionOrigin};
+pub use plan::Plan;
 pub use record_name::RecordName;
 pub use side::{Side, Sides, TargetSides};
 
@@ -239,11 +241,11 @@ impl Run {
 
     /// Executes a command now for the shown topic or group, and adds it to the plan. On an error, nothing has changed.
     pub fn act(&mut self, command: Command) -> Result<(), String> {
-        self.act_instead(command, 0)
+        self.act_instead(command, ActionOrigin::Menu, 0)
     }
 
     /// Executes a command now and adds it to the plan, replacing the later actions up to `until_us`.
-    fn act_instead(&mut self, command: Command, until_us: Micros) -> Result<(), String> {
+    fn act_instead(&mut self, command: Command, origin: ActionOrigin, until_us: Micros) -> Result<(), String> {
         self.check(&command)?;
         let command = self.addressed(command);
         // An action comes after everything else in its microsecond, so that a replay executes it at the same point.
@@ -254,7 +256,7 @@ impl Run {
             .actions
             .retain(|action| action.at_us <= now || action.at_us > until_us);
         self.hold_script()?;
-        self.insert(command)
+        self.insert(command, origin)
     }
 
     /// Returns the command, addressed to the shown topic or group.
@@ -279,15 +281,16 @@ impl Run {
     /// Suppresses the scenario's remaining commands, because after a change the user wants to see only its effects.
     fn hold_script(&mut self) -> Result<(), String> {
         if self.plan.has_more_script(self.now()) {
-            self.insert(Command::HoldScript)?;
+            self.insert(Command::HoldScript, ActionOrigin::Menu)?;
         }
         Ok(())
     }
 
-    fn insert(&mut self, command: Command) -> Result<(), String> {
+    fn insert(&mut self, command: Command, origin: ActionOrigin) -> Result<(), String> {
         let action = Action {
             at_us: self.now(),
             command,
+            origin,
         };
         self.plan.insert(self.done, action)?;
         self.do_next_action(self.now());

@@ -1,5 +1,6 @@
 //! What a run is made from. It fits in a link, and always gives the same run.
 
+use crate::Action;
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{ScopedSetting, Setting, Setup, apply_all, check_nodes, unknown_targets, validate};
 use partitura_engine::sim::Command;
@@ -11,15 +12,6 @@ use tiny_sort::stable::sort_by_key;
 /// The name of the seed as a setting. The settings catalogue does not contain the seed, because scenarios and
 /// links store it separately.
 pub const SEED: &str = "seed";
-
-/// An action of the person.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Action {
-    /// The action's virtual time. It comes after all else in that microsecond.
-    pub at_us: Micros,
-    /// The command, which names its topic or group unless that is the first one.
-    pub command: Command,
-}
 
 /// The definition of a run: a scenario, plus the user's seed, settings and actions.
 #[derive(Debug, Clone)]
@@ -221,11 +213,7 @@ impl Plan {
         if self.changes() == 0 || !self.has_more_script(now) {
             return Ok(());
         }
-        let action = Action {
-            at_us: now,
-            command: Command::HoldScript,
-        };
-        self.insert(done, action)
+        self.insert(done, Action::new(now, Command::HoldScript))
     }
 
     /// Whether both plans have the same scenario, seed and settings. Their actions may differ.

@@ -33,26 +33,26 @@ const RETRY_TOPICS: [(&Setting, &str); 3] = [
 const POISON_KEY: &str = "pill";
 
 partitura_format::table! {
-    /// A button of the free mode, with its label. They are in the order of their number keys.
-    pub enum Preset {
+    /// A button of the free mode, with its name in a link and its label. They are in the order of their number keys.
+    pub enum Preset: (&'static str, &'static str) {
         /// A hot key builds up a backlog in one partition.
-        HotKey = "Make a key hot",
+        HotKey = ("hot-key", "Make a key hot"),
         /// One more consumer joins the group.
-        AddConsumer = "Add a consumer",
+        AddConsumer = ("add-consumer", "Add a consumer"),
         /// Salting the hot key drains its backlog.
-        Salt = "Salt it",
+        Salt = ("salt", "Salt it"),
         /// The leader of the first partition crashes.
-        CrashLeader = "Crash the leader",
+        CrashLeader = ("crash-leader", "Crash the leader"),
         /// The brokers that are down start again.
-        RestartBroker = "Restart the broker",
+        RestartBroker = ("restart-broker", "Restart the broker"),
         /// A record fails in each attempt, and so blocks its partition.
-        PoisonPill = "Send a poison pill",
+        PoisonPill = ("poison-pill", "Send a poison pill"),
         /// The consumers restart with retry topics and a DLQ.
-        RetryTopics = "Add retry topics",
+        RetryTopics = ("retry-topics", "Add retry topics"),
         /// No record fails any more.
-        FixBug = "Fix the bug",
+        FixBug = ("fix-bug", "Fix the bug"),
         /// The dead letters go back to their topic.
-        Redrive = "Redrive",
+        Redrive = ("redrive", "Redrive"),
     }
 }
 
@@ -76,6 +76,16 @@ pub(crate) struct PresetActions {
 }
 
 impl Preset {
+    /// The preset's name in a link.
+    pub(crate) fn id(self) -> &'static str {
+        self.row().0
+    }
+
+    /// The preset's label.
+    pub fn name(self) -> &'static str {
+        self.row().1
+    }
+
     /// The preset's number key, from 1.
     pub fn number(self) -> usize {
         self as usize + 1
@@ -312,7 +322,7 @@ impl Plan {
             (at_us + CUT_OFF_US, fault(broker, ProcessFault::Crash)),
             (at_us + CUT_OFF_US, Command::Heal),
         ] {
-            self.insert(self.actions.len(), Action { at_us, command })?;
+            self.insert(self.actions.len(), Action::new(at_us, command))?;
         }
         Ok(())
     }

@@ -26,7 +26,7 @@ impl Plan {
                 topic.workload.rate.bursts.retain(|burst| burst.from_us <= hold.at_us);
             }
         }
-        for Action { at_us, command } in &self.actions {
+        for Action { at_us, command, .. } in &self.actions {
             if *command != Command::HoldScript {
                 setup.commands.push((*at_us, command.clone()));
                 scenario.until_us = scenario.until_us.max(at_us + AFTERMATH_US);

@@ -85,14 +85,8 @@ fn assert_agreement(text: &str, name: &str, broker: usize) {
     let (mut plan, at_us) = (link.plan(link.lesson()), link.at_us.unwrap());
     let setup = plan.setup().unwrap();
     let command = parse_action_for(&format!("crash:b{}", failure.broker), &setup.broker_ids, setup.brokers).unwrap();
-    plan.insert(
-        plan.actions.len(),
-        Action {
-            at_us: at_us + 1_000,
-            command,
-        },
-    )
-    .unwrap();
+    plan.insert(plan.actions.len(), Action::new(at_us + 1_000, command))
+        .unwrap();
     let readings = Trial::play_plan(&plan, &[at_us, at_us + FAILOVER_US]).unwrap();
 
     let topic = cluster.topics.iter().find(|topic| topic.name == name).unwrap();

@@ -104,8 +104,9 @@ fn actions(text: &mut String, side: &str, link: &Link, actions: &[Action]) {
         .iter()
         .find(|(scoped, _)| scoped.setting == Setting::BROKER_IDS);
     let ids = &super::broker_ids(chosen.map_or("", |(_, ids)| ids), link);
-    for Action { at_us, command } in actions {
-        let _ = write!(text, ";{side}@{}={}", seconds(*at_us), action(command, ids));
+    for Action { at_us, command, origin } in actions {
+        let origin = origin.link_name().map(|name| format!(":{name}")).unwrap_or_default();
+        let _ = write!(text, ";{side}@{}{origin}={}", seconds(*at_us), action(command, ids));
     }
 }
 

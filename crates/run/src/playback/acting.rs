@@ -2,20 +2,20 @@
 
 use super::{IntentOutcome, Playback};
 use crate::live_change::live_commands;
-use crate::{Run, RunChange, TargetSides};
+use crate::{ActionOrigin, Run, RunChange, TargetSides};
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
 
 impl Playback {
     /// Executes commands now, in both runs if two are compared. Stops at the first one that is refused.
-    pub(super) fn act(&mut self, commands: &[Command]) -> IntentOutcome {
+    pub(super) fn act(&mut self, commands: &[Command], origin: ActionOrigin) -> IntentOutcome {
         self.reach_moment();
         // A new action replaces the later actions that the user has already seen play. Unseen ones, as from a link,
         // stay.
         let seen_us = self.furthest();
         let act = |run: &mut Run| {
             for command in commands {
-                run.act_instead(command.clone(), seen_us)?;
+                run.act_instead(command.clone(), origin, seen_us)?;
             }
             Ok(RunChange::Live)
         };
@@ -36,7 +36,7 @@ impl Playback {
                 return IntentOutcome::Done;
             }
             match live_commands(self.run().focus(), &[(setting, value)]) {
-                Ok(Some(commands)) => return self.act(&commands),
+                Ok(Some(commands)) => return self.act(&commands, ActionOrigin::Menu),
                 Ok(None) => {}
                 Err(problem) => {
                     self.problems.insert(setting.name, problem.clone());

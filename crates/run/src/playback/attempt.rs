@@ -5,8 +5,8 @@
 
 use super::Playback;
 use crate::guess::{GivenAnswer, Guess};
-use crate::{Action, Plan};
-use partitura_lesson::{ANSWER_DELAY_US, Ask, Choice};
+use crate::{Action, ActionOrigin, Plan};
+use partitura_lesson::{ANSWER_DELAY_US, Ask};
 
 impl Playback {
     /// The open step's question, if its answers are actions.
@@ -17,12 +17,16 @@ impl Playback {
     /// The index of the wrong answer whose actions are the only changes of the run.
     pub fn wrong_attempt(&self) -> Option<usize> {
         let plan = self.run().plan();
-        let is_played = |choice: &Choice| {
-            let actions = plan.actions.iter().map(|action| (&action.at_us, &action.command));
-            !choice.actions.is_empty() && actions.eq(choice.actions.iter().map(|(at_us, command)| (at_us, command)))
+        let origin = plan.actions.first()?.origin;
+        let ActionOrigin::Answer { step, choice } = origin else {
+            return None;
         };
-        let index = self.action_question()?.choices().iter().position(is_played)?;
-        (plan.settings.is_empty() && plan.seed == plan.scenario.setup.seed).then_some(index)
+        // A link can name any answer.
+        let exists = step == self.step && choice < self.action_question()?.choices().len();
+        let has_other_changes = !plan.settings.is_empty()
+            || plan.seed != plan.scenario.setup.seed
+            || plan.actions.iter().any(|action| action.origin != origin);
+        (exists && !has_other_changes).then_some(choice)
     }
 
     /// The index of the answer that the run plays, whether it is right or wrong.
@@ -68,8 +72,14 @@ impl Playback {
         };
         let choice = self.action_question()?.choices().get(index)?;
         let actions = choice.actions.iter().cloned();
+        let origin = ActionOrigin::Answer {
+            step: self.step,
+            choice: index,
+        };
         let plan = Plan {
-            actions: actions.map(|(at_us, command)| Action { at_us, command }).collect(),
+            actions: actions
+                .map(|(at_us, command)| Action { at_us, command, origin })
+                .collect(),
             ..self.run().plan().unchanged()
         };
         if self.step().is_some_and(|step| step.at_us == self.now()) {

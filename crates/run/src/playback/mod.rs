@@ -30,7 +30,7 @@ use crate::intent::Intent;
 use crate::link::{Link, LinkedPage};
 use crate::outlook::Outlook;
 use crate::player::Player;
-use crate::{Run, Sides, TargetSides, pair};
+use crate::{ActionOrigin, Run, Sides, TargetSides, pair};
 use partitura_engine::base::{Micros, ShortMap};
 use partitura_lesson::{Speed, Step, ViewId};
 use std::rc::Rc;
@@ -355,7 +355,7 @@ impl Playback {
             Intent::GoToStep(step) => self.turn_to(step),
             Intent::Set(setting, value) => return self.change_setting(setting, &value),
             Intent::SetSeed(value) => return self.set(None, &value, self.on()),
-            Intent::Act(command) => return self.act(&[command]),
+            Intent::Act(command) => return self.act(&[command], ActionOrigin::Menu),
             Intent::Show(selection) => {
                 self.show(&selection);
                 self.arrive_soon();

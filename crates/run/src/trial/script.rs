@@ -65,7 +65,7 @@ impl Script {
         let setup = plan.setup()?;
         for (at_us, text) in &self.actions {
             let command = parse_action_for(text, &setup.broker_ids, setup.brokers)?;
-            plan.insert(plan.actions.len(), Action { at_us: *at_us, command })?;
+            plan.insert(plan.actions.len(), Action::new(*at_us, command))?;
         }
         Ok(plan)
     }

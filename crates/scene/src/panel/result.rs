@@ -11,8 +11,8 @@ use partitura_engine::trace::LedgerColumn;
 use partitura_format::{grouped, time_down};
 use partitura_lesson::{IntendedSymptom, IntendedSymptoms, Span, Text};
 use partitura_run::Run;
-use partitura_run::plan::{Action, Plan};
 use partitura_run::symptom::Bottleneck;
+use partitura_run::{Action, Plan};
 use std::rc::Rc;
 
 /// A line of the ledger in the panel *Result*: a metric with its label and explanation.
@@ -335,10 +335,7 @@ pub fn variants(first: &Plan) -> Vec<Trial> {
         actions: variant
             .actions
             .iter()
-            .map(|(at_us, command)| Action {
-                at_us: *at_us,
-                command: command.clone(),
-            })
+            .map(|(at_us, command)| Action::new(*at_us, command.clone()))
             .collect(),
         about: plain(&variant.text),
     });

@@ -6,6 +6,7 @@ mod own;
 pub(super) use own::read_unpacked;
 
 use super::{Link, LinkProblem, MovedLink, Versus, agree, packing, versus};
+use crate::ActionOrigin;
 use crate::plan::with_script;
 use crate::{Action, Plan, RecordName};
 use partitura_engine::base::{BrokerIds, Micros};
@@ -447,7 +448,7 @@ fn choose(chosen: &mut Vec<LinkSetting>, name: &str, value: &str, part: Part) ->
     Ok(())
 }
 
-/// Parses an action and its time, and adds it to `wanted`.
+/// Parses an action with its time and its origin, and adds it to `wanted`.
 fn act(wanted: &mut Vec<LinkAction>, at: &str, action: &str, ids: &BrokerIds, part: Part) -> Result<(), String> {
     if wanted.len() == Plan::MAX_ACTIONS {
         return Err(format!(
@@ -455,11 +456,15 @@ fn act(wanted: &mut Vec<LinkAction>, at: &str, action: &str, ids: &BrokerIds, pa
             Plan::MAX_ACTIONS
         ));
     }
+    let (at, origin) = match at.split_once(':') {
+        Some((at, name)) => (at, ActionOrigin::from_link_name(name)?),
+        None => (at, ActionOrigin::Menu),
+    };
     let at_us = moment(at)?;
     let command = command(action, ids)?;
     check_command(&command).map_err(|problem| problem.message)?;
     wanted.push(LinkAction {
-        action: Action { at_us, command },
+        action: Action { at_us, command, origin },
         number: part.number,
         text: part.text.to_owned(),
     });

@@ -25,26 +25,23 @@ fn a_link_is_readable() {
             (setting("keys").into(), "hot:60".to_owned()),
         ],
         actions: vec![
-            Action {
-                at_us: 12_350_000,
-                command: Command::Rate(500),
-            },
-            Action {
-                at_us: 13_000_007,
-                command: Command::Send {
+            Action::new(12_350_000, Command::Rate(500)),
+            Action::new(
+                13_000_007,
+                Command::Send {
                     key: Some("match-7".to_owned()),
                     value: "Goal: Messi!".to_owned(),
                     partition: None,
                 },
-            },
-            Action {
-                at_us: 14_000_000,
-                command: Command::Send {
+            ),
+            Action::new(
+                14_000_000,
+                Command::Send {
                     key: None,
                     value: "Fin.".to_owned(),
                     partition: None,
                 },
-            },
+            ),
         ],
         step: Some(2),
         at_us: Some(15_000_000),

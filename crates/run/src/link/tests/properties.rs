@@ -141,7 +141,7 @@ prop_compose! {
                 .filter(|(setting, value)| *value != setting.read(&own.setup))
                 .map(|(setting, value)| (setting.into(), value))
                 .collect(),
-            actions: actions.into_iter().map(|(at_us, command)| Action { at_us, command }).collect(),
+            actions: actions.into_iter().map(|(at_us, command)| Action::new(at_us, command)).collect(),
             step,
             at_us,
             ..world_cup()
@@ -157,7 +157,7 @@ prop_compose! {
             if at_us % 2 == 0 && !right.actions.is_empty() {
                 right.actions.remove(0);
             }
-            right.actions.push(Action { at_us, command: Command::Heal });
+            right.actions.push(Action::new(at_us, Command::Heal));
             right.actions.sort_by_key(|action| action.at_us);
         }
         link.beside(&right)

@@ -3,7 +3,7 @@
 use crate::intent::ControlInput;
 use crate::link::ControlUse;
 use crate::playback::Playback;
-use crate::{Action, Plan, Run};
+use crate::{Action, ActionOrigin, Plan, Run};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{ScopedSetting, Setting, check_command};
 use partitura_engine::sim::Command;
@@ -39,7 +39,9 @@ impl Playback {
         if let Some(commands) = commands.filter(|_| start_us.is_none()) {
             commands.iter().try_for_each(|command| run.check(command))?;
             for command in commands {
-                self.runs.left.act_instead(command, Micros::MAX)?;
+                self.runs
+                    .left
+                    .act_instead(command, ActionOrigin::Control, Micros::MAX)?;
             }
             self.control.replay = None;
             self.watch_use(used);
@@ -51,10 +53,7 @@ impl Playback {
         // A clip that is replayed keeps its own scripted commands.
         let hold_us = control.from_us.map_or(used.at_us, |_| step.until_us());
         if plan.has_more_script(hold_us) {
-            plan.actions.push(Action {
-                at_us: hold_us,
-                command: Command::HoldScript,
-            });
+            plan.actions.push(Action::new(hold_us, Command::HoldScript));
         }
         for change in &changes {
             run.add_change(&mut plan, change, used.at_us)?;
@@ -103,7 +102,11 @@ impl Run {
         match (self.live_command(change), change) {
             (Some(command), _) => {
                 let command = self.addressed(command);
-                plan.actions.push(Action { at_us, command });
+                plan.actions.push(Action {
+                    at_us,
+                    command,
+                    origin: ActionOrigin::Control,
+                });
                 Ok(())
             }
             (None, ControlChange::Setting(setting, value)) => plan.set(self.scoped_if_plain(setting), value),

@@ -5,7 +5,7 @@ mod tests;
 
 use super::{IntentOutcome, Playback};
 use crate::preset::{Preset, READY_US, fault, first_leader};
-use crate::{Plan, Run, Sides, TargetSides};
+use crate::{ActionOrigin, Plan, Run, Sides, TargetSides};
 use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::command::ProcessFault;
 use partitura_engine::setup::Setting;
@@ -24,7 +24,7 @@ impl Playback {
             Ok(actions) => actions,
             Err(reason) => return IntentOutcome::Refused(reason),
         };
-        match self.act(&actions.commands) {
+        match self.act(&actions.commands, ActionOrigin::Button(preset)) {
             IntentOutcome::Done => {
                 self.pause_at = None;
                 self.set_playing(true);

@@ -9,8 +9,8 @@ use partitura_engine::trace::{MemberActivity, SpanEnd};
 use partitura_lesson::Scenario;
 use partitura_run::Run;
 use partitura_run::chart::{ChartLanes, ChartWindow};
-use partitura_run::plan::{Action, Plan};
 use partitura_run::symptom::Symptoms;
+use partitura_run::{Action, Plan};
 use std::rc::Rc;
 
 const SECOND: Micros = 1_000_000;
@@ -28,10 +28,7 @@ fn run(settings: &[(&str, &str)], seconds: u64) -> Run {
     for (name, value) in fixed.iter().chain(settings) {
         plan.set(Setting::named(name).unwrap(), value).unwrap();
     }
-    let act = |at_s: u64, text: &str| Action {
-        at_us: at_s * SECOND,
-        command: parse_action(text).unwrap(),
-    };
+    let act = |at_s: u64, text: &str| Action::new(at_s * SECOND, parse_action(text).unwrap());
     plan.actions = vec![act(12, "consumers:3"), act(30, "crash:c1")];
     let mut run = Run::open(plan).unwrap();
     run.advance_to(seconds * SECOND, || true);
