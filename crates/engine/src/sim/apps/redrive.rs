@@ -6,6 +6,13 @@ use crate::base::{EventId, GroupIndex, NodeId, Offset};
 use crate::sim::World;
 use crate::sim::accounting::unread::{ShareLetterFilter, UnreadRange};
 
+/// What a redrive asks of whom.
+struct Redrive {
+    /// The number of the consumer that reads the DLQ.
+    client: u8,
+    requests: Vec<RedriveRequest>,
+}
+
 impl World {
     /// Redrives a group's dead letters: all of them, or `only` the one at a partition and offset.
     ///
@@ -17,6 +24,19 @@ impl World {
         only: Option<(u16, Offset)>,
         cause: EventId,
     ) -> Result<(), &'static str> {
+        let Redrive { client, requests } = self.plan_redrive(group, only)?;
+        self.downstreams[group].last_redrive.clone_from(&requests);
+        self.send_app_command(NodeId::Consumer(client), AppCommand::Redrive(requests), cause);
+        Ok(())
+    }
+
+    /// Whether a redrive of all of a group's dead letters would have an effect now.
+    #[must_use]
+    pub fn can_redrive(&self, group: GroupIndex) -> bool {
+        self.plan_redrive(group, None).is_ok()
+    }
+
+    fn plan_redrive(&self, group: GroupIndex, only: Option<(u16, Offset)>) -> Result<Redrive, &'static str> {
         let focus = self.on(self.setup.topics_of(group)[0], group);
         let application = &focus.group().application;
         if application.stream_dlq().is_some() {
@@ -64,11 +84,10 @@ impl World {
         }
 
         match only {
-            _ if is_any_new => {
-                self.downstreams[group].last_redrive.clone_from(&requests);
-                self.send_app_command(NodeId::Consumer(number), AppCommand::Redrive(requests), cause);
-                Ok(())
-            }
+            _ if is_any_new => Ok(Redrive {
+                client: number,
+                requests,
+            }),
             _ if !requests.is_empty() => Err("the dead letters are being sent back already"),
             Some(_) => Err("the DLQ has no dead letter at that offset"),
             None => Err("the DLQ has no dead letters"),
