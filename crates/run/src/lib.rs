@@ -432,12 +432,11 @@ impl Run {
             return self.do_next_entry(&feed, target);
         }
         let due = |action: &&Action| action.at_us <= target;
-        let action = self.plan.actions.get(self.done).filter(due);
-        let Some(command) = action.map(|action| action.command.clone()) else {
+        let Some(action) = self.plan.actions.get(self.done).filter(due).cloned() else {
             return false;
         };
         self.absorb(false);
-        self.world.command(&command);
+        self.execute(&action);
         self.absorb(true);
         let control = self
             .plan

@@ -2,8 +2,7 @@
 
 use crate::live_change::live_commands;
 use crate::{Action, Plan, Run};
-use partitura_engine::apps::workload::{KeyDistribution, KeyRule};
-use partitura_engine::base::{BrokerId, Micros, NodeId};
+use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::command::ProcessFault;
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::{Setting, parse_action};
@@ -132,39 +131,6 @@ impl Preset {
             Self::FixBug => has_bug(),
             Self::Redrive => Measure::DEAD_LETTERS.read(run.focus(), None, None) > 0,
         }
-    }
-
-    /// Returns the preset that the plan's last actions up to `now` amount to, and the action that tells it. A link has
-    /// only the actions. `None` if there are none, or if they are of another kind.
-    pub fn last(plan: &Plan, now: Micros) -> Option<(Self, &Action)> {
-        let done = plan.actions.iter().rev().skip_while(|action| action.at_us > now);
-        let last_us = done.clone().next()?.at_us;
-        let mut last = done.take_while(|action| action.at_us == last_us);
-        last.find_map(|action| Some((Self::of(action.command.split().1)?, action)))
-    }
-
-    fn of(command: &Command) -> Option<Self> {
-        let sets = |(name, value): &(String, Option<String>)| {
-            name == Setting::FAILURE_POLICY.name && value.as_deref() == Some("retry-topics")
-        };
-        Some(match command {
-            Command::Distribution(KeyDistribution::Hot { .. }) | Command::Key(KeyRule::Subject) => Self::HotKey,
-            Command::Consumers(_) => Self::AddConsumer,
-            Command::Key(KeyRule::Salt { .. }) => Self::Salt,
-            Command::Process {
-                node: NodeId::Broker(_),
-                fault,
-            } => match fault {
-                ProcessFault::Crash => Self::CrashLeader,
-                ProcessFault::Start => Self::RestartBroker,
-                _ => return None,
-            },
-            Command::Poison(rules) if rules.is_empty() => Self::FixBug,
-            Command::Poison(_) => Self::PoisonPill,
-            Command::RedeployConsumers(fields) if fields.0.iter().any(sets) => Self::RetryTopics,
-            Command::Redrive(_) => Self::Redrive,
-            _ => return None,
-        })
     }
 
     /// Returns what the preset does to `run` now, or a sentence that says why it cannot.

@@ -5,6 +5,7 @@ pub mod clients;
 pub mod failed_records;
 mod fetches;
 pub mod keyless;
+pub mod last_action;
 mod lasting;
 pub mod milestones;
 pub mod other_brokers;
@@ -30,6 +31,7 @@ use clients::ClientActivity;
 use failed_records::{FailedRecords, Reader};
 use fetches::Fetches;
 use keyless::KeylessRecords;
+use last_action::LastAction;
 use lasting::LastingConditions;
 use milestones::{Milestones, mark_of};
 use other_brokers::OtherBrokerHistories;
@@ -95,6 +97,7 @@ pub struct Projections {
     pub captions: Captions,
     /// The records of all topics that were sent without a key.
     pub keyless: KeylessRecords,
+    pub(crate) last_action: Option<LastAction>,
     /// The last election of each partition, because the trace forgets old events.
     elections: ShortMap<u16, Event>,
     leader_changes: ShortMap<u16, LeaderChange>,
@@ -163,6 +166,7 @@ impl Projections {
         if self.group != world.group().consumer.group {
             self.group = world.group().consumer.group.clone();
             (self.reading, self.retries) = Default::default();
+            self.last_action = None;
             self.lag.forget_commits();
             self.traffic.forget_group();
         }
@@ -265,6 +269,9 @@ impl Projections {
         if !matches!(event.node, NodeId::Consumer(_)) || world.is_of_group(event) {
             let is_late = self.reading.absorb(event);
             self.traffic.absorb(event, world, topic, is_late);
+            if let Some(action) = &mut self.last_action {
+                action.absorb(event, world);
+            }
             if let NodeId::Consumer(number) = event.node
                 && let Some(app) = world.consumer_app(number)
             {

@@ -89,6 +89,11 @@ impl Symptom {
         Self { size, ..self }
     }
 
+    /// The symptom's sentence without its number of records: `P3 falls behind`.
+    pub fn without_count(&self) -> String {
+        without_count(self.kind, &self.sentence)
+    }
+
     /// Whether the symptom is a fault rather than a warning.
     pub fn is_fault(&self) -> bool {
         self.severity == Severity::Fault
@@ -244,21 +249,7 @@ impl Symptoms {
 
     /// Like [`Self::summed_up`], but without the number of records: `P3 falls behind`.
     pub fn without_count(&self, symptom: &Symptom) -> String {
-        match symptom.kind {
-            SymptomKind::RecordsWait => "Writes wait".to_owned(),
-            SymptomKind::RecordsLost => "Acknowledged records are lost".to_owned(),
-            SymptomKind::SendsFail => "Records could not be sent".to_owned(),
-            SymptomKind::SlowWrites => "Writes are slow".to_owned(),
-            // In the headline of a lesson, `crashed` would read like an event of the open step.
-            SymptomKind::BrokerDown => self.summed_up(symptom).replace(" crashed", " is down"),
-            // The other sentences have their details behind a colon.
-            _ => self
-                .summed_up(symptom)
-                .split(": ")
-                .next()
-                .unwrap_or_default()
-                .to_owned(),
-        }
+        without_count(symptom.kind, &self.summed_up(symptom))
     }
 
     /// Returns the worst kinds of symptom as full sentences, for a text description, or `None` if there are no
@@ -269,6 +260,19 @@ impl Symptoms {
         let kinds = self.list.chunk_by(|a, b| (a.kind, a.severity) == (b.kind, b.severity));
         let sentences: Vec<String> = kinds.take(MAX).map(|alike| self.summed_up(&alike[0])).collect();
         (!sentences.is_empty()).then(|| format!("Problem: {}.", sentences.join(". ")))
+    }
+}
+
+fn without_count(kind: SymptomKind, sentence: &str) -> String {
+    match kind {
+        SymptomKind::RecordsWait => "Writes wait".to_owned(),
+        SymptomKind::RecordsLost => "Acknowledged records are lost".to_owned(),
+        SymptomKind::SendsFail => "Records could not be sent".to_owned(),
+        SymptomKind::SlowWrites => "Writes are slow".to_owned(),
+        // In the headline of a lesson, `crashed` would read like an event of the open step.
+        SymptomKind::BrokerDown => sentence.replace(" crashed", " is down"),
+        // The other sentences have their details behind a colon.
+        _ => sentence.split(": ").next().unwrap_or_default().to_owned(),
     }
 }
 

@@ -60,13 +60,13 @@ impl StatusLine {
             let key = record.text.as_deref().unwrap_or_default();
             return Some(Self::plain(&format!("{key} goes to P{}", record.partition)));
         }
-        if let Some(line) = Self::from_futile_action(playback, side, symptoms) {
-            return Some(line);
-        }
         let run = playback.runs().or_left(side);
         if playback.mode().is_stage()
             && let Some(line) = Self::from_last_action(run, symptoms)
         {
+            return Some(line);
+        }
+        if let Some(line) = Self::from_futile_action(playback, side, symptoms) {
             return Some(line);
         }
         if let Some(line) = Self::from_design(playback, side, symptoms) {

@@ -116,6 +116,12 @@ impl<'w> Focus<'w> {
         self.world().sources[self.topic].keying.rule()
     }
 
+    /// How the workload currently spreads its records over the keys.
+    #[must_use]
+    pub fn distribution(self) -> KeyDistribution {
+        self.sources[self.topic].distribution
+    }
+
     /// The current target rate of the topic's producers together, in records per second.
     #[must_use]
     pub fn rate(self) -> u32 {

@@ -1,0 +1,279 @@
+//! The user's last action: the state just before it, and what has happened since. The stage's headline speaks of it.
+
+use super::Projections;
+use super::traffic::{RecordId, RouteKey};
+use crate::{Action, ActionOrigin, Run};
+use partitura_engine::apps::application::{ConsumerRole, Destination, WorkerOrder};
+use partitura_engine::apps::workload::KeyRule;
+use partitura_engine::base::{BrokerId, KeyId, Micros, NodeId, Offset, ShortMap};
+use partitura_engine::command::CommandFact;
+use partitura_engine::log::FailureWhy;
+use partitura_engine::setup::Setting;
+use partitura_engine::sim::{Command, Focus};
+use partitura_engine::trace::{Event, Fact};
+
+/// The user's last action. A press of a button is one action, although it can have several commands.
+#[derive(Debug, Clone)]
+pub struct LastAction {
+    /// The action's virtual time.
+    pub at_us: Micros,
+    origin: ActionOrigin,
+    /// The commands, in the order of their execution.
+    pub commands: Vec<Command>,
+    /// The last command as the trace has it. `None` if it names a topic or a group that does not exist.
+    pub fact: Option<CommandFact>,
+    /// Whether each command has set a value that the run had already.
+    pub changes_no_value: bool,
+    /// The key that a hot key or a salt is about: the first one that is salted, or else the workload's first key.
+    pub key: Option<KeyId>,
+    /// The state just before the first command.
+    pub before: BeforeAction,
+    /// The events since then.
+    pub since: SinceAction,
+}
+
+/// The shown topic and group just before an action.
+#[derive(Debug, Clone)]
+pub struct BeforeAction {
+    /// The number of consumers that should run.
+    pub consumers: u8,
+    /// The leader of each partition.
+    pub leaders: Vec<Option<BrokerId>>,
+    /// Whether a majority of the controllers ran.
+    pub had_majority: bool,
+    /// Whether the keys had a salt.
+    pub was_salted: bool,
+    /// The partition that was behind because the action's key alone was too much for its consumer.
+    pub hot_partition: Option<u16>,
+    /// The offset of the failing record in each blocked partition.
+    blocked: ShortMap<u16, Offset>,
+}
+
+/// What has happened to the shown topic and group since an action.
+#[derive(Debug, Clone, Default)]
+pub struct SinceAction {
+    /// The number of records that were sent.
+    pub sent: u64,
+    /// The number of those that had the action's key as it is, by partition.
+    pub plain: ShortMap<u16, u64>,
+    /// The number of those that had the action's key with a suffix, by partition.
+    pub salted: ShortMap<u16, u64>,
+    /// The first partition that was blocked before the action, and that the group has read on in.
+    pub unblocked: Option<u16>,
+    /// The last poison pill that has failed.
+    pub pill: Option<RecordId>,
+    /// Whether a poison pill was stored in a retry topic.
+    pub has_retried_pill: bool,
+    /// Whether a poison pill was stored in the DLQ.
+    pub has_dead_pill: bool,
+    /// Whether a poison pill was skipped.
+    pub has_skipped_pill: bool,
+    /// The number of dead letters that a redrive has copied.
+    pub redriven: u64,
+    first_redriven: Option<RecordId>,
+    /// Whether the first of those is still a poison pill, and has failed again.
+    pub fails_again: bool,
+}
+
+impl LastAction {
+    /// Counts an event of the shown topic or group.
+    pub(super) fn absorb(&mut self, event: &Event, focus: Focus) {
+        let since = &mut self.since;
+        match event.fact {
+            Fact::RecordSent {
+                partition,
+                key,
+                subject,
+                ..
+            } if Some(partition.topic) == focus.topic_id() => {
+                since.sent += 1;
+                if Some(subject) == self.key && key == self.key {
+                    *since.plain.or_default(partition.index) += 1;
+                } else if Some(subject) == self.key && key.is_some() {
+                    *since.salted.or_default(partition.index) += 1;
+                }
+            }
+            Fact::RecordProcessed { partition, offset, .. } if since.unblocked.is_none() => {
+                let blocked_at = self.before.blocked.get(&partition.index);
+                if blocked_at.is_some_and(|at| offset >= *at) && Some(partition.topic) == focus.topic_id() {
+                    since.unblocked = Some(partition.index);
+                }
+            }
+            Fact::AttemptFailed {
+                subject,
+                sequence,
+                why: FailureWhy::Poison,
+                ..
+            } => {
+                since.pill = Some((subject, sequence));
+                since.fails_again |= since.first_redriven == since.pill;
+            }
+            Fact::RecordSkipped { subject, sequence, .. } => {
+                since.has_skipped_pill |= since.pill == Some((subject, sequence));
+            }
+            Fact::RecordStoredOn {
+                subject,
+                sequence,
+                to,
+                why,
+                ..
+            } => {
+                let role = focus.consumer_app(event.node.number()).map(|app| app.role());
+                if role == Some(ConsumerRole::DeadLetter) {
+                    since.redriven += 1;
+                    since.first_redriven.get_or_insert((subject, sequence));
+                } else if why == FailureWhy::Poison {
+                    since.has_retried_pill |= matches!(to, Destination::Tier(_));
+                    since.has_dead_pill |= to == Destination::DeadLetters;
+                }
+            }
+            _ => {}
+        }
+    }
+}
+
+impl BeforeAction {
+    fn new(focus: Focus, projections: &Projections, key: Option<KeyId>) -> Self {
+        let image = focus.authoritative_image();
+        let partitions = focus
+            .topic_id()
+            .into_iter()
+            .flat_map(|topic| image.partitions_of(topic));
+        let blocking = projections.retries.blocking().iter();
+        let blocking = blocking.filter(|record| Some(record.partition.topic) == focus.topic_id());
+
+        let is_behind = |index| {
+            let id = focus.topic_id().map(|topic| topic.partition_at(index));
+            id.is_some_and(|id| projections.watch.lag_trend(id, focus.group).is_some())
+        };
+        let mut routes = projections.traffic.routes.all(focus.now());
+        let hot = routes.find(|route| {
+            let is_of_key = route.subject == key && route.key == RouteKey::Own;
+            is_of_key && is_behind(route.partition) && overloads_owner(focus, route.partition, route.per_s)
+        });
+        Self {
+            consumers: focus.desired_consumers(),
+            leaders: partitions.map(|(_, state)| state.leader).collect(),
+            had_majority: controllers_have_majority(focus),
+            was_salted: matches!(focus.key_rule(), KeyRule::Salt { .. } | KeyRule::TimeSalt { .. }),
+            hot_partition: hot.map(|route| route.partition),
+            blocked: blocking.map(|record| (record.partition.index, record.offset)).collect(),
+        }
+    }
+}
+
+/// Whether more than half of the controllers run. Without them, the metadata cannot change (KIP-595).
+pub fn controllers_have_majority(focus: Focus) -> bool {
+    let all = focus.setup().controllers;
+    let running = (1..=all).filter(|number| focus.is_running(NodeId::Controller(*number)));
+    2 * running.count() > usize::from(all)
+}
+
+/// Whether `per_s` records a second with one key are more than the running owner of their partition can process.
+pub fn overloads_owner(focus: Focus, partition: u16, per_s: f64) -> bool {
+    let Some(id) = focus.topic_id().map(|topic| topic.partition_at(partition)) else {
+        return false;
+    };
+    let mut running = focus
+        .own_apps()
+        .filter(|(number, _)| focus.is_running(NodeId::Consumer(*number)));
+    let Some((_, app)) = running.find(|(_, app)| app.consumer().owned().any(|owned| owned.partition == id)) else {
+        return false;
+    };
+    let application = &app.config().application;
+    // Workers that keep an order process one record of a key at a time.
+    let threads = match application.worker_order {
+        WorkerOrder::None => application.workers,
+        WorkerOrder::Key | WorkerOrder::Partition => 1,
+    };
+    per_s * app.processing_us() as f64 > 1e6 * f64::from(threads)
+}
+
+impl Run {
+    /// The user's last action. `None` before the first, and once the scenario's script has done something after it.
+    pub fn last_action(&self) -> Option<&LastAction> {
+        let last = self.projections.last_action.as_ref()?;
+        let mut actions = self.plan.actions.iter();
+        let hold = actions.find(|action| action.command == Command::HoldScript);
+        let script_end_us = hold.map_or(self.now(), |hold| hold.at_us.min(self.now()));
+        let mut script = self.setup.commands.iter();
+        let is_outdated = script.any(|(at_us, _)| last.at_us < *at_us && *at_us <= script_end_us);
+        if is_outdated { None } else { Some(last) }
+    }
+
+    /// Whether a command is for the shown topic or group, or for the whole cluster.
+    pub fn is_for_shown(&self, command: &Command) -> bool {
+        let (name, command) = command.split();
+        let scope = command.fact().scope();
+        let index = |name| self.world.setup().addressee(scope, name);
+        index(name) == index(self.scope_prefix(scope))
+    }
+
+    /// Executes an action, and notes it as the last one.
+    pub(crate) fn execute(&mut self, action: &Action) {
+        if action.command == Command::HoldScript {
+            return self.world.command(&action.command);
+        }
+        let changes_no_value = self.has_value_of(&action.command);
+        let is_same_press = |last: &LastAction| {
+            matches!(action.origin, ActionOrigin::Button(_))
+                && (last.at_us, last.origin) == (action.at_us, action.origin)
+        };
+        let earlier = self.projections.last_action.take().filter(is_same_press);
+        let mut last = earlier.unwrap_or_else(|| self.begin_action(action));
+
+        let events_before = self.world.trace().count();
+        self.world.command(&action.command);
+        last.fact = self
+            .world
+            .trace()
+            .since(events_before)
+            .find_map(|event| match event.fact {
+                Fact::Commanded(CommandFact::For { .. }) => None,
+                Fact::Commanded(fact) => Some(fact),
+                _ => None,
+            });
+        last.changes_no_value &= changes_no_value;
+        last.commands.push(action.command.clone());
+        self.projections.last_action = Some(last);
+    }
+
+    fn begin_action(&self, action: &Action) -> LastAction {
+        let focus = self.focus();
+        let key = match action.command.split().1 {
+            Command::Key(KeyRule::Salt { only, .. }) if !only.is_empty() => focus.dictionary().find_key(&only[0]),
+            _ => focus.keys().first().copied(),
+        };
+        LastAction {
+            at_us: action.at_us,
+            origin: action.origin,
+            commands: Vec::new(),
+            fact: None,
+            changes_no_value: true,
+            key,
+            before: BeforeAction::new(focus, &self.projections, key),
+            since: SinceAction::default(),
+        }
+    }
+
+    /// Whether a command only sets a value that the shown topic or group has already.
+    fn has_value_of(&self, command: &Command) -> bool {
+        let focus = self.focus();
+        match command.split().1 {
+            _ if !self.is_for_shown(command) => false,
+            // This also ends a burst, which the setting does not show.
+            Command::Rate(per_second) => *per_second == focus.rate() && focus.topic().workload.rate.bursts.is_empty(),
+            // Restarting a removed consumer changes the count without the setting.
+            Command::Consumers(consumers) => *consumers == focus.desired_consumers(),
+            Command::Group { group, consumers } => {
+                group == focus.group().name() && *consumers == focus.desired_consumers()
+            }
+            command => {
+                let mut values = Setting::all().filter_map(|setting| Some((setting, setting.value_of(command)?)));
+                values
+                    .next()
+                    .is_some_and(|(setting, value)| self.value(setting) == value)
+            }
+        }
+    }
+}

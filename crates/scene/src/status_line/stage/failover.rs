@@ -1,0 +1,217 @@
+//! Claims about a broker that goes down, and about one that returns.
+
+use super::{Aftermath, Claim};
+use partitura_engine::base::{BrokerId, NodeId};
+use partitura_engine::command::ProcessFault;
+use partitura_engine::observe::{ClusterView, PartitionView};
+use partitura_run::headline::HeadlineTone::{self, Bad, Good, Plain, Warn};
+use partitura_run::projections::last_action::controllers_have_majority;
+use partitura_run::symptom::{Symptom, SymptomKind};
+
+/// A broker does not run.
+pub(super) struct OutageClaim {
+    broker: BrokerId,
+    /// The broker's number on the screen.
+    number: u32,
+    /// What happened to it: `crashed`.
+    verb: &'static str,
+    consequence: Consequence,
+}
+
+enum Consequence {
+    None,
+    /// The broker's session has not expired yet.
+    Unnoticed,
+    /// The same, and writes wait for the broker.
+    WritesWait,
+    /// The broker led this partition, and the one with that number does now.
+    NewLeader {
+        partition: u16,
+        number: u32,
+    },
+    NoLeader {
+        partition: u16,
+    },
+    /// The broker led nothing, and is in no ISR any more.
+    OutOfIsr,
+    /// The broker's process had a controller, and too few are left.
+    MajorityLost {
+        /// A partition whose leader is down, and cannot be replaced.
+        stuck: Option<u16>,
+    },
+    /// The controllers had no majority before.
+    NoMajority,
+}
+
+impl OutageClaim {
+    /// Returns `None` while the broker runs, as during a clean shutdown.
+    pub(super) fn new(after: &Aftermath, broker: BrokerId, fault: ProcessFault) -> Option<Self> {
+        if after.focus.is_running(broker.into()) {
+            return None;
+        }
+        let verb = match fault {
+            ProcessFault::Crash => "crashed",
+            ProcessFault::Stop => "was stopped",
+            ProcessFault::Pause => "is paused",
+            ProcessFault::PowerCut => "lost its power",
+            ProcessFault::LoseDisk => "lost its disk",
+            ProcessFault::Start | ProcessFault::Resume => return None,
+        };
+        Some(Self {
+            broker,
+            number: after.focus.names().brokers.of(broker),
+            verb,
+            consequence: consequence(after, broker),
+        })
+    }
+}
+
+fn consequence(after: &Aftermath, broker: BrokerId) -> Consequence {
+    let focus = after.focus;
+    let view = focus.view();
+    if !after.action.before.had_majority {
+        return Consequence::NoMajority;
+    }
+    if !controllers_have_majority(focus) {
+        let is_down = |leader: BrokerId| !focus.is_running(leader.into());
+        let stuck = view.partitions.iter().find(|row| row.leader.is_none_or(is_down));
+        return Consequence::MajorityLost {
+            stuck: stuck.map(|row| row.index),
+        };
+    }
+    if view.brokers.iter().any(|one| one.id == broker && one.unfenced) {
+        let mut stuck = after.symptoms.iter().filter(|one| one.kind == SymptomKind::RecordsWait);
+        let waits_for_it = stuck.any(|one| one.nodes.contains(&broker.into()));
+        return if waits_for_it {
+            Consequence::WritesWait
+        } else {
+            Consequence::Unnoticed
+        };
+    }
+
+    let has_led = |row: &&PartitionView| after.action.before.leaders.get(usize::from(row.index)) == Some(&Some(broker));
+    // A partition without a leader is the worse news.
+    let led = view
+        .partitions
+        .iter()
+        .filter(has_led)
+        .min_by_key(|row| row.leader.is_some());
+    if let Some(row) = led {
+        let partition = row.index;
+        return match row.leader {
+            Some(leader) => Consequence::NewLeader {
+                partition,
+                number: view.broker_ids.of(leader),
+            },
+            None => Consequence::NoLeader { partition },
+        };
+    }
+    let has_replicas = view.partitions.iter().any(|row| row.replicas.contains(&broker));
+    if has_replicas && view.partitions.iter().all(|row| !row.isr.contains(&broker)) {
+        Consequence::OutOfIsr
+    } else {
+        Consequence::None
+    }
+}
+
+impl Claim for OutageClaim {
+    fn words(&self) -> (HeadlineTone, String) {
+        let cause = format!("Broker {} {}", self.number, self.verb);
+        match self.consequence {
+            Consequence::None => (Warn, cause),
+            Consequence::Unnoticed => (Bad, format!("{cause}, so its heartbeats stop")),
+            Consequence::WritesWait => (Bad, format!("{cause}, so writes wait until the controller notices")),
+            Consequence::NewLeader { partition, number } => {
+                (Warn, format!("{cause}, so broker {number} now leads P{partition}"))
+            }
+            Consequence::NoLeader { partition } => (Bad, format!("{cause}, so P{partition} has no leader")),
+            Consequence::OutOfIsr => (Warn, format!("{cause}, so it is out of the ISR")),
+            Consequence::MajorityLost { stuck } => {
+                let stuck = stuck.map(|index| format!(", and P{index} gets no new leader"));
+                let stuck = stuck.unwrap_or_default();
+                (Bad, format!("{cause}, so the controllers lost their majority{stuck}"))
+            }
+            Consequence::NoMajority => (Bad, format!("{cause} while the controllers have no majority")),
+        }
+    }
+
+    fn covers(&self, symptom: &Symptom) -> bool {
+        let is_of_broker = symptom.nodes.contains(&NodeId::from(self.broker));
+        match (symptom.kind, &self.consequence) {
+            (SymptomKind::BrokerDown, _) | (SymptomKind::RecordsWait, Consequence::WritesWait) => is_of_broker,
+            (SymptomKind::Unwritable, Consequence::Unnoticed | Consequence::WritesWait) => true,
+            (SymptomKind::NoLeader, Consequence::NoLeader { partition }) => symptom.partitions == [*partition],
+            (SymptomKind::NoController, Consequence::MajorityLost { .. } | Consequence::NoMajority) => true,
+            _ => false,
+        }
+    }
+}
+
+/// A broker was started again.
+pub(super) struct RestartClaim {
+    /// The broker's number on the screen.
+    number: u32,
+    progress: Progress,
+}
+
+enum Progress {
+    /// The broker has not registered yet, or is still fenced.
+    Starting,
+    /// The broker lacks records that the leader of this partition has.
+    Behind {
+        partition: u16,
+    },
+    Running,
+    /// The broker is in the ISR of each of its partitions.
+    InSync,
+}
+
+impl RestartClaim {
+    /// Returns `None` unless the broker's process runs.
+    pub(super) fn new(after: &Aftermath, broker: BrokerId) -> Option<Self> {
+        if !after.focus.is_running(broker.into()) {
+            return None;
+        }
+        let view = after.focus.view();
+        let state = view.brokers.iter().find(|one| one.id == broker)?;
+        let own = Vec::from_iter(view.partitions.iter().filter(|row| row.replicas.contains(&broker)));
+        let mut out_of_sync = own.iter().filter(|row| !row.isr.contains(&broker));
+        let progress = if state.is_starting || !state.unfenced {
+            Progress::Starting
+        } else if !own.is_empty() && out_of_sync.clone().count() == 0 {
+            Progress::InSync
+        } else if let Some(row) = out_of_sync.find(|row| has_missed_records(&view, row, broker)) {
+            Progress::Behind { partition: row.index }
+        } else {
+            Progress::Running
+        };
+        Some(Self {
+            number: view.broker_ids.of(broker),
+            progress,
+        })
+    }
+}
+
+fn has_missed_records(view: &ClusterView, partition: &PartitionView, broker: BrokerId) -> bool {
+    let log_end = |broker: BrokerId| {
+        let mut replicas = view.replicas.iter();
+        let replica = replicas.find(|one| one.partition == partition.index && one.broker == broker)?;
+        Some(replica.log_end)
+    };
+    log_end(broker) < partition.leader.and_then(log_end)
+}
+
+impl Claim for RestartClaim {
+    fn words(&self) -> (HeadlineTone, String) {
+        let (tone, progress) = match self.progress {
+            Progress::Starting => (Plain, "restarts, and serves no clients yet".to_owned()),
+            Progress::Behind { partition } => (
+                Plain,
+                format!("has restarted, and must fetch what it has missed in P{partition}"),
+            ),
+            Progress::Running => (Plain, "has restarted".to_owned()),
+            Progress::InSync => (Good, "has restarted, and is back in the ISR".to_owned()),
+        };
+        (tone, format!("Broker {} {progress}", self.number))
+    }
+}

@@ -1,0 +1,186 @@
+//! Claims about a poison pill, and about its remedies: retry topics, a fix and a redrive.
+
+use super::{Aftermath, Claim};
+use partitura_engine::apps::application::FailurePolicy;
+use partitura_engine::command::Fields;
+use partitura_engine::log::FailureWhy;
+use partitura_engine::setup::Setting;
+use partitura_engine::sim::Command;
+use partitura_format::grouped;
+use partitura_run::headline::HeadlineTone::{self, Bad, Good, Plain, Warn};
+use partitura_run::symptom::{Symptom, SymptomKind};
+
+pub(super) enum FailureClaim {
+    /// A poison pill was sent, and no consumer has got to it yet.
+    PillSent,
+    PillFailed,
+    PillBlocks {
+        partition: u16,
+    },
+    PillRetried,
+    PillDead,
+    PillSkipped,
+    Redeployed {
+        has_dlq: bool,
+    },
+    /// The pill that blocked this partition has left it for a retry topic, and may have gone on to the DLQ.
+    PillMoved {
+        partition: u16,
+        is_dead: bool,
+    },
+    Fixed,
+    FixUnblocks {
+        partition: u16,
+    },
+    FixLeavesDeadLetters {
+        count: u64,
+    },
+    Redriven {
+        count: u64,
+    },
+    FailsAgain,
+}
+
+impl FailureClaim {
+    /// Returns `None` until a record fails, unless the action has sent one that will.
+    pub(super) fn poison_pill(after: &Aftermath) -> Option<Self> {
+        let since = &after.action.since;
+        if since.pill.is_none() {
+            let mut commands = after.action.commands.iter();
+            let has_sent = commands.any(|command| matches!(command.split().1, Command::Send { .. }));
+            return has_sent.then_some(Self::PillSent);
+        }
+
+        let blockages = after.run.blockages(&after.focus.view());
+        let mut records = blockages.iter().map(|blockage| &blockage.record);
+        let blocking = records.find(|record| {
+            let is_in_topic = Some(record.partition.topic) == after.focus.topic_id();
+            let index = record.partition.index;
+            record.why == FailureWhy::Poison && is_in_topic && after.has(index, SymptomKind::PartitionBlocked)
+        });
+        Some(if let Some(record) = blocking {
+            Self::PillBlocks {
+                partition: record.partition.index,
+            }
+        } else if since.has_dead_pill {
+            Self::PillDead
+        } else if since.has_retried_pill {
+            Self::PillRetried
+        } else if since.has_skipped_pill {
+            Self::PillSkipped
+        } else {
+            Self::PillFailed
+        })
+    }
+
+    /// Returns `None` unless the redeployment with these `fields` has chosen retry topics.
+    pub(super) fn retry_topics(after: &Aftermath, fields: &Fields) -> Option<Self> {
+        let focus = after.focus;
+        let application = &focus.desired_setup(focus.group).groups[focus.group].application;
+        let sets_policy = fields.0.iter().any(|(name, _)| name == Setting::FAILURE_POLICY.name);
+        if !sets_policy || application.policy != FailurePolicy::RetryTopics {
+            return None;
+        }
+        let since = &after.action.since;
+        Some(match unblocked(after) {
+            Some(partition) if since.has_retried_pill => Self::PillMoved {
+                partition,
+                is_dead: since.has_dead_pill,
+            },
+            _ => Self::Redeployed {
+                has_dlq: application.has_dead_letters(),
+            },
+        })
+    }
+
+    pub(super) fn fix(after: &Aftermath) -> Self {
+        match (after.focus.retries().dead, unblocked(after)) {
+            (0, None) => Self::Fixed,
+            (0, Some(partition)) => Self::FixUnblocks { partition },
+            (count, _) => Self::FixLeavesDeadLetters { count },
+        }
+    }
+
+    pub(super) fn redrive(after: &Aftermath) -> Self {
+        let since = &after.action.since;
+        if since.fails_again {
+            Self::FailsAgain
+        } else {
+            Self::Redriven { count: since.redriven }
+        }
+    }
+}
+
+/// The partition that was blocked before the action, if it is read again, and no other record has blocked it since.
+fn unblocked(after: &Aftermath) -> Option<u16> {
+    let index = after.action.since.unblocked?;
+    let id = after.focus.topic_id()?.partition_at(index);
+    let blockages = after.run.blockages(&after.focus.view());
+    let is_blocked = blockages.iter().any(|blockage| blockage.record.partition == id);
+    if is_blocked { None } else { Some(index) }
+}
+
+impl Claim for FailureClaim {
+    fn words(&self) -> (HeadlineTone, String) {
+        let (tone, text): (HeadlineTone, &str) = match *self {
+            Self::PillSent => (
+                Warn,
+                "A poison pill is a record that always fails, and one is on its way",
+            ),
+            Self::PillFailed => (Warn, "A poison pill has failed"),
+            Self::PillBlocks { partition } => (
+                Bad,
+                &format!("A poison pill blocks P{partition}, because it fails again and again"),
+            ),
+            Self::PillRetried => (Warn, "A poison pill has failed, so it went to a retry topic"),
+            Self::PillDead => (Warn, "A poison pill has failed each attempt, so it went to the DLQ"),
+            Self::PillSkipped => (Warn, "A poison pill has failed, so its consumer has skipped it"),
+            Self::Redeployed { has_dlq: true } => (Plain, "The consumers are redeployed with retry topics and a DLQ"),
+            Self::Redeployed { has_dlq: false } => {
+                (Plain, "The consumers are redeployed with retry topics, but no DLQ")
+            }
+            Self::PillMoved { partition, is_dead } => {
+                let cause = match is_dead {
+                    true => "The retry topics led the pill to the DLQ",
+                    false => "A retry topic took the pill",
+                };
+                (Plain, &format!("{cause}, so P{partition} continues"))
+            }
+            Self::Fixed => (Good, "The bug is fixed: no record is a poison pill any more"),
+            Self::FixUnblocks { partition } => (Good, &format!("The bug is fixed, so P{partition} continues")),
+            Self::FixLeavesDeadLetters { count: 1 } => {
+                (Warn, "The bug is fixed, but the dead letter still waits in the DLQ")
+            }
+            Self::FixLeavesDeadLetters { count } => {
+                let count = grouped(count);
+                (
+                    Warn,
+                    &format!("The bug is fixed, but {count} dead letters still wait in the DLQ"),
+                )
+            }
+            Self::Redriven { count: 0 } => (Plain, "The redrive has started, and has copied nothing yet"),
+            Self::Redriven { count: 1 } => (Good, "The redrive has copied the dead letter back for another attempt"),
+            Self::Redriven { count } => {
+                let count = grouped(count);
+                (
+                    Good,
+                    &format!("The redrive has copied {count} dead letters back for another attempt"),
+                )
+            }
+            Self::FailsAgain => (Warn, "The redriven record fails again, because the bug is not fixed"),
+        };
+        (tone, text.to_owned())
+    }
+
+    fn covers(&self, symptom: &Symptom) -> bool {
+        let is_blockage = matches!(symptom.kind, SymptomKind::PartitionBlocked | SymptomKind::LagGrows);
+        match *self {
+            Self::PillBlocks { partition } => is_blockage && symptom.partitions == [partition],
+            // A trend is held for a while, so it outlasts the remedy's effect.
+            Self::PillMoved { partition, .. } | Self::FixUnblocks { partition } => {
+                symptom.kind == SymptomKind::LagGrows && symptom.partitions == [partition]
+            }
+            _ => false,
+        }
+    }
+}

@@ -1,0 +1,165 @@
+//! Claims about a hot key, and about a salt.
+
+use super::{Aftermath, Claim};
+use partitura_engine::apps::workload::{KeyDistribution, KeyRule};
+use partitura_run::headline::HeadlineTone::{self, Bad, Good, Plain, Warn};
+use partitura_run::projections::last_action::overloads_owner;
+use partitura_run::symptom::{Symptom, SymptomArea, SymptomKind};
+
+/// With fewer records than these, a majority can be chance.
+const MIN_RECORDS: u64 = 20;
+/// A partition with a smaller lag than this has caught up.
+const CAUGHT_UP: u64 = 10;
+
+pub(super) struct KeyClaim {
+    key: String,
+    state: KeyState,
+}
+
+enum KeyState {
+    /// The workload gives the key this share of its records.
+    Skewed {
+        percent: u8,
+    },
+    /// Most records since the action have had the key, and have gone to this partition.
+    Hot {
+        partition: u16,
+    },
+    /// The key alone is more than the consumer of its partition can process, and the lag there grows.
+    Overloads {
+        partition: u16,
+    },
+    Unsalted,
+    /// The key has a salt, but its records have not gone to several partitions yet.
+    Salted,
+    /// The salted key has gone to this many partitions.
+    Spread {
+        partitions: usize,
+        /// The partition that the key had overloaded, and how it recovers.
+        hot: Option<(u16, Recovery)>,
+    },
+}
+
+#[derive(Clone, Copy)]
+enum Recovery {
+    NotYet,
+    CatchesUp,
+    CaughtUp,
+}
+
+impl KeyClaim {
+    fn new(after: &Aftermath, state: KeyState) -> Option<Self> {
+        let key = after.focus.dictionary().key_text(after.action.key?).to_string();
+        Some(Self { key, state })
+    }
+
+    /// Returns `None` unless the workload has a hot key.
+    pub(super) fn hot_key(after: &Aftermath) -> Option<Self> {
+        let KeyDistribution::Hot { percent } = after.focus.distribution() else {
+            return None;
+        };
+        let since = &after.action.since;
+        let mut routes = since.plain.iter();
+        let majority = routes.find(|(_, records)| **records >= MIN_RECORDS && 2 * **records > since.sent);
+        let Some((&partition, &records)) = majority else {
+            return Self::new(after, KeyState::Skewed { percent });
+        };
+
+        let seconds = (after.focus.now() - after.action.at_us) as f64 / 1e6;
+        let is_cause =
+            overloads_owner(after.focus, partition, records as f64 / seconds) && !is_held_up(after, partition);
+        if is_cause && after.has(partition, SymptomKind::LagGrows) {
+            Self::new(after, KeyState::Overloads { partition })
+        } else {
+            Self::new(after, KeyState::Hot { partition })
+        }
+    }
+
+    /// The claim after the records have got their subjects as keys again.
+    pub(super) fn plain_keys(after: &Aftermath) -> Option<Self> {
+        match Self::hot_key(after) {
+            None if after.action.before.was_salted => Self::new(after, KeyState::Unsalted),
+            claim => claim,
+        }
+    }
+
+    pub(super) fn salt(after: &Aftermath) -> Option<Self> {
+        // The engine refuses a rule with too many keys.
+        if !matches!(after.focus.key_rule(), KeyRule::Salt { .. }) {
+            return None;
+        }
+        let partitions = after.action.since.salted.len();
+        if partitions < 2 {
+            return Self::new(after, KeyState::Salted);
+        }
+        let hot = after
+            .action
+            .before
+            .hot_partition
+            .map(|index| (index, recovery(after, index)));
+        Self::new(after, KeyState::Spread { partitions, hot })
+    }
+}
+
+/// Whether a fault other than its load keeps a partition from being read.
+fn is_held_up(after: &Aftermath, partition: u16) -> bool {
+    let own = after.symptoms.of_partition_in(partition, SymptomArea::Reading);
+    let owners = own.map_or(&[][..], |symptom| &symptom.nodes);
+    after.symptoms.iter().any(|symptom| {
+        // A record that fails in another partition can block the whole consumer.
+        let is_at_owner = symptom.nodes.iter().any(|node| owners.contains(node));
+        let is_near = symptom.is_of_group || is_at_owner || symptom.partitions.contains(&partition);
+        is_near && symptom.is_fault() && symptom.kind != SymptomKind::LagGrows
+    })
+}
+
+fn recovery(after: &Aftermath, partition: u16) -> Recovery {
+    let view = after.focus.view();
+    let row = view.partitions.get(usize::from(partition));
+    if row.is_some_and(|row| row.unprocessed < CAUGHT_UP) {
+        Recovery::CaughtUp
+    } else if after.has(partition, SymptomKind::LagDrains) && !is_held_up(after, partition) {
+        Recovery::CatchesUp
+    } else {
+        Recovery::NotYet
+    }
+}
+
+impl Claim for KeyClaim {
+    fn words(&self) -> (HeadlineTone, String) {
+        let key = &self.key;
+        match self.state {
+            KeyState::Skewed { percent } => (Warn, format!("The key {key} now gets {percent} % of the records")),
+            KeyState::Hot { partition } => (Warn, format!("The key {key} is hot: most records go to P{partition}")),
+            KeyState::Overloads { partition } => (
+                Bad,
+                format!("P{partition} falls behind, because it gets the hot key {key}"),
+            ),
+            KeyState::Unsalted => (
+                Plain,
+                "The salt is gone: records have their plain keys again".to_owned(),
+            ),
+            KeyState::Salted => (Plain, format!("The key {key} gets a salt: a random suffix")),
+            KeyState::Spread { partitions, hot } => {
+                let cause = format!("The salt spreads {key} over {partitions} partitions");
+                match hot {
+                    Some((index, Recovery::CatchesUp)) => (Plain, format!("{cause}, so P{index} catches up")),
+                    Some((index, Recovery::CaughtUp)) => (Good, format!("{cause}, so P{index} has caught up")),
+                    Some((_, Recovery::NotYet)) | None => (Plain, cause),
+                }
+            }
+        }
+    }
+
+    fn covers(&self, symptom: &Symptom) -> bool {
+        match self.state {
+            KeyState::Overloads { partition }
+            // A trend is held for a while, so it outlasts the salt's effect.
+            | KeyState::Spread {
+                hot: Some((partition, _)),
+                ..
+            } => symptom.kind == SymptomKind::LagGrows && symptom.partitions == [partition],
+            _ => false,
+        }
+    }
+}
