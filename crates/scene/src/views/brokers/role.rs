@@ -9,7 +9,7 @@ partitura_format::table! {
     /// sentence.
     pub(super) enum Role: (&'static str, Ink, &'static str) {
         Leader = ("leader", Ink::Text, "leader"),
-        /// The controller considers the replica the leader, but its broker is down, paused or fenced.
+        /// The controller considers the replica the leader, but its broker is down, paused, fenced or still starting.
         Absent = ("leader", Ink::Bad, "leader, but it does not answer"),
         /// The replica acts as the leader, but the controller has elected another one.
         Deposed = ("old leader", Ink::Bad, "old leader, does not know the new one yet"),
@@ -34,7 +34,7 @@ impl Role {
         let status = ProcessStatus::from_broker(broker, view);
         let is_chosen = partition.leader == Some(broker.id);
         match replica.is_leader {
-            _ if is_chosen && (!status.runs() || !broker.unfenced) => Self::Absent,
+            _ if is_chosen && (!status.runs() || !broker.unfenced || broker.is_starting) => Self::Absent,
             _ if status.is_gone() => Self::Offline,
             true if is_chosen => Self::Leader,
             // The replica still acts as the leader, because it has not learnt of the new election yet.
