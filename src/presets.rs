@@ -24,7 +24,7 @@ fn Buttons() -> Html {
     let buttons = offered.map(|preset| {
         let class = if preset.is_remedy() { "strong" } else { "quiet" };
         let number = preset.number();
-        let inner = html! { <><kbd aria-hidden="true" data-key={number.to_string()}></kbd>{ preset.name() }</> };
+        let inner = html! { <><kbd aria-hidden="true" data-key={number.to_string()}></kbd>{ preset.label(run) }</> };
         let button = button(class, format!("preset-{number}")).title(format!("Key: {number}"));
         let button = button.on(context.callback(move |context, _| press(context, preset)));
         html! { <li key={number}>{ button.html(inner) }</li> }

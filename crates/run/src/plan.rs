@@ -181,7 +181,7 @@ impl Plan {
     pub fn insert(&mut self, done: usize, action: Action) -> Result<(), String> {
         if self.actions.len() >= Self::MAX_ACTIONS {
             return Err(format!(
-                "A run can hold at most {} actions. Press Reset all to start again.",
+                "A run can hold at most {} actions. Undo some, or open a new run.",
                 Self::MAX_ACTIONS
             ));
         }

@@ -2,11 +2,12 @@
 
 use crate::live_change::live_commands;
 use crate::{Action, Plan, Run};
-use partitura_engine::base::{BrokerId, Micros};
+use partitura_engine::apps::workload::{KeyDistribution, KeyRule};
+use partitura_engine::base::{BrokerId, Limits, Micros};
 use partitura_engine::command::ProcessFault;
-use partitura_engine::observe::Measure;
 use partitura_engine::setup::{Setting, parse_action};
 use partitura_engine::sim::{Command, Focus, ProcessState};
+use partitura_engine::wire::PartitionState;
 use partitura_lesson::ViewId;
 
 /// The time by which the brokers have started, the topic exists, and the group has assigned its partitions.
@@ -40,7 +41,7 @@ partitura_format::table! {
         AddConsumer = ("add-consumer", "Add a consumer"),
         /// Salting the hot key drains its backlog.
         Salt = ("salt", "Salt it"),
-        /// The leader of the first partition crashes.
+        /// The leader of the first partition crashes. If it is down already, the next replica does.
         CrashLeader = ("crash-leader", "Crash the leader"),
         /// The brokers that are down start again.
         RestartBroker = ("restart-broker", "Restart the broker"),
@@ -115,21 +116,40 @@ impl Preset {
         }
     }
 
-    /// Whether the page has this button now. A trouble gives way to its remedies. A second crash would also end the
-    /// controllers' majority.
+    /// The button's label in `run`.
+    pub fn label(self, run: &Run) -> &'static str {
+        if self == Self::CrashLeader && !stopped_brokers(run.focus()).is_empty() {
+            "Crash a second broker"
+        } else {
+            self.name()
+        }
+    }
+
+    /// Whether the page has this button now. A trouble gives way to its remedies, and a button that cannot work in this
+    /// run is left out.
     pub fn is_offered(self, run: &Run) -> bool {
-        let is_hot = || run.value(Setting::KEYS).starts_with("hot") && run.value(Setting::KEY) == "subject";
+        let works = |actions: PresetActions| actions.commands.iter().all(|command| run.check(command).is_ok());
+        self.is_due(run) && self.actions(run).is_ok_and(works)
+    }
+
+    /// Whether the run is in the state that the button is for.
+    fn is_due(self, run: &Run) -> bool {
+        let focus = run.focus();
+        let is_hot =
+            matches!(focus.distribution(), KeyDistribution::Hot { .. }) && *focus.key_rule() == KeyRule::Subject;
+        let has_producers = focus.topic().producers > 0;
         let has_bug = || run.value(Setting::POISON) != "none";
         match self {
-            Self::HotKey => !is_hot(),
-            Self::AddConsumer => true,
-            Self::Salt => is_hot(),
-            Self::CrashLeader => stopped_brokers(run.focus()).is_empty(),
-            Self::RestartBroker => !stopped_brokers(run.focus()).is_empty(),
-            Self::PoisonPill => !has_bug(),
+            Self::HotKey => has_producers && !is_hot,
+            Self::AddConsumer => focus.wanted_consumers() < Limits::MAX_CONSUMERS.into(),
+            Self::Salt => is_hot,
+            // A third crash would show nothing new.
+            Self::CrashLeader => stopped_brokers(focus).len() < 2,
+            Self::RestartBroker => !stopped_brokers(focus).is_empty(),
+            Self::PoisonPill => has_producers && !has_bug(),
             Self::RetryTopics => has_bug() && run.value(Setting::FAILURE_POLICY) != "retry-topics",
             Self::FixBug => has_bug(),
-            Self::Redrive => Measure::DEAD_LETTERS.read(run.focus(), None, None) > 0,
+            Self::Redrive => focus.can_redrive(focus.group),
         }
     }
 
@@ -197,12 +217,23 @@ fn salt(run: &Run) -> Result<PresetActions, String> {
 }
 
 fn crash_leader(focus: Focus) -> Result<PresetActions, String> {
-    let leader = first_leader(focus).ok_or("P0 has no leader right now.")?;
+    let state = first_partition(focus).ok_or("The topic does not exist.")?;
+    // The controller would elect the first replica that is in sync.
+    let in_sync = state.replicas.iter().filter(|broker| state.isr.contains(broker));
+    let mut candidates = state.leader.iter().chain(in_sync).chain(&*state.replicas).copied();
+    let broker = candidates
+        .find(|broker| focus.is_alive((*broker).into()))
+        .ok_or("No replica of P0 is left.")?;
+    let role = if state.leader == Some(broker) {
+        "the leader"
+    } else {
+        "a replica"
+    };
     Ok(PresetActions {
-        commands: vec![fault(leader, ProcessFault::Crash)],
+        commands: vec![fault(broker, ProcessFault::Crash)],
         notice: format!(
-            "Broker {}, the leader of P0, has crashed.",
-            focus.names().brokers.of(leader)
+            "Broker {}, {role} of P0, has crashed.",
+            focus.names().brokers.of(broker)
         ),
     })
 }
@@ -249,19 +280,22 @@ fn send_poison_pill() -> Result<PresetActions, String> {
 fn changes(run: &Run, values: &[(&'static Setting, &str)]) -> Result<Vec<Command>, String> {
     let mut new = values.to_vec();
     new.retain(|(setting, value)| setting.canonical(value) != Ok(run.value(setting)));
-    live_commands(run.focus(), &new)?.ok_or_else(|| {
-        "These consumers cannot be redeployed. Change them in Settings, which starts a new run.".to_owned()
-    })
+    live_commands(run.focus(), &new)?.ok_or_else(|| "These consumers cannot be redeployed.".to_owned())
 }
 
 /// Returns the key that gets the most records if the load is skewed, or a sentence that says that there is none.
-pub fn first_key(run: &Run) -> Result<String, String> {
+fn first_key(run: &Run) -> Result<String, String> {
     let key = run.focus().keys().first().copied().ok_or("This topic has no keys.")?;
     Ok(run.world().dictionary().key_text(key).to_string())
 }
 
 pub(crate) fn first_leader(focus: Focus) -> Option<BrokerId> {
-    focus.view().partitions.first()?.leader
+    first_partition(focus)?.leader
+}
+
+fn first_partition(focus: Focus<'_>) -> Option<&PartitionState> {
+    let id = focus.topic_id()?.partition_at(0);
+    focus.world().authoritative_image().partitions.get(&id)
 }
 
 fn stopped_brokers(focus: Focus) -> Vec<BrokerId> {
