@@ -10,17 +10,17 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// What has happened in the main topic, a retry topic or the DLQ.
 #[derive(Debug, Clone, Copy, Default)]
-pub(super) struct TopicCounts {
-    pub(super) processed: u64,
-    pub(super) skipped: u64,
+pub(in crate::storm) struct TopicCounts {
+    pub(in crate::storm) processed: u64,
+    pub(in crate::storm) skipped: u64,
     /// Acknowledged writes of records that had failed.
-    pub(super) failed_in: u64,
+    pub(in crate::storm) failed_in: u64,
     /// Acknowledged writes of records that only followed their key.
-    pub(super) followed_in: u64,
+    pub(in crate::storm) followed_in: u64,
 }
 
 /// A write to a retry topic or the DLQ, or a redrive, without a result yet.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 struct Write {
     node: NodeId,
     id: RecordId,
@@ -29,43 +29,43 @@ struct Write {
 }
 
 /// A record whose last attempt has failed, and that its consumer has not given up.
-#[derive(Debug)]
-pub(super) struct FailingRecord {
+#[derive(Debug, Clone)]
+pub(in crate::storm) struct FailingRecord {
     node: NodeId,
-    pub(super) partition: PartitionId,
-    pub(super) offset: Offset,
-    pub(super) since_us: Micros,
+    pub(in crate::storm) partition: PartitionId,
+    pub(in crate::storm) offset: Offset,
+    pub(in crate::storm) since_us: Micros,
 }
 
 /// The events of the shown group, added up.
-#[derive(Debug, Default)]
-pub(super) struct EventCounts {
+#[derive(Debug, Clone, Default)]
+pub(in crate::storm) struct EventCounts {
     seen: EventId,
     topics: BTreeMap<ConsumerRole, TopicCounts>,
     writes: Vec<Write>,
-    pub(super) processed: BTreeSet<RecordId>,
-    pub(super) skipped: BTreeSet<RecordId>,
+    pub(in crate::storm) processed: BTreeSet<RecordId>,
+    pub(in crate::storm) skipped: BTreeSet<RecordId>,
     /// The records that the group has handed to another topic, and may commit.
-    pub(super) forwarded: BTreeSet<RecordId>,
-    pub(super) redriven: u64,
-    pub(super) failing: Vec<FailingRecord>,
+    pub(in crate::storm) forwarded: BTreeSet<RecordId>,
+    pub(in crate::storm) redriven: u64,
+    pub(in crate::storm) failing: Vec<FailingRecord>,
     /// The partitions that each consumer has given up or lost, and has not got back.
     revoked: BTreeSet<(NodeId, PartitionId)>,
     /// The offset of each partition's last reset. Without a commit, the group never goes back before it.
-    pub(super) resets: BTreeMap<PartitionId, Offset>,
+    pub(in crate::storm) resets: BTreeMap<PartitionId, Offset>,
 }
 
 impl EventCounts {
-    pub(super) fn topic(&self, role: ConsumerRole) -> TopicCounts {
+    pub(in crate::storm) fn topic(&self, role: ConsumerRole) -> TopicCounts {
         self.topics.get(&role).copied().unwrap_or_default()
     }
 
-    pub(super) fn has_writes_in_flight(&self) -> bool {
+    pub(in crate::storm) fn has_writes_in_flight(&self) -> bool {
         !self.writes.is_empty()
     }
 
     /// Adds the events since the last call.
-    pub(super) fn catch_up(&mut self, focus: Focus) {
+    pub(in crate::storm) fn catch_up(&mut self, focus: Focus) {
         for event in focus.trace().since(self.seen) {
             assert_eq!(event.id, self.seen + 1, "invariant trace-is-complete");
             self.seen = event.id;

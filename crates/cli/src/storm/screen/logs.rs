@@ -9,18 +9,18 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The unfinished records of the main topic, a retry topic or the DLQ.
 #[derive(Debug, Default)]
-pub(super) struct TopicBacklog {
+pub(in crate::storm) struct TopicBacklog {
     /// The number of records that the group has neither handled nor committed.
-    pub(super) waiting: u64,
+    pub(in crate::storm) waiting: u64,
     /// The records that the group would read after a crash.
-    pub(super) uncommitted: BTreeSet<RecordId>,
+    pub(in crate::storm) uncommitted: BTreeSet<RecordId>,
     /// How long the first waiting record of a partition has been stored and due, at most.
-    pub(super) overdue_us: Micros,
+    pub(in crate::storm) overdue_us: Micros,
 }
 
 /// Reads the group's topics. Returns `None` while a partition has no leader or a group has no coordinator, because no
 /// single log is the truth then.
-pub(super) fn read(focus: Focus, events: &EventCounts) -> Option<BTreeMap<ConsumerRole, TopicBacklog>> {
+pub(in crate::storm) fn read(focus: Focus, events: &EventCounts) -> Option<BTreeMap<ConsumerRole, TopicBacklog>> {
     let roles = [ConsumerRole::Main].into_iter().chain(focus.group().side_roles());
     roles
         .map(|role| Some((role, read_topic(focus, role, events)?)))

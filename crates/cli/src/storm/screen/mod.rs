@@ -11,8 +11,10 @@ mod logs;
 mod tests;
 
 use super::differences::outcome;
+use super::stage;
 use compare::Comparison;
-use events::EventCounts;
+pub(super) use events::EventCounts;
+pub(super) use logs::read as read_backlogs;
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
 use partitura_invariants::storm::StormOutcome;
@@ -38,7 +40,8 @@ struct Checked {
     mismatches: Vec<String>,
 }
 
-/// Plays a storm, and reports wrong numbers as a violation of `screen-matches-logs`.
+/// Plays a storm, and reports wrong numbers as a violation of `screen-matches-logs`. Then presses random buttons on the
+/// stage, and reports a false sentence as a violation of `headline-is-true`.
 pub(super) fn play(storm: &Storm) -> StormOutcome {
     let checked = check(Scenario {
         until_us: storm.calm_us + CALM_US,
@@ -47,10 +50,16 @@ pub(super) fn play(storm: &Storm) -> StormOutcome {
 
     let world = checked.playback.run().world();
     let problem = (!checked.mismatches.is_empty()).then(|| checked.mismatches.join("\n"));
-    StormOutcome {
-        coverage: checked.coverage,
-        ..outcome(storm, world, "screen-matches-logs", problem)
+    let mut coverage = checked.coverage;
+    let mut result = outcome(storm, world, "screen-matches-logs", problem);
+    if result.violation.is_none() {
+        // The stage has no storm's cluster to show, so the seed chooses a lesson or the free mode for it.
+        match stage::play(storm.calm_setup.seed) {
+            Ok(of_stage) => coverage.extend(of_stage),
+            Err(problem) => result = outcome(storm, world, "headline-is-true", Some(problem)),
+        }
     }
+    StormOutcome { coverage, ..result }
 }
 
 fn check(scenario: Scenario) -> Checked {

@@ -1,0 +1,163 @@
+//! The facts that each badge beside the stage's headline needs.
+
+use super::evidence::{Evidence, broker_called, has_majority, leader, partitions};
+use super::sentence::split_numbers;
+use partitura_engine::base::{BrokerId, Micros, NodeId, PartitionId};
+use partitura_engine::sim::{Focus, ProcessState};
+
+/// A write that takes longer than this waits for more than `linger.ms` and a round trip.
+const WAITS_US: Micros = 50_000;
+
+/// Whether the badge is true. `None` if its words are unknown.
+pub(super) fn holds(label: &str, evidence: &Evidence, focus: Focus) -> Option<bool> {
+    let (words, numbers) = split_numbers(label);
+    of_partitions(&words, &numbers, evidence, focus)
+        .or_else(|| of_processes(&words, &numbers, focus))
+        .or_else(|| of_cluster(&words, &numbers, focus))
+        .or_else(|| of_clients(&words, &numbers, evidence, focus))
+}
+
+/// Checks a badge that names one or two partitions, or counts them.
+fn of_partitions(words: &str, numbers: &[u64], evidence: &Evidence, focus: Focus) -> Option<bool> {
+    let subjects = ["P# and P# ", "P# ", "# partitions "];
+    let (subject, verb) = subjects
+        .into_iter()
+        .find_map(|subject| Some((subject, words.strip_prefix(subject)?)))?;
+    let is_owned = |id: PartitionId| {
+        let members = focus.consumers_of(focus.group().name());
+        let mut running = members.filter(|(number, _)| focus.is_running(NodeId::Consumer(*number)));
+        running.any(|(_, consumer)| consumer.owned().any(|owned| owned.partition == id))
+    };
+    let is_so = |id: PartitionId| match verb {
+        "has no leader" | "have no leader" => Some(leader(focus, id).is_none()),
+        "cannot be written" => {
+            let acknowledged_us = evidence.acknowledged_us.get(&id.index);
+            Some(acknowledged_us.is_none_or(|at_us| at_us + WAITS_US < focus.now()) && !is_healthy(focus, id))
+        }
+        "has no consumer" | "have no consumer" => Some(!is_owned(id)),
+        "falls behind" | "fall behind" => Some(evidence.falls_behind(id.index)),
+        _ => None,
+    };
+    let mut affected = Vec::new();
+    for id in partitions(focus) {
+        if is_so(id)? {
+            affected.push(u64::from(id.index));
+        }
+    }
+    Some(match subject {
+        "# partitions " => affected.len() as u64 >= numbers[0],
+        _ => numbers.iter().all(|index| affected.contains(index)),
+    })
+}
+
+/// Whether all replicas of a partition run, are in sync, and can reach each other.
+fn is_healthy(focus: Focus, id: PartitionId) -> bool {
+    let state = &focus.authoritative_image().partitions[&id];
+    let view = focus.view();
+    let is_in_sync = |broker: &BrokerId| focus.is_running((*broker).into()) && state.isr.contains(broker);
+    let has_leader = state
+        .leader
+        .and_then(|broker| focus.replica_at(broker, id))
+        .is_some_and(|own| own.is_leader());
+    let has_limits = !view.cuts.is_empty() || view.brokers.iter().any(|broker| broker.disk_bytes_per_s.is_some());
+    has_leader
+        && state.replicas.iter().all(is_in_sync)
+        && !has_limits
+        && !view.partitions[usize::from(id.index)].under_min_isr
+}
+
+/// Checks a badge that gives the state of one process.
+fn of_processes(words: &str, numbers: &[u64], focus: Focus) -> Option<bool> {
+    let (kind, state) = words.split_once(" # ")?;
+    let number = u8::try_from(numbers[0]).ok();
+    let node = match kind {
+        "Broker" => broker_called(focus, numbers[0])?.into(),
+        "Controller" => NodeId::Controller(number?),
+        "Producer" => NodeId::Producer(number?),
+        "Consumer" => NodeId::Consumer(number?),
+        "Share consumer" => NodeId::ShareConsumer(number?),
+        _ => return None,
+    };
+    let process = focus.process_of(node);
+    Some(match state {
+        "is down" | "crashed" => process == Some(ProcessState::Crashed),
+        "is paused" => process == Some(ProcessState::Paused),
+        "lost its disk" => process == Some(ProcessState::DiskLost),
+        "has no power" => process == Some(ProcessState::PoweredOff),
+        "hangs" => focus.view().consumers.iter().any(|one| one.node == node && one.stalled),
+        "is cut off" => is_at_a_cut(focus, node),
+        _ => return None,
+    })
+}
+
+fn is_at_a_cut(focus: Focus, node: NodeId) -> bool {
+    let cuts = focus.view().cuts;
+    cuts.iter().any(|cut| cut.from.contains(node) || cut.to.contains(node))
+}
+
+fn of_cluster(words: &str, numbers: &[u64], focus: Focus) -> Option<bool> {
+    let brokers = || (1..=focus.setup().brokers).map(NodeId::Broker);
+    let down = brokers().filter(|node| !focus.is_running(*node)).count() as u64;
+    Some(match (words, numbers) {
+        ("The cluster is down", []) => down == brokers().count() as u64,
+        ("# brokers are down", &[count]) => count == down,
+        ("# brokers are cut off", &[count]) => {
+            brokers().filter(|node| is_at_a_cut(focus, *node)).count() as u64 >= count
+        }
+        ("No controller is active", []) => focus.active_controller().is_none() && !has_majority(focus),
+        ("The disk of broker # is full", &[number]) => {
+            let id = broker_called(focus, number)?;
+            let brokers = focus.view().brokers;
+            brokers
+                .iter()
+                .any(|broker| broker.id == id && broker.disk_bytes_per_s == Some(0))
+        }
+        ("Acknowledged records are lost", []) => {
+            let ledgers = focus.ledger_by_partition();
+            ledgers.iter().any(|ledger| ledger.outcomes.lost > 0)
+        }
+        _ if words.starts_with("The network is cut") => !focus.view().cuts.is_empty(),
+        _ => return None,
+    })
+}
+
+fn of_clients(words: &str, numbers: &[u64], evidence: &Evidence, focus: Focus) -> Option<bool> {
+    let group = focus.group().name();
+    let is_running = |(number, _): &(u8, _)| focus.is_running(NodeId::Consumer(*number));
+    let failing = &evidence.counts.failing;
+    Some(match (words, numbers) {
+        ("Writes wait", []) => {
+            let mut oldest = evidence.unacknowledged.values().filter_map(|sends| sends.front());
+            oldest.any(|sent_us| sent_us + WAITS_US < focus.now())
+        }
+        ("Records could not be sent", []) => evidence.has_failed_sends,
+        ("Producer # is blocked in send()" | "# producers are blocked in send()", _) => evidence.has_blocked_sends,
+        ("The service that the consumers call is down", []) => focus.is_sink_down(),
+        (
+            "A failing record blocks P#"
+            | "A failing record blocks its key in P#"
+            | "A failing record blocks the commits of P#",
+            &[index],
+        ) => evidence.is_blocked(focus, index as u16),
+        ("Failing records block # partitions", &[count]) => {
+            (failing.len() + focus.failed_retry_writes().len()) as u64 >= count
+        }
+        ("No consumer is running", []) => !focus.consumers_of(group).any(|consumer| is_running(&consumer)),
+        ("# consumers do not read their partitions", &[count]) => {
+            let consumers = focus.view().consumers;
+            let idle = consumers
+                .iter()
+                .filter(|one| one.stalled || !focus.is_running(one.node));
+            idle.count() as u64 >= count
+        }
+        ("The group has been rebalancing for # s", [_]) => {
+            focus.history().is_some_and(|history| history.is_rebalancing())
+        }
+        _ if words.contains(", and blocks ") => !focus.failed_retry_writes().is_empty(),
+        _ if words.starts_with("A failing record blocks ") => {
+            let is_named = |id: PartitionId| words.ends_with(&split_numbers(&focus.names().partition(id)).0);
+            failing.iter().any(|record| is_named(record.partition))
+        }
+        _ => return None,
+    })
+}

@@ -1,0 +1,241 @@
+//! The facts that sentences are checked against. They come from the trace, the logs and the metadata.
+
+use crate::storm::screen::EventCounts;
+use partitura_engine::apps::application::{ConsumerRole, Destination};
+use partitura_engine::apps::workload::KeyRule;
+use partitura_engine::base::{BrokerId, EventId, KeyId, Micros, NodeId, PartitionId, RecordId};
+use partitura_engine::log::FailureWhy;
+use partitura_engine::sim::{Command, Focus};
+use partitura_engine::trace::{Event, Fact};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+
+/// How far back a sentence about a trend may look. The page holds a trend for a while, so that it does not flicker.
+const TREND_US: Micros = 6_000_000;
+
+/// What has happened to the shown topic and group.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Evidence {
+    seen: EventId,
+    /// The commands of the last action.
+    pub(super) commands: Vec<Command>,
+    pub(super) before: Before,
+    pub(super) since: Since,
+    pub(super) counts: EventCounts,
+    /// The lag of each partition at the last moments, the oldest first.
+    lags: VecDeque<(Micros, Vec<u64>)>,
+    /// When each record was sent that has neither been acknowledged nor failed, by partition.
+    pub(super) unacknowledged: BTreeMap<u16, VecDeque<Micros>>,
+    /// When each partition last acknowledged a record.
+    pub(super) acknowledged_us: BTreeMap<u16, Micros>,
+    pub(super) has_failed_sends: bool,
+    pub(super) has_blocked_sends: bool,
+    /// When the group last processed a record of each partition.
+    pub(super) processed_us: BTreeMap<u16, Micros>,
+    /// The partition to which each subject last went with its plain key.
+    pub(super) homes: BTreeMap<KeyId, u16>,
+}
+
+/// The state just before the last action.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Before {
+    pub(super) at_us: Micros,
+    pub(super) consumers: u8,
+    pub(super) leaders: Vec<Option<BrokerId>>,
+    pub(super) had_majority: bool,
+    pub(super) lags: Vec<u64>,
+    pub(super) blocked: BTreeSet<u16>,
+    pub(super) was_salted: bool,
+    pub(super) without_effect: u64,
+    pub(super) refused: u64,
+}
+
+/// The events since the last action.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Since {
+    /// The number of records sent, by subject, partition, and whether their key was more than the subject.
+    pub(super) sent: BTreeMap<(KeyId, u16, bool), u64>,
+    pub(super) poisoned: BTreeSet<RecordId>,
+    pub(super) has_retried_pill: bool,
+    pub(super) has_dead_pill: bool,
+    pub(super) has_skipped_pill: bool,
+    pub(super) redriven: Vec<RecordId>,
+    /// The events of the commands that were executed.
+    pub(super) command_events: Vec<Event>,
+}
+
+impl Evidence {
+    pub(super) fn before_action(&mut self, focus: Focus) {
+        self.catch_up(focus);
+        let failing = self.counts.failing.iter().map(|record| record.partition);
+        self.before = Before {
+            at_us: focus.now(),
+            consumers: focus.desired_consumers(),
+            leaders: partitions(focus).map(|id| leader(focus, id)).collect(),
+            had_majority: has_majority(focus),
+            lags: lags(focus),
+            blocked: failing
+                .filter(|id| Some(id.topic) == focus.topic_id())
+                .map(|id| id.index)
+                .collect(),
+            was_salted: matches!(focus.key_rule(), KeyRule::Salt { .. } | KeyRule::TimeSalt { .. }),
+            without_effect: focus.actions_without_effect(),
+            refused: focus.refused_requests(),
+        };
+        self.since = Since::default();
+    }
+
+    /// Adds the events since the last call.
+    pub(super) fn catch_up(&mut self, focus: Focus) {
+        self.counts.catch_up(focus);
+        for event in focus.trace().since(self.seen) {
+            self.seen = event.id;
+            self.count_write(event, focus);
+            if let NodeId::Consumer(number) = event.node
+                && focus.is_of_group(event)
+                && let Some(app) = focus.consumer_app(number)
+            {
+                self.count_read(event, app.role(), focus);
+            }
+        }
+        self.lags.retain(|(at_us, _)| at_us + TREND_US >= focus.now());
+        self.lags.push_back((focus.now(), lags(focus)));
+    }
+
+    fn count_write(&mut self, event: &Event, focus: Focus) {
+        let is_shown = |partition: PartitionId| Some(partition.topic) == focus.topic_id();
+        match event.fact {
+            Fact::Commanded(_) => self.since.command_events.push(*event),
+            Fact::RecordSent {
+                partition,
+                key,
+                subject,
+                ..
+            } if is_shown(partition) => {
+                let is_derived = key != Some(subject);
+                *self
+                    .since
+                    .sent
+                    .entry((subject, partition.index, is_derived))
+                    .or_default() += 1;
+                if !is_derived {
+                    self.homes.insert(subject, partition.index);
+                }
+                self.unacknowledged
+                    .entry(partition.index)
+                    .or_default()
+                    .push_back(event.at);
+            }
+            Fact::BatchAcknowledged { partition, records, .. } if is_shown(partition) => {
+                self.acknowledged_us.insert(partition.index, event.at);
+                self.finish_sends(partition, records);
+            }
+            Fact::RecordsFailed { partition, records, .. } if is_shown(partition) => {
+                self.has_failed_sends = true;
+                self.finish_sends(partition, records);
+            }
+            Fact::SendBlocked => self.has_blocked_sends = true,
+            Fact::SourceDropped { .. } | Fact::SerializationFailed { .. } => self.has_failed_sends = true,
+            _ => {}
+        }
+    }
+
+    fn finish_sends(&mut self, partition: PartitionId, records: u32) {
+        let sends = self.unacknowledged.entry(partition.index).or_default();
+        sends.drain(..sends.len().min(records as usize));
+    }
+
+    fn count_read(&mut self, event: &Event, role: ConsumerRole, focus: Focus) {
+        let since = &mut self.since;
+        match event.fact {
+            Fact::RecordProcessed { partition, .. } if Some(partition.topic) == focus.topic_id() => {
+                self.processed_us.insert(partition.index, event.at);
+            }
+            Fact::AttemptFailed {
+                subject,
+                sequence,
+                why: FailureWhy::Poison,
+                ..
+            } => _ = since.poisoned.insert((subject, sequence)),
+            Fact::RecordSkipped { subject, sequence, .. } => {
+                since.has_skipped_pill |= since.poisoned.contains(&(subject, sequence));
+            }
+            Fact::RecordStoredOn { subject, sequence, .. } if role == ConsumerRole::DeadLetter => {
+                since.redriven.push((subject, sequence));
+            }
+            Fact::RecordStoredOn {
+                to,
+                why: FailureWhy::Poison,
+                ..
+            } => {
+                since.has_retried_pill |= matches!(to, Destination::Tier(_));
+                since.has_dead_pill |= to == Destination::DeadLetters;
+            }
+            _ => {}
+        }
+    }
+
+    /// The lag of a partition over the last seconds, the oldest first.
+    pub(super) fn recent_lags(&self, index: u16) -> impl Iterator<Item = u64> {
+        self.lags
+            .iter()
+            .filter_map(move |(_, lags)| lags.get(usize::from(index)).copied())
+    }
+
+    /// The lag of a partition now.
+    pub(super) fn lag(&self, index: u16) -> u64 {
+        self.recent_lags(index).last().unwrap_or(0)
+    }
+
+    /// Whether a partition has a lag, which has grown at some time in the last seconds.
+    pub(super) fn falls_behind(&self, index: u16) -> bool {
+        let lags = Vec::from_iter(self.recent_lags(index));
+        self.lag(index) > 0 && lags.windows(2).any(|pair| pair[1] > pair[0]) && lags.iter().any(|lag| *lag >= 5)
+    }
+
+    /// Whether a failing record holds up this partition of the shown topic.
+    pub(super) fn is_blocked(&self, focus: Focus, index: u16) -> bool {
+        let id = focus.topic_id().map(|topic| topic.partition_at(index));
+        self.counts.failing.iter().any(|record| Some(record.partition) == id)
+    }
+}
+
+/// The partitions of the shown topic.
+pub(super) fn partitions(focus: Focus) -> impl Iterator<Item = PartitionId> {
+    let ids = focus.world().authoritative_image().partitions.keys().copied();
+    ids.filter(move |id| Some(id.topic) == focus.topic_id())
+}
+
+pub(super) fn leader(focus: Focus, id: PartitionId) -> Option<BrokerId> {
+    focus.authoritative_image().partitions.get(&id)?.leader
+}
+
+/// Whether more than half of the controllers run.
+pub(super) fn has_majority(focus: Focus) -> bool {
+    let all = focus.setup().controllers;
+    let running = (1..=all).filter(|number| focus.is_running(NodeId::Controller(*number)));
+    2 * running.count() > all.into()
+}
+
+/// The broker that the page calls by this number.
+pub(super) fn broker_called(focus: Focus, number: u64) -> Option<BrokerId> {
+    let mut ids = (1..=focus.setup().brokers).map(BrokerId);
+    ids.find(|id| u64::from(focus.names().brokers.of(*id)) == number)
+}
+
+/// Counts the records below each partition's high watermark that the group has not processed.
+fn lags(focus: Focus) -> Vec<u64> {
+    let group = focus.group().name();
+    let lag = |id: PartitionId| {
+        let replicas = focus.brokers().filter_map(|broker| broker.replica(id));
+        let high_watermark = replicas.map(|replica| replica.high_watermark).max().unwrap_or(0);
+        let members = focus.consumers_of(group);
+        let live = members.filter(|(number, _)| focus.is_alive(NodeId::Consumer(*number)));
+        let owned = live.flat_map(|(_, consumer)| consumer.owned());
+        let positions = owned.filter(|owned| owned.partition == id && owned.has_position);
+        let position = positions.map(|owned| owned.processed).max();
+        // A group without a commit has all records ahead of it.
+        let done = position.or(focus.committed_offset(group, id).flatten()).unwrap_or(0);
+        high_watermark.saturating_sub(done)
+    };
+    partitions(focus).map(lag).collect()
+}

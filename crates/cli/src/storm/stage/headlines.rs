@@ -1,0 +1,352 @@
+//! The facts that each headline of the stage needs. A headline must be about a command of the last action.
+
+use super::evidence::{Evidence, broker_called, has_majority, leader, partitions};
+use super::sentence::split_numbers;
+use partitura_engine::apps::application::{ConsumerRole, FailurePolicy};
+use partitura_engine::apps::workload::{KeyDistribution, KeyRule};
+use partitura_engine::base::{BrokerId, KeyId, NodeId, PartitionId};
+use partitura_engine::command::ProcessFault;
+use partitura_engine::setup::Setting;
+use partitura_engine::sim::{Command, Focus};
+use partitura_engine::trace::Fact;
+use partitura_run::why::Labels;
+
+/// Whether the headline is true. `None` if it is about no command of the last action.
+pub(super) fn holds(text: &str, evidence: &Evidence, focus: Focus) -> Option<bool> {
+    let facts = Facts { evidence, focus };
+    if let Some(rest) = text.strip_prefix("You ") {
+        return facts.of_any_command(rest);
+    }
+    let commands = evidence.commands.iter().rev();
+    let verdicts = Vec::from_iter(commands.filter_map(|command| facts.of_command(text, command.split().1)));
+    verdicts.into_iter().max()
+}
+
+struct Facts<'a> {
+    evidence: &'a Evidence,
+    focus: Focus<'a>,
+}
+
+impl Facts<'_> {
+    /// Checks a headline that repeats what the trace says of a command.
+    fn of_any_command(&self, text: &str) -> Option<bool> {
+        let Self { evidence, focus } = *self;
+        let labels = Labels {
+            names: focus.names(),
+            topic: focus.topic_id(),
+        };
+        let mut events = evidence.since.command_events.iter();
+        let rest = events.find_map(|event| match event.fact {
+            Fact::Commanded(command) => text.strip_prefix(&command.text(|texts| texts.page, &labels)),
+            _ => None,
+        })?;
+        let has_no_effect = focus.actions_without_effect() > evidence.before.without_effect;
+        let is_refused = focus.refused_requests() > evidence.before.refused;
+        if rest == ", but it was so already" {
+            Some(evidence.commands.iter().all(|command| self.repeats(command.split().1)))
+        } else if rest.starts_with(", but nothing changed: ") {
+            Some(has_no_effect)
+        } else if rest.starts_with(", but Kafka refused: ") {
+            Some(is_refused)
+        } else {
+            rest.is_empty().then_some(!has_no_effect)
+        }
+    }
+
+    /// Whether the command sets a value that the run had before.
+    fn repeats(&self, command: &Command) -> bool {
+        match command {
+            Command::Consumers(count) | Command::Group { consumers: count, .. } => {
+                *count == self.evidence.before.consumers
+            }
+            Command::Key(KeyRule::Subject) => !self.evidence.before.was_salted,
+            _ => Setting::all().any(|setting| setting.value_of(command).is_some()),
+        }
+    }
+
+    fn of_command(&self, text: &str, command: &Command) -> Option<bool> {
+        match command {
+            Command::Distribution(KeyDistribution::Hot { percent }) => self.hot_key(text, Some(*percent)),
+            Command::Key(KeyRule::Subject) if text == "The salt is gone: records have their plain keys again" => {
+                Some(self.evidence.before.was_salted)
+            }
+            Command::Key(KeyRule::Subject) | Command::Rate(_) => self.hot_key(text, None),
+            Command::Key(KeyRule::Salt { only, .. }) => self.salt(text, only.first()),
+            Command::Consumers(count) => self.consumers(text, *count),
+            Command::Group { group, consumers } if group == self.focus.group().name() => {
+                self.consumers(text, *consumers)
+            }
+            Command::Process {
+                node: NodeId::Broker(broker),
+                fault,
+            } => match fault {
+                ProcessFault::Start => self.restart(text, BrokerId(*broker)),
+                _ => self.outage(text, BrokerId(*broker), *fault),
+            },
+            Command::Poison(rules) if rules.is_empty() => self.fix(text),
+            Command::Poison(_) => self.pill(text),
+            Command::RedeployConsumers(_) => self.retry_topics(text),
+            Command::Redrive(_) => self.redrive(text),
+            _ => None,
+        }
+    }
+
+    /// Splits a headline about `key`, or else about the workload's first key. Its name becomes `KEY`.
+    fn about_key(&self, text: &str, key: Option<&String>) -> Option<(Option<KeyId>, String, Vec<u64>)> {
+        let dictionary = self.focus.dictionary();
+        let name = match key {
+            Some(name) => name.clone(),
+            None => dictionary.key_text(*self.focus.keys().first()?).to_string(),
+        };
+        let padded = format!("{text} ").replacen(&format!(" {name} "), " KEY ", 1);
+        let (words, numbers) = split_numbers(padded.trim_end());
+        Some((dictionary.find_key(&name), words, numbers))
+    }
+
+    fn hot_key(&self, text: &str, percent: Option<u8>) -> Option<bool> {
+        let Self { evidence, focus } = *self;
+        let (key, words, numbers) = self.about_key(text, None)?;
+        let sent = &evidence.since.sent;
+        let of_key = |index: u64| sent.get(&(key?, index as u16, false)).copied();
+        let is_hot_in = |index: u64| 2 * of_key(index).unwrap_or(0) > sent.values().sum();
+        match (&*words, &numbers[..]) {
+            ("The key KEY now gets # % of the records", &[share]) => {
+                let is_set = |value: String| value == format!("hot:{share}");
+                let setting = Setting::KEYS.into();
+                let value = focus
+                    .commanded_value(&setting)
+                    .unwrap_or_else(|| setting.read(focus.setup()));
+                Some(percent.map_or_else(|| is_set(value), |percent| u64::from(percent) == share))
+            }
+            ("The key KEY is hot: most records go to P#", &[index]) => Some(is_hot_in(index)),
+            ("P# falls behind, because it gets the hot key KEY", &[index]) => {
+                // The key alone must be more than the consumer can handle, and nothing else may stop that.
+                let elapsed_us = focus.now() - evidence.before.at_us;
+                let owner = self.owner(index as u16);
+                let work_us = owner.map_or(0, |app| of_key(index).unwrap_or(0) * app.processing_us());
+                let is_read = !evidence.is_blocked(focus, index as u16) && !focus.is_sink_down();
+                Some(is_hot_in(index) && evidence.falls_behind(index as u16) && work_us > elapsed_us && is_read)
+            }
+            _ => None,
+        }
+    }
+
+    /// The running application that owns a partition.
+    fn owner(&self, index: u16) -> Option<&partitura_engine::apps::consumer_app::ConsumerApp> {
+        let id = self.partition(index.into())?;
+        let apps = self.focus.world().consumer_apps_of(self.focus.group().name());
+        let mut running = apps.filter(|(number, _)| self.focus.is_running(NodeId::Consumer(*number)));
+        let (_, app) = running.find(|(_, app)| app.consumer().owned().any(|owned| owned.partition == id))?;
+        Some(app)
+    }
+
+    fn partition(&self, index: u64) -> Option<PartitionId> {
+        partitions(self.focus).find(|id| u64::from(id.index) == index)
+    }
+
+    fn salt(&self, text: &str, only: Option<&String>) -> Option<bool> {
+        let evidence = self.evidence;
+        let (key, words, numbers) = self.about_key(text, only)?;
+        let routes = evidence.since.sent.keys();
+        let spread = routes
+            .filter(|(subject, _, is_derived)| Some(*subject) == key && *is_derived)
+            .count() as u64;
+        // The lag before the salt, if the key was in that partition.
+        let lag_before = |index: u64| {
+            let is_home = evidence.homes.get(&key?) == Some(&(index as u16));
+            is_home.then(|| evidence.before.lags[index as usize])
+        };
+        let has_shrunk = |index: u64| {
+            let lag = evidence.lag(index as u16);
+            lag_before(index) > Some(5) && evidence.recent_lags(index as u16).any(|earlier| earlier > lag)
+        };
+        match (&*words, &numbers[..]) {
+            ("The key KEY gets a salt: a random suffix", []) => Some(true),
+            ("The salt spreads KEY over # partitions", &[count]) => Some(count == spread),
+            ("The salt spreads KEY over # partitions, so P# catches up", &[count, index]) => {
+                Some(count == spread && has_shrunk(index))
+            }
+            ("The salt spreads KEY over # partitions, so P# has caught up", &[count, index]) => {
+                let lag = evidence.lag(index as u16);
+                Some(count == spread && lag_before(index) > Some(lag) && lag < 20)
+            }
+            _ => None,
+        }
+    }
+
+    fn consumers(&self, text: &str, count: u8) -> Option<bool> {
+        let focus = self.focus;
+        let [before, count] = [self.evidence.before.consumers, count].map(u64::from);
+        let group = focus.group_named(focus.group().name());
+        let members = group.iter().flat_map(|(_, group)| group.members());
+        let assigned = Vec::from_iter(members.map(|(.., partitions)| partitions.len()));
+        let have_joined = assigned.len() as u64 == count;
+        let (words, numbers) = split_numbers(text);
+        Some(match (&*words, &numbers[..]) {
+            ("A consumer is added, for # in all", &[all]) => count == before + 1 && all == count,
+            ("# consumers are added, for # in all", &[more, all]) => count == before + more && all == count,
+            ("A consumer is removed, which leaves #", &[all]) => count + 1 == before && all == count,
+            ("# consumers are removed, which leaves #", &[fewer, all]) => count + fewer == before && all == count,
+            ("A consumer was added, and takes a share of the partitions", []) => {
+                count == before + 1 && have_joined && !assigned.contains(&0)
+            }
+            ("The added consumer does not help: a partition has one reader", []) => {
+                let had_enough = before >= assigned.iter().sum::<usize>() as u64;
+                count == before + 1 && have_joined && had_enough && assigned.contains(&0)
+            }
+            _ => return None,
+        })
+    }
+
+    fn outage(&self, text: &str, broker: BrokerId, fault: ProcessFault) -> Option<bool> {
+        let Self { evidence, focus } = *self;
+        let verb = match fault {
+            ProcessFault::Crash => "crashed",
+            ProcessFault::Stop => "was stopped",
+            ProcessFault::Pause => "is paused",
+            ProcessFault::PowerCut => "lost its power",
+            ProcessFault::LoseDisk => "lost its disk",
+            ProcessFault::Start | ProcessFault::Resume => return None,
+        };
+        let rest = text.strip_prefix(&format!("Broker {} {verb}", focus.names().brokers.of(broker)))?;
+        let image = focus.authoritative_image();
+        let is_fenced = image.brokers.get(&broker).is_none_or(|state| state.fenced);
+        let state = |index: u64| image.partitions.get(&self.partition(index)?);
+        let led = |index: u64| evidence.before.leaders.get(index as usize) == Some(&Some(broker));
+        let has_lost_majority = evidence.before.had_majority && !has_majority(focus) && focus.setup().combined;
+        let (words, numbers) = split_numbers(rest);
+        let is_true = match (&*words, &numbers[..]) {
+            ("", []) | (", so its heartbeats stop", []) => true,
+            (", so writes wait until the controller notices", []) => {
+                let waits = |id: PartitionId| {
+                    let has_sends = evidence
+                        .unacknowledged
+                        .get(&id.index)
+                        .is_some_and(|sends| !sends.is_empty());
+                    has_sends && image.partitions[&id].isr.contains(&broker)
+                };
+                !is_fenced && has_majority(focus) && partitions(focus).any(waits)
+            }
+            (", so broker # now leads P#", &[new, index]) => {
+                let new = broker_called(focus, new);
+                led(index) && new != Some(broker) && state(index)?.leader == new
+            }
+            (", so P# has no leader", &[index]) => led(index) && state(index)?.leader.is_none(),
+            (", so it is out of the ISR", []) => {
+                partitions(focus).all(|id| !image.partitions[&id].isr.contains(&broker))
+            }
+            (", so the controllers lost their majority", []) => has_lost_majority,
+            (", so the controllers lost their majority, and P# gets no new leader", &[index]) => {
+                let leader = leader(focus, self.partition(index)?);
+                has_lost_majority && leader.is_none_or(|leader| !focus.is_running(leader.into()))
+            }
+            (" while the controllers have no majority", []) => !has_majority(focus),
+            _ => return None,
+        };
+        Some(is_true && !focus.is_running(broker.into()))
+    }
+
+    fn restart(&self, text: &str, broker: BrokerId) -> Option<bool> {
+        let focus = self.focus;
+        let rest = text.strip_prefix(&format!("Broker {} ", focus.names().brokers.of(broker)))?;
+        let image = focus.authoritative_image();
+        let own = || partitions(focus).filter(|id| image.partitions[id].replicas.contains(&broker));
+        let is_in_isr = |id: PartitionId| image.partitions[&id].isr.contains(&broker);
+        let log_end = |broker: BrokerId, id| Some(focus.replica_at(broker, id)?.log.end());
+        let (words, numbers) = split_numbers(rest);
+        let is_true = match (&*words, &numbers[..]) {
+            ("restarts, and serves no clients yet", []) => {
+                // The metadata can still have the registration from before the restart.
+                let serves = |id| focus.replica_at(broker, id).is_some_and(|replica| replica.is_leader());
+                let is_fenced = image.brokers.get(&broker).is_none_or(|state| state.fenced);
+                is_fenced || !own().any(serves)
+            }
+            ("has restarted", []) => true,
+            ("has restarted, and must fetch what it has missed in P#", &[index]) => {
+                let id = self.partition(index)?;
+                !is_in_isr(id) && log_end(broker, id) < log_end(leader(focus, id)?, id)
+            }
+            ("has restarted, and is back in the ISR", []) => own().count() > 0 && own().all(is_in_isr),
+            _ => return None,
+        };
+        Some(is_true && focus.is_running(broker.into()))
+    }
+
+    fn pill(&self, text: &str) -> Option<bool> {
+        let since = &self.evidence.since;
+        let (words, numbers) = split_numbers(text);
+        Some(match (&*words, &numbers[..]) {
+            ("A poison pill is a record that always fails, and one is on its way", []) => {
+                let mut commands = self.evidence.commands.iter();
+                commands.any(|command| matches!(command.split().1, Command::Send { .. })) && since.poisoned.is_empty()
+            }
+            ("A poison pill has failed", []) => !since.poisoned.is_empty(),
+            ("A poison pill blocks P#, because it fails again and again", &[index]) => {
+                !since.poisoned.is_empty() && self.evidence.is_blocked(self.focus, index as u16)
+            }
+            ("A poison pill has failed, so it went to a retry topic", []) => since.has_retried_pill,
+            ("A poison pill has failed each attempt, so it went to the DLQ", []) => since.has_dead_pill,
+            ("A poison pill has failed, so its consumer has skipped it", []) => since.has_skipped_pill,
+            _ => return None,
+        })
+    }
+
+    /// Whether a failing record blocked the partition before the action, and the group has read on since.
+    fn continues(&self, index: u64) -> bool {
+        let evidence = self.evidence;
+        let index = index as u16;
+        let has_read = evidence.processed_us.get(&index) > Some(&evidence.before.at_us);
+        evidence.before.blocked.contains(&index) && has_read && !evidence.is_blocked(self.focus, index)
+    }
+
+    fn retry_topics(&self, text: &str) -> Option<bool> {
+        let Self { evidence, focus } = *self;
+        let application = &focus.desired_setup(focus.group).groups[focus.group].application;
+        let (words, numbers) = split_numbers(text);
+        let is_true = match (&*words, &numbers[..]) {
+            ("The consumers are redeployed with retry topics and a DLQ", []) => application.has_dead_letters(),
+            ("The consumers are redeployed with retry topics, but no DLQ", []) => !application.has_dead_letters(),
+            ("A retry topic took the pill, so P# continues", &[index]) => {
+                evidence.since.has_retried_pill && self.continues(index)
+            }
+            ("The retry topics led the pill to the DLQ, so P# continues", &[index]) => {
+                evidence.since.has_retried_pill && evidence.since.has_dead_pill && self.continues(index)
+            }
+            _ => return None,
+        };
+        Some(is_true && application.policy == FailurePolicy::RetryTopics)
+    }
+
+    fn fix(&self, text: &str) -> Option<bool> {
+        let Self { evidence, focus } = *self;
+        let dead_letters = || {
+            let backlogs = crate::storm::screen::read_backlogs(focus, &evidence.counts)?;
+            Some(backlogs.get(&ConsumerRole::DeadLetter).map_or(0, |dlq| dlq.waiting))
+        };
+        // Without a leader or a coordinator, no single log is the truth.
+        let are_dead = |count: u64| dead_letters().is_none_or(|dead| dead == count);
+        let (words, numbers) = split_numbers(text);
+        Some(match (&*words, &numbers[..]) {
+            ("The bug is fixed: no record is a poison pill any more", []) => true,
+            ("The bug is fixed, so P# continues", &[index]) => self.continues(index),
+            ("The bug is fixed, but the dead letter still waits in the DLQ", []) => are_dead(1),
+            ("The bug is fixed, but # dead letters still wait in the DLQ", &[count]) => are_dead(count),
+            _ => return None,
+        })
+    }
+
+    fn redrive(&self, text: &str) -> Option<bool> {
+        let since = &self.evidence.since;
+        let copied = since.redriven.len() as u64;
+        let (words, numbers) = split_numbers(text);
+        Some(match (&*words, &numbers[..]) {
+            ("The redrive has started, and has copied nothing yet", []) => copied == 0,
+            ("The redrive has copied the dead letter back for another attempt", []) => copied == 1,
+            ("The redrive has copied # dead letters back for another attempt", &[count]) => copied == count,
+            ("The redriven record fails again, because the bug is not fixed", []) => {
+                since.redriven.iter().any(|id| since.poisoned.contains(id))
+            }
+            _ => return None,
+        })
+    }
+}

@@ -1,0 +1,155 @@
+//! Presses the stage's buttons and menu entries, and checks each sentence of its headline and badges.
+//!
+//! The check reads the words that a user reads, and shares no code with what writes them. `evidence` collects facts from
+//! the trace, the logs and the metadata. `headlines` and `badges` say which of them each sentence needs. A sentence that
+//! they do not know fails, too.
+
+mod badges;
+mod evidence;
+mod headlines;
+mod random;
+mod sentence;
+#[cfg(test)]
+mod tests;
+
+pub(super) use random::play;
+
+use evidence::Evidence;
+use partitura_engine::base::Micros;
+use partitura_engine::setup::decimal::format_seconds;
+use partitura_invariants::Coverage;
+use partitura_run::intent::Intent;
+use partitura_run::link::Link;
+use partitura_run::playback::{IntentOutcome, Playback};
+use partitura_run::{Run, Side};
+use partitura_scene::shown::ShownRun;
+use partitura_scene::status_line::StatusLine;
+
+/// How far the run advances at a time. The trace must still have all events of such a step.
+const STEP_US: Micros = 100_000;
+const CHECK_EVERY_US: Micros = 500_000;
+
+/// A run on the stage, whose headline is checked twice a second from the first action on.
+struct Session {
+    playback: Playback,
+    evidence: Evidence,
+    /// How often the headline and the badges were checked.
+    coverage: Coverage,
+}
+
+impl Session {
+    /// Opens a link on the stage, at the moment `at_us`. The link's actions count like any others.
+    fn open(fragment: &str, at_us: Micros) -> Result<Self, String> {
+        let (link, problems) = Link::parse(fragment);
+        assert_eq!(problems, [], "invariant link-is-valid");
+        let run = Run::open(link.plan(link.lesson()))?;
+        let mut playback = Playback::at(run, link.step, Some(0)).without_scouts();
+        playback.enter_stage();
+        let mut session = Self {
+            playback,
+            evidence: Evidence::default(),
+            coverage: Coverage::default(),
+        };
+        for action in &link.actions {
+            session.advance_to(action.at_us - 1);
+            session.evidence.before_action(session.playback.run().focus());
+            session.advance_to(action.at_us);
+            session.evidence.commands = vec![action.command.clone()];
+        }
+        session.advance_to(at_us);
+        Ok(session)
+    }
+
+    /// Presses a button or a menu entry that the stage offers. A button must then work.
+    fn press(&mut self, intent: Intent) -> Result<(), String> {
+        let is_button = matches!(intent, Intent::Try(_));
+        let earlier = self.playback.run().plan().actions.len();
+        let without_effect = self.playback.run().world().actions_without_effect();
+        let mut evidence = self.evidence.clone();
+        evidence.before_action(self.playback.run().focus());
+
+        let outcome = self.playback.execute(intent.clone());
+        let run = self.playback.run();
+        let is_refused = matches!(outcome, IntentOutcome::Refused(_));
+        if is_button && (is_refused || run.world().actions_without_effect() > without_effect) {
+            let why = run.world().last_not_done().map(|failed| &failed.why);
+            return Err(self.located(&format!(
+                "{intent:?} is offered, but does not work ({outcome:?}, {why:?})"
+            )));
+        }
+        if !is_refused {
+            let actions = run.plan().actions[earlier..].iter();
+            evidence.commands = actions.map(|action| action.command.clone()).collect();
+            evidence.catch_up(run.focus());
+            self.evidence = evidence;
+        }
+        self.check()
+    }
+
+    /// Plays on for `length_us`, and checks the headline on the way and at the end.
+    fn watch(&mut self, length_us: Micros) -> Result<(), String> {
+        let end_us = self.now() + length_us;
+        while self.now() < end_us {
+            self.advance_to(end_us.min(self.now() + CHECK_EVERY_US));
+            self.check()?;
+        }
+        Ok(())
+    }
+
+    fn now(&self) -> Micros {
+        self.playback.run().now()
+    }
+
+    fn advance_to(&mut self, end_us: Micros) {
+        while self.now() < end_us {
+            self.playback.execute(Intent::GoTo(end_us.min(self.now() + STEP_US)));
+            while self.playback.seek().is_some() {
+                self.playback.frame(0, || true);
+            }
+            self.evidence.catch_up(self.playback.run().focus());
+        }
+    }
+
+    fn line(&self) -> StatusLine {
+        let shown = ShownRun::from_playback(&self.playback, Side::Left, false, &ShownRun::default());
+        let line = StatusLine::from_playback(&self.playback, Side::Left, &shown.symptoms);
+        line.unwrap_or_else(|| StatusLine::plain(""))
+    }
+
+    fn check(&mut self) -> Result<(), String> {
+        if self.evidence.commands.is_empty() {
+            return Ok(());
+        }
+        let line = self.line();
+        self.coverage.entry("stage: headlines").or_default().applied += 1;
+        self.coverage.entry("stage: badges").or_default().applied += line.badges.len() as u64;
+
+        self.check_headline(&line.text)?;
+        for badge in &line.badges {
+            let verdict = badges::holds(&badge.label, &self.evidence, self.playback.run().focus());
+            self.judge("badge", &badge.label, verdict)?;
+        }
+        Ok(())
+    }
+
+    fn check_headline(&self, text: &str) -> Result<(), String> {
+        let verdict = headlines::holds(text, &self.evidence, self.playback.run().focus());
+        self.judge("headline", text, verdict)
+    }
+
+    fn judge(&self, what: &str, text: &str, verdict: Option<bool>) -> Result<(), String> {
+        match verdict {
+            Some(true) => Ok(()),
+            Some(false) => Err(self.located(&format!("the {what} “{text}” is false"))),
+            None => Err(self.located(&format!(
+                "the {what} “{text}” does not fit the last action, or is unknown"
+            ))),
+        }
+    }
+
+    /// Adds the time to a problem, and the link that shows it.
+    fn located(&self, problem: &str) -> String {
+        let link = self.playback.link().to_fragment().unwrap_or_default();
+        format!("{problem} at {} s\n#{link}", format_seconds(self.now()))
+    }
+}

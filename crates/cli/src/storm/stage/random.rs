@@ -1,0 +1,77 @@
+//! A teacher who presses buttons and menu entries at random, in the free mode or after a step of a lesson.
+
+use super::Session;
+use partitura_engine::base::{Micros, Random};
+use partitura_invariants::Coverage;
+use partitura_lesson::{BUILT_IN, Scenario};
+use partitura_run::Run;
+use partitura_run::free_mode::FREE_MODE;
+use partitura_run::intent::Intent;
+use partitura_run::preset::Preset;
+use partitura_scene::menu::{MenuAction, menu_of, more};
+use partitura_scene::target::Target;
+
+const PRESSES: usize = 8;
+/// The times between two presses: from an impatient one to one that waits for a failover.
+const GAPS_US: [Micros; 6] = [0, 200_000, 1_000_000, 2_000_000, 6_000_000, 15_000_000];
+/// The moment at which the free mode opens.
+const READY_US: Micros = 4_000_000;
+
+/// Plays the session of a seed. Returns what was checked, or the first false sentence with its link.
+pub(in crate::storm) fn play(seed: u64) -> Result<Coverage, String> {
+    let mut random = Random::named(seed, "stage");
+    let mut session = open(&mut random)?;
+    for _ in 0..PRESSES {
+        let run = session.playback.run();
+        let mut intents = buttons(run);
+        if intents.is_empty() || random.below(3) == 0 {
+            intents = menu_entries(run);
+        }
+        session.press(pick(&mut random, &intents).clone())?;
+        session.watch(*pick(&mut random, &GAPS_US))?;
+    }
+    Ok(session.coverage)
+}
+
+fn pick<'a, T>(random: &mut Random, all: &'a [T]) -> &'a T {
+    &all[random.below(all.len() as u32) as usize]
+}
+
+fn open(random: &mut Random) -> Result<Session, String> {
+    let (id, _) = pick(random, &BUILT_IN);
+    let lesson = Scenario::built_in(id).expect("invariant scenario-is-valid");
+    if lesson.steps.is_empty() || random.below(2) == 0 {
+        return Session::open(FREE_MODE, READY_US);
+    }
+    let step = random.below(lesson.steps.len() as u32) as usize;
+    let link = format!("v1;scenario={id};step={}", step + 1);
+    Session::open(&link, lesson.steps[step].until_us())
+}
+
+fn buttons(run: &Run) -> Vec<Intent> {
+    let offered = Preset::ALL.into_iter().filter(|preset| preset.is_offered(run));
+    offered.map(Intent::Try).collect()
+}
+
+/// Returns the commands in the menus of the things that *Flow* and *Brokers* draw.
+fn menu_entries(run: &Run) -> Vec<Intent> {
+    let focus = run.focus();
+    let view = focus.view();
+    let mut targets = vec![Target::Group, Target::FailedRecords, Target::Partition(0)];
+    targets.extend(view.brokers.iter().map(|broker| Target::Broker(broker.id)));
+    targets.extend(view.controllers.first().map(|one| Target::Controller(one.number)));
+    targets.extend(view.consumers.first().map(|one| Target::Consumer(one.node.number())));
+
+    let mut menus = Vec::from_iter(targets.into_iter().filter_map(|target| menu_of(target, &view, focus)));
+    let mut intents = Vec::new();
+    while let Some(menu) = menus.pop() {
+        for entry in menu.entries.into_iter().filter(|entry| entry.refused.is_none()) {
+            match entry.does {
+                MenuAction::Act(command) => intents.push(Intent::Act(command)),
+                MenuAction::More(submenu) => menus.extend(more(submenu, &view, focus)),
+                _ => {}
+            }
+        }
+    }
+    intents
+}

@@ -1,0 +1,214 @@
+//! Presses each pair of buttons, opens old links, and shows that the check rejects false sentences.
+
+use super::{Session, play};
+use partitura_engine::base::Micros;
+use partitura_engine::setup::parse_action;
+use partitura_lesson::ViewId;
+use partitura_run::free_mode::FREE_MODE;
+use partitura_run::intent::Intent;
+use partitura_run::preset::Preset::{self, *};
+use rayon::prelude::*;
+
+const SECOND: Micros = 1_000_000;
+
+/// Presses buttons in the free mode, each followed by its number of seconds.
+fn after(presses: &[(Preset, u64)]) -> Session {
+    let mut session = Session::open(FREE_MODE, 5 * SECOND).unwrap();
+    for (preset, seconds) in presses {
+        assert!(preset.is_offered(session.playback.run()), "{preset:?}");
+        session.press(Intent::Try(*preset)).unwrap();
+        session.watch(seconds * SECOND).unwrap();
+    }
+    session
+}
+
+/// The presses after which a remedy is offered.
+fn prelude(preset: Preset) -> &'static [(Preset, u64)] {
+    match preset {
+        HotKey | AddConsumer | CrashLeader | PoisonPill => &[],
+        Salt => &[(HotKey, 4)],
+        RestartBroker => &[(CrashLeader, 2)],
+        RetryTopics | FixBug => &[(PoisonPill, 2)],
+        Redrive => &[(PoisonPill, 1), (RetryTopics, 8)],
+    }
+}
+
+/// Plays two buttons, with or without the prelude of the second. Returns whether the stage ever offers them in turn.
+fn play_pair(first: Preset, second: Preset, gap_us: Micros) -> Result<bool, String> {
+    let mut longer = prelude(first).to_vec();
+    longer.extend(
+        prelude(second)
+            .iter()
+            .filter(|(press, _)| prelude(first).iter().all(|(own, _)| own != press)),
+    );
+    for presses in [prelude(first), &longer] {
+        let mut session = after(presses);
+        if !first.is_offered(session.playback.run()) {
+            continue;
+        }
+        session.press(Intent::Try(first))?;
+        session.watch(gap_us)?;
+        if second.is_offered(session.playback.run()) {
+            session.press(Intent::Try(second))?;
+            return session.watch(15 * SECOND).map(|()| true);
+        }
+    }
+    Ok(false)
+}
+
+#[test]
+fn a_hot_key_is_not_blamed_for_a_poison_pill() {
+    let session = after(&[(PoisonPill, 2), (HotKey, 8)]);
+    let line = session.line();
+    assert_eq!(line.text, "P1 falls behind, because it gets the hot key anna");
+    assert_eq!(line.badges[0].label, "A failing record blocks P0");
+    assert!(
+        session
+            .check_headline("P0 falls behind, because it gets the hot key anna")
+            .is_err()
+    );
+}
+
+#[test]
+fn a_broker_that_has_missed_nothing_fetches_nothing() {
+    let session = after(&[(CrashLeader, 2), (RestartBroker, 3)]);
+    assert_eq!(session.line().text, "Broker 3 restarts, and serves no clients yet");
+    assert!(
+        session
+            .check_headline("Broker 3 has restarted, and must fetch what it has missed in P0")
+            .is_err()
+    );
+    assert!(
+        session
+            .check_headline("Broker 3 crashed, so broker 1 now leads P0")
+            .is_err()
+    );
+}
+
+#[test]
+fn a_fix_is_named() {
+    let session = after(&[(PoisonPill, 2), (FixBug, 3)]);
+    assert_eq!(session.line().text, "The bug is fixed, so P0 continues");
+    assert!(session.check_headline("The group 'app' is ready").is_err());
+}
+
+#[test]
+fn a_second_crash_ends_the_majority() {
+    for gap in [2, 15] {
+        let line = after(&[(CrashLeader, gap), (CrashLeader, 15)]).line();
+        assert_eq!(
+            line.text,
+            "Broker 1 crashed, so the controllers lost their majority, and P0 gets no new leader"
+        );
+        assert_eq!(line.badges[0].label, "Writes wait");
+    }
+}
+
+#[test]
+fn an_old_link_gets_the_headline_of_its_arguments() {
+    let cases = [
+        (
+            "@6=consumers:1",
+            "2 consumers are removed, which leaves 1",
+            "A consumer was added, and takes a share of the partitions",
+        ),
+        (
+            "@6=key:salt:6;@8=key:subject",
+            "The salt is gone: records have their plain keys again",
+            "The key anna is hot: most records go to P1",
+        ),
+        (
+            "@6=key:salt:6:bella",
+            "The salt spreads bella over 3 partitions",
+            "The salt spreads anna over 3 partitions",
+        ),
+        (
+            "@6=redeploy-consumers:failure.policy=retry-topics,dead.letters=off",
+            "The consumers are redeployed with retry topics, but no DLQ",
+            "The consumers are redeployed with retry topics and a DLQ",
+        ),
+        (
+            "@6=consumers:3",
+            "You set the number of consumers to 3, but it was so already",
+            "A consumer is added, for 3 in all",
+        ),
+        (
+            "@6=start:b1",
+            "You started broker 1 again, but nothing changed: it runs already",
+            "You started broker 1 again",
+        ),
+    ];
+    for (actions, right, wrong) in cases {
+        let session = Session::open(&format!("{FREE_MODE};{actions}"), 20 * SECOND).unwrap();
+        assert_eq!(session.line().text, right);
+        assert_eq!(session.check_headline(right), Ok(()));
+        assert!(session.check_headline(wrong).is_err(), "{wrong}");
+    }
+}
+
+#[test]
+fn a_menu_leaves_the_view_as_it_is() {
+    let mut session = after(&[(CrashLeader, 12)]);
+    session.press(Intent::Act(parse_action("pause:b1").unwrap())).unwrap();
+    assert_eq!(session.playback.stage_view(), ViewId::Brokers);
+}
+
+#[test]
+fn a_button_that_needs_an_impossible_redeployment_is_not_offered() {
+    let offers = |session: &Session, preset: Preset| preset.is_offered(session.playback.run());
+    let mut session = Session::open("v1;scenario=kafka-or-rabbitmq;step=1", 10 * SECOND).unwrap();
+    session.press(Intent::Try(PoisonPill)).unwrap();
+    assert!(!offers(&session, RetryTopics));
+    let session = Session::open("v1;scenario=rebuild-state;step=1", 10 * SECOND).unwrap();
+    assert!(!offers(&session, HotKey));
+}
+
+#[test]
+fn random_presses_show_only_true_sentences() {
+    assert_eq!((0..6).into_par_iter().find_map_any(|seed| play(seed).err()), None);
+}
+
+mod sweep {
+    use super::*;
+
+    #[test]
+    fn each_pair_of_buttons_shows_only_true_sentences() {
+        let pairs = Preset::ALL
+            .into_iter()
+            .flat_map(|first| Preset::ALL.map(|second| (first, second)));
+        let gaps_us = [SECOND / 5, 2 * SECOND, 15 * SECOND];
+        let cases = Vec::from_iter(pairs.flat_map(|pair| gaps_us.map(|gap_us| (pair, gap_us))));
+        let results: Vec<_> = cases
+            .par_iter()
+            .map(|&((first, second), gap_us)| play_pair(first, second, gap_us))
+            .collect();
+        let problems = Vec::from_iter(results.iter().filter_map(|result| result.clone().err()));
+        assert!(problems.is_empty(), "{}", problems.join("\n"));
+
+        // A button disappears once it has done its work, and a fix leaves nothing to retry.
+        let mut never = Vec::from_iter(
+            Preset::ALL
+                .into_iter()
+                .flat_map(|first| Preset::ALL.map(|second| (first, second))),
+        );
+        never.retain(|pair| {
+            !cases
+                .iter()
+                .zip(&results)
+                .any(|((own, _), result)| own == pair && *result == Ok(true))
+        });
+        let twice = |preset| (preset, preset);
+        assert_eq!(
+            never,
+            [
+                twice(HotKey),
+                twice(Salt),
+                twice(RestartBroker),
+                twice(PoisonPill),
+                twice(RetryTopics),
+                (FixBug, RetryTopics),
+                twice(FixBug),
+            ]
+        );
+    }
+}
