@@ -1,10 +1,11 @@
 //! Decides whether a design falls behind in any group of the system, not only the shown one.
 
 use super::bottleneck::BROKER_LIMIT_PERMILLE;
-use super::{Bottleneck, BottleneckCause};
+use super::{Bottleneck, BottleneckCause, HotKey};
 use crate::Run;
 use crate::projections::watch::LagTrend;
 use partitura_engine::sim::Focus;
+use partitura_format::two_digits_rounded;
 
 impl Run {
     /// Returns the bottleneck behind a growing lag or behind brokers at their limit, or `None` if there is neither. The
@@ -51,6 +52,23 @@ impl Bottleneck {
             Some(group) if has_several && self.cause != BottleneckCause::Brokers => format!(" at {}", group.name()),
             _ => String::new(),
         };
-        format!("This design falls behind{at_group}: {}", self.sentence)
+        let cause = self.with_measured_rates(run).unwrap_or_else(|| self.sentence.clone());
+        format!("This design falls behind{at_group}: {cause}")
+    }
+
+    /// Describes a hot key by the rates of its partition, which the picture shows, too. The key's own rate and the
+    /// consumer's capacity are so close to those that they would read as a contradiction.
+    fn with_measured_rates(&self, run: &Run) -> Option<String> {
+        let HotKey { key, partition } = self.hot_key.as_ref()?;
+        let view = run.world().on(self.topic, self.group).view();
+        let row = view.partitions.get(usize::from(*partition))?;
+        // Only the topic's own producers are measured, so the rate misses what a stream application writes.
+        if row.in_per_s <= row.out_per_s {
+            return None;
+        }
+        let [arriving, processed] = [row.in_per_s, row.out_per_s].map(|rate| two_digits_rounded(rate.into()));
+        Some(format!(
+            "{key} is hot. P{partition} gets {arriving} a second, and {processed} are processed"
+        ))
     }
 }

@@ -20,7 +20,7 @@ mod systems;
 
 pub use blockage::Blockage;
 pub use bottleneck::{
-    BROKER_LIMIT_PERMILLE, Bottleneck, BottleneckCause, ConsumerLoad, Finding, Remedy, capacity_factor,
+    BROKER_LIMIT_PERMILLE, Bottleneck, BottleneckCause, ConsumerLoad, Finding, HotKey, Remedy, capacity_factor,
 };
 pub use cluster::is_cut_off;
 pub use heat::Heat;

@@ -251,7 +251,7 @@ impl StatusLine {
         (!has_worse && !playback.intended().has(explained)).then(|| Self {
             tone: HeadlineTone::Bad,
             announcement: match &bottleneck.hot_key {
-                Some(key) => format!("Problem: {problem}. The key {key} is hot."),
+                Some(hot) => format!("Problem: {problem}. The key {} is hot.", hot.key),
                 None => format!("Problem: {problem}."),
             },
             ..Self::plain(&bottleneck.headline(run))

@@ -1,6 +1,5 @@
 use super::*;
 use partitura_engine::setup::parse_action;
-use partitura_format::grouped;
 use partitura_run::Run;
 use partitura_run::guess::GivenAnswer;
 use partitura_run::intent::Intent;
@@ -90,10 +89,19 @@ fn it_names_the_hot_key_of_a_click_counter() {
                   window.size.ms=60000;app/output.topic=counts;@3=rate:10000;@3=keys:hot:60";
     let line = free(design, 6);
     assert_eq!(line.tone, HeadlineTone::Bad);
-    let sent = grouped(6_000);
-    let handled = grouped(1_000);
-    let cause = format!("anna sends {sent} a second to a consumer that handles {handled}");
-    assert_eq!(line.text, format!("This design falls behind: {cause}"));
+    assert!(
+        line.text.starts_with("This design falls behind: anna is hot. P"),
+        "{line:?}"
+    );
+}
+
+#[test]
+fn it_has_the_rates_that_the_picture_has() {
+    let playback = crate::playing::open("empty-cluster;rate=220;processing.ms=8;keys=hot:80", 15_000_000);
+    let texts = crate::drawing::tests::drawing(&playback, ViewId::Flow, crate::playing::WIDE).texts();
+    let rate = |suffix| texts.iter().find_map(|text| text.strip_suffix(suffix)).unwrap();
+    let rates = format!("{} a second, and {}", rate(" a second in"), rate(" a second out"));
+    assert!(line(&playback).unwrap().text.contains(&rates), "{rates}");
 }
 
 #[test]

@@ -33,7 +33,16 @@ pub struct Bottleneck {
     /// handles 1 000`.
     pub sentence: String,
     /// The key that the sentence names, if a hot key is the cause.
-    pub hot_key: Option<String>,
+    pub hot_key: Option<HotKey>,
+}
+
+/// A key that has more records than one consumer can process.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct HotKey {
+    /// The key, shortened to fit in a sentence.
+    pub key: String,
+    /// The index of its partition.
+    pub partition: u16,
 }
 
 /// The cause of a backlog.
@@ -42,7 +51,7 @@ pub struct Finding {
     pub cause: BottleneckCause,
     /// See [`Bottleneck::sentence`].
     pub sentence: String,
-    hot_key: Option<String>,
+    hot_key: Option<HotKey>,
 }
 
 impl Finding {

@@ -1,7 +1,7 @@
 //! Decides whether a consumer gets more than it can handle, and why. The headline applies this rule to the rates of the
 //! last seconds, and the design judge to those of a whole test.
 
-use super::{BottleneckCause, Finding};
+use super::{BottleneckCause, Finding, HotKey};
 use partitura_engine::apps::application::WorkerOrder;
 use partitura_engine::base::{KeyId, ShortMap};
 use partitura_engine::observe::ConsumerView;
@@ -55,7 +55,10 @@ impl ConsumerLoad<'_> {
             return Some(Finding {
                 cause: BottleneckCause::HotKey,
                 sentence,
-                hot_key: Some(key),
+                hot_key: Some(HotKey {
+                    key,
+                    partition: self.partition,
+                }),
             });
         }
         if self.of_partition > self.of_one_partition() {
