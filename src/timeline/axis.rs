@@ -203,7 +203,7 @@ fn head(metrics: &TimelineScene, is_playing: bool, tools: Html) -> Html {
             // These numbers change too often for a screen reader, which gets them during a pause.
             <p class="legend" aria-hidden={is_playing.then_some("true")}>
                 { curve("key area", "throughput ", grouped(metrics.per_second) + "/s") }
-                if let Some(lag) = metrics.lag { { curve("key line", "lag ", grouped(lag)) } }
+                if let Some(lag) = metrics.lag { { curve("key line", "committed lag ", grouped(lag)) } }
                 if metrics.beside.is_some() {
                     <span class="key broken" aria-hidden="true"></span><span>{ "right" }</span>
                 }

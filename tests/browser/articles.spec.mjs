@@ -194,7 +194,7 @@ test.describe("without scripts", () => {
     await expect(step.getByRole("heading")).toHaveText([/What do you change/]);
     await tick(step, "Add consumers");
     await expect(step.getByRole("heading")).toHaveText([/What do you change/, "Add consumers: that does not work."]);
-    await expect(seen(step, ".caption")).toContainText("All orders that wait");
+    await expect(seen(step, ".caption")).toContainText("Total lag");
     await page.goto("./lessons/queue-or-stream/");
     await expect(page.getByRole("img", { name: /SQS hides a job/ }).first()).toBeVisible();
   });

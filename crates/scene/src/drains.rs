@@ -26,13 +26,13 @@ fn drain_text(when: DrainTime, before: &str, length: usize) -> Option<String> {
     }
 }
 
-/// Describes a lag as part of a sentence: `lag 412, catches up in 3 s`, `lag 412, never catches up: …`.
+/// Describes a committed lag as part of a sentence: `committed lag 412, catches up in 3 s`.
 pub fn describe(drain: &Drain) -> String {
     let lag = grouped(drain.lag);
     match drain.when {
-        DrainTime::Empty => format!("lag {lag}"),
-        DrainTime::In(us) => format!("lag {lag}, catches up in {}", time_up(us)),
-        DrainTime::Never(why) => format!("lag {lag}, never catches up: {}", reason(why)),
+        DrainTime::Empty => format!("committed lag {lag}"),
+        DrainTime::In(us) => format!("committed lag {lag}, catches up in {}", time_up(us)),
+        DrainTime::Never(why) => format!("committed lag {lag}, never catches up: {}", reason(why)),
     }
 }
 
@@ -95,7 +95,7 @@ mod tests {
         };
         assert_eq!(
             describe(&drain),
-            "lag 1\u{202f}412, never catches up: its consumer is no faster than the producers"
+            "committed lag 1\u{202f}412, never catches up: its consumer is no faster than the producers"
         );
         assert_eq!((short(DrainTime::Empty), line(DrainTime::Empty)), (None, None));
     }

@@ -12,7 +12,7 @@ pub fn lag_table(drains: &[Drain]) -> Html {
         return Html::default();
     }
     let sum = sum(drains);
-    let mut head = headings(["lag", "in/s", "out/s", "done in"]);
+    let mut head = headings(["committed lag", "in/s", "out/s", "done in"]);
     head.insert(
         0,
         TableCell::heading(html! { <span class="visually-hidden">{ "Partition" }</span> }),
@@ -21,7 +21,7 @@ pub fn lag_table(drains: &[Drain]) -> Html {
     html! {
         <details class="lag" data-testid="lag">
             <summary>
-                <span>{ "Lag" }</span>
+                <span>{ "Committed lag" }</span>
                 <span class="mono">{ &sum.lag }</span>
                 <span class={if sum.gone == "never" { "never" } else { "" }} data-testid="lag-gone">
                     { match sum.gone.as_str() {

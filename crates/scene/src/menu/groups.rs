@@ -262,7 +262,11 @@ fn group_summary(group: &GroupView) -> String {
         group.state
     };
     let lag: u64 = group.partitions.iter().map(|part| part.lag).sum();
-    format!("{state}, consumers: {}, lag: {}.", group.members, grouped(lag))
+    format!(
+        "{state}, consumers: {}, committed lag: {}.",
+        group.members,
+        grouped(lag)
+    )
 }
 
 /// Returns the entry that adds a consumer group, which reads all records independently of the others.
@@ -313,7 +317,7 @@ fn skip(row: &PartitionView, view: &ClusterView) -> Option<Entry> {
     let offset = row.committed.filter(|_| row.lag > 0)? + 1;
     let title = format!("P{partition} to offset {}", grouped(offset));
     let note = format!(
-        "One record is skipped, lag {}.",
+        "One record is skipped, committed lag {}.",
         compact_down(row.lag.saturating_sub(1))
     );
     Some(reset(view, &title, note, ResetTo::Offset { partition, offset }))

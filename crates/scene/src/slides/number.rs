@@ -23,6 +23,9 @@ pub fn chosen(run: &Run, turns: usize) -> (String, String) {
             capitalised(name),
             with_unit(measure.read(run.focus(), None, None), measure.unit),
         ),
-        None => ("Lag".to_owned(), grouped(run.projections().lag())),
+        None => (
+            "Lag".to_owned(),
+            grouped(Measure::UNPROCESSED.read(run.focus(), None, None)),
+        ),
     }
 }

@@ -58,7 +58,7 @@ measures! { |s|
     latency_us (Run, Us) "average time from send() to the end of processing"
         = s.reads().latency_sum_us.checked_div(s.reads().processed);
     lag (RunOrPartition) "records that the group has not committed yet"
-        [LOAD "lag now" Less] = s.partitions(|row| row.lag);
+        [LOAD "committed lag" Less] = s.partitions(|row| row.lag);
     lag_ms (RunOrPartition, Ms) "age of the oldest record that the group has not committed"
         = s.group().map(|row| row.lag_us).max();
     unprocessed (RunOrPartition) "committed records that the group has not processed yet"

@@ -124,8 +124,7 @@ impl Sheet<'_> {
         (HIGH_RATE_SECONDS * rate).max((seconds * rate).clamp(LOW_RATE_RECORDS.start, LOW_RATE_RECORDS.end))
     }
 
-    /// Writes the number of records that `wait` behind `cursor` on the widest compressed part of that backlog. Returns
-    /// `false` if it has none.
+    /// Writes the lag behind `cursor` on the widest compressed part of that backlog. Returns `false` if it has none.
     pub(crate) fn count_backlog(&mut self, strip: &Strip, cursor: Offset, waiting: u64, ink: Ink) -> bool {
         let left = strip.border(cursor);
         let backlog = strip.sections.iter().filter(|section| section.left >= left);
@@ -137,7 +136,7 @@ impl Sheet<'_> {
         let x = section.left.midpoint(section.right);
         let font = self.badge_font();
         let label = |text: String| text_at(x, strip.rect.centre().y, font, text).ink(ink).strong().middle();
-        let mut variants = Vec::from([format!("{} wait", grouped(waiting)), grouped(waiting)].map(label));
+        let mut variants = Vec::from([format!("lag {}", grouped(waiting)), grouped(waiting)].map(label));
         variants.retain(|label| label.width() + CELL_PADDING <= section.right - section.left);
         variants.push(label(compact_down(waiting)));
         self.caption(CaptionStyle::Filled, variants);

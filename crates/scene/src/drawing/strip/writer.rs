@@ -140,7 +140,7 @@ impl Sheet<'_> {
 
         let count = grouped(stuck);
         let verb = if stuck == 1 { "waits" } else { "wait" };
-        // "12 wait" is the label of a backlog, which can be in the strip below.
+        // A bare "12 wait" would read as the lag of the strip below.
         let texts = [format!("{count} {verb} in the producer"), format!("{count} unwritten")];
         let label = |x: f64, text: &str| self.text(x, barrier.y, ink, text).strong();
         let behind = texts.iter().map(|text| label(front - length - 6.0, text).end());

@@ -42,7 +42,8 @@ fn disagreements(pictures: &StepPictures, has_picture: bool) -> Vec<String> {
     let Some((name, value)) = pictures.playback().metric() else {
         return Vec::new();
     };
-    let name = name.to_lowercase();
+    // A line counts the lag as records that wait.
+    let name = name.to_lowercase().replace("lag", "wait");
     let line = line(pictures).map(|line| line.text);
     let mut wrong = Vec::new();
     for measure in MEASURES.into_iter().filter(|measure| name.contains(measure)) {

@@ -8,7 +8,7 @@ use crate::rates::utilization;
 use crate::real_clients::{SHORT_NAME, client_name};
 use crate::target::Target;
 use partitura_draw::Rect;
-use partitura_engine::observe::{ConsumerView, Drain};
+use partitura_engine::observe::{ClusterView, ConsumerView, Drain};
 use partitura_format::{compact_down, grouped};
 use partitura_lesson::Detail;
 
@@ -48,17 +48,25 @@ pub(super) fn draw(sheet: &mut Sheet, consumer: &ConsumerView, rect: Rect) {
     let description = descriptions::of_consumer(sheet, consumer);
     sheet
         .hotspot(id, rect, description, Click::on(Target::Consumer(number)))
-        .value = Some(consumer.lag);
+        .value = Some(unprocessed(&sheet.shown.view, consumer));
+}
+
+/// The lag of a consumer: the records in its partitions that it has not processed yet.
+pub(super) fn unprocessed(view: &ClusterView, consumer: &ConsumerView) -> u64 {
+    let owned = consumer.owned.iter();
+    let rows = owned.filter_map(|owned| view.partitions.get(usize::from(owned.partition)));
+    rows.map(|row| row.unprocessed).sum()
 }
 
 /// Returns the variants of a consumer's lag: with the time to catch up, as `lag 412`, and as a number.
 fn lag(sheet: &Sheet, consumer: &ConsumerView) -> Vec<String> {
     let is_owned = |drain: &&Drain| consumer.owned.iter().any(|owned| owned.partition == drain.partition);
     let slowest = drains::longest(sheet.shown.drains.iter().filter(is_owned).map(|drain| drain.when));
-    let lag = format!("lag {}", grouped(consumer.lag));
+    let records = unprocessed(&sheet.shown.view, consumer);
+    let lag = format!("lag {}", grouped(records));
     let with_time = drains::short(slowest).map(|when| format!("{lag} · {when}"));
     with_time
         .into_iter()
-        .chain([lag, format!("lag {}", compact_down(consumer.lag))])
+        .chain([lag, format!("lag {}", compact_down(records))])
         .collect()
 }

@@ -280,11 +280,11 @@ fn perf_test(world: Focus) -> Option<String> {
     ))
 }
 
-/// The other groups of the topic, each with its lag: `billing lag 4`.
+/// The other groups of the topic, each with its committed lag: `billing committed lag 4`.
 pub(super) fn other_groups(view: &ClusterView) -> Option<String> {
     let lag = |group: &GroupView| grouped(group.partitions.iter().map(|partition| partition.lag).sum());
     let others = view.groups.iter().filter(|group| group.id != view.group.id);
-    let others = Vec::from_iter(others.map(|group| format!("{} lag {}", group.id, lag(group))));
+    let others = Vec::from_iter(others.map(|group| format!("{} committed lag {}", group.id, lag(group))));
     (!others.is_empty()).then(|| others.join(", "))
 }
 
@@ -324,7 +324,7 @@ pub(super) fn of_consumer(sheet: &Sheet, consumer: &ConsumerView) -> String {
     let mut said = format!(
         "Consumer {number}{}: owns {owns}, lag {}{state}.",
         real.unwrap_or_default(),
-        grouped(consumer.lag)
+        grouped(super::consumer::unprocessed(&sheet.shown.view, consumer))
     );
     said.extend(status.consumer_meaning().map(|meaning| format!(" {meaning}")));
 

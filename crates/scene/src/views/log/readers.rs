@@ -108,7 +108,7 @@ impl GroupReadProgress {
             reach: strip.border(position),
             got: (0..strip.columns.len()).filter(has_got).collect(),
             skipped: (0..strip.columns.len()).filter(is_skipped).collect(),
-            metrics: format!("{committed} · lag {}", grouped(own.lag)),
+            metrics: format!("{committed} · committed lag {}", grouped(own.lag)),
             // The counts cover the whole topic, so only partition 0 shows them.
             counts: if id.index == 0 { counts(focus) } else { Vec::new() },
         })

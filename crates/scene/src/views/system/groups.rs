@@ -56,7 +56,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
         let is_restoring = app.restore_progress().is_some() && group.is_alive(node);
         let notes = match waiting_for(number) {
             _ if is_restoring => vec!["restores".to_owned()],
-            waiting @ MIN_BACKLOG.. if status.runs() => vec![format!("{} wait", grouped(waiting))],
+            waiting @ MIN_BACKLOG.. if status.runs() => vec![format!("lag {}", grouped(waiting))],
             _ => Vec::new(),
         };
         ConsumerLook {
@@ -82,7 +82,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
         // No broker knows what a real client has processed.
         match group.is_real_group() {
             false => format!("{} processed", grouped(card.total(group.sink().applied))),
-            true => format!("lag {}", grouped(committed_lag(group))),
+            true => format!("committed lag {}", grouped(committed_lag(group))),
         },
     ];
     if card.node.has_counts() && card.max_rows > 1 {

@@ -86,7 +86,7 @@ fn bracket(sheet: &mut Sheet, row: &Row, cursor: Offset) -> Option<Shape> {
     let span = row.strip.between(row.strip.border(cursor), row.strip.end()).inset(4.0);
     let top = row.strip.rect.bottom() + 4.0;
     let y = top + 0.6 * sheet.font;
-    let label = sheet.text(span.centre().x, y, Ink::Text, format!("{} wait", grouped(row.waiting)));
+    let label = sheet.text(span.centre().x, y, Ink::Text, format!("lag {}", grouped(row.waiting)));
     sheet.caption(CaptionStyle::Filled, [label.strong().middle()]);
     let corners = [(span.x, top), (span.x, y), (span.right(), y), (span.right(), top)];
     Some(Ink::Text.stroke(1.5).path(PathData::lines(&corners)))

@@ -25,7 +25,7 @@ fn a_longer_lag_is_a_longer_stretch_with_its_number() {
         let picture = picture(&playback);
         let lag = playback.run().focus().view().partitions[2].unprocessed;
         assert!(
-            numbers(&picture, " wait").contains(&lag),
+            picture.texts().contains(&format!("lag {lag}")),
             "{lag}: {:?}",
             picture.texts()
         );
